@@ -98,8 +98,10 @@ const DECODERS = [
   'state-store/src/queries/overrides.ts',
   'state-store/src/tenancy/row-tenant.ts',
   'state-store/src/tenancy/row-usage.ts',
-  'xds/src/server/envoy-stream.ts',
 ];
+
+/** These files write out the stored records of tests and benchmarks. */
+const FIXTURES = /\/testing\/|\/packages\/(bench|simulator)\//;
 
 const isIn = ({ filename }, paths) => paths.some((path) => filename.includes(`/packages/${path}`));
 
@@ -116,6 +118,7 @@ const storedNames = {
       ImportSpecifier: (node) =>
         /^decodedNames?$/.test(node.imported.name) &&
         !isIn(context, DECODERS) &&
+        !FIXTURES.test(context.filename) &&
         context.report({ node, message: 'Only the decoders in tooling/lint-rules.mjs may skip qualification.' }),
     };
   },

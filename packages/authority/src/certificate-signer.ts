@@ -27,6 +27,7 @@ import {
   inPartition,
   isQualified,
   localName,
+  NO_NAME,
   qualify,
   tenant,
   tenantOf,
@@ -97,7 +98,7 @@ export class CertificateSigner {
   }
 
   /** PEM. `name` is the stored name of what is identified. */
-  async signIdentity(identity: Omit<RequestedIdentity, 'requirement'>, name: StoredName = ''): Promise<string> {
+  async signIdentity(identity: Omit<RequestedIdentity, 'requirement'>, name: StoredName = NO_NAME): Promise<string> {
     const chain = this.chain();
     const content = meshCertificate(identity, this.settings.leafTtlMs, this.collaborators);
     return this.withChain(await this.sign(content, identity.publicKey, chain, name), chain);
@@ -141,7 +142,7 @@ export class CertificateSigner {
     content: CertificateContent,
     publicKey: string,
     { authority }: IssuingChain,
-    name: StoredName = '',
+    name: StoredName = NO_NAME,
   ): Promise<string> {
     const key = keyIn(publicKey);
     const { issue } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');

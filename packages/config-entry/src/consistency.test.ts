@@ -10,14 +10,14 @@ const token = { JWT: { Providers: [{ Name: 'okta' }] } };
 const listener = (Protocol: string) => ({ Port: 1, Protocol, Services: [{ Name: 'web' }] });
 const PERMISSIONS = { Sources: [{ Name: 'a', Permissions: [{ Action: 'allow', HTTP: { PathPrefix: '/' } }] }] };
 
-/** Writes the last of `given`, or deletes `deleted`. */
-function problemOf(given: readonly Given[], deleted?: { readonly kind: string; readonly name: string }) {
-  const entries = entriesOf(...given);
-  const { Kind, Name } = given.at(-1)!;
-  const change = deleted
-    ? { ...deleted, entry: undefined }
-    : { kind: Kind, name: Name, entry: entries.get(kindNamed(Kind)!, Name) as Entry };
-  return inconsistency(change, undefined, entries);
+/** Writes the last of `given` in place of an earlier one with its kind and name, or deletes `deleted`. */
+function problemOf(given: readonly Given[], deleted?: Given) {
+  const { Kind: kind, Name: name } = deleted ?? given.at(-1)!;
+  const earlier = deleted ? [...given, deleted] : given.slice(0, -1);
+  const others = earlier.filter((one) => one.Kind !== kind || one.Name !== name);
+  const entries = entriesOf(...others, ...(deleted ? [] : given.slice(-1)));
+  const [previous, entry] = [entriesOf(...earlier), entries].map((some) => some.get(kindNamed(kind)!, name) as Entry);
+  return inconsistency({ kind, name, entry }, previous, entries);
 }
 
 test.each<[string, readonly Given[], string | undefined]>([
@@ -52,6 +52,7 @@ test.each<[string, readonly Given[], string | undefined]>([
     [
       http('web'),
       { Kind: 'service-splitter', Name: 'web', Splits: [{ Weight: 50 }, { Weight: 50, Service: 'api' }] },
+      http('api'),
       { Kind: 'service-defaults', Name: 'api', Protocol: 'tcp' },
     ],
     'discovery chain "web" uses inconsistent protocols; service "api" has "tcp" which is not "http"',
@@ -73,11 +74,11 @@ test.each<[string, readonly Given[], string | undefined]>([
 
 test('an entry that others need cannot be deleted', () => {
   const intention = { Kind: 'service-intentions', Name: 'web', ...token, Sources: [{ Name: 'a', Action: 'allow' }] };
-  expect(problemOf([intention], { kind: 'jwt-provider', name: 'okta' })).toBe(
+  expect(problemOf([intention], { Kind: 'jwt-provider', Name: 'okta' })).toBe(
     'cannot delete jwt provider config entry referenced by an intention. Provider name: okta, intention name: web',
   );
   const split = { Kind: 'service-splitter', Name: 'web', Splits: [{ Weight: 100, ServiceSubset: 'v1' }] };
-  expect(problemOf([http('web'), split], { kind: 'service-resolver', name: 'web' })).toBe(
+  expect(problemOf([http('web'), split], { Kind: 'service-resolver', Name: 'web', Subsets: { v1: {} } })).toBe(
     'service "web" does not have a subset named "v1"',
   );
 });

@@ -41,10 +41,7 @@ export function inconsistency(
     ofKind: (kind) => some.ofKind(kind).filter(({ Name }) => partitionOfName(Name) === partition),
   });
   const entries = ownOf(all);
-  return (
-    referenceProblem(change, previous, entries) ??
-    chainProblem(change, ownOf(before), entries, all.hasTenants !== false)
-  );
+  return referenceProblem(change, previous, entries) ?? chainProblem(change, ownOf(before), entries);
 }
 
 /** The part of {@link inconsistency} that needs no discovery chain. `entries` are those of the change's partition. */
@@ -62,10 +59,9 @@ export function referenceProblem(change: Change, previous: Entry | undefined, en
 type Problem = readonly [subject: string, text: string];
 
 /** A deleted namespace leaves behind the references to its services. What is wrong with them is no fault of a later change. */
-function chainProblem(change: Change, before: Entries, entries: Entries, hasTenants: boolean): string | undefined {
+function chainProblem(change: Change, before: Entries, entries: Entries): string | undefined {
   let earlier: ReadonlyMap<string, string> | undefined;
   for (const [subject, text] of chainProblems(change, entries)) {
-    if (!hasTenants) return text;
     earlier ??= new Map(chainProblems(change, before));
     if (!earlier.has(subject)) return text;
   }

@@ -12,7 +12,7 @@ import {
   type ValueOf,
 } from '@tribune/http-api';
 import { isCoveredBy, isWildcard, namedPort } from '@tribune/model';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { Entries } from './entries';
 import { boundRoutes, servicesOfRoute } from './api-gateway/services-of-route';
 import { nameText, type Stored } from './kind';
@@ -25,7 +25,7 @@ import { serviceDefaults } from './kinds/service-defaults';
 import type { TerminatingGateway } from './kinds/terminating-gateway';
 import { nameKey } from './name';
 
-const shownNameText: typeof nameText = { ...localText, zero: '', read: nameText.read };
+const shownNameText: typeof nameText = { ...localText, zero: NO_NAME, read: nameText.read };
 
 export const serviceNameRecord = record('ServiceName', { Name: shownNameText, ...tenantFields('Name') });
 

@@ -1,5 +1,5 @@
 import { map, omitEmpty, text, type Type } from '@tribune/http-api';
-import { decodedName, type StoredName } from '@tribune/tenancy';
+import { decodedName, NO_NAME, type StoredName } from '@tribune/tenancy';
 
 /** Members that every entry has. */
 export interface Entry {
@@ -45,7 +45,7 @@ export type FilterProblem = (expression: string) => string | undefined;
 /** The name of an entry, or a reference to one. `qualifiedEntry` adds the tenant as the last step of decoding. */
 export const nameText: Type<StoredName, string> = {
   ...text,
-  zero: '',
+  zero: NO_NAME,
   read: (given, reading) => decodedName(text.read(given, reading)),
 };
 

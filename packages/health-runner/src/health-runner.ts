@@ -18,7 +18,7 @@ import type {
   Origin,
 } from '@tribune/protocol';
 import { tenancyOf } from '@tribune/state-store';
-import { inPartition, type StoredName } from '@tribune/tenancy';
+import { inPartition, NO_NAME, type StoredName } from '@tribune/tenancy';
 import { AliasWatcher } from './checks/alias/alias-watcher';
 import { CheckRunners } from './checks/check-runners';
 import type { AddressGuard } from './checks/probe';
@@ -295,7 +295,7 @@ export class HealthRunner implements AgentApi, Startable {
   }
 
   nodeMaintenance(enable: boolean, reason: string, by: AskedBy = {}): Promise<AgentOutcome> {
-    return this.maintained('', enable, by, (token) => this.maintenance.node(enable, { reason, token }));
+    return this.maintained(NO_NAME, enable, by, (token) => this.maintenance.node(enable, { reason, token }));
   }
 
   serviceMaintenance(serviceId: StoredName, enable: boolean, reason: string, by: AskedBy = {}): Promise<AgentOutcome> {

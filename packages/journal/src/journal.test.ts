@@ -27,7 +27,7 @@ class World {
   others: readonly OtherServer[] = [];
 
   purges: readonly Purge[] = [];
-  hasTenants = false;
+  isShared = false;
   mayCompress = true;
 
   constructor(
@@ -52,7 +52,7 @@ class World {
         metrics: new Metrics(),
         others: () => this.others,
         purges: () => this.purges,
-        tenancy: this,
+        isShared: () => this.isShared,
         mayCompress: () => this.mayCompress,
       },
     );
@@ -492,7 +492,7 @@ describe('a full journal with tenants', () => {
 
   async function flooded(write: (world: World, at: number) => void): Promise<World> {
     const world = await World.start({ bytesMax: BYTES_MAX });
-    world.hasTenants = true;
+    world.isShared = true;
     for (const value of ['good', 'bad']) world.set(config.subject.name, value);
     for (let at = 0; at < 90; at++) {
       write(world, at);

@@ -1,7 +1,7 @@
 import { AccessError, type Authorizer, type LocalAccessControl } from '@tribune/acl';
 import { messageOf, type Clock, type Logger, type Metrics, type Startable } from '@tribune/platform';
 import { permissionDenied, unavailable, type JournalApi, type JournalPage, type JournalQuery } from '@tribune/protocol';
-import { DEFAULT_TENANT, localName, qualify, type Tenancy } from '@tribune/tenancy';
+import { DEFAULT_TENANT, localName, qualify } from '@tribune/tenancy';
 import type { Database } from './database/database';
 import { journalMetrics } from './metrics';
 import { assertJournalOptions, type JournalOptions } from './options';
@@ -27,8 +27,8 @@ export interface JournalCollaborators {
   readonly purges?: () => readonly Purge[];
   /** @default every tenant has all changes with its name */
   readonly tenantHistory?: HistoryOf;
-  /** Whether namespaces share the journal's size. @default no */
-  readonly tenancy?: Tenancy;
+  /** Whether several tenants exist, which then share the journal's size. @default no */
+  readonly isShared?: () => boolean;
   /** Whether large values may be compressed, which older releases cannot read. @default no */
   readonly mayCompress?: () => boolean;
   /** What resolves the tokens of readers. */
@@ -138,7 +138,7 @@ export class Journal implements JournalApi, Startable {
 
   private async open(isDamaged: boolean): Promise<Parts> {
     const { clock, logger, open, others = () => [], serverToken: token = () => '' } = this.collaborators;
-    const { tenancy = { hasTenants: false }, mayCompress = () => false } = this.collaborators;
+    const { isShared = () => false, mayCompress = () => false } = this.collaborators;
     const metrics = journalMetrics(this.collaborators.metrics);
     const store = new Store(await open(isDamaged));
     await store.open();
@@ -160,7 +160,7 @@ export class Journal implements JournalApi, Startable {
         clock,
         logger,
         metrics,
-        tenancy,
+        isShared,
       }),
       filler: new GapFiller(store, { clock, logger, others, token, mayCompress }),
     };

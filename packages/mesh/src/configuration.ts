@@ -18,6 +18,7 @@ import {
 } from '@tribune/model';
 import {
   entryWatch,
+  hasOtherTenants,
   hasTenants,
   latestEntryIndex,
   partitionOf,
@@ -65,6 +66,10 @@ export class Configuration {
       const names = new Set([DEFAULT_NAME, ...this.rows(PARTITION).map(({ name }) => name)]);
       return [...names].filter((name) => name !== this.partition);
     });
+  }
+
+  get hasOtherTenants(): boolean {
+    return this.once('has other tenants', () => hasOtherTenants({ ofKind: (kind) => this.rows(kind) }));
   }
 
   /** Whether a stored name belongs to the partition of the proxies. */

@@ -11,7 +11,7 @@ import {
 } from '@tribune/config-entry';
 import { intentionRecord } from '@tribune/http-api';
 import { namedPort, partitionOfName, partitionWildcard, wildcardsOf } from '@tribune/model';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { Configuration } from './configuration';
 import type { Surroundings } from './surroundings';
 
@@ -36,7 +36,7 @@ export function intentionsFor(
 const denialOf = (partition: string): Intention => ({
   ...intentionRecord.zero,
   SourceName: partitionWildcard(partition),
-  DestinationName: '',
+  DestinationName: NO_NAME,
   Action: 'deny',
 });
 

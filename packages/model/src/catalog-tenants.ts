@@ -1,7 +1,8 @@
 import {
   DEFAULT_NAME,
-  inPartition,
   isQualified,
+  NO_NAME,
+  partitionScope,
   qualify,
   qualifyLike,
   tenant,
@@ -11,7 +12,7 @@ import {
   type StoredName,
   type Tenant,
 } from '@tribune/tenancy';
-import type { HealthCheck, JsonObject, JsonValue, ServiceInstance } from './catalog';
+import type { HealthCheck, JsonObject, JsonValue, Node, ServiceInstance } from './catalog';
 import type { CheckDefinition, ServiceDefinition } from './service-definition';
 
 /*
@@ -24,10 +25,10 @@ type InstanceNames = Pick<ServiceInstance, 'id' | 'service'>;
 type CheckNames = Pick<HealthCheck, 'node' | 'checkId' | 'serviceId' | 'serviceName'>;
 
 /** An empty name means that there is none, in every tenant. */
-const nameIn = (of: Tenant, name: string): StoredName => name && qualify(of, name);
-const nodeIn = ({ partition }: Tenant, name: string): StoredName => name && inPartition(partition, name);
+const nameIn = (of: Tenant, name: string): StoredName => (name === '' ? NO_NAME : qualify(of, name));
+const nodeNameIn = (of: Tenant, name: string): StoredName => nameIn(partitionScope(of), name);
 const nameLike = (other: StoredName, name: JsonValue | undefined): StoredName =>
-  typeof name === 'string' && name !== '' ? qualifyLike(other, name) : '';
+  typeof name === 'string' && name !== '' ? qualifyLike(other, name) : NO_NAME;
 
 /** Returns the stored name of the service that a proxy stands for, or '' if it names none. */
 export const proxyDestination = ({ service, proxy }: Proxied): StoredName =>
@@ -56,6 +57,14 @@ export function dnsTenantLabels(name: StoredName): readonly string[] {
   ];
 }
 
+export const nodeIn = <Given extends { readonly node: string }>(
+  of: Tenant,
+  given: Given,
+): Given & Pick<Node, 'node'> => ({
+  ...given,
+  node: nodeNameIn(of, given.node),
+});
+
 export const instanceIn = <Instance extends Local<InstanceNames>>(
   of: Tenant,
   instance: Instance,
@@ -67,7 +76,7 @@ export const instanceIn = <Instance extends Local<InstanceNames>>(
 
 export const checkIn = <Check extends Local<CheckNames>>(of: Tenant, check: Check): Check & CheckNames => ({
   ...check,
-  node: nodeIn(of, check.node),
+  node: nodeNameIn(of, check.node),
   checkId: check.serviceId === '' ? unscoped(check.checkId) : nameIn(of, check.checkId),
   serviceId: nameIn(of, check.serviceId),
   serviceName: nameIn(of, check.serviceName),
@@ -93,7 +102,7 @@ const withNamesIn = (of: Tenant, check: Local<CheckDefinition>, checkId: StoredN
   ...check,
   checkId,
   serviceId: nameIn(of, check.serviceId),
-  aliasNode: nodeIn(of, check.aliasNode),
+  aliasNode: nodeNameIn(of, check.aliasNode),
   aliasService: nameIn(of, check.aliasService),
 });
 

@@ -3,6 +3,7 @@ import {
   DEFAULT_NAME,
   isQualified,
   localName,
+  NO_NAME,
   qualify,
   tenant,
   tenantNameProblem,
@@ -77,7 +78,7 @@ export function identifiedName({ partition, namespace, name }: SpiffeId): Stored
 /** The stored name of the service that an identity names; '' for the identity of something else. Undefined if the text is no identity of the mesh. */
 export function identifiedService(uri: string): StoredName | undefined {
   const identity = readIdentity(uri);
-  return identity?.kind === 'service' ? identifiedName(identity) : identity && '';
+  return identity?.kind === 'service' ? identifiedName(identity) : identity && NO_NAME;
 }
 
 const withoutUndefined = (groups: Readonly<Record<string, string | undefined>>): Partial<SpiffeId> =>

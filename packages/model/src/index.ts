@@ -183,7 +183,7 @@ export {
   type GateChoice,
   type GateChoices,
 } from './feature-gates';
-export { indexedCheck, indexedNode, indexedService, localInstance } from './indexed-records';
+export { indexedCheck, indexedNode, indexedService, localInstance, type RecordIndexes } from './indexed-records';
 export { type KvEntry } from './kv';
 export { type Session } from './session';
 export { segmentAddressTag, segmentsOf } from './segment';
@@ -225,6 +225,7 @@ export {
   dnsTenantLabels,
   instanceIn,
   markedNameOf,
+  nodeIn,
   proxyDestination,
   proxyDestinationId,
   recordsOf,

@@ -1,3 +1,4 @@
+import { NO_NAME } from '@tribune/tenancy';
 import type { HealthCheck, Node, ServiceInstance, Unindexed } from './catalog';
 
 /**
@@ -55,7 +56,7 @@ export function indexedService(
 
 /** An instance of the local agent, which needs no node and no indexes. */
 export function localInstance(from: Omit<Unindexed<ServiceInstance>, 'node'>): Omit<ServiceInstance, 'node'> {
-  const { node: _node, ...instance } = indexedService({ ...from, node: '' }, { createIndex: 0, modifyIndex: 0 });
+  const { node: _node, ...instance } = indexedService({ ...from, node: NO_NAME }, { createIndex: 0, modifyIndex: 0 });
   return instance;
 }
 

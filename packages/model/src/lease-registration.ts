@@ -1,5 +1,5 @@
-import { inDefaultTenant, type Local, type Tenant } from '@tribune/tenancy';
-import { instanceIn } from './catalog-tenants';
+import { DEFAULT_TENANT, type Local, type Tenant } from '@tribune/tenancy';
+import { checkDefinitionIn, instanceIn } from './catalog-tenants';
 import type { InstanceDraft } from './definitions/instance-rules';
 import type { CheckDefinition } from './service-definition';
 
@@ -22,6 +22,7 @@ export interface LeaseRegistration {
 
 /** The IDs of its checks are only suffixes of that of the instance, so they get no tenant. */
 export const leaseRegistrationIn = (of: Tenant, given: Local<LeaseRegistration>): LeaseRegistration => ({
-  ...inDefaultTenant<LeaseRegistration>(given),
+  ...given,
+  checks: given.checks.map((check) => checkDefinitionIn(DEFAULT_TENANT, check)),
   service: instanceIn(of, given.service),
 });

@@ -1,4 +1,4 @@
-import { localName, lowerCased, qualifyLike, unscoped, type StoredName } from '@tribune/tenancy';
+import { localName, lowerCased, NO_NAME, qualifyLike, unscoped, type StoredName } from '@tribune/tenancy';
 import {
   derivedCheckId,
   isMaintenance,
@@ -103,8 +103,8 @@ export function overridingCheckOf(
   const local = localName(checkId);
   if (!local.startsWith('_')) return undefined;
   const id = checkId.toLowerCase();
-  if (id === NODE_MAINTENANCE_CHECK_ID) return { field: 'maintenance', serviceId: '' };
-  if (id === NODE_DRAIN) return { field: 'drain', serviceId: '' };
+  if (id === NODE_MAINTENANCE_CHECK_ID) return { field: 'maintenance', serviceId: NO_NAME };
+  if (id === NODE_DRAIN) return { field: 'drain', serviceId: NO_NAME };
   const hasPrefix = (prefix: string): boolean => localName(id).startsWith(prefix);
   const behind = (prefix: string): StoredName => qualifyLike(checkId, local.slice(prefix.length));
   if (hasPrefix(SERVICE_MAINTENANCE_CHECK_PREFIX))

@@ -36,6 +36,7 @@ export {
   MESSAGE_BYTES_MAX,
   originProblem,
   ownChange,
+  senderNode,
   readMessage,
   type Origin,
   type ReadMessage,

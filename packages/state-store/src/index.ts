@@ -77,7 +77,7 @@ export { kvGet, kvKeys, kvList, prefixWatch } from './queries/kv';
 export { coversKey, plainPrefixes, spansNamespaces } from './tables/key-prefix';
 export { isRowIn, tenantOfRow, type TableRow } from './tenancy/row-tenant';
 export { resumptionStart, tenantHistory, type TenantHistory } from './tenancy/history-start';
-export { isNameIn } from './tenancy/stored-names';
+export { isNameIn, ownerOfRow } from './tenancy/stored-names';
 export { allTenants, inTenant } from './tenancy/tenant-tables';
 export {
   listInstances,
@@ -143,6 +143,7 @@ export {
 } from './view/row-watches';
 export {
   gossipPartitions,
+  hasOtherTenants,
   hasTenants,
   tenancyOf,
   isTenancySwitch,

@@ -17,11 +17,8 @@ export interface Tenancy {
 
 declare const STORED: unique symbol;
 
-/** The compiler tells such a string from others. At run time there is no difference. */
-export type Stored = string & { readonly [STORED]: true };
-
-/** A name together with its tenant. Only the functions of this file produce one, except for '', which stands for no name. */
-export type StoredName = Stored | '';
+/** A name together with its tenant. Only the functions of this file produce one. At run time it is a plain string. */
+export type StoredName = string & { readonly [STORED]: true };
 
 /** Any string that is not known to be a {@link StoredName}, so that qualifying a name twice does not compile. */
 export type LocalName = string & { readonly [STORED]?: never };
@@ -86,12 +83,15 @@ export const qualifyLike = (other: StoredName, name: LocalName): StoredName =>
   (other.slice(0, localStart(other)) + name) as StoredName;
 
 /** Returns the stored name of an object that no tenant's name qualifies, such as a CA root, a token's hash or a node's own check. */
-export const unscoped = (name: LocalName): StoredName => name as StoredName;
+export const unscoped = (name: LocalName): StoredName => qualify(DEFAULT_TENANT, name);
 
-/** Returns a client's record as the default tenant stores it, which is unchanged. All names are there while tenants are off. */
-export const inDefaultTenant = <T>(given: NoInfer<Local<T>>): T => given as T;
+/** Qualifies a name from a place that has only the default tenant, such as a cluster of Consul's community edition. */
+export const inDefaultTenant = (name: LocalName): StoredName => qualify(DEFAULT_TENANT, name);
 
-/** Returns a name that was a {@link StoredName} when Tribune encoded it. The linter allows this only in decoders. */
+/** The empty name of the default tenant. It stands for no name, and as a prefix for all keys of that tenant. */
+export const NO_NAME = inDefaultTenant('');
+
+/** Returns a name that was a {@link StoredName} when Tribune encoded it. The linter allows this only in decoders and fixtures. */
 export const decodedName = (name: string): StoredName => name as StoredName;
 
 /** The same for all names in a record. */

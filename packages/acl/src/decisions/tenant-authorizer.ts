@@ -5,6 +5,7 @@ import {
   DEFAULT_TENANT,
   isQualified,
   localName,
+  NO_NAME,
   tenantOf,
   type StoredName,
   type Tenant,
@@ -58,7 +59,7 @@ export class TenantAuthorizer implements Authorizer {
     return this.knownId;
   }
 
-  allows(resource: Resource, permission: Permission, name: StoredName = ''): boolean {
+  allows(resource: Resource, permission: Permission, name: StoredName = NO_NAME): boolean {
     if (!hasTenant(resource, name)) return this.inDefault.allows(resource, permission, name);
     return this.deciding(resource, permission, name).allows(resource, permission, localName(name));
   }

@@ -2,6 +2,7 @@ import type { HealthCheck, ServiceInstance, Session } from '@tribune/model';
 import {
   DEFAULT_TENANT,
   localName,
+  NO_NAME,
   qualify,
   qualifyLike,
   unscoped,
@@ -11,7 +12,7 @@ import {
 import type { Authorizer, Permission, Requirement, Resource } from '../authorizer';
 
 /** Builds a requirement from its parts. Other packages need this only to evaluate one that a user has spelled out. */
-export const requirementOf = (resource: Resource, permission: Permission, name: StoredName = ''): Requirement =>
+export const requirementOf = (resource: Resource, permission: Permission, name: StoredName = NO_NAME): Requirement =>
   ({ resource, permission, name }) as Requirement;
 
 /** What guards each kind of object. A function takes the row, or the stored name where a request needs no row. */

@@ -28,6 +28,7 @@ const token = (digit, policies, owner = DEFAULT_TENANT, more = {}) =>
   });
 const namespace = (of, value) => ({ kind: NAMESPACE, name: namespaceEntryName(of), value: JSON.stringify(value) });
 const SWITCH = { ...TENANCY, value: '{}' };
+const TEAM = namespace(team, {});
 const WRITE_ALL = 'key_prefix "" { policy = "write" }';
 
 /** Token 1 manages the namespace `team` with policy 9. */
@@ -54,6 +55,8 @@ test('the switch ends all grants, and old policies stay in the default tenant', 
   const before = grant(2);
   expect(() => grant(1)).toThrow('ACL not found');
   set(SWITCH);
+  expect(() => grant(1)).toThrow('ACL not found');
+  set(TEAM);
   expect([before.isCurrent, before.tenant, grant(2).tenant, grant(1).tenant]).toEqual([
     false,
     DEFAULT_TENANT,
@@ -73,6 +76,7 @@ test('links to other tenants and node identities give a token of a namespace not
   };
   const { authorizer } = scene(
     SWITCH,
+    TEAM,
     policy(id(8), WRITE_ALL),
     token(2, [id(8), MANAGEMENT_POLICY.ID], team, more),
   ).grant(2);
@@ -88,7 +92,7 @@ test('links to other tenants and node identities give a token of a namespace not
 });
 
 test('a change of the defaults of a namespace reaches its tokens at once, and its terms', () => {
-  const { set, grant } = scene(SWITCH, policy(id(8), `namespace "other" { ${WRITE_ALL} }`, { HasBlocks: true }));
+  const { set, grant } = scene(SWITCH, TEAM, policy(id(8), `namespace "other" { ${WRITE_ALL} }`, { HasBlocks: true }));
   const before = grant();
   set(namespace(team, { ACLs: { PolicyDefaults: [id(8)] } }));
   const decoded = decodeTerms(grant().terms!()!);
@@ -101,6 +105,7 @@ test('earlier agents find policies only in terms that they read correctly', () =
   const blocks = policy(id(7), 'namespace "default" { key "a" { policy = "deny" } }', { HasBlocks: true });
   const { grant } = scene(
     SWITCH,
+    TEAM,
     policy(id(8), WRITE_ALL),
     blocks,
     token(2, [id(8)]),
@@ -118,6 +123,7 @@ test('earlier agents find policies only in terms that they read correctly', () =
 describe("commands of a namespace's administrator", () => {
   const { vet, grant, tables } = scene(
     SWITCH,
+    TEAM,
     policy(id(8), WRITE_ALL),
     token(2, []),
     namespace(team, { Quota: { Keys: 5 } }),

@@ -1,6 +1,6 @@
 import type { JsonObject } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
-import { qualify, tenant, type StoredName } from '@tribune/tenancy';
+import { NO_NAME, qualify, tenant, type StoredName } from '@tribune/tenancy';
 import { ACL_KINDS } from '../kinds';
 import type { Owned, TemplateVariables, Token } from './objects';
 import { ownerOf } from './ownership';
@@ -55,7 +55,7 @@ export const methodOfRule = (rule: BindingRule): StoredName => qualify(ownerOf(r
 
 /** Returns the qualified name of the method that created a token, or '' if none did. */
 export const methodOfToken = ({ AuthMethod, AuthMethodNamespace, Partition, Namespace }: Partial<Token>): StoredName =>
-  AuthMethod ? qualify(tenant(Partition, AuthMethodNamespace || Namespace), AuthMethod) : '';
+  AuthMethod ? qualify(tenant(Partition, AuthMethodNamespace || Namespace), AuthMethod) : NO_NAME;
 
 /**
  * Whether a token or rule belongs to a method. Earlier versions can have stored methods that differ in case only: each keeps its

@@ -1,6 +1,6 @@
 import { timingSafeEqual } from 'node:crypto';
 import type { AgentTokens } from '@tribune/protocol';
-import { localName } from '@tribune/tenancy';
+import { localName, NO_NAME } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import type { AccessControl, Grant } from '../grant';
 
@@ -28,7 +28,7 @@ export function withRecoveryToken(access: AccessControl, tokens: AgentTokens, no
 
 /** This agent may be read and changed, and the names of all nodes may be read. */
 function recoveryAuthorizer(id: string, node: string): Authorizer {
-  const allows: Authorizer['allows'] = (resource, permission, name = '') =>
+  const allows: Authorizer['allows'] = (resource, permission, name = NO_NAME) =>
     resource === 'agent' ? localName(name) === localName(node) : resource === 'node' && permission === 'read';
   return {
     id,

@@ -1,7 +1,7 @@
 import { NAMESPACE, TENANCY } from '@tribune/model';
 import { BoundedMap } from '@tribune/platform';
-import { hasTenants, type Delta, type EntryRow, type ReadTables, type View } from '@tribune/state-store';
-import { DEFAULT_TENANT, isDefaultTenant, type Tenant } from '@tribune/tenancy';
+import { hasTenants, namespaceOf, type Delta, type EntryRow, type ReadTables, type View } from '@tribune/state-store';
+import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
 import { unknownToken } from '../access-error';
 import { UNLIMITED, type Authorizer } from '../authorizer';
 import type { AuthorizerOptions } from '../decisions/create-authorizer';
@@ -250,8 +250,8 @@ export class TokenResolver implements AccessControl {
     const hasMethodHere = token.Local || !this.options.isSecondary;
     if (this.nowMs() > expiresMs || (hasMethodHere && hasLostMethod(tables, token))) throw unknownToken();
     const tenant = ownerOf(token);
-    // A secondary datacenter without tenants can have copied the token from its primary.
-    if (!isDefaultTenant(tenant) && !hasTenants(tables)) throw unknownToken();
+    // A secondary datacenter can have copied the token from its primary without having its tenant.
+    if (!namespaceOf(tables, tenant)) throw unknownToken();
     const rules = this.rules.of(tables, token);
     const changedAt = Math.max(row.modifyIndex, rules.changedAt);
     const { AccessorID: accessor, SecretID: secret, Description: description, Local: isLocal } = token;

@@ -1,3 +1,4 @@
+import { NO_NAME } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import type { Grant } from '../grant';
 
@@ -7,7 +8,7 @@ export function grantOf(...permissions: readonly string[]): Grant {
   const authorizer: Authorizer = {
     id: permissions.join(),
     isUnlimited: false,
-    allows: (resource, permission, name = '') => has.has(`${resource}:${permission} ${name}`.trim()),
+    allows: (resource, permission, name = NO_NAME) => has.has(`${resource}:${permission} ${name}`.trim()),
     allowsAll: () => false,
     allowsAny: (resource, permission) => permissions.some((each) => each.startsWith(`${resource}:${permission}`)),
     allowsKeyTree: (prefix) => has.has(`key-tree:write ${prefix}`),

@@ -1,6 +1,6 @@
-import type { JournalApi, Topic } from '@tribune/protocol';
+import { ownChange, type JournalApi, type Topic } from '@tribune/protocol';
 import { kvGet, type Command, type ReadTables } from '@tribune/state-store';
-import { qualify, type Tenant } from '@tribune/tenancy';
+import { inDefaultTenant, qualify, type Tenant } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import { may, toRead } from '../enforcement/requirement';
 
@@ -16,7 +16,9 @@ export function refusedNames(
     tables.kv.get(stored),
     // @ts-expect-error A table refuses a local name.
     tables.kv.get(local),
-    // @ts-expect-error So does a query.
+    // @ts-expect-error The empty string is a local name, too.
+    tables.kv.get(''),
+    // @ts-expect-error A query refuses it.
     kvGet(tables, local),
 
     { type: 'deregister', node: stored } satisfies Command,
@@ -41,5 +43,9 @@ export function refusedNames(
 
     // @ts-expect-error A name cannot be qualified twice.
     qualify(tenant, stored),
+    // @ts-expect-error Neither can it move to the default tenant.
+    inDefaultTenant(stored),
+    // @ts-expect-error The origin of a change has a local name.
+    ownChange(stored),
   ];
 }

@@ -3,7 +3,7 @@ import { serviceDefinitionFromJson } from '@tribune/model';
 import { CONSUL_VERSION, joinHostPort, silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { connectState, ownChange, type LocalNode } from '@tribune/protocol';
 import { encodeCommand, type Command } from '@tribune/state-store';
-import { inDefaultTenant } from '@tribune/tenancy';
+import { decodedNames } from '@tribune/tenancy';
 import { inParallel } from './api';
 import { clientSecurity } from './client-security';
 import { zoneHost } from './gossip/pool-members';
@@ -63,7 +63,7 @@ function tokens(plan: Plan): readonly Command[] {
 
 function registrations(plan: Plan, member: number): readonly Command[] {
   const node = localNodeOf(plan, member);
-  return inDefaultTenant(
+  return decodedNames(
     Array.from({ length: plan.instancesPerAgent }, (_, place) => {
       const { service } = serviceDefinitionFromJson(instanceOf(plan, member, place)).definition;
       const check = {

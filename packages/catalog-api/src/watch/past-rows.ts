@@ -1,6 +1,6 @@
 import type { CheckServiceNode, HealthCheck, Node, ServiceInstance } from '@tribune/model';
 import { rowAfter, rowBefore, type Delta, type ReadTables } from '@tribune/state-store';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { RevisionChanges } from './recent-changes';
 
 type RowsOfNode<Row> = Map<string, Row | undefined>;
@@ -54,7 +54,7 @@ export class PastRows {
     const key = idOf(service.node);
     const node = this.nodes.has(key) ? this.nodes.get(key) : this.tables.nodes.get(service.node);
     if (!node) return undefined;
-    const ofNode = this.checksOf(service.node, '');
+    const ofNode = this.checksOf(service.node, NO_NAME);
     const own = this.checksOf(service.node, service.id);
     return { node, service, checks: ofNode.length === 0 ? own : [...ofNode, ...own] };
   }

@@ -1,3 +1,4 @@
+import { NO_NAME } from '@tribune/tenancy';
 import type { Entries } from '../entries';
 import { serviceRouter, type Route, type ServiceRouter } from '../kinds/service-router';
 
@@ -18,7 +19,7 @@ export const throughOwnRouters = (router: ServiceRouter, entries: Entries): Serv
 });
 
 function throughRouter(route: Route, entries: Entries): readonly Route[] {
-  const own = entries.get(serviceRouter, route.Destination?.Service ?? '')?.Routes ?? [];
+  const own = entries.get(serviceRouter, route.Destination?.Service ?? NO_NAME)?.Routes ?? [];
   if (own.length === 0 || own.length > ROUTES_MAX) return [route];
   const both = own.flatMap(({ Match, Destination }) => {
     const http = matchOfBoth(route.Match?.HTTP ?? null, Match?.HTTP ?? null);

@@ -1,6 +1,6 @@
 import { MapReading } from '@tribune/http-api';
 import { chainNodeName, movedTo, partitionOfName } from '@tribune/model';
-import { isSameTenant, tenantOf, type StoredName } from '@tribune/tenancy';
+import { isSameTenant, NO_NAME, tenantOf, type StoredName } from '@tribune/tenancy';
 import { isHashBased } from '../kinds/load-balancer';
 import { protocolOf } from '../gateway-services';
 import { isHttpLike } from '../settings/protocol';
@@ -146,7 +146,7 @@ class Compilation {
     this.isRouted = true;
     this.checkProtocol(service);
     const routes = [...(router.Routes ?? []), routeToAll(service)].map((definition) => {
-      const { Service, ServiceSubset } = definition.Destination ?? { Service: '', ServiceSubset: '' };
+      const { Service, ServiceSubset } = definition.Destination ?? { Service: NO_NAME, ServiceSubset: '' };
       return { definition, next: keyOf(this.next(Service || service, ServiceSubset)) };
     });
     return this.record({ type: 'router', name: chainNodeName(service), routes });
@@ -252,7 +252,9 @@ class Compilation {
       const other = this.rewritten(target, Service, ServiceSubset, Datacenter, Peer);
       if (other.id !== target.id) return other;
     }
-    return target.subset === '' && DefaultSubset !== '' ? this.rewritten(target, '', DefaultSubset, '', '') : target;
+    return target.subset === '' && DefaultSubset !== ''
+      ? this.rewritten(target, NO_NAME, DefaultSubset, '', '')
+      : target;
   }
 
   /** The target with the parts that are given. A subset belongs to its service. */

@@ -14,7 +14,7 @@ import {
   type ValueOf,
 } from '@tribune/http-api';
 import { partitionOfName } from '@tribune/model';
-import { DEFAULT_NAME, type StoredName } from '@tribune/tenancy';
+import { DEFAULT_NAME, NO_NAME, type StoredName } from '@tribune/tenancy';
 import { firstProblem, head, listOf, meta, metaProblems, nameText, type FilterProblem, type Kind } from '../kind';
 import { loadBalancerProblem } from './load-balancer';
 
@@ -118,7 +118,7 @@ export const serviceResolver: Kind<ServiceResolver> = {
   relatedGroups: ({ Redirect, Failover }) =>
     [Redirect, ...Object.values(Failover ?? {})].map((one) => one?.SamenessGroup ?? ''),
   relatedServices: ({ Name, Redirect, Failover }) =>
-    [Redirect?.Service ?? '', ...Object.values(Failover ?? {}).flatMap(failoverServices)].filter(
+    [Redirect?.Service ?? NO_NAME, ...Object.values(Failover ?? {}).flatMap(failoverServices)].filter(
       (service) => service !== '' && service !== Name,
     ),
 };
@@ -201,7 +201,7 @@ function placeProblem(entry: ServiceResolver, one: Failover, hasTenants: boolean
   const problem =
     editionProblem({ Namespace, SamenessGroup }, hasTenants) ??
     groupProblem(SamenessGroup, { ServiceSubset, Datacenters: Datacenters?.length, Targets: Targets?.length }) ??
-    federationProblem(entry, '', Boolean(Datacenters?.length));
+    federationProblem(entry, NO_NAME, Boolean(Datacenters?.length));
   return problem && `: ${problem}`;
 }
 

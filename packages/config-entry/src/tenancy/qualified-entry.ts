@@ -5,6 +5,7 @@ import {
   decodedName,
   DEFAULT_NAME,
   localName,
+  NO_NAME,
   qualify,
   tenant,
   tenantNameProblem,
@@ -58,7 +59,7 @@ export function placedEntry<E extends Entry>(kind: Kind<E>, entry: E, request: T
     problem ??= referenceProblem(one, rule, own);
     return part;
   });
-  return problem ?? qualifiedEntry(kind, entry, entry.Name === '' ? '' : storedEntryName(kind, own, entry.Name));
+  return problem ?? qualifiedEntry(kind, entry, entry.Name === '' ? NO_NAME : storedEntryName(kind, own, entry.Name));
 }
 
 function referenceProblem(one: Fields, rule: ReferenceRule, own: Tenant): string | undefined {

@@ -1,7 +1,9 @@
 import {
   checkDefinitionFromJson,
+  checkDefinitionIn,
   checkOfFile,
   serviceDefinitionFromJson,
+  serviceDefinitionIn,
   serviceOfFile,
   type CheckDefinition,
   type DecodedDefinition,
@@ -9,7 +11,7 @@ import {
   type ServiceDefinition,
 } from '@tribune/model';
 import type { PlainObject } from '@tribune/platform';
-import { inDefaultTenant, type Local } from '@tribune/tenancy';
+import { DEFAULT_TENANT, type Local, type Tenant } from '@tribune/tenancy';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { ENTERPRISE } from '../schema/unsupported-fields';
 import type { Report } from './addresses';
@@ -20,15 +22,20 @@ export interface Definitions {
   readonly checks: readonly CheckDefinition[];
 }
 
+const inDefault = <Given, Stored>(
+  decoded: DecodedDefinition<Given>,
+  qualified: (of: Tenant, definition: Given) => Stored,
+): DecodedDefinition<Stored> => ({ ...decoded, definition: qualified(DEFAULT_TENANT, decoded.definition) });
+
 /**
  * Reads `service`, `services`, `check` and `checks`; a problem is reported as `services[0].checks[1].interval`. With the agent's `partition`,
  * the names are the stored ones.
  */
 export function readDefinitions(given: DecodedAgent, report: Report, partition?: string): Definitions {
   const service = (value: PlainObject): DecodedDefinition<ServiceDefinition> =>
-    partition ? serviceOfFile(readService(value), partition) : inDefaultTenant(readService(value));
+    partition ? serviceOfFile(readService(value), partition) : inDefault(readService(value), serviceDefinitionIn);
   const check = (value: PlainObject): DecodedDefinition<CheckDefinition> =>
-    partition ? checkOfFile(readCheck(value), partition) : inDefaultTenant(readCheck(value));
+    partition ? checkOfFile(readCheck(value), partition) : inDefault(readCheck(value), checkDefinitionIn);
   const services = [
     ...readAll('service', given.service, service, report),
     ...readAll('services', given.services, service, report),

@@ -64,7 +64,7 @@ function changeOf(operation: string, mutation: Mutation, entries: StoredEntries)
     return id === '' ? deleteIntention(previous, inDefaultTenant(Source.Name)) : deleteIntentionById(all, id);
   }
   const owner = all.find(({ Sources }) => id !== '' && Sources?.some(({ LegacyID }) => LegacyID === id));
-  const given = decodeIntention({
+  const decoded = decodeIntention({
     SourceName: value?.Name,
     DestinationName: owner?.Name ?? Destination.Name,
     Action: value?.Action,
@@ -73,11 +73,16 @@ function changeOf(operation: string, mutation: Mutation, entries: StoredEntries)
     Description: value?.Description,
     Meta: value?.LegacyMeta,
   });
-  if (typeof given === 'string') throw new ArchiveError(`Intention: ${given}`);
-  if (operation === 'upsert') return putIntention(previous, inDefaultTenant(given));
-  if (operation === 'update')
-    return updateIntention(all, inDefaultTenant(given), { id, time: value?.LegacyUpdateTime ?? '' });
-  return createIntention(previous, inDefaultTenant(given), {
+  if (typeof decoded === 'string') throw new ArchiveError(`Intention: ${decoded}`);
+  const { SourceName, DestinationName } = decoded;
+  const given = {
+    ...decoded,
+    SourceName: inDefaultTenant(SourceName),
+    DestinationName: inDefaultTenant(DestinationName),
+  };
+  if (operation === 'upsert') return putIntention(previous, given);
+  if (operation === 'update') return updateIntention(all, given, { id, time: value?.LegacyUpdateTime ?? '' });
+  return createIntention(previous, given, {
     id: value?.LegacyID ?? '',
     time: value?.LegacyCreateTime ?? '',
   });

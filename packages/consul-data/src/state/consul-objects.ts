@@ -73,14 +73,13 @@ export function sessionOf(value: PackedValue): Session {
     lockDelayNs: indexOf(members, 'LockDelay'),
     nodeChecks: given.nodeChecks ?? olderChecks,
   };
-  return isOfEnterprise(members) || !isDefaultTenant(tenantIn(members))
-    ? sessionIn(tenantIn(members), session)
-    : inDefaultTenant(session);
+  return sessionIn(tenantIn(members), session, isOfEnterprise(members) || !isDefaultTenant(tenantIn(members)));
 }
 
-function sessionIn(own: Tenant, session: Local<Session>): Session {
+/** The community edition stores the namespace of a service check, but ignores it. */
+function sessionIn(own: Tenant, session: Local<Session>, readsNamespaces: boolean): Session {
   const serviceChecks = session.serviceChecks?.map(({ id, namespace }) => ({
-    id: qualify(tenant(own.partition, namespace || own.namespace), id),
+    id: qualify(tenant(own.partition, (readsNamespaces && namespace) || own.namespace), id),
     namespace,
   }));
   return {

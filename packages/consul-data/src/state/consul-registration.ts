@@ -5,6 +5,7 @@ import {
   indexedNode,
   indexedService,
   instanceIn,
+  nodeIn,
   type HealthCheck,
   type InstanceDraft,
 } from '@tribune/model';
@@ -19,7 +20,7 @@ import {
   type Unindexed,
 } from '@tribune/state-store';
 import type { PackedValue } from '@tribune/platform/msgpack';
-import { inDefaultTenant, inPartition } from '@tribune/tenancy';
+import { DEFAULT_TENANT, inPartition, type Local } from '@tribune/tenancy';
 import { membersOf, objectOf, readAs } from './consul-json';
 import { tenantIn } from './consul-tenants';
 
@@ -39,12 +40,11 @@ function keptIn(value: ParsedObject): Kept {
 const isFromPeer = ({ request, checks }: Kept): boolean =>
   [request, request.service, ...checks].some((record) => Boolean(record?.peerName));
 
-const healthCheckOf = (given: GivenCheck, node: string): Unindexed<HealthCheck> =>
-  inDefaultTenant({
-    ...checkOf(given, node),
-    // Where requests leave out the type, it is derived; here it is what Consul shows.
-    type: given.type,
-  });
+const healthCheckOf = (given: GivenCheck, node: string): Local<Unindexed<HealthCheck>> => ({
+  ...checkOf(given, node),
+  // Where requests leave out the type, it is derived; here it is what Consul shows.
+  type: given.type,
+});
 
 /**
  * The rows of a registration in a snapshot: a node is written first, then again with each of its services and checks. Undefined
@@ -90,10 +90,10 @@ export function registrationCommand(value: ParsedObject): RegisterCommand | unde
   const { request, checks } = kept;
   return {
     type: 'register',
-    node: inDefaultTenant(nodeOf(request, '')),
+    node: nodeIn(DEFAULT_TENANT, nodeOf(request, '')),
     skipNodeUpdate: request.skipNodeUpdate,
-    ...(request.service && { service: inDefaultTenant<InstanceDraft>(instanceOf(request.service)) }),
-    checks: checks.map((check) => healthCheckOf(check, request.node)),
+    ...(request.service && { service: instanceIn(DEFAULT_TENANT, instanceOf(request.service)) }),
+    checks: checks.map((check) => checkIn(DEFAULT_TENANT, healthCheckOf(check, request.node))),
   };
 }
 
@@ -102,6 +102,6 @@ export function importedInstance(
   value: ParsedObject,
 ): { readonly peer: string; readonly instance: InstanceDraft } | undefined {
   const { peerName, service } = keptIn(value).request;
-  const instance = service && inDefaultTenant<InstanceDraft>(instanceOf(service));
+  const instance = service && instanceIn(DEFAULT_TENANT, instanceOf(service));
   return instance ? { peer: service.peerName || peerName, instance } : undefined;
 }

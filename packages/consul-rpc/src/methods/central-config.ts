@@ -10,7 +10,7 @@ import {
 import { type Read, sealed } from '@tribune/consul-data/forms';
 import { upstreamService, type JsonObject } from '@tribune/model';
 import { latestEntryIndex, type Indexed, type ReadTables } from '@tribune/state-store';
-import { inDefaultTenant, isQualified } from '@tribune/tenancy';
+import { inDefaultTenant, isQualified, NO_NAME } from '@tribune/tenancy';
 import { serviceConfigRequest, serviceConfigResponse } from '../structures/mesh';
 import { method, type Methods } from './method';
 
@@ -20,7 +20,7 @@ type Json = Readonly<Record<string, unknown>>;
 const WATCHES = KIND_NAMES.map((kind) => `entries/${kind}`);
 
 const isInDefault = (upstream: NonNullable<Proxy['Upstreams']>[number]): boolean =>
-  !isQualified(upstreamService('', upstream as JsonObject));
+  !isQualified(upstreamService(NO_NAME, upstream as JsonObject));
 
 /** What configuration entries say about a service and its upstreams, which the agent merges into the registration itself. */
 function centralConfig(tables: ReadTables, request: Request): Indexed<object> {

@@ -14,9 +14,8 @@ import { sleep, type Clock, type Random } from '@tribune/platform';
 import { RpcError, type StateApi } from '@tribune/protocol';
 import { LeaderHold, StateError, Writes } from '@tribune/replica';
 import {
-  hasTenants,
   inTenant,
-  tenantOfRow,
+  ownerOfRow,
   type Command,
   type EntryRow,
   type Indexed,
@@ -162,6 +161,5 @@ export class LocalState {
 
 /** Returns the entries of a kind that belong to the default tenant. */
 export function entriesOfKind(tables: ReadTables, kind: string): readonly EntryRow[] {
-  const rows = tables.entries.ofKind(kind);
-  return hasTenants(tables) ? rows.filter((row) => isDefaultTenant(tenantOfRow({ table: 'entries', row }))) : rows;
+  return tables.entries.ofKind(kind).filter((row) => isDefaultTenant(ownerOfRow(tables, { table: 'entries', row })));
 }

@@ -89,7 +89,7 @@ export const secondaryMethods = (authority: AuthorityApi): Methods => ({
     const entry = { kind: FEDERATION_STATE, name: unscoped(datacenter) };
     if (Op === 'delete') return state.write({ type: 'entry-delete', ...entry }, Token, agent);
     const given = decodeJson(encodeBody(MeshGateways), gateways, false) ?? [];
-    const value: FederationState = { datacenter, gateways: given.map(healthOf), updatedAt };
+    const value: FederationState = { datacenter, gateways: given.map((one) => healthOf(one)), updatedAt };
     return state.write({ type: 'entry-set', ...entry, value: JSON.stringify(value) }, Token, agent);
   }),
 });

@@ -17,9 +17,9 @@ import {
   type OperationName,
   type Type,
 } from '@tribune/http-api';
-import { aggregatedStatus, indexedCheck, indexedNode, type CheckServiceNode } from '@tribune/model';
+import { aggregatedStatus, checkIn, indexedCheck, indexedNode, nodeIn, type CheckServiceNode } from '@tribune/model';
 import { checkOf, healthOf, nodeOf } from '@tribune/state-store';
-import { inDefaultTenant } from '@tribune/tenancy';
+import { DEFAULT_TENANT } from '@tribune/tenancy';
 import { encodeBody } from '../http/request-body';
 import {
   checksInStateRequest,
@@ -80,7 +80,7 @@ function membersOf({ query, token }: Asked): Json {
 const rowsOf = <T>(type: Type<T>, given: unknown): readonly T[] =>
   decodeJson(encodeBody(given ?? []), list(type), false) ?? [];
 export const instancesOf = (given: unknown): readonly CheckServiceNode[] =>
-  rowsOf(importedHealthRecord, given).map(healthOf);
+  rowsOf(importedHealthRecord, given).map((one) => healthOf(one));
 
 const tagged = ({ name, query }: Asked): object => ({
   ServiceName: name,
@@ -116,7 +116,7 @@ const checks = (method: string, request: Form<unknown>, members: (name: string) 
     ({ HealthChecks }, { hasTenants }) =>
       encodeJson(
         rowsOf(txnCheck, HealthChecks).map((row) =>
-          checkRecord.print(indexedCheck(inDefaultTenant(checkOf(row, '')), row), hasTenants),
+          checkRecord.print(indexedCheck(checkIn(DEFAULT_TENANT, checkOf(row, '')), row), hasTenants),
         ),
       ),
   );
@@ -155,7 +155,9 @@ const ofNode = (shape: (services: readonly (readonly [string, object])[]) => unk
     ({ NodeServices: found }, { hasTenants }) => {
       if (!found) return 'null';
       const rows = instancesOf(Object.values(found.Services ?? {}).map((Service) => ({ Node: found.Node, Service })));
-      const [node] = rowsOf(txnNode, [found.Node]).map((row) => indexedNode(inDefaultTenant(nodeOf(row, '')), row));
+      const [node] = rowsOf(txnNode, [found.Node]).map((row) =>
+        indexedNode(nodeIn(DEFAULT_TENANT, nodeOf(row, '')), row),
+      );
       const services = rows.map(({ service }) => [service.id, instanceRecord.print(service, hasTenants)] as const);
       return encodeJson({ Node: nodeRecord.print(node!, hasTenants), Services: shape(services) });
     },
@@ -221,7 +223,7 @@ export const reads: Readonly<Partial<Record<OperationName | Inner, Read>>> = {
     ({ Nodes }, { hasTenants }) =>
       encodeJson(
         rowsOf(txnNode, Nodes).map((row) =>
-          nodeRecord.print(indexedNode(inDefaultTenant(nodeOf(row, '')), row), hasTenants),
+          nodeRecord.print(indexedNode(nodeIn(DEFAULT_TENANT, nodeOf(row, '')), row), hasTenants),
         ),
       ),
   ),

@@ -2,7 +2,7 @@ import type { Agent } from 'node:http';
 import { askForWhole } from '@tribune/forwarding';
 import { decodeJson, importedHealthRecord, list, parseJson, txnNode, type ApiPath } from '@tribune/http-api';
 import { withTimeLimit } from '@tribune/platform';
-import { indexedNode, type CheckServiceNode, type Node } from '@tribune/model';
+import { indexedNode, nodeIn, type CheckServiceNode, type Node } from '@tribune/model';
 import {
   ApiError,
   type CatalogApi,
@@ -41,9 +41,9 @@ const health = list(importedHealthRecord);
 const nodes = list(txnNode);
 
 const instancesIn: Decode<readonly CheckServiceNode[]> = (json) =>
-  (decodeJson(json, health, false) ?? []).map(healthOf);
+  (decodeJson(json, health, false) ?? []).map((one) => healthOf(one));
 const nodesIn: Decode<readonly Node[]> = (json) =>
-  (decodeJson(json, nodes, false) ?? []).map((row) => indexedNode(inDefaultTenant(nodeOf(row, '')), row));
+  (decodeJson(json, nodes, false) ?? []).map((row) => indexedNode(nodeIn(DEFAULT_TENANT, nodeOf(row, '')), row));
 
 interface Executed {
   readonly Service: string;
@@ -133,7 +133,7 @@ export class JsonCatalog implements CatalogApi {
 
   watchServices(options: InTenant, signal: AbortSignal): Watch<WatchEvent<StoredName, never>> {
     requireDefault('', options);
-    const namesIn = (json: string): StoredName[] => inDefaultTenant(Object.keys(parseJson(json) as object));
+    const namesIn = (json: string): StoredName[] => Object.keys(parseJson(json) as object).map(inDefaultTenant);
     return this.follow('/v1/catalog/services', namesIn, signal);
   }
 

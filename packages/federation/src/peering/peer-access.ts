@@ -3,7 +3,7 @@ import { isExported } from '@tribune/config-entry';
 import { EXPORT_KINDS, StoredEntries } from '@tribune/config-entry/stored-entries';
 import { PEERING } from '@tribune/model';
 import { latestEntryIndex, type ReadTables } from '@tribune/state-store';
-import { DEFAULT_TENANT, isQualified, qualify } from '@tribune/tenancy';
+import { DEFAULT_TENANT, isQualified, NO_NAME, qualify } from '@tribune/tenancy';
 import { peeringOf, type Peering } from './peering';
 
 /** The peering with this secret. There are few of them. Hashes are compared, so that the time tells nothing about a secret. */
@@ -32,7 +32,7 @@ function authorizerFor(peer: string, tables: ReadTables): Authorizer {
   return {
     id: `peer ${peer} ${latestEntryIndex(tables, EXPORT_KINDS)}`,
     isUnlimited: false,
-    allows: (resource, permission, name = '') =>
+    allows: (resource, permission, name = NO_NAME) =>
       permission === 'read' && !isQualified(name) && (resource === 'node' || (resource === 'service' && reads(name))),
     allowsAll: () => false,
     allowsAny: () => false,

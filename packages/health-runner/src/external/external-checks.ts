@@ -12,7 +12,7 @@ import {
 } from '@tribune/model';
 import { messageOf, type Timer } from '@tribune/platform';
 import { metaTest, type Delta, type Meta, type ReadTables } from '@tribune/state-store';
-import { unscoped, type StoredName } from '@tribune/tenancy';
+import { NO_NAME, unscoped, type StoredName } from '@tribune/tenancy';
 import { pingProbe, pingProblem } from '../checks/ping/ping-probe';
 import type { AddressGuard } from '../checks/probe';
 import { aliveServers, ownerOf } from '../leased/check-owner';
@@ -149,7 +149,13 @@ export class ExternalChecks {
   }
 
   private pingOf({ node, address }: Node): Assignment {
-    const subject = { node, checkId: PING_CHECK_ID, serviceId: '', serviceName: '', serviceTags: null } as const;
+    const subject = {
+      node,
+      checkId: PING_CHECK_ID,
+      serviceId: NO_NAME,
+      serviceName: NO_NAME,
+      serviceTags: null,
+    } as const;
     const texts = { name: 'External Node Status', status: 'critical', notes: '', output: '', type: '' };
     return {
       row: indexedCheck({ ...subject, ...texts, definition: {} }, { createIndex: 0, modifyIndex: 0 }),

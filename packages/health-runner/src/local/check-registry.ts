@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Clock, Logger } from '@tribune/platform';
 import { EMPTY_CHECK_DEFINITION, type CheckDefinition } from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
-import { localName, type StoredName } from '@tribune/tenancy';
+import { localName, NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { AliasWatcher } from '../checks/alias/alias-watcher';
 import type { CheckRunners } from '../checks/check-runners';
 import { kindOf } from '../checks/probe-of';
@@ -74,7 +74,7 @@ export class CheckRegistry {
       name: definition.name,
       notes: definition.notes,
       serviceId: definition.serviceId,
-      serviceName: service?.service ?? '',
+      serviceName: service?.service ?? NO_NAME,
       serviceTags: service?.tags ?? null,
       type: kindOf(definition),
       token: definition.token || (origin.isPartOfService ? (owner?.token ?? '') : ''),

@@ -1,6 +1,6 @@
 import { maintenanceCheck } from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { AgentStore } from '../persistence/agent-store';
 import type { CheckRegistry, FixedCheck } from './check-registry';
 import type { LocalState } from './local-state';
@@ -27,9 +27,9 @@ export class Maintenance {
 
   async node(enable: boolean, { reason, token }: MaintenanceRequest): Promise<AgentOutcome> {
     await this.set(enable, {
-      ...asFixed(maintenanceCheck('', reason)),
-      serviceId: '',
-      serviceName: '',
+      ...asFixed(maintenanceCheck(NO_NAME, reason)),
+      serviceId: NO_NAME,
+      serviceName: NO_NAME,
       serviceTags: null,
       token,
     });

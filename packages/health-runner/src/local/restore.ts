@@ -1,7 +1,7 @@
 import { messageOf, type Logger } from '@tribune/platform';
 import type { CheckDefinition, ServiceDefinition } from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { AgentStore, StoredCheck } from '../persistence/agent-store';
 import type { CheckRegistry } from './check-registry';
 import type { LocalState } from './local-state';
@@ -72,7 +72,7 @@ async function restoreCheck(collaborators: RestoreCollaborators, id: StoredName,
       serviceId,
       type,
       token,
-      serviceName: service?.service ?? '',
+      serviceName: service?.service ?? NO_NAME,
       serviceTags: service?.tags ?? null,
     });
   } catch (thrown) {

@@ -12,7 +12,7 @@ import {
 } from '@tribune/model';
 import { ownChange, type AgentOutcome, type Origin, type StateApi } from '@tribune/protocol';
 import { decodeOutcome, encodeCommand, overridesOn, type View } from '@tribune/state-store';
-import { localName, type StoredName } from '@tribune/tenancy';
+import { localName, NO_NAME, type StoredName } from '@tribune/tenancy';
 import { DONE, failed } from './outcomes';
 import type { LocalState } from './local-state';
 
@@ -89,14 +89,18 @@ export class ServerOverrides {
     return [...this.overrides].flatMap(([name, override]) => {
       const service = byName.get(name);
       if (name !== '' && !service) return [];
-      const about = { serviceId: service?.id ?? '', serviceName: service?.service ?? '', serviceTags: service?.tags };
+      const about = {
+        serviceId: service?.id ?? NO_NAME,
+        serviceName: service?.service ?? NO_NAME,
+        serviceTags: service?.tags,
+      };
       const subject = { node: node(), ...about, serviceTags: about.serviceTags ?? null };
       return overridingChecks(subject, override).map((check) => indexedCheck(check, NO_INDEXES));
     });
   }
 
   weights(serviceId: StoredName, own: Weights): Weights {
-    const weight = this.overrides.get(overrideName(serviceId))?.weight ?? this.overrides.get('')?.weight;
+    const weight = this.overrides.get(overrideName(serviceId))?.weight ?? this.overrides.get(NO_NAME)?.weight;
     return weight === undefined ? own : overriddenWeights(own, weight);
   }
 

@@ -1,6 +1,6 @@
 import { overrideName, type Override } from '@tribune/model';
 import { overridesOn, type Command, type ReadTables } from '@tribune/state-store';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { LocalState } from '../local/local-state';
 
 /**
@@ -20,7 +20,7 @@ export class Removals {
 
   /** The node itself, with everything on it. */
   get ofNode(): boolean {
-    return this.overrides.get('')?.removed === true && this.registered.size === 0;
+    return this.overrides.get(NO_NAME)?.removed === true && this.registered.size === 0;
   }
 
   has(serviceId: StoredName): boolean {

@@ -1,5 +1,5 @@
 import type { ReadTables } from '@tribune/state-store';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { LocalState } from '../local/local-state';
 
 /**
@@ -29,7 +29,7 @@ export function fullScopes(local: LocalState, tables: ReadTables, node: StoredNa
     for (const { checkId } of tables.checks.ofInstance(node, serviceId)) ids.add(checkId);
     return ids;
   };
-  const groups: Group[] = [{ serviceId: '', hasService: false, checkIds: checksOf('') }];
+  const groups: Group[] = [{ serviceId: NO_NAME, hasService: false, checkIds: checksOf(NO_NAME) }];
   for (const serviceId of services) groups.push({ serviceId, hasService: true, checkIds: checksOf(serviceId) });
   return packed(groups);
 }
@@ -38,7 +38,7 @@ export function fullScopes(local: LocalState, tables: ReadTables, node: StoredNa
 export function changedScopes(local: LocalState, changed: Scope): Scope[] {
   const checks = new Map<StoredName, StoredName[]>();
   for (const id of changed.checks) {
-    const serviceId = local.check(id)?.serviceId ?? '';
+    const serviceId = local.check(id)?.serviceId ?? NO_NAME;
     const group = checks.get(serviceId);
     if (group) group.push(id);
     else checks.set(serviceId, [id]);

@@ -6,7 +6,7 @@ import {
   type JsonObject,
   type ServiceDefinition,
 } from '@tribune/model';
-import { inDefaultTenant } from '@tribune/tenancy';
+import { decodedNames, inDefaultTenant } from '@tribune/tenancy';
 import { LocalState, RecordingLogger, SimClock } from '@tribune/testkit';
 import { createHealthRunner, type HealthRunner } from '../health-runner';
 import type { HealthRunnerOptions } from '../options';
@@ -87,7 +87,7 @@ export const fileService = (json: JsonObject): ServiceDefinition => read(json, '
 function read(json: JsonObject, source: 'http' | 'file'): ServiceDefinition {
   const { definition, problems } = serviceDefinitionFromJson(json, source);
   if (problems.length > 0) throw new Error(problems[0]!.text);
-  return inDefaultTenant(definition);
+  return decodedNames(definition);
 }
 
 export const check = (given: Partial<CheckDefinition>): CheckDefinition => ({ ...EMPTY_CHECK_DEFINITION, ...given });

@@ -1,5 +1,4 @@
 import { messageOf, type Clock, type Logger, type Timer } from '@tribune/platform';
-import type { Tenancy } from '@tribune/tenancy';
 import { headOf } from '../format/block';
 import { blocksIn } from '../format/keys';
 import { EVERYTHING, startOf } from '../format/place';
@@ -18,7 +17,7 @@ export interface RetentionCollaborators {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: JournalMetrics;
-  readonly tenancy: Tenancy;
+  readonly isShared: () => boolean;
 }
 
 /** Removes the oldest changes when they are too old, or the journal is too large: some hundred per turn of the event loop. */
@@ -56,7 +55,7 @@ export class Retention {
     await this.purger.apply();
     // The Raft log needs the disk more than the history does.
     const bytesMax = Math.min(this.options.bytesMax, (await this.store.database.freeBytes()) / FREE_PER_BYTE);
-    const isShared = this.ports.tenancy.hasTenants;
+    const isShared = this.ports.isShared();
     while (!this.isStopped && (await this.removeOldest(isShared ? Infinity : bytesMax)));
     if (isShared && this.store.state.bytes > bytesMax) await this.shares.trimTo(bytesMax);
     const { bytes, gaps } = this.store.state;

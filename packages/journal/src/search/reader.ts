@@ -2,7 +2,7 @@ import { visibleChange, visiblePerson, type Authorizer } from '@tribune/acl';
 import type { Clock } from '@tribune/platform';
 import type { JournalEntry, JournalPage, JournalQuery } from '@tribune/protocol';
 import { encodeChange, kindOf, spansNamespaces } from '@tribune/state-store';
-import { decodedName, isInTenant } from '@tribune/tenancy';
+import { decodedName, isInTenant, NO_NAME } from '@tribune/tenancy';
 import { firstOf } from '../database/database';
 import { authorText, NOBODY } from '../format/author';
 import { headOf, type Line } from '../format/block';
@@ -111,7 +111,7 @@ export class Reader {
     const { span, reverse } = direction;
     if (subject?.of === 'service') return changesBy(database, [changesOfService(subject.name, span)], reverse);
     if (subject && subject.of !== 'keyPrefix') return changesOf(database, entityNamed(subject), direction);
-    const prefix = subject && entityNamed(spansNamespaces(subject.name) ? { ...subject, name: '' } : subject);
+    const prefix = subject && entityNamed(spansNamespaces(subject.name) ? { ...subject, name: NO_NAME } : subject);
     const sorted = prefix && (await changesUnder(database, prefix, direction, SORTED_MAX));
     if (sorted) return sorted;
     // There are few changes of other kinds among those of keys.

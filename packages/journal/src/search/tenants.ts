@@ -2,7 +2,7 @@ import type { Authorizer } from '@tribune/acl';
 import type { Namespace } from '@tribune/model';
 import type { JournalQuery } from '@tribune/protocol';
 import { coversKey, isRowIn, tenantOfRow, type Change, type TenantHistory } from '@tribune/state-store';
-import { isDefaultTenant, qualify, type StoredName, type Tenant } from '@tribune/tenancy';
+import { isDefaultTenant, NO_NAME, qualify, type StoredName, type Tenant } from '@tribune/tenancy';
 import { entityNamed } from '../format/keys';
 import { startOf } from '../format/place';
 import { readRecord } from '../format/record';
@@ -63,4 +63,5 @@ function isOnlyOf(id: string, change: Change | undefined): boolean {
 }
 
 /** Proposals and canary values are entries that are named by their key. */
-const keyOf = ({ table, row }: Change): StoredName => (table === 'kv' ? row.key : table === 'entries' ? row.name : '');
+const keyOf = ({ table, row }: Change): StoredName =>
+  table === 'kv' ? row.key : table === 'entries' ? row.name : NO_NAME;

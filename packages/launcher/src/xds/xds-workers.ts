@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { OfferedStream } from '@tribune/protocol';
+import { senderNode, type OfferedStream } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import type { CompositionInput } from '../composition/composition';
 import { DeferredComponent } from '../components/deferred-component';
@@ -65,11 +65,11 @@ export class XdsWorkers {
     call.on('end', () => call.end());
     call.once('data', (first: Buffer) => {
       if (call.cancelled) return;
-      const { proxy, service } = namesIn(first, sender.node);
+      const { proxy, service } = namesIn(first, senderNode(sender));
       const loads = this.workers.map(({ tunnel }) => tunnel.streams);
       const { server, tunnel } = this.workers[loads.length > 1 ? chosenWorker(service, loads, this.share.streams) : 0]!;
       server.component.use();
-      tunnel.open(call, { token, agentNode: sender.node }, first);
+      tunnel.open(call, { token, agentNode: senderNode(sender) }, first);
       const ended = this.balance?.add({ proxy, move: () => void call.emit('error', MOVE) });
       if (ended) call.once('close', ended);
     });

@@ -11,7 +11,7 @@ import {
   type JwtProvider,
 } from '@tribune/config-entry';
 import { resourceName, type ServiceInstance } from '@tribune/model';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import { dnsNames } from '../gateway/dns-names';
 import { listenerTls, type ListenerTls } from '../gateway/listener-tls';
 import { gatewayState, type GatewayState } from '../gateway/gateway-state';
@@ -142,7 +142,7 @@ const hasParameters = ({ TLSMinVersion, TLSMaxVersion, CipherSuites }: ListenerT
 
 function limited(upstream: HostUpstream, limitsOf: (service: StoredName) => UpstreamLimits | undefined): HostUpstream {
   const targets = [...upstream.targets].map(([id, target]) => {
-    const limits = limitsOf(upstream.chain.targets.get(id)?.service ?? '');
+    const limits = limitsOf(upstream.chain.targets.get(id)?.service ?? NO_NAME);
     return [id, limits ? withLimits(target, limits) : target] as const;
   });
   return targets.some(([, { limits }]) => limits) ? { ...upstream, targets: new Map(targets) } : upstream;

@@ -105,7 +105,7 @@ function reachableServices(
     sources.isAllowedByDefault ||
     intentions.some(({ DestinationName, Action }) => isWildcard(DestinationName) && Action === 'allow');
   const candidates =
-    decisions.mayConnect(qualifyLike(own, '*')) || (configuration.hasTenants && isOpenElsewhere())
+    decisions.mayConnect(qualifyLike(own, '*')) || (isOpenElsewhere() && configuration.hasOtherTenants)
       ? configuration.rows(listedIn).map(({ name }) => name)
       : [
           ...new Set(intentions.flatMap(({ DestinationName }) => configuration.namesAround(listedIn, DestinationName))),

@@ -3,6 +3,7 @@ import {
   CERTIFICATE_ROOT,
   inPartitionOf,
   LINKED_ADDRESSES,
+  NAMESPACE,
   PARTITION,
   PEER_ADDRESSES,
   PEER_MESH,
@@ -17,9 +18,11 @@ import {
 import { serviceHealth } from '@tribune/state-store';
 import { harness } from '@tribune/state-store/testing';
 import {
+  decodedNames,
   DEFAULT_TENANT,
   inDefaultTenant,
   localName,
+  NO_NAME,
   unscoped,
   withSuffix,
   type StoredName,
@@ -76,10 +79,11 @@ export class TestMesh {
     this.put(CERTIFICATE_ROOT, unscoped(ROOT.id), JSON.stringify({ ...ROOT, certificate: root }));
   }
 
-  /** Enables namespaces, and creates these partitions. The other methods take stored names. */
+  /** Enables namespaces, and creates one of them and these partitions. The other methods take stored names. */
   withTenants(...partitions: readonly string[]): this {
     this.tenant = DEFAULT_TENANT;
     this.put(TENANCY.kind, TENANCY.name, '{}');
+    this.put(NAMESPACE, unscoped('team'), '{}');
     for (const name of partitions) this.put(PARTITION, unscoped(name), '{}');
     return this;
   }
@@ -116,13 +120,13 @@ export class TestMesh {
   }
 
   register(service: Partial<ServiceInstance>, checks: readonly Partial<HealthCheck>[] = [], node = FIRST_NODE): this {
-    const id = service.id ?? service.service ?? '';
+    const id = service.id ?? service.service ?? NO_NAME;
     const own = checks.map((check, place) => ({ checkId: `${id}:${place}`, serviceId: id, ...check }));
     const name = inPartitionOf(id, node.node);
     this.store.register(name, {
       node: { ...node, node: name },
       service: { ...service, id },
-      checks: inDefaultTenant(own),
+      checks: decodedNames(own),
     });
     return this;
   }

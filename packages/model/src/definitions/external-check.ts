@@ -1,4 +1,5 @@
-import { inDefaultTenant } from '@tribune/tenancy';
+import { DEFAULT_TENANT } from '@tribune/tenancy';
+import { checkDefinitionIn } from '../catalog-tenants';
 import type { JsonObject } from '../catalog';
 import type { CheckDefinition } from '../service-definition';
 import { checkDefinitionFromJson } from './check-definition-json';
@@ -39,7 +40,10 @@ export function externalDefinitionFrom(json: JsonObject): CheckDefinition | stri
   const defaults = { Name: 'external', Interval: DEFAULT_INTERVAL, H2PingUseTLS: false };
   const { definition, problems } = checkDefinitionFromJson({ ...defaults, ...given });
   if (problems[0]) return problems[0].text;
-  return { ...inDefaultTenant<CheckDefinition>(definition), timeoutNs: Math.min(definition.timeoutNs, TIMEOUT_NS_MAX) };
+  return {
+    ...checkDefinitionIn(DEFAULT_TENANT, definition),
+    timeoutNs: Math.min(definition.timeoutNs, TIMEOUT_NS_MAX),
+  };
 }
 
 /** Consul stores any definition, so only one with members that it lacks can be refused. */

@@ -1,7 +1,8 @@
 import { isIP } from 'node:net';
 import { formatGoDuration } from '@tribune/http-api';
 import { joinHostPort } from '@tribune/platform';
-import { inDefaultTenant, type Local, type StoredName } from '@tribune/tenancy';
+import { DEFAULT_TENANT, type Local, type StoredName } from '@tribune/tenancy';
+import { checkDefinitionIn } from '../catalog-tenants';
 import type { CheckDefinition } from '../service-definition';
 import type { JsonObject, JsonValue, ServiceInstance } from '../catalog';
 import { checkDefinitionFromJson } from './check-definition-json';
@@ -87,5 +88,5 @@ export const leasedDefinitionJson = (check: CheckDefinition): JsonObject =>
 /** The opposite of {@link leasedDefinitionJson}; undefined for what only somebody else can have written. */
 export function leasedDefinitionFrom(json: JsonObject, checkId: StoredName): CheckDefinition | undefined {
   const { definition, problems } = checkDefinitionFromJson({ H2PingUseTLS: false, ...json, Name: checkId });
-  return problems.length > 0 ? undefined : { ...inDefaultTenant<CheckDefinition>(definition), checkId };
+  return problems.length > 0 ? undefined : { ...checkDefinitionIn(DEFAULT_TENANT, definition), checkId };
 }

@@ -1,9 +1,9 @@
-import type { Tenant } from '@tribune/tenancy';
+import { DEFAULT_NAME, inPartition, type LocalName, type StoredName, type Tenant } from '@tribune/tenancy';
 
 /** Where a change comes from, as the agent that takes the request knows it. The leader adds who the token belongs to. */
 export interface Origin {
   /** The agent that took the request. */
-  readonly node: string;
+  readonly node: LocalName;
   /** IP address of the client, `unix` for a Unix socket; '' if the agent itself makes the change. */
   readonly address: string;
   /** The reason that the user gave; '' for none. */
@@ -12,11 +12,16 @@ export interface Origin {
 
 /** From whom a request comes: the agent that took it, and the address of its client. */
 export interface Sender extends Pick<Origin, 'node' | 'address'> {
+  /** The partition of that agent, which only the calls of xDS name. @default default */
+  readonly partition?: string;
   /** The `kv_max_value_size` of that agent, if it has forwarded the request. */
   readonly valueBytesMax?: number;
   /** A component of this agent calls from another process, and counts for no client's limit. */
   readonly isComponent?: boolean;
 }
+
+/** Returns the stored name of the node of a sender's agent. */
+export const senderNode = ({ node, partition = DEFAULT_NAME }: Sender): StoredName => inPartition(partition, node);
 
 /** What a client can say about a change. */
 export interface Reasoned {
@@ -32,7 +37,7 @@ const CONTROLS = /\p{Cc}/u;
 const DECEIVING = /[\p{Cc}\p{Bidi_Control}]/u;
 
 /** A change that no client has asked for, such as the new status of a check. */
-export const ownChange = (node: string, message = ''): Origin => ({ node, address: '', message });
+export const ownChange = (node: LocalName, message = ''): Origin => ({ node, address: '', message });
 
 /** `problem` is a sentence without its subject. */
 export type ReadMessage = { readonly message: string } | { readonly problem: string };

@@ -1,5 +1,5 @@
 import { DEFAULT_TENANT, inDefaultTenant, qualify, type StoredName } from '@tribune/tenancy';
-import type { CatalogApi, LocalCalls, ServiceSummary } from '../api/catalog';
+import type { CatalogApi, LocalCalls } from '../api/catalog';
 import type { ApiCaller } from '../grpc/api-unary';
 import * as wire from '../grpc/catalog-wire';
 import { openClient } from '../grpc/channel';
@@ -40,7 +40,8 @@ function callsOf(stub: Stub, caller: ApiCaller<CatalogProto['Catalog']>): LocalC
     async listServices(options = {}) {
       const request = wire.listOptionsToWire(options);
       const response = await caller.read('listServices', request);
-      return { revision: revisionOf(response), value: inDefaultTenant<ServiceSummary[]>(response.services) };
+      const value = response.services.map((one) => ({ ...one, service: inDefaultTenant(one.service) }));
+      return { revision: revisionOf(response), value };
     },
     async listNodes(options = {}) {
       const request = wire.listOptionsToWire(options);

@@ -1,4 +1,4 @@
-import { inDefaultTenant, type StoredName } from '@tribune/tenancy';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { type LocalCalls } from '../api/catalog';
 import type { KvApi } from '../api/kv';
 import { openClient } from '../grpc/channel';
@@ -41,7 +41,7 @@ export function connectKv(settings: ApiClientSettings): LocalCalls<KvApi> & { cl
     async listKeys({ prefix, separator = '', consistency }) {
       const request = { prefix, keysOnly: true, separator, consistency: consistencyToWire(consistency) };
       const response = await caller.read('list', request);
-      return { revision: revisionOf(response), value: inDefaultTenant<StoredName[]>(response.keys) };
+      return { revision: revisionOf(response), value: response.keys.map(inDefaultTenant) };
     },
     async txn(operations, { message } = {}) {
       return wire.txnOutcomeFromWire(await caller.write('txn', { ops: operations.map(wire.txnOpToWire), message }));

@@ -2,6 +2,7 @@ import {
   DEFAULT_TENANT,
   inPartition,
   localName,
+  NO_NAME,
   qualify,
   tenantOf,
   type Local,
@@ -25,7 +26,7 @@ export function withStoredNames(catalogIn: (tenant: Tenant) => LocalCalls<Catalo
       return of(name).register(localRegistration(registration));
     },
     deregister({ node, serviceId, checkId, ...rest }) {
-      const tenant = { ...tenantOf(serviceId ?? checkId ?? ''), partition: tenantOf(node).partition };
+      const tenant = { ...tenantOf(serviceId ?? checkId ?? NO_NAME), partition: tenantOf(node).partition };
       const ids = { serviceId: serviceId && localName(serviceId), checkId: checkId && localName(checkId) };
       return catalogIn(tenant).deregister({ ...rest, ...ids, node: localName(node) });
     },
@@ -34,11 +35,11 @@ export function withStoredNames(catalogIn: (tenant: Tenant) => LocalCalls<Catalo
       const stored = ({ service, tags }: Local<ServiceSummary>) => ({ service: qualify(tenant, service), tags });
       return { revision, value: value.map(stored) };
     },
-    listNodes: (options) => of('', options?.tenant).listNodes(options),
+    listNodes: (options) => of(NO_NAME, options?.tenant).listNodes(options),
     instances: (query) => of(query.service, query.tenant).instances({ ...query, service: localName(query.service) }),
-    executeQuery: (execution) => of('', execution.tenant).executeQuery(execution),
+    executeQuery: (execution) => of(NO_NAME, execution.tenant).executeQuery(execution),
     virtualAddress: (service, peer) => of(service).virtualAddress(localName(service), peer),
-    listDatacenters: () => of('').listDatacenters(),
+    listDatacenters: () => of(NO_NAME).listDatacenters(),
     watch: (service, options, signal) => of(service, options.tenant).watch(localName(service), options, signal),
     watchServices({ tenant = DEFAULT_TENANT, ...options }, signal) {
       const stored = (name: string): StoredName => qualify(tenant, name);

@@ -1,10 +1,10 @@
 import type { Metadata } from '@grpc/grpc-js';
-import type { Tenant } from '@tribune/tenancy';
-import type { CallSender, Sender } from '../api/origin';
+import { decodedName, isQualified, localName, tenantOf, type Tenant } from '@tribune/tenancy';
+import { senderNode, type CallSender, type Sender } from '../api/origin';
 import { invalidArgument } from '../api/api-error';
 import { PRINTABLE } from './permission';
 
-/** The address of the client and the node of its agent, with a space between them. Binary, as nodes can have any name. */
+/** The address of the client and the stored name of its agent's node, with a space between them. Binary, as nodes can have any name. */
 export const SENDER_METADATA = 'x-tribune-sender-bin';
 
 const VALUE_LIMIT_METADATA = 'x-tribune-value-limit';
@@ -48,14 +48,15 @@ export const vouchedSender = ({ address, relayed }: CallSender, nodeName: string
 export function withSender(metadata: Metadata, sender: Sender | undefined): Metadata {
   if (!sender) return metadata;
   const own = metadata.clone();
-  own.set(SENDER_METADATA, Buffer.from(`${sender.address} ${sender.node}`));
+  own.set(SENDER_METADATA, Buffer.from(`${sender.address} ${senderNode(sender)}`));
   if (sender.valueBytesMax !== undefined) own.set(VALUE_LIMIT_METADATA, String(sender.valueBytesMax));
   return own;
 }
 
 function decoded(text: string, { metadata }: Call): Sender {
   const end = text.indexOf(' ');
-  const sender = { address: text.slice(0, end), node: text.slice(end + 1) };
+  const [address, node] = [text.slice(0, end), decodedName(text.slice(end + 1))];
+  const sender = { address, node: localName(node), ...(isQualified(node) && { partition: tenantOf(node).partition }) };
   const valueBytesMax = Number(metadata.get(VALUE_LIMIT_METADATA)[0]);
   return valueBytesMax > 0 ? { ...sender, valueBytesMax } : sender;
 }

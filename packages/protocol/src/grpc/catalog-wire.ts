@@ -1,13 +1,14 @@
 import {
   aggregatedStatus,
+  checkIn,
+  indexedCheck,
   type CheckServiceNode,
   type HealthCheck,
   type Node,
   type ServiceInstance,
   type Unindexed as UnindexedRecord,
-  indexedCheck,
 } from '@tribune/model';
-import { inDefaultTenant, type Local } from '@tribune/tenancy';
+import { DEFAULT_TENANT, type Local } from '@tribune/tenancy';
 import { invalidArgument } from '../api/api-error';
 import type {
   CatalogDeregistration,
@@ -122,7 +123,7 @@ export function checkToWire(check: Local<Unindexed<HealthCheck>>): Sent<CatalogP
 
 export function checkFromWire(wire: Received<CatalogProto['Check']>, field = 'check'): Local<HealthCheck> {
   const definition = jsonFromWire(wire.definitionJson, `${field}.definition_json`) ?? {};
-  return indexedCheck(inDefaultTenant({ ...wire, definition }), indexesFromWire(wire, field));
+  return indexedCheck(checkIn(DEFAULT_TENANT, { ...wire, definition }), indexesFromWire(wire, field));
 }
 
 /** Converts a node of a response, which names its partition. */

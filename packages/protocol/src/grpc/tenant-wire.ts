@@ -1,7 +1,6 @@
-import { checkIn, instanceIn, type CheckServiceNode, type HealthCheck, type Node } from '@tribune/model';
+import { checkIn, instanceIn, nodeIn, type CheckServiceNode, type HealthCheck, type Node } from '@tribune/model';
 import {
   DEFAULT_NAME,
-  inDefaultTenant,
   inPartition,
   isQualified,
   localName,
@@ -38,7 +37,7 @@ export const localNode = (wire: WireNode, { node }: Node): WireNode =>
   isQualified(node) ? { ...wire, node: localName(node), partition: tenantToWire(node).partition } : wire;
 
 export const storedNode = (node: Local<Node>, { partition }: Received<CatalogProto['Node']>): Node =>
-  partition ? { ...node, node: inPartition(partition, node.node) } : inDefaultTenant<Node>(node);
+  nodeIn(tenant(partition), node);
 
 export function localInstance(wire: WireInstance, { node, service, checks }: CheckServiceNode): WireInstance {
   if (!isQualified(service.service)) return wire;
@@ -60,7 +59,6 @@ export function storedInstance(
   wire: Received<CatalogProto['Instance']>,
 ): CheckServiceNode {
   const { partition, namespace } = wire.service!;
-  if (!partition && !namespace) return inDefaultTenant(instance);
   const own = tenant(partition, namespace);
   const node = storedNode(instance.node, wire.node!);
   return {

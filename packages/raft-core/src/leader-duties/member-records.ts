@@ -7,7 +7,7 @@ import {
   type ServerTags,
 } from '@tribune/model';
 import type { RegisterCommand } from '@tribune/state-store';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import { type NodeMember } from '../server/lan-members';
 
 const ALIVE_OUTPUT = 'Agent alive and reachable';
@@ -55,8 +55,8 @@ export function serfHealthRecord(node: StoredName, alive: boolean): CheckRecord 
     status: alive ? 'passing' : 'critical',
     notes: '',
     output: alive ? ALIVE_OUTPUT : FAILED_OUTPUT,
-    serviceId: '',
-    serviceName: '',
+    serviceId: NO_NAME,
+    serviceName: NO_NAME,
     serviceTags: [],
     type: '',
     definition: {},

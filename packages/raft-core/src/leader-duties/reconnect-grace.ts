@@ -1,4 +1,5 @@
 import { SERF_HEALTH_CHECK_ID } from '@tribune/model';
+import { NO_NAME } from '@tribune/tenancy';
 import { lastCongestionMs, type DutyCollaborators } from './duty';
 
 /** Busy servers accept at least this many agents per second, each with its TLS handshake and its subscriptions. */
@@ -20,7 +21,9 @@ export class ReconnectGrace {
 
   begin(): void {
     const { view, clock } = this.collaborators;
-    const agents = view.tables.checks.ofService('').filter(({ checkId }) => checkId === SERF_HEALTH_CHECK_ID).length;
+    const agents = view.tables.checks
+      .ofService(NO_NAME)
+      .filter(({ checkId }) => checkId === SERF_HEALTH_CHECK_ID).length;
     this.beganMs = clock.monotonicMs();
     this.lateAtMs = -Infinity;
     this.expectedEndMs = this.beganMs + Math.min(Math.floor(agents / AGENTS_PER_SECOND) * 1_000, EXPECTED_MS_MAX);

@@ -3,7 +3,6 @@ import {
   isOfConsul,
   LEVEL,
   nodeOfMember,
-  PARTITION_TAG,
   RESTART_TAG,
   serverOf,
   servingTags,
@@ -12,7 +11,7 @@ import {
   type ServerTags,
 } from '@tribune/model';
 import type { MembershipApi, MembershipEvent } from '@tribune/protocol';
-import { inDefaultTenant, type StoredName } from '@tribune/tenancy';
+import type { StoredName } from '@tribune/tenancy';
 
 /** A member with the stored name of its node. */
 export interface NodeMember extends Member {
@@ -36,8 +35,7 @@ const RETRY_MS = 250;
 const RESTART_GRACE_MS = 60_000;
 
 /** Agents of different partitions can have the same name, so each gets the stored name of its node. */
-const asNode = (member: Member): NodeMember =>
-  member.tags[PARTITION_TAG] === undefined ? inDefaultTenant(member) : { ...member, name: nodeOfMember(member) };
+const asNode = (member: Member): NodeMember => ({ ...member, name: nodeOfMember(member) });
 
 /** The members of the LAN pools by the names of their nodes, and the servers by id. */
 export class LanMembers implements Startable {

@@ -4,7 +4,7 @@ import { Journal, journalDefaults, LevelDatabase, type OtherServer } from '@trib
 import { HISTORY_PURGE } from '@tribune/model';
 import { sleep, type Clock } from '@tribune/platform';
 import { connectJournal, connectState, unavailable } from '@tribune/protocol';
-import { tenancyOf, tenantHistory, type View } from '@tribune/state-store';
+import { hasOtherTenants, tenantHistory, type View } from '@tribune/state-store';
 import { mayCompress } from './cluster-level';
 import type { RaftServerCollaborators, RaftServerOptions } from './options';
 
@@ -32,7 +32,7 @@ export function serverJournal({ options, collaborators, access, view, dataDir, o
     purges: () =>
       view.tables.entries.ofKind(HISTORY_PURGE).map((row) => ({ prefix: row.name, throughRevision: row.modifyIndex })),
     tenantHistory: (tenant) => tenantHistory(view.tables, tenant),
-    tenancy: tenancyOf(view),
+    isShared: () => hasOtherTenants(view.tables.entries),
     mayCompress: () => mayCompress(view),
     serverToken: () => serverSecret(view.tables) ?? '',
   });

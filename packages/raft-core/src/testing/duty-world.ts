@@ -2,7 +2,7 @@ import { silentLogger } from '@tribune/platform';
 import { SERF_HEALTH_CHECK_ID, type Member, type Session } from '@tribune/model';
 import { encodeCommand, StateMachine, type Command } from '@tribune/state-store';
 import { aCheck } from '@tribune/state-store/testing';
-import { inDefaultTenant } from '@tribune/tenancy';
+import { decodedNames } from '@tribune/tenancy';
 import { SimClock } from '@tribune/testkit';
 import type { DutyCollaborators, DutyProposal } from '../leader-duties/duty';
 import { LanMembers } from '../server/lan-members';
@@ -63,14 +63,14 @@ export class DutyWorld {
 
 export function nodeCommand(node: string): Command {
   const row = { id: '', node, address: '10.0.0.1', datacenter: 'dc1', taggedAddresses: null, meta: null };
-  return { type: 'register', node: inDefaultTenant(row), skipNodeUpdate: false, checks: [] };
+  return { type: 'register', node: decodedNames(row), skipNodeUpdate: false, checks: [] };
 }
 
 export function sessionCommand(id: string, given: Partial<Session> = {}): Command {
   const session = { id, name: '', node: 'n', lockDelayNs: 0, behavior: 'release' as const, ttl: '' };
   return {
     type: 'session-create',
-    session: inDefaultTenant({ ...session, nodeChecks: [], serviceChecks: null, ...given }),
+    session: decodedNames({ ...session, nodeChecks: [], serviceChecks: null, ...given }),
   };
 }
 

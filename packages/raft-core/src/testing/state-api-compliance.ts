@@ -2,7 +2,7 @@ import { leasedNode } from '@tribune/model';
 import type { FeedEvent, FeedStream, StateApi, Topic } from '@tribune/protocol';
 import { decodeDeltas, decodeOutcome, encodeCommand, type Command } from '@tribune/state-store';
 import { aService } from '@tribune/state-store/testing';
-import { inDefaultTenant } from '@tribune/tenancy';
+import { decodedNames, inDefaultTenant } from '@tribune/tenancy';
 import { ORIGIN, proposeKey, setKey, write } from './test-server';
 
 /** Collects the events of a feed until a condition holds; the stream stays open. */
@@ -206,11 +206,11 @@ export function stateApiCompliance(
 
     it('renews leases of their holders', async () => {
       const lease = { instance: 'web-1', lease: '11111111-2222-3333-4444-555555555555' };
-      expect(await state.renewLeases([inDefaultTenant(lease)])).toEqual(['unknown']);
+      expect(await state.renewLeases([decodedNames(lease)])).toEqual(['unknown']);
       const service = aService({ id: lease.instance, address: '10.0.0.1', lease: { id: lease.lease, ttlMs: 60_000 } });
       await write(state, { type: 'register', node: leasedNode('dc1'), skipNodeUpdate: true, service, checks: [] });
       const leases = [lease, { ...lease, lease: 'another' }, { ...lease, instance: 'web-2' }];
-      expect(await state.renewLeases(inDefaultTenant(leases))).toEqual(['renewed', 'replaced', 'unknown']);
+      expect(await state.renewLeases(decodedNames(leases))).toEqual(['renewed', 'replaced', 'unknown']);
       expect(await state.renewLeases([])).toEqual([]);
     });
 
@@ -218,10 +218,10 @@ export function stateApiCompliance(
       const id = '11111111-2222-3333-4444-555555555555';
       expect(await state.renewSession(id)).toBe('unknown');
       const node = { id: '', node: 'n', address: '10.0.0.1', datacenter: 'dc1', taggedAddresses: null, meta: null };
-      await write(state, { type: 'register', node: inDefaultTenant(node), skipNodeUpdate: false, checks: [] });
+      await write(state, { type: 'register', node: decodedNames(node), skipNodeUpdate: false, checks: [] });
       await write(state, {
         type: 'session-create',
-        session: inDefaultTenant({
+        session: decodedNames({
           ...{ id, name: '', node: 'n', lockDelayNs: 0, behavior: 'release', ttl: '30s' },
           ...{ nodeChecks: [], serviceChecks: null },
         }),

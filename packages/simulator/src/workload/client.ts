@@ -1,7 +1,7 @@
 import type { Clock, Random } from '@tribune/platform';
 import type { ReadIndexOutcome } from '@tribune/raft-core';
 import { encodeCommand, type KvOperation as StoreOperation, type Outcome } from '@tribune/state-store';
-import { inDefaultTenant } from '@tribune/tenancy';
+import { decodedNames, inDefaultTenant } from '@tribune/tenancy';
 import type { Invariants } from '../checkers/invariants';
 import type { KvAction, KvAnswer, KvRow } from '../checkers/kv-history';
 import type { WorldBug } from '../faults/planted-bugs';
@@ -126,7 +126,7 @@ export class Client {
     const session = { id, name: '', node: NODE, lockDelayNs: lockDelayMs * 1e6, behavior: 'delete', ttl } as const;
     const command = encodeCommand({
       type: 'session-create',
-      session: inDefaultTenant({ ...session, nodeChecks: null, serviceChecks: null }),
+      session: decodedNames({ ...session, nodeChecks: null, serviceChecks: null }),
     });
     const outcome = await this.within(leaderFor(server, this.world.servers)?.node?.propose(command));
     if (outcome?.kind === 'applied' && (outcome.result as Outcome).kind === 'session') this.sessions.set(key, id);
@@ -220,16 +220,16 @@ function storeOperation(key: string, action: Exclude<KvAction, { kind: 'get' | '
   const written = { key, value: Buffer.from('value' in action ? action.value : ''), flags: 0n };
   switch (action.kind) {
     case 'put':
-      return inDefaultTenant({ verb: 'set', ...written });
+      return decodedNames({ verb: 'set', ...written });
     case 'cas':
-      return inDefaultTenant({ verb: 'cas', ...written, index: action.index });
+      return decodedNames({ verb: 'cas', ...written, index: action.index });
     case 'delete':
       return { verb: 'delete', key: inDefaultTenant(key) };
     case 'delete-cas':
       return { verb: 'delete-cas', key: inDefaultTenant(key), index: action.index };
     case 'acquire':
-      return inDefaultTenant({ verb: 'lock', ...written, session: action.session });
+      return decodedNames({ verb: 'lock', ...written, session: action.session });
     case 'release':
-      return inDefaultTenant({ verb: 'unlock', ...written, session: action.session });
+      return decodedNames({ verb: 'unlock', ...written, session: action.session });
   }
 }

@@ -1,5 +1,5 @@
 import { maintenanceCheck, overrideKind, overrideName, type CheckSubject, type Override } from '@tribune/model';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import { overrideFrom } from '../queries/overrides';
 import type { Transaction } from '../transaction/transaction';
 import type { OverrideCommand } from './command';
@@ -12,7 +12,7 @@ const DONE: Outcome = { kind: 'done', ok: true };
 const NOT_MET: Outcome = { kind: 'done', ok: false };
 
 export function applyOverride(txn: Transaction, command: OverrideCommand): Outcome {
-  const { node, serviceId = '', cas } = command;
+  const { node, serviceId = NO_NAME, cas } = command;
   const row = txn.read.entries.get(overrideKind(node), overrideName(serviceId));
   const subject = subjectIn(txn, node, serviceId);
   if (!row && !subject) return NOT_MET;

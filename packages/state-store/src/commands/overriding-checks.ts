@@ -8,7 +8,7 @@ import {
   type Override,
   type ServiceInstance,
 } from '@tribune/model';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import { overrideOf } from '../queries/overrides';
 import type { Transaction } from '../transaction/transaction';
 import { deleteCheck, writeCheck } from './check';
@@ -19,7 +19,7 @@ export const subjectOf = ({ node, id, service, tags }: ServiceInstance): CheckSu
 });
 
 export const nodeSubject = ({ node }: Pick<Node, 'node'>): CheckSubject => ({
-  ...{ node, serviceId: '', serviceName: '', serviceTags: null },
+  ...{ node, serviceId: NO_NAME, serviceName: NO_NAME, serviceTags: null },
 });
 
 /** The check of a node or an instance with this id. Somebody can have given the id to a check of another one, which stays. */

@@ -1,22 +1,26 @@
 import type { importedHealthRecord, registerRequest, txnCheck, txnInstance, txnNode, ValueOf } from '@tribune/http-api';
 import {
   catalogDefinitionProblem,
+  checkIn,
   defaultPortOf,
   indexedCheck,
   indexedNode,
   indexedService,
+  instanceIn,
   instanceProblems,
   isAnyAddress,
   multiError,
   nodeIdProblem,
+  nodeIn,
   weightsProblem,
   type CheckServiceNode,
   type HealthCheck,
   type InstanceDraft,
   type JsonObject,
   type Node,
+  type RecordIndexes,
 } from '@tribune/model';
-import { inDefaultTenant, type Local } from '@tribune/tenancy';
+import { DEFAULT_TENANT, inDefaultTenant, type Local } from '@tribune/tenancy';
 import type { RegisterCommand, Unindexed } from './command';
 
 /** Records as clients write them. */
@@ -128,18 +132,23 @@ export function checkOf(
   };
 }
 
-/** An instance with its node and checks, as another datacenter or cluster has answered it. */
-export const healthOf = ({ node, service, checks }: ValueOf<typeof importedHealthRecord>): CheckServiceNode => ({
-  node: indexedNode(inDefaultTenant(nodeOf(node, '')), node),
+/** An instance with its node and checks, as another datacenter or cluster has answered it. `indexes` replace those of its rows. */
+export const healthOf = (
+  { node, service, checks }: ValueOf<typeof importedHealthRecord>,
+  indexes?: RecordIndexes,
+): CheckServiceNode => ({
+  node: indexedNode(nodeIn(DEFAULT_TENANT, nodeOf(node, '')), indexes ?? node),
   service: indexedService(
-    inDefaultTenant({
-      ...completeInstance(instanceOf(service)),
-      node: node.node,
+    {
+      ...instanceIn(DEFAULT_TENANT, completeInstance(instanceOf(service))),
+      node: inDefaultTenant(node.node),
       isProtected: service.isProtected || undefined,
-    }),
-    service,
+    },
+    indexes ?? service,
   ),
-  checks: (checks ?? []).map((check) => indexedCheck(inDefaultTenant(checkOf(check, node.node)), check)),
+  checks: (checks ?? []).map((check) =>
+    indexedCheck(checkIn(DEFAULT_TENANT, checkOf(check, node.node)), indexes ?? check),
+  ),
 });
 
 /** The check type of a definition, in Consul's order of precedence. Most types require an interval. */

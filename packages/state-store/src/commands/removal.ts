@@ -1,5 +1,5 @@
 import { CONSUL_SERVICE_NAME, SERF_HEALTH_CHECK_ID } from '@tribune/model';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import { overrideOf } from '../queries/overrides';
 import type { Transaction } from '../transaction/transaction';
 import { deleteNode } from './node';
@@ -30,11 +30,11 @@ export function removeNode(txn: Transaction, name: StoredName, lasts: boolean): 
   const isServer = txn.read.services.get(name, CONSUL_SERVICE_NAME)?.service === CONSUL_SERVICE_NAME;
   deleteNode(txn, name);
   if (!lasts) {
-    if (overrideOf(txn.read, name)?.removed) forgetOverride(txn, name, '');
+    if (overrideOf(txn.read, name)?.removed) forgetOverride(txn, name, NO_NAME);
     return;
   }
   // Removed twice: the first removal still holds.
   if (!node && overrideOf(txn.read, name)?.removed) return;
   forgetOverridesOn(txn, name);
-  if (node && isAlive && !isServer) storeOverride(txn, '', { node: node.node, removed: true });
+  if (node && isAlive && !isServer) storeOverride(txn, NO_NAME, { node: node.node, removed: true });
 }

@@ -7,9 +7,8 @@ import {
   type StoredName,
   type Tenant,
 } from '@tribune/tenancy';
-import { hasTenants } from '../queries/tenancy';
 import { sessionChecks } from '../tables/sessions';
-import { ownerOfName } from '../tenancy/stored-names';
+import { isNameIn, ownerOfName } from '../tenancy/stored-names';
 import type { Transaction } from '../transaction/transaction';
 import type { LockDelayExpireCommand, Unindexed } from './command';
 import { deleteEntriesOf } from './entry-delete';
@@ -44,8 +43,8 @@ function withChecksOfTenant({ read: { checks } }: Transaction, session: Unindexe
 }
 
 function tenantProblem({ read }: Transaction, { tenant, node }: Unindexed<Session>): string | undefined {
-  if (tenant && !hasTenants(read)) return 'Namespaces are not enabled';
   if (tenant && !isStorable(tenant)) return 'Invalid namespace or partition of the session';
+  if (tenant && !isNameIn(read, tenant, qualify(tenant, ''))) return 'Namespaces are not enabled';
   const { partition } = tenant ?? DEFAULT_TENANT;
   return ownerOfName(read, node).partition === partition ? undefined : 'Missing node registration';
 }

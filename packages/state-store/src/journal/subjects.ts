@@ -1,6 +1,6 @@
 import { isKeyChange } from '@tribune/model';
 import type { JournalSubject } from '@tribune/protocol';
-import { unscoped, type StoredName } from '@tribune/tenancy';
+import { NO_NAME, unscoped, type StoredName } from '@tribune/tenancy';
 import type { Change } from './change';
 import { isIncident } from './kind';
 
@@ -16,11 +16,11 @@ export function subjectsOf(change: Change): readonly [JournalSubject, ...Journal
     case 'kv':
       return [{ of: 'key', name: change.row.key }];
     case 'services':
-      return [nodeOf(change), ...services(change.row.service, change.op === 'put' ? change.before?.service : '')];
+      return [nodeOf(change), ...services(change.row.service, change.op === 'put' ? change.before?.service : NO_NAME)];
     case 'checks':
       return [
         nodeOf(change),
-        ...services(change.row.serviceName, change.op === 'put' ? change.before?.serviceName : ''),
+        ...services(change.row.serviceName, change.op === 'put' ? change.before?.serviceName : NO_NAME),
       ];
     case 'nodes':
     case 'sessions':
@@ -41,7 +41,7 @@ const nodeOf = ({ row }: { readonly row: { readonly node: StoredName } }): Journ
   name: row.node,
 });
 
-function services(name: StoredName, before: StoredName = ''): JournalSubject[] {
+function services(name: StoredName, before: StoredName = NO_NAME): JournalSubject[] {
   const names = name.toLowerCase() === before.toLowerCase() ? [name] : [name, before];
   return names.filter((service) => service !== '').map((service) => ({ of: 'service', name: service }));
 }

@@ -1,5 +1,5 @@
 import type { ServiceInstance } from '@tribune/model';
-import { lowerCased, type StoredName } from '@tribune/tenancy';
+import { lowerCased, NO_NAME, type StoredName } from '@tribune/tenancy';
 import { entryNamed, ignoresCase } from '../commands/any-case';
 import { connectTarget } from '../tables/services';
 import type { ReadTables } from '../tables/tables';
@@ -45,7 +45,7 @@ export const judgedBy = (tables: Entries, instance: ServiceInstance): GroupName 
 
 const groupOf = (instance: ServiceInstance, spelled: (service: StoredName) => StoredName): GroupName =>
   instance.kind === 'connect-proxy'
-    ? { members: 'proxies', service: spelled(connectTarget(instance) ?? '') }
+    ? { members: 'proxies', service: spelled(connectTarget(instance) ?? NO_NAME) }
     : { members: 'instances', service: spelled(instance.service) };
 
 export function membersOf(tables: ReadTables, { members, service }: GroupName): readonly ServiceInstance[] {

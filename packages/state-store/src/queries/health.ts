@@ -1,5 +1,5 @@
 import { isAnswered, type CheckServiceNode, type HealthCheck, type ServiceInstance } from '@tribune/model';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import {
   instanceRows,
   instanceTest,
@@ -39,7 +39,7 @@ export function serviceHealth(
 
 /** The checks of its node and then its own. Most nodes have none: then nothing is copied. */
 export function instanceChecks(tables: ReadTables, { node, id }: ServiceInstance): readonly HealthCheck[] {
-  const ofNode = tables.checks.ofInstance(node, '');
+  const ofNode = tables.checks.ofInstance(node, NO_NAME);
   const own = tables.checks.ofInstance(node, id);
   return ofNode.length === 0 ? own : ofNode.concat(own);
 }

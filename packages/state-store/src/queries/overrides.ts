@@ -7,14 +7,14 @@ import {
   type HealthCheck,
   type Override,
 } from '@tribune/model';
-import { decodedName, type StoredName } from '@tribune/tenancy';
+import { decodedName, NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { ReadTables } from '../tables/tables';
 import type { EntryRow } from '../view/delta';
 
 type Entries = Pick<ReadTables, 'entries'>;
 
 /** What was set at a server for an instance, or for the node without an id. */
-export function overrideOf({ entries }: Entries, node: string, serviceId: StoredName = ''): Override | undefined {
+export function overrideOf({ entries }: Entries, node: string, serviceId: StoredName = NO_NAME): Override | undefined {
   const row = entries.get(overrideKind(node), overrideName(serviceId));
   return row && overrideFrom(row);
 }
@@ -64,7 +64,7 @@ function ownCheck(
       ...about,
       ...own,
       serviceId: instance?.id ?? about.serviceId,
-      serviceName: instance?.service ?? '',
+      serviceName: instance?.service ?? NO_NAME,
       serviceTags: instance?.tags ?? null,
       definition: {},
     },

@@ -53,6 +53,10 @@ export function tenantIdOf(tables: Entries, tenant: Tenant): string | undefined 
   return stored && (stored.ID ?? '');
 }
 
+/** Whether any tenant exists besides `default`. */
+export const hasOtherTenants = (entries: { ofKind(kind: string): readonly EntryRow[] }): boolean =>
+  TENANT_KINDS.some((kind) => entries.ofKind(kind).some(({ name }) => name !== DEFAULT_NAME));
+
 /** Returns the names of all partitions, in order. */
 export const partitionNames = ({ entries }: Entries): readonly string[] =>
   [...new Set([DEFAULT_NAME, ...entries.ofKind(PARTITION).map(({ name }) => name)])].sort();

@@ -4,6 +4,7 @@ import {
   DEFAULT_TENANT,
   isQualified,
   isWithin,
+  NO_NAME,
   QUALIFIED_RANGE,
   tenant,
   tenantOf,
@@ -48,7 +49,7 @@ export function isRowIn(scope: Tenant, of: TableRow): boolean {
   return isOfNode ? tenantOf(of.row.node).partition === scope.partition : isWithin(scope, tenantOfRow(of));
 }
 
-const firstTenant = (...names: readonly StoredName[]): Tenant => tenantOf(names.find(isQualified) ?? '');
+const firstTenant = (...names: readonly StoredName[]): Tenant => tenantOf(names.find(isQualified) ?? NO_NAME);
 
 /** Names of indexes, and some kinds of entries, end with a stored name. */
 const tenantIn = (text: string): Tenant => tenantOf(decodedName(text.slice(Math.max(0, text.indexOf(MARKER)))));

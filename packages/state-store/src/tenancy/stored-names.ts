@@ -1,6 +1,6 @@
 /**
  * Parses the stored names of a state. Without tenancy, users can store names that begin with the marker. Those are in the default tenant,
- * and the switch cannot be turned on while one exists. Commands, topics and lists ask here, and need not know the switch.
+ * and the switch cannot be turned on while one exists. Commands, topics, lists and copies ask here, and need not know the switch.
  */
 import { hasTenants } from '@tribune/model';
 import {
@@ -14,6 +14,7 @@ import {
 } from '@tribune/tenancy';
 import { spansNamespaces } from '../tables/key-prefix';
 import type { ReadTables } from '../tables/tables';
+import { tenantOfRow, type TableRow } from './row-tenant';
 
 type State = Pick<ReadTables, 'entries'>;
 
@@ -21,6 +22,9 @@ const hasQualifier = (state: State, name: StoredName): boolean => isQualified(na
 
 export const ownerOfName = (state: State, name: StoredName): Tenant =>
   hasQualifier(state, name) ? tenantOf(name) : DEFAULT_TENANT;
+
+export const ownerOfRow = (state: State, row: TableRow): Tenant =>
+  hasTenants(state) ? tenantOfRow(row) : DEFAULT_TENANT;
 
 /** Whether a name belongs to `scope`, whose namespace can be `*`. */
 export const isNameIn = (state: State, scope: Tenant, name: StoredName): boolean =>

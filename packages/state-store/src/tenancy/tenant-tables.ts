@@ -7,6 +7,7 @@ import {
   isInTenant,
   isWithin,
   localName,
+  NO_NAME,
   partitionScope,
   type Tenant,
 } from '@tribune/tenancy';
@@ -125,7 +126,7 @@ function checksIn({ checks }: Tables, scope: Tenant): ReadTables['checks'] {
     onNode(node) {
       if (scope.namespace === ANY_NAMESPACE)
         return ordered(checks.onNode(node).filter((row) => isRowIn(scope, { table: 'checks', row })));
-      return ordered([...(hasNodeChecks ? [] : checks.ofInstance(node, '')), ...checks.onNodeOf(scope, node)]);
+      return ordered([...(hasNodeChecks ? [] : checks.ofInstance(node, NO_NAME)), ...checks.onNodeOf(scope, node)]);
     },
   };
 }

@@ -1,12 +1,12 @@
 import type { HealthCheck, Node, ServiceInstance, Session } from '@tribune/model';
-import { inDefaultTenant, type Local } from '@tribune/tenancy';
+import { decodedNames, type Local } from '@tribune/tenancy';
 
 /** Including the fields that commands can omit. */
 type Complete<T> = Omit<T, 'createIndex' | 'modifyIndex'>;
 
 /** Records with defaults for all fields; a test sets only those that it is about. */
 export function aNode(fields: Partial<Local<Node>> = {}): Complete<Node> {
-  return inDefaultTenant({
+  return decodedNames({
     id: '',
     node: 'n1',
     address: '10.0.0.1',
@@ -19,7 +19,7 @@ export function aNode(fields: Partial<Local<Node>> = {}): Complete<Node> {
 }
 
 export function aService(fields: Partial<Local<ServiceInstance>> = {}): Complete<ServiceInstance> {
-  return inDefaultTenant({
+  return decodedNames({
     node: 'n1',
     id: fields.service ?? 'web',
     service: fields.id ?? 'web',
@@ -41,7 +41,7 @@ export function aService(fields: Partial<Local<ServiceInstance>> = {}): Complete
 }
 
 export function aCheck(fields: Partial<Local<HealthCheck>> = {}): Complete<HealthCheck> {
-  return inDefaultTenant({
+  return decodedNames({
     node: 'n1',
     checkId: 'alive',
     name: fields.checkId ?? 'alive',
@@ -61,7 +61,7 @@ export function aCheck(fields: Partial<Local<HealthCheck>> = {}): Complete<Healt
 }
 
 export function aSession(fields: Partial<Local<Session>> = {}): Complete<Session> {
-  return inDefaultTenant({
+  return decodedNames({
     id: '11111111-1111-1111-1111-111111111111',
     name: '',
     node: 'n1',

@@ -1,6 +1,6 @@
 import type { HealthCheck, KvEntry, Node, ServiceInstance, Session } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
-import { inDefaultTenant } from '@tribune/tenancy';
+import { decodedNames, inDefaultTenant } from '@tribune/tenancy';
 import type { Command, KvOperation, TxnOperation, Unindexed } from '../commands/command';
 import type { Outcome } from '../commands/outcome';
 import { encodeCommand } from '../encoding/command-codec';
@@ -74,7 +74,7 @@ export class Harness {
   }
 
   deregister(node: string, what: { serviceId?: string; checkId?: string } = {}): Outcome {
-    return this.apply(inDefaultTenant<Command>({ type: 'deregister', node, ...what }));
+    return this.apply(decodedNames<Command>({ type: 'deregister', node, ...what }));
   }
 
   createSession(id: string, more: Partial<Session> = {}): Outcome {

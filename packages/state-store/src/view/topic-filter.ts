@@ -1,4 +1,5 @@
 import type { Topic } from '@tribune/protocol';
+import { NO_NAME } from '@tribune/tenancy';
 import type { ReadTables } from '../tables/tables';
 import { isKeyUnder } from '../tenancy/stored-names';
 import type { Delta, TombstoneRow } from './delta';
@@ -41,7 +42,7 @@ export class TopicFilter {
     const { topic } = this;
     if (topic.kind === 'service') return this.membership!.next(tables, deltas);
     const isOwn = ({ row }: Delta): boolean =>
-      topic.kind !== 'kvPrefix' || topic.prefix !== '' || isKeyUnder(tables, '', (row as TombstoneRow).key);
+      topic.kind !== 'kvPrefix' || topic.prefix !== '' || isKeyUnder(tables, NO_NAME, (row as TombstoneRow).key);
     return deltas.filter((delta) => isRowOf(topic, delta) && isOwn(delta));
   }
 }

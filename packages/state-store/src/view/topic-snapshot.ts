@@ -1,5 +1,5 @@
 import type { Topic } from '@tribune/protocol';
-import { DEFAULT_TENANT, lowerCased, type StoredName } from '@tribune/tenancy';
+import { DEFAULT_TENANT, lowerCased, NO_NAME, type StoredName } from '@tribune/tenancy';
 import { possibleGateways, SERVICE_DEFAULTS } from '../queries/linked-gateways';
 import { allRows } from '../snapshot/chunks';
 import { serviceIndexName } from '../tables/indexes';
@@ -96,7 +96,7 @@ function* serviceRows(tables: ReadTables, service: StoredName): Generator<Delta>
 export function* hostRows(tables: ReadTables, name: StoredName): Generator<Delta> {
   const node = tables.nodes.get(name);
   if (node) yield put('nodes', node);
-  yield* puts('checks', tables.checks.ofInstance(name, ''));
+  yield* puts('checks', tables.checks.ofInstance(name, NO_NAME));
 }
 
 export function* puts<T extends TableName>(table: T, rows: Iterable<Rows[T]>): Generator<Delta> {

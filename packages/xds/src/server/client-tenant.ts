@@ -18,10 +18,7 @@ export interface ClientTenant {
   node(given: string): StoredName;
 }
 
-const WITHOUT_TENANTS: ClientTenant = {
-  name: (given) => inDefaultTenant(given),
-  node: (given) => inDefaultTenant(given),
-};
+const WITHOUT_TENANTS: ClientTenant = { name: inDefaultTenant, node: inDefaultTenant };
 
 /** The parts that a client leaves empty are those of its token. Throws if it names no valid tenant. */
 export function clientTenant(named: Tenant, { tenant: own = DEFAULT_TENANT }: Grant, view: View): ClientTenant {

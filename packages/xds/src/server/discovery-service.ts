@@ -1,5 +1,5 @@
 import type { EventEmitter } from 'node:events';
-import { senderOf, tokenOf, type DiscoveryProto, type Implementation } from '@tribune/protocol';
+import { senderNode, senderOf, tokenOf, type DiscoveryProto, type Implementation } from '@tribune/protocol';
 import { EnvoyStream, type EnvoyConnection, type EnvoyRequest } from './envoy-stream';
 import { GrpcClientStream } from './grpc-client-stream';
 import type { XdsCollaborators, XdsOptions } from './proxy-configuration';
@@ -21,7 +21,7 @@ export function discoveryService(
       count(call, collaborators);
       const envoy: EnvoyConnection = {
         token: tokenOf(call),
-        agentNode: senderOf(call).relayed?.node ?? '',
+        agentNode: senderNode(senderOf(call).relayed ?? { node: '', address: '' }),
         write: (response) => void call.write(responseToWire(response)),
         refuse: (code, details) => void call.emit('error', { code, details }),
       };

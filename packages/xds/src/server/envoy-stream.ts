@@ -3,7 +3,7 @@ import { type Grant } from '@tribune/acl';
 import { partitionOfName } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import type { DiscoveryProto, Received } from '@tribune/protocol';
-import { decodedName, localName, readable } from '@tribune/tenancy';
+import { localName, readable, type StoredName } from '@tribune/tenancy';
 import { DeltaStream } from '../delta/delta-stream';
 import type { DeltaResponse } from '../delta/messages';
 import { clientTenant } from './client-tenant';
@@ -20,7 +20,7 @@ export type EnvoyRequest = Received<DiscoveryProto['DeltaDiscoveryRequest']>;
 export interface EnvoyConnection {
   readonly token: string;
   /** The stored name of the agent that Envoy is connected to. Only this service's sender has its partition. */
-  readonly agentNode: string;
+  readonly agentNode: StoredName;
   write(response: DeltaResponse): void;
   refuse(code: status, details: string): void;
 }
@@ -82,7 +82,7 @@ export class EnvoyStream {
     const { agentNode } = this.envoy;
     const node = nodeNameOf(wire);
     const named = tenantInNode(wire);
-    const partition = named.partition || (node === '' ? partitionOfName(decodedName(agentNode)) : '');
+    const partition = named.partition || (node === '' ? partitionOfName(agentNode) : '');
     const client = clientTenant({ ...named, partition }, grant, this.collaborators.view);
     return { node: client.node(node || localName(agentNode)), id: client.name(wire.id) };
   }

@@ -8,6 +8,7 @@ import {
   type InstanceKey,
   type WatchCollaborators,
 } from '@tribune/protocol';
+import { NO_NAME } from '@tribune/tenancy';
 import { PolledQuery } from './polled-query';
 
 /** How often the names of the datacenters are read. They change rarely. */
@@ -73,7 +74,7 @@ export class RemoteInstances implements RemoteDatacenters {
       {
         ...{ name, ...INSTANCE_IDS },
         open: (from, signal) =>
-          this.catalog.watch(service === GATEWAYS ? '' : service, { ...from, ...chosen, datacenter }, signal),
+          this.catalog.watch(service === GATEWAYS ? NO_NAME : service, { ...from, ...chosen, datacenter }, signal),
       },
       this.changed,
     );

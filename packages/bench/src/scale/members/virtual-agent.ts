@@ -13,7 +13,7 @@ import { connectState, ownChange, type StateApi } from '@tribune/protocol';
 import { createReplica, type FeedView } from '@tribune/replica';
 import { encodeCommand, outcomeOf } from '@tribune/state-store';
 import { setTimeout as pause } from 'node:timers/promises';
-import { inDefaultTenant } from '@tribune/tenancy';
+import { decodedNames, inDefaultTenant } from '@tribune/tenancy';
 import {
   APP_TOKEN,
   changeIn,
@@ -119,7 +119,7 @@ export class VirtualAgent implements Member {
 
   private definition(place: number): ServiceDefinition {
     const { definition } = serviceDefinitionFromJson(instanceOf(this.plan, this.member, place, this.version));
-    return inDefaultTenant({ ...definition, token: APP_TOKEN });
+    return decodedNames({ ...definition, token: APP_TOKEN });
   }
 
   /** Keeps the subscription that a blocking query for the health of a service holds. */
@@ -152,7 +152,7 @@ export class VirtualAgent implements Member {
       serviceChecks: null,
     };
     const result = await this.state.propose(
-      encodeCommand({ type: 'session-create', session: inDefaultTenant(session) }),
+      encodeCommand({ type: 'session-create', session: decodedNames(session) }),
       APP_TOKEN,
       ownChange(node),
     );

@@ -3,7 +3,7 @@ import { toWrite, type ObjectEntry } from '@tribune/acl';
 import type { Caller } from '@tribune/pipeline';
 import { EntryWrites, Fence } from '@tribune/replica';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
-import type { StoredName, Tenant } from '@tribune/tenancy';
+import { NO_NAME, type StoredName, type Tenant } from '@tribune/tenancy';
 import { ACL_TOPICS } from './topics';
 
 export interface PlannedEntry extends ObjectEntry {
@@ -32,7 +32,7 @@ export class AclWrites {
   /** Returns the JSON of the stored object. */
   async store(caller: Caller, { kind, tenant, plan, related, toJson }: AclChange): Promise<unknown> {
     await caller.require(toWrite.acl(tenant));
-    let name: StoredName = '';
+    let name: StoredName = NO_NAME;
     const write = (tables: ReadTables): PlannedEntry => {
       const entry = plan(tables);
       name = entry.name;

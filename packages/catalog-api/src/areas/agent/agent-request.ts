@@ -13,7 +13,6 @@ import {
   type ServiceDefinition,
 } from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
-import { inDefaultTenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { empty, type Reply } from '../../http/reply';
 import type { CatalogApiOptions } from '../../http/options';
@@ -27,8 +26,7 @@ export async function readServiceDefinition(call: Call, agent: CatalogApiOptions
   const { definition, tenant } = await readDefinition(call, agent.limits.bodyBytesMax, (value) =>
     serviceDefinitionFromJson(value, 'http', call.hasTenants),
   );
-  if (!call.hasTenants) return inDefaultTenant(definition);
-  refuseMarkedNames(...recordsOf(definition));
+  refuseMarkedNames(call, ...recordsOf(definition));
   return serviceDefinitionIn(localTenant(call, agent, tenant), definition);
 }
 
@@ -37,8 +35,7 @@ export async function readCheckDefinition(call: Call, agent: CatalogApiOptions):
   const { definition, tenant } = await readDefinition(call, agent.limits.bodyBytesMax, (value) =>
     checkDefinitionFromJson(value, 'http', call.hasTenants),
   );
-  if (!call.hasTenants) return inDefaultTenant(definition);
-  refuseMarkedNames(definition);
+  refuseMarkedNames(call, definition);
   return checkDefinitionIn(localTenant(call, agent, tenant), definition);
 }
 

@@ -3,7 +3,7 @@ import { proxyDefaults, serviceDefaults } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { AgentApi, LocalService, ServiceSelector } from '@tribune/protocol';
 import { overrideOf, type View } from '@tribune/state-store';
-import { DEFAULT_NAME, inPartition, type StoredName } from '@tribune/tenancy';
+import { DEFAULT_NAME, inPartition, NO_NAME, type StoredName } from '@tribune/tenancy';
 import { withProxySettings } from '../config-entry/central-config';
 import type { CatalogApiOptions } from '../../http/options';
 import { AGENT, OPTIONS, VIEW } from '../../http/tokens';
@@ -39,7 +39,7 @@ export class LocalServices {
     const { nodeName, partition = DEFAULT_NAME } = this.options;
     const isRemoved = (id: StoredName): boolean =>
       overrideOf(this.view.tables, inPartition(partition, nodeName), id)?.removed === true;
-    return isRemoved('') ? [] : services.filter(({ service }) => !isRemoved(service.id));
+    return isRemoved(NO_NAME) ? [] : services.filter(({ service }) => !isRemoved(service.id));
   }
 
   /** Keeps the entries current while `read` runs. Without a connection to a server it gets those that are here. */

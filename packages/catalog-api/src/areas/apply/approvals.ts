@@ -2,6 +2,7 @@
 import type { Caller } from '@tribune/pipeline';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import type { TxnError } from '@tribune/state-store';
+import { NO_NAME } from '@tribune/tenancy';
 import type { KeyChanges } from '../kv/changes/key-changes';
 import { keyState } from '../kv/changes/key-state';
 import { NEEDS_APPROVAL, PROPOSALS_MAX } from '../kv/restore/key-restore';
@@ -27,7 +28,7 @@ export async function refuseByKeyRules(
     const { operation } = batch!.operations[opIndex]!;
     const { value, flags } = operation.verb === 'cas' ? operation : { value: undefined, flags: 0n };
     const cas = draft.stored.tables.kv.get(operation.key)?.modifyIndex ?? 0;
-    await keyChanges.propose(operation.key, { value, flags, cas, first: [], forMs: 0, service: '' }, caller);
+    await keyChanges.propose(operation.key, { value, flags, cas, first: [], forMs: 0, service: NO_NAME }, caller);
   }
   const keys = errors.length === 1 ? '1 key needs approval, and is' : `${errors.length} keys need approval, and are`;
   throw new HttpError(

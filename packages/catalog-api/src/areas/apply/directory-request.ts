@@ -129,7 +129,7 @@ export class DirectoryRequest {
       hasAcls: tokens.access.isEnabled,
       keyLimits: call.keyLimits,
       byDefault: isAllowedByDefault(options, tokens.access) ? 'allow' : 'deny',
-      tenantExists: (tenant) => !call.hasTenants || namespaceOf(tables, tenant) !== undefined,
+      tenantExists: (tenant) => namespaceOf(tables, tenant) !== undefined,
       limitsChanges: true,
       newId: () => random.uuid(),
     });

@@ -4,7 +4,7 @@ import { type RemoteCatalogs, RemoteWrites } from '@tribune/federation';
 import { deregisterRequest, instanceRecord, nodeRecord, registerRequest, serviceNodeRecord } from '@tribune/http-api';
 import { registerCommand } from '@tribune/state-store';
 import { serverError } from '@tribune/platform/http-error';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import { serveDiscovery } from '../../http/answers/discovery';
 import { needs } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
@@ -50,7 +50,7 @@ export class CatalogController {
     const { node, serviceId, checkId } = request;
     if (node === '') throw serverError('Must provide node');
     const tenant = call.tenantWith(request);
-    const stored = (id: string): StoredName => id && call.qualify(id, tenant);
+    const stored = (id: string): StoredName => (id ? call.qualify(id, tenant) : NO_NAME);
     return json(
       await this.catalog.deregister(call.qualifyNode(node, tenant), stored(serviceId), stored(checkId), call.caller),
     );

@@ -5,7 +5,7 @@ import { parseLocality, type Locality } from '@tribune/model';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
 import type { Meta } from '@tribune/state-store';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Evaluate } from '../../http/answers/read-access';
 import type { Call } from '../../http/call';
@@ -22,7 +22,7 @@ export function rowSelectionOf(
   const { hasTenants } = call;
   const text = call.query.get('filter');
   const from = call.query.get('near');
-  const near = from && call.qualifyNode(from === '_agent' ? agent.nodeName : from);
+  const near = from ? call.qualifyNode(from === '_agent' ? agent.nodeName : from) : NO_NAME;
   const locality = localityIn(call, agent);
   let selection: RowSelection | undefined;
   const isMerged = isMergeAsked(call);

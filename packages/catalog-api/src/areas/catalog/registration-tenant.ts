@@ -1,10 +1,9 @@
 import { badRequest } from '@tribune/platform/http-error';
-import { checkIn, instanceIn, markedNameOf } from '@tribune/model';
+import { checkIn, instanceIn, markedNameOf, nodeIn } from '@tribune/model';
 import type { Fence } from '@tribune/replica';
 import type { RegisterCommand, Registration } from '@tribune/state-store';
 import {
-  inDefaultTenant,
-  inPartition,
+  DEFAULT_TENANT,
   isQualified,
   localName,
   unscoped,
@@ -15,8 +14,8 @@ import {
 import type { Call } from '../../http/call';
 
 /** Throws 400 if a name in these records would pose as a name of another tenant. */
-export function refuseMarkedNames(...records: readonly (object | null | undefined)[]): void {
-  if (markedNameOf(...records) !== undefined)
+export function refuseMarkedNames({ hasTenants }: Call, ...records: readonly (object | null | undefined)[]): void {
+  if (hasTenants && markedNameOf(...records) !== undefined)
     throw badRequest('A name must not begin with the control character U+001F');
 }
 
@@ -26,8 +25,8 @@ export function qualifiedRegistration(
   request: Registration,
   command: Local<RegisterCommand>,
 ): RegisterCommand {
-  if (!call.hasTenants) return inDefaultTenant(command);
-  refuseMarkedNames(command.node, command.service, ...command.checks);
+  if (!call.hasTenants) return registrationIn(DEFAULT_TENANT, command);
+  refuseMarkedNames(call, command.node, command.service, ...command.checks);
   const checks = [...(request.checks ?? []), request.check].filter((check) => check !== null);
   const named = [request, request.service, ...checks].map((record) => record?.partition?.toLowerCase());
   const [partition, other] = new Set(named.filter(Boolean));
@@ -46,7 +45,7 @@ export const registrationIn = <Given extends Local<Registered>>(
   tenantOfCheck: (at: number) => Tenant = () => tenant,
 ): Given & Registered => ({
   ...given,
-  node: { ...given.node, node: given.node.node && inPartition(tenant.partition, given.node.node) },
+  node: nodeIn(tenant, given.node),
   ...((given.service && { service: instanceIn(tenant, given.service) }) as Pick<Registered, 'service'>),
   checks: given.checks.map((check, at) => checkIn(tenantOfCheck(at), check)),
 });

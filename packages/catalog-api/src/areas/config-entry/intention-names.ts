@@ -34,7 +34,6 @@ export const writtenPair = (call: Call): Pair =>
 
 /** Intentions with ids name their namespaces in the body, and exist only in the default partition. */
 export function withLegacyNames(call: Call, intention: Local<Intention>): Intention {
-  if (!call.hasTenants) return inDefaultTenant(intention);
   if (call.tenant.partition !== DEFAULT_NAME) throw badRequest('Cannot use a partition with this endpoint');
   const stored = (name: string, namespace: string): StoredName =>
     storedName(call, { peer: '', partition: '', namespace, name });

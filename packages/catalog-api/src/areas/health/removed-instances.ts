@@ -1,7 +1,7 @@
 import { may, toRead, type Authorizer } from '@tribune/acl';
 import { ANSWERS } from '@tribune/http-api';
 import { overrideFrom, overrideRows, type ReadTables } from '@tribune/state-store';
-import { localName } from '@tribune/tenancy';
+import { localName, NO_NAME } from '@tribune/tenancy';
 
 /**
  * Instances of a service that somebody has removed, in the form of the others. Their agents still know them, so that users miss them.
@@ -9,7 +9,7 @@ import { localName } from '@tribune/tenancy';
  */
 export function removedInstances(tables: ReadTables, authorizer: Authorizer, service: string): readonly object[] {
   return overrideRows(tables).flatMap((row) => {
-    const { removed, service: name = '', node } = overrideFrom(row);
+    const { removed, service: name = NO_NAME, node } = overrideFrom(row);
     const isMissed = removed && name.toLowerCase() === service.toLowerCase() && may(authorizer, toRead.service(name));
     const host = isMissed ? tables.nodes.get(node) : undefined;
     return host ? [removedJson(localName(host.node), host.address, localName(row.name))] : [];

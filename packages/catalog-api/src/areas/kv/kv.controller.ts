@@ -6,7 +6,7 @@ import type { Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
 import { kvGet, spansNamespaces, type KvOperation } from '@tribune/state-store';
-import { isQualified, localName, type StoredName } from '@tribune/tenancy';
+import { isQualified, localName, NO_NAME, type StoredName } from '@tribune/tenancy';
 import { FILTERED, needs } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
@@ -42,7 +42,7 @@ export class KvController {
     private readonly watches: Watches,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {
-    this.staged = stagedTopics(options.nodeName, '');
+    this.staged = stagedTopics(options.nodeName, NO_NAME);
   }
 
   @Serves('GET /v1/kv/{key}')

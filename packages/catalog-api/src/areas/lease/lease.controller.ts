@@ -38,7 +38,7 @@ export class LeaseController {
     const { definition, tenant = {} } = await readDefinition(call, this.options.limits.bodyBytesMax, (value) =>
       leaseRegistrationFromJson(value, call.hasTenants),
     );
-    if (call.hasTenants) refuseMarkedNames(definition.service);
+    refuseMarkedNames(call, definition.service);
     const registration = leaseRegistrationIn(call.tenantWith(tenant), definition);
     return answered(async () => leasedInstanceJson(await this.leases.register(registration, call.caller)));
   }

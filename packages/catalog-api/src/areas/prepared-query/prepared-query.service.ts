@@ -18,7 +18,7 @@ import {
   stored,
   type StoredQuery,
 } from '@tribune/state-store/prepared-queries';
-import { inDefaultTenant, inPartition, tenantOf, unscoped, type StoredName } from '@tribune/tenancy';
+import { inDefaultTenant, inPartition, NO_NAME, tenantOf, unscoped, type StoredName } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import type { Once } from '../../http/answers/reads';
 import { sortNear } from '../catalog/near';
@@ -162,7 +162,7 @@ export class PreparedQueryService {
       isFiltered: executed.isFiltered && isToldOfHidden(await caller.grant()),
       value: {
         Service: query.Service.Service,
-        ...tenantJson(tenantOf(instances[0]?.service.service ?? serviceOf(query.Service) ?? ''), hasTenants),
+        ...tenantJson(tenantOf(instances[0]?.service.service ?? serviceOf(query.Service) ?? NO_NAME), hasTenants),
         Nodes: translates ? nodes.map(withWanAddresses) : nodes,
         DNS: query.DNS,
         Datacenter: datacenter,
@@ -275,9 +275,9 @@ export class PreparedQueryService {
     partition: string,
   ): StoredName {
     const named = near === '_agent' ? (agentNode ?? this.local.nodeName) : near;
-    if (near !== '_ip') return named && inPartition(partition, named);
+    if (near !== '_ip') return named ? inPartition(partition, named) : NO_NAME;
     for (const node of tables.nodes.rows()) if (node.address === clientAddress) return node.node;
-    return '';
+    return NO_NAME;
   }
 
   private async sorted(

@@ -1,6 +1,14 @@
 import type { Caller } from '@tribune/pipeline';
 import { ApiError, checkTenantName, unmarked } from '@tribune/protocol';
-import { ANY_NAMESPACE, isDefaultTenant, qualify, tenant, type StoredName, type Tenant } from '@tribune/tenancy';
+import {
+  ANY_NAMESPACE,
+  isDefaultTenant,
+  NO_NAME,
+  qualify,
+  tenant,
+  type StoredName,
+  type Tenant,
+} from '@tribune/tenancy';
 
 /** Resolves the tenant of an application's call. Few calls allow the namespace `*`. */
 export type CallTenant = (allowsAny?: boolean) => Tenant;
@@ -25,4 +33,4 @@ function refuse(): never {
 
 /** Returns the stored form of a name. An empty one stays empty, so that the API reports it as missing. */
 export const storedName = (of: Tenant, field: string, name: string): StoredName =>
-  name && qualify(of, unmarked(field, name));
+  name ? qualify(of, unmarked(field, name)) : NO_NAME;

@@ -1,4 +1,4 @@
-import { DISCOVERY_SERVICE } from '@tribune/protocol';
+import { DISCOVERY_SERVICE, senderNode } from '@tribune/protocol';
 import { inPartition } from '@tribune/tenancy';
 import { servePublicGrpc } from './serve-public-grpc';
 
@@ -8,7 +8,7 @@ test.each(['default', 'eu'])('an agent in the partition %s tells xDS the stored 
   const nodes = [];
   const discovery = {
     take({ sender }) {
-      nodes.push(sender.node);
+      nodes.push(senderNode(sender));
       throw new Error('taken');
     },
   };

@@ -14,7 +14,7 @@ import {
   type RelayOptions,
   type Sender,
 } from '@tribune/protocol';
-import { DEFAULT_NAME, inPartition, type Tenancy, type Tenant } from '@tribune/tenancy';
+import { DEFAULT_NAME, type Tenancy, type Tenant } from '@tribune/tenancy';
 
 export interface PublicGrpcOptions {
   readonly nodeName: string;
@@ -57,10 +57,12 @@ export function servePublicGrpc(server: GrpcServer, api: PublicClient, options: 
   );
 }
 
-/** A proxy that names no node runs on that of its agent, so xDS gets the stored name of that node. */
+/** A proxy that names no node runs on that of its agent, so xDS also gets the agent's partition. */
 function relayedSender(given: CallSender, service: string, options: PublicGrpcOptions): Sender {
   const { nodeName, partition = DEFAULT_NAME, callers } = options;
-  return vouchedSender(given, service === DISCOVERY_SERVICE ? inPartition(partition, nodeName) : nodeName, callers);
+  const sender = vouchedSender(given, nodeName, callers);
+  const isOwn = callers === 'applications' || !given.relayed?.node;
+  return isOwn && service === DISCOVERY_SERVICE ? { ...sender, partition } : sender;
 }
 
 function senderFor(given: CallSender, { nodeName, callers }: PublicGrpcOptions): Sender {

@@ -27,8 +27,8 @@ export function catalogInTenant(catalog: CatalogApi, tenantOfCall: CallTenant): 
       return catalog.deregister({
         ...rest,
         node: storedName(partitionScope(tenant), 'node', node),
-        serviceId: serviceId && storedName(tenant, 'service_id', serviceId),
-        checkId: checkId && storedName(tenant, 'check_id', checkId),
+        serviceId: serviceId === undefined ? undefined : storedName(tenant, 'service_id', serviceId),
+        checkId: checkId === undefined ? undefined : storedName(tenant, 'check_id', checkId),
       });
     },
     listServices: (options) => catalog.listServices({ ...options, tenant: tenantOfCall() }),
@@ -52,7 +52,10 @@ export function catalogInTenant(catalog: CatalogApi, tenantOfCall: CallTenant): 
     },
     watchNodes({ node, ...options }, signal) {
       const tenant = partitionScope(tenantOfCall(true));
-      return catalog.watchNodes({ ...options, tenant, node: node && storedName(tenant, 'node', node) }, signal);
+      return catalog.watchNodes(
+        { ...options, tenant, node: node === undefined ? undefined : storedName(tenant, 'node', node) },
+        signal,
+      );
     },
   };
 }

@@ -1,6 +1,6 @@
 import type { ServiceInstance } from '@tribune/model';
 import { joinHostPort } from '@tribune/platform';
-import { localName, type StoredName } from '@tribune/tenancy';
+import { localName, NO_NAME, type StoredName } from '@tribune/tenancy';
 import { Matches, type Position, type Step, type Visited } from './finding';
 import type { SearchScope } from './search-scope';
 
@@ -51,7 +51,7 @@ class ServiceGroup {
 }
 
 /** Ids, addresses, metadata and check outputs of instances. */
-export function* instanceSteps(scope: SearchScope, [node, serviceId = '']: Position): Generator<Step> {
+export function* instanceSteps(scope: SearchScope, [node, serviceId = NO_NAME]: Position): Generator<Step> {
   const { needle, tables } = scope;
   const after = node === undefined ? undefined : { node, serviceId };
   for (const instance of tables.services.rows(after)) {
@@ -90,7 +90,7 @@ export function* nodeSteps(scope: SearchScope, [after]: Position): Generator<Ste
       matches.lookInAddresses(row.address, Object.values(row.taggedAddresses ?? {}));
     }
     if (scope.covers('metadata')) matches.lookInMeta(row.meta);
-    for (const output of scope.outputsOf(row.node, '')) matches.look('Output', output);
+    for (const output of scope.outputsOf(row.node, NO_NAME)) matches.look('Output', output);
     yield matches.visited([row.node], { Kind: 'node', Node: localName(row.node) });
   }
 }

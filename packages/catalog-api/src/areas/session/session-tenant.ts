@@ -1,6 +1,6 @@
 import { toRead } from '@tribune/acl';
 import type { Session, Unindexed } from '@tribune/model';
-import { isDefaultTenant, localName, qualify, unscoped, type Local, type Tenant } from '@tribune/tenancy';
+import { isDefaultTenant, qualify, shownName, unscoped, type Local, type Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 
 /** Gives a new session its tenant and its stored names. The state machine finds out which of its `nodeChecks` are of services. */
@@ -11,17 +11,17 @@ export async function sessionIn(
 ): Promise<Unindexed<Session>> {
   const serviceChecks = given.serviceChecks?.map(({ id, namespace }) => {
     const own = call.tenantWith({ partition: tenant.partition, namespace: namespace || tenant.namespace });
-    return { id: call.qualify(id, own), namespace: own.namespace };
+    return { id: call.qualify(id, own), namespace: call.hasTenants ? own.namespace : namespace, own };
   });
   // The result tells whether such a check exists, and whether it is critical.
-  for (const namespace of new Set(serviceChecks?.map((check) => check.namespace)))
+  for (const namespace of new Set(serviceChecks?.map(({ own }) => own.namespace)))
     if (namespace !== tenant.namespace)
       await call.caller.require(toRead.service(qualify({ ...tenant, namespace }, '')));
   return {
     ...given,
     node: call.qualifyNode(given.node, tenant),
-    nodeChecks: given.nodeChecks?.map((id) => unscoped(localName(call.qualify(id, tenant)))) ?? null,
-    serviceChecks: serviceChecks ?? null,
+    nodeChecks: given.nodeChecks?.map((id) => unscoped(shownName(call.qualify(id, tenant), call.hasTenants))) ?? null,
+    serviceChecks: serviceChecks?.map(({ id, namespace }) => ({ id, namespace })) ?? null,
     ...(!isDefaultTenant(tenant) && { tenant }),
   };
 }

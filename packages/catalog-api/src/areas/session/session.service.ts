@@ -9,11 +9,26 @@ import {
 } from '@tribune/http-api';
 import type { Random } from '@tribune/platform';
 import { notFound, serverError } from '@tribune/platform/http-error';
-import { leasedNode, leasedNodeOf, SERF_HEALTH_CHECK_ID, type Session, type Unindexed } from '@tribune/model';
+import {
+  leasedNode,
+  leasedNodeOf,
+  PARTITION,
+  SERF_HEALTH_CHECK_ID,
+  type Session,
+  type Unindexed,
+} from '@tribune/model';
 import { permissionDeniedReason, renewAndRead, type SessionRenewal, type StateApi } from '@tribune/protocol';
 import { Fence, Writes } from '@tribune/replica';
-import { decodeDeltas, nodeSessions, session, sessions, type ReadTables, type View } from '@tribune/state-store';
-import { DEFAULT_TENANT, inDefaultTenant, isSameTenant, type StoredName } from '@tribune/tenancy';
+import {
+  decodeDeltas,
+  nodeSessions,
+  partitionNames,
+  session,
+  sessions,
+  type ReadTables,
+  type View,
+} from '@tribune/state-store';
+import { DEFAULT_TENANT, isSameTenant, type StoredName } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import type { Call } from '../../http/call';
 import { noClusterLeader } from '../../http/http-error';
@@ -67,10 +82,8 @@ export class SessionService {
       nodeChecks: nodeChecksOf(request),
       serviceChecks: request.serviceChecks,
     } as const;
-    const created = call.hasTenants
-      ? await sessionIn(call, call.tenantWith(request), given)
-      : inDefaultTenant<Unindexed<Session>>(given);
-    const placed = call.hasTenants && request.node === call.agentNode ? await this.placed(created, call) : created;
+    const created = await sessionIn(call, call.tenantWith(request), given);
+    const placed = request.node === call.agentNode ? await this.placed(created, call) : created;
     const outcome = await this.writes.propose({ type: 'session-create', session: placed }, call.caller);
     return outcome.kind === 'session' ? outcome.id : '';
   }
@@ -80,13 +93,17 @@ export class SessionService {
    * the partition's node without an agent takes the place of the agent's.
    */
   private async placed(session: Unindexed<Session>, { caller }: Call): Promise<Unindexed<Session>> {
-    if (!needsOnlyTtl(session) || (await this.hasNode(session.node))) return session;
+    if (!needsOnlyTtl(session) || (await this.hasNode(session.node)) || !(await this.hasPartitions())) return session;
     const node = leasedNode(this.options.datacenter, leasedNodeOf(session.node));
     if (!(await this.hasNode(node.node))) {
       await caller.require(toWrite.session({ ...session, node: node.node }));
       await this.writes.propose({ type: 'register', node, skipNodeUpdate: true, checks: [] }, caller);
     }
     return { ...session, node: node.node, nodeChecks: [] };
+  }
+
+  private async hasPartitions(): Promise<boolean> {
+    return (await this.fence.read([{ kind: 'entries', of: PARTITION }], false, partitionNames)).value.length > 1;
   }
 
   /** Only a missing node needs a current view. */

@@ -1,6 +1,6 @@
 import { isOverrideCheck, type HealthCheck } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 
 /** How bad the health of something is; the worst of its parts counts. `absent`: it is not registered. */
 export const SEVERITIES = ['absent', 'passing', 'maintenance', 'warning', 'critical'] as const;
@@ -20,7 +20,7 @@ export const severityOfService = (tables: ReadTables, service: StoredName): Seve
 /** Of the node itself and its instances. */
 export function severityOfNode(tables: ReadTables, node: StoredName): Severity {
   if (!tables.nodes.get(node)) return ABSENT;
-  const own = severityOf(tables.checks.ofInstance(node, ''));
+  const own = severityOf(tables.checks.ofInstance(node, NO_NAME));
   if (own === MAINTENANCE) return own;
   return Math.max(
     own,
@@ -30,7 +30,7 @@ export function severityOfNode(tables: ReadTables, node: StoredName): Severity {
 
 /** A check of its node counts as one of its own. */
 export function severityOfInstance({ checks }: ReadTables, node: StoredName, id: StoredName): Severity {
-  const ofNode = severityOf(checks.ofInstance(node, ''));
+  const ofNode = severityOf(checks.ofInstance(node, NO_NAME));
   const own = severityOf(checks.ofInstance(node, id));
   return ofNode === MAINTENANCE || own === MAINTENANCE ? MAINTENANCE : Math.max(ofNode, own);
 }

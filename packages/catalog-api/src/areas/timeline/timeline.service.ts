@@ -3,7 +3,7 @@ import { serverSecret } from '@tribune/acl';
 import { HttpError } from '@tribune/platform/http-error';
 import type { JournalQuery } from '@tribune/protocol';
 import { decodeChange, type Change, type ReadTables } from '@tribune/state-store';
-import type { StoredName, Tenant } from '@tribune/tenancy';
+import { NO_NAME, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Content } from '../../http/answers/content';
 import { eventJson, timeJson } from '../journal/entry.json';
 import { JournalReads } from '../journal/journal-reads';
@@ -39,7 +39,7 @@ export class TimelineService {
     await run.each(services.named(name), (row) => lanes.addInstance(row, checks.ofInstance(row.node, row.id)));
     await reading.add({ of: 'service', name }, () => true);
     for (const node of lanes.nodeNames) {
-      if (nodes.get(node)) lanes.addNode(node, checks.ofInstance(node, ''));
+      if (nodes.get(node)) lanes.addNode(node, checks.ofInstance(node, NO_NAME));
       await reading.add({ of: 'node', name: node }, isOfNodeItself);
     }
     return reading.content;
@@ -49,7 +49,7 @@ export class TimelineService {
     const { services, checks, nodes } = span.tables;
     const reading = await Reading.begin(this.journal, span, run);
     const { lanes } = reading;
-    if (nodes.get(name)) lanes.addNode(name, checks.ofInstance(name, ''));
+    if (nodes.get(name)) lanes.addNode(name, checks.ofInstance(name, NO_NAME));
     await run.each(services.onNode(name), (row) => lanes.addInstance(row, checks.ofInstance(name, row.id)));
     await reading.add({ of: 'node', name }, () => true);
     return reading.content;

@@ -1,7 +1,7 @@
 import { checkIn, instanceIn } from '@tribune/model';
 import type { Fence } from '@tribune/replica';
 import type { TxnOperation } from '@tribune/state-store';
-import { localName, type Local, type StoredName, type Tenant } from '@tribune/tenancy';
+import { localName, NO_NAME, type Local, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { namedTenant, type NamedTenant } from '../../http/request-tenant';
 import { meantCheckId, refuseMarkedNames } from '../catalog/registration-tenant';
@@ -18,7 +18,7 @@ export async function storedOperation(
     partition: named.partition || ofRequest.partition,
     namespace: named.namespace || ofRequest.namespace,
   });
-  const stored = qualified(call, tenant, operation);
+  const stored = qualifiedOperation(call, tenant, operation);
   if (stored.kind !== 'check' || stored.check.serviceId !== '' || ['set', 'cas'].includes(stored.verb)) return stored;
   // An operation on an existing check need not say whether it is of a service or of the node.
   const { check } = stored;
@@ -26,20 +26,20 @@ export async function storedOperation(
   return { ...stored, check: { ...check, checkId } };
 }
 
-function qualified(call: Call, tenant: Tenant, operation: Local<TxnOperation>): TxnOperation {
-  const nodeIn = (name: string): StoredName => name && call.qualifyNode(name, tenant);
+export function qualifiedOperation(call: Call, tenant: Tenant, operation: Local<TxnOperation>): TxnOperation {
+  const nodeIn = (name: string): StoredName => (name === '' ? NO_NAME : call.qualifyNode(name, tenant));
   switch (operation.kind) {
     case 'kv':
       return { kind: 'kv', operation: { ...operation.operation, key: call.qualify(operation.operation.key, tenant) } };
     case 'node':
       return { ...operation, node: { ...operation.node, node: nodeIn(operation.node.node) } };
     case 'service': {
-      refuseMarkedNames(operation.service);
+      refuseMarkedNames(call, operation.service);
       const node = nodeIn(operation.node);
       return { ...operation, node, service: { ...instanceIn(tenant, operation.service), node } };
     }
     case 'check':
-      refuseMarkedNames(operation.check);
+      refuseMarkedNames(call, operation.check);
       return { ...operation, check: checkIn(tenant, operation.check) };
     case 'session':
       return operation;

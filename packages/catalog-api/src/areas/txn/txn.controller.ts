@@ -4,7 +4,6 @@ import { TO_SERVER } from '@tribune/pipeline';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import { Fence, type Permits } from '@tribune/replica';
 import type { Outcome, TxnError, TxnOperation, TxnResult } from '@tribune/state-store';
-import { inDefaultTenant } from '@tribune/tenancy';
 import { encodeRows, type Frame } from '../../http/answers/content';
 import { readOptions } from '../../http/answers/read-options';
 import { FRESH, queryMetaJson } from '../../http/answers/reads';
@@ -16,7 +15,7 @@ import type { CatalogApiOptions } from '../../http/options';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { OPTIONS, PERMITS, QUERY_RESOURCES } from '../../http/tokens';
 import { storedKeyProblem } from '../kv/kv-key';
-import { storedOperation } from './txn-tenants';
+import { qualifiedOperation, storedOperation } from './txn-tenants';
 import { errorJson, operationsOf, resultJson, txnRequest, writes, type TxnRequest } from './txn.json';
 import { TxnService } from './txn.service';
 
@@ -52,7 +51,7 @@ export class TxnController {
     const { operations: given, tenants, errors } = operationsOf(request, this.options.datacenter, call.hasTenants);
     const operations = call.hasTenants
       ? await Promise.all(given.map((operation, at) => storedOperation(call, this.fence, operation, tenants[at]!)))
-      : inDefaultTenant<readonly TxnOperation[]>(given);
+      : given.map((operation) => qualifiedOperation(call, call.tenant, operation));
     const run = QueryRun.of(this.resources, call);
     const outcome = await this.outcomeOf(call, operations, errors, isReadOnly, consistency === 'stale', run);
     return replyOf(outcome, isReadOnly, call, run);

@@ -1,5 +1,5 @@
 import { isOverrideCheck, proxyDestinationId, type CheckServiceNode, type HealthCheck } from '@tribune/model';
-import { localName } from '@tribune/tenancy';
+import { localName, NO_NAME } from '@tribune/tenancy';
 
 const STATES = ['Passing', 'Maintenance', 'Warning', 'Critical'] as const;
 type State = (typeof STATES)[number];
@@ -52,7 +52,7 @@ function failingSidecars(proxies: readonly CheckServiceNode[]): ReadonlyMap<stri
     if (!check || failing.get(key)?.state === 'Critical') continue;
     // A token that may read the service need not be allowed to read its proxy, so only the status is passed on.
     const output = state === 'Critical' ? 'The sidecar proxy is failing' : 'The sidecar proxy has a warning';
-    failing.set(key, { state, isSidecar: true, check: { ...check, checkId: '', name: 'Sidecar proxy', output } });
+    failing.set(key, { state, isSidecar: true, check: { ...check, checkId: NO_NAME, name: 'Sidecar proxy', output } });
   }
   return failing;
 }

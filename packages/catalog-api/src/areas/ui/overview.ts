@@ -1,6 +1,6 @@
 import { compareUtf8 } from '@tribune/http-api';
 import { aggregatedStatus } from '@tribune/model';
-import { localName, tenantOf, unscoped, type StoredName } from '@tribune/tenancy';
+import { localName, NO_NAME, tenantOf, unscoped, type StoredName } from '@tribune/tenancy';
 import type { CatalogQuery } from './whole-catalog';
 import { tenantJson } from '../../http/tenant-json';
 
@@ -10,7 +10,7 @@ export const overviewQuery =
   async (tables, run) => {
     const [nodes, services, checks] = [new HealthCounts(), new HealthCounts(true), new HealthCounts()];
     await run.each([...tables.nodes.rows()], ({ node }) =>
-      nodes.add('', aggregatedStatus(tables.checks.ofInstance(node, ''))),
+      nodes.add(NO_NAME, aggregatedStatus(tables.checks.ofInstance(node, NO_NAME))),
     );
     await run.each([...tables.services.rows()], ({ node, id, service }) =>
       services.add(service, aggregatedStatus(tables.checks.ofInstance(node, id))),

@@ -1,6 +1,6 @@
 import type { Clock, Logger } from '@tribune/platform';
 import type { CatalogApi } from '@tribune/protocol';
-import { ANY_NAMESPACE, isInTenant, type StoredName, type Tenant } from '@tribune/tenancy';
+import { ANY_NAMESPACE, isInTenant, NO_NAME, type StoredName, type Tenant } from '@tribune/tenancy';
 import { CatalogFetch } from '../../cache/catalog-fetch';
 import type { ResolverContext } from '../context';
 
@@ -20,7 +20,7 @@ export function serviceAddresses(
   const ask = async (address: string): Promise<{ readonly value: StoredName | undefined }> => {
     const own = ownTenant();
     const tenant = own && { partition: own.partition, namespace: ANY_NAMESPACE };
-    const { value } = await catalog.instances({ service: '', address, tenant, consistency: 'stale' });
+    const { value } = await catalog.instances({ service: NO_NAME, address, tenant, consistency: 'stale' });
     const names = value.map(({ service }) => service.service);
     return { value: names.find((name) => own && isInTenant(own, name)) ?? names[0] };
   };

@@ -2,10 +2,8 @@ import { containsQualified } from '@tribune/config-entry';
 import { decodeJson, importedHealthRecord } from '@tribune/http-api';
 import { endpointOf, type Endpoint } from '@tribune/mesh';
 import {
+  checkIn,
   identifiedService,
-  indexedCheck,
-  indexedNode,
-  indexedService,
   movedTo,
   partitionOfName,
   PEER_EXPORTS,
@@ -17,15 +15,7 @@ import {
   type PeerService,
 } from '@tribune/model';
 import type { InstanceRecord } from '@tribune/protocol';
-import {
-  checkOf,
-  completeInstance,
-  hasTenants,
-  instanceOf,
-  nodeOf,
-  type EntryRow,
-  type ReadTables,
-} from '@tribune/state-store';
+import { hasTenants, healthOf, type EntryRow, type ReadTables } from '@tribune/state-store';
 import {
   DEFAULT_TENANT,
   inDefaultTenant,
@@ -92,7 +82,7 @@ export const allImported = ({ entries }: ReadTables, peer: StoredName): readonly
 export function importedNames(tables: ReadTables, peer: StoredName): readonly StoredName[] | undefined {
   const row = tables.entries.get(PEER_EXPORTS, peer);
   const names = row && (JSON.parse(row.value) as string[]);
-  if (!names || !hasTenants(tables)) return inDefaultTenant<StoredName[] | undefined>(names);
+  if (!names || !hasTenants(tables)) return names?.map(inDefaultTenant);
   return names.filter((name) => !isQualified(name)).map((name) => importedName(partitionOfName(peer), name));
 }
 
@@ -133,7 +123,7 @@ function withStoredNames({ node, service, checks }: Local<CheckServiceNode>, par
   };
   const storedCheck = (check: Local<HealthCheck>): HealthCheck =>
     check.serviceId === ''
-      ? { ...inDefaultTenant<HealthCheck>(check), node: nodeName, checkId: inPartition(partition, check.checkId) }
+      ? { ...checkIn(DEFAULT_TENANT, check), node: nodeName, checkId: inPartition(partition, check.checkId) }
       : {
           ...check,
           node: nodeName,
@@ -211,11 +201,5 @@ function storedRecord({ Node = {}, Service = {}, Checks = [] }: InstanceRecord):
   return { Node: own(Node), Service: own(Service), Checks: Checks.map(check) };
 }
 
-function instanceIn(row: EntryRow): CheckServiceNode {
-  const { node, service, checks } = decodeJson(row.value, importedHealthRecord, false);
-  return {
-    node: indexedNode(inDefaultTenant(nodeOf(node, '')), row),
-    service: indexedService(inDefaultTenant({ ...completeInstance(instanceOf(service)), node: node.node }), row),
-    checks: (checks ?? []).map((check) => indexedCheck(inDefaultTenant(checkOf(check, node.node)), row)),
-  };
-}
+const instanceIn = (row: EntryRow): CheckServiceNode =>
+  healthOf(decodeJson(row.value, importedHealthRecord, false), row);

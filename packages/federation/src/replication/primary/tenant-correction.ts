@@ -1,7 +1,7 @@
 /** Namespaces are copied from the primary datacenter, but each datacenter has its own rows in them, and deletes these itself. */
 import { formatTime } from '@tribune/http-api';
 import { NAMESPACE, type Namespace } from '@tribune/model';
-import { hasTenants, namespaceOf, tenantOfRow, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { hasTenants, namespaceOf, ownerOfRow, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { ANY_NAMESPACE, DEFAULT_NAME, isQualified, tenant, type StoredName } from '@tribune/tenancy';
 import type { Correction } from './correction';
 
@@ -9,12 +9,11 @@ const NONE: Correction = { kind: 'none' };
 
 /** Other partitions than `default` exist only in the primary datacenter. */
 export const isOfOtherPartition = (primary: ReadTables, row: EntryRow): boolean =>
-  hasTenants(primary) && tenantOfRow({ table: 'entries', row }).partition !== DEFAULT_NAME;
+  ownerOfRow(primary, { table: 'entries', row }).partition !== DEFAULT_NAME;
 
 /** Whether the tenant of an entry of the primary datacenter exists here, and is not an earlier one with the same name. */
 export function isWritableIn(primary: ReadTables, own: ReadTables, row: EntryRow): boolean {
-  if (!hasTenants(primary)) return true;
-  const owner = tenantOfRow({ table: 'entries', row });
+  const owner = ownerOfRow(primary, { table: 'entries', row });
   if (owner.namespace === DEFAULT_NAME) return true;
   if (owner.namespace === ANY_NAMESPACE) return hasTenants(own);
   const here = namespaceOf(own, owner);

@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import type { StoredName } from '@tribune/tenancy';
 
 /** `OPEN` carries {@link Caller} as JSON, `MESSAGE` the bytes of an xDS message, and `END` of a worker {@link Ending} as JSON. */
 export const OPEN = 1;
@@ -8,7 +9,7 @@ export type FrameType = typeof OPEN | typeof MESSAGE | typeof END;
 
 export interface Caller {
   readonly token: string;
-  readonly agentNode: string;
+  readonly agentNode: StoredName;
 }
 
 export interface Ending {

@@ -1,7 +1,7 @@
 import { concernsKey, isSameName, type KeyRules } from '@tribune/config-entry';
 import { KEY_RULES } from '@tribune/model';
 import { latestEntryIndex, type EntryCommand, type ReadTables, type View } from '@tribune/state-store';
-import { isUnder, qualifyLike, type StoredName } from '@tribune/tenancy';
+import { isUnder, NO_NAME, qualifyLike, type StoredName } from '@tribune/tenancy';
 
 /** A rule as it is needed for each write. */
 export interface KeyRule {
@@ -64,7 +64,7 @@ export class StoredRules {
 const KINDS = [KEY_RULES];
 
 /** The rule of an entry, for the keys of the entry's tenant. Undefined for a text that is none: other processes can send anything. */
-export function ruleIn(value: string, storedName: StoredName = ''): KeyRule | undefined {
+export function ruleIn(value: string, storedName: StoredName = NO_NAME): KeyRule | undefined {
   try {
     const { Name, Keys, Schema, NeedsApproval = false } = JSON.parse(value) as KeyRules;
     if (typeof Keys !== 'string' || typeof Name !== 'string') return undefined;

@@ -6,7 +6,7 @@ import { nameIn } from '@tribune/federation';
 import { badRequest } from '@tribune/platform/http-error';
 import { Fence } from '@tribune/replica';
 import { firstProblem, latestEntryIndex } from '@tribune/state-store';
-import { isUnder, localName, withLocalNames, type StoredName } from '@tribune/tenancy';
+import { isUnder, localName, NO_NAME, withLocalNames, type StoredName } from '@tribune/tenancy';
 import { FILTERED, needs } from '../../../http/answers/read-access';
 import { Reads } from '../../../http/answers/reads';
 import type { Call } from '../../../http/call';
@@ -191,6 +191,6 @@ function optionsOf(call: Call): Omit<Proposed, 'value'> {
     cas: query.has('cas') ? indexFrom(parseUint64(query.get('cas'))) : undefined,
     first,
     forMs,
-    service: query.get('service') && call.qualify(query.get('service')),
+    service: query.get('service') ? call.qualify(query.get('service')) : NO_NAME,
   };
 }

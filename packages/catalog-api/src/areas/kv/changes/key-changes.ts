@@ -8,7 +8,7 @@ import { badRequest, HttpError, notFound } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
 import { Fence, StateError, Writes, type Requester } from '@tribune/replica';
 import { failingInstances, type EntryRow, type KvOperation, type ReadTables } from '@tribune/state-store';
-import type { StoredName } from '@tribune/tenancy';
+import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import { CLOCK } from '../../../http/tokens';
 import { closingMessage, type Outcome } from '../../journal/key-step';
 import { CHANGE_KINDS, idOf, keyState, type KeyState, type StoredChange } from './key-state';
@@ -117,7 +117,7 @@ export class KeyChanges {
     return found.length > 0;
   }
 
-  private async look(key: StoredName, service: StoredName = ''): Promise<Known> {
+  private async look(key: StoredName, service: StoredName = NO_NAME): Promise<Known> {
     const topics: Topic[] = [
       { kind: 'kvPrefix', prefix: key },
       ...[...CHANGE_KINDS, WITHDRAWN_PROPOSAL].map((of) => ({ kind: 'entries', of }) as const),

@@ -5,6 +5,7 @@ import type { Caller } from '@tribune/pipeline';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import { Fence, StateError, Writes } from '@tribune/replica';
 import { frozenTables } from '@tribune/state-store';
+import { NO_NAME } from '@tribune/tenancy';
 import type { RowSubject } from '../../history/past-table';
 import { RestoreTarget, type RestoreAim } from '../../history/restore-target';
 import { QueryRun, type QueryResources } from '../../../http/queries/query-run';
@@ -106,7 +107,7 @@ export class KeyRestore {
       throw badRequest(`${changes.length} keys need a second token: restore at most ${PROPOSALS_MAX} of them at once`);
     for (const { key, now, then } of changes) {
       const change = { value: then?.value, flags: then?.flags ?? 0n, cas: now?.modifyIndex ?? 0 };
-      await this.keyChanges.propose(key, { ...change, first: [], forMs: 0, service: '' }, caller);
+      await this.keyChanges.propose(key, { ...change, first: [], forMs: 0, service: NO_NAME }, caller);
     }
     const keys = changes.length === 1 ? quoteGo(changes[0]!.key) : `${changes.length} keys`;
     throw new HttpError(

@@ -1,7 +1,7 @@
 import { toRead, may } from '@tribune/acl';
 import { compareUtf8, encodeJson, nodeRecord } from '@tribune/http-api';
 import type { HealthCheck, ServiceInstance } from '@tribune/model';
-import { localName, tenantOf } from '@tribune/tenancy';
+import { localName, NO_NAME, tenantOf } from '@tribune/tenancy';
 import { nodeHealthJson } from '../../ui/instance-health';
 import type { Summary } from './summary';
 
@@ -33,7 +33,7 @@ export const nodeSummaries: Summary = {
       ...nodeRecord.print(node, hasTenants),
       ...placed(services),
       ...health(tables.checks.onNode(name)),
-      ...nodeHealthJson(tables.checks.ofInstance(name, '')),
+      ...nodeHealthJson(tables.checks.ofInstance(name, NO_NAME)),
     });
   },
   isIn: ({ partition }, name) => tenantOf(name).partition === partition,

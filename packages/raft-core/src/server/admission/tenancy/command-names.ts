@@ -10,6 +10,7 @@ import {
   isSameTenant,
   isStoredLabel,
   localName,
+  NO_NAME,
   qualify,
   readable,
   tenantOf,
@@ -46,9 +47,11 @@ export function subjectsOf(command: Command): readonly Subject[] {
         ...command.checks.map((check) => ofCheck(check, true)),
       ];
     case 'deregister':
-      return [{ names: [command.serviceId ?? '', command.checkId ?? ''], node: command.node, isWritten: false }];
+      return [
+        { names: [command.serviceId ?? NO_NAME, command.checkId ?? NO_NAME], node: command.node, isWritten: false },
+      ];
     case 'override':
-      return [{ names: [command.serviceId ?? ''], node: command.node, isWritten: false }];
+      return [{ names: [command.serviceId ?? NO_NAME], node: command.node, isWritten: false }];
     case 'lease-end':
       return [{ names: command.leases.map(({ instance }) => instance), isWritten: false }];
     case 'coordinate-update':
@@ -111,7 +114,7 @@ function ofEntry({ kind, name, value }: Pick<EntryRow, 'kind' | 'name' | 'value'
 }
 
 /** Says why a row has a name that no entrance makes, or names of tenants that do not fit together. */
-export function problemOf({ names, node = '', others = [], references, isWritten }: Subject): string | undefined {
+export function problemOf({ names, node = NO_NAME, others = [], references, isWritten }: Subject): string | undefined {
   const malformed = [...names, ...others, node].find((name) => !isWellFormed(name)) ?? markedText(references);
   if (malformed !== undefined) return `the name ${shown(malformed)} must not begin with the control character U+001F`;
   if (tenantOf(node).namespace !== DEFAULT_NAME) return `the node ${shown(node)} cannot be in a namespace`;
@@ -127,7 +130,7 @@ export function problemOf({ names, node = '', others = [], references, isWritten
 export function writtenTenants(subjects: readonly Subject[]): readonly Tenant[] {
   const tenants: Tenant[] = [];
   for (const { names, isWritten } of subjects) {
-    const owner = tenantOf(names[0] ?? '');
+    const owner = tenantOf(names[0] ?? NO_NAME);
     if (isWritten && !tenants.some((known) => isSameTenant(known, owner))) tenants.push(owner);
   }
   return tenants;

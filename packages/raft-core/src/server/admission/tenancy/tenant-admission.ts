@@ -1,5 +1,4 @@
-import { NAMESPACE, namespaceOfEntry, PARTITION, TENANCY } from '@tribune/model';
-import type { ProposeResult } from '@tribune/protocol';
+import { namespaceOfEntry, PARTITION, TENANCY } from '@tribune/model';
 import {
   forecast,
   hasTenants,
@@ -11,11 +10,11 @@ import {
   type EntrySetCommand,
   type View,
 } from '@tribune/state-store';
-import { isQualified, QUALIFIED_RANGE, type Tenant } from '@tribune/tenancy';
+import type { Tenant } from '@tribune/tenancy';
 import { isOfServer, refused, type Finding, type Write } from '../write';
-import { isWellFormed, problemOf, subjectsOf, writtenTenants } from './command-names';
-import { demandOf, payersOf } from './demand';
+import { demandOf } from './demand';
 import { Holds, Unapplied } from './holds';
+import { invalid, parseTenants, writesTenant, type ParsedTenants } from './parse-tenants';
 import { Quotas, type Claim } from './quotas';
 import { obstacleToDisabling, obstacleToEnabling } from './switch-rules';
 import { absenceOf, conflictOf, malformation } from './tenant-rules';
@@ -34,10 +33,6 @@ const EVERYTHING = ['everything'];
 const PARTITIONS = 'partitions';
 const scopesOf = ({ partition, namespace }: Tenant): string[] => [`/${partition}`, `/${partition}/${namespace}`];
 const quotaScopeOf = ({ tenant }: Claim): string => `quota/${tenant.partition}/${tenant.namespace}`;
-
-const MARKER_CODE = QUALIFIED_RANGE[0].charCodeAt(0);
-const invalid = (reason: string): ProposeResult => ({ kind: 'refused', reason, retryable: false, invalid: true });
-const DISABLED = refused('namespaces and admin partitions are not enabled', false);
 
 /**
  * Checks the switch, namespaces, partitions and quotas. This is the last check, so a write that passes it enters the log. It judges by the
@@ -74,9 +69,9 @@ export class TenantAdmission {
     if (kind === TENANCY.kind) return this.judgeSwitch(write);
     // A snapshot can have other tenants, or another position of the switch.
     if (kind === 'restore-commit') return void this.holds.take(write, EVERYTHING);
-    const isOfTenant = kind === NAMESPACE || kind === PARTITION;
-    if (!hasTenants(this.parts.view.tables)) return isOfTenant || registersInTenant(write) ? DISABLED : undefined;
-    return isOfTenant ? this.judgeTenant(write) : this.judgeRows(write, hasAcls);
+    const parsed = parseTenants(write, this.parts.view.tables);
+    if ('kind' in parsed) return parsed;
+    return writesTenant(write) ? this.judgeTenant(write) : this.judgeRows(write, parsed, hasAcls);
   }
 
   private judgeSwitch(write: Write): Finding {
@@ -110,24 +105,18 @@ export class TenantAdmission {
     return void this.holds.take(write, kind === PARTITION ? scopes : scopes.slice(1));
   }
 
-  private judgeRows(write: Write, hasAcls: boolean): Finding {
+  private judgeRows(write: Write, { written, payers }: ParsedTenants, hasAcls: boolean): Finding {
     const { tables } = this.parts.view;
-    const subjects = subjectsOf(write.command);
-    for (const subject of subjects) {
-      const problem = problemOf(subject);
-      if (problem !== undefined) return invalid(problem);
-    }
-    const tenants = writtenTenants(subjects);
-    const earlier = this.holds.isEmpty ? undefined : this.holds.endOf(tenants.flatMap(scopesOf));
+    const earlier = this.holds.isEmpty ? undefined : this.holds.endOf(written.flatMap(scopesOf));
     if (earlier) return earlier;
-    for (const tenant of tenants) {
+    for (const tenant of written) {
       const absence = absenceOf(tables, tenant);
       if (absence !== undefined) return refused(absence, false);
     }
+    if (payers.length === 0 || write.source === 'leader') return undefined;
     // The entries of the servers count as usage, but replication and the duties must not stop at a team's quota.
-    if (write.source === 'leader' || (write.command.type === 'entry-set' && isOfServer(write, hasAcls, tables)))
-      return undefined;
-    return this.judgeQuotas(write, payersOf(write.command, tenants, tables));
+    if (write.command.type === 'entry-set' && isOfServer(write, hasAcls, tables)) return undefined;
+    return this.judgeQuotas(write, payers);
   }
 
   private judgeQuotas(write: Write, payers: readonly Tenant[]): Finding {
@@ -166,12 +155,6 @@ export class TenantAdmission {
     }
     return void quotas.reserve(write, claims);
   }
-}
-
-/** An agent can still have services in a namespace when a snapshot without tenants is restored. */
-function registersInTenant(write: Write): boolean {
-  if (write.kind !== 'register' || !write.bytes.includes(MARKER_CODE)) return false;
-  return subjectsOf(write.command).some(({ names }) => names.some((name) => isQualified(name) && isWellFormed(name)));
 }
 
 /** The rate never refuses the release of a lock. */
