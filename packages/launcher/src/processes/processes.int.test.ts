@@ -8,7 +8,7 @@ import { ConsulClient } from '@tribune/consul-rpc/testing';
 import { eventually, freePort } from '@tribune/testkit';
 
 // These start what users start, so they need the build: `npm run build` (which `npm test` does first).
-const launcher = join(__dirname, '../..');
+const TRIBUNE = join(__dirname, '../../../../dist/tribune.js');
 const WEB = JSON.stringify({ Name: 'web', Port: 8080, Check: { TTL: '1h', Status: 'passing' } });
 
 let folder: string;
@@ -70,8 +70,6 @@ test('with layout = processes, an agent works, survives killed services, and sto
     'server-port': server,
   };
   const argv = Object.entries(flags).map(([name, port]) => `-${name}=${port}`);
-  // As the command does, without depending on it.
-  const main = `require(${JSON.stringify(launcher)}).runAgent(process.argv.slice(1)).then((code) => (process.exitCode = code))`;
   const file = join(folder, 'services.json');
   const define = (name: string, ttl: string, http_max_conns_per_client = 200): void =>
     writeFileSync(
@@ -85,7 +83,7 @@ test('with layout = processes, an agent works, survives killed services, and sto
       }),
     );
   define('first', '5s');
-  const agent = run('-e', main, '--', '-dev', '-layout=processes', `-config-file=${file}`, ...argv);
+  const agent = run(TRIBUNE, 'agent', '-dev', '-layout=processes', `-config-file=${file}`, ...argv);
   await mainJob(http!, dns!);
   const names = async (): Promise<string[]> =>
     Object.keys(
@@ -126,7 +124,7 @@ test('with layout = processes, an agent works, survives killed services, and sto
 /** The process of a component, found as an operator would find it. */
 function childOf(parent: number, component: string): number {
   const children = readFileSync(`/proc/${parent}/task/${parent}/children`, 'utf8').trim().split(/\s+/).map(Number);
-  return children.find((pid) => commandOf(pid).includes(`piece-main.js\0${component}`))!;
+  return children.find((pid) => commandOf(pid).includes(`piece.js\0${component}`))!;
 }
 
 /** Empty for a process that ended since its parent was asked: one killed a moment ago is among the children until it is reaped. */
