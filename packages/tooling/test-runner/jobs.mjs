@@ -14,7 +14,7 @@ const JOB_SECONDS_MAX = 60;
 /** The estimated duration of a test file in seconds, where it is much longer than usual. */
 const SLOW_FILES = [
   [/^conformance\/test\/(consul|namespace)\./, 60],
-  [/^(gossip\/test\/stock-consul|nestjs\/test\/leader)\./, 40],
+  [/^(client\/test\/package|gossip\/test\/stock-consul|nestjs\/test\/leader)\./, 40],
   [/^(acceptance|bench)\/.*\.int\./, 10],
   [/^simulator\//, 5],
   [/^(gossip|raft-core)\/.*\.int\./, 4],
