@@ -51,7 +51,7 @@ function compile(module: string, moduleResolution: string, noEmit: boolean): voi
   const node = { target: 'es2023', lib: ['es2023'], types: ['node'] };
   const compilerOptions = { module, moduleResolution, ...node, strict: true, outDir: 'out', noEmit };
   write('tsconfig.json', { compilerOptions, include: ['*.mts', '*.cts'] });
-  execFileSync(process.execPath, [COMPILER], { cwd: project, stdio: 'inherit' });
+  execFileSync(process.execPath, [COMPILER, '--checkers', '1'], { cwd: project, stdio: 'inherit' });
 }
 
 // The examples run from this output, which also shows that the types are right for Node's module resolution.

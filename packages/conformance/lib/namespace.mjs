@@ -11,13 +11,7 @@ export async function createNamespace(base, headers = {}) {
     ['/v1/operator/tenancy', { Enabled: true }],
     ['/v1/namespace', { Name: NAMESPACE }],
   ]) {
-    const send = () => exchange(base, { method: 'PUT', path, headers, body: JSON.stringify(body) });
-    let response = await send();
-    // A new leader needs a moment to learn that all servers know tenants.
-    for (let tries = 0; response.status !== 200 && tries < 100; tries++) {
-      await new Promise((resolve) => setTimeout(resolve, 200));
-      response = await send();
-    }
+    const response = await exchange(base, { method: 'PUT', path, headers, body: JSON.stringify(body) });
     if (response.status !== 200) throw new Error(`${JSON.stringify(path)}: ${response.error ?? response.body}`);
   }
 }

@@ -75,7 +75,7 @@ it('the application in the README works with the published packages', async () =
     ...decorators,
   };
   writeFileSync(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions, include: ['*.ts'] }));
-  execFileSync(process.execPath, [COMPILER], { cwd: project, stdio: 'inherit' });
+  execFileSync(process.execPath, [COMPILER, '--checkers', '1'], { cwd: project, stdio: 'inherit' });
   copyFileSync(join(__dirname, 'greeter.proto'), join(project, 'out/greeter.proto'));
   await applications.tribune.kv.set('config/common/currency', 'CHF');
 

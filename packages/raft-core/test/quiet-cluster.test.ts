@@ -162,7 +162,7 @@ describe('appends (R18)', () => {
 
   it('go to a near follower one at a time', async () => expect(await written(2, 10)).toBeLessThanOrEqual(51));
   it('do not wait for a far one', async () => expect(await written(3, 10)).toBe(200));
-  it('do not wait when they are large', async () => expect(await written(2, 200_000)).toBe(200));
+  it('do not wait when they are large', async () => expect(await written(2, 140_000)).toBe(200));
 
   it('that only tell the commit index get no answer', async () => {
     const { nodes, leader, pass, count } = await cluster();
