@@ -19,6 +19,8 @@ const ADDRESSES = { http: `127.0.0.1 unix://${HTTP_FILE}`, grpc: `127.0.0.1 unix
 const WORKERS = { pieces: { 'catalog-api': { instances: 2 }, 'dns-gateway': { instances: 2 } } };
 
 let systemd: PrivateSystemd;
+/** A UDP query is lost if it reaches a worker's own socket just as that closes, so it is repeated then, as resolvers do. */
+let hasWorkers = false;
 let ports: Record<'http' | 'dns' | 'grpc' | 'serf_lan' | 'server', number>;
 
 const api = async (host: string, path: string, init?: RequestInit): Promise<string> =>
@@ -59,6 +61,7 @@ beforeAll(async () => {
   await systemd.systemctl('start', 'tribune');
   await eventually('the instance', isHealthy);
 });
+afterEach(() => void (hasWorkers = false));
 afterAll(() => systemd.dispose());
 
 const readAt = (target: RequestOptions): Promise<unknown> =>
@@ -78,8 +81,12 @@ async function resolveWeb(): Promise<void> {
   const socket = createSocket('udp4');
   const query = packets.encode({ id: 1, questions: [{ type: 'A', name: 'web.service.consul' }] });
   socket.connect(ports.dns, '127.0.0.1', () => socket.send(query));
+  const repeating = hasWorkers ? setInterval(() => socket.send(query), 2_000) : undefined;
   const received = once(socket, 'message', { signal: AbortSignal.timeout(60_000) });
-  const [response] = (await received.finally(() => socket.close())) as [Buffer];
+  const [response] = (await received.finally(() => {
+    clearInterval(repeating);
+    socket.close();
+  })) as [Buffer];
   if (!packets.decode(response).answers?.length) throw new Error('no record');
 }
 
@@ -147,6 +154,7 @@ test.each([
   // The server has the former port at its own address.
   ports = { ...ports, dns: (await freePorts(1))[0] };
   configureClient(settings);
+  hasWorkers = 'pieces' in settings;
   await systemd.systemctl('kill', '--signal=KILL', '--kill-who=main', 'tribune');
   await systemd.systemctl('restart', 'tribune');
   await eventually('the agent', () => PROBES.http());
