@@ -21,7 +21,9 @@ const notHere = [
 ];
 
 /** Other programs are compiled first, and their own tests take minutes. */
-const takesLong = ['CLIENTS', 'KUBERNETES', 'MIGRATION'].some((suite) => process.env[`TRIBUNE_${suite}`] !== undefined);
+const takesLong = ['CLIENTS', 'ENGINE', 'GUIDES', 'KUBERNETES', 'MIGRATION'].some(
+  (suite) => process.env[`TRIBUNE_${suite}`] !== undefined,
+);
 const testTimeout = takesLong ? 3_600_000 : preset.testTimeout;
 
 module.exports = {

@@ -26,6 +26,7 @@ import (
 func main() {
 	conn, err := grpc.NewClient(cmp.Or(os.Getenv("TRIBUNE_CATALOG_ADDRESS"), "127.0.0.1:8502"),
 		grpc.WithTransportCredentials(insecure.NewCredentials()),
+		grpc.WithDisableServiceConfig(), // Its TXT query delays the first answer where no resolver responds.
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 10 * time.Second}),
 		// Reconnects every second; by default the delay grows to two minutes.
 		grpc.WithConnectParams(grpc.ConnectParams{Backoff: backoff.Config{BaseDelay: time.Second, MaxDelay: time.Second}}))

@@ -32,6 +32,7 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
+	conn.Connect() // Otherwise the first query would wait for the connection.
 	catalog := catalogv1.NewCatalogClient(conn)
 	dns.HandleFunc("consul.", func(w dns.ResponseWriter, query *dns.Msg) {
 		reply := new(dns.Msg).SetReply(query)

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** Stand-ins for `apt`, `scp` and `systemctl`, which come first in a machine's `PATH`. */
+/** Stand-ins for `apt`, `dnf`, `scp` and `systemctl`, which come first in a machine's `PATH`. */
 const TOOLS = join(__dirname, '../test/guides/tools');
 const PATH = '/mnt/tools:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 

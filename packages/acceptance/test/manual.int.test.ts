@@ -10,12 +10,12 @@ const blocks = new ManualBlocks();
 
 /** These blocks change the machine or need more than an agent. `cli/test/documents.test.ts` checks their commands and flags. */
 const NOT_RUN = [
-  ['install', '', 'installs as root; `npm run test:guides` runs them, except for the RPM'],
+  ['install', '', 'installs as root; `npm run test:guides` runs them'],
   ['cluster', '', 'needs four machines; `npm run test:guides` runs them'],
   ['production', '', 'needs four machines; `npm run test:guides` runs them'],
-  ['components', '', 'uses fixed ports; five-processes.int.test.ts starts the same layout'],
+  ['components', '', 'uses fixed ports; five-processes.int.test.ts and `npm run test:containers` cover them'],
   ['apply', '', 'cli/test/apply.int.test.ts runs them'],
-  ['containers', '', 'needs a container engine'],
+  ['containers', '', 'needs a container engine; `npm run test:containers` runs them'],
   ['kubernetes', '', 'needs Kubernetes'],
   ['migrate', 'helm upgrade', 'needs Kubernetes'],
   ['migrate', 'consul peering', 'needs Consul'],

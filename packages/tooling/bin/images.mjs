@@ -3,10 +3,10 @@
 // `npm run images -- dns-gateway gossip` builds only these.
 import { execFileSync } from 'node:child_process';
 import { buildInfo } from '../bundle/build-info.mjs';
-import { engine } from '../containers/engine.mjs';
+import { COMPONENTS, engine } from '../containers/engine.mjs';
 import { root, setUpAgent } from './setup.mjs';
 
-const IMAGES = ['agent', 'raft-core', 'gossip', 'catalog-api', 'dns-gateway', 'health-runner'];
+const IMAGES = ['agent', ...COMPONENTS];
 
 function chosen(names) {
   const unknown = names.filter((name) => !IMAGES.includes(name));

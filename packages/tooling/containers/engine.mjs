@@ -1,5 +1,8 @@
-// The container engine of this machine.
+// The container engine of this machine, and the images that it builds.
 import { spawnSync } from 'node:child_process';
+
+/** Each has an image of its own. */
+export const COMPONENTS = ['raft-core', 'gossip', 'catalog-api', 'dns-gateway', 'health-runner'];
 
 /** `docker` or `podman`, whichever answers. Ends the process with an error when neither does. */
 export function engine() {

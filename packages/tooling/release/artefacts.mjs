@@ -7,7 +7,7 @@ import { root } from '../bin/installation.mjs';
 import { engine } from '../containers/engine.mjs';
 import { sectionOf } from './changelog.mjs';
 import { check } from './release-error.mjs';
-import { tryImage, tryPackages } from './trial.mjs';
+import { tryImages, tryPackages } from './trial.mjs';
 
 /** Writes all packages and the release notes to `release/v<version>`, once they have run. The images stay in the container engine. */
 export async function makeArtefacts(version, { skipsImages }) {
@@ -24,7 +24,7 @@ export async function makeArtefacts(version, { skipsImages }) {
     await tryPackages(join(clone, 'dist/packages'));
     if (!skipsImages) {
       run('npm', 'run', 'images');
-      await tryImage(engine(), `tribune/agent:${version}`);
+      await tryImages(engine(), version);
     }
     const target = join(root, 'release', tag);
     rmSync(target, { recursive: true, force: true });

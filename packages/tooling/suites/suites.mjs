@@ -35,7 +35,10 @@ export const SUITES = {
     needs: [program(env.CONSUL_BINARY ?? 'consul', 'Consul 1.22 or later, as `consul` or in $CONSUL_BINARY')],
   },
   datacenters: { command: script('test:datacenters'), needs: namespaces },
-  containers: { command: script('test:containers'), needs: [containerEngine] },
+  containers: {
+    command: script('test:containers'),
+    needs: [containerEngine, program('curl'), program('dig', 'dnsutils')],
+  },
   kubernetes: {
     command: script('test:kubernetes'),
     needs: [
@@ -74,7 +77,7 @@ export const SUITES = {
     needs: [
       ...namespaces,
       requirement('an x64 processor', () => process.arch === 'x64'),
-      ...['dpkg-deb', 'adduser', 'curl', 'python3', 'prometheus', 'promtool'].map((name) => program(name)),
+      ...['dpkg-deb', 'rpm', 'adduser', 'curl', 'python3', 'prometheus', 'promtool'].map((name) => program(name)),
       program('dig', 'dnsutils'),
       requirement('Node and npm in /usr/bin', () => existsSync('/usr/bin/npm')),
     ],

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '@tribune/testkit';
 import { HttpClient } from '../http';
 import { engine, logsOf } from './engine';
@@ -15,6 +16,9 @@ interface State {
   readonly ExitCode: number;
   readonly Health?: { readonly Status: string };
 }
+
+/** The engine checks health every ten seconds, and each question to it starts a process. */
+const HEALTH_POLL_MS = 1000;
 
 /** A container under test. Every port that its image exposes is published at a free port of this machine. */
 export class Container {
@@ -63,7 +67,9 @@ export class Container {
   }
 
   async healthy(): Promise<void> {
-    await eventually(`${this.id} is healthy`, async () => (await this.state()).Health?.Status === 'healthy');
+    await eventually(`${this.id} is healthy`, async () => {
+      return (await this.state()).Health?.Status === 'healthy' || sleep(HEALTH_POLL_MS, false);
+    });
   }
 
   async signal(signal: NodeJS.Signals): Promise<void> {

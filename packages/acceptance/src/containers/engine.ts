@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { ROOT } from '../child';
 
 /** `docker` or `podman`; `npm run test:containers` sets it. */
-const ENGINE = process.env.TRIBUNE_ENGINE ?? 'docker';
+export const ENGINE = process.env.TRIBUNE_ENGINE ?? 'docker';
 const OUTPUT_BYTES_MAX = 64 << 20;
 
 /** Runs a command of the container engine and returns what it prints. Rejects with its error output. */

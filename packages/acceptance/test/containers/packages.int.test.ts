@@ -8,6 +8,9 @@ import { ROOT } from '../../src/child';
 import { Container } from '../../src/containers/container';
 
 const IMAGE = 'node:24-bookworm-slim';
+/** `dist/packages` can also hold the packages for the other processor. */
+const DEB = `/packages/tribune_*_${process.arch === 'x64' ? 'amd64' : process.arch}.deb`;
+const ARCHIVE = `/packages/tribune-*-${process.arch}.tar.gz`;
 const made = join(ROOT, 'dist/packages');
 const script = join(ROOT, 'packages/tooling/bin/package.mjs');
 const make = (...words: string[]): Buffer => execFileSync(process.execPath, [script, ...words], { stdio: 'pipe' });
@@ -43,7 +46,7 @@ async function agentAnswers(): Promise<void> {
 test('the Debian package: install, use, upgrade, remove, purge', async () => {
   await start('--publish', '127.0.0.1::8600/udp');
   await removeNode();
-  const [first] = /cp \/usr.*/.exec(await sh('dpkg --install /packages/tribune_*.deb /packages/tribune-consul_*.deb'))!;
+  const [first] = /cp \/usr.*/.exec(await sh(`dpkg --install ${DEB} /packages/tribune-consul_*.deb`))!;
   await sh(first);
   expect(await sh('tribune validate /etc/tribune.d')).toContain('Configuration is valid!');
   await sh(
@@ -58,7 +61,7 @@ test('the Debian package: install, use, upgrade, remove, purge', async () => {
   await eventually('web in DNS', () => resolver.resolve4('web.service.consul').catch(() => undefined));
 
   await sh('echo \'datacenter = "dc7"\' >> /etc/tribune.d/tribune.hcl');
-  await sh('dpkg --install /packages/tribune_*.deb');
+  await sh(`dpkg --install ${DEB}`);
   expect(await sh('tail -1 /etc/tribune.d/tribune.hcl; stat -c "%U:%G %a" /etc/tribune.d')).toBe(
     'datacenter = "dc7"\nroot:tribune 2750',
   );
@@ -81,7 +84,7 @@ test('the npm package runs with npx, and installs, without a network or a compil
 test('the archive runs from any folder, also through a link', async () => {
   await start('--network', 'none');
   await removeNode();
-  await sh('mkdir "/opt/my tools"; tar -xf /packages/tribune-*.tar.gz -C "/opt/my tools"');
+  await sh(`mkdir "/opt/my tools"; tar -xf ${ARCHIVE} -C "/opt/my tools"`);
   await sh('ln -s "/opt/my tools"/tribune-*/bin/tribune /usr/local/bin/tribune');
   await sh('setsid tribune agent -dev >/tmp/log 2>&1 &');
   await agentAnswers();

@@ -1,4 +1,9 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { eventually } from '@tribune/testkit';
+import { ROOT } from '../../src/child';
 import { ManualBlocks } from '../../src/manual-blocks';
 import { TemporaryMachines, type TemporaryMachine } from '../../src/temporary-machines';
 
@@ -12,6 +17,7 @@ const installation = (text: string, withService = true): string =>
   blocks.claim('install', text) + (withService ? blocks.claim('install', 'useradd') : '');
 const INSTALLATIONS = {
   'the Debian package': installation('apt install', false),
+  'the RPM': installation('dnf install', false),
   'the single executable': installation('install tribune-'),
   'the archive': installation('mkdir /opt/tribune'),
   'the npm package': installation('npm install'),
@@ -23,6 +29,13 @@ const prints = (machine: TemporaryMachine, script: string, expected: RegExp): Pr
     expect(await machine.run(script)).toMatch(expected);
     return true;
   });
+
+async function takeTutorial(machine: TemporaryMachine): Promise<void> {
+  await machine.run(`${inBackground('tribune agent -dev')}\necho $! > /run/dev.pid`);
+  await prints(machine, `curl -s ${API}/readyz`, /^ready/);
+  expect(await machine.run(blocks.claim('tutorial'))).toMatch(/"Port": 8080.*no database.*^blue$.*green.*done/ms);
+  await machine.run('kill -INT $(cat /run/dev.pid); tail --pid=$(cat /run/dev.pid) -f /dev/null');
+}
 
 describe.each(Object.entries(INSTALLATIONS))('with %s', (_, install) => {
   const network = new TemporaryMachines(process.env.TRIBUNE_GUIDES!);
@@ -60,12 +73,7 @@ describe.each(Object.entries(INSTALLATIONS))('with %s', (_, install) => {
     }
   }
 
-  test('the tutorial', async () => {
-    await first.run(`${inBackground('tribune agent -dev')}\necho $! > /run/dev.pid`);
-    await prints(first, `curl -s ${API}/readyz`, /^ready/);
-    expect(await first.run(blocks.claim('tutorial'))).toMatch(/"Port": 8080.*no database.*^blue$.*green.*done/ms);
-    await first.run('kill -INT $(cat /run/dev.pid); tail --pid=$(cat /run/dev.pid) -f /dev/null');
-  });
+  test('the tutorial', () => takeTutorial(first));
 
   test('the cluster guide ends with three servers, a client agent, a service and the web UI', async () => {
     await follow('cluster');
@@ -85,13 +93,30 @@ describe.each(Object.entries(INSTALLATIONS))('with %s', (_, install) => {
   });
 });
 
-test('a single server from the Debian package', async () => {
+test.each(['the Debian package', 'the RPM'] as const)('a single server from %s', async (name) => {
   const network = new TemporaryMachines(process.env.TRIBUNE_GUIDES!);
   try {
     const machine = await network.add('single', '10.0.0.11');
-    const script = INSTALLATIONS['the Debian package'] + blocks.claim('cluster', SINGLE);
+    const script = INSTALLATIONS[name] + blocks.claim('cluster', SINGLE);
     expect(await machine.run(script)).toContain('Success! Data written to: color');
   } finally {
     await network.dispose();
+  }
+});
+
+/** The build needs the npm registry, which a temporary machine does not reach. The machine gets only the installed files. */
+test('the tutorial, after an installation from git', async () => {
+  const page = readFileSync(join(ROOT, 'docs/get-started/install.md'), 'utf8');
+  const [command] = /npm install [^`\n]*git\+(?=<address>)/.exec(page)!;
+  const prefix = mkdtempSync(join(tmpdir(), 'tribune-from-git-'));
+  const network = new TemporaryMachines(prefix);
+  try {
+    execFileSync('sh', ['-c', `${command}"file://$0" --prefix "$1"`, ROOT, prefix], { cwd: prefix, stdio: 'pipe' });
+    const machine = await network.add('single', '10.0.0.11');
+    await machine.run('ln -s /mnt/release/bin/tribune /usr/local/bin/');
+    await takeTutorial(machine);
+  } finally {
+    await network.dispose();
+    rmSync(prefix, { recursive: true });
   }
 });

@@ -1,0 +1,119 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '@tribune/testkit';
+import { ROOT } from '../../src/child';
+import { ENGINE } from '../../src/containers/engine';
+import { ManualBlocks } from '../../src/manual-blocks';
+
+const blocks = new ManualBlocks();
+const checkout = mkdtempSync(join(tmpdir(), 'tribune-guides-'));
+const API = 'http://127.0.0.1:8500';
+const RETRY_MS = 1000;
+/** The suite has built the images already. */
+const PRELUDE = `exec 2>&1; npm() { :; }; docker() { command ${ENGINE} "$@"; }
+[ "$(id -u)" != 0 ] || sudo() { "$@"; }`;
+const env = {
+  ...process.env,
+  PATH: `${join(ROOT, 'node_modules/.bin')}${delimiter}${process.env.PATH}`,
+  // The projects and volumes of a person who has followed the guides stay untouched.
+  COMPOSE_PROJECT_NAME: `tribune-guides-${process.pid}`,
+};
+
+/** Runs a script in a process group of its own, as a terminal does. `output` rejects if a command fails. */
+function start(script: string): { readonly pid: number; readonly output: Promise<string> } {
+  const shell = spawn('sh', ['-ec', `${PRELUDE}\n${script}`], { cwd: checkout, env, detached: true });
+  let text = '';
+  shell.stdout.on('data', (chunk) => (text += chunk));
+  const output = once(shell, 'close').then(([code]) => (code ? Promise.reject(new Error(`${script}\n${text}`)) : text));
+  return { pid: shell.pid!, output };
+}
+
+const run = (script: string): Promise<string> => start(script).output;
+
+const prints = (script: string, expected: RegExp): Promise<unknown> =>
+  eventually(script, async () => {
+    await sleep(RETRY_MS);
+    expect(await run(script)).toMatch(expected);
+    return true;
+  });
+
+/** For a script that runs until the reader presses Ctrl-C. */
+async function during(script: string, look: () => Promise<unknown>): Promise<void> {
+  const { pid, output } = start(script);
+  let hasEnded = false;
+  const ended = output.catch(String).finally(() => (hasEnded = true));
+  try {
+    await Promise.race([look(), ended.then((text) => Promise.reject(new Error(`It ended early:\n${text}`)))]);
+  } finally {
+    if (!hasEnded) process.kill(-pid, 'SIGINT');
+    await ended;
+  }
+}
+
+beforeAll(() => {
+  for (const name of ['deploy', 'proto', '.dockerignore'])
+    cpSync(join(ROOT, name), join(checkout, name), {
+      recursive: true,
+      filter: (path) => !/(node_modules|certificates)$/.test(path),
+    });
+});
+afterEach(() => run('docker compose --project-name $COMPOSE_PROJECT_NAME down --volumes'));
+afterAll(() => rmSync(checkout, { recursive: true }));
+
+describe('the commands of the guides, with the ports that they name', () => {
+  it('start a development agent', () =>
+    during(blocks.claim('containers', 'docker run'), async () => {
+      await prints(`curl -sf ${API}/ui/`, /name="settings"/);
+      await prints('dig @127.0.0.1 -p 8600 consul.service.consul +short', /^127\.0\.0\.1$/m);
+    }));
+
+  it('start a cluster with a service and the web UI', () =>
+    during(blocks.claim('containers', 'cluster.yaml up'), async () => {
+      await prints('dig @127.0.0.1 -p 8600 web.service.consul +short', /^[\d.]+$/m);
+      await prints(`curl -sf ${API}/ui/`, /name="settings"/);
+    }));
+
+  it('start it with TLS', () =>
+    during(blocks.claim('containers', 'cluster-tls.yaml'), async () => {
+      const curl = 'curl -sf --cacert deploy/compose/certificates/consul-agent-ca.pem';
+      await prints(`${curl} 'https://localhost:8501/v1/health/service/web?passing'`, /"Node": ?"client"/);
+    }));
+
+  it('start the components, swap a DNS gateway, and swap it back', async () => {
+    const compose = 'docker compose -f deploy/compose/pieces.yaml';
+    const image = `docker inspect --format '{{.Config.Image}}' $(${compose} ps --quiet dns-gateway-2)`;
+    const hasTtl = (port: number, ttl: number): Promise<unknown> =>
+      prints(`dig @127.0.0.1 -p ${port} web.service.consul +noall +answer`, new RegExp(`\\s${ttl}\\s+IN\\s+A`));
+    const reload = (ttl: number): Promise<string> =>
+      run(`echo 'dns_config { service_ttl { "*" = "${ttl}s" } }' > deploy/compose/pieces/ttl.hcl
+        ${compose} exec -T catalog-api tribune reload`);
+
+    // On a busy machine, `--wait` can give up before the containers are healthy.
+    await prints(blocks.claim('components', 'npm run images'), /172\.30\.85\.2\n172\.30\.85\.2\n$/);
+    await reload(30);
+    for (const port of [8600, 8601]) await hasTtl(port, 30);
+
+    const [swap, query] = blocks.claim('components', 'swap.yaml <<').split(/(?=^dig )/m);
+    await run(swap!);
+    await prints(query!, /^172\.30\.85\.2\n$/);
+    expect(await run(image)).toBe('examples/dns-gateway\n');
+    await reload(40);
+    await hasTtl(8600, 40);
+
+    await prints(
+      `${blocks.claim('components', 'yaml up --detach --wait --no-deps')}${image}`,
+      /^tribune\/dns-gateway$/m,
+    );
+    await hasTtl(8601, 40);
+  });
+});
+
+it('the Compose files are separate projects, so that none inherits the network of another', async () => {
+  const name = (file: string): Promise<string> =>
+    run(`unset COMPOSE_PROJECT_NAME; docker compose -f deploy/compose/${file}.yaml config | grep '^name:'`);
+  expect(new Set(await Promise.all(['cluster', 'pieces', 'mesh'].map(name))).size).toBe(3);
+});
