@@ -41,7 +41,8 @@ export function install(wanted) {
       execFileSync('npx', wantsLess(wanted) ? [...pnpm, '--prod'] : pnpm, {
         cwd: root,
         stdio: ['ignore', 2, 2],
-        env: { ...process.env, ...NPM_SETTINGS, TRIBUNE_INSTALLS: '1' },
+        // npm sets `force` when it installs from git, and pnpm would then download the binaries of all platforms.
+        env: { ...process.env, ...NPM_SETTINGS, npm_config_force: 'false', TRIBUNE_INSTALLS: '1' },
         timeout: INSTALL_MS_MAX,
       });
     } catch {
