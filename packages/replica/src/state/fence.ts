@@ -22,7 +22,8 @@ export class Fence {
     tenant?: Tenant,
   ): Promise<Revisioned<T>> {
     return this.view.withTopics(topics, async () => {
-      if (!isStale) await this.pass();
+      // A view without any state would say that nothing exists.
+      if (!isStale || this.view.revision === 0) await this.pass();
       const { revision, tables } = this.view;
       return { revision, value: query(tenant ? inTenant(tables, tenant) : tables) };
     });
