@@ -137,6 +137,8 @@ export class HealthRunner implements AgentApi, Startable {
       local,
       registrar: this.registrar,
       store: this.store.tenants,
+      // The next regular sync makes up for a failure.
+      replaced: () => void this.syncer.syncNow().catch(() => undefined),
       viewOfToken,
       state,
       view,

@@ -120,6 +120,20 @@ describe('the registrations of a namespace', () => {
     expect(await agent.localChecks()).toEqual(['service:web critical']);
   });
 
+  test('that stay reach the catalog of the new namespace at once', async () => {
+    agent = await new RunnerFixture({ services: [serviceDefinitionIn(team, service({ name: 'file' }))] }).start();
+    await enable();
+    create('first');
+    await register(team, WEB);
+    await agent.runner.syncNow();
+    agent.state.apply({ type: 'deregister', node: 'n1', serviceId: qualify(team, 'file'), checkId: '' });
+    expect(agent.catalogServices().map(readable)).toEqual(['team/web']);
+    create('second');
+    await registered();
+    await agent.clock.elapse(100);
+    expect(agent.catalogServices().map(readable)).toEqual(['team/file']);
+  });
+
   test.each([
     ['first', ['team/late', 'team/web']],
     ['second', ['team/late']],

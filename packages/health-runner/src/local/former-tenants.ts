@@ -15,6 +15,8 @@ export interface FormerTenantsCollaborators {
   readonly state: Pick<StateApi, 'readFence'>;
   readonly view: View;
   readonly viewOfToken: ViewOfToken;
+  /** Is called when a tenant has been replaced. The catalog lacks the registrations that have stayed. */
+  readonly replaced: () => void;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -183,6 +185,7 @@ export class FormerTenants {
       this.ids.set(prefix, id);
       if (isReplaced) await this.remove(prefix, deleted);
       await this.save(prefix);
+      if (isReplaced) this.collaborators.replaced();
     });
     const confirmed = earlier.filter((id) => this.isVisible(id));
     for (const id of confirmed) this.unconfirmed.delete(id);

@@ -3,6 +3,7 @@ import { backUp, restoreOf } from './backups';
 import type { Cluster } from './cluster';
 import type { Outage, Rollback } from './history';
 import { agentToken, createTenants, registerLocalService } from './provision';
+import { LOCAL_SERVICE, NAMESPACE } from './settings';
 import { count } from './workloads/census';
 import { SUBJECTS, writeNext } from './workloads/subjects';
 import { holdSession } from './workloads/tenures';
@@ -11,6 +12,8 @@ import type { Workload } from './workloads/workload';
 const DAY_MS = 86_400_000;
 /** An agent that reaches rebuilt servers has reopened its feed within this time. */
 const RETURN_MS = 3_000;
+/** An agent compares its services with the catalog within this time. */
+const ANTI_ENTROPY_MS = 130_000;
 const GUEST = 'guest';
 
 /** Something that happens to a whole, healthy cluster. A run has at most one, before its other faults. */
@@ -93,6 +96,11 @@ async function reconnection(cluster: Cluster): Promise<void> {
   await cluster.timeline.sleep(RETURN_MS);
 }
 
+async function hasAllInstances(cluster: Cluster): Promise<boolean> {
+  const { text } = await cluster.ask(cluster.servers[0]!, `GET /catalog/service/${LOCAL_SERVICE}?ns=${NAMESPACE}`);
+  return cluster.agents.every(({ name }) => text.includes(`"${name}"`));
+}
+
 /** A vote that is lost by mistake returns after ten seconds, which the usual census could miss. */
 async function watchVoters({ servers, timeline }: Cluster, workload: Workload): Promise<void> {
   for (const endMs = workload.nowMs + 15_000; workload.nowMs < endMs; await timeline.sleep(100))
@@ -129,6 +137,7 @@ const DISASTERS = {
     await createTenants(cluster);
     for (const agent of cluster.agents) await registerLocalService(cluster, agent);
     await reconnection(cluster);
+    await cluster.until('all instances', () => hasAllInstances(cluster), ANTI_ENTROPY_MS);
     for (const subject of SUBJECTS)
       await cluster.until(`a new ${subject}`, async () => !!(await writeNext(workload, subject)));
   }),
