@@ -134,6 +134,10 @@ test('what the manual allows is no finding', () => {
   expect(findings).toEqual([]);
 });
 
+test('of two restores that overlap, one may bring back what the other has undone', () => {
+  expect(findingsOf((h) => restored(restored(h), 150).readings.push(reading(2, 201)))).toEqual([]);
+});
+
 test('a restore may bring back a version and a token, and end a session', () => {
   const findings = findingsOf((h) => {
     restored(h).readings.push(reading(1, 201), reading(1, 201, { token: TEMPORARY }));

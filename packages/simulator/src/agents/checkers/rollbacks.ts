@@ -4,11 +4,15 @@ import { allReadings, describe, seconds, type Checker } from './findings';
 
 /** Once a restore is acknowledged, no default read returns what it has undone. */
 export const completeRestores: Checker = function* (history) {
-  for (const { toMs, undone } of history.rollbacks)
+  for (const { toMs, undone } of history.rollbacks.filter((one) => isFinal(history, one)))
     for (const reading of allReadings(history))
       if (reading.isLinearizable && reading.sentMs > toMs && undone.some((version) => version === reading.outcome))
         yield `${describe(reading)}, which a restore had undone by ${seconds(toMs)}`;
 };
+
+/** Another backup that was saved before this restore can have what it undid, and brings that back if it is restored later. */
+const isFinal = ({ rollbacks }: History, rollback: Rollback): boolean =>
+  !rollbacks.some((other) => other !== rollback && other.fromMs < rollback.toMs && other.toMs > rollback.fromMs);
 
 /** The history without the promises that its restores and rebuilds have lifted. All others still hold across them. */
 export const stillPromised = (history: History): History =>
