@@ -82,7 +82,8 @@ export class FormerTenants {
         await this.collaborators.store.remove(prefix);
       }
       this.watch();
-      return await work(this.collaborators.view.disconnectedMs === 0 && (await this.verify()));
+      // A feed that has only just ended is about to reopen, for example with a new token.
+      return await work(this.collaborators.view.disconnectedMs < CONFIRM_MS && (await this.verify()));
     } finally {
       if (--this.registering === 0) await this.forgetUnused();
     }
@@ -105,7 +106,7 @@ export class FormerTenants {
     const { view, clock } = this.collaborators;
     const { signal } = this.running;
     for (this.isRetrying = true; this.unconfirmed.size > 0 && !signal.aborted;) {
-      await sleep(clock, RETRY_MS, signal);
+      await sleep(clock, RETRY_MS, signal, (wake) => view.park(WATCH, wake));
       const canConfirm = view.disconnectedMs === 0 && [...this.unconfirmed].some((id) => this.isVisible(id));
       if (canConfirm && !signal.aborted) await this.confirm();
     }
