@@ -6,14 +6,17 @@ import { checkRequestRate } from './checks/request-rate';
 import { checkUnknownOutcome } from './checks/unknown-outcome';
 import { checkValueLimit, VALUE_LIMIT } from './checks/value-limit';
 import { gapsIn } from './checks/coverage';
+import { creations } from './checks/creations';
 import { checkDns } from './checks/dns';
 import { checkExternalNodes, EXTERNAL_CHECKS } from './checks/external-checks';
+import { checkFullMemory, shrinkHeaps } from './checks/full-memory';
 import { checkOtherReads } from './checks/other-reads';
 import { checkHttpReads } from './checks/reads';
 import { reporting } from './checks/report';
 import { checkWrites } from './checks/writes';
 import { DEFAULT, EUROPE, SHOP, type Tenant } from './fixture/tenants';
 import { World } from './fixture/world';
+import { HttpConnections } from './transports/http';
 
 const world = new World();
 let withoutTenants: Buffer;
@@ -28,26 +31,35 @@ test('every route, gRPC method and RPC method is in the matrix', async () => {
   expect(await gapsIn(world)).toEqual([]);
 });
 
-function testReads(tenant: Tenant): void {
+function testReads(...tenants: readonly Tenant[]): void {
   test('reads over HTTP follow the permissions, and agree on all paths', () =>
-    reporting((report) => checkHttpReads(world, report, tenant)));
+    reporting((report) => checkHttpReads(world, report, tenants)));
 
   test("reads over gRPC, xDS and Consul's RPC follow the permissions, and agree with HTTP", () =>
-    reporting((report) => checkOtherReads(world, report, tenant)));
+    reporting(async (report) => {
+      // With the proxies of several tenants at once, a server would start an xDS worker and end their streams.
+      for (const tenant of tenants) await checkOtherReads(world, report, tenant);
+    }));
 
   test('DNS follows the permissions, and agrees on all paths', () =>
-    reporting((report) => checkDns(world, report, world.callersIn(tenant), [world.of(tenant).web])));
+    reporting(async (report) => {
+      await Promise.all(
+        tenants.map((tenant) => checkDns(world, report, world.callersIn(tenant), [world.of(tenant).web])),
+      );
+    }));
 }
 
-function testWrites(tenant: Tenant): void {
+function testWrites(...tenants: readonly Tenant[]): void {
   test('writes succeed with the permission and change nothing without it, on all paths', () =>
-    reporting((report) => checkWrites(world, report, tenant)));
+    reporting((report) => checkWrites(world, report, tenants)));
+}
+
+function testIndexes(tenant: Tenant): void {
+  test('X-Consul-Index never decreases from one agent to the next', () =>
+    reporting((report) => checkIndexes(world, report, tenant)));
 }
 
 function testSettings(tenant: Tenant): void {
-  test('X-Consul-Index never decreases from one agent to the next', () =>
-    reporting((report) => checkIndexes(world, report, tenant)));
-
   test('kv_max_value_size applies on all paths', () => reporting((report) => checkValueLimit(world, report, tenant)));
 
   test('each client gets its own canary value on all paths', () =>
@@ -61,6 +73,9 @@ describe('without tenancy', () => {
 
   test("block_endpoints applies to an agent's own clients on all paths", () =>
     reporting((report) => checkBlockedPaths(world, report)));
+
+  // It reads the history often, which the writes make long.
+  testIndexes(DEFAULT);
 });
 
 describe('with tenancy', () => {
@@ -70,15 +85,16 @@ describe('with tenancy', () => {
     await world.populate(SHOP, EUROPE);
   });
 
-  describe.each(tenants)('in $partition/$namespace', (tenant) => testReads(tenant));
+  testReads(...tenants);
   describe('in default/shop', () => {
     test('the request rate applies on all paths', () => reporting((report) => checkRequestRate(world, report, SHOP)));
+    testIndexes(SHOP);
     testSettings(SHOP);
     test('the byte quota applies to every write', () => reporting((report) => checkQuota(world, report, SHOP)));
   });
   test('servers check the external nodes of every tenant', () => checkExternalNodes(world, tenants));
   // Writes come last, because the objects that they leave make every list longer.
-  describe.each(tenants)('in $partition/$namespace', (tenant) => testWrites(tenant));
+  testWrites(...tenants);
 });
 
 describe('without tenancy again', () => {
@@ -86,6 +102,12 @@ describe('without tenancy again', () => {
   testSettings(DEFAULT);
   testWrites(DEFAULT);
 
-  test('a write whose servers are lost never looks refused if it was executed', () =>
-    reporting((report) => checkUnknownOutcome(world, report, DEFAULT)));
+  test('a write whose servers are lost never looks refused if it was executed, and full servers refuse writes and live', () =>
+    reporting(async (report) => {
+      const http = new HttpConnections();
+      const [interrupted, late] = await Promise.all([creations(world, http, DEFAULT), creations(world, http, DEFAULT)]);
+      shrinkHeaps(world);
+      await checkUnknownOutcome(world, report, interrupted);
+      await checkFullMemory(world, report, late).finally(() => http.close());
+    }));
 });

@@ -1,4 +1,5 @@
 import { inParallel } from '../../../src/wire';
+import type { Tenant } from '../fixture/tenants';
 import { HttpConnections } from '../transports/http';
 
 const CLIENTS = 48;
@@ -20,3 +21,13 @@ export async function inClients<T>(
     for (const http of all) http.close();
   }
 }
+
+/** Lists the operations of each tenant. One list for all tenants keeps the clients busy, and concurrent requests share fences and commits. */
+export const inEach = <Operation>(
+  operations: readonly Operation[],
+  tenants: readonly Tenant[],
+  exists: (operation: Operation, tenant: Tenant) => boolean,
+): readonly (readonly [Operation, Tenant])[] =>
+  tenants.flatMap((tenant) =>
+    operations.filter((operation) => exists(operation, tenant)).map((operation) => [operation, tenant] as const),
+  );

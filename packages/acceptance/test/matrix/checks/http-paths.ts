@@ -36,7 +36,7 @@ export const PLAIN: HttpPath = {};
 const HTTP2: HttpPath = { framing: 'HTTP/2' };
 
 /**
- * The first request finds no cached response, the second fills the caches, and the third repeats its bytes on the same connection. The
+ * The first request finds no cached response, the second fills the caches, and the third gets the cached one. The
  * client agent has the most sources, so it gets all variants. At servers they take turns.
  */
 export const allPaths = ({ isServer }: Agent, variants: readonly HttpPath[], turn: number): readonly HttpPath[] => [

@@ -7,7 +7,7 @@ import { HTTP_READS, type HttpRead } from '../operations/http-reads';
 import { acceptedBy, requestOf, type Route } from '../operations/routes';
 import type { HttpConnections } from '../transports/http';
 import type { Agent, Response } from '../transports/messages';
-import { inClients } from './clients';
+import { inClients, inEach } from './clients';
 import { allPaths, onPath, PLAIN, somePaths, variantsOf, waysToName, type HttpPath } from './http-paths';
 import { checkPermissions, isEntitled, who, type Cell } from './permissions';
 import { isSelected, type Report } from './report';
@@ -120,14 +120,16 @@ class ReadComparison {
 /** Nothing caches these large responses. */
 const isCostly = (operation: string): boolean => /openapi|snapshot|metrics|keyring|agent\/(host|self)/.test(operation);
 
-let rounds = 0;
-
-/** Sends every HTTP read about a tenant with every token on every path. */
-export async function checkHttpReads(world: World, report: Report, tenant: Tenant): Promise<void> {
+/** Sends every HTTP read about some tenants with every token on every path. */
+export async function checkHttpReads(world: World, report: Report, tenants: readonly Tenant[]): Promise<void> {
   const { agents } = world.cluster;
-  const reads = HTTP_READS.filter(({ name, route }) => isSelected(name) && exists(route, world, tenant));
-  const round = rounds++;
-  await inClients(reads, async (read, http) => {
+  const reads = inEach(
+    HTTP_READS,
+    tenants,
+    ({ name, route }, tenant) => isSelected(name) && exists(route, world, tenant),
+  );
+  await inClients(reads, async ([read, tenant], http) => {
+    const round = world.hasTenants ? 1 + tenants.indexOf(tenant) : 0;
     const { name: operation, route, needs, sample } = read;
     const subject = world.of(tenantFor(route, tenant)).web;
     const revision = await world.revision();

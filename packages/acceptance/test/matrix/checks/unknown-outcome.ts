@@ -1,20 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { management } from '../fixture/callers';
-import type { Tenant } from '../fixture/tenants';
 import type { World } from '../fixture/world';
-import { HttpConnections } from '../transports/http';
-import { creations } from './creations';
+import type { Creation } from './creations';
 import type { Report } from './report';
 
 /** A write that needs longer to arrive is checked all the same, but is then repeated or refused instead of interrupted. */
 const ARRIVAL_MS = 500;
 
 /** The servers take writes from a client agent, and are killed before they respond. No write that survives may look refused. */
-export async function checkUnknownOutcome(world: World, report: Report, tenant: Tenant): Promise<void> {
+export async function checkUnknownOutcome(world: World, report: Report, all: readonly Creation[]): Promise<void> {
   const { cluster } = world;
   const [leader, ...followers] = cluster.servers.map((server) => cluster.processOf(server));
-  const http = new HttpConnections();
-  const all = await creations(world, http, tenant);
   leader!.process.signal('SIGSTOP');
   const sending = Promise.all(all.map(({ send }) => send(management)));
   await sleep(ARRIVAL_MS);
@@ -32,5 +28,4 @@ export async function checkUnknownOutcome(world: World, report: Report, tenant: 
     if (!response.body.includes('may or may not have been executed') && (await isDone()) !== (response.status === 200))
       report.add(operation, 'the response does not tell what has become of the write', management.name, response);
   }
-  http.close();
 }

@@ -7,7 +7,7 @@ import { WRITE_SAMPLES, type WriteSample } from '../operations/http-writes';
 import { acceptedBy, filled, needsOf, ROUTES, type Route } from '../operations/routes';
 import type { HttpConnections } from '../transports/http';
 import { withQuery, type Agent, type Response } from '../transports/messages';
-import { inClients } from './clients';
+import { inClients, inEach } from './clients';
 import { isEntitled, who, type Cell } from './permissions';
 import { exists, tenantFor } from './reads';
 import { isSelected, type Report } from './report';
@@ -68,8 +68,9 @@ class WriteComparison {
     turn: number,
     before: Response | undefined,
   ): Promise<void> {
-    for (const cell of cells) {
-      const response = await path.send(cell.subject, cell.caller, turn);
+    const responses = await Promise.all(cells.map(({ subject, caller }) => path.send(subject, caller, turn)));
+    for (const [at, cell] of cells.entries()) {
+      const response = responses[at]!;
       if (isRefusal(response)) this.compare(path, cell, response);
       else this.report.add(path.operation, 'a caller without the permission is not denied', who(cell), response);
     }
@@ -130,11 +131,13 @@ export async function stateOf(
   return http.send(agent, { method: 'GET', target, headers: headersOf(management) });
 }
 
-export async function checkWrites(world: World, report: Report, tenant: Tenant): Promise<void> {
-  const routes = ROUTES.filter(
-    (route) => route.name in WRITE_SAMPLES && isSelected(route.name) && exists(route, world, tenant),
+export async function checkWrites(world: World, report: Report, tenants: readonly Tenant[]): Promise<void> {
+  const routes = inEach(
+    ROUTES,
+    tenants,
+    (route, tenant) => route.name in WRITE_SAMPLES && isSelected(route.name) && exists(route, world, tenant),
   );
-  await inClients(routes, (route, http) =>
+  await inClients(routes, ([route, tenant], http) =>
     new WriteComparison(world, report, http, route, WRITE_SAMPLES[route.name]!, tenant).run(),
   );
 }

@@ -36,6 +36,17 @@ const statusOfError = ({ code, details }: ServiceError): number =>
 const statusOfResult = (message: any): number =>
   message?.errors ? (/Permission denied/.test(message.errors[0].what) ? 403 : 409) : 200;
 
+/** grpc-js records the stack of each call and prints it when the call is refused or cancelled, for which Jest reads source maps. */
+function withoutStack<T>(call: () => T): T {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
+  try {
+    return call();
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+}
+
 /** One call of any kind. On the wire, each is a stream in both directions. */
 export class GrpcCall {
   private readonly sent: object[] = [];
@@ -45,7 +56,7 @@ export class GrpcCall {
   private error: ServiceError | undefined;
 
   constructor(
-    private readonly method: MethodDefinition<object, object>,
+    readonly method: MethodDefinition<object, object>,
     private readonly stream: ClientDuplexStream<object, Buffer>,
     private readonly command: (data: string) => string,
   ) {
@@ -103,12 +114,11 @@ export class GrpcConnections {
     const method = services[service]![methodName] as MethodDefinition<object, object>;
     const metadata = new Metadata();
     for (const [header, value] of Object.entries(headers)) metadata.set(header, value);
-    const stream = this.clientOf(address, bridge ? undefined : agent.tls.ca).makeBidiStreamRequest(
-      method.path,
-      method.requestSerialize,
-      (bytes) => bytes,
-      metadata,
-      { deadline: Date.now() + WAIT_MAX_MS },
+    const client = this.clientOf(address, bridge ? undefined : agent.tls.ca);
+    const stream = withoutStack(() =>
+      client.makeBidiStreamRequest(method.path, method.requestSerialize, (bytes) => bytes, metadata, {
+        deadline: Date.now() + WAIT_MAX_MS,
+      }),
     );
     const command = (data: string): string =>
       `grpcurl -insecure${headerOptions(headers)} -d '${data}' ${address} ${name} # ${agent.role}`;
@@ -118,7 +128,8 @@ export class GrpcConnections {
   /** Returns the response, or the first message of a stream. */
   async send(agent: Agent, name: string, headers: Headers, request: object): Promise<Response> {
     const call = this.open(agent, name, headers).write(request);
-    await call.next();
+    // A server closes the connection of a client that cancels a thousand calls, so a single response is read to its end.
+    if ((await call.next()) && !call.method.responseStream) await call.next();
     return call.finish();
   }
 
