@@ -29,6 +29,10 @@ const mayKnowNode: MayKnow = (authorizer, { services }, name) =>
   may(authorizer, toRead.node(name)) &&
   services.onNode(name).every(({ service }) => may(authorizer, toRead.service(service)));
 
+/** The order of a recording depends on when it began, which differs between servers. */
+const byName = <T>(map: ReadonlyMap<string, T>): Map<string, T> =>
+  new Map([...map.keys()].sort().map((name) => [name, map.get(name)!]));
+
 /** The last hour of health in a short form, for lists of thousands of services or nodes. */
 @Controller()
 export class LastHourController {
@@ -80,6 +84,7 @@ export class LastHourController {
     await run.each(earlier, ({ name, minute }) => {
       if (isVisible(name)) calmFor.set(localName(name), start - minute);
     });
-    return { kind: 'members', members: { Start: timeJson(start * 60_000), [MEMBERS[of]]: pulses, CalmFor: calmFor } };
+    const members = { Start: timeJson(start * 60_000), [MEMBERS[of]]: byName(pulses), CalmFor: byName(calmFor) };
+    return { kind: 'members', members };
   }
 }
