@@ -128,7 +128,7 @@ export class GrpcConnections {
   /** Returns the response, or the first message of a stream. */
   async send(agent: Agent, name: string, headers: Headers, request: object): Promise<Response> {
     const call = this.open(agent, name, headers).write(request);
-    // A server closes the connection of a client that cancels a thousand calls, so a single response is read to its end.
+    // A single response is read to its end, because a server limits how many calls a client may cancel.
     if ((await call.next()) && !call.method.responseStream) await call.next();
     return call.finish();
   }
