@@ -126,12 +126,13 @@ export class ConsulRpc {
   }
 
   private answerer(methods: Methods, agent: ConsulAgent): Answerer {
+    const state = this.state.for(agent);
     return async (name, request, signal) => {
       const method = Object.hasOwn(methods, name) ? methods[name]! : undefined;
       // Consul's words: agents have other ways for some methods.
       if (!method) throw new Error(`rpc: can't find method ${name}`);
       this.state.guard.checkRequest(request);
-      return method(request, { api: this.api, state: this.state, agent, signal });
+      return method(request, { api: this.api, state, agent, signal });
     };
   }
 

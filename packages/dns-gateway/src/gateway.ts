@@ -28,6 +28,8 @@ export interface DnsGatewayCollaborators {
   readonly tenancy?: FollowedTenancy;
   /** @default none */
   readonly queryLimit?: QueryLimit;
+  /** Counts queries for the report of the costliest clients. @default nothing does */
+  readonly countQueries?: (sender: CallSender, token: string, count: number) => void;
   readonly random: Random;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -45,6 +47,9 @@ export interface DnsGateway extends Startable, DnsApi {
 
 /** At shutdown, queries that wait for the catalog or a recursor are cancelled after this time. */
 const LAST_ANSWERS_MS = 1_000;
+
+/** One packet in this many is counted for all of them. It is prime, so that clients who take turns are all seen. */
+const PACKETS_PER_COUNT = 13;
 
 /** DNS over UDP and TCP, answered from memory. */
 export function createDnsGateway(options: DnsGatewayOptions, collaborators: DnsGatewayCollaborators): DnsGateway {
@@ -113,8 +118,9 @@ class Gateway implements DnsGateway {
     token: string,
     sender?: CallSender,
   ): Promise<Uint8Array | undefined> {
-    const { queryLimit } = this.collaborators;
+    const { queryLimit, countQueries } = this.collaborators;
     const packet = Buffer.from(message);
+    if (sender) countQueries?.(sender, token, 1);
     if (sender && queryLimit?.isOn() && queryLimit.refuses(sender, token))
       return this.answers.handler.refuseAboveLimit(packet);
     const own = this.tenantOf(sender);
@@ -141,12 +147,17 @@ class Gateway implements DnsGateway {
   /** For packets. They have no token. */
   private answering(): Answering {
     const { handler } = this.answers;
-    const { queryLimit } = this.collaborators;
+    const { queryLimit, countQueries } = this.collaborators;
+    const senderAt = (address: string): CallSender => ({ address: address.replace(/^::ffff:/, '') });
+    let packets = 0;
     return {
-      handle: (packet, transport, address) =>
-        queryLimit?.isOn() && queryLimit.refuses({ address: address.replace(/^::ffff:/, '') }, '')
+      handle(packet, transport, address) {
+        packets = (packets + 1) % PACKETS_PER_COUNT;
+        if (packets === 0) countQueries?.(senderAt(address), '', PACKETS_PER_COUNT);
+        return queryLimit?.isOn() && queryLimit.refuses(senderAt(address), '')
           ? handler.refuseAboveLimit(packet)
-          : handler.handle(packet, transport),
+          : handler.handle(packet, transport);
+      },
     };
   }
 

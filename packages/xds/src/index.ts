@@ -20,3 +20,4 @@ export type { XdsCollaborators, XdsOptions } from './server/proxy-configuration'
 export { EnvoyStream, type EnvoyConnection, type EnvoyRequest } from './server/envoy-stream';
 export { SigningQueue } from './server/signing-queue';
 export { responseBytes } from './server/wire';
+export type { StreamClient } from './server/followed-state';

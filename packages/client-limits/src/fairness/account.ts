@@ -3,12 +3,16 @@ export const REQUEST_COST = 25;
 /** The bytes of a request are stored and replicated, while those of a response are only sent. */
 const COST_PER_REQUEST_BYTE = 1 / 40;
 const COST_PER_RESPONSE_BYTE = 1 / 1_000;
+/** A request with a body is most often a write, which the leader replicates and every server applies. */
+const BODY_COST = 50;
 /** A longer body is refused or streamed. */
 const REQUEST_BYTES_MAX = 1 << 20;
 
 /** Returns the part of a request's cost that is known when it arrives. */
 export const costOfRequest = (bytes: number): number =>
-  REQUEST_COST + Math.floor(Math.min(bytes, REQUEST_BYTES_MAX) * COST_PER_REQUEST_BYTE);
+  bytes === 0
+    ? REQUEST_COST
+    : REQUEST_COST + BODY_COST + Math.floor(Math.min(bytes, REQUEST_BYTES_MAX) * COST_PER_REQUEST_BYTE);
 
 /** Says where a request comes from. */
 export interface Origin {

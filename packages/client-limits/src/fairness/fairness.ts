@@ -1,5 +1,5 @@
 import type { Clock, FastCounter, Logger, Metrics } from '@tribune/platform';
-import type { Account, Client, Origin } from './account';
+import { REQUEST_COST, type Account, type Client, type Origin } from './account';
 import { machineOf } from './accounts';
 import { FairQueue, PERIOD_MS, type Ticket, type Waiter } from './fair-queue';
 import { ranking, type CostRow } from './ranking';
@@ -18,6 +18,25 @@ export interface FairnessCollaborators {
   readonly logger: Logger;
   readonly metrics: Metrics;
 }
+
+/** Work for a client that has no turn in the queue, such as an update of its stream. */
+export interface Work {
+  /** The secret, or '' without a token. */
+  readonly token: string;
+  readonly origin: Origin;
+  /** These name the kind of work in reports. */
+  readonly verb: string;
+  readonly route: string;
+  /** The token's public name, for a process that cannot look it up. */
+  readonly accessor?: string | undefined;
+  /** @default 1 */
+  readonly requests?: number;
+  /** CPU time that was measured, and bytes that were sent. @default 0 */
+  readonly ms?: number;
+  readonly bytes?: number;
+}
+
+export type Charge = (work: Work) => void;
 
 /** Returns the public name of a token, or '' if it is not known. It never throws. */
 type AccessorOf = (token: string) => string | Promise<string>;
@@ -63,8 +82,23 @@ export class Fairness {
 
   /** Counts a request that goes first. */
   count(account: Account, bytes: number): void {
+    this.queue.accounts.fade(this.collaborators.clock.monotonicMs());
     this.queue.count(account, bytes);
   }
+
+  /** Counts work for the reports of the costliest clients. It takes nothing from anybody's share. */
+  readonly charge: Charge = ({ token, origin, verb, route, accessor, requests = 1, ms = 0, bytes = 0 }) => {
+    const { accounts } = this.queue;
+    // Otherwise the next report would let this cost fade for all the time since the last one.
+    accounts.fade(this.collaborators.clock.monotonicMs());
+    const account = accounts.of(token, origin, verb, route);
+    if (accessor) account.client.accessor = accessor;
+    account.requests += requests;
+    account.spent += requests * REQUEST_COST;
+    account.spendMs(ms);
+    account.spendResponseBytes(bytes);
+    accounts.refresh(account);
+  };
 
   /** Returns undefined if the request has to {@link wait}. A ticket must be passed to {@link end}. */
   tryStart(account: Account, bytes: number): Ticket | undefined {

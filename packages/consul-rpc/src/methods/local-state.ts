@@ -36,6 +36,8 @@ export interface LocalStateParts {
   readonly access: AccessControl;
   /** Looks elsewhere for a token that is unknown here. */
   readonly findToken: (secret: string) => Promise<void> | undefined;
+  /** Is told the time that each query has taken. @default nothing */
+  readonly charge?: (token: string, agent: ConsulAgent, ms: number) => void;
   readonly clock: Clock;
   readonly random: Random;
 }
@@ -59,6 +61,7 @@ export class LocalState {
   private readonly writes: Writes;
   private readonly access: AccessControl;
   private readonly pipeline: Pipeline;
+  private readonly agent: ConsulAgent | undefined;
 
   constructor(private readonly parts: LocalStateParts) {
     const { state, clock, random } = parts;
@@ -76,6 +79,11 @@ export class LocalState {
       access: this.access,
       leaderHoldMs: 0,
     });
+  }
+
+  /** Returns the same state, whose queries are charged to this agent. */
+  for(agent: ConsulAgent): LocalState {
+    return Object.create(this, { agent: { value: agent } }) as LocalState;
   }
 
   /** Lists in these tables have only rows of the default tenant, except for entries: see {@link entriesOfKind}. */
@@ -149,13 +157,24 @@ export class LocalState {
 
   /** Runs a query on the rows that the token may read. */
   async evaluate<T>(token: string, evaluate: DirectQuery<T>['evaluate'], options = LOCAL): Promise<T> {
-    const query = { topics: [], access: { isFiltered: true }, evaluate };
+    const query = { topics: [], access: { isFiltered: true }, evaluate: this.charged(token, evaluate) };
     try {
       return await readOwnRows({ pipeline: this.pipeline, access: this.access }, { token, query, options });
     } catch (error) {
       // This server has no leader, has just started, or is stopping.
       throw error instanceof StateError || error instanceof RpcError ? new Error(NO_LEADER) : error;
     }
+  }
+
+  private charged<T>(token: string, evaluate: DirectQuery<T>['evaluate']): DirectQuery<T>['evaluate'] {
+    const { agent, parts } = this;
+    if (!agent) return evaluate;
+    return (tables, read) => {
+      const startMs = parts.clock.monotonicMs();
+      const result = evaluate(tables, read);
+      parts.charge?.(token, agent, parts.clock.monotonicMs() - startMs);
+      return result;
+    };
   }
 }
 

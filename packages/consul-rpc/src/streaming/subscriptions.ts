@@ -76,7 +76,7 @@ export class Subscriptions {
     const { api, state } = this.parts;
     const asker = { agent: { node: '', address: unmappedAddress(call.getPeer()) }, token: call.request.Token, signal };
     const isLocal = subject.datacenter === '' && subject.peer === '';
-    return isLocal ? localHealth(state, subject, asker) : farHealth(api, subject, asker);
+    return isLocal ? localHealth(state.for(asker.agent), subject, asker) : farHealth(api, subject, asker);
   }
 
   private async follow(call: SubscribeCall, sightings: AsyncIterable<Sighting>, signal: AbortSignal): Promise<void> {

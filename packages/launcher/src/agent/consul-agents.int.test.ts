@@ -102,6 +102,14 @@ describe('an agent of Consul', () => {
     expect([list.Nodes, list.Gateways]).toMatchObject([[{ Service: { Service: 'shop' } }], [{ Port: 8080 }]]);
   });
 
+  it('is named among the costliest clients for the reads that pass no HTTP route', async () => {
+    await Promise.all(
+      Array.from({ length: 100 }, () => call('Health.NodeChecks', { Node: 'old-1', AllowStale: true })),
+    );
+    const { Clients } = await server.get<{ Clients: { Route: string }[] }>('/v1/operator/top');
+    expect(Clients.map(({ Route }) => Route)).toContain('RPC read');
+  });
+
   it('gets the words that it knows for errors', async () => {
     await expect(call('Nothing.Here', {})).rejects.toThrow("rpc: can't find method Nothing.Here");
     await expect(call('Catalog.Register', { Node: 'x' })).rejects.toThrow('Must provide address');

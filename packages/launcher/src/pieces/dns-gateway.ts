@@ -1,8 +1,10 @@
+import { fairnessOf } from '@tribune/client-limits';
 import { createDnsGateway, type DnsGateway } from '@tribune/dns-gateway';
 import {
   DNS_SERVICE,
   dnsService,
   unavailable,
+  vouchedSender,
   type CatalogApi,
   type DnsApi,
   type PublicClient,
@@ -32,6 +34,9 @@ export function dnsGatewayPiece(
   { api, catalogFor, followAnswers, tenancy, stored }: DnsNeeds,
 ): DnsPiece {
   let current = config;
+  const { charge } = fairnessOf(ports);
+  // Queries by gRPC reach a process of its own from the one that has the API.
+  const callers = config.pieces.here.includes('catalog-api') ? 'applications' : 'agents';
   let gateway: DnsGateway | undefined;
   // The program `dns-gateway` is given no address of the state.
   const probed = tenancy ? undefined : new ProbedTenancy(api, ports.clock);
@@ -42,6 +47,14 @@ export function dnsGatewayPiece(
       (gateway = createDnsGateway(config.pieces.program?.options['dns-gateway'] ?? dnsOptionsOf(current), {
         ...ports,
         tenancy: tenancy ?? probed,
+        countQueries: (sender, token, requests) =>
+          charge({
+            token,
+            origin: vouchedSender(sender, config.nodeName, callers),
+            verb: 'DNS',
+            route: 'query',
+            requests,
+          }),
         catalog: catalogForDns((token) => storedCatalog(catalogFor(token), token, stored), tokens, followAnswers),
         catalogFor: (token) =>
           storedCatalog(

@@ -1,4 +1,5 @@
 import { serverSecret, withRecoveryToken, type AccessControl } from '@tribune/acl';
+import { fairnessOf } from '@tribune/client-limits';
 import { ownRpcAddress } from '@tribune/config';
 import type { ConsulFollower } from '@tribune/consul-rpc/follower';
 import { createRaftServer, type Predecessor, type RaftServer } from '@tribune/raft-core';
@@ -182,6 +183,7 @@ function consulAgentsOf(
       findToken: (secret) => catalog.findToken(secret),
       catalogFor: (token) => catalog.api().catalogFor(token),
       enrolment: enrolment.forStrangers,
+      charge: (token, origin, ms) => fairnessOf(ports).charge({ token, origin, ms, verb: 'RPC', route: 'read' }),
     },
     follower,
   );

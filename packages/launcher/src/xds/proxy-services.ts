@@ -1,5 +1,6 @@
 import type { LocalAccessControl } from '@tribune/acl';
 import { instanceFilter } from '@tribune/catalog-api/instance-filter';
+import { fairnessOf } from '@tribune/client-limits';
 import { createPipeline } from '@tribune/pipeline';
 import type { Clock, LogSource, Metrics, Random } from '@tribune/platform';
 import {
@@ -20,6 +21,7 @@ import {
   responseBytes,
   serverDiscovery,
   SigningQueue,
+  type StreamClient,
 } from '@tribune/xds';
 import { envoyMethod } from './envoy-method';
 import type { TunnelCall, TunnelStream } from './tunnel/tunnel-server';
@@ -79,10 +81,14 @@ export function addProxyServices(
     clock,
     random,
   });
+  const logger = collaborators.logger.child('xds');
+  const { charge } = fairnessOf({ clock, logger, metrics: collaborators.metrics });
   const xds = {
     ...collaborators,
+    charge: ({ token, origin }: StreamClient, accessor: string, ms: number) =>
+      charge({ token, origin, accessor, ms, verb: 'xDS', route: 'update' }),
     pipeline,
-    logger: collaborators.logger.child('xds'),
+    logger,
     leaves,
     catalogFor: (token: () => string) => answering.publicApi.catalogFor(token),
   };

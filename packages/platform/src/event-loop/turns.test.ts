@@ -1,3 +1,4 @@
+import { systemClock } from '../clock/clock';
 import { EventLoopTurns, SLICE_MS } from './turns';
 
 const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
@@ -48,4 +49,17 @@ test('an owner with many computations gets no more slices than one with a single
   const [many, single] = [{ name: 'm' }, { name: 's' }];
   await Promise.all([many, many, many, single].map(compute));
   expect(order.join('')).toBe('msmsmmmm');
+});
+
+test('short work that takes several iterations passes between two slices', async () => {
+  const now = jest.spyOn(systemClock, 'monotonicMs').mockReturnValue(0);
+  const turns = new EventLoopTurns();
+  turns.charge(SLICE_MS);
+  const order: string[] = [];
+  const long = turns.next().then(() => order.push('long'));
+  for (let i = 0; i < 3; i++) await nextTurn();
+  order.push('short');
+  await long;
+  now.mockRestore();
+  expect(order).toEqual(['short', 'long']);
 });

@@ -1,5 +1,12 @@
+import { systemClock } from '../clock/clock';
+
 /** Computation time of all queries together per event loop iteration. Milliseconds. */
 export const SLICE_MS = 3;
+/**
+ * A write takes several iterations on the leader, and would wait for a slice in each. So further iterations pass between two
+ * slices, as long as they are short.
+ */
+const BETWEEN_SLICES = { iterations: 3, ms: 1 };
 
 /**
  * Schedules long computations on the event loop round-robin: one time slice per iteration in total, so that heartbeats and
@@ -35,7 +42,13 @@ export class EventLoopTurns {
   private schedule(): void {
     if (this.isScheduled) return;
     this.isScheduled = true;
-    setImmediate(() => void this.begin());
+    setImmediate(() => this.beginAfter(BETWEEN_SLICES.iterations, systemClock.monotonicMs() + BETWEEN_SLICES.ms));
+  }
+
+  private beginAfter(iterations: number, untilMs: number): void {
+    const pauses = iterations > 0 && this.isSpent && this.waiting.size > 0 && systemClock.monotonicMs() < untilMs;
+    if (pauses) setImmediate(() => this.beginAfter(iterations - 1, untilMs));
+    else void this.begin();
   }
 
   /** Short computations share a slice. */

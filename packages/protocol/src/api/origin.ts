@@ -18,6 +18,14 @@ export interface Sender extends Pick<Origin, 'node' | 'address'> {
   readonly valueBytesMax?: number;
   /** A component of this agent calls from another process, and counts for no client's limit. */
   readonly isComponent?: boolean;
+  /** The gRPC call that is being served. */
+  readonly call?: ServedCall | undefined;
+}
+
+/** Tells when the client of a call has left, or its deadline has passed. */
+export interface ServedCall {
+  readonly cancelled: boolean;
+  once(event: 'cancelled', listener: () => void): unknown;
 }
 
 /** Returns the stored name of the node of a sender's agent. */
@@ -71,4 +79,5 @@ export interface CallSender {
   readonly relayed?: Sender;
   /** The parts of a tenant that the metadata of the call names, which are not validated yet. */
   readonly tenant?: Partial<Tenant>;
+  readonly call?: ServedCall;
 }

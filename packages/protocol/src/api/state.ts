@@ -232,9 +232,9 @@ export interface StateApi {
   readKey?(read: KeyRead): Promise<KeyResult>;
   /**
    * Opens the feed. It ends (iterator returns) when `signal` aborts and throws when the server goes away. It has only the rows that
-   * the token may read; a snapshot follows when that changes.
+   * the token may read; a snapshot follows when that changes. A server counts its cost for the subscriber's `address`.
    */
-  feed(signal: AbortSignal, token?: string): FeedStream;
+  feed(signal: AbortSignal, token?: string, address?: string): FeedStream;
   status(): LeaderStatus | Promise<LeaderStatus>;
   /** Reports `leaderAddress` now and after each change, until the returned function is called. Only servers have it. */
   followLeader?(changed: (address: string) => void): () => void;

@@ -22,7 +22,7 @@ export function apiUnary<Request, Response>(
 ): (call: ServerUnaryCall<Request, Response>, callback: sendUnaryData<Response>) => void {
   return (call, callback) => {
     Promise.resolve()
-      .then(() => handle(call.request, tokenOf(call), senderOf(call)))
+      .then(() => handle(call.request, tokenOf(call), { ...senderOf(call), call }))
       .then(
         (response) => callback(null, response),
         (thrown: unknown) => callback(asAnswer(apiErrorToStatus(thrown))),
@@ -78,7 +78,8 @@ export class ApiCaller<Service> {
   private async call<Response>(method: string, request: unknown, isWrite: boolean): Promise<Response> {
     if (this.tenant?.confirm) await this.tenant.confirm();
     try {
-      return await callUnary<unknown, Response>(this.client, method, request, this.timeoutMs, this.metadata());
+      const { client, timeoutMs, sender } = this;
+      return await callUnary<unknown, Response>(client, method, request, timeoutMs, this.metadata(), sender?.call);
     } catch (thrown) {
       throw apiErrorFromStatus(thrown, isWrite);
     }

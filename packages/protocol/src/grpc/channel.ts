@@ -8,6 +8,7 @@ import {
   type ServiceError,
 } from '@grpc/grpc-js';
 import { splitHostPort, systemClock, TransportSecurity, type Security } from '@tribune/platform';
+import type { ServedCall } from '../api/origin';
 import { channelCredentials } from './channel-security';
 import { loadService, type ServiceName } from './load-service';
 
@@ -87,20 +88,22 @@ type UnaryMethod<Request, Response> = (
   metadata: Metadata,
   options: { deadline: number },
   callback: (error: ServiceError | null, response?: Response) => void,
-) => unknown;
+) => { cancel(): void };
 
-/** Calls a unary method of a stub as a promise. Rejects with grpc-js' ServiceError. */
+/** Calls a unary method of a stub as a promise. Rejects with grpc-js' ServiceError. It is cancelled with the call that it `serves`. */
 export function callUnary<Request, Response>(
   client: Client,
   method: string,
   request: Request,
   timeoutMs = 10_000,
   metadata = new Metadata(),
+  serves?: ServedCall,
 ): Promise<Response> {
   const call = (client as unknown as Record<string, UnaryMethod<Request, Response>>)[method]!.bind(client);
-  return new Promise((resolve, reject) =>
-    call(request, metadata, { deadline: systemClock.wallMs() + timeoutMs }, (error, response) =>
+  return new Promise((resolve, reject) => {
+    const own = call(request, metadata, { deadline: systemClock.wallMs() + timeoutMs }, (error, response) =>
       error ? reject(error) : resolve(response!),
-    ),
-  );
+    );
+    serves?.once('cancelled', () => own.cancel());
+  });
 }

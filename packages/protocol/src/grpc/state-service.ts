@@ -16,6 +16,7 @@ import {
   type KeyRead,
   type StateApi,
 } from '../api/state';
+import { senderOf } from './call-sender';
 import { serveDirectly } from './direct-stream';
 import type { Implementation, Received, Sent, StateProto } from './messages';
 import { PartialFeeds, type PartialFeed } from './partial-feeds';
@@ -207,7 +208,7 @@ export class StateService {
     const abort = new AbortController();
     let stream: FeedStream;
     try {
-      stream = api.feed(abort.signal, tokenOf(call));
+      stream = api.feed(abort.signal, tokenOf(call), senderOf(call).address);
     } catch (thrown) {
       return void call.emit('error', toServiceError(thrown));
     }

@@ -1,4 +1,5 @@
 import { toRead, may } from '@tribune/acl';
+import type { Charge } from '@tribune/client-limits';
 import type { FenceResult, KeyRead, KeyResult } from '@tribune/protocol';
 import { encodeDeltas, hasStaged, hasTenants, kvGet, type View } from '@tribune/state-store';
 import type { RequestAccess } from './request-access';
@@ -9,6 +10,7 @@ export interface KeyReadParts {
   readonly fence: { get(): FenceResult | Promise<FenceResult> };
   readonly access: Pick<RequestAccess, 'grantOf'>;
   readonly limits: Pick<ServerLimits, 'countsReads'>;
+  readonly charge: Charge;
 }
 
 const DECLINED: KeyResult = { kind: 'declined' };
@@ -33,5 +35,6 @@ export async function readKey(read: KeyRead, parts: KeyReadParts): Promise<KeyRe
   const { index, value: row } = kvGet(tables, key);
   if (row && row.value.length > VALUE_BYTES_MAX) return DECLINED;
   grant.usedFrom?.({ node, address });
+  parts.charge({ token, origin: read, verb: 'read', route: 'kv', bytes: row?.value.length ?? 0 });
   return { kind: 'read', index, rows: encodeDeltas(row ? [{ table: 'kv', op: 'put', row }] : []) };
 }

@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { LocalAccessControl } from '@tribune/acl';
+import { fairnessOf } from '@tribune/client-limits';
 import type { Journal } from '@tribune/journal';
 import { CodedError, type Readiness, type Startable } from '@tribune/platform';
 import {
@@ -354,6 +355,7 @@ class Server implements RaftServer {
       clock: this.collaborators.clock,
       requests: this.metrics.requests,
       limits: this.limits,
+      charge: fairnessOf(this.collaborators).charge,
       intentionPolicy: this.options.intentionPolicy,
       get node() {
         return core().node;

@@ -1,4 +1,5 @@
 import { toWrite } from '@tribune/acl';
+import type { Charge } from '@tribune/client-limits';
 import { sleep, type FastCounter } from '@tribune/platform';
 import { leasedNodeOf } from '@tribune/model';
 import { rateLimited, renewAndRead, RETRY_ELSEWHERE } from '@tribune/protocol';
@@ -25,6 +26,7 @@ import type { MembershipOutcome, NodeStatus, TransferOutcome, WriteLatency } fro
 import { mergedTerms, type TermRecord } from '../node/term-log';
 import { Write } from './admission/write';
 import { DeferredFences } from './feed/deferred-fences';
+import { feedCharge } from './feed/feed-charge';
 import type { FeedHub } from './feed/feed-hub';
 import { readKey } from './key-reads';
 import type { LeaderRouter } from './leader-router';
@@ -52,6 +54,7 @@ export interface StateBindingParts extends RenewalParts {
   readonly fence: ReadFence;
   readonly feed: FeedHub;
   readonly limits: ServerLimits;
+  readonly charge: Charge;
   readonly intentionPolicy?: IntentionPolicy | undefined;
   /** Undefined: no quorum confirms that this server leads. */
   readonly renewLeases: (leases: readonly LeaseKey[]) => Promise<readonly LeaseRenewal[] | undefined>;
@@ -102,13 +105,14 @@ export class StateBinding implements StateApi {
     return readKey(read, this.parts);
   }
 
-  feed(signal: AbortSignal, token = ''): ReturnType<StateApi['feed']> {
+  feed(signal: AbortSignal, token = '', address?: string): ReturnType<StateApi['feed']> {
     const { feed, access, limits, intentionPolicy } = this.parts;
     return feed.open(
       signal,
       access.visibilityOf(token),
       access.tokenSource((topic, grant) => limits.countsReads(topic, grant), intentionPolicy),
       this.deferred.forStream(),
+      feedCharge(this.parts.charge, token, address),
     );
   }
 

@@ -8,12 +8,11 @@ import { listener, serviceResources, type ServiceResources } from '../grpc-clien
 import type { Message } from '../resources/message';
 import type { Resources } from '../resources/resources';
 import { clientTenant } from './client-tenant';
-import { FollowedState } from './followed-state';
+import { FollowedState, type StreamClient } from './followed-state';
 import type { XdsCollaborators, XdsOptions } from './proxy-configuration';
 import { RemoteInstances } from './remote-instances';
 
-export interface GrpcClient {
-  readonly token: string;
+export interface GrpcClient extends StreamClient {
   /** Its targets are services of this tenant. An empty part is that of the token. */
   readonly tenant: Tenant;
   /** Where it runs, if it says so. */
@@ -35,7 +34,7 @@ export class ClientConfiguration {
     private readonly collaborators: XdsCollaborators,
     signal: AbortSignal,
   ) {
-    this.state = new FollowedState(client.token, collaborators, signal);
+    this.state = new FollowedState(client, collaborators, signal);
     const catalog = collaborators.catalogFor(() => client.token);
     this.remote = new RemoteInstances(catalog, collaborators, signal, this.state.changed);
   }

@@ -13,16 +13,21 @@ function clients(access: LocalAccessControl = NO_ACCESS_CONTROL, catchUp?: () =>
   const clock = new SimClock();
   const reading = testReading(store.machine.view, access, clock, catchUp);
   const made: string[] = [];
+  const charge = jest.fn();
   const follow = (name: string, ended = new AbortController()) =>
-    new FollowedState(name, reading, ended.signal).follow(() => {
+    new FollowedState(
+      { token: name, origin: { node: 'n1', address: '' } },
+      { ...reading, charge },
+      ended.signal,
+    ).follow(() => {
       made.push(name);
       return [[`kv/${name}`]];
     });
-  return { store, clock, made, follow };
+  return { store, clock, made, follow, charge };
 }
 
 test('a change is used at once, and those that follow it are used together', async () => {
-  const { store, clock, made, follow } = clients();
+  const { store, clock, made, follow, charge } = clients();
   const ended = new AbortController();
   const following = follow('a', ended);
   await turn();
@@ -35,6 +40,7 @@ test('a change is used at once, and those that follow it are used together', asy
   clock.advance(200);
   await turn();
   expect(made).toHaveLength(3);
+  expect(charge.mock.calls.map(([{ token }]) => token)).toEqual(made);
   ended.abort();
   await following;
   expect(clock.pending).toBe(0);

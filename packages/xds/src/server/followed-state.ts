@@ -1,6 +1,6 @@
 import type { Grant } from '@tribune/acl';
 import type { Clock, Timer } from '@tribune/platform';
-import { ApiError } from '@tribune/protocol';
+import { ApiError, senderOf, tokenOf, type Sender } from '@tribune/protocol';
 import type { ReadTables } from '@tribune/state-store';
 import { followersOf, type Follower, type Followers } from './followers';
 import type { WatchGroup } from './shared-watches';
@@ -10,6 +10,20 @@ export interface StateCollaborators extends GrantCollaborators {
   readonly clock: Clock;
   /** Called before each result is made. What it throws ends `follow`. @default nothing */
   readonly admit?: () => void;
+  /** Is told the time that each result has taken. @default nothing */
+  readonly charge?: (client: StreamClient, accessor: string, ms: number) => void;
+}
+
+/** Who has opened a stream. */
+export interface StreamClient {
+  readonly token: string;
+  readonly origin: Pick<Sender, 'node' | 'address'>;
+}
+
+/** Agents pass these calls on, and say for whom. */
+export function clientOfCall(call: Parameters<typeof senderOf>[0] & Parameters<typeof tokenOf>[0]): StreamClient {
+  const { address, relayed } = senderOf(call);
+  return { token: tokenOf(call), origin: relayed ?? { node: address, address } };
 }
 
 /**
@@ -39,7 +53,7 @@ export class FollowedState implements Follower {
   private madeMs = -Infinity;
 
   constructor(
-    private readonly token: string,
+    private readonly client: StreamClient,
     private readonly collaborators: StateCollaborators,
     private readonly signal: AbortSignal,
     /** The only partition whose rows the client reads with its token. @default any */
@@ -103,7 +117,7 @@ export class FollowedState implements Follower {
   private readonly run = (): void => {
     try {
       this.collaborators.admit?.();
-      const made = withGrant(this.collaborators, this.token, (grant) => this.make(grant));
+      const made = withGrant(this.collaborators, this.client.token, (grant) => this.make(grant));
       if (made instanceof Promise) made.catch(this.end);
     } catch (error) {
       this.end(error);
@@ -114,9 +128,11 @@ export class FollowedState implements Follower {
     const { followers, woken } = this;
     this.woken = [];
     this.grant = grant;
-    this.madeMs = this.collaborators.clock.monotonicMs();
+    const { clock, charge } = this.collaborators;
+    this.madeMs = clock.monotonicMs();
     const tables = followers.catalogFor(grant.authorizer, this.partition);
     const groups = this.following?.make(tables, grant, followers.revision, woken);
+    charge?.(this.client, grant.accessor, clock.monotonicMs() - this.madeMs);
     if (!groups || !this.following) return;
     if (groups === this.groups) followers.watches.add(this.wake, woken);
     else followers.watches.replace(this.wake, this.groups, groups);

@@ -1,9 +1,10 @@
 import { status, type ServerDuplexStream } from '@grpc/grpc-js';
 import { messageOf } from '@tribune/platform';
-import { tokenOf, type DiscoveryProto, type Received, type Sent } from '@tribune/protocol';
+import type { DiscoveryProto, Received, Sent } from '@tribune/protocol';
 import { readable } from '@tribune/tenancy';
 import { WholeStateStream } from '../grpc-client/whole-state-stream';
 import { ClientConfiguration } from './client-configuration';
+import { clientOfCall } from './followed-state';
 import type { XdsCollaborators, XdsOptions } from './proxy-configuration';
 import { refusalLogOf } from './refusal-log';
 import { statusOf } from './status';
@@ -57,8 +58,10 @@ export class GrpcClientStream {
 
   private begin(node: Request['node']): void {
     if (!node) return this.fail(status.INVALID_ARGUMENT, 'the first request must have a node');
+    const { token, origin } = clientOfCall(this.call);
     const client = {
-      token: tokenOf(this.call) || tokenInNode(node),
+      token: token || tokenInNode(node),
+      origin,
       tenant: tenantInNode(node),
       locality: node.locality,
       targets: () => this.stream.names('listeners'),

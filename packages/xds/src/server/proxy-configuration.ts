@@ -67,7 +67,8 @@ export class ProxyConfiguration {
     signal: AbortSignal,
   ) {
     const { token } = proxy;
-    const state = (this.state = new FollowedState(token, collaborators, signal, partitionOfName(proxy.node)));
+    const client = { token, origin: { node: displayName(proxy.node), address: '' } };
+    const state = (this.state = new FollowedState(client, collaborators, signal, partitionOfName(proxy.node)));
     const inFull = (next: () => void) => (): void => {
       this.last = undefined;
       next();

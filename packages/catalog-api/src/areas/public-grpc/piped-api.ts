@@ -41,7 +41,7 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
   const invoke = async (name: keyof Api, method: AnyMethod, args: readonly unknown[]): Promise<unknown> => {
     const runAt = (api: Api): unknown => (api[name] as (...given: readonly unknown[]) => unknown)(...args);
     const call = new GrpcCall({
-      demand: demandOf(name as string, method, args),
+      demand: new CallDemand(name as string, method, args, sender),
       reach: sender.isComponent ? { ...method.reach, limitedAs: 'none' } : method.reach,
       isRead: method.isRead,
       datacenter: method.place?.(...args)?.datacenter ?? '',
@@ -70,14 +70,27 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
   return api as Api;
 }
 
-const demandOf = (route: string, method: AnyMethod, args: readonly unknown[]): Demand => ({
-  method: 'gRPC',
-  route,
-  goesFirst: method.reach.isRenewal,
-  bodyBytes: method.bytes?.(...args) ?? 0,
-  isBodyInMemory: true,
-  isOver: false,
-});
+class CallDemand implements Demand {
+  readonly method = 'gRPC';
+  readonly goesFirst: boolean;
+  readonly bodyBytes: number;
+  readonly isBodyInMemory = true;
+
+  constructor(
+    readonly route: string,
+    method: AnyMethod,
+    private readonly args: readonly unknown[],
+    private readonly sender: Sender,
+  ) {
+    this.goesFirst = method.reach.isRenewal;
+    this.bodyBytes = method.bytes?.(...args) ?? 0;
+  }
+
+  /** A watch has a signal among its arguments. */
+  get isOver(): boolean {
+    return this.sender.call?.cancelled ?? this.args.some((one) => one instanceof AbortSignal && one.aborted);
+  }
+}
 
 function rowsIn(outcome: unknown): number {
   const value = (outcome as { readonly value?: unknown } | undefined)?.value;

@@ -1,6 +1,8 @@
+import { EventEmitter } from 'node:events';
 import { join } from 'node:path';
 import { credentials, loadPackageDefinition, type GrpcObject, type ServiceClientConstructor } from '@grpc/grpc-js';
 import { loadSync } from '@grpc/proto-loader';
+import { fairnessOf } from '@tribune/client-limits';
 import type { Journal } from '@tribune/journal';
 import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import {
@@ -14,7 +16,7 @@ import {
   type KvApi,
   type Watch,
 } from '@tribune/protocol';
-import { eventually, LocalState } from '@tribune/testkit';
+import { eventually, LocalState, SimClock } from '@tribune/testkit';
 import { memoryJournal } from '../../../test/harness/memory-journal';
 import { publicApiDefaults } from './options';
 import { watchDefaults, Watches } from '../../watch/watches';
@@ -404,6 +406,40 @@ describe('an agent that asks for others', () => {
     await server.stop();
     state.stop();
     await journal.stop();
+  });
+});
+
+describe('a call that is cancelled while it waits for its share', () => {
+  it('is not run, also if an agent has passed it on', async () => {
+    const state = new LocalState(systemClock);
+    const ports = { clock: new SimClock(), random: systemRandom, logger: silentLogger, metrics: new Metrics() };
+    const api = createPublicApi(publicApiDefaults, { state, view: state.view, ...ports });
+    const server = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
+    const served = jest.spyOn(api, 'kvFor');
+    servePublicGrpc(server, api, { nodeName: 'server', callers: 'agents' });
+    await server.start();
+    const asked = connectPublicApi({ servers: () => [`127.0.0.1:${server.port}`], security: 'plain' });
+    const fairness = fairnessOf(ports);
+    const account = fairness.accountOf('careless', { node: 'web-1', address: '10.0.0.9' }, 'gRPC', 'put');
+    const running = Array.from({ length: 4 }, () => fairness.tryStart(account, 400_000)!);
+    const waits = jest.spyOn(fairness, 'wait');
+    const call = Object.assign(new EventEmitter(), { cancelled: false });
+    const put = (key: string, own?: typeof call) =>
+      asked.kvFor(() => 'careless', { node: 'web-1', address: '10.0.0.9', call: own }).put({ key, value: text('1') });
+
+    const cancelled = put('cancelled', call).catch(() => 'failed');
+    await eventually('the call waits', () => waits.mock.calls.length > 0);
+    call.emit('cancelled');
+    await eventually('the server knows of it', () => served.mock.calls[0]![1]!.call!.cancelled);
+    for (const ticket of running) fairness.end(ticket);
+    await put('wanted');
+
+    expect(await cancelled).toBe('failed');
+    expect([...state.view.tables.kv.rows()].map(({ key }) => key)).toEqual(['wanted']);
+    asked.close();
+    api.close();
+    await server.stop();
+    state.stop();
   });
 });
 

@@ -66,7 +66,8 @@ function relayedSender(given: CallSender, service: string, options: PublicGrpcOp
 }
 
 function senderFor(given: CallSender, { nodeName, callers }: PublicGrpcOptions): Sender {
-  const sender = vouchedSender(given, nodeName, callers);
+  const vouched = vouchedSender(given, nodeName, callers);
+  const sender = given.call ? { ...vouched, call: given.call } : vouched;
   if (callers === 'applications') return sender;
   // An older agent does not send its limit.
   return given.relayed ? { valueBytesMax: KV_VALUE_BYTES_MAX, ...sender } : { ...sender, isComponent: true };

@@ -9,8 +9,9 @@ import {
 } from '@tribune/acl';
 import { INTENTION_TOPICS } from '@tribune/config-entry/stored-entries';
 import { CERTIFICATE_ROOT } from '@tribune/model';
-import type { FeedEvent, FeedRequest, IntentionPolicy, Sender, Topic } from '@tribune/protocol';
+import type { FeedEvent, FeedRequest, IntentionPolicy, Topic } from '@tribune/protocol';
 import { hasStaged, serviceEntries, topicSnapshot, type Delta, type ReadTables, type View } from '@tribune/state-store';
+import type { FeedClient } from './feed-charge';
 
 /** What a server with access control knows about the tokens of clients. */
 export interface TokenSource {
@@ -23,9 +24,7 @@ export interface TokenSource {
   countsReads(topic: Topic, grant: Grant): boolean;
 }
 
-interface FollowedToken {
-  readonly secret: string;
-  readonly place: Sender;
+interface FollowedToken extends FeedClient {
   readonly terms: string;
   readonly unwatch: () => void;
   grant: Grant;
@@ -76,6 +75,10 @@ export class ClientTokens {
     const terms = this.source.grantOf(secret, false)?.terms?.();
     // A server that cannot check tokens yet must not cost the agent its answers.
     return terms === undefined || hash('sha256', terms, 'base64url') === termsHash;
+  }
+
+  clientOf(id: number | undefined): FeedClient | undefined {
+    return id === undefined ? undefined : this.tokens.get(id);
   }
 
   /** False if the id is not that of a token. */

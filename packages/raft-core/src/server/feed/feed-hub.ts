@@ -6,6 +6,7 @@ import { KV_VALUE_BYTES_MAX, type FeedStream, type Topic } from '@tribune/protoc
 import { extraMemoryOf, type Delta } from '@tribune/state-store';
 import { ClientTokens, type TokenSource } from './client-tokens';
 import type { StreamFences } from './deferred-fences';
+import type { FeedCharge } from './feed-charge';
 import { Batch, History, historyDefaults, type HistoryLimits, type Revision } from './history';
 import { FeedSubscriber } from './feed-subscriber';
 import type { FeedVisibility } from './feed-visibility';
@@ -147,7 +148,13 @@ export class FeedHub {
     this.awaiting.add(subscriber);
   }
 
-  open(signal: AbortSignal, visibility?: FeedVisibility, tokens?: TokenSource, fences?: StreamFences): FeedStream {
+  open(
+    signal: AbortSignal,
+    visibility?: FeedVisibility,
+    tokens?: TokenSource,
+    fences?: StreamFences,
+    charge?: FeedCharge,
+  ): FeedStream {
     const onAbort = (): void => subscriber.close();
     const onEnd = (): void => {
       signal.removeEventListener('abort', onAbort);
@@ -159,7 +166,7 @@ export class FeedHub {
     };
     const watch = (secret: string): (() => void) => this.tokenUsers.add(secret, subscriber);
     const followed = tokens && new ClientTokens(tokens, watch);
-    const subscriber: FeedSubscriber = new FeedSubscriber(this, onEnd, visibility, followed, fences);
+    const subscriber: FeedSubscriber = new FeedSubscriber(this, onEnd, visibility, followed, fences, charge);
     const unwatch = visibility && watch(visibility.secret);
     this.subscribers.add(subscriber);
     if (visibility) this.restricted.add(subscriber);

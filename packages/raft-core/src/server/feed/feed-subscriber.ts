@@ -4,6 +4,7 @@ import { encodeDeltas, topicKey } from '@tribune/state-store';
 import type { ClientTokens } from './client-tokens';
 import type { StreamFences } from './deferred-fences';
 import { ofDefaultTenant, rowsOfDefaultTenant, wholeStateRefused } from './earlier-subscribers';
+import type { FeedCharge } from './feed-charge';
 import type { Batch, History } from './history';
 import type { FeedVisibility } from './feed-visibility';
 import type { SnapshotQueue } from './snapshot-queue';
@@ -82,6 +83,7 @@ export class FeedSubscriber implements FeedStream {
     /** Undefined without access control. */
     private readonly tokens?: ClientTokens,
     private readonly fences?: StreamFences,
+    private readonly charge?: FeedCharge,
   ) {}
 
   send(request: FeedRequest): void {
@@ -319,7 +321,9 @@ export class FeedSubscriber implements FeedStream {
       const rows = this.hidesTenants(subscription)
         ? batch.rows(key, position, (deltas) => ofDefaultTenant(visible?.(deltas) ?? deltas))
         : batch.rows(key, position, visible);
-      if (rows) yield { kind: 'deltas', id, revision: batch.last, rows };
+      if (!rows) continue;
+      this.charge?.(this.tokens?.clientOf(tokenId), rows.length);
+      yield { kind: 'deltas', id, revision: batch.last, rows };
     }
   }
 
@@ -395,6 +399,7 @@ export class FeedSubscriber implements FeedStream {
         if (!first || rows.length > SMALL_CHUNK_BYTES) await new Promise(setImmediate);
         chunk = rest.next();
       }
+      this.charge?.(this.tokens?.clientOf(tokenId), rows.length);
       yield { kind: 'snapshot', id, revision, rows, first, last: chunk.done === true };
     }
   }

@@ -4,7 +4,7 @@ import { messageOf } from '@tribune/platform';
 import { RpcError, senderOf, tokenOf, unary, type CallSender } from '@tribune/protocol';
 import type { ReadTables, WatchKey } from '@tribune/state-store';
 import { readable } from '@tribune/tenancy';
-import { FollowedState, type StateCollaborators } from '../followed-state';
+import { clientOfCall, FollowedState, type StateCollaborators } from '../followed-state';
 import { statusOf } from '../status';
 import { withGrant, type GrantCollaborators } from '../with-grant';
 
@@ -46,7 +46,7 @@ export const followed =
       if (text !== last) call.write(arranged(answer));
       last = text;
     };
-    new FollowedState(tokenOf(call), collaborators, ended.signal)
+    new FollowedState(clientOfCall(call), collaborators, ended.signal)
       .follow((tables, grant) => {
         requireToken(collaborators.access, grant);
         const { watch, answer } = make(call.request, tables);
