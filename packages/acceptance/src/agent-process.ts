@@ -114,6 +114,11 @@ export class AgentProcess {
     return this;
   }
 
+  /** Starts the agent again if an earlier test has stopped it, and resolves when it is ready. */
+  revive(): Promise<this> {
+    return (this.isRunning ? this : this.start()).ready();
+  }
+
   /** Resolves when the agent accepts a token. The first leader serves reads before it has created the management token. */
   async accepts(token: string): Promise<this> {
     await eventually(`${this.name} accepts the token`, () =>

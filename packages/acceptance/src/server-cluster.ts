@@ -54,9 +54,7 @@ export class ServerCluster {
     prepare?.(servers);
     await proxied?.open(agents.map((agent) => ({ pid: () => pidOf(agent), ports: agent.ports })));
     const cluster = new ServerCluster(servers, links, agents.slice(count));
-    for (const agent of agents) agent.start();
-    await cluster.ready();
-    await Promise.all(cluster.clients.map((client) => client.ready()));
+    await cluster.revive();
     const { acl } = configuration as { acl?: { tokens?: { initial_management?: string } } };
     if (acl?.tokens?.initial_management) await servers[0]!.accepts(acl.tokens.initial_management);
     return cluster;
@@ -65,6 +63,12 @@ export class ServerCluster {
   /** Every running server answers reads, and all agree on one leader. */
   async ready(): Promise<void> {
     await Promise.all(this.running.map((server) => server.ready()));
+    await this.leader();
+  }
+
+  /** Starts the agents that do not run, and resolves when all are ready. Tests that share a cluster begin with it. */
+  async revive(): Promise<void> {
+    await Promise.all([...this.servers, ...this.clients].map((agent) => agent.revive()));
     await this.leader();
   }
 

@@ -49,6 +49,7 @@ beforeAll(async () => {
   [client, servers] = [cluster.clients[0], [...cluster.servers]];
   await cluster.registered(ROOT);
 });
+beforeEach(() => cluster.revive());
 afterAll(() => cluster.dispose());
 
 test('a client agent follows services and nodes without a stream for each', async () => {

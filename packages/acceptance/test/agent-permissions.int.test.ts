@@ -67,6 +67,7 @@ beforeAll(async () => {
     await manage('PUT', '/catalog/register', { Node, Address: '127.0.0.9', Service: { Service }, Check });
   }
 });
+beforeEach(() => cluster.revive());
 afterAll(() => cluster.dispose());
 
 const READS = [
@@ -214,15 +215,17 @@ test('a hidden neighbour moves a blocking query to the server without waking it'
 });
 
 test('a limit for clients counts the reads at the agent', async () => {
-  expect((await ask(client, wide, '/kv/app/a')).status).toBe(200);
+  // The agent goes on forwarding a limited token's reads for a while, so no other test may use it.
+  const { SecretID } = await newToken(WIDE);
+  expect((await ask(client, SecretID, '/kv/app/a')).status).toBe(200);
   await manage('PUT', '/config', {
     Kind: 'control-plane-request-limit',
     Name: 'all',
     Mode: 'enforcing',
     KV: { ReadRate: 0.001 },
   });
-  expect((await ask(client, wide, '/kv/app/a')).status).toBe(200);
-  expect((await ask(client, wide, '/kv/app/a')).status).toBe(429);
+  expect((await ask(client, SecretID, '/kv/app/a')).status).toBe(200);
+  expect((await ask(client, SecretID, '/kv/app/a')).status).toBe(429);
   await manage('DELETE', '/config/control-plane-request-limit/all');
 });
 

@@ -1,30 +1,34 @@
 import { connect } from 'node:net';
+import { AgentProcess } from '../src/agent-process';
 import { ServerCluster } from '../src/server-cluster';
 
 const ROOT = '11111111-2222-3333-4444-555555555555';
+const ACL = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, agent: ROOT } };
 const LARGE = 'x'.repeat(600_000);
 const CHUNKED = { 'Transfer-Encoding': 'chunked' };
 
 let cluster;
 let server;
 let client;
+const others = [];
 
 const ask = (agent, line, body, headers = {}) =>
   agent.http.send(line.split(' ')[0], `/v1${line.split(' ')[1]}`, body, { 'X-Consul-Token': ROOT, ...headers });
 const statusOf = async (...request) => (await ask(...request)).status;
 
-async function restartClient(settings) {
-  await client.kill();
-  await client.start(`-hcl=${settings}`).ready();
-  expect(await statusOf(client, 'GET /session/list')).toBe(200);
+/** Starts a further client agent with these settings. */
+async function startClient(settings) {
+  const configuration = { acl: ACL, retry_join: [`127.0.0.1:${server.ports.serf_lan}`] };
+  const agent = await AgentProcess.create(`other-${others.length}`, configuration);
+  others.push(agent);
+  return agent.start(`-hcl=${settings}`).ready();
 }
 
 beforeAll(async () => {
-  const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, agent: ROOT } };
-  cluster = await ServerCluster.start(1, { clients: 1, configuration: { acl } });
+  cluster = await ServerCluster.start(1, { clients: 1, configuration: { acl: ACL } });
   [server, client] = [cluster.servers[0], cluster.clients[0]];
 });
-afterAll(() => cluster.dispose());
+afterAll(() => Promise.all([cluster, ...others].map((one) => one.dispose())));
 
 test('a client agent does not report the statistics of its server as its own', async () => {
   const { Stats } = JSON.parse((await ask(client, 'GET /agent/self')).text);
@@ -61,25 +65,26 @@ test.each([
 });
 
 describe('settings that only the client agent has hold for the requests that it forwards', () => {
-  beforeAll(() =>
-    restartClient(`limits { kv_max_value_size = 700000 txn_max_req_len = 900000 } discovery_max_stale = "1m"
-      disable_kv_key_validation = true disable_http_unprintable_char_filter = true`),
-  );
+  let agent;
+  beforeAll(async () => {
+    agent = await startClient(`limits { kv_max_value_size = 700000 txn_max_req_len = 900000 } discovery_max_stale = "1m"
+      disable_kv_key_validation = true disable_http_unprintable_char_filter = true`);
+  });
 
   test('sizes', async () => {
     const txn = JSON.stringify([{ KV: { Verb: 'set', Key: 'large', Value: Buffer.from(LARGE).toString('base64') } }]);
-    expect(await statusOf(client, 'PUT /txn', txn)).toBe(200);
+    expect(await statusOf(agent, 'PUT /txn', txn)).toBe(200);
     expect((await ask(server, 'GET /kv/large?raw')).text).toBe(LARGE);
-    expect(await statusOf(client, 'PUT /kv/large', LARGE, CHUNKED)).toBe(200);
+    expect(await statusOf(agent, 'PUT /kv/large', LARGE, CHUNKED)).toBe(200);
     expect(await statusOf(server, 'PUT /kv/large', LARGE)).toBe(413);
-    expect((await ask(client, 'PUT /kv/large', 'x'.repeat(700_001))).text).toContain('max size: 700000 bytes');
+    expect((await ask(agent, 'PUT /kv/large', 'x'.repeat(700_001))).text).toContain('max size: 700000 bytes');
   });
 
   test.each([
     ['a%20', 500],
     ['a%01', 400],
   ])('the key %s', async (key, refusal) => {
-    expect(await statusOf(client, `PUT /kv/${key}`, 'x', CHUNKED)).toBe(200);
+    expect(await statusOf(agent, `PUT /kv/${key}`, 'x', CHUNKED)).toBe(200);
     expect(await statusOf(server, `PUT /kv/${key}`, 'x')).toBe(refusal);
   });
 
@@ -89,16 +94,16 @@ describe('settings that only the client agent has hold for the requests that it 
     ['?leader', 'leader'],
     ['?consistent', 'consistent'],
   ])('discovery_max_stale makes a read with "%s" %s', async (query, consistency) => {
-    const { headers } = await ask(client, `GET /health/ingress/web${query}`);
+    const { headers } = await ask(agent, `GET /health/ingress/web${query}`);
     expect(headers['x-consul-effective-consistency']).toBe(consistency);
   });
 });
 
 test('rpc_rate limits forwarded requests, except cached reads', async () => {
-  await restartClient('limits { rpc_rate = 0.001 rpc_max_burst = 200 }');
-  for (let sent = 0; sent < 200; sent++) await ask(client, 'GET /session/list');
-  expect(await ask(client, 'GET /session/list')).toMatchObject({ status: 429, text: 'RPC rate limit exceeded' });
-  expect(await statusOf(client, 'GET /health/ingress/web?cached')).toBe(200);
-  const { Counters } = JSON.parse((await ask(client, 'GET /agent/metrics')).text);
+  const agent = await startClient('limits { rpc_rate = 0.001 rpc_max_burst = 200 }');
+  for (let sent = 0; sent < 200; sent++) await ask(agent, 'GET /session/list');
+  expect(await ask(agent, 'GET /session/list')).toMatchObject({ status: 429, text: 'RPC rate limit exceeded' });
+  expect(await statusOf(agent, 'GET /health/ingress/web?cached')).toBe(200);
+  const { Counters } = JSON.parse((await ask(agent, 'GET /agent/metrics')).text);
   expect(Counters.find(({ Name }) => Name === 'tribune_catalog_api_server_requests_total').Count).toBe(200);
 });

@@ -27,7 +27,11 @@ describe.each(['one process', 'processes'])('limits of clients, at a server in %
       dns: plainClient('hashicorp/consul/dns/dns.proto', 'hashicorp.consul.dns.DNSService', grpc),
     };
     await agent.accepts(ROOT);
-    await eventually('an answer of DNS', async () => (await byDns()) === 'answered');
+  });
+  // The process of DNS keeps the limits of the previous test for a moment, and none of these allows two queries.
+  beforeEach(async () => {
+    await limit({ Health: ONE });
+    await eventually('answers of DNS', async () => (await byDns()) === 'answered' && (await byDns()) === 'answered');
   });
   afterAll(async () => {
     for (const client of Object.values(clients)) client.close();
@@ -99,7 +103,6 @@ describe.each(['one process', 'processes'])('limits of clients, at a server in %
   });
 
   it('counts reads by gRPC for the request rate of their namespace', async () => {
-    await limit({ Health: ONE });
     await agent.http.put('/v1/operator/tenancy', { Enabled: true });
     await agent.http.put('/v1/namespace/busy', { Quota: { RequestsPerSecond: 1 } });
     const list = (namespace: string): Promise<number> =>

@@ -13,6 +13,9 @@ describe('a cluster of three servers and two clients', () => {
   beforeAll(async () => {
     cluster = await ServerCluster.start(3, { clients: 2 });
     ({ servers, clients } = cluster);
+  });
+  beforeEach(async () => {
+    await cluster.revive();
     await cluster.registered();
   });
   afterAll(() => cluster.dispose());

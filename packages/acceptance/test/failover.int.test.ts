@@ -16,18 +16,18 @@ describe('when a service fails in one datacenter', () => {
   let far: AgentProcess;
   let client: AgentProcess;
   let web: Server;
+  let isUp = true;
 
   const execute = (agent: AgentProcess): Promise<Execution> => agent.http.json('/v1/query/web/execute');
   const addresses = ({ dns }: AgentProcess, name: string): Promise<readonly string[]> => dns.resolve4(name);
 
   async function failNearInstance(): Promise<void> {
-    web.close();
-    web.closeAllConnections();
+    isUp = false;
     await near.http.until<{ Status: string }[]>('/v1/health/checks/web', ([check]) => check?.Status === 'critical');
   }
 
   beforeAll(async () => {
-    web = createServer((_, response) => void response.end());
+    web = createServer((_, response) => void response.writeHead(isUp ? 200 : 503).end());
     await once(web.listen(0, '127.0.0.1'), 'listening');
     const { port } = web.address() as AddressInfo;
     const checks = [{ name: 'up', http: `http://127.0.0.1:${port}/`, interval: '1s' }];
@@ -39,8 +39,11 @@ describe('when a service fails in one datacenter', () => {
     await near.http.put(`/v1/agent/join/127.0.0.1:${far.ports.serf_wan}?wan=1`);
     const query = { Name: 'web', Service: { Service: 'web', Failover: { NearestN: 1 } } };
     expect((await near.http.send('POST', '/v1/query', JSON.stringify(query))).status).toBe(200);
-    await eventually('the near one is healthy', async () => (await execute(near)).Nodes[0]?.Node.Node === 'near');
     await near.http.until<object[]>('/v1/catalog/service/web?dc=dc2', ({ length }) => length > 0);
+  });
+  beforeEach(async () => {
+    isUp = true;
+    await eventually('the near one is healthy', async () => (await execute(near)).Nodes[0]?.Node.Node === 'near');
   });
   afterAll(async () => {
     web.close();

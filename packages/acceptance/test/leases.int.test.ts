@@ -63,8 +63,8 @@ describe('an instance without an agent', () => {
     agent = await AgentProcess.create('one', { server: true, bootstrap: true });
     await agent.start().ready();
     await agent.registered();
-    await agent.http.put('/v1/lease/register', web);
   });
+  beforeEach(() => agent.http.put('/v1/lease/register', web));
   afterAll(() => agent.dispose());
 
   async function isEverywhere(): Promise<void> {
@@ -98,7 +98,6 @@ describe('an instance without an agent', () => {
     const env = { ...process.env, TRIBUNE_HTTP_ADDR: address };
     const output = execFileSync('sh', ['-e', '-c', commands], { env, encoding: 'utf8', stdio: 'pipe' });
     expect(output).toMatch(/"TTL":"30s".*^web-1 +web .* active$.*^Draining: web-1, removed after 10s$/ms);
-    await agent.http.put('/v1/lease/register', web);
   });
 
   it('is in the history, from its registration to its end', async () => {

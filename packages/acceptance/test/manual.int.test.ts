@@ -41,11 +41,16 @@ async function start(name: string, configuration: object, ...flags: string[]): P
 }
 afterAll(() => Promise.all(agents.map((agent) => agent.dispose())));
 
+async function startWithService(): Promise<AgentProcess> {
+  const agent = await start('web-3', { service: { name: 'web', port: 80 } });
+  await agent.http.until<object[]>('/v1/health/service/web', ({ length }) => length === 1);
+  return agent;
+}
+
 describe('the commands of the manual, on an agent without ACLs', () => {
   let web: AgentProcess;
   beforeAll(async () => {
-    web = await start('web-3', { service: { name: 'web', port: 80 } });
-    await web.http.until<object[]>('/v1/health/service/web', ({ length }) => length === 1);
+    web = await startWithService();
     await eventually('a healthy server', () => web.http.json('/v1/operator/autopilot/health'));
   });
 
@@ -150,8 +155,10 @@ describe('the commands of the manual, on an agent without ACLs', () => {
   });
 
   const schema = blocks.claim('keys', 'key-rules');
-  test('a schema rejects a value', () => {
+  test('a schema rejects a value', async () => {
     expect(paste(web, schema, 1)).toMatch(/key-rules\/shop.*\/pool must be integer/s);
+    // Another test writes the same key.
+    expect((await web.http.send('DELETE', '/v1/config/key-rules/shop')).status).toBe(200);
   });
 
   const undo = blocks.claim('keys', 'kv history');
@@ -182,8 +189,8 @@ describe('the commands of the manual, on an agent without ACLs', () => {
   });
 
   const maintenance = blocks.claim('maintenance');
-  test('drain, weight, removal and protection', () => {
-    expect(paste(web, maintenance)).toMatch(/written: service-defaults\/web/);
+  test('drain, weight, removal and protection', async () => {
+    expect(paste(await startWithService(), maintenance)).toMatch(/written: service-defaults\/web/);
   });
 
   const sidecars = without(blocks.claim('mesh', 'services register'), /connect envoy|curl|intention/);

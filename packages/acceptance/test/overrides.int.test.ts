@@ -28,6 +28,8 @@ describe('a server decides about the services of a client agent', () => {
     for (const one of WEB) await client.http.put('/v1/agent/service/register', one);
     await healthy('web', ['web-1', 'web-2']);
   });
+  // A removal lasts only on a node whose serfHealth check shows that it has an agent.
+  beforeEach(() => client.registered());
   afterAll(() => Promise.all([server, client].map((agent) => agent.dispose())));
 
   /** Waits until healthy answers of HTTP at both agents, and of DNS, have exactly these instances. */
@@ -101,7 +103,6 @@ describe('a server decides about the services of a client agent', () => {
   });
 
   it('removes the node of a running agent until that starts again', async () => {
-    await client.registered();
     await tribune('catalog remove -node=client');
     await sync();
     expect(await server.http.json('/v1/catalog/node/client')).toBeNull();

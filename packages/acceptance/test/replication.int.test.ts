@@ -51,6 +51,10 @@ describe('a secondary datacenter', () => {
     await secondary.accepts(ROOT);
     await eventually('the key', async () => (await status(secondary, as(USER, '/v1/kv/app/color'))) === 200);
   });
+  beforeEach(async () => {
+    await primary.revive();
+    await eventually('the way to the primary', () => secondary.http.json(as(ROOT, '/v1/catalog/nodes?dc=dc1')));
+  });
   afterAll(() => Promise.all([primary, secondary, client].map((agent) => agent.dispose())));
 
   test('knows the tokens and copies the keys of the primary', async () => {

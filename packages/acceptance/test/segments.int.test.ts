@@ -29,10 +29,8 @@ describe('network segments', () => {
     server = await AgentProcess.create('server', { ...common, server: true, bootstrap: true, segments });
     inAlpha = await AgentProcess.create('a', { ...common, segment: 'alpha', retry_join: [`${AWAY}:${alpha}`] });
     inBeta = await AgentProcess.create('b', { ...common, segment: 'beta', retry_join: [`127.0.0.1:${beta}`] });
-    for (const agent of [server, inAlpha, inBeta]) agent.start();
-    await Promise.all([server, inAlpha, inBeta].map((agent) => agent.ready()));
   });
-
+  beforeEach(() => Promise.all([server, inAlpha, inBeta].map((agent) => agent.revive())));
   afterAll(() => Promise.all([server, inAlpha, inBeta].map((agent) => agent.dispose())));
 
   const namesOf = async (agent: AgentProcess, query = ''): Promise<readonly string[]> =>
@@ -113,5 +111,6 @@ describe('network segments', () => {
     for (const agent of [server, inAlpha, inBeta]) await agent.registered();
     await inBeta.http.send('PUT', '/v1/agent/leave');
     await server.http.until<object[]>('/v1/catalog/nodes', ({ length }) => length === 2);
+    await inBeta.process.exited;
   });
 });

@@ -79,9 +79,12 @@ beforeAll(async () => {
   ];
   [agent, inEu] = await Promise.all([startClient('c0', { services }), startClient('c1', { partition: 'eu' })]);
   await Promise.all([agent.ready(), inEu.ready()]);
+});
+beforeEach(async () => {
   await register(agent, tokens.a, 1);
   await register(agent, tokens.b, 2);
   await register(inEu, tokens.eu, 3);
+  await ask(inEu, tokens.eu, 'PUT agent/check/pass/service:web');
   for (const tenant of ['ns=a', 'ns=b', 'ns=a&partition=eu'])
     await agent.http.until(`/v1/health/service/web?passing&${tenant}&token=${ROOT}`, ({ length }) => length > 0);
 });
@@ -211,4 +214,8 @@ test('a new partition gets neither of them from a deleted one', async () => {
   const team = await teamToken({ Partition: 'eu' });
   expect(await ask(inEu, team, 'GET agent/services')).toEqual({});
   expect((await ask(inEu, team, 'GET agent/connect/ca/leaf/web')).PrivateKeyPEM).not.toBe(PrivateKeyPEM);
+  // The other tests need the namespace that was deleted with the partition.
+  await manage('PUT namespace', { Name: 'a', Partition: 'eu' });
+  tokens.eu = await teamToken({ Namespace: 'a', Partition: 'eu' });
+  await ask(inEu, ROOT, 'PUT agent/token/agent', { Token: ROOT });
 });

@@ -85,7 +85,10 @@ describe('a cluster with tenants', () => {
       tls: { defaults: { ca_file, verify_outgoing: true } },
     };
     client = await AgentProcess.create('c', settings, ports);
-    await client.start().ready();
+  });
+  beforeEach(async () => {
+    await cluster.revive();
+    await client.revive();
     // Sessions need the node.
     await eventually('the node is alive', async () => (await health('c')) === 'passing');
   });

@@ -65,6 +65,14 @@ describe('a cluster with TLS and encrypted gossip', () => {
     );
     await client.start().ready();
   });
+  // A change of the keyring needs an answer from each member that counts as alive.
+  beforeEach(async () => {
+    for (const { name, http } of cluster.servers)
+      await eventually(`${name} knows exactly the four agents`, async () => {
+        const members = await http.json<{ Status: number }[]>('/v1/agent/members');
+        return members.filter(({ Status }) => Status === 1).length === 4;
+      });
+  });
   afterAll(async () => {
     await client?.dispose();
     await cluster?.dispose();

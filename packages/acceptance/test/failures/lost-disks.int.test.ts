@@ -15,12 +15,12 @@ interface RaftServer {
 describe('three servers', () => {
   let cluster: ServerCluster;
 
-  beforeAll(async () => {
+  beforeEach(async () => {
     // A new server becomes a voter after this time: ten seconds by default.
     const configuration = { autopilot: { server_stabilization_time: `${bound(10, 1)}s` } };
     cluster = await ServerCluster.start(3, { configuration });
   });
-  afterAll(() => cluster.dispose());
+  afterEach(() => cluster.dispose());
 
   const written = ({ http }: AgentProcess, key: string, value: string) => http.put(`/v1/kv/${key}`, value);
 

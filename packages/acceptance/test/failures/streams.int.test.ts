@@ -7,8 +7,8 @@ import { SteadyWriter } from '../../src/workload/steady-writer';
 import { StreamFollower } from '../../src/workload/stream-follower';
 
 const FOLLOWERS = 6;
-/** More revisions than a server has in memory while nobody watches. */
-const AWAY = 3_000;
+/** While nobody watches, a server has 1,000 revisions in memory. */
+const AWAY = 1_500;
 const AT_ONCE = 100;
 /** Writes per second. */
 const RATE = bound(100, 40);
