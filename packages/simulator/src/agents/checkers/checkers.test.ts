@@ -138,6 +138,14 @@ test('of two restores that overlap, one may bring back what the other has undone
   expect(findingsOf((h) => restored(restored(h), 150).readings.push(reading(2, 201)))).toEqual([]);
 });
 
+test('a restore with an unknown outcome does not make writes after the recovery count as failed', () => {
+  const findings = findingsOf((h) => {
+    h.rollbacks.push({ fromMs: 40, toMs: Infinity, isRebuild: false, undone: [] });
+    h.writes.push({ subject: 'key', version: 3, sentMs: 100_001, acknowledgedMs: 100_002 });
+  });
+  expect(findings).toEqual([]);
+});
+
 test('a restore may bring back a version and a token, and end a session', () => {
   const findings = findingsOf((h) => {
     restored(h).readings.push(reading(1, 201), reading(1, 201, { token: TEMPORARY }));

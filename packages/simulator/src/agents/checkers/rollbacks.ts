@@ -16,10 +16,15 @@ const isFinal = ({ rollbacks }: History, rollback: Rollback): boolean =>
 
 /** The history without the promises that its restores and rebuilds have lifted. All others still hold across them. */
 export const stillPromised = (history: History): History =>
-  history.rollbacks.reduce(
-    (rest, rollback) => withoutUndone(rollback.isRebuild ? withoutBlank(rest, rollback) : rest, rollback),
-    history,
-  );
+  history.rollbacks
+    .map((rollback) => endedBy(rollback, history.recoveredMs))
+    .reduce(
+      (rest, rollback) => withoutUndone(rollback.isRebuild ? withoutBlank(rest, rollback) : rest, rollback),
+      history,
+    );
+
+/** A restore with an unknown outcome has happened or failed by the time that the cluster has recovered. */
+const endedBy = (rollback: Rollback, atMs: number): Rollback => ({ ...rollback, toMs: Math.min(rollback.toMs, atMs) });
 
 const changed = (history: History, changes: Partial<History>): History => Object.assign({}, history, changes);
 
