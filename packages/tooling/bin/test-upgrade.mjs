@@ -22,6 +22,8 @@ const RELEASES = [
   'c178e1872af4ada1371620d3eb008de0b98ef893',
   // From here on, level 6 also has batches and the index of reaped tombstones, and client agents store answers and certificates.
   'c39b361d5ec483f168df6255c039ede19ea80c00',
+  // From here on, the log and the journal store large values compressed.
+  '10b55a86730e430c701cb53d1b4c2ca5acc4e1d1',
 ];
 
 const run = (command, args, cwd) => execFileSync(command, args, { cwd, stdio: ['ignore', 2, 2] });
