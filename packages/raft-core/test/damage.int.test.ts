@@ -293,6 +293,24 @@ describe('a damaged log', () => {
     await reopened.close();
   });
 
+  it('does not rebuild a log that another process uses, although one of its tables cannot be read', async () => {
+    const directory = join(root, 'compacting');
+    const log = store(directory);
+    await log.open();
+    await log.append({ hardState, entries: entries(1, 3, 4), missingUpTo: 0 });
+    await log.close();
+    // The second start moves the entries into a table.
+    await log.open();
+    const table = (await readdir(join(directory, 'log'))).find((name) => name.endsWith('.ldb'))!;
+    await writeFile(join(directory, 'log', table), 'half');
+    const before = await readdir(directory);
+    const other = store(directory);
+    await expect(other.open()).rejects.toMatchObject({ code: 'RAFT_FOLDER_IN_USE' });
+    await other.close();
+    expect(await readdir(directory)).toEqual(before);
+    await log.close();
+  });
+
   it('does not open without term and vote', async () => {
     const image = await killedImage();
     await rm(join(image, 'head'));

@@ -75,6 +75,15 @@ export class LevelDatabase {
     return new LevelDatabase(database as Database, new LogSpace(path));
   }
 
+  /** Resolves with the error of an attempt to open the database that takes its lock, but reads and changes no table. */
+  static async tryLock(path: string): Promise<unknown> {
+    const database = new Level(path, { createIfMissing: false, errorIfExists: true });
+    return database.open().then(
+      () => database.close(),
+      (error: unknown) => error,
+    );
+  }
+
   head(): Promise<Buffer | undefined> {
     return this.database.get(HEAD_KEY);
   }

@@ -69,6 +69,7 @@ export class LevelLogStore implements LogStore {
     for (const folder of [directory, dirname(headFile)]) await mkdir(folder, { recursive: true });
     const copy = newerOf(this.headFile.open(), readHeadFile(this.formerHeadFile));
     const damage = await this.openRebuilt();
+    if (damage) await this.refuseIfInUse(damage);
     if (damage && !copy) throw this.unusable(damage);
     const isReadable = damage === undefined;
     const head = await this.newestHead(copy, isReadable);
@@ -285,9 +286,14 @@ export class LevelLogStore implements LogStore {
       this.database = await LevelDatabase.open(this.path('log'));
       return undefined;
     } catch (error) {
-      if (isLocked(error)) throw this.inUse(error);
       return error;
     }
+  }
+
+  /** The tables of a running server change while they are checked, which looks like damage. Its log must not be rebuilt. */
+  private async refuseIfInUse(damage: unknown): Promise<void> {
+    const error = isLocked(damage) ? damage : await LevelDatabase.tryLock(this.path('log'));
+    if (isLocked(error)) throw this.inUse(error);
   }
 
   /** LevelDB's head or its copy, whichever is newer; undefined for a new log. */
