@@ -33,6 +33,11 @@ const DIFFERENCES: readonly (readonly [operations: RegExp, Difference, reason: s
   [/GET \/v1\/snapshot|\bSign$|^xDS/, 'content', 'Each archive and certificate is made anew.'],
   [/\/execute|Execute|WatchServers/, 'content', 'The result is shuffled.'],
   [/\?expanded|\?explain/, /"(ResolvedBy)?Agent":"\w+"/g, 'It names the agent that has responded.'],
+  [
+    /health\/timeline\/(nodes|services)\b/,
+    /"Start":"[^"]+"|(?<=":")[-pmwc\d]+(?=[-pmwc]")/g,
+    'Its period ends now, and each server assigns a change to the minute in which it has looked. The latest status is compared.',
+  ],
   [/health\/timeline/, /"(Start|End)":"[^"]+"/g, 'Its period ends now.'],
   [
     /operator\/usage|\/explain$/,
