@@ -121,7 +121,7 @@ test('events and search have one namespace, or all', async () => {
   expect((await get('events?subject=key/app/size&ns=b')).Events[0].Subject).toBe('key/app/size');
 });
 
-test('timelines have the health of one namespace, and not that of a deleted one', async () => {
+test('timelines have the health of one namespace or of all, and not that of a deleted one', async () => {
   const register = (Status) =>
     ask('PUT /v1/catalog/register?ns=c', {
       Node: 'n8',
@@ -135,14 +135,20 @@ test('timelines have the health of one namespace, and not that of a deleted one'
     textOf(await ask(`GET /v1/health/timeline/service/db?ns=${ns}`)).includes('critical'),
     textOf(await ask(`GET /v1/health/timeline/node/n8?ns=${ns}`)).includes('critical'),
   ];
+  const inAll = async () => [
+    (await get('health/timeline/services?ns=*')).Services['c/db'].includes('c'),
+    (await get('health/timeline/instances?ns=*')).Critical.includes(1),
+  ];
   create('c');
   await register('critical');
+  expect(await inAll()).toEqual([true, true]);
   expect([await failures('c'), await failures('a')]).toEqual([Array(4).fill(true), Array(4).fill(false)]);
   await ask('PUT /v1/catalog/deregister?ns=c', { Node: 'n8', ServiceID: 'db' });
   harness.state.apply({ type: 'entry-delete', kind: NAMESPACE, name: 'c' });
   create('c');
   await register('passing');
   expect(await failures('c')).toEqual(Array(4).fill(false));
+  expect(await inAll()).toEqual([false, false]);
 });
 
 test('a new namespace does not have the history of a deleted one of its name', async () => {

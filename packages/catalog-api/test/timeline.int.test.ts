@@ -259,3 +259,72 @@ describe('the number of instances that are not passing', () => {
     expect((await trouble('1h')).Critical.at(-1)).toBe(1);
   });
 });
+
+describe('a sidecar proxy', () => {
+  const registerProxy = (name: string, checks: Readonly<Record<string, string>>, DestinationServiceID = 'web1') =>
+    as('management', 'PUT /v1/catalog/register', {
+      ...{ Node: 'n1', Address: '10.0.0.1' },
+      Service: {
+        ...{ Service: name, Kind: 'connect-proxy', Port: 21_000 },
+        Proxy: { DestinationServiceName: 'web', DestinationServiceID },
+      },
+      Checks: Object.entries(checks).map(([CheckID, Status]) => ({ CheckID, Name: CheckID, Status, ServiceID: name })),
+    });
+  const checksOfWeb = async (token?: string): Promise<unknown> =>
+    (await timeline('service/web?span=1h', token)).Instances.map(({ ServiceID, Checks }) => [
+      ServiceID,
+      ...Checks.map((lane) => [lane.CheckID, 'IsSidecar' in lane, ...actions(lane)]),
+    ]);
+
+  beforeEach(async () => {
+    now = Math.ceil(now / 5_400_000) * 5_400_000;
+    await register('n1', 'web', { alive: 'passing' });
+  });
+
+  test.each(['web1', ''])(
+    'that names the instance %j is part of its history, from the journal and from then on',
+    async (id) => {
+      await registerProxy('envoy', { listening: 'passing' }, id);
+      minutes(120);
+      await registerProxy('envoy', { listening: 'critical' }, id);
+      minutes(10);
+      const alive = ['alive', false, 'passing'];
+      expect(runs((await trouble('90m')).Critical)).toBe('79x0 11x1');
+      expect(await checksOfWeb()).toEqual([['web1', alive, ['listening', true, 'passing', 'passing → critical']]]);
+      await registerProxy('envoy', { listening: 'warning' }, id);
+      expect(await checksOfWeb()).toEqual([
+        ['web1', alive, ['listening', true, 'passing', 'passing → critical', 'critical → warning']],
+      ]);
+      minutes(2);
+      const { Critical, Warning } = await trouble('90m');
+      expect([Critical.at(-1), Warning.at(-1)]).toEqual([0, 1]);
+    },
+  );
+
+  test('counts once with its instance, and not for a token that may not read the proxy', async () => {
+    await registerProxy('envoy', { listening: 'critical' });
+    expect((await trouble('1h', 'web')).Critical.at(-1)).toBe(0);
+    expect(await checksOfWeb('web')).toEqual([['web1', ['alive', false, '', 'registered, passing']]]);
+    await register('n1', '', { serfHealth: 'critical' });
+    expect((await trouble('1h')).Critical.at(-1)).toBe(1);
+  });
+
+  test('that was removed stays in the history', async () => {
+    minutes(120);
+    await registerProxy('web-sidecar-proxy', { listening: 'critical' });
+    minutes(10);
+    await as('management', 'PUT /v1/catalog/deregister', { Node: 'n1', ServiceID: 'web-sidecar-proxy' });
+    minutes(5);
+    expect(runs((await trouble('90m')).Critical)).toBe('74x0 10x1 6x0');
+    expect(await checksOfWeb()).toEqual([
+      ['web1', ['alive', false, 'passing'], ['listening', true, '', 'registered, critical', 'removed']],
+    ]);
+  });
+
+  test('does not count if it is in maintenance, or belongs to another instance', async () => {
+    await registerProxy('envoy', { '_service_maintenance:envoy': 'critical' });
+    await registerProxy('other', { listening: 'critical' }, 'web2');
+    expect((await trouble('1h')).Critical.at(-1)).toBe(0);
+    expect(await checksOfWeb()).toEqual([['web1', ['alive', false, '', 'registered, passing']]]);
+  });
+});

@@ -43,6 +43,28 @@ test('the last hour of a service shows the failure of its sidecar', async () => 
     .waitFor();
 });
 
+test('the history of an instance shows the failure of its sidecar', async () => {
+  await row(await shop.tab('services/basket/instances', 'management'), 'basket')
+    .getByRole('img', { name: /^Last hour: \d+ minutes? not passing/ })
+    .waitFor();
+  const page = await shop.tab('services/basket/timeline', 'management');
+  await page.getByText('Sidecar proxy: listening').waitFor();
+  await row(page, 'basket-sidecar-proxy refuses connections').waitFor();
+});
+
+test('the chart counts as many instances as the lists of services in all namespaces', async () => {
+  const services = await shop.call('GET /v1/internal/ui/services?health&ns=*');
+  const failing = services
+    .filter(({ Kind }) => Kind !== 'connect-proxy')
+    .reduce((sum, { Instances }) => sum + Instances.Critical + Instances.Warning, 0);
+  const page = await shop.tab('overview', 'management');
+  await page.getByRole('heading', { name: 'Instances not passing in all namespaces' }).waitFor();
+  await page.getByRole('img', { name: new RegExp(`^Instances not passing since .*, now ${failing}$`) }).waitFor();
+  await failure(page, 'ledger refuses connections')
+    .getByText(/^since /)
+    .waitFor();
+});
+
 test('the overview names a failure in another namespace, and leads there', async () => {
   const page = await shop.tab('overview', 'management');
   await page.getByRole('link', { name: /services in 2 namespaces/ }).waitFor();

@@ -9,7 +9,10 @@ const lane = {
   AtStart: described('`registered`, or the status of a check; empty if it did not exist', string),
   Changes: described('From the oldest to the newest', list(eventSchema)),
 };
-const checks = list(titled('CheckTimeline', object({ CheckID: string, Name: string, ...lane })));
+const ofSidecar = {
+  IsSidecar: described("In the timeline of a service: a check of the instance's sidecar proxy", boolean),
+};
+const checks = list(titled('CheckTimeline', object({ CheckID: string, Name: string, ...lane }, ofSidecar)));
 const timelineRecord = titled(
   'Timeline',
   object({
@@ -49,7 +52,7 @@ const COMMON = { limitedAs: 'Health', answeredBy: 'servers', isDiscovery: true }
 
 export const timeline = operations(COMMON, {
   'GET /v1/health/timeline/service/{service}': {
-    summary: 'What happened to the instances of a service, their checks and their nodes',
+    summary: 'What happened to the instances of a service, their checks, their sidecar proxies and their nodes',
     needs: ['node:read', 'service:read'],
     ...TIMELINE,
   },
@@ -59,8 +62,9 @@ export const timeline = operations(COMMON, {
     ...TIMELINE,
   },
   'GET /v1/health/timeline/instances': {
-    summary: 'How many instances of all services were not passing',
+    summary: 'How many instances of all services were not passing. A sidecar proxy counts as a part of its instance',
     needs: ['node:read', 'service:read'],
+    hasAnyNamespace: true,
     query: [
       ...(['dc', 'stale'] as const),
       span('3h'),
@@ -82,8 +86,9 @@ export const timeline = operations(COMMON, {
     ),
   },
   'GET /v1/health/timeline/services': {
-    summary: 'The last hour of all services whose health has changed',
+    summary: 'The last hour of all services whose health has changed. With `ns=*`, the keys are `<namespace>/<name>`',
     needs: ['node:read', 'service:read'],
+    hasAnyNamespace: true,
     query: READ,
     answer: json(object({ Start: time, Services: pulses, CalmFor: calmFor })),
   },

@@ -2,6 +2,9 @@ import type { AnswerTo } from '../api/request';
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import { minuteOfChange, UNKNOWN, worseRuns } from '../parts/pulse-bars';
+import { tenant } from '../shell/router';
+import type { Tenant } from '../shell/tenant';
+import { allNamespaces } from './all-services';
 import { useAnswer } from './answers';
 import { nodeState, serviceState, SIDECAR_SUFFIX } from './row-state';
 import { nodes, services } from './tables';
@@ -24,10 +27,23 @@ const states = computed((): string => {
 function useHour<T>(what: What, select: (hour: LastHour | undefined) => T): ReadonlySignal<T> {
   // The list first: after its start the agent reads an hour of changes for the first of these answers.
   const isListed = (what === 'services' ? services : nodes).isReady.value;
-  const answer = useAnswer(`GET /v1/health/timeline/${what}`, isListed ? {} : undefined, {
+  const scope = what === 'services' ? allNamespaces() : {};
+  const answer = useAnswer(`GET /v1/health/timeline/${what}`, isListed ? scope : undefined, {
     ...{ everyMs: EVERY_MS, follows: states },
   });
-  return useMemo(() => computed(() => select(answer.value.data)), [answer]);
+  const named = (hour: LastHour | undefined): LastHour | undefined =>
+    hour && scope.ns ? withNamesSeenFrom(tenant.value, hour) : hour;
+  return useMemo(() => computed(() => select(named(answer.value.data))), [answer]);
+}
+
+/** The agent puts the namespace before every name. The pages leave out that of their own. */
+function withNamesSeenFrom(here: Tenant, hour: LastHour): LastHour {
+  const own = `${here.namespace}/`;
+  const renamed = <T>(byName: Readonly<Record<string, T>> = {}): Record<string, T> =>
+    Object.fromEntries(
+      Object.entries(byName).map(([name, value]) => [name.startsWith(own) ? name.slice(own.length) : name, value]),
+    );
+  return { ...hour, Services: renamed(hour.Services), CalmFor: renamed(hour.CalmFor) };
 }
 
 /** The history of a service includes the failures of its sidecar proxy, as its present state does. */

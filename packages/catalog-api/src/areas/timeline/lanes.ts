@@ -1,6 +1,7 @@
-import type { HealthCheck } from '@tribune/model';
+import { isOverrideCheck, type HealthCheck } from '@tribune/model';
 import type { Change } from '@tribune/state-store';
 import { localName, type StoredName } from '@tribune/tenancy';
+import { isProxy, isSidecarOf } from './sidecars';
 
 /** Something that has changed, and what it was before its first change. */
 interface Lane {
@@ -13,6 +14,8 @@ interface Lane {
 interface CheckLane extends Lane {
   readonly CheckID: string;
   readonly Name: string;
+  /** It is a check of the instance's sidecar proxy. */
+  readonly IsSidecar?: true;
 }
 
 /** An instance, or the node itself. */
@@ -29,6 +32,9 @@ type InstanceRow = Extract<Change, { readonly table: 'services' }>['row'];
 export class Lanes {
   private readonly nodes = new Map<string, Place>();
   private readonly instances = new Map<string, Place>();
+  /** The newest registration of each instance, under the same key as its place. */
+  private readonly rows = new Map<string, InstanceRow>();
+  private readonly overrides = new Set<CheckLane>();
   private readonly storedNames = new Set<StoredName>();
 
   /** The nodes that were named. */
@@ -42,7 +48,7 @@ export class Lanes {
   }
 
   addInstance(instance: InstanceRow, checks: readonly HealthCheck[]): void {
-    this.instanceOf(instance).AtStart = REGISTERED;
+    this.registered(instance).AtStart = REGISTERED;
     for (const check of checks) this.laneOf(check).AtStart = check.status;
   }
 
@@ -52,6 +58,25 @@ export class Lanes {
     lane.Changes.push(json);
     const before = change.op === 'delete' ? change.row : change.before;
     lane.AtStart = before === undefined ? '' : 'status' in before ? before.status : REGISTERED;
+  }
+
+  /** Keeps only the instances of a service, and gives each the checks of its sidecar proxies. */
+  mergeSidecars(service: StoredName): void {
+    const proxiesOn = new Map<StoredName, InstanceRow[]>();
+    const rows = [...this.rows.values()];
+    for (const row of rows.filter(isProxy)) proxiesOn.set(row.node, [...(proxiesOn.get(row.node) ?? []), row]);
+    for (const row of rows) {
+      const sidecars = (proxiesOn.get(row.node) ?? []).filter((proxy) => isSidecarOf(proxy, row));
+      const lanes = sidecars
+        .flatMap((proxy) => this.instanceOf(proxy).Checks)
+        .filter((lane) => !this.overrides.has(lane));
+      this.instanceOf(row).Checks.push(
+        ...lanes.map((lane) => ({ ...lane, Changes: [...lane.Changes], IsSidecar: true as const })),
+      );
+    }
+    const name = localName(service).toLowerCase();
+    for (const [key, { ServiceName }] of this.instances)
+      if (ServiceName!.toLowerCase() !== name) this.instances.delete(key);
   }
 
   /** The members of the answer. */
@@ -66,7 +91,7 @@ export class Lanes {
       case 'nodes':
         return this.nodeNamed(row.node);
       case 'services':
-        return this.instanceOf(row);
+        return this.registered(row);
       case 'checks':
         return this.laneOf(row);
       default:
@@ -74,12 +99,14 @@ export class Lanes {
     }
   }
 
-  private laneOf({ node, serviceId, serviceName, checkId, name }: HealthCheck): CheckLane {
+  private laneOf(check: HealthCheck): CheckLane {
+    const { node, serviceId, serviceName, checkId, name } = check;
     const place =
       serviceId === '' ? this.nodeNamed(node) : this.instanceOf({ node, id: serviceId, service: serviceName });
     const id = localName(checkId);
     let lane = place.Checks.find(({ CheckID }) => CheckID === id);
     if (!lane) place.Checks.push((lane = { CheckID: id, Name: name, AtStart: '', Changes: [] }));
+    if (isOverrideCheck(check)) this.overrides.add(lane);
     return lane;
   }
 
@@ -93,8 +120,13 @@ export class Lanes {
     return place;
   }
 
+  private registered(row: InstanceRow): Place {
+    if (!this.rows.has(keyOf(row))) this.rows.set(keyOf(row), row);
+    return this.instanceOf(row);
+  }
+
   private instanceOf({ node, id, service }: Pick<InstanceRow, 'node' | 'id' | 'service'>): Place {
-    const key = `${node}\0${id}`.toLowerCase();
+    const key = keyOf({ node, id });
     let place = this.instances.get(key);
     if (!place) {
       this.storedNames.add(node);
@@ -111,5 +143,7 @@ export class Lanes {
     return place;
   }
 }
+
+const keyOf = ({ node, id }: Pick<InstanceRow, 'node' | 'id'>): string => `${node}\0${id}`.toLowerCase();
 
 const REGISTERED = 'registered';

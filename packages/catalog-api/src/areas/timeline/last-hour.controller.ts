@@ -2,7 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { may, toRead, type Authorizer } from '@tribune/acl';
 import type { Clock } from '@tribune/platform';
 import type { ReadTables, View } from '@tribune/state-store';
-import { isInTenant, localName, tenantOf, type StoredName } from '@tribune/tenancy';
+import { ANY_NAMESPACE, isInTenant, localName, tenantOf, type StoredName } from '@tribune/tenancy';
 import type { Content } from '../../http/answers/content';
 import { CATALOG, serveDiscovery } from '../../http/answers/discovery';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
@@ -57,12 +57,14 @@ export class LastHourController {
     const { tenant } = call;
     const isOwn = (name: StoredName): boolean =>
       of === 'nodes' ? tenantOf(name).partition === tenant.partition : isInTenant(tenant, name);
+    const keyOf = (name: StoredName): string =>
+      tenant.namespace === ANY_NAMESPACE ? `${tenantOf(name).namespace}/${localName(name)}` : localName(name);
     const evaluate: ReadSpec['evaluate'] = (tables, { authorizer }) => {
       const isVisible = (name: StoredName): boolean =>
         isOwn(name) && (authorizer.isUnlimited || mayKnow(authorizer, this.view.tables, name));
       return {
         ...catalogVersion(tables),
-        content: { kind: 'deferred', make: (run) => this.list(of, isVisible, run) },
+        content: { kind: 'deferred', make: (run) => this.list(of, isVisible, keyOf, run) },
       };
     };
     // Answers are kept for a minute at most: their start moves.
@@ -73,16 +75,17 @@ export class LastHourController {
   private async list(
     of: keyof HealthRecords,
     isVisible: (name: StoredName) => boolean,
+    keyOf: (name: StoredName) => string,
     run: QueryRun,
   ): Promise<Content> {
     const { start, changed, earlier } = await this.lastHour.pulses(of);
     const pulses = new Map<string, string>();
     await run.each(changed, ({ name, runs }) => {
-      if (isVisible(name)) pulses.set(localName(name), runs.text(start));
+      if (isVisible(name)) pulses.set(keyOf(name), runs.text(start));
     });
     const calmFor = new Map<string, number>();
     await run.each(earlier, ({ name, minute }) => {
-      if (isVisible(name)) calmFor.set(localName(name), start - minute);
+      if (isVisible(name)) calmFor.set(keyOf(name), start - minute);
     });
     const members = { Start: timeJson(start * 60_000), [MEMBERS[of]]: byName(pulses), CalmFor: byName(calmFor) };
     return { kind: 'members', members };

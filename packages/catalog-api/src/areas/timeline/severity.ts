@@ -1,4 +1,4 @@
-import { isOverrideCheck, type HealthCheck } from '@tribune/model';
+import { isOverrideCheck, type HealthCheck, type ServiceInstance } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import { NO_NAME, type StoredName } from '@tribune/tenancy';
 
@@ -33,6 +33,17 @@ export function severityOfInstance({ checks }: ReadTables, node: StoredName, id:
   const ofNode = severityOf(checks.ofInstance(node, NO_NAME));
   const own = severityOf(checks.ofInstance(node, id));
   return ofNode === MAINTENANCE || own === MAINTENANCE ? MAINTENANCE : Math.max(ofNode, own);
+}
+
+/** An instance is no healthier than its sidecar proxies. Their maintenance does not count. */
+export function severityWithSidecars(
+  tables: ReadTables,
+  { node, id }: ServiceInstance,
+  sidecars: readonly ServiceInstance[],
+): Severity {
+  const own = severityOfInstance(tables, node, id);
+  const checks = sidecars.flatMap((proxy) => tables.checks.ofInstance(node, proxy.id));
+  return own === MAINTENANCE ? own : Math.max(own, severityOf(checks.filter((check) => !isOverrideCheck(check))));
 }
 
 function severityOf(checks: readonly HealthCheck[]): Severity {

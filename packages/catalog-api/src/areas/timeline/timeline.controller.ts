@@ -27,7 +27,9 @@ export class TimelineController {
     const name = call.qualify(call.requiredTail('Missing service name'));
     const spanFor = this.spansOf(call);
     return this.serve(call, (tables) => {
-      const { index, watch } = serviceHealth(tables, name);
+      const own = serviceHealth(tables, name);
+      const proxies = serviceHealth(tables, name, { connect: true, withoutGateways: true });
+      const [index, watch] = [Math.max(own.index, proxies.index), [...own.watch, ...proxies.watch]];
       const span = spanFor(tables);
       return { index, watch, content: { kind: 'deferred', make: (run) => this.timelines.ofService(name, span, run) } };
     });

@@ -3,12 +3,13 @@ import { serverSecret } from '@tribune/acl';
 import { HttpError } from '@tribune/platform/http-error';
 import type { JournalQuery } from '@tribune/protocol';
 import { decodeChange, type Change, type ReadTables } from '@tribune/state-store';
-import { NO_NAME, type StoredName, type Tenant } from '@tribune/tenancy';
+import { NO_NAME, withSuffix, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Content } from '../../http/answers/content';
 import { eventJson, timeJson } from '../journal/entry.json';
 import { JournalReads } from '../journal/journal-reads';
 import type { QueryRun } from '../../http/queries/query-run';
 import { Lanes } from './lanes';
+import { isProxy } from './sidecars';
 
 /** Where a timeline ends, and how far it goes back. */
 export interface Span {
@@ -36,9 +37,15 @@ export class TimelineService {
     const { services, checks, nodes } = span.tables;
     const reading = await Reading.begin(this.journal, span, run);
     const { lanes } = reading;
-    await run.each(services.named(name), (row) => lanes.addInstance(row, checks.ofInstance(row.node, row.id)));
-    await reading.add({ of: 'service', name }, () => true);
-    for (const node of lanes.nodeNames) {
+    const addService = async (one: StoredName): Promise<void> => {
+      await run.each(services.named(one), (row) => lanes.addInstance(row, checks.ofInstance(row.node, row.id)));
+      await reading.add({ of: 'service', name: one }, () => true);
+    };
+    await addService(name);
+    const { nodeNames } = lanes;
+    for (const proxy of proxyNames(span.tables, name)) await addService(proxy);
+    lanes.mergeSidecars(name);
+    for (const node of nodeNames) {
       if (nodes.get(node)) lanes.addNode(node, checks.ofInstance(node, NO_NAME));
       await reading.add({ of: 'node', name: node }, isOfNodeItself);
     }
@@ -54,6 +61,15 @@ export class TimelineService {
     await reading.add({ of: 'node', name }, () => true);
     return reading.content;
   }
+}
+
+/** The journal is searched by name, so a proxy that is gone is found only under the name that an agent gives a sidecar. */
+function proxyNames({ services }: ReadTables, name: StoredName): ReadonlySet<StoredName> {
+  const present = services
+    .connectFor(name)
+    .filter(isProxy)
+    .map(({ service }) => service);
+  return new Set([withSuffix(name, '-sidecar-proxy'), ...present.filter((proxy) => proxy !== name)]);
 }
 
 /** Its registration, removal and checks. Other changes of its record say nothing about a service. */

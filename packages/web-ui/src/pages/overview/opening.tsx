@@ -4,8 +4,7 @@ import type { NodeRow, ServiceRow } from '../../live/rows';
 import { count, counted } from '../../parts/number';
 import { minutesOfCalm } from '../../parts/pulse-bars';
 import { spanText } from '../../parts/time';
-import { settings } from '../../settings';
-import { href, tenant } from '../../shell/router';
+import { href } from '../../shell/router';
 import { seesAll } from '../../live/permissions';
 import { isFirstRun, isOut, nodeState, serviceState } from '../../live/row-state';
 import { useAutopilot } from '../../live/autopilot';
@@ -90,11 +89,7 @@ const toleranceText = (tolerance: number): string =>
 
 /** Since when all is well. `minutes`: if something was in trouble in the last hour. */
 const Calm = ({ minutes }: { readonly minutes: number | undefined }) => (
-  <>
-    {' '}
-    Nothing has failed {settings.tenants && `in ${tenant.value.namespace} `}
-    {minutes === undefined ? <LongCalm /> : `for ${Math.max(1, minutes)} min`}.
-  </>
+  <> Nothing has failed {minutes === undefined ? <LongCalm /> : `for ${Math.max(1, minutes)} min`}.</>
 );
 
 function LongCalm() {

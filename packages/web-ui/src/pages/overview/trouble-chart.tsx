@@ -5,7 +5,7 @@ import { Section } from '../../parts/section';
 import { clockText, exactText } from '../../parts/time';
 import { TimePicker } from '../../parts/time-range/time-picker';
 import { settings } from '../../settings';
-import { href, tenant } from '../../shell/router';
+import { href } from '../../shell/router';
 import { cuesOf } from './cues';
 import styles from './overview.module.css';
 import type { Trouble } from './trouble';
@@ -29,7 +29,7 @@ export function TroubleChart() {
   const isPast = timeRange.value.until !== '';
   return (
     <Section
-      title={`Instances not passing${settings.tenants ? ` in ${tenant.value.namespace}` : ''}`}
+      title={`Instances not passing${settings.tenants ? ' in all namespaces' : ''}`}
       aside={<TimePicker usual={USUAL} />}
     >
       <figure class={`trend ${styles.trend}`}>

@@ -2,7 +2,8 @@ import type { ServiceInstance } from '@tribune/model';
 import type { Change, Tables } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import type { QueryRun } from '../../../http/queries/query-run';
-import { SEVERITIES, severityOfInstance, type Severity } from '../severity';
+import { SEVERITIES, severityWithSidecars, type Severity } from '../severity';
+import { isProxy, isSidecarOf, sidecarsOf } from '../sidecars';
 import { undo } from '../undo';
 import type { Bar } from './bars';
 
@@ -10,7 +11,10 @@ const WARNING = SEVERITIES.indexOf('warning');
 const CRITICAL = SEVERITIES.indexOf('critical');
 const OTHERS = SEVERITIES.indexOf('passing');
 
-/** How many instances are not passing, while changes are undone from the newest to the oldest. */
+/**
+ * How many instances are not passing, while changes are undone from the newest to the oldest. A sidecar proxy counts as a part of
+ * its instance, as it does in the list of services.
+ */
 export class Counter {
   private readonly found = new Map<string, Severity>();
   private readonly counts = new Map<Severity, number>();
@@ -40,7 +44,8 @@ export class Counter {
     // Before, as all that is on the node may be gone with the change.
     this.touch(node, idOf(change.row));
     undo(this.tables, change);
-    if (change.op === 'put' && change.before) this.touch(node, idOf(change.before));
+    const before = change.op === 'delete' ? change.row : change.before;
+    if (before) this.touch(node, idOf(before));
   }
 
   /** As many as there are after the changes that were undone until now. */
@@ -52,19 +57,27 @@ export class Counter {
 
   /** `id` is '' for a check of the node, which counts for all that is on it. */
   private touch(node: StoredName, id: StoredName): void {
-    const ids = id === '' ? this.tables.services.onNode(node).map((one) => one.id) : [id];
-    for (const one of ids) this.touched.set(`${node}\n${one}`.toLowerCase(), [node, one]);
+    const { services } = this.tables;
+    const row = services.get(node, id);
+    const behind = row && isProxy(row) ? services.onNode(node).filter((one) => isSidecarOf(row, one)) : [];
+    const others = id === '' ? services.onNode(node) : behind;
+    for (const one of [id, ...others.map((other) => other.id)])
+      this.touched.set(`${node}\n${one}`.toLowerCase(), [node, one]);
   }
 
   private look(node: StoredName, id: StoredName): void {
     const key = `${node}\n${id}`.toLowerCase();
     const row = this.tables.services.get(node, id);
-    const severity = row && this.isVisible(row) ? severityOfInstance(this.tables, node, id) : OTHERS;
+    const severity = row && !isProxy(row) && this.isVisible(row) ? this.severityOf(row) : OTHERS;
     const before = this.found.get(key) ?? OTHERS;
     if (severity === before) return;
     this.counts.set(before, (this.counts.get(before) ?? 0) - 1);
     this.counts.set(severity, (this.counts.get(severity) ?? 0) + 1);
     if (severity < WARNING) this.found.delete(key);
     else this.found.set(key, severity);
+  }
+
+  private severityOf(row: ServiceInstance): Severity {
+    return severityWithSidecars(this.tables, row, sidecarsOf(this.tables, row).filter(this.isVisible));
   }
 }

@@ -1,8 +1,9 @@
 import { Controller, Inject } from '@nestjs/common';
 import { canReadCatalog } from '@tribune/acl';
+import { NAMESPACE } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
-import { allTenants, resumptionStart } from '@tribune/state-store';
-import { localName } from '@tribune/tenancy';
+import { allTenants, latestEntryIndex, resumptionStart, type ReadTables } from '@tribune/state-store';
+import { ANY_NAMESPACE, localName, type Tenant } from '@tribune/tenancy';
 import { CATALOG } from '../../../http/answers/discovery';
 import { SingleReads } from '../../../http/answers/single-reads';
 import type { Call } from '../../../http/call';
@@ -39,11 +40,18 @@ export class InstancesController {
       const { index: revision } = catalogVersion(tables);
       const present = { tables: allTenants(tables), revision, timeMs: this.clock.wallMs() };
       const seesAll = canReadCatalog(authorizer);
-      const own = { ...span, tenant, tenantStart: resumptionStart(tables, tenant) };
+      const own = { ...span, tenant, tenantStart: startOf(tables, tenant) };
       return { members: troubleJson(await this.history.of(own, authorizer, present)), isFiltered: !seesAll };
     });
   }
 }
+
+/** The counts of all namespaces include those of deleted ones, so a change of any namespace starts a new record. */
+const startOf = (tables: ReadTables, tenant: Tenant): number =>
+  Math.max(
+    resumptionStart(tables, tenant),
+    tenant.namespace === ANY_NAMESPACE ? latestEntryIndex(tables, [NAMESPACE]) : 0,
+  );
 
 const troubleJson = ({ startMs, stepMs, bars, failures, completeSinceMs }: Trouble): Record<string, unknown> => ({
   Start: timeJson(startMs),
