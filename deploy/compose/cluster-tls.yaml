@@ -1,7 +1,9 @@
-# TLS for cluster.yaml: between all agents, and HTTPS on port 8501 of the first server. The client agent gets its certificate from the
-# servers. The certificates of the servers are in the folder `certificates` beside this file.
+# TLS for cluster.yaml: between all agents, and HTTPS on port 8501 of the first server.
+# The client agent gets its certificate from the servers. The servers' certificates are
+# in the directory `certificates` beside this file.
 #   docker compose -f deploy/compose/cluster.yaml -f deploy/compose/cluster-tls.yaml up
-#   curl --cacert deploy/compose/certificates/consul-agent-ca.pem https://localhost:8501/v1/status/leader
+#   curl --cacert deploy/compose/certificates/consul-agent-ca.pem \
+#     https://localhost:8501/v1/status/leader
 
 x-server: &server
   environment:
@@ -32,6 +34,11 @@ services:
       TRIBUNE_LOCAL_CONFIG: |
         {
           "auto_encrypt": { "tls": true },
-          "tls": { "defaults": { "ca_file": "/tribune/ca/consul-agent-ca.pem", "verify_outgoing": true } }
+          "tls": {
+            "defaults": {
+              "ca_file": "/tribune/ca/consul-agent-ca.pem",
+              "verify_outgoing": true
+            }
+          }
         }
     volumes: ["./certificates/consul-agent-ca.pem:/tribune/ca/consul-agent-ca.pem:ro"]

@@ -12,7 +12,9 @@ x-agent: &agent
 
 x-server: &server
   <<: *agent
-  command: agent -server -bootstrap-expect=3 -client=0.0.0.0 -retry-join=server-1 -retry-join=server-2 -retry-join=server-3
+  command: >-
+    agent -server -bootstrap-expect=3 -client=0.0.0.0
+    -retry-join=server-1 -retry-join=server-2 -retry-join=server-3
 
 services:
   server-1:
@@ -31,7 +33,9 @@ services:
   client:
     <<: *agent
     hostname: client
-    command: agent -ui -client=0.0.0.0 -grpc-port=8502 -retry-join=server-1 -retry-join=server-2 -retry-join=server-3
+    command: >-
+      agent -ui -client=0.0.0.0 -grpc-port=8502
+      -retry-join=server-1 -retry-join=server-2 -retry-join=server-3
     volumes:
       - client:/tribune/data
       - ../services:/tribune/config:ro
@@ -48,7 +52,12 @@ services:
     user: node
     read_only: true
     init: true
-    command: [node, -e, "require('node:http').createServer((_, answer) => answer.end('hello\\n')).listen(8080)"]
+    command:
+      - node
+      - -e
+      - >-
+        require('node:http')
+        .createServer((_, response) => response.end('hello\n')).listen(8080)
 
 volumes:
   server-1:

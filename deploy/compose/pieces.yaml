@@ -1,7 +1,9 @@
-# One server made of its five pieces, each in a container of its own. All have the same configuration, `pieces/agent.hcl`.
+# One server made of its five pieces, each in a container of its own.
+# All have the same configuration, `pieces/agent.hcl`.
 # There are two DNS gateways, so that one can be replaced while the other answers.
 #   npm run images && docker compose -f deploy/compose/pieces.yaml up
-#   curl -X PUT -d '{"Name":"web","Port":8080}' http://127.0.0.1:8500/v1/agent/service/register
+#   curl -X PUT -d '{"Name":"web","Port":8080}' \
+#     http://127.0.0.1:8500/v1/agent/service/register
 #   dig @127.0.0.1 -p 8600 web.service.consul SRV
 
 name: tribune-pieces
@@ -16,7 +18,8 @@ x-piece: &piece
 x-dns-gateway: &dns-gateway
   <<: *piece
   image: tribune/dns-gateway
-  # Only for a gateway that takes its place and reads no files, such as that in deploy/examples.
+  # Only for a gateway that takes its place and reads no files,
+  # such as that in deploy/examples.
   environment:
     TRIBUNE_CATALOG_ADDRESS: catalog-api:8502
 
@@ -61,7 +64,8 @@ services:
       default:
         ipv4_address: 172.30.85.4
 
-# Fixed addresses: that of the node, and those of the DNS gateways, which resolvers have in their configuration.
+# Fixed addresses: that of the node, and those of the DNS gateways,
+# which resolvers have in their configuration.
 networks:
   default:
     ipam:

@@ -13,7 +13,8 @@ ports {
   serf_wan = -1
 }
 
-# Where each serves the others. These are the defaults; pieces on other machines have addresses that all can reach.
+# Where each serves the others. These are the defaults; pieces on other machines
+# have addresses that all can reach.
 pieces {
   gossip        { address = "127.0.0.1:8311" }
   raft-core     { address = "127.0.0.1:8309" }

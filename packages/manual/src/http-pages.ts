@@ -1,7 +1,7 @@
 import type { Content, JsonSchema, Operations, Parameter } from '@tribune/http-api';
 import { httpApi } from '@tribune/http-api/operations';
-import { anchorOf, code, fence, groupBy, page, prose, sentence, table } from './markdown';
-import { recordsIn, schemaText } from './schema-text';
+import { anchorOf, code, groupBy, page, prose, sentence, table } from './markdown';
+import { recordsIn, schemaBlock, schemaText } from './schema-text';
 
 type Bodies = Readonly<Record<keyof Content, { readonly schema: JsonSchema }>>;
 
@@ -44,7 +44,7 @@ export function httpRecordsPage({ components }: OpenApi): string {
     'The [HTTP API](http-api.md) reads and returns these JSON objects. A field with `?` is optional.',
     ...Object.entries(components.schemas)
       .sort(([a], [b]) => (a < b ? -1 : 1))
-      .flatMap(([name, schema]) => [`## ${name}`, fence('text', schemaText(schema)), recordLinks(schema, '')]),
+      .flatMap(([name, schema]) => [`## ${name}`, schemaBlock(schema), recordLinks(schema, '')]),
   ]);
 }
 
@@ -86,7 +86,7 @@ const bodies = (label: string, content: Bodies = {}): readonly string[] =>
     const text = schemaText(schema);
     const links = recordLinks(schema, 'http-records.md');
     return text.includes('\n')
-      ? [`${label}:`, fence('text', text), links]
+      ? [`${label}:`, schemaBlock(schema), links]
       : [`${label}: ${code(text)}. ${links}`.trim()];
   });
 

@@ -1,5 +1,8 @@
 export const code = (text: string): string => `\`${text}\``;
 
+/** A longer line of code wraps on the site. */
+export const CODE_WIDTH = 88;
+
 export const fence = (language: string, text: string): string => `\`\`\`${language}\n${text}\n\`\`\``;
 
 /** Keeps help text from turning into HTML or emphasis. Its code spans stay as they are. */

@@ -1,4 +1,5 @@
 import type { JsonSchema } from '@tribune/http-api';
+import { CODE_WIDTH, fence } from './markdown';
 
 /** Prints a schema like a TypeScript type. Records appear by name. */
 export function schemaText(schema: JsonSchema, newline = '\n'): string {
@@ -17,6 +18,20 @@ export function schemaText(schema: JsonSchema, newline = '\n'): string {
     return `${comment}${inner}${name}${required.includes(name) ? '' : '?'}: ${schemaText(field, inner)}`;
   });
   return `{${fields.join('')}${newline}}${orNull}`;
+}
+
+export const schemaBlock = (schema: JsonSchema): string =>
+  fence('text', schemaText(schema).split('\n').flatMap(wrapped).join('\n'));
+
+/** Breaks a comment between words, a union before a `|`, and any other type before a `{`. */
+function wrapped(line: string): readonly string[] {
+  const [, indent = '', comment] = /^( *)(\/\/ )?/.exec(line)!;
+  const [first = '', ...parts] = line.trimStart().split(comment ? ' ' : / (?=[|{])/);
+  const lines = [indent + first];
+  for (const part of parts)
+    if (lines.at(-1)!.length + part.length < CODE_WIDTH) lines.push(`${lines.pop()!} ${part}`);
+    else lines.push(`${indent}${comment ?? '  '}${part}`);
+  return lines;
 }
 
 /** Returns the names of the records that a schema refers to. */

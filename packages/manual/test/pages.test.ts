@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { GENERATED } from '../src/markdown';
+import { dirname, join } from 'node:path';
+import { CODE_WIDTH, GENERATED } from '../src/markdown';
 
 const DOCS = join(__dirname, '../../../docs');
 
@@ -35,7 +35,20 @@ test("the pages use the field's terms, which readers search for", () => {
   expect(found).toEqual([]);
 });
 
-test('every diagram fits the page, because a wrapped line would tear it', () => {
-  const isTooWide = (line: string): boolean => /[─│]/.test(line) && line.length > 88;
-  expect(written.filter((path) => read(path).split('\n').some(isTooWide))).toEqual([]);
+/** Returns the code that a page shows: its own blocks, and the files of `deploy/` that the site includes. */
+function codeLines(path: string): readonly string[] {
+  const text = read(path);
+  const blocks = [...text.matchAll(/^( *)```\w*\n(.*?)^ *```$/gms)].flatMap(([, indent, code]) =>
+    code!.split('\n').map((line) => line.slice(indent!.length)),
+  );
+  const files = [...text.matchAll(/^\[`deploy\/[^`]+`\]\(([^)]+)\)$/gm)].map(([, link]) => join(dirname(path), link!));
+  return [...blocks, ...files.flatMap((file) => read(file).split('\n'))];
+}
+
+test('every line of code and of a diagram fits the page', () => {
+  const lines = [...pages, '../README.md', '../CONTRIBUTING.md'].flatMap((path) =>
+    codeLines(path).map((line) => ({ path, line })),
+  );
+  expect(lines.map(({ line }) => line)).toContain('Description=Tribune agent');
+  expect(lines.filter(({ line }) => line.length > CODE_WIDTH)).toEqual([]);
 });
