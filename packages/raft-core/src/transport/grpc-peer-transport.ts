@@ -317,7 +317,12 @@ function upload(
   signal: AbortSignal,
 ): Promise<void> {
   return new Promise<void>((resolve, reject) => {
-    const call = client.installSnapshot(metadata, (error) => (error ? reject(error) : resolve()));
+    const call = client.installSnapshot(metadata, (error) => {
+      // Node keeps a combined signal for as long as it has a listener.
+      signal.removeEventListener('abort', abort);
+      if (error) reject(error);
+      else resolve();
+    });
     const abort = (): void => call.cancel();
     signal.addEventListener('abort', abort, { once: true });
     const write = async (): Promise<void> => {
