@@ -152,7 +152,10 @@ export interface LeaderStatus {
   readonly term: number;
   readonly commitIndex: number;
   readonly appliedIndex: number;
-  /** Milliseconds since the last contact with the leader; 0 on the leader; Infinity if there was none. */
+  /**
+   * Milliseconds since the last contact with the leader; 0 on the leader; Infinity if there was none. Contact does not count while an
+   * entry that was committed before it is missing.
+   */
   readonly lastContactMs: number;
   /** `address:port` of the voters. */
   readonly peers: readonly string[];

@@ -85,6 +85,8 @@ export interface AppendRejected extends Envelope {
 export interface Heartbeat extends Envelope {
   readonly type: 'heartbeat';
   readonly commitIndex: LogIndex;
+  /** Present if the leader has committed more than the receiver has confirmed. It only tells the receiver that it lags. */
+  readonly leaderCommitIndex?: LogIndex;
   readonly readToken: number;
   /** Answers the recovery request with this id: the log must be restored up to this index. */
   readonly recovery?: { readonly id: number; readonly upTo: LogIndex };

@@ -115,10 +115,12 @@ export function sendHeartbeat(state: RaftState, to: ServerId, quiesceTicks = 0):
   const { progress, reads } = state.leadership!;
   const follower = progress.get(to)!;
   const { id, upTo } = follower.recovery ?? {};
+  const { commitIndex } = state.log;
   state.send({
     type: 'heartbeat',
     to,
-    commitIndex: Math.min(follower.matchIndex, state.log.commitIndex),
+    commitIndex: Math.min(follower.matchIndex, commitIndex),
+    leaderCommitIndex: follower.matchIndex < commitIndex ? commitIndex : undefined,
     readToken: reads.token,
     recovery: id !== undefined && upTo !== undefined ? { id, upTo } : undefined,
     quiesceTicks,

@@ -7,6 +7,7 @@ export interface StatusContext {
   readonly snapshot: SnapshotMeta | undefined;
   readonly failure: Error | undefined;
   readonly sinceLeaderMs: number;
+  readonly lagMs: number;
   readonly tickMs: number;
   readonly disk: DiskSpace;
 }
@@ -31,6 +32,7 @@ export function nodeStatus(core: RaftStatus, context: StatusContext): NodeStatus
     configurationCommitted: core.configurationIndex <= core.commitIndex,
     peers: members.map((server) => peerStatus(server, core, context)),
     lastContactMs: context.sinceLeaderMs,
+    lagMs: context.lagMs,
     recovering: core.isRecovering,
     disk: context.disk,
     failure: context.failure,

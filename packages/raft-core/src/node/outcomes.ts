@@ -77,6 +77,8 @@ export interface NodeStatus {
   readonly peers: readonly PeerStatus[];
   /** Milliseconds since the last message of the leader; 0 on the leader; Infinity if there was none. */
   readonly lastContactMs: number;
+  /** How long this follower has known of a committed entry that it has not applied. */
+  readonly lagMs: number;
   /** The log has to be restored by a leader before this server votes. */
   readonly recovering: boolean;
   readonly disk: DiskSpace;

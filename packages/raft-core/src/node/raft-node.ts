@@ -18,6 +18,7 @@ import type { SnapshotStore } from '../storage/snapshot-store';
 import type { PeerTransport } from '../transport/peer-transport';
 import { EventReporter } from './event-reporter';
 import { Applier } from './applier';
+import { ApplyLag } from './apply-lag';
 import { raftConfigOf } from './core-config';
 import { DriveLoop, type Workers } from './drive-loop';
 import { LogWork } from './log-work';
@@ -86,6 +87,7 @@ export class RaftNode implements Startable {
   private readonly termLog: TermLog;
   private readonly commits: RecentLatency;
   private readonly persists: RecentLatency;
+  private readonly lag = new ApplyLag();
   private startedMs = Infinity;
   private leaderHeardMs = -Infinity;
 
@@ -259,13 +261,15 @@ export class RaftNode implements Startable {
   }
 
   status(): NodeStatus {
-    const { clock } = this.collaborators;
+    const nowMs = this.collaborators.clock.monotonicMs();
     const { availableBytes: freeBytes, requiredBytes } = this.spaceGuard;
-    const sinceLeaderMs = this.raft?.role === 'leader' ? 0 : clock.monotonicMs() - this.leaderHeardMs;
-    return nodeStatus(this.loop.core.status(), {
+    const core = this.loop.core.status();
+    const isLeader = core.role === 'leader';
+    return nodeStatus(core, {
       snapshot: this.snapshots.latest,
       failure: this.loop.failure,
-      sinceLeaderMs,
+      sinceLeaderMs: isLeader ? 0 : nowMs - this.leaderHeardMs,
+      lagMs: isLeader ? 0 : this.lag.ms(core.appliedIndex, nowMs),
       tickMs: this.options.tickMs,
       disk: { freeBytes, requiredBytes },
     });
@@ -373,7 +377,9 @@ export class RaftNode implements Startable {
     this.ticker.inTime(() =>
       this.input((raft) => {
         raft.step(message);
-        if (message.from === raft.leaderId) this.leaderHeardMs = this.collaborators.clock.monotonicMs();
+        if (message.from !== raft.leaderId) return;
+        this.leaderHeardMs = this.collaborators.clock.monotonicMs();
+        if (message.type === 'heartbeat') this.lag.heard(message, raft.appliedIndex, this.leaderHeardMs);
       }),
     );
   }

@@ -135,7 +135,7 @@ export class StateBinding implements StateApi {
   }
 
   private statusNow(): LeaderStatus {
-    const { role, leaderId, leaderAddress, term, commitIndex, appliedIndex, lastContactMs, peers } =
+    const { role, leaderId, leaderAddress, term, commitIndex, appliedIndex, lastContactMs, lagMs, peers } =
       this.parts.node.status();
     const known = leaderId === undefined ? undefined : (this.parts.addressOf(leaderId) ?? leaderAddress);
     return {
@@ -147,7 +147,7 @@ export class StateBinding implements StateApi {
       commitIndex,
       // Other servers compare it with the revisions in their journals.
       appliedIndex: this.parts.revisionOf(appliedIndex),
-      lastContactMs: Math.min(lastContactMs, this.parts.followedContactMs()),
+      lastContactMs: Math.min(Math.max(lastContactMs, lagMs), this.parts.followedContactMs()),
       peers: peers.filter(({ suffrage }) => suffrage === 'voter').map(({ address }) => address),
     };
   }

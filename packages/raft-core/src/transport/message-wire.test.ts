@@ -34,6 +34,7 @@ const messages: Message[] = [
   },
   { ...envelope, type: 'heartbeatResponse', readToken: 0, recoveryId: 4_294_967_295, canQuiesce: true },
   { ...envelope, type: 'heartbeat', commitIndex: 5, readToken: 0, quiesceTicks: 0, answersReads: true },
+  { ...envelope, type: 'heartbeat', commitIndex: 5, leaderCommitIndex: 9, readToken: 0, quiesceTicks: 0 },
   { ...envelope, type: 'readRequest', token: 2 ** 52 + 1 },
   { ...envelope, type: 'readAnswer', token: 2 ** 52 + 1, index: 9 },
   { ...envelope, type: 'timeoutNow' },

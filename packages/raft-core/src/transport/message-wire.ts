@@ -30,8 +30,9 @@ export function messageToWire(message: Message, form: EntriesForm = 'messages'):
     case 'appendRejected':
       return { from, to, term, appendRejected: message };
     case 'heartbeat': {
-      const { commitIndex, readToken, recovery, quiesceTicks, answersReads } = message;
-      return { from, to, term, heartbeat: { commitIndex, readToken, recovery, restTicks: quiesceTicks, answersReads } };
+      const { commitIndex, leaderCommitIndex, readToken, recovery, quiesceTicks: restTicks, answersReads } = message;
+      const heartbeat = { commitIndex, leaderCommitIndex, readToken, recovery, restTicks, answersReads };
+      return { from, to, term, heartbeat };
     }
     case 'heartbeatResponse': {
       const { readToken, recoveryId, canQuiesce } = message;
@@ -108,16 +109,17 @@ export function messageFromWire(wire: Received<RaftProto['PeerMessage']>): Messa
       };
     }
     case 'heartbeat': {
-      const { commitIndex, readToken, recovery, restTicks: quiesceTicks, answersReads } = wire.heartbeat!;
+      const { commitIndex, leaderCommitIndex, readToken, recovery, restTicks, answersReads } = wire.heartbeat!;
       return {
         from,
         to,
         term,
         type: 'heartbeat',
         commitIndex: logIndex(commitIndex, 'commitIndex'),
+        leaderCommitIndex: logIndex(leaderCommitIndex ?? 0, 'leaderCommitIndex') || undefined,
         readToken: integer(readToken, 'readToken'),
         recovery: recovery ? { id: recovery.id, upTo: logIndex(recovery.upTo, 'recovery.upTo') } : undefined,
-        quiesceTicks,
+        quiesceTicks: restTicks,
         answersReads: answersReads || undefined,
       };
     }
