@@ -4,7 +4,7 @@ import { DiscoveryService } from '@nestjs/core';
 import { fairnessOf } from '@tribune/client-limits';
 import { Datacenters, PrimaryDatacenter, TokenLookup } from '@tribune/federation';
 import { clientAddress, relayedSender } from '@tribune/forwarding';
-import { createPipeline, type PipelineSettings } from '@tribune/pipeline';
+import { createPipeline, ReadDeadlines, type PipelineSettings } from '@tribune/pipeline';
 import { TenancySwitch, type RequestBudget } from '@tribune/replica';
 import { PeerTokens } from './areas/peering/peer-tokens';
 import { pageSettings } from './areas/web-ui/page-settings';
@@ -40,7 +40,7 @@ interface Shared {
   readonly pipeline: PipelineSettings;
   /** What a listener adds to the pipeline if it can forward to other datacenters. */
   readonly federated: Pick<PipelineSettings, 'findToken' | 'reaches'>;
-  readonly dispatcher: Pick<DispatcherCollaborators, 'metrics' | 'logger' | 'tenancy' | 'view'>;
+  readonly dispatcher: Pick<DispatcherCollaborators, 'deadlines' | 'metrics' | 'logger' | 'tenancy' | 'view'>;
 }
 
 export function listenersOf(
@@ -109,6 +109,7 @@ function sharedBy(
       reaches: (name) => agentFor(name) !== undefined,
     },
     dispatcher: {
+      deadlines: new ReadDeadlines(clock, leaderHoldMs),
       metrics: new RequestCounter(context.get(CatalogApiMetrics)),
       logger: logger.child('http'),
       tenancy: context.get(TenancySwitch),

@@ -40,7 +40,7 @@ const TRANSACTION: ApiPattern = '/v1/txn';
 const MAY_WRITE = new RegExp(`\\\\|"verb"\\s*:(?!\\s*"(?:${[...READ_VERBS].join('|')})")`, 'i');
 
 /** Returns whether the request may be sent again after a lost connection. Consul repeats the same ones. */
-export function isRepeatable({ method, path, body }: Question): boolean {
+export function isRepeatable({ method, path, body }: Omit<Question, 'headers'>): boolean {
   if (!body) return method === 'GET' || path.startsWith(RENEWAL);
   return Buffer.isBuffer(body) && path.split('?')[0] === TRANSACTION && !MAY_WRITE.test(body.toString('latin1'));
 }

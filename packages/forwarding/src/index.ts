@@ -10,5 +10,5 @@ export type { Asker, PassedAnswer, PassedCall } from './passed-call';
 export { DATACENTERS_MAX, FROM_DATACENTER, passedBy, RequestRelay } from './request-relay';
 export { tokenAbroad } from './token-abroad';
 export { withWanAddresses } from './wan-addresses';
-export { connectionLost } from './ask-server';
+export { connectionLost, isRepeatable } from './ask-server';
 export { askForWhole, chosenHeaders } from './whole-answer';

@@ -16,6 +16,8 @@ export interface RelayedRequest {
   readonly target: string;
   /** The body of the request, if it has been read already. @default it is passed on as it arrives */
   readonly body?: Buffer | undefined;
+  /** Gets a short body that the relay has read itself. */
+  readonly hasRead?: (body: Buffer) => void;
   /** These are added to the client's headers. Names and values alternate. */
   readonly headers?: readonly string[] | undefined;
   readonly origin: Sender;
@@ -133,7 +135,11 @@ export class RequestRelay {
   private sendWithBody(relayed: RelayedRequest): void {
     const chunks: Buffer[] = [];
     relayed.request.on('data', (chunk: Buffer) => chunks.push(chunk));
-    relayed.request.once('end', () => sending(relayed, () => this.send({ ...relayed, body: Buffer.concat(chunks) })));
+    relayed.request.once('end', () => {
+      const body = Buffer.concat(chunks);
+      relayed.hasRead?.(body);
+      sending(relayed, () => this.send({ ...relayed, body }));
+    });
   }
 
   /** Servers tell who watches a key, so they must see the clients. */

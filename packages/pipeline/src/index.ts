@@ -22,5 +22,6 @@ export {
   type ReadOptions,
 } from './query';
 export { FRESH, hasHiddenRows, rowsFor, type Freshness, type GrantedRead } from './read';
+export { ReadDeadlines } from './read-deadlines';
 export type { PipelineSettings } from './stage';
 export { NO_PATH } from './stages/forwarding';

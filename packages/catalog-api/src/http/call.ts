@@ -75,6 +75,8 @@ export class Call implements Operation<Reply>, Demand {
   readonly rejection: Reply | undefined;
   /** A server gets this body if the request is handed over after it has been read. */
   bodyRead: Buffer | undefined;
+  /** The read has been failed at its deadline, so a later outcome is dropped. */
+  isOverdue = false;
   private aborter: AbortController | undefined;
   private ownSubject: string | undefined;
   private ownTenant: Tenant | undefined;

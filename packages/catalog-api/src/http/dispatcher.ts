@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { passedBy } from '@tribune/forwarding';
-import { Forward, Waiting, type Pipeline } from '@tribune/pipeline';
+import { isRepeatable, passedBy } from '@tribune/forwarding';
+import { Forward, Waiting, type Pipeline, type ReadDeadlines } from '@tribune/pipeline';
 import { systemClock, type Logger } from '@tribune/platform';
 import { percentDecode, Query } from '@tribune/platform/http';
 import { forwardedKeyLimits, readMessage, type KeyLimits, type ReadMessage, type Sender } from '@tribune/protocol';
@@ -27,6 +27,7 @@ import { needsConfirmation } from './tenancy';
 export interface DispatcherCollaborators {
   readonly pipeline: Pipeline;
   readonly forwarder: Forwarder;
+  readonly deadlines: ReadDeadlines;
   readonly view: Pick<View, 'serverValueBytesMax'>;
   readonly metrics: RequestMetrics;
   readonly logger: Logger;
@@ -188,6 +189,7 @@ export class Dispatcher {
     try {
       const outcome = this.collaborators.pipeline(call);
       if (!(outcome instanceof Promise)) return this.settle(exchange, call, outcome);
+      this.limit(exchange, call);
       outcome.then(
         (settled) => this.resume(exchange, call, settled),
         (error: unknown) => this.resumeFailed(exchange, call, error),
@@ -197,8 +199,20 @@ export class Dispatcher {
     }
   }
 
+  /** Fails a read that waits for too long. A transaction is one if its body has only verbs that read. */
+  private limit(exchange: Exchange, call: Call): void {
+    if (!hasDeadline(call)) return;
+    this.collaborators.deadlines.begin(call.response, (error) => {
+      const { method, path, bodyRead: body, response } = call;
+      if (call.isOver || response.headersSent || !isRepeatable({ method, path, body })) return;
+      this.refuse(exchange, call, error);
+      call.isOverdue = true;
+    });
+  }
+
   /** Continues after a wait. A read that was decoded before this agent learned of tenants is decoded again, with its token's. */
   private resume(exchange: Exchange, call: Call, outcome: Answering): void {
+    if (call.isOverdue) return;
     try {
       if (this.isOutdated(call) && !('body' in outcome && outcome.body.kind === 'stream'))
         this.find(call.request, call.response);
@@ -211,14 +225,16 @@ export class Dispatcher {
   /** The token of such a read may have been refused only because the read was decoded without its tenant. */
   private resumeFailed(exchange: Exchange, call: Call, error: unknown): void {
     const { request, response } = call;
+    if (call.isOverdue) return;
     if (this.isOutdated(call) && request.method === 'GET' && !call.isOver)
       this.responses.guarded(request, response, () => this.find(request, response));
     else this.refuse(exchange, call, error);
   }
 
   private settle(exchange: Exchange, call: Call, outcome: Answering): void {
+    if (outcome instanceof Forward) return this.forward(exchange, call, outcome);
+    this.collaborators.deadlines.end(call.response);
     if (outcome instanceof Waiting) this.wait(exchange, call, outcome);
-    else if (outcome instanceof Forward) this.forward(exchange, call, outcome);
     else {
       const { account } = call.caller;
       account?.spendResponseBytes(encodedLength(outcome));
@@ -251,9 +267,13 @@ export class Dispatcher {
 
   private forward(exchange: Exchange, call: Call, destination: Forward): void {
     const { request, response, endpoint, end } = exchange;
+    const { deadlines, forwarder } = this.collaborators;
     if (call.isOver) return this.responses.answer(exchange, CLIENT_HAS_LEFT);
-    this.collaborators.forwarder.forward(call, destination, {
+    if (Number(call.query.get('index')) > 0 && destination.remainingMs !== 0) deadlines.end(response);
+    else this.limit(exchange, call);
+    forwarder.forward(call, destination, {
       answered: (status) => {
+        deadlines.end(response);
         dropUnreadBody(request, response, status);
         this.collaborators.metrics.answered(endpoint.pattern, call.method, status, undefined);
         end?.(String(status));
@@ -263,11 +283,17 @@ export class Dispatcher {
   }
 
   private refuse(exchange: Exchange, call: Call, error: unknown): void {
+    if (call.isOverdue) return;
+    this.collaborators.deadlines.end(call.response);
     this.responses.guarded(exchange.request, exchange.response, () =>
       this.responses.answer(exchange, errorReply(error, call, this.collaborators.logger)),
     );
   }
 }
+
+/** The agent's own routes wait by their own rules, and a snapshot takes as long as its size requires. */
+const hasDeadline = ({ isRead, reach, route }: Call): boolean =>
+  isRead ? reach.answeredBy !== 'agent' && route !== '/v1/snapshot' : route === '/v1/txn';
 
 /** Only the metrics and the audit log see this reply. */
 const CLIENT_HAS_LEFT = empty(500);

@@ -61,6 +61,7 @@ export class Forwarder {
       response,
       target,
       body: call.bodyRead,
+      hasRead: (body) => (call.bodyRead = body),
       headers: areDefaultKeyLimits(keyLimits) ? undefined : Object.entries(keyLimitHeaders(keyLimits)).flat(),
       origin: caller.origin,
       token: to === 'server' ? caller.token : tokenAbroad(caller),

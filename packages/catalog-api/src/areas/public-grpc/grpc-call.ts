@@ -42,6 +42,8 @@ export class GrpcCall implements Operation {
   readonly hops = 0;
   readonly shared = undefined;
   readonly rejection = undefined;
+  /** The latest query had nothing to wait for. */
+  hasReadAtOnce = false;
   private reader: Reader | undefined;
 
   constructor(private readonly decoded: DecodedCall) {
@@ -91,6 +93,8 @@ export class GrpcCall implements Operation {
 
   /** Sends a query through the rest of the pipeline. */
   read<Response>(query: DirectQuery<Response>, options: ReadOptions): Promise<Response> {
-    return answeredHere(this.reader!(this, query, options));
+    const outcome = this.reader!(this, query, options);
+    this.hasReadAtOnce = !(outcome instanceof Promise);
+    return answeredHere(outcome);
   }
 }

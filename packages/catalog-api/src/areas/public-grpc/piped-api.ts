@@ -1,5 +1,5 @@
 import type { AccessControl } from '@tribune/acl';
-import { Caller, Forward, type Demand, type DirectQuery, type Pipeline } from '@tribune/pipeline';
+import { Caller, Forward, type Demand, type DirectQuery, type Pipeline, type ReadDeadlines } from '@tribune/pipeline';
 import type { Sender } from '@tribune/protocol';
 import type { Tenancy, Tenant } from '@tribune/tenancy';
 import { withApiErrors } from './api-errors';
@@ -8,6 +8,7 @@ import type { Method, Methods } from './methods';
 
 export interface PipedApiParts {
   readonly pipeline: Pipeline;
+  readonly deadlines: ReadDeadlines;
   readonly access: AccessControl;
   readonly tenancy: Tenancy;
 }
@@ -51,7 +52,7 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
       run: (own) => runAt(sources.here(own)),
       replicated: sources.replica?.(name, args),
     });
-    const outcome = await withApiErrors(() => parts.pipeline(call));
+    const outcome = await withApiErrors(() => inTime(call, parts));
     call.caller.account?.spendMs(rowsIn(outcome) * ROW_MS);
     if (!(outcome instanceof Forward)) return outcome;
     if (outcome.to === 'server') return runAt(sources.server());
@@ -68,6 +69,12 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
   const api: Partial<Record<keyof Api, unknown>> = {};
   for (const name in methods) api[name] = piped(name, methods[name] as AnyMethod);
   return api as Api;
+}
+
+/** Sends a call through the pipeline, where a read that waits has a deadline. */
+function inTime(call: GrpcCall, { pipeline, deadlines }: PipedApiParts): unknown {
+  const outcome = pipeline(call);
+  return call.isRead && !call.hasReadAtOnce && outcome instanceof Promise ? deadlines.limit(outcome) : outcome;
 }
 
 class CallDemand implements Demand {

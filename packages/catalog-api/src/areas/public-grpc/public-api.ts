@@ -9,7 +9,7 @@ import {
   type RemoteCatalogs,
 } from '@tribune/federation';
 import { tokenAbroad } from '@tribune/forwarding';
-import { createPipeline, GrantedWaits, keyOf } from '@tribune/pipeline';
+import { createPipeline, GrantedWaits, keyOf, ReadDeadlines } from '@tribune/pipeline';
 import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
 import {
   KV_VALUE_BYTES_MAX,
@@ -123,7 +123,8 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
     isBesideServers: servers !== undefined,
     reaches: () => !asksServers(),
   });
-  const parts = { pipeline, access, tenancy: collaborators.tenancy ?? tenancyOf(view) };
+  const deadlines = new ReadDeadlines(clock, options.leaderHoldMs);
+  const parts = { pipeline, deadlines, access, tenancy: collaborators.tenancy ?? tenancyOf(view) };
   const own: Sender = { node: options.nodeName, address: '' };
   const stateOf = (call: GrpcCall): PublicState => new PublicState({ leader, writes, watches, waits }, call);
   const catalogSources = (
