@@ -49,8 +49,8 @@ export class SimAgent implements Agent {
   }
 
   get resources(): Resources {
-    const { timerCount: timers, socketCount: sockets, collections } = this.process;
-    return { timers, sockets, entries: collections.count() };
+    const { timerCount: timers, sockets, collections } = this.process;
+    return { timers, sockets: sockets.size, entries: collections.count() };
   }
 
   get exited(): AbortSignal {

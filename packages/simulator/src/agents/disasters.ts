@@ -14,6 +14,7 @@ const DAY_MS = 86_400_000;
 const RETURN_MS = 3_000;
 /** An agent compares its services with the catalog within this time. */
 const ANTI_ENTROPY_MS = 130_000;
+const MINORITY_MS = 55_000;
 const GUEST = 'guest';
 
 /** Something that happens to a whole, healthy cluster. A run has at most one, before its other faults. */
@@ -119,6 +120,10 @@ async function addVoter(cluster: Cluster): Promise<SimAgent> {
   return guest;
 }
 
+/** Lists a server once for each connection that the agent has to it. */
+const connectedServers = ({ process }: SimAgent, servers: readonly SimAgent[]): SimAgent[] =>
+  [...process.sockets].flatMap(({ remoteAddress }) => servers.filter(({ address }) => address === remoteAddress));
+
 const DISASTERS = {
   /** Only the wall clocks go on. After a week, servers would refuse to start (`server_rejoin_age_max`). */
   hibernation: standstill(3, 6, ({ machine }, spanMs) => machine.suspend(spanMs)),
@@ -141,12 +146,17 @@ const DISASTERS = {
     for (const subject of SUBJECTS)
       await cluster.until(`a new ${subject}`, async () => !!(await writeNext(workload, subject)));
   }),
-  /** A server loses the other servers, and a client agent all of them, while the majority goes on. */
-  async minority({ servers, clientAgents, network, timeline }) {
-    const repairs = [timeline.pick(servers), timeline.pick(clientAgents)].flatMap(({ machine }) =>
+  /** One client agent loses all servers, and the server of the other loses its peers, while the majority goes on. */
+  async minority({ agents, servers, clientAgents, network, timeline }, { history }) {
+    const lonely = timeline.pick(clientAgents);
+    const used = clientAgents.filter((one) => one !== lonely).flatMap((one) => connectedServers(one, servers));
+    const cutOff = [timeline.pick(used.length > 0 ? used : servers), lonely];
+    const repairs = cutOff.flatMap(({ machine }) =>
       servers.flatMap((other) => [network.cut(machine, other.machine), network.cut(other.machine, machine)]),
     );
-    await timeline.sleep(55_000);
+    const spared = agents.filter((one) => !cutOff.includes(one)).map(({ name }) => name);
+    history.majorities.push({ agents: spared, fromMs: timeline.nowMs, toMs: timeline.nowMs + MINORITY_MS });
+    await timeline.sleep(MINORITY_MS);
     for (const repair of repairs) repair();
   },
   /** With four servers, the leader removes one that is dead. */

@@ -4,12 +4,12 @@ import { History, type Resources } from './history';
 import { takeCensus } from './workloads/census';
 import { fireEvent } from './workloads/events';
 import { fetchLeaf } from './workloads/leaves';
-import { compareIndexes, greetRestart, readAny } from './workloads/reads';
+import { compareIndexes, greetRestart, pollKey, readAny } from './workloads/reads';
 import { useRegisters } from './workloads/registers';
 import { SUBJECTS, writeNext } from './workloads/subjects';
 import { subscribeToAny } from './workloads/subscriptions';
 import { competeForLock, holdLease } from './workloads/tenures';
-import { revokeDnsToken, rotateTokens, useBriefTokens } from './workloads/tokens';
+import { revokeAmidWrites, revokeDnsToken, rotateTokens, useBriefTokens } from './workloads/tokens';
 import { Workload } from './workloads/workload';
 
 /** The first checks run and all agents get their first state within this time. */
@@ -62,8 +62,10 @@ function startApplications(workload: Workload): Promise<void>[] {
     ...[competeForLock, competeForLock, holdLease].map((hold) => workload.repeat(1_000, () => hold(workload))),
     rotateTokens(workload),
     useBriefTokens(workload),
+    revokeAmidWrites(workload),
     workload.repeat(1_500, () => compareIndexes(workload)),
     workload.repeat(15_000, () => fireEvent(workload)),
+    ...workload.cluster.clientAgents.map((agent) => workload.repeat(2_500, () => pollKey(workload, agent))),
     ...workload.cluster.agents.flatMap((agent) => [
       ...times(agent.isServer ? 1 : 3, () => workload.repeat(2_000, () => readAny(workload, agent))),
       ...times(agent.isServer ? 3 : 6, () => workload.repeat(2_500, () => subscribeToAny(workload, agent))),

@@ -92,6 +92,14 @@ const FAULTS = {
       return [() => victim.process.resume()];
     }),
   ),
+  /** The process keeps standing still for moments, as with a CPU quota, so what it receives comes in bursts. */
+  async stutter({ cluster: { timeline }, victim: { process }, spanMs }) {
+    for (const endMs = timeline.nowMs + spanMs; timeline.nowMs < endMs; await timeline.sleep(timeline.between(5, 50))) {
+      process.pause();
+      await timeline.sleep(timeline.between(20, 300));
+      process.resume();
+    }
+  },
   suspension: outage('down', ({ victim, spanMs }) => victim.machine.suspend(spanMs)),
   isolation: partition(everyone, ['in', 'out']),
   'deaf-agent': partition(everyone, ['in']),

@@ -45,7 +45,7 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
     edits: [['platform/dist/files/replace-file.js', ', flush: true', '']],
   },
   'watch-after-revocation': {
-    ...{ faults: ['deaf-agent', 'packet-loss'], seconds: 70, shows: /^revocation: gRPC/ },
+    ...{ faults: ['stutter'], seconds: 70, shows: /^revocation: gRPC/ },
     edits: [['catalog-api/dist/areas/public-grpc/public-state.js', 'waits.endOutdated();', '']],
   },
   'nxdomain-without-state': {
@@ -62,10 +62,14 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
   },
   'slow-failure': {
     ...{ faults: ['minority'], seconds: 0, shows: /^noHangs/ },
-    edits: [['protocol/dist/client/state-client.js', "{ clock, waitMs, late: { kind: 'noLeader' } }", 'undefined']],
+    edits: [
+      ['protocol/dist/client/state-client.js', "{ clock, waitMs, late: { kind: 'noLeader' } }", 'undefined'],
+      ['replica/dist/state/leader-hold.js', 'const deadlineMs =', 'await first; const deadlineMs ='],
+      ['pipeline/dist/read-deadlines.js', 'expire) {', 'expire) { return;'],
+    ],
   },
   'leaderless-server': {
-    ...{ faults: ['minority'], seconds: 0, shows: /^noMissedChanges/ },
+    ...{ faults: ['minority'], seconds: 0, shows: /^majorityServes/ },
     edits: [
       ['protocol/dist/client/feed-server.js', 'this.followers.push(moved);', ''],
       ['protocol/dist/client/feed-server.js', 'return address !== undefined &&', 'return false &&'],

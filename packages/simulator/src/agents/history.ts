@@ -104,6 +104,13 @@ export interface Outage {
   toMs: number;
 }
 
+/** A partition in which these agents reach a healthy majority of the servers, and nothing else is wrong. */
+export interface Majority {
+  readonly agents: readonly string[];
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
 /** The certificate that an agent gave to its service. */
 export interface Leaf {
   readonly agent: string;
@@ -145,6 +152,7 @@ export class History {
   readonly censuses: Census[] = [];
   readonly leaves: Leaf[] = [];
   readonly outages: Outage[] = [];
+  readonly majorities: Majority[] = [];
   readonly rollbacks: Rollback[] = [];
   readonly resources: { readonly agent: string; readonly before: Resources; readonly after: Resources }[] = [];
   /** From this time on, the cluster must have recovered from all faults. */

@@ -1,9 +1,11 @@
+import { spawnSync } from 'node:child_process';
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 
 export interface Searched {
   readonly seed: number;
   readonly problems: readonly string[];
-  readonly cpuSeconds: number;
+  readonly trace?: string | undefined;
+  readonly cpuSeconds?: number;
 }
 
 /** A file with a line for each seed of a search, from which an interrupted search continues. Without a path it keeps nothing. */
@@ -23,6 +25,12 @@ export class SearchJournal {
   }
 
   add(searched: Searched): void {
-    if (this.path !== undefined) appendFileSync(this.path, `${JSON.stringify(searched)}\n`);
+    if (this.path !== undefined) appendFileSync(this.path, `${JSON.stringify({ ...searched, ...versions() })}\n`);
   }
+}
+
+/** A seed gives the same history only with the same code and version of Node. */
+function versions(): { readonly commit: string | undefined; readonly node: string } {
+  const described = spawnSync('git', ['describe', '--always', '--dirty'], { cwd: __dirname, encoding: 'utf8' });
+  return { commit: described.status === 0 ? described.stdout.trim() : undefined, node: process.version };
 }

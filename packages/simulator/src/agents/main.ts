@@ -4,13 +4,13 @@ import { DISASTER_NAMES } from './disasters';
 import { FAULT_NAMES } from './faults';
 import { FORMER_FAULTS, withFormerFault } from './former-faults';
 import { SearchJournal, type Searched } from './journal';
-import { simulateAgents, type AgentsRun } from './simulate-agents';
+import { simulateAgents, withReplay, type AgentsRun } from './simulate-agents';
 
 const NAMES = [...FAULT_NAMES, ...DISASTER_NAMES];
 
 const USAGE = `sim agents --seeds 100 [--first 1]   searches seeds; each has its own mix of faults
 sim agents --seed 42 [--log]         replays one; --log prints the faults and the logs of all agents
-    --journal file                   notes each seed, and skips those that it has: an interrupted search continues
+    --journal file                   notes each seed with its commit, and skips those that it has: an interrupted search continues
     --seconds 120                    how long faults are injected
     --faults crash,pause             only these, of: ${NAMES.join(', ')}
 sim agents --calibrate all           puts former faults back, and searches each in --seeds 10, of: ${Object.keys(FORMER_FAULTS).join(', ')}
@@ -30,6 +30,9 @@ const OPTIONS = {
 
 /** Each run leaves tens of MiB behind, so a long search uses a new process for this many seeds. */
 const SEEDS_PER_PROCESS = 10;
+/** Seeds of the default length hang if they take this long, even on a busy machine. */
+const BATCH_MS_MAX = 3_600_000;
+const INTERRUPTS = new Set(['SIGINT', 'SIGTERM', 'SIGHUP']);
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -40,9 +43,9 @@ async function main(): Promise<void> {
   const count = values.seed === undefined ? integer('seeds', values.seeds) : 1;
   if (count === undefined) return void process.stdout.write(USAGE);
   const first = integer('seed', values.seed ?? values.first) ?? 1;
-  if (count > SEEDS_PER_PROCESS) return searchInBatches(first, first + count);
   const faults = values.faults?.split(',').map(faultName);
   const shared = { seconds: integer('seconds', values.seconds), faults, print: values.log ? say : undefined };
+  if (count > SEEDS_PER_PROCESS) return searchInBatches(first, first + count, shared, values.journal);
   const journal = new SearchJournal(values.journal);
   let bad = 0;
   for (let seed = first; seed < first + count; seed++) {
@@ -54,13 +57,23 @@ async function main(): Promise<void> {
   process.exitCode = bad === 0 ? 0 : 1;
 }
 
-function searchInBatches(first: number, end: number): void {
-  for (let seed = first; seed < end; seed += SEEDS_PER_PROCESS) {
+/** With a journal, a seed that crashes its process or never ends is noted as a failure, and the search goes on after it. */
+function searchInBatches(first: number, end: number, run: Omit<AgentsRun, 'seed'>, path: string | undefined): void {
+  for (let seed = first; seed < end;) {
+    const seeds = Array.from({ length: Math.min(SEEDS_PER_PROCESS, end - seed) }, (_, at) => seed + at);
     // Of repeated options, the last one counts.
-    const batch = ['--first', `${seed}`, '--seeds', `${Math.min(SEEDS_PER_PROCESS, end - seed)}`];
-    const { status, signal } = spawnSync(process.execPath, [...process.argv.slice(1), ...batch], { stdio: 'inherit' });
+    const args = [...process.execArgv, ...process.argv.slice(1), '--first', `${seed}`, '--seeds', `${seeds.length}`];
+    const timeout = run.seconds === undefined ? BATCH_MS_MAX : undefined;
+    const { status, signal, error } = spawnSync(process.execPath, args, { stdio: 'inherit', timeout });
     if (status !== 0) process.exitCode = 1;
-    if (signal) return;
+    if (signal && (path === undefined || (!error && INTERRUPTS.has(signal)))) return;
+    const journal = new SearchJournal(path);
+    const lost = path === undefined ? undefined : seeds.find((one) => !journal.find(one));
+    seed = (lost ?? seeds.at(-1)!) + 1;
+    if (lost === undefined) continue;
+    const problem = `the simulator has ended with ${error?.message ?? signal ?? `status ${status}`}`;
+    journal.add({ seed: lost, problems: withReplay([problem], { ...run, seed: lost }) });
+    say(`seed ${lost} FAILED: ${problem}`);
   }
 }
 
@@ -84,7 +97,7 @@ async function search(run: AgentsRun, journal: SearchJournal): Promise<Searched>
   const before = process.cpuUsage();
   const { problems, trace } = await simulateAgents(run);
   const { user, system } = process.cpuUsage(before);
-  const searched = { seed: run.seed, problems, cpuSeconds: Math.round((user + system) / 1e6) };
+  const searched = { seed: run.seed, problems, trace, cpuSeconds: Math.round((user + system) / 1e6) };
   journal.add(searched);
   say(`seed ${run.seed} ${problems.length === 0 ? 'passed' : 'FAILED'}${trace ? `, trace ${trace}` : ''}`);
   return searched;
@@ -101,4 +114,6 @@ function faultName(given: string): (typeof NAMES)[number] {
   return name;
 }
 
+// A run takes over uncaught errors, so it would go on without a reader.
+process.stdout.on('error', () => process.exit(1));
 void main();

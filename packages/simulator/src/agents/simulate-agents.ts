@@ -34,7 +34,7 @@ export async function simulateAgents(run: AgentsRun): Promise<AgentsResult> {
   }
 }
 
-function withReplay(problems: readonly string[], { seed, seconds, faults }: AgentsRun): readonly string[] {
+export function withReplay(problems: readonly string[], { seed, seconds, faults }: AgentsRun): readonly string[] {
   const options = `${seconds === undefined ? '' : ` --seconds ${seconds}`}${faults ? ` --faults ${faults.join()}` : ''}`;
   return problems.length === 0 ? [] : [...problems, `replay: npm run sim -- agents --seed ${seed}${options} --log`];
 }

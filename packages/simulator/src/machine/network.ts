@@ -38,7 +38,7 @@ export class Network {
   readonly tcp = new Ports<object>();
   readonly udp = new Ports<object>();
   private readonly machines = new Map<string, Machine>();
-  private readonly cuts = new Set<{ readonly from: Machine; readonly to: Machine }>();
+  private readonly cuts = new Set<{ readonly from: Machine; readonly to: Machine; readonly bytesMin: number }>();
   private nextPort = FIRST_EPHEMERAL_PORT;
 
   constructor(private readonly timeline: Timeline) {}
@@ -58,18 +58,18 @@ export class Network {
     return this.nextPort++;
   }
 
-  /** Drops all packets in one direction. Returns what repairs the link. */
-  cut(from: Machine, to: Machine): () => void {
-    const cut = { from, to };
+  /** Drops the packets in one direction: all, or only large ones, as a wrong MTU does. Returns what repairs the link. */
+  cut(from: Machine, to: Machine, bytesMin = 0): () => void {
+    const cut = { from, to, bytesMin };
     this.cuts.add(cut);
     return () => void this.cuts.delete(cut);
   }
 
   /** Whether a packet that is sent now arrives. */
-  carries(from: Machine, to: Machine): boolean {
+  carries(from: Machine, to: Machine, bytes = 0): boolean {
     if (!from.isOn || !to.isOn) return false;
     if (from === to) return true;
-    for (const cut of this.cuts) if (cut.from === from && cut.to === to) return false;
+    for (const cut of this.cuts) if (cut.from === from && cut.to === to && bytes >= cut.bytesMin) return false;
     return this.loss === 0 || this.timeline.random.next() >= this.loss;
   }
 

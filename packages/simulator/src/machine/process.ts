@@ -19,7 +19,8 @@ export class SimProcess implements Actor {
   lastLines: readonly string[] = [];
   isAlive = true;
   timerCount = 0;
-  socketCount = 0;
+  /** Its open TCP sockets. */
+  readonly sockets = new Set<{ readonly remoteAddress: string | undefined }>();
   /** The events that became due during a pause. */
   private held: (() => void)[] | undefined;
   private isPaused = false;

@@ -41,7 +41,7 @@ export class TcpSocket extends Duplex {
     allowHalfOpen = false,
   ) {
     super({ allowHalfOpen });
-    owner.socketCount++;
+    owner.sockets.add(this);
     this.forget = owner.atExit(() => {
       this.isForgotten = !owner.machine.isOn;
       this.destroy();
@@ -100,7 +100,7 @@ export class TcpSocket extends Duplex {
   }
 
   override _destroy(error: Error | null, done: Done): void {
-    this.owner.socketCount--;
+    this.owner.sockets.delete(this);
     this.idle?.close();
     this.forget();
     if (this.isForgotten) this.outbox.length = 0;
@@ -148,7 +148,8 @@ export class TcpSocket extends Duplex {
     if (!peer || this.isSending || this.outbox.length === 0) return;
     const { machine } = this.owner;
     this.isSending = true;
-    const arrives = (): boolean => machine.network.carries(machine, peer.owner.machine);
+    const { length } = this.outbox[0]!;
+    const arrives = (): boolean => machine.network.carries(machine, peer.owner.machine, length);
     this.persist(RETRY.dataMs, RETRY.dataLimitMs, arrives, () => {
       this.isSending = false;
       peer.receive(this.outbox.splice(0));

@@ -36,7 +36,7 @@ export class UdpSocket extends EventEmitter {
     if (sent) process.nextTick(sent, null);
     timeline.record(`udp ${machine.name} ${host}:${port} ${packet.length}`);
     const target = network.machineAt(host, machine);
-    if (!target || !network.carries(machine, target)) return;
+    if (!target || !network.carries(machine, target, packet.length)) return;
     const [copy, from] = [Buffer.from(packet), { ...this.address(), size: packet.length }];
     timeline.after(network.latencyMs(), () => {
       const receiver = network.udp.at({ address: target.address, port, host }) as UdpSocket | undefined;

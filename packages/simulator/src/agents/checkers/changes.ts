@@ -1,6 +1,15 @@
-import type { History, Subscription, Write } from '../history';
+import type { History, Reading, Subscription, Write } from '../history';
 import { TOKENS } from '../settings';
-import { describe, describeFailure, lastBefore, mayInclude, nameOf, seconds, type Checker } from './findings';
+import {
+  allReadings,
+  describe,
+  describeFailure,
+  lastBefore,
+  mayInclude,
+  nameOf,
+  seconds,
+  type Checker,
+} from './findings';
 
 /** The manual says "about 10 to 20 s" for an agent to tell its clients that it is cut off. */
 const CUT_OFF_MS = 30_000;
@@ -76,6 +85,23 @@ export const noMissedChanges: Checker = function* (history) {
   }
 };
 
+function failsOrLags(history: History, reading: Reading): boolean {
+  const { outcome, token, sentMs } = reading;
+  if (typeof outcome !== 'number')
+    return outcome === 'failed' && (token === TOKENS.application || token === TOKENS.dns);
+  const last = lastBefore(history, reading, sentMs - LAG_MS);
+  return last !== undefined && !mayInclude(history, outcome, last);
+}
+
+/** In a partition, the agents that reach the majority soon serve current reads again, even if their server is cut off. */
+export const majorityServes: Checker = function* (history) {
+  for (const { agents, fromMs, toMs } of history.majorities)
+    for (const reading of history.readings) {
+      const isDue = agents.includes(reading.agent) && reading.sentMs > fromMs + CUT_OFF_MS && reading.receivedMs < toMs;
+      if (isDue && failsOrLags(history, reading)) yield describe(reading);
+    }
+};
+
 /** Once the cluster has had time to recover, every request succeeds, no read lags, and every agent sees all others healthy. */
 export const convergence: Checker = function* (history) {
   const { recoveredMs, endMs, servers, agents } = history;
@@ -83,15 +109,7 @@ export const convergence: Checker = function* (history) {
   for (const failure of history.failures.filter(isLate)) yield describeFailure(failure);
   for (const { subject, sentMs, acknowledgedMs } of history.writes.filter(isLate))
     if (acknowledgedMs === Infinity) yield `a write of the ${subject} at ${seconds(sentMs)} has failed`;
-  for (const reading of [...history.readings, ...history.subscriptions.flatMap(({ readings }) => readings)].filter(
-    isLate,
-  )) {
-    const { outcome, token, sentMs } = reading;
-    const last = lastBefore(history, reading, sentMs - LAG_MS);
-    const lags = typeof outcome === 'number' && last && !mayInclude(history, outcome, last);
-    if (lags || (outcome === 'failed' && (token === TOKENS.application || token === TOKENS.dns)))
-      yield describe(reading);
-  }
+  for (const reading of allReadings(history).filter(isLate)) if (failsOrLags(history, reading)) yield describe(reading);
   for (const { kind, agent, sentMs, nodes } of history.censuses.filter(isLate))
     if (nodes?.toSorted().join() !== (kind === 'voters' || kind === 'servers' ? servers : agents).toSorted().join())
       yield `at ${seconds(sentMs)}, the ${kind} at ${agent} are: ${nodes?.join() ?? 'unknown'}`;

@@ -75,6 +75,14 @@ const BROKEN: [keyof typeof CHECKERS, string, (history: History) => unknown][] =
   ],
   ['revocation', 'a default read with a deleted token', (h) => h.readings.push(reading(1, 61, { token: TEMPORARY }))],
   ['revocation', 'a later write for it', (h) => h.readings.push(reading(2, 120, { token: TEMPORARY, ...stale }))],
+  [
+    'revocation',
+    'a write that immediately follows its deletion',
+    (h) => {
+      h.tokens.get(TEMPORARY)!.deletedMs = 100;
+      h.readings.push(reading(2, 120, { token: TEMPORARY, ...stale }));
+    },
+  ],
   ['revocation', 'a read of another namespace', (h) => h.readings.push(reading(1, 20, { token: TOKENS.stranger }))],
   ['noMissedChanges', 'a silent stream', (h) => h.subscriptions.push(subscription(31_000))],
   ['noMissedChanges', 'a proxy that never catches up', (h) => h.subscriptions.push(subscription(103_000, false))],
@@ -89,6 +97,11 @@ const BROKEN: [keyof typeof CHECKERS, string, (history: History) => unknown][] =
     'noFalseAnswers',
     'a denied write',
     (h) => h.failures.push({ request: 'PUT', agent: 'a', sentMs: 20, status: 403, text: '' }),
+  ],
+  [
+    'majorityServes',
+    'a failed read at an agent that reaches the majority',
+    (h) => h.majorities.push({ agents: ['a'], fromMs: 0, toMs: 40_000 }) && h.readings.push(reading('failed', 31_000)),
   ],
   ['oneLockHolder', 'two holders', (h) => h.tenures.push(tenure(0), tenure(99))],
   ['noEarlyExpiry', 'a session that ends early', (h) => h.tenures.push(tenure(0, { endedMs: 99 }))],

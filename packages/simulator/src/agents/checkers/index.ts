@@ -1,12 +1,12 @@
 import type { History } from '../history';
-import { convergence, noHangs, noMissedChanges } from './changes';
+import { convergence, majorityServes, noHangs, noMissedChanges } from './changes';
 import { noEarlyExpiry, noLeaks, noRemovals, oneLockHolder, validCertificates } from './cluster';
 import { linearizableReads, noFalseAnswers, revocation, risingIndexes } from './reads';
 import { completeRestores, stillPromised } from './rollbacks';
 
 /** The manual refers to the checkers by these names. */
 export const CHECKERS = {
-  ...{ linearizableReads, risingIndexes, noFalseAnswers, revocation, noMissedChanges, noHangs },
+  ...{ linearizableReads, risingIndexes, noFalseAnswers, revocation, noMissedChanges, noHangs, majorityServes },
   ...{ oneLockHolder, noEarlyExpiry, noRemovals, noLeaks, validCertificates, completeRestores, convergence },
 };
 

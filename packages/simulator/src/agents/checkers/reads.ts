@@ -79,7 +79,7 @@ export const revocation: Checker = function* (history) {
     if (token === TOKENS.stranger) yield `${describe(reading)} from another namespace`;
     const { deletedMs = Infinity } = history.tokens.get(token) ?? {};
     const limitMs = isLinearizable ? deletedMs : Math.max(deletedMs, history.recoveredMs) + REVOCATION_MS;
-    if (sentMs >= limitMs || (writeOf(history, outcome)?.sentMs ?? 0) > deletedMs)
+    if (sentMs >= limitMs || (writeOf(history, outcome)?.sentMs ?? -1) >= deletedMs)
       yield `${describe(reading)}, but the token was deleted at ${seconds(deletedMs)}`;
   }
 };

@@ -97,6 +97,10 @@ export const readAny = (workload: Workload, agent: Agent): Promise<void> =>
 
 export const readByDns = (workload: Workload, agent: Agent): Promise<void> => perform(workload, agent, DNS_READ);
 
+/** A client agent answers this from its replica, so the checkers learn whether it reaches a leader while other reads hang. */
+export const pollKey = (workload: Workload, agent: Agent): Promise<void> =>
+  perform(workload, agent, { ...READ_BY_TOKEN, token: TOKENS.application });
+
 /** Their rows never change, but their indexes are those of whole tables. */
 const CONSTANT_PATHS = ['/kv/missing', '/health/service/missing', '/catalog/node/missing', '/health/node/external'];
 

@@ -55,7 +55,7 @@ const apply =
   (name: string, directoryOf: (text: string) => object, token: string = TOKENS.application): Writer =>
   async (workload, agent, text) => {
     const body = directoryOf(text);
-    const plan = await workload.http(workload.anyAgent(), { method: 'POST', path: `/plan/${name}`, body, token });
+    const plan = await workload.http(workload.workingAgent(), { method: 'POST', path: `/plan/${name}`, body, token });
     if (plan.status !== 200) return false;
     const { ID } = JSON.parse(plan.text) as { ID: string };
     return put(`/apply/${name}?plan=${ID}`, () => body, token)(workload, agent, text);
@@ -69,7 +69,7 @@ const putAndUndo: Writer = async (workload, agent, text) => {
   const [row] =
     read.status === 200 ? (JSON.parse(read.text) as { Value: string; Flags: number; ModifyIndex: number }[]) : [];
   if (row?.Value !== btoa(text) || row.Flags !== 1) return false;
-  return put(`/kv/${KEY}?undo=${row.ModifyIndex}`, () => '')(workload, workload.anyAgent(), text);
+  return put(`/kv/${KEY}?undo=${row.ModifyIndex}`, () => '')(workload, workload.workingAgent(), text);
 };
 
 const defaults = (version: string): object => ({ Kind: 'service-defaults', Name: 'billing', Meta: { version } });
@@ -119,7 +119,9 @@ async function write(workload: Workload, subject: Subject): Promise<number | und
   const version = history.writes.length + 1;
   const recorded: Write = { subject, version, sentMs: workload.nowMs, acknowledgedMs: Infinity };
   history.writes.push(recorded);
-  if (!(await timeline.pick(WRITERS[subject])(workload, workload.anyAgent(), textOf(version)))) return undefined;
+  const agent = workload.workingAgent();
+  if (!(await timeline.pick(WRITERS[subject])(workload, agent, textOf(version))))
+    return void workload.failedMs.set(agent, workload.nowMs);
   recorded.acknowledgedMs = workload.nowMs;
   return version;
 }

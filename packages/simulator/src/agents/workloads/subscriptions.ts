@@ -105,9 +105,11 @@ const XDS: Kind = {
   },
 };
 
+const KEY_STREAMS = [eventStream('key', 'kv:config/'), grpcWatch('key', KV, { prefix: KEY })];
+
 const STREAMS = [
-  ...[eventStream('key', 'kv:config/'), eventStream('service', 'service:web')],
-  ...[grpcWatch('key', KV, { prefix: KEY }), grpcWatch('service', CATALOG, { service: 'web' }), XDS, XDS],
+  ...KEY_STREAMS,
+  ...[eventStream('service', 'service:web'), grpcWatch('service', CATALOG, { service: 'web' }), XDS, XDS],
 ];
 
 const KINDS: readonly Kind[] = [
@@ -119,10 +121,24 @@ const KINDS: readonly Kind[] = [
 ];
 
 /** Follows any subject through any interface, with any token, until that fails or a random time is up. */
-export async function subscribeToAny(workload: Workload, agent: Agent): Promise<void> {
+export function subscribeToAny(workload: Workload, agent: Agent): Promise<void> {
+  const { timeline } = workload;
+  return subscribe(workload, agent, timeline.pick(KINDS), workload.anyToken(), timeline.between(5_000, 120_000));
+}
+
+/** Follows the key with a stream of each kind, for a few seconds. */
+export const streamKey = (workload: Workload, agent: Agent, token: string): Promise<unknown> =>
+  Promise.all(KEY_STREAMS.map((kind) => subscribe(workload, agent, kind, token, 10_000)));
+
+async function subscribe(
+  workload: Workload,
+  agent: Agent,
+  { follow, ...kind }: Kind,
+  token: string,
+  spanMs: number,
+): Promise<void> {
   const { timeline, history } = workload;
-  const { follow, ...kind } = timeline.pick(KINDS);
-  const reader = { subject: kind.subject, via: kind.via, agent: agent.name, token: workload.anyToken() };
+  const reader = { subject: kind.subject, via: kind.via, agent: agent.name, token };
   const subscription: Subscription = { ...kind, ...reader, openedMs: workload.nowMs, closedMs: Infinity, readings: [] };
   history.subscriptions.push(subscription);
   const see: Subscriber['see'] = (outcome, text, sentMs) => {
@@ -132,10 +148,10 @@ export async function subscribeToAny(workload: Workload, agent: Agent): Promise<
     timeline.record(`${kind.via} ${outcome}`);
   };
   const done = new AbortController();
-  const timer = timeline.after(timeline.between(5_000, 120_000), () => done.abort());
+  const timer = timeline.after(spanMs, () => done.abort());
   const end = (): void => done.abort();
   workload.ended.addEventListener('abort', end);
-  await follow({ workload, agent, token: reader.token, signal: done.signal, see });
+  await follow({ workload, agent, token, signal: done.signal, see });
   subscription.closedMs = workload.nowMs;
   workload.ended.removeEventListener('abort', end);
   timer.cancel();

@@ -5,6 +5,8 @@ import type { Clients, Request, Response } from '../clients';
 import type { History, Subject } from '../history';
 import { TOKENS } from '../settings';
 
+const AVOIDED_MS = 30_000;
+
 /** What the applications of one run share. */
 export class Workload {
   readonly timeline: Timeline;
@@ -13,6 +15,8 @@ export class Workload {
   readonly temporaryTokens: string[] = [];
   /** The last write of each subject. */
   readonly writing = new Map<Subject, Promise<unknown>>();
+  /** When a write of a subject last failed at each agent. */
+  readonly failedMs = new Map<Agent, number>();
   private restsUntilMs = 0;
   private readonly ending = new AbortController();
 
@@ -56,6 +60,14 @@ export class Workload {
   anyAgent(): Agent {
     const { agents, clientAgents } = this.cluster;
     return this.timeline.pick([...agents, ...clientAgents]);
+  }
+
+  /** Like a load balancer, this avoids agents that have lately failed. Changes then go on while some agents are cut off. */
+  workingAgent(): Agent {
+    const hasFailed = (agent: Agent): boolean => this.nowMs < (this.failedMs.get(agent) ?? -Infinity) + AVOIDED_MS;
+    const agent = this.anyAgent();
+    const others = this.cluster.agents.filter((one) => !hasFailed(one));
+    return hasFailed(agent) && others.length > 0 ? this.timeline.pick(others) : agent;
   }
 
   /** Mostly the applications' token, but also one that will be or has been deleted, or one of another namespace. */
