@@ -48,7 +48,7 @@ test('the history of an instance shows the failure of its sidecar', async () => 
     .getByRole('img', { name: /^Last hour: \d+ minutes? not passing/ })
     .waitFor();
   const page = await shop.tab('services/basket/timeline', 'management');
-  await page.getByText('Sidecar proxy: listening').waitFor();
+  await page.getByText('sidecar proxy', { exact: true }).waitFor();
   await row(page, 'basket-sidecar-proxy refuses connections').waitFor();
 });
 
@@ -58,7 +58,6 @@ test('the chart counts as many instances as the lists of services in all namespa
     .filter(({ Kind }) => Kind !== 'connect-proxy')
     .reduce((sum, { Instances }) => sum + Instances.Critical + Instances.Warning, 0);
   const page = await shop.tab('overview', 'management');
-  await page.getByRole('heading', { name: 'Instances not passing in all namespaces' }).waitFor();
   await page.getByRole('img', { name: new RegExp(`^Instances not passing since .*, now ${failing}$`) }).waitFor();
   await failure(page, 'ledger refuses connections')
     .getByText(/^since /)

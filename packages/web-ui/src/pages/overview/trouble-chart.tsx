@@ -4,7 +4,6 @@ import { count } from '../../parts/number';
 import { Section } from '../../parts/section';
 import { clockText, exactText } from '../../parts/time';
 import { TimePicker } from '../../parts/time-range/time-picker';
-import { settings } from '../../settings';
 import { href } from '../../shell/router';
 import { cuesOf } from './cues';
 import styles from './overview.module.css';
@@ -23,15 +22,12 @@ const DRAWN_PX = 88;
 const DAY_MS = 86_400_000;
 const USUAL = '3h';
 
-/** How many instances were not passing, and when nodes have failed. A drag over the chart chooses a time for all pages. */
+/** How many instances of all namespaces were not passing, and when nodes have failed. A drag over the chart chooses a time for all pages. */
 export function TroubleChart() {
   const trouble = useTroubleIn(timeRange.value, USUAL);
   const isPast = timeRange.value.until !== '';
   return (
-    <Section
-      title={`Instances not passing${settings.tenants ? ' in all namespaces' : ''}`}
-      aside={<TimePicker usual={USUAL} />}
-    >
+    <Section title="Instances not passing" aside={<TimePicker usual={USUAL} />}>
       <figure class={`trend ${styles.trend}`}>
         {trouble ? <Chart trouble={trouble} isPast={isPast} /> : <div class={styles.unknown} />}
       </figure>

@@ -4,6 +4,7 @@ import { Cell, List } from '../../../parts/list';
 import { exactText, momentText } from '../../../parts/time';
 import { address, withQuery } from '../../../shell/router';
 import { healthOfStatus, overrideKindOf } from '../instance';
+import { changeKey } from './lanes';
 import type { Change } from './timeline';
 import styles from './timeline.module.css';
 
@@ -22,7 +23,7 @@ export const ChangeList = ({ changes }: { readonly changes: readonly Change[] })
     headings={['Time', 'Check', 'Output']}
     items={changes}
     sortValues={SORT_VALUES}
-    keyOf={({ Revision, Node, CheckID }) => `${Revision} ${Node} ${CheckID}`}
+    keyOf={changeKey}
   >
     {(change) => <Cells change={change} isChosen={address.value.query.get('at') === change.Time} />}
   </List>

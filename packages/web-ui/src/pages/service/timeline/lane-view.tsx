@@ -48,7 +48,7 @@ export function LaneView({ lane: { instance, check }, isFirst, range }: LaneView
     .map((one) => ({ ...one, toMs: Math.min(one.toMs, endMs) }))
     .filter(({ state, fromMs, toMs }) => state !== 'passing' && fromMs < toMs);
   const troubles = stretches.filter(({ state }) => state === 'warning' || state === 'critical').length;
-  const name = overrideKindOf(check) ?? `${check.IsSidecar ? 'Sidecar proxy: ' : ''}${check.Name || check.CheckID}`;
+  const name = overrideKindOf(check) ?? (check.Name || check.CheckID);
   const percent = (ms: number): number => ((ms - startMs) / (endMs - startMs)) * 100;
   return (
     <div class={styles.lane}>
@@ -58,10 +58,11 @@ export function LaneView({ lane: { instance, check }, isFirst, range }: LaneView
         ) : (
           <b>
             <span class="sr">{instance}</span>
+            {check.IsSidecar && <span class="quiet">sidecar proxy</span>}
           </b>
         )}
         <span class="cut" title={name}>
-          {name}
+          {isFirst && check.IsSidecar ? `Sidecar: ${name}` : name}
         </span>
       </span>
       <div role="img" aria-label={troubles === 0 ? 'never failed' : `Not passing ${counted(troubles, 'time')}`}>

@@ -39,3 +39,8 @@ test('of many lanes those in trouble stay', () => {
   expect(names(many)).toEqual(['web-2 serfHealth', 'web-10 http']);
   expect(lanesOf(many).hidden).toBe(101);
 });
+
+test('a change of a sidecar that two instances share is listed once', () => {
+  const Instances = ['web-1', 'web-2'].map((id) => instance('n1', id, check('envoy', change(4, 'critical'))));
+  expect(changesOf({ ...timeline, Nodes: [], Instances })).toHaveLength(1);
+});

@@ -45,8 +45,12 @@ function limited(all: readonly Lane[]): Lanes {
   return { lanes, hidden: all.length - lanes.length };
 }
 
-/** Check output, the newest first. A check of a node is told once. */
-export const changesOf = ({ Instances, Nodes }: Timeline): readonly Change[] =>
-  [...Nodes, ...Instances]
-    .flatMap(({ Checks }) => Checks.flatMap(({ Changes }) => Changes))
-    .sort((a, b) => b.Revision - a.Revision);
+/** Check output, the newest first. A check of a node, or of a sidecar that several instances share, is told once. */
+export function changesOf({ Instances, Nodes }: Timeline): readonly Change[] {
+  const all = [...Nodes, ...Instances].flatMap(({ Checks }) => Checks.flatMap(({ Changes }) => Changes));
+  return [...new Map(all.map((change) => [changeKey(change), change])).values()].sort(
+    (a, b) => b.Revision - a.Revision,
+  );
+}
+
+export const changeKey = ({ Revision, Node, CheckID }: Change): string => `${Revision} ${Node} ${CheckID}`;
