@@ -82,6 +82,15 @@ test.each(['get-started/production', 'guides/applications', 'guides/kubernetes',
   },
 );
 
+test.each([1160, 1280, 1420])('no line of code wraps in a window of %i pixels', async (width) => {
+  await page.setViewportSize({ width, height: 900 });
+  await page.goto(`${site}/reference/http-records.html`);
+  const heights = await page.$$eval('pre code > span', (lines) =>
+    lines.map((one) => one.getBoundingClientRect().height),
+  );
+  expect(Math.max(...heights)).toBe(heights[0]);
+});
+
 test('templates and placeholders appear as they are written', async () => {
   await page.goto(`${site}/reference/configuration.html`);
   const text = await page.locator('main').innerText();
