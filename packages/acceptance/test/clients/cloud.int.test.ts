@@ -50,11 +50,13 @@ describeClient('the API server of Kubernetes', process.getuid?.() === 0 ? ['micr
     const network = new Network();
     const cluster = await KubernetesCluster.start(network.newPlace());
     const pods = '/api/v1/namespaces/default/pods';
+    // A pod needs the service account, which a controller creates after the start.
+    await eventually('the service account', () =>
+      cluster.api.get('/api/v1/namespaces/default/serviceaccounts/default'),
+    );
     const addPod = async (name, app, podIP, status, annotations = {}) => {
       const spec = { containers: [{ name: 'a', image: 'a', ports: [{ name: 'serf', containerPort: 9301 }] }] };
-      await eventually(name, () =>
-        cluster.api.create(pods, { metadata: { name, labels: { app }, annotations }, spec }),
-      );
+      await cluster.api.create(pods, { metadata: { name, labels: { app }, annotations }, spec });
       const conditions = [{ type: 'Ready', status }];
       await cluster.api.change(`${pods}/${name}/status`, {
         status: { phase: 'Running', podIP, podIPs: [{ ip: podIP }], conditions },

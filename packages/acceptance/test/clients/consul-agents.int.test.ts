@@ -86,7 +86,8 @@ describeClient("Consul's client agents", [CONSUL, 'micromamba'], () => {
     for (const server of servers) server.start();
     await Promise.all(servers.map((server) => server.ready()));
 
-    await eventually('a write through an agent', async () => (await second!.put('/v1/kv/flag', 'after')) === 'true');
+    await eventually('a read through an agent', () => second!.json('/v1/kv/flag'));
+    expect(await second!.put('/v1/kv/flag', 'after')).toBe('true');
     await eventually('the watcher is woken', async () => flag.last === 'after', WOKEN_MS);
     const mark = writer.mark;
     await eventually('writes', async () => writer.mark > mark + 50);

@@ -30,7 +30,12 @@ describeClient("Consul's datacenters", CONSUL_PROGRAMS, () => {
       await here.http.put(`/v1/acl/token?${by(MANAGEMENT)}`, { Policies: [{ Name: 'app' }] }),
     ) as { SecretID: string };
     const write = (key: string) => there.http.send('PUT', `/v1/kv/${key}?${by(SecretID)}`, 'x');
-    await eventually('the token is known', async () => (await write('app/a')).text.trim() === 'true');
+    // A missing key is 404 only for a token whose policy has arrived.
+    await eventually(
+      'the token is known',
+      async () => (await there.http.send('GET', `/v1/kv/app/a?${by(SecretID)}`)).status === 404,
+    );
+    expect((await write('app/a')).text.trim()).toBe('true');
     expect((await write('other')).status).toBe(403);
 
     await here.http.put(`/v1/config?${by(MANAGEMENT)}`, { Kind: 'service-defaults', Name: 'web', Protocol: 'http' });

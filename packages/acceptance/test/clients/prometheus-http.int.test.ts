@@ -66,7 +66,8 @@ describeClient(`Prometheus with ${SERVICES} services, configured as in the guide
   async function startPrometheus(): Promise<void> {
     const { folder } = agent;
     const Rules = blockWith('service_prefix');
-    await eventually('the policy', () => put('/v1/acl/policy', { Name: 'prometheus', Rules }));
+    await server.accepts(MANAGEMENT);
+    await put('/v1/acl/policy', { Name: 'prometheus', Rules });
     const token = JSON.parse(await put('/v1/acl/token', { Policies: [{ Name: 'prometheus' }] })) as {
       SecretID: string;
     };

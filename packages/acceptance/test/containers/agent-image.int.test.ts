@@ -68,7 +68,8 @@ describe('the agent image, started as the consul image', () => {
     const options = { command: SERVER, options: ['--volume', `${volume}:/tribune/data`, '--hostname', 'kept'] };
     const first = await run(options);
     const { Config: before } = await self<{ Config: { NodeID: string } }>(first);
-    await eventually('a write', () => first.exec('consul', 'kv', 'put', 'a', 'b').then(() => true));
+    await eventually('a read', () => first.exec('consul', 'kv', 'export').then(() => true));
+    await first.exec('consul', 'kv', 'put', 'a', 'b');
     await first.remove();
     const second = await run(options);
     expect((await self<{ Config: { NodeID: string } }>(second)).Config.NodeID).toBe(before.NodeID);

@@ -44,7 +44,9 @@ describe.each([
   it('answers by HTTPS, and all parts reach each other', async () => {
     await project.up();
     const port = await (await project.container(server)).port('8501');
-    await eventually('a write', async () => (await ask(port, 'PUT', '/v1/kv/a', 'b').catch(String)).trim() === 'true');
+    // A missing key has an empty response, and an error has a text.
+    await eventually('a read', async () => (await ask(port, 'GET', '/v1/kv/a').catch(String)) === '');
+    expect((await ask(port, 'PUT', '/v1/kv/a', 'b')).trim()).toBe('true');
     expect(await ask(port, 'GET', '/v1/kv/a?raw')).toBe('b');
     // Ready only when it has its certificate and the state.
     await (await project.container(last)).healthy();

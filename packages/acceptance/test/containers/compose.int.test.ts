@@ -69,7 +69,8 @@ describe('deploy/compose/cluster.yaml', () => {
 
   it('continues with two servers', async () => {
     await project.compose('kill', 'server-1');
-    await eventually('a write', async () => (await http.put('/v1/kv/a', 'b')) === 'true');
+    await http.serves();
+    expect(await http.put('/v1/kv/a', 'b')).toBe('true');
   });
 });
 
@@ -124,7 +125,8 @@ describe('deploy/compose/pieces.yaml', () => {
     await project.compose('rm', '--force', '--stop', 'raft-core', 'catalog-api');
     await project.up('catalog-api', 'raft-core');
     const http = await (await project.container('catalog-api')).http();
-    await eventually('a write', async () => (await http.put('/v1/kv/a', 'b')) === 'true');
+    await http.serves();
+    expect(await http.put('/v1/kv/a', 'b')).toBe('true');
     http.close();
     const resolver = await resolverOf(await project.container('dns-gateway-1'));
     expect(await eventually('an answer', () => resolver.resolve4('web.service.consul'))).toEqual(['10.1.2.3']);

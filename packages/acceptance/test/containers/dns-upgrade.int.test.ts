@@ -62,7 +62,9 @@ describe('a resolver that knows two DNS gateways', () => {
     await build('deploy/examples/Dockerfile', EXAMPLE, '--target', 'dns-gateway');
     await project.up();
     const http = await (await project.container('catalog-api')).http();
-    await eventually('a service', () => http.put('/v1/agent/service/register', { Name: 'web', Port: 80 }));
+    await http.serves();
+    await eventually('the agent', () => http.json('/v1/agent/services'));
+    await http.put('/v1/agent/service/register', { Name: 'web', Port: 80 });
     http.close();
     const gateways = await Promise.all(GATEWAYS.map((name) => project.container(name)));
     for (const gateway of gateways) await gateway.healthy();

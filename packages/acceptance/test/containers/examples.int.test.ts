@@ -25,10 +25,12 @@ describe('the examples, beside the services in deploy/compose/pieces.yaml', () =
       await build('deploy/examples/Dockerfile', `tribune-test/${name}`, '--target', name);
     await project.up();
     http = await (await project.container('catalog-api')).http();
+    await http.serves();
+    await eventually('the agent', () => http.json('/v1/agent/services'));
     for (const name of INSTANCES) {
       const server = await run('node:24-bookworm-slim', ['node', '-e', WEB_SERVER], '--hostname', name);
       const service = { ID: name, Name: 'web', Address: await server.address(), Port: 80 };
-      await eventually(name, () => http.put('/v1/agent/service/register', service));
+      await http.put('/v1/agent/service/register', service);
     }
   });
   afterAll(async () => {

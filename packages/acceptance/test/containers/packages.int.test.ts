@@ -37,10 +37,8 @@ const sh = (command: string): Promise<string> => container.exec('sh', '-c', comm
 const removeNode = (): Promise<string> => sh('rm /usr/local/bin/node');
 
 async function agentAnswers(): Promise<void> {
-  await eventually(
-    'a write',
-    async () => (await sh('tribune kv put color blue || true')).startsWith('Success') || undefined,
-  );
+  await eventually('a read', () => sh('tribune kv export').then(() => true));
+  expect(await sh('tribune kv put color blue')).toMatch(/^Success/);
 }
 
 test('the Debian package: install, use, upgrade, remove, purge', async () => {

@@ -66,7 +66,7 @@ withRoot('two datacenters that nothing but mesh gateways connects', () => {
       .map(({ name, output }) => `${name}:\n${output.slice(-3_000)}`)
       .join('\n');
   const soon = (what: string, isSo: () => Promise<boolean>): Promise<unknown> =>
-    eventually(what, isSo, 60_000).catch((error: Error) => {
+    eventually(what, isSo).catch((error: Error) => {
       throw new Error(`${error.message}\n${log()}`);
     });
 

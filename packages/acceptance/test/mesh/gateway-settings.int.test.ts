@@ -44,7 +44,7 @@ describe('settings of gateways', () => {
     const ask = (path: string, role: string) =>
       fetch(`http://127.0.0.1:${port}${path}`, { headers: { 'x-role': role } });
     const answers = (wanted: string) =>
-      eventually(wanted, async () => (await (await ask('/next', 'staff')).text()) === wanted, 60_000);
+      eventually(wanted, async () => (await (await ask('/next', 'staff')).text()) === wanted);
 
     await answers('api');
     expect((await ask('/', 'guest')).status).toBe(404);
@@ -82,7 +82,7 @@ describe('settings of gateways', () => {
           .finally(() => session.destroy())
       ).join('');
     };
-    await eventually('an answer by HTTP/2', async () => (await ask()) === Protocol, 60_000);
+    await eventually('an answer by HTTP/2', async () => (await ask()) === Protocol);
   });
 
   /** An authority of its own, and a certificate for a server. */
@@ -111,7 +111,7 @@ describe('settings of gateways', () => {
       await client.one();
       return /ssl\.fail_verify_error: [1-9]/.test(await mesh.admin('terminating gateway', '/stats'));
     };
-    await eventually('a certificate that is refused', isRefused, 60_000);
+    await eventually('a certificate that is refused', isRefused);
 
     renameSync(after.ca, before.ca);
     await mesh.answers(client, 'secure');

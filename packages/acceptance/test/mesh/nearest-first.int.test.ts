@@ -26,19 +26,18 @@ it('requests stay in their zone, and move to the next one by degrees', async () 
         Object.keys(await answers())
           .sort()
           .join() === 'near-1,near-2',
-      60_000,
     );
 
     await mesh.setHealth('near-1', 'critical');
-    await eventually('the other zone', async () => (await answers())['far'] !== undefined, 60_000);
-    await eventually('no request for the failed one', async () => (await answers())['near-1'] === undefined, 60_000);
+    await eventually('the other zone', async () => (await answers())['far'] !== undefined);
+    await eventually('no request for the failed one', async () => (await answers())['near-1'] === undefined);
     const { far = 0, 'near-2': near = 0 } = await answers();
     expect(far + near).toBe(REQUESTS);
     expect(far / REQUESTS).toBeGreaterThan(0.2);
     expect(far / REQUESTS).toBeLessThan(0.4);
 
     await mesh.setHealth('near-2', 'critical');
-    await eventually('all in the other zone', async () => (await answers())['far'] === REQUESTS, 60_000);
+    await eventually('all in the other zone', async () => (await answers())['far'] === REQUESTS);
   } finally {
     client.close();
     await mesh.stop();

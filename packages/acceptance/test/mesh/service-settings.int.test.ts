@@ -14,7 +14,6 @@ describe('settings of a service', () => {
       String(statistic),
       async () =>
         (await client.one()) === 'api' && statistic.test(await mesh.admin('sidecar of api', '/stats/prometheus')),
-      60_000,
     );
 
   beforeAll(async () => {

@@ -70,11 +70,7 @@ describe('services with Envoy as their sidecars', () => {
     const overrides = [{ Name: 'api', EnvoyListenerJSON: JSON.stringify(listener) }];
     await mesh.entry({ Kind: 'service-defaults', Name: 'web', UpstreamConfig: { Overrides: overrides } });
     const rejections = (): Promise<readonly Record<string, string>[]> => mesh.agent.http.json('/v1/connect/rejections');
-    const [rejection] = await eventually(
-      'a rejection',
-      async () => (await rejections()).length > 0 && rejections(),
-      60_000,
-    );
+    const [rejection] = await eventually('a rejection', async () => (await rejections()).length > 0 && rejections());
     expect(rejection).toMatchObject({ ProxyID: 'web-sidecar-proxy', Type: 'listeners' });
     expect(rejection!.Reason).toMatch(/Didn't find a registered implementation/);
     await mesh.agent.http.send('DELETE', '/v1/config/service-defaults/web');

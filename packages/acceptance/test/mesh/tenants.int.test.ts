@@ -87,7 +87,7 @@ describe('a mesh with namespaces and partitions', () => {
     };
     const passesBoth = async () =>
       (await other.one()) === EU && (await Promise.all(gateways.map(isUsed))).every(Boolean);
-    await eventually('a call through both gateways', () => passesBoth().catch(() => false), 120_000).catch(
+    await eventually('a call through both gateways', () => passesBoth().catch(() => false)).catch(
       ({ message }: Error) => {
         throw new Error(`${message}\n${mesh.log}`);
       },

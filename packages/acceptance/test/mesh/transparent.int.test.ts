@@ -109,7 +109,7 @@ withRules('a transparent proxy', () => {
       last = client.output;
       return wanted.test(last);
     };
-    await eventually(`the answer of ${name}`, asks, 60_000).catch(({ message }: Error) => {
+    await eventually(`the answer of ${name}`, asks).catch(({ message }: Error) => {
       const logs = [...agents.map((agent) => agent.process), ...children];
       const shown = logs.map((one) => `${one.name}:\n${one.output.slice(-2_000)}`);
       throw new Error(`${message}, but ${last}\n${shown.join('\n')}`);

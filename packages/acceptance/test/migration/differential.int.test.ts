@@ -41,7 +41,7 @@ const serves = (machine) =>
 const isAccepted = ({ status, text }) => status === 200 && text.trim() !== 'false';
 const outcomeOf = ({ status, text }) => `${status} ${text.trim().slice(0, 200)}`;
 
-describe.each(SEEDS)('the random writes of seed %d', (seed) => {
+describe.each(SEEDS)('the random writes of TRIBUNE_SEEDS=%d npm run test:migration -- random', (seed) => {
   let consul;
   let tribune;
   let store;

@@ -44,7 +44,7 @@ describe('a follower', () => {
     const leader = await cluster.leader();
     const [lagging, other] = cluster.followersOf(leader) as [AgentProcess, AgentProcess];
     const writer = new SteadyWriter([leader, other], 'load/').start(500);
-    await eventually('writes', async () => writer.acknowledged.length >= 2_000, 60_000);
+    await eventually('writes', async () => writer.acknowledged.length >= 2_000);
     const idle = quantile(writer.latenciesSince(0), 0.99);
     await lagging.kill();
     const behindAt = await applied(leader);
@@ -53,7 +53,7 @@ describe('a follower', () => {
     const mark = writer.mark;
     const began = performance.now();
     lagging.start();
-    await eventually('it has caught up', async () => (await applied(leader)) - (await applied(lagging)) < 250, 120_000);
+    await eventually('it has caught up', async () => (await applied(leader)) - (await applied(lagging)) < 250);
     const levelMs = performance.now() - began;
     const during = quantile(writer.latenciesSince(mark), 0.99);
     await writer.stop();
@@ -78,17 +78,17 @@ describe('a follower', () => {
     const installs = (): boolean => /sending a snapshot/.test(allOutput());
     const allOutput = (): string => cluster.servers.map((server) => server.process.output).join('\n');
     lagging.start();
-    await eventually('a snapshot transfer is in progress', async () => installs(), 60_000);
+    await eventually('a snapshot transfer is in progress', async () => installs());
     await lagging.kill();
     lagging.start();
-    await eventually('again', async () => (allOutput().match(/sending a snapshot/g) ?? []).length >= 2, 60_000);
+    await eventually('again', async () => (allOutput().match(/sending a snapshot/g) ?? []).length >= 2);
     const sender = await cluster.leader(cluster.servers.filter((server) => server !== lagging));
     await sender.kill();
     const began = performance.now();
     sender.start();
     await cluster.leader();
     const leader = await cluster.leader();
-    await eventually('it has caught up', async () => (await applied(leader)) - (await applied(lagging)) < 250, 120_000);
+    await eventually('it has caught up', async () => (await applied(leader)) - (await applied(lagging)) < 250);
     process.stdout.write(
       `snapshot of 200 MB, both ends killed: caught up ${(performance.now() - began).toFixed(0)} ms later\n`,
     );

@@ -36,7 +36,7 @@ describe('three servers', () => {
       for (let round = 0; round < rounds(1); round++) {
         const prefix = `power${round}/`;
         const writer = new SteadyWriter(cluster.servers, prefix).start(200);
-        await eventually('writes', async () => writer.acknowledged.length >= 100, 40_000);
+        await eventually('writes', async () => writer.acknowledged.length >= 100);
         await Promise.all(cluster.servers.map((server) => server.kill()));
         await writer.stop();
         for (const server of cluster.servers) dropped += shim.dropUnsynced(server);
@@ -60,7 +60,7 @@ describe('three servers', () => {
   it('transfer leadership when the disk of the leader is slow', async () => {
     const leader = await cluster.leader();
     const writer = new SteadyWriter(cluster.servers, 'slow-leader/').start(100);
-    await eventually('writes', async () => writer.acknowledged.length >= 100, 40_000);
+    await eventually('writes', async () => writer.acknowledged.length >= 100);
     const mark = writer.mark;
     shim.slow(leader, 1_000);
     const began = performance.now();
@@ -88,7 +88,7 @@ describe('three servers', () => {
       cluster.servers.filter((server) => server !== slow),
       'slow-follower/',
     ).start(100);
-    await eventually('writes', async () => writer.acknowledged.length >= 100, 40_000);
+    await eventually('writes', async () => writer.acknowledged.length >= 100);
     const stretch = async (): Promise<number> => {
       const mark = writer.mark;
       await sleep(STRETCH_MS);

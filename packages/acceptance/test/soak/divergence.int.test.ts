@@ -29,7 +29,7 @@ describe('three servers, one of which applies another value', () => {
     for (const server of others)
       expect((await server.http.send('GET', `/v1/kv/${KEY}?raw&consistent`)).text).toBe('right');
     odd.start();
-    await eventually('it refuses to start again', async () => !odd.isRunning, 60_000);
+    await eventually('it refuses to start again', async () => !odd.isRunning);
     expect(odd.process.output).toContain('let it join as a new server');
   }, 300_000);
 });

@@ -91,7 +91,7 @@ async function injectFaults(workload: Workload): Promise<void> {
 }
 
 test(
-  `real agents in production shape keep the promises of the simulator's checkers for ${MINUTES} minutes of faults (TRIBUNE_SEED=${SEED})`,
+  `real agents in production shape keep the promises of the simulator's checkers for ${MINUTES} minutes of faults (TRIBUNE_SEED=${SEED} npm run test:soak -- production)`,
   async () => {
     await cluster.start();
     const history = await exercise(cluster, injectFaults);

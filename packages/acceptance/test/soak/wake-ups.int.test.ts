@@ -16,15 +16,11 @@ describe('blocking queries', () => {
     for (const key of keys) await clients[0]!.put(`/v1/kv/${key}`, 'begin');
     const watchers = keys.map((key, i) => new Watcher(cluster.servers[i % 3]!, `/v1/kv/${key}`));
     const write = (key: string, i: number, value: string): Promise<unknown> =>
-      eventually(
-        'a write',
-        async () => {
-          const turn = cluster.servers.findIndex((server, s) => server.isRunning && s >= i % 3);
-          const answer = await clients[Math.max(turn, 0)]!.send('PUT', `/v1/kv/${key}`, value);
-          return answer.status === 200;
-        },
-        60_000,
-      );
+      eventually('a write', async () => {
+        const turn = cluster.servers.findIndex((server, s) => server.isRunning && s >= i % 3);
+        const answer = await clients[Math.max(turn, 0)]!.send('PUT', `/v1/kv/${key}`, value);
+        return answer.status === 200;
+      });
     let deaths = 0;
     for (let step = 0; step * KEYS * CHANGES_PER_STEP < CHANGES; step++) {
       const leader = step % 5 === 4 ? await cluster.leader() : undefined;

@@ -64,8 +64,7 @@ test('the data of a stopped server is the same in this version', async () => {
   });
   try {
     const { http } = server;
-    const writes = (): Promise<unknown> =>
-      eventually('a write', async () => (await http.send('PUT', '/v1/kv/first', 'x')).status === 200);
+    const writes = (): Promise<unknown> => http.put('/v1/kv/first', 'x');
     await server.run(PREVIOUS).start().ready();
     await writes();
     for (const [path, body] of isFirstRelease ? ORIGINAL : [...ORIGINAL, ...LATER]) await http.put(path, body);
@@ -113,7 +112,7 @@ test('tenants survive the upgrade, or can be enabled after it with all earlier d
       for (const [path, body] of IN_TENANTS) if (!isFirstRelease || !path.includes('/acl/')) await http.put(path, body);
     };
     await server.run(PREVIOUS).start().ready();
-    await eventually('a write', async () => (await http.send('PUT', '/v1/kv/color', 'red')).status === 200);
+    await http.put('/v1/kv/color', 'red');
     const knowsTenants = (await enable()).status !== 404;
     if (knowsTenants) await fill();
     const before = knowsTenants ? await read() : undefined;
