@@ -16,8 +16,8 @@ const START_MS_MAX = 180_000;
 
 test('random requests without permissions show nothing that is stored, and change nothing', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'intruder-'));
-  const port = await freePort();
-  const ports = `http = ${port} dns = -1 grpc = ${port + 3} server = ${port + 1} serf_lan = ${port + 2} serf_wan = -1`;
+  const [port, grpc, server, serf] = await Promise.all([freePort(), freePort(), freePort(), freePort()]);
+  const ports = `http = ${port} dns = -1 grpc = ${grpc} server = ${server} serf_lan = ${serf} serf_wan = -1`;
   const tokens = `tokens { initial_management = "${SECRET}" agent = "${SECRET}" }`;
   const acl = `acl { enabled = true default_policy = "deny" ${tokens} }`;
   writeFileSync(join(folder, 'agent.hcl'), `ports { ${ports} }\nconnect { enabled = true }\n${acl}\n`);

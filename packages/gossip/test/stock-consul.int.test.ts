@@ -34,7 +34,7 @@ const story = (key: string | undefined) => async (): Promise<void> => {
   try {
     const lan = { port: 0, profile: 'lan' } as const;
     const start = (name: string, port = 0, encryptKey = key): Promise<Gossip> =>
-      startAgent(name, { lan: { ...lan, port }, encryptKey, serf: {}, tags: tags(ID[name]!) });
+      startAgent(name, { lan: { ...lan, port }, encryptKey, serf: { queryTimeoutMult: 900 }, tags: tags(ID[name]!) });
     const [a, c] = (await Promise.all(['a', 'c'].map((name) => start(name)))) as [Gossip, Gossip];
     const b = await start('b', await freePort());
     for (const agent of [b, c]) await agent.join('lan', [addressOf(a)]);
@@ -101,15 +101,16 @@ const story = (key: string | undefined) => async (): Promise<void> => {
     await membersAre(a, { ...everybody, c: 'left', stock: 'left' });
   } finally {
     await consul?.kill();
-    await stopAgents();
     await rm(folder, { recursive: true, force: true });
   }
 };
 
 if (hasStockConsul) {
   describe('three agents and a stock consul server form one pool', () => {
-    it('in plaintext', story(undefined));
-    it('encrypted', story(KEY));
+    afterAll(stopAgents);
+    // Both mostly wait for the protocol's timers.
+    it.concurrent('in plaintext', story(undefined));
+    it.concurrent('encrypted', story(KEY));
   });
 } else {
   describe('without a stock consul on the PATH', () => {

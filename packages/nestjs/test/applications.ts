@@ -12,8 +12,8 @@ export class Applications {
   tribune!: Tribune;
   private readonly running: INestApplication[] = [];
 
-  async startAgent(): Promise<void> {
-    this.agent = await startTribune({ binary: BINARY });
+  async startAgent(configuration?: Record<string, unknown>): Promise<void> {
+    this.agent = await startTribune({ binary: BINARY, configuration });
     this.tribune = new Tribune({ address: this.agent.address });
   }
 

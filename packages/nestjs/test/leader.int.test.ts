@@ -8,7 +8,7 @@ import { Applications } from './applications';
 
 const applications = new Applications();
 const children: ChildProcess[] = [];
-beforeAll(() => applications.startAgent());
+beforeAll(() => applications.startAgent({ session_ttl_min: '1s' }));
 afterAll(async () => {
   for (const child of children) child.kill('SIGKILL');
   await applications.closeAll();

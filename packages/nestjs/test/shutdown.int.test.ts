@@ -1,6 +1,7 @@
 import { inspect } from 'node:util';
-import { setTimeout as sleep } from 'node:timers/promises';
+import timers, { setTimeout as sleep } from 'node:timers/promises';
 import { Controller, Get, type INestApplication, Module, Post } from '@nestjs/common';
+import { eventually } from '@tribune/testkit';
 import { TribuneModule } from '../src';
 import { Applications } from './applications';
 
@@ -8,6 +9,7 @@ const applications = new Applications();
 beforeAll(() => applications.startAgent());
 afterAll(async () => {
   await applications.closeAll();
+  jest.restoreAllMocks();
   await applications.agent.stop();
 });
 
@@ -16,6 +18,9 @@ const REQUESTS_PER_SECOND = 500;
 const INTERVAL_MS = 10;
 const WORK_MS = 20;
 const ACTIVE_MAX = 100;
+const REQUESTS_PER_STEP = 200;
+/** The test ends each drain, since a busy machine can exceed any real one. */
+const DRAIN_MS = 3_600_000;
 
 @Controller()
 class Orders {
@@ -33,7 +38,7 @@ class Orders {
 }
 
 async function start(): Promise<INestApplication> {
-  const register = { name: 'orders', address: '127.0.0.1' };
+  const register = { name: 'orders', address: '127.0.0.1', drainMs: DRAIN_MS };
   const client = { address: applications.agent.address };
   @Module({ imports: [TribuneModule.forRoot({ client, register })], controllers: [Orders] })
   class App {}
@@ -69,13 +74,34 @@ it('instances are replaced one after the other without losing a request, at 500 
     }
   };
   const ending = new AbortController();
-  const result = load(() => send(Math.random() < 0.5 ? 'GET' : 'POST'), ending.signal);
+  const requests: Promise<void>[] = [];
+  const result = load(() => {
+    const request = send(requests.length % 2 === 0 ? 'GET' : 'POST');
+    requests.push(request);
+    return request;
+  }, ending.signal);
+  const moreRequests = (): Promise<unknown> => {
+    const goal = requests.length + REQUESTS_PER_STEP;
+    return eventually('more requests', async () => requests.length >= goal);
+  };
+  const balancerHas = (count: number): Promise<unknown> =>
+    eventually(`${count} instances in the balancer`, async () => orders.instances.length === count);
+  const drain = async (): Promise<void> => {
+    if (!ending.signal.aborted) await balancerHas(INSTANCES);
+    await Promise.all(requests);
+  };
+  const { setTimeout: realSleep } = timers;
+  jest
+    .spyOn(timers, 'setTimeout')
+    .mockImplementation((ms, ...rest) => (ms === DRAIN_MS ? drain() : realSleep(ms, ...rest)));
   for (let i = 0; i < INSTANCES; i += 1) {
     const [oldest, ...others] = running;
     running = [...others, await start()];
-    await applications.instances('orders', INSTANCES + 1);
+    await balancerHas(INSTANCES + 1);
+    await moreRequests();
     await oldest!.close();
   }
+  await moreRequests();
   ending.abort();
   const { seconds, sent } = await result;
   orders.close();

@@ -1,3 +1,4 @@
+import { runInNewContext } from 'node:vm';
 import { constraintProblem } from '../extensions/version-constraint';
 import { pemBlocks } from './pem';
 import { uriProblem } from './uri';
@@ -11,12 +12,14 @@ test('blocks are found between other lines', () => {
   ]);
 });
 
-test('long texts that match nearly are refused at once', () => {
-  const many = 200_000;
-  const start = process.cpuUsage().user;
-  expect(pemBlocks(`-----BEGIN A-----${'\n'.repeat(many)}`)).toEqual([]);
-  expect(constraintProblem(`${' '.repeat(many)}x`)).toBeDefined();
-  expect(constraintProblem(`1.${'a'.repeat(many)}!`)).toBeDefined();
-  expect(uriProblem(`http://${':'.repeat(many)}]`, true)).toBeDefined();
-  expect(process.cpuUsage().user - start).toBeLessThan(2_000_000);
+test('texts that nearly match are refused, at a length for which a quadratic search takes an hour', () => {
+  const many = 2_000_000;
+  const check = (): void => {
+    expect(pemBlocks(`-----BEGIN A-----${'\n'.repeat(many)}`)).toEqual([]);
+    expect(constraintProblem(`${' '.repeat(many)}x`)).toBeDefined();
+    expect(constraintProblem(`1.${'a'.repeat(many)}!`)).toBeDefined();
+    expect(uriProblem(`http://${':'.repeat(many)}]`, true)).toBeDefined();
+  };
+  // Jest cannot interrupt a test that never yields.
+  runInNewContext('check()', { check }, { timeout: 180_000 });
 });

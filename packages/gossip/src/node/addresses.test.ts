@@ -1,4 +1,6 @@
 import type { NetworkInterfaceInfo } from 'node:os';
+import { runInNewContext } from 'node:vm';
+import { WAIT_MAX_MS } from '@tribune/testkit';
 import { advertisedAddress, parseJoinAddress, resolveJoinAddress } from './addresses';
 import { matchesExpression } from './tag-expression';
 
@@ -61,9 +63,9 @@ describe('tag expressions of queries', () => {
     ['x'.repeat(600), 'x'.repeat(600), false],
   ])('%s against %s', (expression, text, expected) => expect(matchesExpression(expression, text)).toBe(expected));
 
-  it('a slow expression matches nothing, and ends soon', () => {
-    const before = process.cpuUsage();
-    expect(matchesExpression('^(a+)+$', `${'a'.repeat(40)}!`)).toBe(false);
-    expect(process.cpuUsage(before).user).toBeLessThan(1_000_000);
+  it('an expression that would take years matches nothing', () => {
+    const matches = () => matchesExpression('^(a+)+$', `${'a'.repeat(60)}!`);
+    // Jest cannot interrupt a test that never yields.
+    expect(runInNewContext('matches()', { matches }, { timeout: WAIT_MAX_MS })).toBe(false);
   });
 });

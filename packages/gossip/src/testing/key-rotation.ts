@@ -1,9 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { sleep, systemClock } from '@tribune/platform';
-import type { ProfileName } from '../config/profiles';
-import { RelayedPool } from './relayed-pool';
+import { RelayedPool, type RelayedPoolOptions } from './relayed-pool';
 
-const ATTEMPTS_MAX = 100;
+interface Rotation extends RelayedPoolOptions {
+  readonly changes: number;
+  /** Gossip can miss a member, so the benchmark repeats operations and counts them. @default 0 */
+  readonly repetitionsMax?: number;
+}
 
 const newKey = (): string => randomBytes(32).toString('base64');
 
@@ -12,11 +15,12 @@ const newKey = (): string => randomBytes(32).toString('base64');
  * agents reported meanwhile (there should be none) and the number of events.
  */
 export async function rotateKeysUnderLoad(
-  { agents, changes, profile }: { agents: number; changes: number; profile: ProfileName },
+  { changes, repetitionsMax = 0, ...options }: Rotation,
   pauseMs: number,
 ): Promise<{ readonly flaps: readonly string[]; readonly fired: number; readonly failedOperations: number }> {
+  const { agents } = options;
   let current = newKey();
-  const pool = await RelayedPool.open({ agents, profile, encryptKey: current });
+  const pool = await RelayedPool.open({ ...options, encryptKey: current });
   const load = new AbortController();
   let [fired, failedOperations] = [0, 0];
   const firing = pool.agents.map(async (agent) => {
@@ -26,12 +30,11 @@ export async function rotateKeysUnderLoad(
       await sleep(systemClock, pauseMs, load.signal);
     }
   });
-  /** An answer may get lost under the load of events: then the operation is repeated. */
   const everywhere = async (agent: number, operation: 'install' | 'use' | 'remove', key: string): Promise<void> => {
-    for (let attempt = 1; ; attempt++, failedOperations++) {
+    for (let repetitions = 0; ; repetitions++, failedOperations++) {
       const { error } = (await pool.agents[agent]!.keyring(operation, key, 2))[0]!;
       if (error === undefined) return;
-      if (attempt === ATTEMPTS_MAX) throw new Error(`the keyring operation ${operation} keeps failing: ${error}`);
+      if (repetitions === repetitionsMax) throw new Error(`the keyring operation ${operation} failed: ${error}`);
     }
   };
   try {

@@ -1,11 +1,14 @@
 import { Metrics, seededRandom, silentLogger, systemClock, systemRandom } from '@tribune/platform';
-import type { ProfileName } from '../config/profiles';
+import type { Profile, ProfileName } from '../config/profiles';
 import { Gossip } from '../node/gossip';
+import type { SerfConfig } from '../serf/serf-config';
 import { LossyRelay } from './lossy-relay';
 
 export interface RelayedPoolOptions {
   readonly agents: number;
   readonly profile: ProfileName;
+  readonly overrides?: Partial<Profile>;
+  readonly serf?: Partial<SerfConfig>;
   readonly encryptKey?: string;
 }
 
@@ -20,13 +23,19 @@ export class RelayedPool {
     readonly relays: readonly LossyRelay[],
   ) {}
 
-  static async open({ agents: count, profile, encryptKey }: RelayedPoolOptions): Promise<RelayedPool> {
+  static async open({
+    agents: count,
+    profile,
+    overrides = {},
+    serf = {},
+    encryptKey,
+  }: RelayedPoolOptions): Promise<RelayedPool> {
     const random = seededRandom(1);
     const relays = await Promise.all(Array.from({ length: count }, () => LossyRelay.open(() => random.next())));
     const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
     const agents = relays.map(({ port: advertisePort }, i) => {
-      const lan = { port: 0, advertisePort, profile };
-      const options = { name: `n${i}`, datacenter: 'dc1', bindAddress: '127.0.0.1', tags: {}, lan };
+      const lan = { port: 0, advertisePort, profile, overrides };
+      const options = { name: `n${i}`, datacenter: 'dc1', bindAddress: '127.0.0.1', tags: {}, lan, serf };
       return new Gossip({ ...options, ...(encryptKey && { encryptKey }) }, { ...ports, metrics: new Metrics() });
     });
     const pool = new RelayedPool(agents, relays);

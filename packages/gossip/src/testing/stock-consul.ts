@@ -3,8 +3,15 @@ import { once } from 'node:events';
 import { promisify } from 'node:util';
 import { freePort } from '@tribune/testkit';
 
+const MINOR_VERSION = /^Consul v1\.(\d+)/.exec(
+  spawnSync('consul', ['version'], { encoding: 'utf8' }).stdout ?? '',
+)?.[1];
+
 /** Uses a stock `consul` on the PATH; without it the recorded packets cover the wire format. */
-export const hasStockConsul = /^Consul v1\./.test(spawnSync('consul', ['version'], { encoding: 'utf8' }).stdout ?? '');
+export const hasStockConsul = MINOR_VERSION !== undefined;
+
+/** Since 1.14, servers open port 8503 by default, so that only one could run at a time. */
+const WITHOUT_GRPC = Number(MINOR_VERSION) >= 14 ? ['-grpc-tls-port=-1'] : [];
 
 /** serf.MemberStatus, as in `/v1/agent/members`. */
 const STATUSES = ['none', 'alive', 'leaving', 'left', 'failed'];
@@ -50,7 +57,7 @@ export class StockConsul {
     const { dataDir, join, key } = this.options;
     const { serf, server, http } = this.ports;
     const ports = [`-serf-lan-port=${serf}`, `-server-port=${server}`, `-http-port=${http}`];
-    const unused = ['-dns-port=-1', '-serf-wan-port=-1'];
+    const unused = ['-dns-port=-1', '-serf-wan-port=-1', ...WITHOUT_GRPC];
     const cluster = ['-server', '-bootstrap-expect=1', `-node=${this.name}`, '-bind=127.0.0.1'];
     const joining = [`-retry-join=${join}`, '-retry-interval=1s'];
     const encrypt = key === undefined ? [] : [`-encrypt=${key}`];

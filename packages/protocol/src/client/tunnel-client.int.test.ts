@@ -3,13 +3,17 @@ import { createServer as createNetServer, type AddressInfo, type Socket } from '
 import type { Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { once } from 'node:events';
-import { silentLogger, systemClock, systemRandom } from '@tribune/platform';
+import { silentLogger, systemClock, systemRandom, type Clock } from '@tribune/platform';
 import { GrpcServer } from '../grpc/server';
 import { tunnelService } from '../grpc/tunnel-service';
 import { TunnelAgent } from './tunnel-agent';
 import { connectTunnel, type Tunnel } from './tunnel-client';
 
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
+
+async function until(condition: () => unknown): Promise<void> {
+  while (!(await condition())) await new Promise((resolve) => setTimeout(resolve, 10));
+}
 
 class Servers {
   readonly grpc: GrpcServer[] = [];
@@ -94,6 +98,18 @@ describe('a tunnel', () => {
     const address = await servers.add((_, response) => response.end('here'));
     const list = [`127.0.0.1:${(silent.address() as AddressInfo).port}`, address];
     const refused: string[] = [];
+    // Time passes only for the silent server.
+    let nowMs = 0;
+    const expiries: (() => void)[] = [];
+    const clock: Clock = {
+      ...systemClock,
+      monotonicMs: () => nowMs,
+      setTimer(delayMs, callback) {
+        if (delayMs !== 300) return systemClock.setTimer(delayMs, callback);
+        expiries.push(callback);
+        return { cancel: () => undefined };
+      },
+    };
     tunnel = connectTunnel({
       servers: () => list,
       security: 'plain',
@@ -101,10 +117,14 @@ describe('a tunnel', () => {
       acceptMs: 300,
       refused: (server) => void refused.push(server),
       ...ports,
+      clock,
     });
     agent = new TunnelAgent(tunnel);
-    const answers = await Promise.all(Array.from({ length: 20 }, async () => text(await ask(agent!, '/'))));
-    expect(answers).toEqual(Array(20).fill('here'));
+    const answers = Promise.all(Array.from({ length: 20 }, async () => text(await ask(agent!, '/'))));
+    await once(silent, 'connection');
+    nowMs = 300;
+    expiries[0]!();
+    expect(await answers).toEqual(Array(20).fill('here'));
     // One request looks for a server that works, for all.
     expect(refused).toEqual([list[0]]);
     for (const socket of accepted) socket.destroy();
@@ -113,16 +133,20 @@ describe('a tunnel', () => {
 
   it('closes a connection that is not used any more, and no other', async () => {
     const closed: string[] = [];
+    let endSlow: (() => void) | undefined;
     const address = await servers.add((asked, response) => {
       asked.socket.once('close', () => closed.push(asked.url!));
-      setTimeout(() => response.end(asked.url), asked.url === '/slow' ? 200 : 0);
+      if (asked.url === '/slow') endSlow = () => response.end(asked.url);
+      else response.end(asked.url);
     });
     tunnel = connectTunnel({ servers: () => [address], security: 'plain', ...ports });
     agent = new TunnelAgent(tunnel, 50);
     const slow = ask(agent, '/slow').then(text);
+    await until(() => endSlow);
     expect(await text(await ask(agent, '/fast'))).toBe('/fast');
-    await new Promise((resolve) => setTimeout(resolve, 120));
+    await until(() => closed.length > 0);
     expect(closed).toEqual(['/fast']);
+    endSlow!();
     expect(await slow).toBe('/slow');
   });
 
@@ -131,7 +155,7 @@ describe('a tunnel', () => {
     const http = open([address]);
     await text(await ask(http, '/'));
     servers.connections.at(-1)!.destroy();
-    await new Promise((resolve) => setTimeout(resolve, 200));
+    await until(() => Object.keys(http.freeSockets).length === 0);
     expect(await text(await ask(http, '/'))).toBe('here');
   });
 
@@ -149,10 +173,11 @@ describe('a tunnel', () => {
     });
     const response = await ask(open([address]), '/endless');
     response.pause();
-    await new Promise((resolve) => setTimeout(resolve, 300));
-    const before = sent;
-    await new Promise((resolve) => setTimeout(resolve, 300));
-    expect(sent).toBe(before);
+    await until(async () => {
+      const before = sent;
+      await new Promise((resolve) => setTimeout(resolve, 300));
+      return sent === before;
+    });
     expect(sent).toBeLessThan(4 << 20);
     response.destroy();
     await isClosed;

@@ -67,9 +67,9 @@ describe('a server that accepts requests without an authority', () => {
     return new ServerInterceptingCall(call);
   };
   const options = { address: '127.0.0.1:0', security: 'plain', acceptsEmptyAuthority: true } as const;
-  const server = new GrpcServer({ ...options, interceptors: [recorder] }, silentLogger);
-  beforeAll(() => server.start());
-  afterAll(() => server.stop());
+  let server: GrpcServer;
+  beforeEach(() => (server = new GrpcServer({ ...options, interceptors: [recorder] }, silentLogger)).start());
+  afterEach(() => server.stop());
 
   it.each([
     ['together with the preface', 0],

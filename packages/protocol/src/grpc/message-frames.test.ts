@@ -10,7 +10,7 @@ it('finds the same messages wherever the chunks end', () => {
     const found: Buffer[] = [];
     const frames = new MessageFrames(38, (message) => found.push(message));
     for (let at = 0; at < bytes.length;) frames.add(bytes.subarray(at, (at += random.integer(2 + (seed % 40)))));
-    expect(found).toEqual(messages);
+    expect({ seed, found }).toEqual({ seed, found: messages });
   }
 });
 
