@@ -67,7 +67,15 @@ beforeAll(async () => {
     await manage('PUT', '/catalog/register', { Node, Address: '127.0.0.9', Service: { Service }, Check });
   }
 });
-beforeEach(() => cluster.revive());
+beforeEach(async () => {
+  if (server.isRunning) return;
+  await cluster.revive();
+  await eventually('the client agent serves reads itself again', async () => {
+    const before = await serverRequests();
+    const responses = await Promise.all(READS.map((path) => ask(client, wide, path)));
+    return responses.every(({ status }) => status < 500) && (await serverRequests()) === before;
+  });
+});
 afterAll(() => cluster.dispose());
 
 const READS = [

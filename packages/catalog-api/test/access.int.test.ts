@@ -224,4 +224,6 @@ test('search finds only the check outputs that the token may read', async () => 
   const found = async (token) =>
     jsonOf(await as(token, 'GET /v1/search?q=exhausted')).Results.map((one) => one.Service);
   expect([await found('management'), await found('web')]).toEqual([['hidden', 'web'], ['web']]);
+  for (const Node of ['web-node', 'hidden-node'])
+    await as('management', 'PUT /v1/catalog/deregister', { Node, CheckID: 'db' });
 });

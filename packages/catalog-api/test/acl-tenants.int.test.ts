@@ -136,6 +136,7 @@ test('the defaults of a namespace apply to its tokens, and show in the expanded 
     ExpandedPolicies: [{ ID }],
     OwnPolicyIDs: [],
   });
+  await ok(root, `DELETE /v1/acl/token/${token.AccessorID}?ns=other`);
 });
 
 describe('logins', () => {
@@ -158,10 +159,16 @@ describe('logins', () => {
   const login = async (group: string, more = {}) =>
     ok(as({ SecretID: 'expired' }), 'POST /v1/acl/login', await request(group, more));
 
-  test('namespace rules choose the namespace of the token, in which its policies are found', async () => {
+  beforeEach(async () => {
     await ok(root, 'PUT /v1/acl/auth-method', { Name: 'sso', Type: 'jwt', Config, NamespaceRules });
     await ok(root, 'PUT /v1/acl/binding-rule', { AuthMethod: 'sso', BindType: 'policy', BindName: 'admin' });
     await ok(root, 'PUT /v1/acl/binding-rule', { AuthMethod: 'sso', BindType: 'service', BindName: 'web' });
+  });
+  afterEach(async () => {
+    for (const ask of [root, admin]) await ask('DELETE /v1/acl/auth-method/sso');
+  });
+
+  test('namespace rules choose the namespace of the token, in which its policies are found', async () => {
     const token = await login('Team');
     expect(token).toMatchObject({ Namespace: 'team', AuthMethodNamespace: 'default', Policies: [{ Name: 'admin' }] });
     expect((await login('none')).Namespace).toBe('default');

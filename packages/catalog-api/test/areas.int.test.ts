@@ -267,6 +267,15 @@ test('the WAN pool has no segments, but the command line asks for all', async ()
 });
 
 describe('events', () => {
+  // The Lamport times of events count from the start.
+  let harness: Harness;
+  let ask: Ask;
+  beforeEach(async () => {
+    harness = await startHarness();
+    ask = asking(harness);
+  });
+  afterEach(() => harness.stop());
+
   test('a fired event is listed, and its id gives the index', async () => {
     const fired = jsonOf<{ ID: string; LTime: number }>(
       await ask('PUT /v1/event/fire/deploy?node=^conf-node$', 'payload'),

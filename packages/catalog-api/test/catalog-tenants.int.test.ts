@@ -27,7 +27,7 @@ const web = (Port: number, more = {}) => ({
   ],
 });
 
-beforeAll(async () => {
+beforeEach(async () => {
   harness = await startHarness();
   ask = asking(harness);
   await put('catalog/register', web(1));
@@ -36,7 +36,7 @@ beforeAll(async () => {
   await put('catalog/register?ns=a', web(3, { Namespace: 'b' }));
   await put('catalog/register?partition=eu&ns=a', { ...web(4), ID: NODE_ID });
 });
-afterAll(() => harness.stop());
+afterEach(() => harness.stop());
 
 test.each([
   ['', 1, 'default', 'default'],

@@ -48,11 +48,11 @@ describe('the configuration of the certificate authority', () => {
   const PATH = '/v1/connect/ca/configuration';
   let harness: Harness;
   let ask: Ask;
-  beforeAll(async () => {
+  beforeEach(async () => {
     harness = await startHarness({ connect: true });
     ask = asking(harness);
   });
-  afterAll(() => harness.stop());
+  afterEach(() => harness.stop());
 
   test('can be read, changed and written, as clients do', async () => {
     const shown = jsonOf<{ Config: object; State: unknown; ModifyIndex: number }>(await ask(`GET ${PATH}`));

@@ -26,7 +26,7 @@ const as =
   (line, body) =>
     ask(line, body, { 'X-Consul-Token': SecretID });
 
-beforeAll(async () => {
+beforeEach(async () => {
   // Some of the tokens expire.
   const savedMs = Math.max(...tokens.map(({ CreateTime }) => Date.parse(CreateTime as string)));
   jest.spyOn(Date, 'now').mockReturnValue(savedMs + 1_000);
@@ -40,7 +40,7 @@ beforeAll(async () => {
   // The leader's duties begin again.
   harness.state.apply(serverTokenCommand('the servers themselves'));
 });
-afterAll(async () => {
+afterEach(async () => {
   jest.restoreAllMocks();
   await harness.stop();
 });

@@ -13,8 +13,8 @@ describe('a request to another datacenter', () => {
     near = new FederatedDatacenter('dc1');
     near.knows(far);
     await near.start();
-    await askFar('PUT /v1/kv/there', 'far away');
   });
+  beforeEach(() => askFar('PUT /v1/kv/there', 'far away'));
   afterAll(async () => {
     await near.stop();
     await far.stop();

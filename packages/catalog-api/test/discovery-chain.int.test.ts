@@ -41,6 +41,9 @@ describe('chosen virtual addresses', () => {
     await register('api');
     await register('db');
   });
+  beforeEach(async () => {
+    for (const service of ['api', 'db']) await choose(service);
+  });
 
   test('belong to one service at a time, and are part of its chain', async () => {
     expect(await choose('api', '10.1.0.2', '10.1.0.1', '10.1.0.2')).toEqual({ Found: true, UnassignedFrom: null });

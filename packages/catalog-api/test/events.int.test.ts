@@ -34,7 +34,7 @@ const check = (service: string, Status: string, Output: string) =>
     Check: { CheckID: service, Name: 'alive', ServiceID: service, Status, Output },
   });
 
-beforeAll(async () => {
+async function start(): Promise<void> {
   harness = await startHarness({}, (state) => guarded(state, access), access);
   ask = asking(harness);
   for (const service of ['web', 'db']) {
@@ -44,7 +44,8 @@ beforeAll(async () => {
     await check(service, 'critical', 'connection refused');
     await as('management', `PUT /v1/kv/${service}/color`, 'blue');
   }
-});
+}
+beforeAll(start);
 afterAll(() => harness.stop());
 
 test('the newest change is first, and says in words what it was', async () => {
@@ -89,6 +90,9 @@ test('a blocking query ends with the next change that fits, and not with others'
   const answer = await next;
   expect(jsonOf<Events>(answer).Events[0]).toMatchObject({ Action: 'critical → passing', Output: 'ok again' });
   expect(indexOf(answer)).toBeGreaterThan(index + 1);
+  // The other tests expect the first history.
+  await harness.stop();
+  await start();
 });
 
 test('a blocking query without a change ends after its time', async () => {

@@ -27,7 +27,7 @@ const as = (token: string, path: string): Promise<Answer> =>
   exchange(fixture.port, { method: 'GET', path, headers: { 'X-Consul-Token': token } });
 const explained = async (token: string, path: string): Promise<Explained> => jsonOf<Explained>(await as(token, path));
 
-beforeAll(async () => {
+beforeEach(async () => {
   fixture = await AgentFixture.start({}, { access, dnsRules: () => dnsRules });
   const register = async (Node: string, Service: string, ...Checks: readonly object[]): Promise<void> => {
     const body = { Node, Address: '10.0.0.1', Service: { Service, Port: 80 }, Checks };
@@ -48,7 +48,7 @@ beforeAll(async () => {
   await register('repaired', 'web', { ...maintenance, ServiceID: 'web', Status: 'critical' });
   await register('secret-node', 'secret');
 });
-afterAll(() => fixture.stop());
+afterEach(() => fixture.stop());
 
 test('tells the check with its output, a failed node, maintenance, and what DNS may not read', async () => {
   const { Instances, ResultsFilteredByACLs, DNS } = await explained('web', '/v1/health/service/web?explain');

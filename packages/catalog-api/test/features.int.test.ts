@@ -12,11 +12,11 @@ interface Gate {
 let harness: Harness;
 let ask: Ask;
 
-beforeAll(async () => {
+beforeEach(async () => {
   harness = await startHarness();
   ask = asking(harness);
 });
-afterAll(() => harness.stop());
+afterEach(() => harness.stop());
 
 const change = async (enabled: boolean, query = '') =>
   jsonOf<{ Applied: boolean; Feature: Gate }>(

@@ -7,8 +7,9 @@ let ask: Ask;
 beforeAll(async () => {
   harness = await startHarness();
   ask = asking(harness);
-  await ask('PUT /v1/kv/app/color', 'blue');
 });
+beforeEach(() => ask('PUT /v1/kv/app/color', 'blue'));
+afterEach(() => ask('PUT /v1/key-change/withdraw/app/color'));
 afterAll(() => harness.stop());
 
 const here = `first=node=${NODE_NAME}`;

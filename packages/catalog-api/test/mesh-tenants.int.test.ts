@@ -12,9 +12,17 @@ async function put(path: string, body: object): Promise<void> {
 }
 const intend = (source: string, destination: string, Action: string) =>
   put(`connect/intentions/exact?source=${source}&destination=${destination}`, { Action });
+
+async function writeIntentions(): Promise<void> {
+  await intend('*/*', '*/*', 'deny');
+  await intend('a/*', 'b/*', 'allow');
+  await intend('default/a/cron', 'b/db', 'deny');
+  await intend('eu/a/web', 'db&ns=b', 'allow');
+}
+
 const identity = (path: string) => `spiffe://11111111-2222-3333-4444-555555555555.consul${path}/dc/dc1/svc/web`;
 
-beforeAll(async () => {
+beforeEach(async () => {
   harness = await startHarness({ connect: true });
   await harness.authority.rotate();
   ask = asking(harness);
@@ -28,7 +36,7 @@ beforeAll(async () => {
   ];
   for (const entry of entries) harness.state.apply({ type: 'entry-set', ...entry, value: '{}' });
 });
-afterAll(() => harness.stop());
+afterEach(() => harness.stop());
 
 test('entries of the same name are separate, and listed by tenant', async () => {
   await put('config?ns=a', { Kind: 'service-defaults', Name: 'db', Protocol: 'http' });
@@ -67,10 +75,7 @@ test('a discovery chain crosses namespaces, and takes the defaults of its partit
 });
 
 test('the most exact intention decides, in all forms of names', async () => {
-  await intend('*/*', '*/*', 'deny');
-  await intend('a/*', 'b/*', 'allow');
-  await intend('default/a/cron', 'b/db', 'deny');
-  await intend('eu/a/web', 'db&ns=b', 'allow');
+  await writeIntentions();
   const check = async (source: string, destination = 'b/db') =>
     (
       (await get(`connect/intentions/check?source=${source}&destination=${destination}`)) as unknown as {
@@ -112,6 +117,7 @@ test('an intention with an id names its namespaces in the body', async () => {
 });
 
 test('a certificate names its tenant, and another partition needs an export besides the intention', async () => {
+  await writeIntentions();
   expect(await get('agent/connect/ca/leaf/web?ns=a')).toMatchObject({ Service: 'web', ServiceURI: identity('/ns/a') });
   const authorized = async (path: string) =>
     jsonOf<{ Authorized: boolean }>(

@@ -1,11 +1,19 @@
 import { eventually } from '@tribune/testkit';
+import { systemClock } from '@tribune/platform';
 import { jsonOf } from './harness/ask';
 import { Cluster } from './harness/peered-cluster';
 
 let east: Cluster;
 let west: Cluster;
-beforeAll(async () => void ([east, west] = [await Cluster.start('dc1'), await Cluster.start('dc2')]));
-afterAll(async () => {
+/** The clusters ask each other every ten seconds whether both know the protocol. These do it at once. */
+let heartbeats: readonly (() => void)[];
+beforeEach(async () => {
+  const timers = jest.spyOn(systemClock, 'setTimer');
+  [east, west] = [await Cluster.start('dc1'), await Cluster.start('dc2')];
+  heartbeats = timers.mock.calls.filter(([delayMs]) => delayMs === 10_000).map(([, beat]) => beat);
+  timers.mockRestore();
+});
+afterEach(async () => {
   await west.stop();
   await east.stop();
 });
@@ -29,7 +37,7 @@ async function connect(): Promise<void> {
   expect((await west.ask('POST /v1/peering/establish', { PeerName: 'east', PeeringToken })).status).toBe(200);
 }
 
-test('peers of earlier versions change to the stream as soon as both know it, and lose no service meanwhile', async () => {
+test('peers of earlier versions change to the stream without losing a service, and it outlasts cuts', async () => {
   await east.ask('PUT /v1/config', {
     ...{ Kind: 'exported-services', Name: 'default' },
     Services: [{ Name: 'web', Consumers: [{ Peer: 'west' }] }],
@@ -46,12 +54,11 @@ test('peers of earlier versions change to the stream as soon as both know it, an
   expect(await nodes()).toEqual(['n1']);
   east.useStreams();
   const seen = new Set<string>();
-  // The clusters ask each other every ten seconds whether both know the protocol.
+  for (const beat of heartbeats) beat();
   await eventually('the stream', async () => seen.add((await nodes()).join()) && isStored());
   expect([...seen]).toEqual(['n1']);
-});
 
-test('changes arrive by themselves, also those from the time of a cut', async () => {
+  // Changes arrive by themselves, also those from the time of a cut.
   await register('n2');
   await eventually('the second instance', async () => (await nodes()).length === 2);
   await Promise.all([east.cut(), west.cut()]);
@@ -59,9 +66,8 @@ test('changes arrive by themselves, also those from the time of a cut', async ()
   expect(await nodes()).toEqual(['n1', 'n2']);
   await Promise.all([east.reopen(), west.reopen()]);
   await eventually('the third instance', async () => (await nodes()).length === 3);
-});
 
-test('a peer that cannot be reached learns of the deletion later', async () => {
+  // A peer that cannot be reached learns of the deletion later.
   await Promise.all([east.cut(), west.cut()]);
   await east.ask('DELETE /v1/peering/west');
   expect(await stateAt(east, 'west')).toBeUndefined();
@@ -72,8 +78,6 @@ test('a peer that cannot be reached learns of the deletion later', async () => {
 });
 
 test('a new peering has no instances, and no error, while its first stream is not open', async () => {
-  await Promise.all([east.stop(), west.stop()]);
-  [east, west] = [await Cluster.start('dc1'), await Cluster.start('dc2')];
   east.useStreams();
   west.useStreams();
   jest.spyOn(east.harness.api.peerCalls, 'stream').mockRejectedValue(new Error('not yet'));

@@ -17,7 +17,7 @@ async function start(partition: string): Promise<Cluster> {
   return cluster;
 }
 
-beforeAll(async () => {
+beforeEach(async () => {
   [east, west] = [await start('eu'), await start('us')];
   for (const [Port, ns] of ['default', 'a', 'b'].entries())
     await east.ask(`PUT /v1/catalog/register?partition=eu&ns=${ns}`, {
@@ -38,10 +38,9 @@ beforeAll(async () => {
     await eventually(
       `the import of ${ns}/web`,
       async () => (await get(west, `health/service/web?peer=east&partition=us&ns=${ns}`)).length > 0,
-      30_000,
     );
 });
-afterAll(async () => {
+afterEach(async () => {
   await west.stop();
   await east.stop();
 });

@@ -19,7 +19,7 @@ const register = (name: string): object => ({
   Service: { Service: name, Port: 80 },
 });
 
-beforeAll(async () => {
+beforeEach(async () => {
   [east, west] = [await Cluster.start('dc1'), await Cluster.start('dc1')];
   for (const name of ['web', 'secret']) await east.ask('PUT /v1/catalog/register', register(name));
   const Services = [{ Name: 'web', Consumers: [{ Peer: 'west' }] }];
@@ -47,7 +47,7 @@ async function connect(): Promise<void> {
   );
   expect(textOf(await west.ask('POST /v1/peering/establish', { PeerName: 'east', PeeringToken }))).toMatch(/^\{\}/);
 }
-afterAll(async () => {
+afterEach(async () => {
   await west.stop();
   await east.stop();
 });
@@ -85,6 +85,7 @@ test('a blocking query waits for a change in the other cluster', async () => {
 });
 
 test('the web UI sees what a peer exports and what is exported to it', async () => {
+  await east.ask('PUT /v1/catalog/register', { ...register('web'), Node: 'another' });
   expect(jsonOf(await west.ask('GET /v1/internal/ui/services?peer=east'))).toMatchObject([
     { Name: 'web', PeerName: 'east', InstanceCount: 2 },
     { Name: 'web-sidecar-proxy' },
@@ -92,6 +93,8 @@ test('the web UI sees what a peer exports and what is exported to it', async () 
   expect(jsonOf(await east.ask('GET /v1/internal/ui/exported-services?peer=west'))).toMatchObject([{ Name: 'web' }]);
   expect(jsonOf(await east.ask('GET /v1/internal/ui/exported-services?peer=nobody'))).toEqual([]);
 });
+
+const GATEWAYS = [{ address: '10.1.0.9', port: 8443, isHealthy: true, weight: 1 }];
 
 /** Where a proxy here connects to for the service of the peer. */
 function gatewaysOfPeer(): unknown {
@@ -102,8 +105,7 @@ function gatewaysOfPeer(): unknown {
 }
 
 test('proxies reach exported services through the mesh gateways of the peer', async () => {
-  const expected = [{ address: '10.1.0.9', port: 8443, isHealthy: true, weight: 1 }];
-  await eventually('the gateway', async () => isDeepStrictEqual(gatewaysOfPeer(), expected));
+  await eventually('the gateway', async () => isDeepStrictEqual(gatewaysOfPeer(), GATEWAYS));
 });
 
 test('a prepared query without instances here uses those of a peer', async () => {
@@ -141,19 +143,11 @@ test('a peer follows changes of servers and certificates', async () => {
 });
 
 test('a deleted peering ends on both sides', async () => {
+  await eventually('the gateway', async () => isDeepStrictEqual(gatewaysOfPeer(), GATEWAYS));
   expect((await east.ask('DELETE /v1/peering/west')).status).toBe(200);
   expect(jsonOf<Peering>(await west.ask('GET /v1/peering/east')).State).toBe('TERMINATED');
   expect(jsonOf(await west.ask('GET /v1/health/service/web?peer=east'))).toEqual([]);
   expect(gatewaysOfPeer()).toEqual([]);
-});
-
-test('while a peer cannot be reached, its last answers stay valid', async () => {
-  await connect();
-  const path = 'GET /v1/health/service/web?peer=east';
-  const before = jsonOf(await west.ask(path));
-  await east.cut();
-  expect(jsonOf(await west.ask(path))).toEqual(before);
-  expect(textOf(await west.ask('GET /v1/health/service/db?peer=east'))).toContain('peer "east" cannot be reached');
 });
 
 /** A new peering does it; otherwise it happens every ten seconds. */
@@ -164,7 +158,14 @@ async function askAllPeers(name: string): Promise<void> {
   expect((await east.ask('POST /v1/peering/establish', { PeerName: name, PeeringToken })).status).toBe(200);
 }
 
-test('the history tells when a peer was failing', async () => {
+test('while a peer cannot be reached, its last answers stay valid', async () => {
+  const path = 'GET /v1/health/service/web?peer=east';
+  const before = jsonOf(await west.ask(path));
+  await east.cut();
+  expect(jsonOf(await west.ask(path))).toEqual(before);
+  expect(textOf(await west.ask('GET /v1/health/service/db?peer=east'))).toContain('peer "east" cannot be reached');
+
+  // The history tells when a peer was failing.
   const told = async (wanted: string): Promise<boolean> => {
     const { Events } = jsonOf<{ Events: { readonly Action: string }[] }>(
       await west.ask('GET /v1/events?subject=peering/east'),

@@ -112,10 +112,8 @@ test('every datacenter tells and restores the versions of the primary', async ()
 test('a datacenter without a primary names the one that gets a policy', async () => {
   const dc3 = (third = await new FederatedDatacenter('dc3', { managementToken: SECRET }).start());
   dc3.knows(primary);
-  const created = await eventually('dc1 is known', async () => {
-    const answer = await dc3.ask('PUT /v1/acl/policy?dc=dc1', { Name: 'from-dc3', Rules: '' });
-    return answer.status === 200 && answer;
-  });
+  await eventually('dc1 is known', async () => (await dc3.ask('GET /v1/acl/policies?dc=dc1')).status === 200);
+  const created = await dc3.ask('PUT /v1/acl/policy?dc=dc1', { Name: 'from-dc3', Rules: '' });
   const { ID } = jsonOf<{ ID: string }>(created);
   expect((await primary.ask(`GET /v1/acl/policy/${ID}`)).status).toBe(200);
   expect((await dc3.ask(`GET /v1/acl/policy/${ID}`)).status).toBe(404);
@@ -147,7 +145,8 @@ test('without token replication, a token is copied when it is used, and changed 
   const dc3 = (third = await new FederatedDatacenter('dc3', { ...options, api: { replicatesTokens: false } }).start());
   dc3.knows(primary);
   const reads = (token: Token) => dc3.ask('GET /v1/kv/a', undefined, token.SecretID);
-  await eventually('the first token', async () => (await dc3.ask('PUT /v1/kv/a', 'x')).status === 200);
+  await eventually('the first token', async () => (await dc3.ask('GET /v1/kv/a')).status === 404);
+  expect((await dc3.ask('PUT /v1/kv/a', 'x')).status).toBe(200);
   const create = () => primary.ask('PUT /v1/acl/token', { Policies: [{ Name: 'global-management' }] });
   const [used, unused] = [jsonOf<Token>(await create()), jsonOf<Token>(await create())];
   expect((await reads(used)).status).toBe(200);
@@ -166,15 +165,17 @@ test('without token replication, a token is copied when it is used, and changed 
 test('without the primary, everything that was copied works; then both catch up', async () => {
   const token = jsonOf<Token>(await primary.ask('PUT /v1/acl/token', { Description: 'before' }));
   await arrived('GET /v1/acl/token/self', token.SecretID);
+  await primary.ask('PUT /v1/config', { Kind: 'service-defaults', Name: 'earlier' });
+  await arrived('GET /v1/config/service-defaults/earlier');
   await primary.cut();
   expect((await secondary.ask('GET /v1/acl/token/self', undefined, token.SecretID)).status).toBe(200);
   const written = secondary.ask('PUT /v1/acl/policy', { Name: 'waits', Rules: '' });
   await primary.ask('PUT /v1/config', { Kind: 'service-defaults', Name: 'later' });
-  await primary.ask('DELETE /v1/config/service-defaults/api');
+  await primary.ask('DELETE /v1/config/service-defaults/earlier');
   await primary.listen();
   expect((await written).status).toBe(200);
   await arrived('GET /v1/config/service-defaults/later');
-  await gone('GET /v1/config/service-defaults/api');
+  await gone('GET /v1/config/service-defaults/earlier');
 });
 
 test('the certificate authority of the secondary datacenter belongs to that of the primary', async () => {

@@ -180,6 +180,7 @@ describe('a client agent that passes requests on', () => {
   });
 
   test('a read goes to another server when its connection is lost, a write does not', async () => {
+    await ask('/v1/kv/b', { method: 'PUT', body: '1' });
     const index = (await ask('/v1/kv/b')).headers.get('x-consul-index');
     const { answer: waiting, connection } = await sent(() => ask(`/v1/kv/b?raw&index=${index}&wait=1s`));
     connection.destroy();

@@ -1,5 +1,7 @@
+import { systemClock } from '@tribune/platform';
 import type { Command } from '@tribune/state-store';
 import { eventually } from '@tribune/testkit';
+import { watchDefaults } from '../src/watch/watches';
 import { startGuarded } from './harness/access';
 import { startHarness, type Harness } from './harness/agent-harness';
 import { asking, jsonOf, textOf, type Ask } from './harness/ask';
@@ -33,7 +35,11 @@ describe('an event stream', () => {
     harness = await startHarness();
     ask = asking(harness);
   });
-  afterEach(closeAll);
+  afterEach(async () => {
+    closeAll();
+    jest.restoreAllMocks();
+    for (const Node of ['n8', 'm']) await ask('PUT /v1/catalog/deregister', { Node });
+  });
   afterAll(() => harness.stop());
 
   const register = (node: string, id: string, status = 'passing') =>
@@ -81,6 +87,11 @@ describe('an event stream', () => {
   });
 
   it('says so if it cannot resume, and begins anew', async () => {
+    // The agent would wait for seconds until it has caught up.
+    const { setTimer } = systemClock;
+    jest
+      .spyOn(systemClock, 'setTimer')
+      .mockImplementation((ms, run) => setTimer(ms === watchDefaults.catchUpMs ? 0 : ms, run));
     // Such a revision belongs to another cluster, or to one that was restored from a backup.
     const reader = await open(harness, 'topic=kv:back/&since=999999999');
     expect(await reader.next()).toMatchObject({ event: 'reset', data: { Since: 999_999_999 } });

@@ -12,11 +12,11 @@ beforeAll(async () => {
 });
 afterAll(() => harness.stop());
 
-const register = (id: string, Status: string) =>
+const register = (id: string, Status: string, Service = 'web') =>
   ask('PUT /v1/catalog/register', {
     Node: 'ui1',
     Address: '10.0.0.1',
-    Service: { ID: id, Service: 'web' },
+    Service: { ID: id, Service },
     Check: { CheckID: id, Name: 'alive', ServiceID: id, Status },
   });
 
@@ -27,12 +27,13 @@ interface Counts {
 }
 
 test('the overview counts an instance as often as it exists, with its worst check', async () => {
+  await register('counted', 'passing', 'counted');
   const counts = async (): Promise<Counts | undefined> => {
     const { Services } = jsonOf<{ Services: Counts[] }>(await ask('GET /v1/internal/ui/catalog-overview'));
-    return Services.find(({ Name }) => Name === 'web');
+    return Services.find(({ Name }) => Name === 'counted');
   };
   expect(await counts()).toMatchObject({ Total: 1, Critical: 0 });
-  await register('web2', 'critical');
+  await register('counted2', 'critical', 'counted');
   expect(await counts()).toMatchObject({ Total: 2, Critical: 1 });
 });
 

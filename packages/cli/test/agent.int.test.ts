@@ -165,6 +165,7 @@ test('every listing is available as JSON', async () => {
 
 test('the certificate authority is configured from a file', async () => {
   await agent.until(async () => (await agent.get('/v1/connect/ca/roots')).includes('RootCert'));
+  await agent.until(async () => JSON.parse(await agent.get('/v1/connect/ca/configuration')).ModifyIndex > 1);
   const file = agent.path('ca.json');
   const set = (content: string) => {
     writeFileSync(file, content);

@@ -15,6 +15,8 @@ beforeAll(async () => {
   agent = await TestAgent.start(`${ACCESS}\njournal { exclude_prefixes = ["unrecorded/"] }`, ROOT);
   await agent.run('acl', 'token', 'create', '-policy-name=global-management', `-secret=${SECOND}`);
 });
+// An intention for all services would change the plans of other tests.
+afterEach(() => agent.run('config', 'delete', '-kind=service-intentions', '-name=*'));
 afterAll(() => agent.stop());
 
 type Contents = Record<string, string | object | undefined>;
@@ -97,11 +99,11 @@ test('objects of all kinds that need each other are written at one revision, and
     'config/service-defaults/all',
     'acl/policy/name/all',
     'acl/role/name/all',
-    'query',
   ];
-  const stored = async () => (await Promise.all(paths.map(read))).flat();
+  const queries = async () => (await read('query')).filter(({ Name }: { Name: string }) => Name === 'all');
+  const stored = async () => (await Promise.all([...paths.map(read), queries()])).flat();
   const written = await stored();
-  expect(written.map(({ ModifyIndex }) => ModifyIndex)).toEqual(paths.map(() => revision));
+  expect(written.map(({ ModifyIndex }) => ModifyIndex)).toEqual(Array(6).fill(revision));
   expect(written[3]).toMatchObject({ Description: 'reads nodes', Rules: 'node_prefix "" {\n policy = "read"\n}' });
   expect(await tribune(0, 'plan', root)).toBe('No changes.\n');
 
@@ -111,7 +113,7 @@ test('objects of all kinds that need each other are written at one revision, and
   expect(await tribune(3, 'plan', '-prune', root)).toContain('roles/all.json: No such ACL policy with name "all"');
   rmSync(root, { recursive: true });
   expect(await tribune(0, 'apply', '-prune', directory('all', {}))).toContain('0 to update, 6 to delete');
-  expect([await valueOf('all/key'), await valueOf('all/foreign'), await read('query')]).toEqual(['', 'stays', []]);
+  expect([await valueOf('all/key'), await valueOf('all/foreign'), await queries()]).toEqual(['', 'stays', []]);
 
   expect(await tribune(2, 'plan', '-undo=last', root)).toContain('6 to create');
   await tribune(0, 'apply', '-undo=last', root);
@@ -150,7 +152,6 @@ test('an apply is refused if the directory, one of its objects, or its effect on
   expect(await tribune(1, 'apply', '-plan=', root)).toBe('-plan is empty\n');
   expect(await valueOf('stale/new')).toBe('');
   await applyAfter(0, write(http('unrelated')));
-  await tribune(0, 'config', 'delete', '-kind=service-intentions', '-name=*');
 });
 
 test('a plan names the calls that it allows or denies, also those that only a proxy names', async () => {
@@ -291,7 +292,11 @@ async function expectEmptyPlanOfExport(name: string, ...flags: string[]): Promis
   return agent.path(name);
 }
 
-test('a plan of an export is empty, whatever the objects are', async () => {
+let oddObjects: Promise<void> | undefined;
+const withOddObjects = (): Promise<void> => (oddObjects ??= storeOddObjects());
+const denyAll = () => agent.put('/v1/config', JSON.stringify(intentions('*', { '*': 'deny' })));
+
+async function storeOddObjects(): Promise<void> {
   const keys = [
     'odd',
     'odd/below',
@@ -317,8 +322,9 @@ test('a plan of an export is empty, whatever the objects are', async () => {
     { Kind: 'api-gateway', Name: 'gateway', Listeners: listeners },
     { Kind: 'tcp-route', Name: 'route', Parents: [{ Name: 'gateway' }], Services: [{ Name: 'a' }] },
     { Kind: 'service-resolver', Name: 'a', ConnectTimeout: '3s', Failover: { '*': { Service: 'b' } } },
-    { Kind: 'service-splitter', Name: 'stale', Splits: [{ Weight: 33.33 }, { Weight: 66.67, Service: 'unrelated' }] },
-    intentions('*', { '*': 'deny' }),
+    http('split'),
+    http('share'),
+    { Kind: 'service-splitter', Name: 'split', Splits: [{ Weight: 33.33 }, { Weight: 66.67, Service: 'share' }] },
   ];
   for (const entry of entries) expect(await agent.put('/v1/config', JSON.stringify(entry))).toMatch(/^true/);
   await agent.put(
@@ -341,16 +347,30 @@ test('a plan of an export is empty, whatever the objects are', async () => {
     Service: { Service: '${name.full}', Tags: [], NodeMeta: { a: '' } },
   };
   await fetch(`http://${agent.address}/v1/query?token=${ROOT}`, { method: 'POST', body: JSON.stringify(query) });
+}
+
+test('a plan of an export is empty, whatever the objects are', async () => {
+  await withOddObjects();
+  expect(await denyAll()).toMatch(/^true/);
+  await agent.put('/v1/kv/plain/a', '2');
   const root = await expectEmptyPlanOfExport('everything-again');
-  expect(readFileSync(join(root, 'kv/undo/a'), 'utf8')).toBe('2');
+  expect(readFileSync(join(root, 'kv/plain/a'), 'utf8')).toBe('2');
   await tribune(0, 'plan', '-offline', root);
   expect(await tribune(1, 'export', root)).toContain('is not empty');
 });
 
 describe('with namespaces', () => {
-  beforeAll(async () => {
+  beforeAll(withOddObjects);
+  beforeEach(async () => {
+    await denyAll();
     await tribune(0, 'operator', 'tenancy', 'enable');
     await agent.put('/v1/namespace', JSON.stringify({ Name: 'team', Quota: { Keys: 3 } }));
+  });
+  afterEach(async () => {
+    await agent.run('config', 'delete', '-kind=service-intentions', '-namespace=*', '-name=*');
+    await tribune(0, 'namespace', 'delete', 'team');
+    await agent.until(async () => (await read('namespaces')).length === 1);
+    await tribune(0, 'operator', 'tenancy', 'disable');
   });
 
   test('a directory is applied in its namespace, within the quota', async () => {

@@ -71,11 +71,14 @@ test('the proxy of a sidecar does what its registration says, also when that cha
     Connect: { SidecarService: { Proxy: { Upstreams: [{ DestinationName: 'api', LocalBindPort }] } } },
   });
   await register(web(first));
-  for (const id of ['api', 'web']) agent.begin('connect', 'proxy', '-sidecar-for', id);
+  const proxies = ['api', 'web'].map((id) => agent.begin('connect', 'proxy', '-sidecar-for', id));
   await agent.until(async () => (await ask(first)) === 'api');
   await register(web(second));
   await agent.until(async () => (await ask(second)) === 'api');
   expect(await ask(first)).toBe('');
+  for (const { terminal } of proxies) terminal.pressCtrlC();
+  await Promise.all(proxies.map(({ ended }) => ended));
+  for (const id of ['api', 'web']) await agent.put(`/v1/agent/service/deregister/${id}`);
 });
 
 test.each([

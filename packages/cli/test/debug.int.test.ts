@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { list } from 'tar';
+import { systemClock } from '@tribune/platform';
 import { Capture } from '../src/commands/debug/capture';
 import { recordFor } from '../src/commands/debug/record';
 import { HttpClient } from '../src/http/http-client';
@@ -42,22 +43,33 @@ test('-archive=false leaves the files', async () => {
   ]);
 });
 
-/** Records for a while, and returns the names of the files. */
-async function record(name: string, targets: readonly string[]): Promise<{ folder: string; names: readonly string[] }> {
+/** Records for this long, and returns the names of the files. */
+async function record(
+  name: string,
+  targets: readonly string[],
+  durationMs: number,
+): Promise<{ folder: string; names: readonly string[] }> {
   const folder = agent.path(name);
   mkdirSync(folder);
   const client = new HttpClient(readSettings({ 'http-addr': agent.address }, {}));
   const terminal = new FakeTerminal();
-  await recordFor(new Capture(client, folder), { targets, durationMs: 3_000, intervalMs: 2_000 }, terminal);
+  await recordFor(new Capture(client, folder), { targets, durationMs, intervalMs: 1_000 }, terminal);
   expect(terminal.stderr).toBe('');
   return { folder, names: readdirSync(folder) };
 }
 
 test('logs and metrics are recorded until the time is over', async () => {
-  const recorded = record('logs', ['metrics', 'logs']);
-  let isOver = false;
-  void recorded.catch(() => undefined).finally(() => (isOver = true));
-  while (!isOver) await agent.put('/v1/kv/a', 'b');
+  // The time is over when the test says so.
+  const durationMs = 3_600_001;
+  const timers = jest.spyOn(systemClock, 'setTimer');
+  const recorded = record('logs', ['metrics', 'logs'], durationMs);
+  const [, endRecording] = timers.mock.calls.find(([delayMs]) => delayMs === durationMs)!;
+  timers.mockRestore();
+  const [logs, metrics] = [agent.path('logs/consul.log'), agent.path('logs/metrics.json')];
+  await agent.until(() => existsSync(logs) && existsSync(metrics));
+  await agent.put('/v1/kv/a', 'b');
+  await agent.until(() => readFileSync(logs, 'utf8').includes('/v1/kv/a'));
+  endRecording();
   const { folder, names } = await recorded;
   expect(names).toEqual(expect.arrayContaining(['consul.log', 'metrics.json']));
   expect(readFileSync(join(folder, 'consul.log'), 'utf8')).toContain('/v1/kv/a');
@@ -65,7 +77,7 @@ test('logs and metrics are recorded until the time is over', async () => {
 
 // Apart from the logs: while the profiler of a large process starts, nothing else is answered.
 test('profiles are recorded at each interval', async () => {
-  const { folder, names } = await record('profiles', ['pprof']);
+  const { folder, names } = await record('profiles', ['pprof'], 1_000);
   expect(names).toEqual(expect.arrayContaining(['profile.prof', 'trace.out']));
   const moments = names.filter((name) => /^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ$/.test(name));
   expect(readdirSync(join(folder, moments[0]!)).sort()).toEqual(['goroutine.prof', 'heap.prof']);

@@ -1,17 +1,39 @@
+import { foregroundClock } from '@tribune/platform';
 import { run } from '../src/run';
 import { FakeTerminal } from './fake-terminal';
-import { TestAgent } from './test-agent';
+import { TestAgent, type Outcome } from './test-agent';
 
-/** Longer than an agent in this process takes to answer on a busy machine. */
-const WAIT = '-wait=3s';
+/** A job ends when no agent has written for this long. The tests skip that time once they have seen the results. */
+const WAIT = '-wait=1h';
+const WAIT_MS = 3_600_000;
+
+type Job = ReturnType<TestAgent['begin']>;
 
 describe('an agent that takes part', () => {
   let agent: TestAgent;
   beforeAll(async () => void (agent = await TestAgent.start('disable_remote_exec = false\n')));
   afterAll(() => agent.stop());
 
+  const prints = ({ terminal }: Job, text: string) => agent.until(() => terminal.stdout.includes(text));
+
+  async function skipWait(jobs: readonly Job[]): Promise<readonly Outcome[]> {
+    const entries: { Key: string; ModifyIndex: number }[] = JSON.parse(await agent.get('/v1/kv/_rexec?recurse'));
+    const { monotonicMs } = foregroundClock;
+    const later = jest.spyOn(foregroundClock, 'monotonicMs').mockImplementation(() => monotonicMs() + WAIT_MS);
+    // A write wakes each job's blocking query. With `cas`, it leaves nothing behind a job that has ended already.
+    for (const { Key, ModifyIndex } of entries.filter(({ Key }) => Key.endsWith('/job')))
+      await agent.put(`/v1/kv/${Key}?cas=${ModifyIndex}`);
+    const codes = await Promise.all(jobs.map(({ ended }) => ended)).finally(() => later.mockRestore());
+    return jobs.map(({ terminal: { stdout, stderr } }, at) => ({ code: codes[at]!, stdout, stderr }));
+  }
+
+  async function outcomeOf(job: Job): Promise<Outcome> {
+    await prints(job, 'finished with exit code');
+    return (await skipWait([job]))[0]!;
+  }
+
   test('runs the command; its output and exit code come back, and nothing stays behind', async () => {
-    expect(await agent.run('exec', WAIT, 'echo one; echo two')).toEqual({
+    expect(await outcomeOf(agent.begin('exec', WAIT, 'echo one; echo two'))).toEqual({
       code: 0,
       stdout:
         '    here: one\n    here: two\n    here:\n' +
@@ -23,7 +45,7 @@ describe('an agent that takes part', () => {
   });
 
   test('a failed command ends it with 2', async () => {
-    const { code, stdout } = await agent.run('exec', WAIT, '-verbose', 'exit 3');
+    const { code, stdout } = await outcomeOf(agent.begin('exec', WAIT, '-verbose', 'exit 3'));
     expect(code).toBe(2);
     expect(stdout).toMatch(
       /^Created remote execution session: .*\nUploaded remote execution spec\nFired remote execution event: .*\n==> here: acknowledged\n==> here: finished with exit code 3\n1 \/ 1 node\(s\) completed \/ acknowledged\nCompleted in \d+\.\d\d seconds\n$/,
@@ -35,20 +57,21 @@ describe('an agent that takes part', () => {
       stdin: '#!/bin/sh\necho from $((1 + 1))\n',
       env: { CONSUL_HTTP_ADDR: agent.address },
     });
-    expect(await run(['exec', WAIT, '-'], terminal)).toBe(0);
+    expect((await outcomeOf({ terminal, ended: run(['exec', WAIT, '-'], terminal) })).code).toBe(0);
     expect(terminal.stdout).toContain('    here: from 2\n');
   });
 
   test('filters choose the agents', async () => {
     await agent.put('/v1/agent/service/register', '{"Name":"web","Tags":["v1"]}');
-    const chosen = { '-node=^he': 1, '-node=^er': 0, '-service=web -tag=v1': 1, '-service=web -tag=v2': 0 };
-    // Each command waits for further agents, so they run together.
-    await Promise.all(
-      Object.entries(chosen).map(async ([filters, count]) => {
-        const { code, stdout } = await agent.run('exec', WAIT, ...filters.split(' '), 'true');
-        const last = `${count} / ${count} node(s) completed / acknowledged`;
-        expect([filters, code, stdout.trimEnd().split('\n').at(-1)]).toEqual([filters, 0, last]);
-      }),
+    // The agent gets the events in this order, so it has judged the first two when it runs the others.
+    const chosen = { '-node=^er': 0, '-service=web -tag=v2': 0, '-node=^he': 1, '-service=web -tag=v1': 1 };
+    const jobs: Job[] = [];
+    for (const [filters, count] of Object.entries(chosen)) {
+      jobs.push(agent.begin('exec', WAIT, '-verbose', ...filters.split(' '), 'true'));
+      await prints(jobs.at(-1)!, count === 0 ? 'Fired remote execution event' : 'finished with exit code');
+    }
+    expect((await skipWait(jobs)).map(({ code, stdout }) => [code, stdout.trimEnd().split('\n').at(-2)])).toEqual(
+      Object.values(chosen).map((count) => [0, `${count} / ${count} node(s) completed / acknowledged`]),
     );
   });
 });

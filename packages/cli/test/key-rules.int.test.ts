@@ -13,6 +13,10 @@ beforeAll(async () => {
   );
   await agent.run('acl', 'token', 'create', '-policy-name=global-management', `-secret=${SECOND}`);
 });
+afterEach(async () => {
+  for (const name of ['shop', 'number', 'typo'])
+    await agent.run('config', 'delete', '-kind=key-rules', `-name=${name}`);
+});
 afterAll(() => agent.stop());
 
 function fileWith(content) {
@@ -21,11 +25,13 @@ function fileWith(content) {
   return path;
 }
 const writeRule = (Name, rule) => agent.run('config', 'write', fileWith({ Kind: 'key-rules', Name, ...rule }));
+const needApproval = () => writeRule('shop', { Keys: 'shop/', NeedsApproval: true });
+const needNumbers = () => writeRule('number', { Keys: 'number/', Schema: { type: 'number' } });
 const valueOf = async (key) => (await agent.run('kv', 'get', key)).stdout.trim();
 
 test('an undo under an approval rule becomes a proposal', async () => {
   for (const value of ['5', '6']) await agent.run('kv', 'put', 'shop/pool', value);
-  expect((await writeRule('shop', { Keys: 'shop/', NeedsApproval: true })).stderr).toBe('');
+  expect((await needApproval()).stderr).toBe('');
   const { code, stderr } = await agent.run('kv', 'restore', '-undo', 'shop/pool');
   expect([code, stderr]).toEqual([1, expect.stringContaining('proposed, and waits for a second token')]);
   expect(await valueOf('shop/pool')).toBe('6');
@@ -35,11 +41,12 @@ test('an undo under an approval rule becomes a proposal', async () => {
 
 test('an undo that breaks a schema names the rule', async () => {
   for (const value of ['text', '1']) await agent.run('kv', 'put', 'number/a', value);
-  await writeRule('number', { Keys: 'number/', Schema: { type: 'number' } });
+  await needNumbers();
   expect((await agent.run('kv', 'restore', '-undo', 'number/a')).stderr).toContain('breaks the rule "number"');
 });
 
 test('a folder key needs no value below a schema', async () => {
+  await needNumbers();
   expect((await agent.run('kv', 'put', 'number/sub/')).code).toBe(0);
   expect((await agent.run('kv', 'put', 'number/sub/', 'text')).code).toBe(1);
 });
@@ -64,6 +71,7 @@ describe('kv import', () => {
   });
 
   it('stops at a refused key, and tells what is left', async () => {
+    await needNumbers();
     const entries = entriesIn('number', (at) => (at === 70 ? 'text' : '1'));
     const { code, stderr } = await agent.run('kv', 'import', `@${fileWith(entries)}`);
     expect([code, stderr]).toEqual([1, expect.stringMatching(/key number\/k70: .*breaks the rule[^]*70 of 200 keys/)]);
@@ -92,6 +100,7 @@ describe('proposals and canary values', () => {
   };
 
   it('are in the events and the history, with author and reason', async () => {
+    await needApproval();
     const ROOT = 'Initial Management Token';
     const CAROL = '33333333-2222-3333-4444-555555555555';
     await agent.run(

@@ -45,15 +45,18 @@ test('the export of a cluster is private, has the version that Consul restores, 
 
 test("-raft-dir creates a directory in the layout of Consul's, and overwrites none", async () => {
   const directory = agent.path('raft');
+  await agent.run('kv', 'put', '-flags=18446744073709551615', 'app/color', 'red');
+  await agent.run('migrate', 'export', agent.path('beside-raft.snap'));
   expect(await agent.run('migrate', 'export', '-raft-dir', directory)).toMatchObject({ code: 0, stderr: '' });
   const snapshot = join(directory, 'snapshots', readdirSync(join(directory, 'snapshots'))[0]!);
   expect(JSON.parse(readFileSync(join(snapshot, 'meta.json'), 'utf8')).Configuration.Servers).toHaveLength(1);
-  const compared = await agent.run('migrate', 'verify', join(snapshot, 'state.bin'), agent.path('export.snap'));
+  const compared = await agent.run('migrate', 'verify', join(snapshot, 'state.bin'), agent.path('beside-raft.snap'));
   expect(compared.code).toBe(0);
   expect((await agent.run('migrate', 'export', '-raft-dir', directory)).stderr).toBe(`${directory} already exists\n`);
 });
 
 test('verify names what has changed in the cluster, and shows no values', async () => {
+  await agent.run('kv', 'put', '-flags=18446744073709551615', 'app/color', 'red');
   const file = agent.path('before.snap');
   await agent.run('snapshot', 'save', file);
   expect((await agent.run('migrate', 'verify', file, `http://${agent.address}`)).code).toBe(0);
@@ -71,6 +74,7 @@ test('verify names what has changed in the cluster, and shows no values', async 
 test('verify tells new writes from differences', async () => {
   for (const key of ['gone', 'tree/gone']) await agent.run('kv', 'put', key, 'x');
   await agent.put('/v1/config', '{"Kind":"service-defaults","Name":"lost"}');
+  await agent.put('/v1/config', '{"Kind":"service-defaults","Name":"web"}');
   const file = agent.path('live.snap');
   await agent.run('snapshot', 'save', file);
   await agent.run('kv', 'put', 'app/color', 'blue');

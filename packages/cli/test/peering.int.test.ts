@@ -21,7 +21,7 @@ const outputOf = async (agent: TestAgent, ...argv: string[]): Promise<string> =>
 const addressesIn = async (agent: TestAgent, query: string): Promise<number> =>
   (JSON.parse(await agent.get(`/v1/health/service/web${query}`)) as unknown[]).length;
 
-test('clusters are peered, and one finds what the other exports', async () => {
+test('clusters are peered, share what one exports, and part again', async () => {
   await outputOf(east, 'services', 'register', '-name=web', '-port=80');
   await outputOf(east, 'services', 'export', '-name=web', '-consumer-peers=west');
   const token = west.path('east.token');
@@ -36,28 +36,20 @@ test('clusters are peered, and one finds what the other exports', async () => {
   await west.until(async () => (await addressesIn(west, '?peer=east')) === 1);
   expect(await addressesIn(west, '')).toBe(0);
   expect(await outputOf(east, 'peering', 'exported-services', '-name=west')).toBe('web\n');
-});
 
-test('a wildcard counts as the services that it stands for', async () => {
+  // A wildcard counts as the services that it stands for.
   const Services = [{ Name: '*', Consumers: [{ Peer: 'west' }] }];
   await east.put('/v1/config', JSON.stringify({ Kind: 'exported-services', Name: 'default', Services }));
   expect(await outputOf(east, 'peering', 'list')).toMatch(/^west +ACTIVE +0 +1/m);
   await outputOf(east, 'services', 'register', '-name=db', '-port=5432');
   await east.until(async () => /^west +ACTIVE +0 +2/m.test(await outputOf(east, 'peering', 'list')));
-});
 
-test('a peering token cannot be used again', async () => {
-  const { code, stderr } = await west.run(
-    'peering',
-    'establish',
-    '-name=other',
-    `-peering-token=@${west.path('east.token')}`,
-  );
+  // A peering token cannot be used again.
+  const { code, stderr } = await west.run('peering', 'establish', '-name=other', `-peering-token=@${token}`);
   expect(code).toBe(1);
   expect(stderr).toMatch(/^Error establishing peering for other: /);
-});
 
-test('a peering that one cluster deletes ends in both', async () => {
+  // A peering that one cluster deletes ends in both.
   await outputOf(east, 'peering', 'delete', '-name=west');
   expect(await outputOf(east, 'peering', 'list')).toBe('There are no peering connections.\n');
   await west.until(async () => /^State: +TERMINATED$/m.test(await outputOf(west, 'peering', 'read', '-name=east')));

@@ -15,6 +15,11 @@ beforeAll(async () => {
   s3 = new S3Mock();
   endpoint = await s3.start();
 });
+afterEach(() => {
+  s3.refuses = false;
+  s3.objects.clear();
+  s3.headers.length = 0;
+});
 afterAll(async () => {
   await agent.stop();
   s3.stop();
@@ -91,6 +96,7 @@ test.each([
 });
 
 test('a busy bucket is asked again, and retention leaves subdirectories and other names alone', async () => {
+  await agent.run('kv', 'put', 'a', '1');
   const others = ['dr/consul-20261201.snap', 'dr/consul-dc2/consul-1000000000000000000.snap'];
   for (const key of others) s3.objects.set(key, Buffer.from('other'));
   const flags = [`-aws-s3-endpoint=${endpoint}`, '-aws-s3-bucket=backups', '-aws-s3-key-prefix=/dr', '-retain=1'];

@@ -11,6 +11,15 @@ beforeAll(async () => {
   const acl = `acl { enabled = true default_policy = "deny" tokens { initial_management = "${TOKEN}" agent = "${TOKEN}" } }`;
   agent = await TestAgent.start(acl, TOKEN);
 });
+beforeEach(() => tribune('operator tenancy enable'));
+afterEach(async () => {
+  for (const kind of ['partition', 'namespace']) {
+    const others = async () => (await json(`${kind} list -format=json`)).filter(({ Name }) => Name !== 'default');
+    for (const { Name } of await others()) await tribune(`${kind} delete ${Name}`);
+    await agent.until(async () => (await others()).length === 0);
+  }
+  await tribune('kv delete old');
+});
 afterAll(() => agent.stop());
 
 /** Returns the output of a command that must succeed. Words with spaces follow the line. */
@@ -27,6 +36,14 @@ function file(name, text) {
   return agent.path(name);
 }
 
+const TWELVE_KEYS = Array.from({ length: 12 }, (_, at) => ({ key: `k${at + 10}`, value: 'MQ==', namespace: 'shop' }));
+
+async function createNamespaces() {
+  await tribune('namespace create -name=shop -quota-keys=20 -quota-sessions=5');
+  await tribune('namespace create -name=copy');
+}
+const fillCopy = () => tribune('kv import -namespace=copy', JSON.stringify(TWELVE_KEYS));
+
 test('the version has +ent only with TRIBUNE_TENANCY', async () => {
   const firstLine = async (env) => {
     const terminal = new FakeTerminal({ env });
@@ -37,6 +54,7 @@ test('the version has +ent only with TRIBUNE_TENANCY', async () => {
 });
 
 test('commands say how to enable namespaces, and keys have no tenant until then', async () => {
+  await tribune('operator tenancy disable');
   expect(await tribune('operator tenancy show')).toBe('Namespaces and admin partitions are disabled.\n');
   for (const line of ['namespace list', 'namespace read shop', 'partition create -name=eu'])
     expect(await refusal(line)).toContain('Enable them with: tribune operator tenancy enable');
@@ -89,9 +107,9 @@ test('namespaces and partitions are written from files, also from their own outp
 });
 
 test('an export returns to its namespace, unless the import names another', async () => {
-  await tribune('namespace create -name=copy');
-  const keys = Array.from({ length: 12 }, (_, at) => ({ key: `k${at + 10}`, value: 'MQ==', namespace: 'shop' }));
-  await tribune('kv import', JSON.stringify(keys));
+  await createNamespaces();
+  await tribune('kv put old 1');
+  await tribune('kv import', JSON.stringify(TWELVE_KEYS));
   expect(await tribune('kv get -namespace=shop -detailed k21')).toMatch(
     /Partition +default\nNamespace +shop\nValue +1/,
   );
@@ -109,12 +127,15 @@ test('an export returns to its namespace, unless the import names another', asyn
 });
 
 test('a deleted namespace comes back with its keys', async () => {
+  await createNamespaces();
+  await fillCopy();
   await tribune('namespace delete copy');
   expect(await tribune('namespace restore copy')).toMatch(/Keys: +12\n/);
   expect(await tribune('kv get -namespace=copy k10')).toBe('1\n');
 });
 
 test('snapshot inspect counts namespaces and partitions by their own names', async () => {
+  await createNamespaces();
   await tribune('partition create -name=us -disable-gossip');
   await tribune('snapshot save', agent.path('tenants.snap'));
   const { Stats } = await json('snapshot inspect -format=json', agent.path('tenants.snap'));
@@ -123,6 +144,8 @@ test('snapshot inspect counts namespaces and partitions by their own names', asy
 });
 
 test('locks, watches and the history work in a namespace', async () => {
+  await createNamespaces();
+  await fillCopy();
   await tribune('lock -namespace=copy job true');
   expect(await json('watch -namespace=copy -type=key -key=k10')).toMatchObject({ Key: 'k10', Namespace: 'copy' });
   await tribune('kv put -namespace=copy k10 2');
@@ -131,6 +154,7 @@ test('locks, watches and the history work in a namespace', async () => {
 });
 
 test('an auth method keeps its namespace rules until others are given', async () => {
+  await createNamespaces();
   const key = generateKeyPairSync('ec', { namedCurve: 'P-256' }).publicKey.export({ type: 'spki', format: 'pem' });
   const config = JSON.stringify({ JWTValidationPubKeys: [key], ClaimMappings: { team: 'team' } });
   const rules = '-namespace-rule-selector=value.team==a -namespace-rule-bind-namespace=shop';
@@ -138,9 +162,11 @@ test('an auth method keeps its namespace rules until others are given', async ()
   expect(await tribune('acl auth-method update -name=ci -description=CI')).toContain(
     'NamespaceRules:\n   Selector:      value.team==a\n   BindNamespace: shop\n',
   );
+  await tribune('acl auth-method delete -name=ci');
 });
 
 test('intentions and config entries name services of other namespaces', async () => {
+  await createNamespaces();
   expect(await tribune('intention create copy/web shop/db')).toBe('Created: copy/web => shop/db (allow)\n');
   await tribune('intention create -replace -deny copy/web shop/db');
   expect(await tribune('intention list -namespace=shop')).toMatch(/copy\/web +deny +shop\/db/);
@@ -153,6 +179,7 @@ test('intentions and config entries name services of other namespaces', async ()
 });
 
 test('Envoy is told the namespace of its proxy, and a file deregisters its own service', async () => {
+  await createNamespaces();
   const service = file(
     'web.hcl',
     'service { name = "web" namespace = "shop" port = 80 connect { sidecar_service {} } }',

@@ -79,9 +79,10 @@ export class TestAgent {
     return this.ask('PUT', path, body);
   }
 
-  /** Asks again until it is so; each question takes a round trip or a file, so none is asked in haste. */
+  /** Asks again until it is so, less often the longer that takes. An error ends the wait. */
   async until(isSo: () => Promise<boolean> | boolean): Promise<void> {
-    while (!this.isStopped && !(await isSo())) await new Promise((resolve) => setTimeout(resolve, 10));
+    for (let pauseMs = 10; !this.isStopped && !(await isSo()); pauseMs = Math.min(100, pauseMs * 1.2))
+      await new Promise((resolve) => setTimeout(resolve, pauseMs));
   }
 
   /** Ends the commands that a failed test left behind, then the agent. */

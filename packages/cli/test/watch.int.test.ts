@@ -56,6 +56,7 @@ test('an event watch passes each event once', async () => {
 });
 
 test('without a handler, every type prints JSON once', async () => {
+  await agent.put('/v1/kv/listed', 'one');
   await agent.run('services', 'register', '-name=web', '-port=80');
   await agent.until(async () => (await agent.get('/v1/catalog/services')).includes('web'));
   for (const words of [
@@ -63,7 +64,7 @@ test('without a handler, every type prints JSON once', async () => {
     ['nodes'],
     ['service', '-service=web'],
     ['checks'],
-    ['keyprefix', '-prefix=watched'],
+    ['keyprefix', '-prefix=listed'],
   ]) {
     const { code, stdout } = await agent.run('watch', `-type=${words[0]}`, ...words.slice(1));
     expect(code).toBe(0);

@@ -4,6 +4,17 @@ import { start } from './http-instance';
 import { SERVERS, until, useServer } from './servers';
 
 const DRAIN_MS = 3_600_000;
+const { setTimeout: realSleep } = timers;
+
+/** Replaces the client's pauses of this length until the end of the test. */
+function replacePause(pauseMs: number, pause: () => Promise<void>): void {
+  jest
+    .spyOn(timers, 'setTimeout')
+    .mockImplementation((ms, ...rest) => (ms === pauseMs ? pause() : realSleep(ms, ...rest)));
+}
+/** An instance is renewed after a third of its TTL. */
+const renewSooner = (ttlMs: number): void => replacePause(ttlMs / 3, () => realSleep(200));
+afterEach(() => jest.restoreAllMocks());
 
 const ids = (instances: readonly Instance[]): string[] => instances.map(({ id }) => id);
 
@@ -55,6 +66,7 @@ describe.each(SERVERS)('services of %s', (name, binary) => {
     const { services } = server.tribune;
     const all = (condition: (instances: readonly Instance[]) => boolean): Promise<Instance[]> =>
       until(services.watch('lost', { passing: false }), condition);
+    renewSooner(15_000);
     const lost = await services.register({ name: 'lost', port: 80, lease: false });
     await lost.suspend('no database');
     await fetch(`${server.address}/v1/agent/service/deregister/${lost.id}`, { method: 'PUT' });
@@ -73,17 +85,13 @@ describe.each(SERVERS)('services of %s', (name, binary) => {
     // The pause of the drain lasts until the test ends it.
     let endDrain = (): void => undefined;
     const drain = new Promise<void>((resolve) => (endDrain = resolve));
-    const { setTimeout: realSleep } = timers;
-    const paused = jest
-      .spyOn(timers, 'setTimeout')
-      .mockImplementation((ms, ...rest) => (ms === DRAIN_MS ? drain : realSleep(ms, ...rest)));
+    replacePause(DRAIN_MS, () => drain);
     let isReleased = false;
     const released = drained.release({ drainMs: DRAIN_MS }).then(() => (isReleased = true));
     await until(services.watch('drained'), (all) => all.length === 0);
     expect(isReleased).toBe(false);
     endDrain();
     await released;
-    paused.mockRestore();
   });
 
   test('an instance is gone after its drain', async () => {
@@ -123,7 +131,8 @@ describe.each(SERVERS)('services of %s', (name, binary) => {
   if (name === 'Tribune')
     test('a late registration of the same process does not end its lease', async () => {
       const { services } = server.tribune;
-      const late = await services.register({ name: 'late', port: 80, lease: { ttlMs: 9_000 } });
+      renewSooner(600_000);
+      const late = await services.register({ name: 'late', port: 80, lease: { ttlMs: 600_000 } });
       const body = JSON.stringify({ ID: late.id, Name: 'late', Port: 80, TTL: '1h' });
       const replaced = await fetch(`${server.address}/v1/lease/register`, { method: 'PUT', body });
       const renewal = `${server.address}/v1/lease/renew/${late.id}?lease=${((await replaced.json()) as { Lease: string }).Lease}`;

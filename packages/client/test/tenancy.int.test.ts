@@ -27,6 +27,14 @@ describe('with namespaces', () => {
     expect((await put('/v1/operator/tenancy', { Enabled: true })).status).toBe(200);
     for (const Name of ['shop', 'billing']) await put('/v1/namespace', { Name });
   });
+  afterAll(async () => {
+    for (const path of ['partition/eu', 'namespace/shop', 'namespace/billing']) {
+      const url = `${agent.address}/v1/${path}`;
+      await fetch(url, { method: 'DELETE' });
+      while ((await fetch(url)).ok) await sleep(50);
+    }
+    expect((await put('/v1/operator/tenancy', { Enabled: false })).status).toBe(200);
+  });
 
   test('keys, transactions and locks stay in the namespace of the client, by HTTP and gRPC', async () => {
     const [shop, billing] = [clientOf('shop'), clientOf('billing')];

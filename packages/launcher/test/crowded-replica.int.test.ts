@@ -51,6 +51,11 @@ beforeAll(async () => {
   for (const key of ['app/color', 'app/secret', 'other']) await write(`/kv/${key}?flags=18446744073709551615`, 'blue');
   await write('/kv/app/empty', '');
   await write('/kv/app/large', 'x'.repeat(100_000));
+});
+
+// The agent drops its topics when tenants are enabled, and when they are unused for long.
+beforeEach(async () => {
+  if ((await topics()) > 1_000) return;
   for (let first = 0; first < 1_500; first += 50)
     await Promise.all(Array.from({ length: 50 }, (_, i) => send(client, READER, `/kv/app/scan/${first + i}.`)));
 });

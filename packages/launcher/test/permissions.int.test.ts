@@ -131,22 +131,48 @@ const throughClients = operations.filter(([name]) =>
   /^GET \/v1\/(kv|health|catalog|session)\/|^PUT \/v1\/kv\//.test(name),
 );
 
-test.each(throughClients)('%s gives the same through a client agent, with %j and with less', async (name, needs) => {
-  for (const given of [needs, ...weakened(needs)]) {
-    const token = await tokenWith(given);
-    const [there, here] = [await ask(name, token), await ask(name, token, client)];
-    expect([here.status, content(here)]).toEqual([there.status, content(there)]);
-  }
-});
+interface Trial {
+  /** With exactly the permissions that the operation needs. */
+  readonly answer: Answer;
+  readonly withLess: readonly Answer[];
+  /** For a list that is not refused. */
+  readonly complete: Answer | undefined;
+}
 
-test.each(operations)('%s needs %j', async (name, needs) => {
+const comparisons = new Map<OperationName, (readonly [there: Answer, here: Answer])[]>();
+const trials = new Map<OperationName, Trial>();
+
+async function tryOut(name: OperationName, needs: readonly Need[]): Promise<Trial> {
   const withLess: Answer[] = [];
   for (const less of weakened(needs)) withLess.push(await ask(name, await tokenWith(less)));
   const answer = await ask(name, await tokenWith(needs));
+  const isList = name.startsWith('GET') && withLess.some(({ status }) => status !== 403);
+  return { answer, withLess, complete: isList ? await ask(name, ROOT) : undefined };
+}
+
+// Operations remove what others need, so all are sent here in the order of their rank. The tests judge the responses.
+beforeAll(async () => {
+  for (const [name, needs] of throughClients) {
+    comparisons.set(name, []);
+    for (const given of [needs, ...weakened(needs)]) {
+      const token = await tokenWith(given);
+      comparisons.get(name)!.push([await ask(name, token), await ask(name, token, client)]);
+    }
+  }
+  for (const [name, needs] of operations) trials.set(name, await tryOut(name, needs));
+});
+
+test.each(throughClients)('%s gives the same through a client agent, with %j and with less', (name) => {
+  for (const [there, here] of comparisons.get(name)!)
+    expect([here.status, content(here)]).toEqual([there.status, content(there)]);
+});
+
+test.each(operations)('%s needs %j', (name) => {
+  const { answer, withLess, complete } = trials.get(name)!;
   expect(answer.status === 403 ? answer.text : 'allowed').toBe('allowed');
   const notRefused = withLess.filter(({ status }) => status !== 403);
-  if (!name.startsWith('GET') || notRefused.length === 0) return expect(notRefused).toEqual([]);
+  if (!complete) return expect(notRefused).toEqual([]);
   // A list: it is complete with the permissions, and lacks something without any of them.
-  expect(content(answer)).toBe(content(await ask(name, ROOT)));
+  expect(content(answer)).toBe(content(complete));
   for (const one of notRefused) expect(content(one).length).toBeLessThan(content(answer).length);
 });

@@ -134,5 +134,7 @@ describe('a common cause lets all checks of a service fail', () => {
     expect(await passing()).toBe('a null');
     expect((await call(`release/a?lease=${next}`)).status).toBe(200);
     expect(await passing()).toBe('b active');
+    // The other test counts the protected services.
+    await put('/v1/config', { Kind: 'service-defaults', Name: 'jobs' });
   });
 });

@@ -9,6 +9,7 @@ const READS_ALL = ['key', 'service', 'node'].map((resource) => `${resource}_pref
 /** This is the value, the reason and a part of the names of what must stay hidden. */
 const MARKER = /SECRET|U0VDUkVU/;
 let server: TestAgent;
+let withoutTenants: ArrayBuffer;
 
 function send(line: string, body?: unknown, token = ROOT): Promise<Response> {
   const [method, path] = line.split(' ');
@@ -58,7 +59,9 @@ beforeAll(async () => {
   server = new TestAgent(`acl { enabled = true default_policy = "deny" ${tokens} }`, '-dev', '-node=server');
   await server.agent.start();
   await eventually('the server is ready', async () => (await read('health/node/server', ROOT)).includes('serfHealth'));
+  withoutTenants = await backup();
 });
+afterEach(() => ok('PUT snapshot', withoutTenants));
 afterAll(() => server.stop());
 
 test.each(['disabled', 'restored'])('the history of namespaces stays hidden when tenancy is %s', async (how) => {
@@ -131,6 +134,7 @@ test.each(['namespace', 'partition'] as const)(
 );
 
 test('a namespace that has always had its name keeps its history across a restore', async () => {
+  await ok('PUT operator/tenancy', { Enabled: true });
   const team = await create('namespace', 'steady');
   await ok('PUT kv/color', 'red', team);
   const earlier = await backup();

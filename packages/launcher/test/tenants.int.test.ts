@@ -3,8 +3,18 @@ import { TestAgent } from '../src/testing/test-agent';
 
 const ROOT = '5e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01';
 const acl = (tokens) => `acl { enabled = true default_policy = "deny" tokens { agent = "${ROOT}" ${tokens} } }`;
+const TENANT_ROUTES = [
+  'GET namespaces',
+  'PUT namespace',
+  'POST namespace/a',
+  'GET partitions',
+  'PUT namespace-restore',
+];
 let server;
 let client;
+/** Most tests need the switch, so these keep what the client agent has said on either side of it. */
+let whileOff;
+let rightAfter;
 
 /** All requests go through the client agent, unless another agent is given. */
 async function ask(line, body, token = ROOT, to = client) {
@@ -26,6 +36,13 @@ async function ok(...request) {
 const failure = (status, text) => ({ status, text: expect.stringContaining(text) });
 const teamToken = async (ns) =>
   (await ok(`PUT acl/token?ns=${ns}`, { Policies: [{ Name: 'namespace-management' }] })).SecretID;
+const gone = (path) => eventually(`the end of ${path}`, async () => (await ask(`GET ${path}`)).status === 404);
+
+async function responsesTo(lines) {
+  const responses = {};
+  for (const line of lines) responses[line] = await ask(line);
+  return responses;
+}
 
 beforeAll(async () => {
   server = new TestAgent(acl(`initial_management = "${ROOT}"`), '-dev', '-node=server');
@@ -36,25 +53,27 @@ beforeAll(async () => {
   await eventually('the client agent is in the catalog', async () =>
     (await ask('GET health/node/client')).text.includes('serfHealth'),
   );
+  whileOff = await responsesTo(['GET no-such-route', ...TENANT_ROUTES, 'GET agent/self']);
+  await ok('PUT operator/tenancy', { Enabled: true }, ROOT, server);
+  rightAfter = await responsesTo(['GET namespaces', 'GET agent/self', 'GET agent/version']);
+  await ok('PUT namespace/neighbour', {});
 });
 afterAll(async () => {
   await client.stop();
   await server.stop();
 });
 
-test('while the switch is off, the routes do not exist', async () => {
-  const unknown = await ask('GET no-such-route');
-  for (const line of ['GET namespaces', 'PUT namespace', 'POST namespace/a', 'GET partitions', 'PUT namespace-restore'])
-    expect([line, await ask(line)]).toEqual([line, unknown]);
-  expect((await ok('GET agent/self')).Config.Version).not.toContain('ent');
+test('while the switch is off, the routes do not exist', () => {
+  for (const line of TENANT_ROUTES) expect([line, whileOff[line]]).toEqual([line, whileOff['GET no-such-route']]);
+  expect(JSON.parse(whileOff['GET agent/self'].text).Config.Version).not.toContain('ent');
 });
 
 test('a client agent accepts a tenant right after the switch is turned on, and claims no licence', async () => {
-  await ok('PUT operator/tenancy', { Enabled: true }, ROOT, server);
-  expect(await ok('GET namespaces')).toMatchObject([{ Name: 'default', Description: 'Builtin Default Namespace' }]);
-  const { Config, Stats } = await ok('GET agent/self');
+  const first = (line) => JSON.parse(rightAfter[line].text);
+  expect(first('GET namespaces')).toMatchObject([{ Name: 'default', Description: 'Builtin Default Namespace' }]);
+  const { Config, Stats } = first('GET agent/self');
   expect(Config).toMatchObject({ Version: expect.stringMatching(/^[\d.]+\+ent$/), Partition: 'default' });
-  expect((await ok('GET agent/version')).HumanVersion).toMatch(/^[\d.]+\+ent\.tribune\./);
+  expect(first('GET agent/version').HumanVersion).toMatch(/^[\d.]+\+ent\.tribune\./);
   expect([Stats.license, (await ask('GET operator/license')).status]).toEqual([undefined, 404]);
 });
 
@@ -85,8 +104,8 @@ test('a team manages its own namespace, but not its quota, and sees no other', a
     ['PUT namespace/team', { Quota: {} }],
     ['PUT namespace/team', { ACLs: { PolicyDefaults: [{ Name: 'global-management' }] } }],
     ['PUT namespace/other', {}],
-    ['GET namespace/a'],
-    ['DELETE namespace/a'],
+    ['GET namespace/neighbour'],
+    ['DELETE namespace/neighbour'],
     ['DELETE namespace/none'],
     ['PUT namespace-restore/team'],
     ['PUT partition/shop', {}],
@@ -109,6 +128,11 @@ test('a team manages its own namespace, but not its quota, and sees no other', a
 });
 
 test('a session is renewed with a token of its namespace, and not with one of default', async () => {
+  const renewals = async () => {
+    const { text } = await ask('GET ../metrics', undefined, ROOT, server);
+    return Number(/requests_total.*session\/renew.*"200"\} (\d+)\n/.exec(text)?.[1] ?? 0);
+  };
+  const before = await renewals();
   await ok('PUT namespace/locks', {});
   const team = await teamToken('locks');
   await ok('PUT acl/policy', { Name: 'sessions', Rules: 'session_prefix "" { policy = "write" }' });
@@ -122,9 +146,7 @@ test('a session is renewed with a token of its namespace, and not with one of de
     expect(await ask(`PUT session/renew/${ID}`, undefined, ROOT, agent)).toEqual(failure(404, 'not found'));
   }
   // The server's HTTP API has got the renewal that it was sent. That of the client agent came in a batch.
-  expect((await ask('GET ../metrics', undefined, ROOT, server)).text).toMatch(
-    /requests_total.*session\/renew.*"200"\} 1\n/,
-  );
+  expect(await renewals()).toBe(before + 1);
 });
 
 test('a session with a TTL can be created at an agent of another partition', async () => {
@@ -145,24 +167,27 @@ test('a session with a TTL can be created at an agent of another partition', asy
   for (const body of [{}, { TTL: '0s' }, { TTL: '1m', NodeChecks: ['disk'] }, { TTL: '1m', Node: 'other' }])
     expect(await ask('PUT session/create', body, team)).toEqual(failure(500, 'Missing node registration'));
   await ok('DELETE partition/far');
+  await gone('partition/far');
 });
 
 test('only operators see the metrics of namespaces', async () => {
+  await ok('PUT namespace/measured', {});
+  await ok('PUT kv/k?ns=measured', 'v');
   await ok('PUT acl/policy', { Name: 'scraper', Rules: 'agent_prefix "" { policy = "read" }' });
   const { SecretID } = await ok('PUT acl/token', { Policies: [{ Name: 'scraper' }] });
   const ofTeam = async (token) =>
     (await ok('GET agent/metrics', undefined, token, server)).Gauges.filter(
-      ({ Labels }) => Labels.namespace === 'team',
+      ({ Labels }) => Labels.namespace === 'measured',
     );
   expect(await ofTeam(ROOT)).toContainEqual({
     Name: 'tribune_raft_core_namespace_usage',
-    Value: (await ok('GET namespace-usage')).find(({ Name }) => Name === 'team').Usage.Bytes,
-    Labels: { partition: 'default', namespace: 'team', resource: 'bytes' },
+    Value: (await ok('GET namespace-usage')).find(({ Name }) => Name === 'measured').Usage.Bytes,
+    Labels: { partition: 'default', namespace: 'measured', resource: 'bytes' },
   });
   expect(await ofTeam(SecretID)).toEqual([]);
   const scraped = async (token) => (await ask('GET ../metrics', undefined, token, server)).text;
-  expect(await scraped(ROOT)).toContain('namespace="team"');
-  expect(await scraped(SecretID)).toMatch(/^(?![^]*namespace="team")[^]*tribune_raft_core_objects/);
+  expect(await scraped(ROOT)).toContain('namespace="measured"');
+  expect(await scraped(SecretID)).toMatch(/^(?![^]*namespace="measured")[^]*tribune_raft_core_objects/);
 });
 
 test('the request rate limits the reads and writes of one namespace, also cached ones', async () => {
@@ -171,7 +196,7 @@ test('the request rate limits the reads and writes of one namespace, also cached
   await ok('PUT kv/k', 'v', busy);
   await ok('GET kv/k', undefined, busy, server);
   await ok('PUT namespace/busy', { Quota: { RequestsPerSecond: 1 } });
-  const stranger = await teamToken('a');
+  const stranger = await teamToken('neighbour');
   for (let count = 0; count < 20; count++) await ask('GET kv/k?ns=busy', undefined, stranger, server);
   await ok('GET kv/k', undefined, busy, server);
   for (const [line, body, to] of [['GET kv/k', undefined, server], ['GET kv/k'], ['PUT kv/k', 'w']]) {
@@ -201,7 +226,7 @@ test('a deletion is undone', async () => {
   expect(await ask('PUT namespace-restore/lost')).toEqual(failure(404, 'has not been deleted'));
 
   await ok('DELETE namespace/lost');
-  await eventually('the end of the deletion', async () => (await ask('GET namespace/lost')).status === 404);
+  await gone('namespace/lost');
   expect(await ask('GET kv/k?ns=lost')).toMatchObject({ status: 404 });
   expect(await ok('PUT namespace-restore/lost')).toEqual({
     Namespace: { ...before, CreateIndex: expect.any(Number), ModifyIndex: expect.any(Number) },
@@ -218,7 +243,8 @@ test('a deletion is undone', async () => {
   expect((await ok('PUT namespace-restore/lost')).Restored.Keys).toBe(0);
 
   await ok('DELETE namespace/lost');
-  await eventually('the name is free', async () => (await ask('PUT namespace/lost', {})).status === 200);
+  await gone('namespace/lost');
+  await ok('PUT namespace/lost', {});
   expect(await ask('PUT namespace-restore/lost')).toEqual(failure(409, 'another namespace has its name'));
 });
 
@@ -245,7 +271,8 @@ test('a partition has a default namespace, and takes its namespaces with it', as
   expect((await ok('GET namespaces?partition=shop')).map(({ Name }) => Name)).toEqual(['a', 'default']);
   expect(await ask('PUT operator/tenancy', { Enabled: false })).toEqual(failure(400, 'partition "shop" exists'));
   await ok('DELETE partition/shop');
-  await eventually('the name is free', async () => (await ask('PUT partition/shop', {})).status === 200);
+  await gone('partition/shop');
+  await ok('PUT partition/shop', {});
   expect((await ok('GET namespaces?partition=shop')).map(({ Name }) => Name)).toEqual(['default']);
   expect(await ask('GET kv/k?partition=shop&ns=a')).toMatchObject({ status: 404 });
   expect(await ask('PUT namespace-restore/a?partition=shop')).toEqual(failure(410, 'deleted with its partition'));
@@ -257,7 +284,7 @@ describe('the entries of other namespaces that lead into a deleted one', () => {
   const chainOf = async (name) => Object.keys((await ok(`GET discovery-chain/${name}`)).Chain.Targets).sort();
   async function remove(namespace) {
     await ok(`DELETE namespace/${namespace}`);
-    await eventually('the deletion', async () => (await ask(`GET namespace/${namespace}`)).status === 404);
+    await gone(`namespace/${namespace}`);
   }
 
   test('keep their chains and block no write, also when the name is used again', async () => {
@@ -319,10 +346,8 @@ test('a namespace above its byte quota gets its policy, stores nothing more, and
   expect(await ask('DELETE namespace/tiny', undefined, team)).toEqual(failure(403, 'operator:write'));
   await ok('PUT agent/service/register', { ...service, Tags: ['more'] }, team);
   await ok('PUT agent/check/pass/service:web?note=fine', undefined, team);
-  await eventually(
-    'the health update',
-    async () => (await health()).Checks.every(({ Status }) => Status === 'passing'),
-    30_000,
+  await eventually('the health update', async () =>
+    (await health()).Checks.every(({ Status }) => Status === 'passing'),
   );
   expect((await health()).Service.Tags).toEqual([]);
 });

@@ -37,18 +37,20 @@ describe('authority.v1', () => {
   const roots = (): readonly CertificateRoot[] =>
     entries(server.running.view.tables, CERTIFICATE_ROOT).value.map(({ value }) => JSON.parse(value));
 
-  beforeAll(async () => {
+  async function start(): Promise<void> {
     const settings = { bootstrap: true, certificateAuthority: {}, initialManagementToken: TOKEN };
     server = await TestServer.create('one', new FakePool(), settings);
     await server.start();
     remote = connectAuthority({ servers: () => [server.address], security: 'plain', clock: systemClock });
     const tokens = () => entries(server.running.view.tables, ACL_KINDS.token).value;
     await until(() => roots().length === 1 && tokens().some(({ value }) => value.includes(TOKEN)));
-  });
-  afterAll(async () => {
+  }
+  async function stop(): Promise<void> {
     remote.close();
     await server.remove();
-  });
+  }
+  beforeAll(start);
+  afterAll(stop);
 
   it('issues certificates for services, in the server and over gRPC', async () => {
     const [{ certificate, id, clusterId }] = roots() as [CertificateRoot];
@@ -151,34 +153,38 @@ describe('authority.v1', () => {
     ).resolves.toBeDefined();
   });
 
-  it('shows its configuration without the key, and takes it back', async () => {
-    await expect(remote.configuration('')).rejects.toThrow(/lacks permission 'operator:write'/);
-    const given = await remote.configuration(TOKEN);
-    expect(given).toMatchObject({
-      provider: 'consul',
-      config: { LeafCertTTL: '72h', IntermediateCertTTL: '8760h', RootCertTTL: '87600h' },
-    });
-    const PrivateKey = newPrivateKey();
-    await remote.configure({ ...given, config: { ...given.config, PrivateKey } }, TOKEN);
-    const own = roots().find(({ isActive }) => isActive)!;
-    expect(new X509Certificate(own.certificate).checkPrivateKey(createPrivateKey(PrivateKey))).toBe(true);
-    const shown = await remote.configuration(TOKEN);
-    expect(shown.config['PrivateKey']).toBe('<hidden>');
-    await expect(remote.configure(given, TOKEN)).rejects.toThrow('ModifyIndex did not match existing');
-    await remote.configure({ ...shown, config: { ...shown.config, LeafCertTTL: '2h' } }, TOKEN);
-    expect(roots().find(({ isActive }) => isActive)).toEqual(own);
-    const leaf = new X509Certificate((await remote.signLeaf(web, TOKEN)).certificate);
-    expect(Date.parse(leaf.validTo) - Date.parse(leaf.validFrom)).toBe(2 * 3_600_000);
-  });
+  describe('with another configuration', () => {
+    afterEach(() => stop().then(start));
 
-  it('replaces the root, and its certificates are trusted by who knows only the one before', async () => {
-    const old = roots().find(({ isActive }) => isActive)!;
-    const config = { PrivateKeyType: 'rsa', PrivateKeyBits: 2048 };
-    await remote.configure({ provider: 'consul', config, forceWithoutCrossSigning: false, modifyIndex: 0 }, TOKEN);
-    const issued = await remote.signLeaf(web, TOKEN);
-    expect(issued.rootId).not.toBe(old.id);
-    const next = roots().find(({ isActive }) => isActive)!;
-    for (const { certificate } of [old, next]) expect(await isAccepted(issued.certificate, certificate)).toBe(true);
+    it('shows its configuration without the key, and takes it back', async () => {
+      await expect(remote.configuration('')).rejects.toThrow(/lacks permission 'operator:write'/);
+      const given = await remote.configuration(TOKEN);
+      expect(given).toMatchObject({
+        provider: 'consul',
+        config: { LeafCertTTL: '72h', IntermediateCertTTL: '8760h', RootCertTTL: '87600h' },
+      });
+      const PrivateKey = newPrivateKey();
+      await remote.configure({ ...given, config: { ...given.config, PrivateKey } }, TOKEN);
+      const own = roots().find(({ isActive }) => isActive)!;
+      expect(new X509Certificate(own.certificate).checkPrivateKey(createPrivateKey(PrivateKey))).toBe(true);
+      const shown = await remote.configuration(TOKEN);
+      expect(shown.config['PrivateKey']).toBe('<hidden>');
+      await expect(remote.configure(given, TOKEN)).rejects.toThrow('ModifyIndex did not match existing');
+      await remote.configure({ ...shown, config: { ...shown.config, LeafCertTTL: '2h' } }, TOKEN);
+      expect(roots().find(({ isActive }) => isActive)).toEqual(own);
+      const leaf = new X509Certificate((await remote.signLeaf(web, TOKEN)).certificate);
+      expect(Date.parse(leaf.validTo) - Date.parse(leaf.validFrom)).toBe(2 * 3_600_000);
+    });
+
+    it('replaces the root, and its certificates are trusted by who knows only the one before', async () => {
+      const old = roots().find(({ isActive }) => isActive)!;
+      const config = { PrivateKeyType: 'rsa', PrivateKeyBits: 2048 };
+      await remote.configure({ provider: 'consul', config, forceWithoutCrossSigning: false, modifyIndex: 0 }, TOKEN);
+      const issued = await remote.signLeaf(web, TOKEN);
+      expect(issued.rootId).not.toBe(old.id);
+      const next = roots().find(({ isActive }) => isActive)!;
+      for (const { certificate } of [old, next]) expect(await isAccepted(issued.certificate, certificate)).toBe(true);
+    });
   });
 
   it.each([

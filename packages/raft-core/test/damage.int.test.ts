@@ -107,7 +107,6 @@ describe('a damaged log', () => {
       }
       expect(found).toBeGreaterThan(FLIPS / 20);
     },
-    120_000,
   );
 
   it.each([0, 0.5])('a table that LevelDB was writing when the process ended is no damage: %d of it', async (share) => {
@@ -146,7 +145,7 @@ describe('a damaged log', () => {
     expect(after).toBeGreaterThan(before);
     // Power failure: the second copy of the head was not written either.
     await writeFile(join(image, 'head'), head);
-    for (let size = before; size < after; size++) {
+    const openTornAt = async (size: number): Promise<void> => {
       const torn = await copyOf(image);
       await truncate(join(torn, 'log', name!), size);
       // The space that was reserved for the file remains.
@@ -155,7 +154,10 @@ describe('a damaged log', () => {
       expect(await opened.open()).toMatchObject({ lastIndex: 3, missingUpTo: undefined, hardState });
       await opened.close();
       await rm(torn, { recursive: true });
-    }
+    };
+    // Each mostly waits for the disk, so several run together.
+    const sizes = Array.from({ length: after - before }, (_, at) => before + at);
+    while (sizes.length > 0) await Promise.all(sizes.splice(0, 8).map(openTornAt));
   });
 
   it('invalid data after the end is removed', async () => {

@@ -22,7 +22,8 @@ describe.each(Object.entries(profiles))('%s', (_name, profile) => {
       try {
         new SimCluster(seed, profile).run();
       } catch (error) {
-        throw new Error(`seed ${seed}: ${(error as Error).message}`, { cause: error });
+        const replay = `(cd packages/raft-core && RAFT_SIM_SEED=${seed} npx jest test/simulation.test)`;
+        throw new Error(`seed ${seed}: ${(error as Error).message}\nReplay: ${replay}`, { cause: error });
       }
     }
   });

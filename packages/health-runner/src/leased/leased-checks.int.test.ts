@@ -39,7 +39,7 @@ function registerInstance(id: string, http: string): void {
   });
 }
 
-beforeAll(async () => {
+beforeEach(async () => {
   asked = new Set();
   target = createServer((request, response) => {
     asked.add(request.url!);
@@ -54,8 +54,12 @@ beforeAll(async () => {
     return createHealthRunner({ node: own, runsLeasedChecks: true }, { state, view: state.view, ...ports });
   });
   await Promise.all(runners.map((runner) => runner.start()));
+  for (let i = 0; i < COUNT; i++) registerInstance(`i${i}`, `/well${i}`);
+  registerInstance('ill', '/ill');
+  for (let i = 0; i < COUNT; i++) await eventually(`i${i} passes`, isStatus(`i${i}`, 'passing'));
+  await eventually('the reason is there', async () => checkOf('ill')?.output.includes('500'));
 });
-afterAll(async () => {
+afterEach(async () => {
   await Promise.all(runners.map((runner) => runner.stop()));
   target.close();
   state.stop();
@@ -65,13 +69,9 @@ const checkOf = (id: string) => state.view.tables.checks.get('leased', `service:
 const isStatus = (id: string, status: string) => async (): Promise<boolean> => checkOf(id)?.status === status;
 
 test('the servers run the checks, and write changes only', async () => {
-  for (let i = 0; i < COUNT; i++) registerInstance(`i${i}`, `/well${i}`);
-  registerInstance('ill', '/ill');
   // Only a renewal ends it.
   const ended = { ...expiredLeaseCheck('i0'), node: 'leased', status: 'critical' };
   state.apply({ type: 'register', node: leasedNode('dc1'), skipNodeUpdate: true, checks: [aCheck(ended)] });
-  for (let i = 0; i < COUNT; i++) await eventually(`i${i} passes`, isStatus(`i${i}`, 'passing'));
-  await eventually('the reason is there', async () => checkOf('ill')?.output.includes('500'));
   const { revision } = state.view;
   asked.clear();
   await eventually('each is asked again', async () => asked.size > COUNT);
@@ -90,8 +90,10 @@ test('a changed check is run as it is now, and those of a failed server by the o
 
 test('no check is run after its instance is gone', async () => {
   state.apply({ type: 'lease-end', leases: [{ instance: 'ill', lease: 'ill' }] });
-  await new Promise((resolve) => void setTimeout(resolve, 200));
-  asked.clear();
-  await eventually('the others are asked again', async () => asked.size >= COUNT);
+  // A request that was on its way arrives during the first round.
+  for (let round = 0; round < 2; round++) {
+    asked.clear();
+    await eventually('the others are asked again', async () => asked.size >= COUNT);
+  }
   expect(asked.has('/ill')).toBe(false);
 });

@@ -84,6 +84,8 @@ describe('a development agent', () => {
       expect.arrayContaining([expect.stringContaining('services[0].port: expected a whole number')]),
     );
     expect(await names()).toEqual(['api', 'consul', 'db']);
+    one.configure(WEB);
+    await one.put('/v1/agent/reload');
   });
 
   it('uses a temporary folder that is removed when it stops', async () => {

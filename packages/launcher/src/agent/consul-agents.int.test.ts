@@ -15,8 +15,8 @@ describe('an agent of Consul', () => {
     if (error !== '') throw new Error(error);
     return body;
   };
-  const register = (service: object): Promise<unknown> =>
-    call('Catalog.Register', { Datacenter: 'dc1', Node: 'old-1', Address: '10.0.0.9', Service: service });
+  const register = (service: object, Node = 'old-1'): Promise<unknown> =>
+    call('Catalog.Register', { Datacenter: 'dc1', Node, Address: '10.0.0.9', Service: service });
 
   beforeAll(async () => {
     server = new TestAgent('', '-dev', '-node=s1');
@@ -33,10 +33,10 @@ describe('an agent of Consul', () => {
   it('finds what it has registered as it was, so that it does not register it again', async () => {
     const web = { ID: 'web', Service: 'web', Tags: null, Meta: { empty: '' }, Weights: { Passing: 1, Warning: 1 } };
     const api = { ...web, ID: 'api', Service: 'api', Tags: [], Meta: null, TaggedAddresses: {} };
-    for (const one of [web, api]) await register({ ...one, LocallyRegisteredAsSidecar: false });
-    const { NodeServices } = await call('Catalog.NodeServiceList', { Node: 'old-1', AllowStale: true });
+    for (const one of [web, api]) await register({ ...one, LocallyRegisteredAsSidecar: false }, 'old-0');
+    const { NodeServices } = await call('Catalog.NodeServiceList', { Node: 'old-0', AllowStale: true });
     expect(NodeServices.Services).toMatchObject([api, web]);
-    expect((await call('Health.NodeChecks', { Node: 'old-1', AllowStale: true })).KnownLeader).toBe(true);
+    expect((await call('Health.NodeChecks', { Node: 'old-0', AllowStale: true })).KnownLeader).toBe(true);
   });
 
   it('finds what configuration entries have added to the registration of a proxy', async () => {

@@ -5,12 +5,12 @@ import { freePort } from '@tribune/testkit';
 
 // Starts what users start, so it needs the build: `npm run build` (which `npm test` does first).
 const LAUNCHER = join(__dirname, '../../dist/index.js');
-/** A whole start takes half of it; a busy machine adds nothing, for it is processor time. */
-const LONGEST_TURN_MS = 1_000;
 
 interface Report {
   readonly lateModules: readonly string[];
+  /** Both are processor times. A slow or busy machine changes them alike. */
   readonly longestTurnMs: number;
+  readonly loadingMs: number;
 }
 
 /** From the moment when other agents can probe this one, until it runs. */
@@ -20,10 +20,12 @@ const watchedStart = (ports: string): string => `
   const loaded = () => Object.keys(require.cache);
   let early;
   let longestTurnMs = 0;
+  let loadingMs;
   Socket.prototype.bind = function (...argv) {
     if (!early) {
       early = new Set(loaded());
       let last = process.cpuUsage();
+      loadingMs = (last.user + last.system) / 1000;
       const look = () => {
         const { user, system } = process.cpuUsage(last);
         longestTurnMs = Math.max(longestTurnMs, (user + system) / 1000);
@@ -36,7 +38,7 @@ const watchedStart = (ports: string): string => `
   const { write } = process.stdout;
   process.stdout.write = (text, ...rest) => {
     if (String(text).includes('agent running'))
-      process.send({ lateModules: loaded().filter((name) => !early.has(name)), longestTurnMs }, () => process.exit());
+      process.send({ lateModules: loaded().filter((name) => !early.has(name)), longestTurnMs, loadingMs }, () => process.exit());
     return write.call(process.stdout, text, ...rest);
   };
   require(${JSON.stringify(LAUNCHER)}).runAgent(['-dev', '-bind=127.0.0.1', '-hcl', ${JSON.stringify(ports)}]);
@@ -49,5 +51,5 @@ test('after joining, an agent loads no modules and does not block its event loop
   const agent = spawn(process.execPath, ['-e', program], { stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
   const [report] = (await once(agent, 'message')) as [Report];
   expect(report.lateModules).toEqual([]);
-  expect(report.longestTurnMs).toBeLessThan(LONGEST_TURN_MS);
+  expect(report.longestTurnMs).toBeLessThan(report.loadingMs / 2);
 });

@@ -68,7 +68,8 @@ describe('a server with the data_dir of a Consul server', () => {
     unpack('consul-acl-log.tgz');
     server = serverOn();
     await server.agent.start();
-    await until(() => server.put('/v1/kv/color', 'blue'), Boolean);
+    await until(() => server.get('/v1/status/leader'), Boolean);
+    await server.put('/v1/kv/color', 'blue');
     await server.stop();
     // Consul's two log stores begin like this.
     expect(() => mkdirSync(join(folder, 'raft/wal'), { recursive: true })).toThrow();

@@ -54,7 +54,7 @@ async function found(dns: number): Promise<void> {
 }
 
 async function ttlOf(dns: number): Promise<number | undefined> {
-  const resolver = new Resolver({ timeout: 1000, tries: 1 });
+  const resolver = new Resolver({ timeout: 1000, tries: 10 });
   resolver.setServers([`127.0.0.1:${dns}`]);
   return (await resolver.resolve4('web.service.consul', { ttl: true }))[0]?.ttl;
 }

@@ -53,5 +53,5 @@ describe('what was set for nodes', () => {
     expect(isDrained()).toBe(true);
     await world.settle(2 * HOUR_MS);
     expect(isDrained()).toBe(false);
-  }, 30_000);
+  });
 });

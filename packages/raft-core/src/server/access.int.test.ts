@@ -31,6 +31,7 @@ import {
   type TxnOperation,
 } from '@tribune/state-store';
 import { aService } from '@tribune/state-store/testing';
+import { eventually } from '@tribune/testkit';
 import { FakePool } from '../testing/fake-membership';
 import { nodeCommand, sessionCommand } from '../testing/duty-world';
 import { ORIGIN, setKey, TestServer, until, write } from '../testing/test-server';
@@ -64,10 +65,15 @@ describe('three servers that deny by default', () => {
     await until(() => servers.some((server) => server.isLeader));
     client = connectState({ security: 'plain', servers: () => [follower().address], ...ports });
     await until(() => serverSecret(leader().running.view.tables) !== undefined);
-    while (!(await write(client, setKey('first', '1'), MANAGEMENT))) await new Promise(setImmediate);
+  });
+  beforeEach(async () => {
+    await until(() => servers.every(({ running }) => tokenWithSecret(running.view.tables, MANAGEMENT) !== undefined));
+    expect(await write(client, setKey('first', '1'), MANAGEMENT)).toEqual({ kind: 'done', ok: true });
     await write(client, appPolicy('key_prefix "app/" { policy = "write" }'), MANAGEMENT);
     const token = { AccessorID: UNKNOWN, SecretID: APP, Description: 'for the app', Local: false, CreateTime: '' };
     await write(client, { type: 'entry-set', ...tokenEntry({ ...token, Policies: [{ ID: POLICY }] }) }, MANAGEMENT);
+    const { revision } = leader().running.view;
+    for (const { running } of servers) await running.view.atLeast(revision);
   });
   afterAll(async () => {
     client.close();
@@ -174,6 +180,7 @@ describe('three servers that deny by default', () => {
   });
 
   it('send a feed without hidden rows, and again when the policy changes', async () => {
+    for (const key of ['app/a', 'app/color']) await write(client, setKey(key, 'v'), MANAGEMENT);
     // A follower that applies an earlier change of the policy after the subscription would send one more snapshot.
     const { revision } = leader().running.view;
     for (const server of servers) await server.running.view.atLeast(revision);
@@ -219,11 +226,13 @@ describe('three servers that deny by default', () => {
     const result = await client.propose(encodeCommand(setKey('own', '1')), secret, ORIGIN);
     expect(result.kind === 'applied' && decodeOutcome(result.outcome)).toEqual({ kind: 'done', ok: true });
     // A follower copies from other datacenters, and any server may be asked to create a peering.
-    for (const kind of ['connect-ca', 'synced-keys', 'replication-status', 'change-times', 'peering'])
+    for (const kind of ['connect-ca', 'synced-keys', 'replication-status', 'change-times', 'peering']) {
       expect(await write(follower().state, { type: 'entry-set', kind, name: 'a', value: '{}' }, secret)).toEqual({
         kind: 'done',
         ok: true,
       });
+      await write(follower().state, { type: 'entry-delete', kind, name: 'a' }, secret);
+    }
   });
 
   it('work together with the tokens of another datacenter after its backup was restored', async () => {
@@ -247,7 +256,8 @@ describe('three servers that deny by default', () => {
     await Promise.all(servers.map((server) => server.stop()));
     await Promise.all(servers.map((server) => server.start()));
     await until(() => servers.some((server) => server.isLeader));
-    while (!(await write(client, setKey('restarted', '1'), OTHER))) await new Promise(setImmediate);
+    await eventually('a read fence', async () => (await client.readFence()).kind === 'confirmed');
+    expect(await write(client, setKey('restarted', '1'), OTHER)).toEqual({ kind: 'done', ok: true });
     const { state, view } = follower().running;
     await view.atLeast(((await state.readFence()) as { revision: number }).revision);
     expect(serverSecret(view.tables)).toBe('the others');

@@ -82,7 +82,7 @@ describe('the state audit of three servers', () => {
 
   it('stops a server at a command of a newer version, and names the command', async () => {
     const failures: Error[] = [];
-    const settings = { bootstrap: true, onFatal: (error: Error) => void failures.push(error) };
+    const settings = { bootstrap: true, rpcHoldMs: 1_000, onFatal: (error: Error) => void failures.push(error) };
     const server = await (await TestServer.create('one', new FakePool(), settings)).start();
     await until(() => server.isLeader);
     // As if a newer leader had written it to the log: commands of the same process are not checked.

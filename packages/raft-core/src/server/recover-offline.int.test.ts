@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { StateMachine } from '@tribune/state-store';
+import { eventually } from '@tribune/testkit';
 import { FakePool } from '../testing/fake-membership';
 import { proposeKey, setKey, TestServer, until, write } from '../testing/test-server';
 import { recoverDataDir } from './recover-offline';
@@ -26,7 +27,7 @@ beforeEach(async () => {
   failures = [];
   const pool = new FakePool();
   const onFatal = (error: Error): void => void failures.push(error);
-  const settings = { bootstrapExpect: 3, rpcHoldMs: 200, raft: { snapshotThreshold: 20, trailingLogs: 5 }, onFatal };
+  const settings = { bootstrapExpect: 3, raft: { snapshotThreshold: 20, trailingLogs: 5 }, onFatal };
   servers = await Promise.all(['one', 'two', 'three'].map((name) => TestServer.create(name, pool, settings)));
   for (const { dataDir, id } of servers) writeFileSync(join(dataDir, 'node-id'), id);
   await startAll();
@@ -39,10 +40,11 @@ afterEach(async () => {
 });
 
 it('servers that stop at an entry at every start continue with the state before it', async () => {
-  for (let at = 0; at < 50;) if (await write(servers[0]!.state, setKey(`k${at}`, 'kept'))) at++;
+  for (let at = 0; at < 50; at++) expect(await write(servers[0]!.state, setKey(`k${at}`, 'kept'))).toBeDefined();
   await expect(recoverDataDir(servers[0]!.dataDir, 1e6)).rejects.toThrow('another process is using');
   plantFault();
-  while (failures.length === 0) await proposeKey(servers[0]!.state, POISON, '1');
+  void proposeKey(servers[0]!.state, POISON, '1');
+  await until(() => failures.length > 0);
   const [, index] = /^planted: log entry (\d+) cannot be applied$/.exec(failures[0]!.message)!;
   await stopAll();
   failures = [];
@@ -54,7 +56,8 @@ it('servers that stop at an entry at every start continue with the state before 
   for (const { dataDir } of servers) await recoverDataDir(dataDir, Number(index) - 1);
   failures = [];
   await startAll();
-  while (!(await write(servers[0]!.state, setKey('after', '1'))));
+  await eventually('a read fence', async () => (await servers[0]!.state.readFence()).kind === 'confirmed');
+  expect(await write(servers[0]!.state, setKey('after', '1'))).toBeDefined();
   await until(() => servers.every(({ running }) => running.view.tables.kv.size === 51));
   expect(failures).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /** After a restart the tables are those of the last snapshot, which has a token that was deleted since. */
-import { policyEntry, serverSecret, tokenEntry } from '@tribune/acl';
+import { policyEntry, serverSecret, tokenEntry, tokenWithSecret } from '@tribune/acl';
 import { KEY_RULES } from '@tribune/model';
 import { permissionDeniedReason } from '@tribune/protocol';
 import { encodeCommand } from '@tribune/state-store';
@@ -31,9 +31,9 @@ async function stoppedCluster(names: string[]) {
   servers = await Promise.all(names.map((name) => TestServer.create(name, pool, settings)));
   for (const server of servers) await server.start();
   const { state, view } = servers[0]!.running;
-  const commit = (command: Parameters<typeof write>[1]) =>
-    eventually('a write', async () => write(state, command, ROOT));
-  await eventually('access control', async () => serverSecret(view.tables));
+  const commit = async (command: Parameters<typeof write>[1]) =>
+    expect(await write(state, command, ROOT)).toBeDefined();
+  await eventually('access control', async () => serverSecret(view.tables) && tokenWithSecret(view.tables, ROOT));
   await commit({ type: 'entry-set', ...policyEntry({ ID: 'p', Name: 'p', Description: '', Rules }) });
   await commit({ type: 'entry-set', ...token(GONE) });
   await commit(nodeCommand('n'));

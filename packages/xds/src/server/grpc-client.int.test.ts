@@ -51,7 +51,7 @@ describe('gRPC clients with the target xds:///greeter', () => {
   };
   const used = async (): Promise<string[]> => Object.keys(await counts(12));
 
-  it('balance over instances that come and go', async () => {
+  it('balance over instances that come and go, as the configuration says', async () => {
     const [first, second, third] = [await start(), await start(), await start()];
     instance(first);
     instance(second);
@@ -62,9 +62,8 @@ describe('gRPC clients with the target xds:///greeter', () => {
     await eventually('the healthy ones', async () => (await used()).join() === [second, third].sort().join());
     mesh.store.deregister('n1', { serviceId: `g-${second}` });
     await eventually('the last one', async () => (await used()).join() === String(third));
-  });
 
-  it('follow weights, splits and localities', async () => {
+    // They follow weights, splits and localities.
     const [light, heavy] = [await start(), await start()];
     for (const { port } of instances) mesh.store.deregister('n1', { serviceId: `g-${port}` });
     instance(light, { weights: { passing: 1, warning: 1 }, meta: { version: '1' } });

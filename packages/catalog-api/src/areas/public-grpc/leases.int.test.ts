@@ -1,8 +1,8 @@
 import type { Client, ClientDuplexStream } from '@grpc/grpc-js';
-import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platform';
+import { Metrics, silentLogger, systemClock, systemRandom, type Timer } from '@tribune/platform';
 import type { LeaseRegistration } from '@tribune/model';
 import { connectLeases, GrpcServer, openClient, type LeaseApi, type LeasedInstance } from '@tribune/protocol';
-import { eventually, LocalState } from '@tribune/testkit';
+import { eventually, LocalState, SimClock } from '@tribune/testkit';
 import { memoryJournal } from '../../../test/harness/memory-journal';
 import { publicApiDefaults } from './options';
 import { createPublicApi, type PublicApi } from './public-api';
@@ -15,6 +15,16 @@ interface Held {
 }
 type HoldStream = ClientDuplexStream<object, Held>;
 
+/** Leases end only when a test lets time pass. The few milliseconds for which renewals are batched pass by themselves. */
+class LeaseClock extends SimClock {
+  override setTimer(delayMs: number, callback: () => void): Timer {
+    if (delayMs > 5) return super.setTimer(delayMs, callback);
+    queueMicrotask(callback);
+    return { cancel: () => undefined };
+  }
+}
+
+const clock = new LeaseClock();
 let state: LocalState;
 let api: PublicApi;
 let grpc: GrpcServer;
@@ -22,10 +32,15 @@ let client: Client & { hold(): HoldStream };
 let remote: LeaseApi & { close(): void };
 
 beforeAll(async () => {
-  state = new LocalState(systemClock);
+  // A stream renews its lease by the system clock, after a third of the TTL.
+  const { setTimer } = systemClock;
+  jest
+    .spyOn(systemClock, 'setTimer')
+    .mockImplementation((ms, run) => (ms === 1_000 / 3 ? clock.setTimer(ms, run) : setTimer(ms, run)));
+  state = new LocalState(clock);
   const { view } = state;
   const journal = await memoryJournal(state);
-  const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: new Metrics() };
+  const ports = { clock, random: systemRandom, logger: silentLogger, metrics: new Metrics() };
   api = createPublicApi(
     { ...publicApiDefaults, datacenter: 'dc1', nodeName: 'n1', leaderHoldMs: 100 },
     { state, view, journal, ...ports },
@@ -43,6 +58,7 @@ afterAll(async () => {
   await grpc.stop();
   api.close();
   state.stop();
+  jest.restoreAllMocks();
 });
 
 const registration = (more: Partial<LeaseRegistration['service']> = {}): LeaseRegistration => ({
@@ -97,10 +113,12 @@ describe('an instance that a stream holds', () => {
     return { stream, held };
   };
   const sleep = (ms: number): Promise<void> => new Promise((resolve) => void setTimeout(resolve, ms));
+  const inTime = (what: string, isSo: () => boolean): Promise<unknown> =>
+    eventually(what, () => clock.elapse(200).then(isSo));
 
   it('lives longer than its TTL, and is gone when the client closes the stream', async () => {
     const { stream, held } = await open();
-    await sleep(1_500);
+    await clock.elapse(1_500);
     expect(isThere(held.id)).toBe(true);
     const ended = new Promise((resolve) => stream.on('end', resolve));
     stream.end();
@@ -115,7 +133,7 @@ describe('an instance that a stream holds', () => {
     const { held, stream } = await open({ ...moved.held });
     expect(held).toEqual(moved.held);
     expect(isThere(lost.held.id)).toBe(true);
-    await eventually('the end of the lost one', async () => !isThere(lost.held.id));
+    await inTime('the end of the lost one', () => !isThere(lost.held.id));
     expect(isThere(held.id)).toBe(true);
     stream.end();
   });
@@ -153,9 +171,10 @@ describe('an instance that a stream holds', () => {
   it('is registered again when its lease has ended without its doing, and lost when another process has it', async () => {
     const { stream, held } = await open();
     state.apply({ type: 'deregister', node: 'leased', serviceId: held.id });
-    await eventually('its return', async () => isThere(held.id));
+    await inTime('its return', () => isThere(held.id));
     const ended = new Promise((resolve) => stream.once('error', resolve));
     await remote.register(registration({ id: held.id }));
+    await clock.elapse(500);
     expect(await ended).toMatchObject({ details: expect.stringContaining('Another process has taken over') });
   });
 });
