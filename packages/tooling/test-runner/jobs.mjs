@@ -13,6 +13,8 @@ import { groupTests, testsOf } from '../test-groups.mjs';
 const JOB_SECONDS_MAX = 60;
 /** The estimated duration of a test file in seconds, where it is much longer than usual. */
 const SLOW_FILES = [
+  [/^acceptance\/test\/matrix\/paths\./, 200],
+  [/^acceptance\/test\/matrix\/leaks\./, 100],
   [/^conformance\/test\/(consul|namespace)\./, 60],
   [/^(client\/test\/package|gossip\/test\/stock-consul|nestjs\/test\/leader)\./, 40],
   [/^(acceptance|bench)\/.*\.int\./, 10],
@@ -36,6 +38,23 @@ function filesOf({ name, directory }) {
 }
 
 /**
+ * Divides files into groups of similar duration. Each goes to the shortest group, the slowest file first.
+ *
+ * @param {readonly { path: string, seconds: number }[]} files
+ * @returns {{ paths: string[], seconds: number }[]}
+ */
+function divide(files) {
+  const total = files.reduce((sum, { seconds }) => sum + Math.min(seconds, JOB_SECONDS_MAX), 0);
+  const groups = Array.from({ length: Math.ceil(total / JOB_SECONDS_MAX) }, () => ({ paths: [], seconds: 0 }));
+  for (const { path, seconds } of files.toSorted((a, b) => b.seconds - a.seconds)) {
+    const shortest = groups.reduce((found, group) => (group.seconds < found.seconds ? group : found));
+    shortest.paths.unshift(path);
+    shortest.seconds += seconds;
+  }
+  return groups;
+}
+
+/**
  * @param {Task} task
  * @param {readonly string[]} words select the files whose path has one of them
  * @returns {Job[]}
@@ -43,15 +62,11 @@ function filesOf({ name, directory }) {
 export function jobsOf(task, words) {
   const secondsOf = (path) =>
     SLOW_FILES.find(([pattern]) => pattern.test(`${basename(task.directory)}/${path}`))?.[1] ?? USUAL_SECONDS;
-  const sumOf = (paths) => paths.reduce((sum, path) => sum + secondsOf(path), 0);
   const files = filesOf(task)
     .filter((path) => words.length === 0 || words.some((word) => path.includes(word)))
-    .sort((a, b) => secondsOf(a) - secondsOf(b));
-  const count = Math.ceil(sumOf(files) / JOB_SECONDS_MAX);
-  return Array.from({ length: count }, (_, job) => {
-    // Neighbours are alike: they go to different jobs, so that these take about the same time.
-    const members = files.filter((_file, index) => index % count === job);
-    const name = `${task.name.replace(':', '-')}-${job + 1}`;
-    return { task, name, paths: groupTests(task.directory, members, name), seconds: sumOf(members) };
+    .map((path) => ({ path, seconds: secondsOf(path) }));
+  return divide(files).map(({ paths, seconds }, index) => {
+    const name = `${task.name.replace(':', '-')}-${index + 1}`;
+    return { task, name, paths: groupTests(task.directory, paths, name), seconds };
   });
 }
