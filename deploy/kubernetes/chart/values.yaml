@@ -36,8 +36,9 @@ server:
 client:
   enabled: false
   # true: an upgrade does not keep the node's registrations and sessions, and the pods get no access to the Kubernetes API.
-  # Whoever installs the chart then needs no permission to create a Role.
-  ephemeral: false
+  # Whoever installs the chart then needs no permission to create a Role. If empty, it is false for new client agents, and an upgrade
+  # keeps what the existing ones do.
+  ephemeral:
   config: {}
   tolerations: []
   resources:

@@ -17,7 +17,8 @@ const CHART = join(KUBERNETES, 'chart');
 const RENDERED = [
   { file: 'base/server.yaml', template: 'server.yaml', values: [] },
   { file: 'base/dns.yaml', template: 'dns.yaml', values: [] },
-  { file: 'client/client.yaml', template: 'client.yaml', values: ['client.enabled=true'] },
+  { file: 'client/client.yaml', template: 'client.yaml', values: ['client.enabled=true', 'client.ephemeral=true'] },
+  { file: 'client-handover/client.yaml', template: 'client.yaml', values: ['client.enabled=true'] },
   { file: 'coredns.yaml', template: 'coredns.yaml', values: ['dns.coredns=true', 'dns.clusterIP=10.96.0.53'] },
 ];
 const OVERLAYS = ['base', 'overlays/development', 'overlays/production'];
@@ -131,6 +132,7 @@ function checkKubernetes(folder) {
   validate('chart', renderChart(helm, 'tribune', []), folder);
   validate('chart with all options', renderChart(helm, 'other', set(ALL_VALUES)), folder);
   for (const overlay of OVERLAYS) validate(overlay, run(kustomize, ['build', join(KUBERNETES, overlay)]), folder);
+  validate('client-handover', readFileSync(join(KUBERNETES, 'client-handover/client.yaml'), 'utf8'), folder);
   validate('coredns', readFileSync(join(KUBERNETES, 'coredns.yaml'), 'utf8'), folder);
 }
 

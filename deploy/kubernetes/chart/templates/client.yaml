@@ -5,6 +5,12 @@
 {{- if .Values.tls.enabled }}{{ $config = mergeOverwrite $config (include "tribune.clientTls" . | fromYaml) }}{{ end }}
 {{- $config = mergeOverwrite $config (deepCopy .Values.client.config) }}
 {{- $keepsData := not .Values.client.ephemeral }}
+{{- /* Without a choice, an upgrade adds no Role to a release that has none: its installer may not be allowed to create one. */}}
+{{- if and .Release.IsUpgrade (kindIs "invalid" .Values.client.ephemeral) }}
+{{- with lookup "apps/v1" "DaemonSet" .Release.Namespace $name }}
+{{- $keepsData = eq (dig "spec" "template" "spec" "serviceAccountName" "" .) $name }}
+{{- end }}
+{{- end }}
 {{- if $keepsData }}
 # A pod that is replaced leaves its data directory here for a few seconds. The pods can use no other Secret.
 apiVersion: v1

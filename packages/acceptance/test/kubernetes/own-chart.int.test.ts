@@ -64,7 +64,11 @@ describe('with client agents, TLS and ACLs, in a namespace that enforces the res
     await kubernetes.addSecret('tribune', 'tribune-tls', await serverCertificate());
     await kubernetes.helm('install', 'tribune', { chart: OWN_CHART, values: [...VALUES, 'client.ephemeral=true'] });
     const first = await addressOf('client');
+    const roles = (): Promise<unknown> =>
+      kubernetes.api.get('/apis/rbac.authorization.k8s.io/v1/namespaces/tribune/roles');
     await upgrade();
+    expect(await roles()).toMatchObject({ items: [] });
+    await upgrade('client.ephemeral=false');
     let [server, client] = [await addressOf('server'), await addressOf('client', first)];
     const Check = { TTL: '1h', Status: 'passing' };
     await ask(client, '/agent/service/register', { Name: 'web', Address: '10.1.0.1', Check });
