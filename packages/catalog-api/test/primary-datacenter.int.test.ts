@@ -210,7 +210,10 @@ test('the certificate authority of the secondary datacenter belongs to that of t
 });
 
 test('the status tells how far it is', async () => {
-  const status = jsonOf<Record<string, unknown>>(await secondary.ask('GET /v1/acl/replication', undefined, ''));
+  const status = await eventually('the end of the first round', async () => {
+    const answer = jsonOf<Record<string, unknown>>(await secondary.ask('GET /v1/acl/replication', undefined, ''));
+    return answer.ReplicatedIndex !== 0 && answer;
+  });
   expect(status).toMatchObject({ Enabled: true, Running: true, SourceDatacenter: 'dc1', ReplicationType: 'tokens' });
   expect(status.ReplicatedIndex).toBeGreaterThan(1);
   expect(Date.parse(status.LastSuccess as string)).toBeGreaterThan(Date.now() - 600_000);

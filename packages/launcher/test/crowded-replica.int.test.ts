@@ -7,6 +7,7 @@ const RULES = `key_prefix "app/" { policy = "write" } key "app/secret" { policy 
   service_prefix "" { policy = "read" } node_prefix "" { policy = "read" }`;
 let server: TestAgent;
 let client: TestAgent;
+let hasTenants = false;
 
 async function send(to: TestAgent, token: string, path: string, method = 'GET', body?: string) {
   const url = `http://127.0.0.1:${to.agent.listening().http}/v1${path}`;
@@ -53,9 +54,9 @@ beforeAll(async () => {
   await write('/kv/app/large', 'x'.repeat(100_000));
 });
 
-// The agent drops its topics when tenants are enabled, and when they are unused for long.
+// The agent drops its topics when tenants are enabled or disabled.
 beforeEach(async () => {
-  if ((await topics()) > 1_000) return;
+  if (hasTenants || (await topics()) > 1_000) return;
   for (let first = 0; first < 1_500; first += 50)
     await Promise.all(Array.from({ length: 50 }, (_, i) => send(client, READER, `/kv/app/scan/${first + i}.`)));
 });
@@ -131,6 +132,14 @@ describe('with tenants', () => {
     await write('/kv/app/color?ns=shop', 'red');
     await write('/catalog/register', { Node: 'n', Address: '127.0.0.9', Check: { Name: 'disk' } });
     await send(client, ROOT, '/namespaces');
+    hasTenants = true;
+  });
+  afterAll(async () => {
+    await send(server, ROOT, '/namespace/shop', 'DELETE');
+    await eventually('the deletion', async () => (await send(server, ROOT, '/namespace/shop')).status === 404);
+    await write('/operator/tenancy', { Enabled: false });
+    await eventually('the client agent knows', async () => (await send(client, ROOT, '/namespaces')).status === 404);
+    hasTenants = false;
   });
 
   test("each token reads its own namespace's key without the tunnel", async () => {

@@ -3,7 +3,12 @@ import { decodeDeltas, encodeDeltas, topicSnapshot, type Delta } from '@tribune/
 import { grantOf } from '../testing/grant-of';
 import { visibleDeltas, visibleRows } from './row-access';
 
-const state = harness();
+let state: ReturnType<typeof harness>;
+beforeEach(() => {
+  state = harness();
+  state.register('n1', { service: { id: 'web-1', service: 'web' } });
+});
+
 const names = (deltas: readonly Delta[]): string[] =>
   deltas.map(({ table, op, row }) => {
     const { key, id, name, node } = row as unknown as Record<string, string>;
@@ -11,7 +16,6 @@ const names = (deltas: readonly Delta[]): string[] =>
   });
 
 it('a snapshot has only the rows that the token may read, and never a secret', () => {
-  state.register('n1', { service: { id: 'web-1', service: 'web' } });
   state.register('n1', { service: { id: 'db-1', service: 'db' } });
   state.register('n2', { service: { id: 'web-2', service: 'web' } });
   state.set('open', '1');

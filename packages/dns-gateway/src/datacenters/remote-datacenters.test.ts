@@ -47,7 +47,7 @@ describe('a datacenter that does not answer', () => {
     expect(clock.pending).toBe(0);
   });
 
-  test('has few queries wait for it, and for a short time only', async () => {
+  test('has few queries wait for it, is then asked rarely, and is used again when it answers', async () => {
     const found: Lookup<unknown>[] = [];
     for (let i = 0; i < 2_000; i++) found.push(await lookup(`s${i}`));
     const waiting = found.flatMap((one) => (one.kind === 'awaited' ? [one.until] : []));
@@ -59,16 +59,14 @@ describe('a datacenter that does not answer', () => {
     await clock.elapse(1);
     await all;
     expect(changes).toContain('dc2');
-  });
 
-  test('is then asked once in a while only, and the others fail at once', async () => {
+    // Then it is asked once in a while only, and the others fail at once.
     const before = catalog.passedOn;
-    const found = await Promise.all(Array.from({ length: 100 }, (_, i) => lookup(`t${i}`)));
-    expect(new Set(found.map(({ kind }) => kind))).toEqual(new Set(['unreachable']));
+    const later = await Promise.all(Array.from({ length: 100 }, (_, i) => lookup(`t${i}`)));
+    expect(new Set(later.map(({ kind }) => kind))).toEqual(new Set(['unreachable']));
     expect(catalog.passedOn - before).toBeLessThanOrEqual(1);
-  });
 
-  test('is used again as soon as it answers', async () => {
+    // It is used again as soon as it answers.
     silent.isSilent = false;
     await silent.register(registration('web'));
     for (let i = 0; i < 100 && (await lookup('web')).kind !== 'known'; i++) {

@@ -37,6 +37,7 @@ test('the first clients see another value, until somebody writes the key', () =>
 });
 
 test('who waits for the key is woken when the value begins and when it goes back, and no index goes back', () => {
+  write('app/a', 'newest');
   const indexOf = (): number => kvList(view.tables, 'app/').index;
   const indexes = [indexOf()];
   let woken = 0;

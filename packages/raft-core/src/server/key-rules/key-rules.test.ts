@@ -37,9 +37,10 @@ const reasonFor = async (key: string, value: string): Promise<string | undefined
 
 const PORT = { type: 'object', properties: { port: { type: 'integer' } }, additionalProperties: false };
 
+beforeEach(() => apply(ruleOf('shop', 'shop/', PORT)));
+
 test('a rule with a schema is accepted', async () => {
-  expect(await refusalOf(ruleOf('shop', 'shop/', PORT))).toBeUndefined();
-  apply(ruleOf('shop', 'shop/', PORT));
+  expect(await refusalOf(ruleOf('new', 'new/', PORT))).toBeUndefined();
 });
 
 test.each([
@@ -110,8 +111,18 @@ const putBy = async (token: string, operation: KvOperation): Promise<string | un
   return refusal?.kind === 'refused' ? refusal.reason : undefined;
 };
 
-test('where a second person approves, nobody writes what he has proposed himself', async () => {
+/** The rule is removed after each test, since it would refuse the deletion of all keys in others. */
+function needApproval(): void {
   apply({ type: 'entry-set', kind: KEY_RULES, name: 'two', value: JSON.stringify(approved) });
+}
+afterEach(() => {
+  apply({ type: 'entry-delete', kind: KEY_RULES, name: 'two' });
+  apply({ type: 'entry-delete', kind: KEY_PROPOSAL, name: 'two/a' });
+  apply({ type: 'kv', operation: { verb: 'delete', key: 'two/a' } });
+});
+
+test('where a second person approves, nobody writes what he has proposed himself', async () => {
+  needApproval();
   expect(await putBy('bob', setTo('two/a', '1'))).toContain('propose the new value');
   const proposal = proposalOf('two/a', '1', 'ann');
   expect(await refusalOf(proposal, 'bob')).toMatchObject({ reason: 'a proposal belongs to the token that makes it' });
@@ -127,6 +138,8 @@ test('where a second person approves, nobody writes what he has proposed himself
 });
 
 test('neither a tree nor a lock is a way around the second person', async () => {
+  needApproval();
+  apply({ type: 'kv', operation: setTo('two/a', '1') });
   expect(await putBy('bob', { verb: 'delete-tree', key: 'tw' })).toContain('propose the new value');
   expect(await putBy('bob', { verb: 'delete', key: 'two/a' })).toContain('propose the new value');
   const lock = { ...setTo('two/a', '1'), verb: 'lock', session: 's' } as KvOperation;
@@ -134,6 +147,8 @@ test('neither a tree nor a lock is a way around the second person', async () => 
 });
 
 test('a value for some clients needs the second person, too', async () => {
+  needApproval();
+  apply({ type: 'kv', operation: setTo('two/a', '1') });
   const proposal = proposalOf('two/a', '5', 'ann');
   const staged = (ApprovedBy: string): Command => ({
     ...proposal,
