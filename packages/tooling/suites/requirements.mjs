@@ -22,6 +22,13 @@ export const gitHistory = requirement('the full git history', () => {
   return stdout?.trim() === 'false';
 });
 
+export const packetDelay = requirement(
+  'netem in the kernel, or vde-switch and vde-wirefilter',
+  () =>
+    ['vde_switch', 'wirefilter'].every(isInstalled) ||
+    succeeds('unshare', '--net', 'tc', 'qdisc', 'add', 'dev', 'lo', 'root', 'netem'),
+);
+
 export const containerEngine = requirement('a running Docker or Podman, with Compose 2.20 or later', () =>
   ['docker', 'podman'].some((engine) => succeeds(engine, 'info') && succeeds(engine, 'compose', 'version')),
 );
