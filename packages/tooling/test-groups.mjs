@@ -34,6 +34,9 @@ export function groupTests(directory, files, name) {
   return [...(joined.length > 0 ? [group] : []), ...alone.map((file) => join(directory, file))];
 }
 
+/** In a group, each outermost `describe` is named after a test file. */
+export const isGroup = (path) => /[\\/]dist[\\/]tests[\\/]groups[\\/]/.test(path);
+
 /**
  * Returns the duration of each test file in milliseconds, by its path from the package's directory.
  *

@@ -5,6 +5,7 @@ import { closeSync, existsSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../bin/installation.mjs';
 import { durationsOf } from '../test-groups.mjs';
+import { replayCommands } from './replay.mjs';
 
 /** @typedef {{ passed: number, failed: number, skipped: number, durationsMs: Record<string, number> }} Summary */
 
@@ -69,6 +70,7 @@ export async function runJob({ task, name, paths }) {
   // A file that cannot be loaded counts as a failure, and so does a process that has crashed.
   const failed = full ? full.numFailedTests + full.numRuntimeErrorTestSuites || Number(status !== 0) : 1;
   if (failed > 0) console.error(`${readFileSync(log, 'utf8')}Jest ended with ${status}. Its output is in ${log}\n`);
+  for (const command of replayCommands(task.directory, full?.testResults ?? [])) console.error(`Replay: ${command}`);
   return {
     passed: full?.numPassedTests ?? 0,
     failed,

@@ -12,7 +12,7 @@ const AWAY = 1_500;
 const AT_ONCE = 100;
 /** Writes per second. */
 const RATE = bound(100, 40);
-const seed = Number(process.env.TRIBUNE_SEED ?? Date.now() % 1e6);
+const seed = Number(process.env.TRIBUNE_SEED ?? 1);
 
 /** Of `<revision> <key>`. The first snapshots of two topics can have different revisions, with changes between them. */
 const above = (revision: number, keys: readonly string[]): string[] =>
