@@ -9,7 +9,7 @@ import { nameKey, sortKey } from './order';
 import { ServiceTable, connectTarget } from './services';
 import { TombstoneTable } from './tombstones';
 
-fc.configureGlobal({ numRuns: 40 });
+fc.configureGlobal({ ...fc.readConfigureGlobal(), numRuns: 40 });
 
 const byBytes = (a: string, b: string): number => Buffer.compare(Buffer.from(a), Buffer.from(b));
 
