@@ -52,6 +52,8 @@ export class Cluster extends Deployment<SimAgent> {
     const places = [...placesOf(servers, true, isIpv6), ...placesOf(clientAgents, false, isIpv6)];
     this.agents = places.map((_, place) => this.agentOf(places, place));
     this.applications = new Machine('apps', APPLICATIONS_ADDRESS, timeline, this.network).spawn();
+    // The applications count as running beside their agents, which the checkers blame for every delay.
+    this.network.lossless = this.applications.machine;
     this.clients = new Clients(this.applications);
   }
 

@@ -35,6 +35,8 @@ export class Ports<T> {
 export class Network {
   /** The share of packets that are lost between different machines. */
   loss = 0;
+  /** Its packets are never among them. */
+  lossless: Machine | undefined;
   readonly tcp = new Ports<object>();
   readonly udp = new Ports<object>();
   private readonly machines = new Map<string, Machine>();
@@ -70,6 +72,7 @@ export class Network {
     if (!from.isOn || !to.isOn) return false;
     if (from === to) return true;
     for (const cut of this.cuts) if (cut.from === from && cut.to === to && bytes >= cut.bytesMin) return false;
+    if (from === this.lossless || to === this.lossless) return true;
     return this.loss === 0 || this.timeline.random.next() >= this.loss;
   }
 

@@ -37,6 +37,17 @@ function reachedLeader({ readings, outages }: History, agent: string, sinceMs: n
   );
 }
 
+/** Whether the agent may have been in an outage during a read, and so have given a stored answer of any age. */
+const mayBeStored = ({ readings }: History, { agent, sentMs, receivedMs }: Reading): boolean =>
+  readings.some(
+    (one) =>
+      one.agent === agent &&
+      one.sentMs < receivedMs + CUT_OFF_MS / SLICES &&
+      one.receivedMs > sentMs - CUT_OFF_MS / SLICES &&
+      one.isLinearizable &&
+      (one.outcome === 'failed' || one.receivedMs - one.sentMs > LAG_MS),
+  );
+
 /** Until when a subscriber must have got a write or an error. */
 function deadlineOf(history: History, { agent, openedMs, failsWhenCutOff }: Subscription, write: Write): number {
   const dueMs = Math.max(write.acknowledgedMs, openedMs);
@@ -60,7 +71,7 @@ export const noMissedChanges: Checker = function* (history) {
     const { outcome, agent, isLinearizable, sentMs } = reading;
     const last = isLinearizable ? undefined : lastBefore(history, reading, sentMs - CUT_OFF_MS);
     const lags = last && typeof outcome === 'number' && !mayInclude(history, outcome, last);
-    if (lags && reachedLeader(history, agent, sentMs - CUT_OFF_MS)) yield describe(reading);
+    if (lags && reachedLeader(history, agent, sentMs - CUT_OFF_MS) && !mayBeStored(history, reading)) yield describe(reading);
   }
   for (const subscription of history.subscriptions) {
     if (subscription.token === TOKENS.stranger) continue;

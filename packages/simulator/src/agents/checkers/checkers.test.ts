@@ -147,6 +147,11 @@ test('what the manual allows is no finding', () => {
   expect(findings).toEqual([]);
 });
 
+test('an agent that has just lost its servers may give a stored answer of any age', () => {
+  const failed = reading('failed', 30_500, { receivedMs: 40_000 });
+  expect(findingsOf((h) => withLeader(h).readings.push(failed, reading(1, 31_000, stale)))).toEqual([]);
+});
+
 test('of two restores that overlap, one may bring back what the other has undone', () => {
   expect(findingsOf((h) => restored(restored(h), 150).readings.push(reading(2, 201)))).toEqual([]);
 });

@@ -23,7 +23,7 @@ const BOUNDED = [
   ...['platform/dist/limits/bounded-map', 'http-api/dist/json/go-json', 'acl/dist/decisions/rule-table'],
   ...['mesh/dist/results', 'client-limits/dist/fairness/account'],
   // These hold the latest changes.
-  '@grpc/grpc-js/build/src/channelz',
+  ...['@grpc/grpc-js/build/src/channelz', 'gossip/dist/node/detection-log'],
   ...['raft-core/dist/core/entry-cache', 'raft-core/dist/server/log-times', 'raft-core/dist/server/state-audit'],
   ...['history', 'feed-hub', 'topic-registry'].map((name) => `raft-core/dist/server/feed/${name}`),
   ...[
@@ -32,7 +32,7 @@ const BOUNDED = [
     'catalog-api/dist/watch/service-changes',
   ],
   // These have an entry for each route and status.
-  ...['platform/dist/metrics/', 'catalog-api/dist/http/request-metrics'],
+  ...['platform/dist/metrics/', 'platform/dist/telemetry/read-series', 'catalog-api/dist/http/request-metrics'],
 ];
 
 /** The leader replaces the node of a lost disk, with its instances, within this time. */
