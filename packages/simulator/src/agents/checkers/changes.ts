@@ -71,7 +71,8 @@ export const noMissedChanges: Checker = function* (history) {
     const { outcome, agent, isLinearizable, sentMs } = reading;
     const last = isLinearizable ? undefined : lastBefore(history, reading, sentMs - CUT_OFF_MS);
     const lags = last && typeof outcome === 'number' && !mayInclude(history, outcome, last);
-    if (lags && reachedLeader(history, agent, sentMs - CUT_OFF_MS) && !mayBeStored(history, reading)) yield describe(reading);
+    if (lags && reachedLeader(history, agent, sentMs - CUT_OFF_MS) && !mayBeStored(history, reading))
+      yield describe(reading);
   }
   for (const subscription of history.subscriptions) {
     if (subscription.token === TOKENS.stranger) continue;
