@@ -36,6 +36,7 @@ describeClient('Traefik', ['traefik', 'micromamba'], () => {
       ...keys,
       `--entrypoints.web.address=127.0.0.1:${port}`,
       '--global.sendanonymoususage=false',
+      '--global.checknewversion=false',
     ];
     const consul = cluster.servers[0]!.http;
     await consul.put('/v1/kv/traefik/http/routers/key/rule', 'Path(`/key`)');
