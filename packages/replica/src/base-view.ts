@@ -28,6 +28,8 @@ export abstract class BaseView implements FeedView {
   /** The history of the visible rows, within which another server can resume them. */
   private shownHistory: string | undefined;
   private streamHistory: string | undefined;
+  /** The feed was lost, and no server has confirmed the rows since. They can be those of a cluster that was replaced. */
+  private doubt: { readonly ended: Promise<void>; readonly end: () => void } | undefined;
   private isReady = false;
   private readyWaiters: (() => void)[] = [];
   private readonly requireWaiters = new Set<RequireWaiter>();
@@ -73,7 +75,10 @@ export abstract class BaseView implements FeedView {
   abstract withTopics<T>(topics: readonly Topic[], read: () => T | Promise<T>): T | Promise<T>;
 
   atLeast(revision: number): Promise<void> | undefined {
-    return this.replica.view.atLeast(revision);
+    if (!this.doubt) return this.replica.view.atLeast(revision);
+    // Any request makes the feed reopen sooner.
+    if (this.disconnectedSinceMs !== undefined) this.reader.send({ kind: 'await', revision: 0 });
+    return this.doubt.ended.then(() => this.atLeast(revision));
   }
 
   park(keys: readonly WatchKey[], wake: () => void): () => void {
@@ -132,6 +137,8 @@ export abstract class BaseView implements FeedView {
     if (this.revision === event.revision && this.replica.isComplete) {
       this.confirmedMs = this.collaborators.clock.monotonicMs() - (event.lastContactMs ?? Infinity);
       this.shownHistory = this.streamHistory;
+      this.doubt?.end();
+      this.doubt = undefined;
     }
     this.progress();
   }
@@ -139,6 +146,7 @@ export abstract class BaseView implements FeedView {
   protected lose(): void {
     this.disconnectedSinceMs ??= this.collaborators.clock.monotonicMs();
     this.confirmedMs = -Infinity;
+    this.doubt ??= newDoubt();
     this.streamHistory = undefined;
     this.metrics.connected.set(0);
     this.replica.abandonPending();
@@ -177,6 +185,11 @@ export abstract class BaseView implements FeedView {
     this.isReady = true;
     for (const resolve of this.readyWaiters.splice(0)) resolve();
   }
+}
+
+function newDoubt(): { readonly ended: Promise<void>; readonly end: () => void } {
+  let end!: () => void;
+  return { ended: new Promise((resolve) => (end = resolve)), end };
 }
 
 export type ReplicaMetrics = ReturnType<typeof replicaMetrics>;

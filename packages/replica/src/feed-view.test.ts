@@ -284,6 +284,20 @@ describe('a partial view', () => {
     expect(world.view.disconnectedMs).toBe(0);
   });
 
+  it('passes no fence between the loss of its feed and the confirmation of its rows', async () => {
+    await open();
+    await world.view.require([prefix('a/')]);
+    world.agents = 100_000;
+    world.wire.breakIt();
+    await world.settle();
+    let hasPassed = false;
+    void world.view.atLeast(1)?.then(() => (hasPassed = true));
+    await world.settle();
+    expect([hasPassed, world.value('a/1')]).toEqual([false, '1']);
+    await world.settle(100);
+    expect([hasPassed, world.view.atLeast(1)]).toEqual([true, undefined]);
+  });
+
   it('subscribes to all its topics again after a reconnect', async () => {
     await open();
     void world.view.require([prefix('a/')]);

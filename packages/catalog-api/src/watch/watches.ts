@@ -126,8 +126,8 @@ export class Watches {
 
   /** A client that was connected to another server can have newer changes than this one. */
   async catchUp(revision: number, signal: AbortSignal): Promise<void> {
+    if (this.view.revision >= revision) return;
     const reached = this.view.atLeast(revision);
-    if (!reached) return;
     const late = new AbortController();
     const abort = (): void => late.abort();
     signal.addEventListener('abort', abort, { once: true });

@@ -26,7 +26,6 @@ const WATCH = TENANT_KINDS.map((kind) => `entries/${kind}`);
 /** A request waits at most this long for the servers to confirm which tenant has a name. */
 const CONFIRM_MS = 2_000;
 const RETRY_MS = 1_000;
-const RECONNECT_CHECK_MS = 50;
 
 /**
  * Removes what a tenant has registered by the API, once another tenant has taken its name. A deletion alone removes nothing, because
@@ -174,16 +173,12 @@ export class FormerTenants {
 
   /** An outdated view can show an earlier tenant, so only a current one decides. Returns whether there was one. */
   private async replaceIds(): Promise<boolean> {
-    const { view, state, clock } = this.collaborators;
+    const { view, state } = this.collaborators;
     const { signal } = this.running;
-    while (view.disconnectedMs > 0 && view.disconnectedMs < CONFIRM_MS && !signal.aborted)
-      await sleep(clock, RECONNECT_CHECK_MS, signal);
     const earlier = [...this.unconfirmed];
     const fence = await state.readFence();
     if (fence.kind !== 'confirmed') return false;
     await view.atLeast(fence.revision);
-    // Without its feed, the view may still be that of a former cluster, whose revisions are higher.
-    if (view.disconnectedMs > 0) return false;
     const deleted = this.changed().length > 0 ? await this.deletedTokens() : [];
     if (signal.aborted) return false;
     const replacements = this.changed().map(async ([prefix, id]) => {

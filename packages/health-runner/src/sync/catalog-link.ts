@@ -86,8 +86,8 @@ export class CatalogLink {
     const { view, clock } = this.collaborators;
     // After a start, rows of the last run may still be missing, and so may the leader's own record of this node.
     if (this.requiredRevision === 0) await this.requireRevision();
+    if (view.revision >= this.requiredRevision) return;
     const arrival = view.atLeast(this.requiredRevision);
-    if (!arrival) return;
     const timedOut = new AbortController();
     await this.unlessClosed(Promise.race([arrival, sleep(clock, FEED_WAIT_MS, timedOut.signal)])).finally(() =>
       timedOut.abort(),

@@ -78,7 +78,10 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
   },
   'former-cluster': {
     ...{ faults: ['new-servers'], seconds: 0, shows: /^(linearizableReads|risingIndexes)/ },
-    edits: [['raft-core/dist/server/feed/feed-subscriber.js', 'this.isOfOtherCluster(resumes)', 'false']],
+    edits: [
+      ['raft-core/dist/server/feed/feed-subscriber.js', 'this.isOfOtherCluster(resumes)', 'false'],
+      ['replica/dist/base-view.js', 'this.doubt ??= newDoubt();', ';'],
+    ],
   },
   'former-indexes': {
     ...{ faults: ['new-servers'], seconds: 0, shows: /^risingIndexes/ },

@@ -24,7 +24,10 @@ export interface View {
    * server can be reached.
    */
   withTopics<T>(topics: readonly Topic[], read: () => T | Promise<T>): T | Promise<T>;
-  /** Resolves once `revision` is reached; undefined when it is already. */
+  /**
+   * Resolves once `revision` is reached; undefined when it is already. A replica that has lost its feed first waits until a server
+   * confirms its rows, because the revisions of a cluster that was replaced say nothing about the new one.
+   */
   atLeast(revision: number): Promise<void> | undefined;
   /** Begins a fence for a read that will wait anyway. Only a partial replica has it, and returns undefined if it cannot be done. */
   deferFence?(): DeferredFence | undefined;

@@ -223,6 +223,20 @@ describe('the feed', () => {
     },
   );
 
+  it.each([
+    [undefined, 'former.0@'],
+    ['former.0@', undefined],
+  ])('does so for all its topics, though a new one names no history: %s, %s', async (...histories) => {
+    const world = new World();
+    world.source.lineage = 'new.0';
+    world.write('a');
+    const reader = world.open();
+    for (const [id, history] of histories.entries())
+      reader.send({ kind: 'subscribe', id, topic: topic('ab'[id]), fromRevision: 50, history });
+    const events = await reader.untilProgress();
+    expect(events).toEqual(expect.arrayContaining(['0 snapshot@1 a firstlast', '1 snapshot@1  firstlast']));
+  });
+
   it('does so as soon as a new cluster has its ID, and then reports the revisions that are awaited', async () => {
     const world = new World();
     const reader = world.open().send({ kind: 'subscribe', id: 1, topic: ALL, fromRevision: 50, history: 'former.0@' });

@@ -61,6 +61,8 @@ export class FeedSubscriber implements FeedStream {
   private awaited = 0;
   /** The history of the subscriber's rows while this server has yet to catch up with them. */
   private historyAhead: string | undefined;
+  /** The subscriber has come with rows of a cluster that was replaced, so none of its positions count. */
+  private hasFormerRows = false;
   /** No progress events before the first request. */
   private hasRequested = false;
   private progressDue = false;
@@ -187,7 +189,11 @@ export class FeedSubscriber implements FeedStream {
   }: FeedRequest & { kind: 'subscribe' }): AsyncGenerator<FeedEvent> {
     const key = topicKey(topic);
     if (tokenId !== undefined && key === ALL) return yield { kind: 'refused', id };
-    const fromRevision = this.isOfOtherCluster(resumes) ? 0 : knownRevision;
+    if (!this.hasFormerRows && this.isOfOtherCluster(resumes)) {
+      this.hasFormerRows = true;
+      if (this.isAhead()) this.restart();
+    }
+    const fromRevision = this.hasFormerRows ? 0 : knownRevision;
     // Only `all` can be continued: other topics have no history without a subscriber.
     const continues = key === ALL && fromRevision > 0 && this.hub.history.reaches(fromRevision);
     const subscription: Subscription = {
