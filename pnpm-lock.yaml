@@ -996,6 +996,10 @@ importers:
       '@tribune/tenancy':
         specifier: workspace:*
         version: link:../tenancy
+    devDependencies:
+      '@tribune/testkit':
+        specifier: workspace:*
+        version: link:../testkit
 
   packages/platform:
     dependencies:

@@ -65,7 +65,7 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
     edits: [
       ['protocol/dist/client/state-client.js', "{ clock, waitMs, late: { kind: 'noLeader' } }", 'undefined'],
       ['replica/dist/state/leader-hold.js', 'const deadlineMs =', 'await first; const deadlineMs ='],
-      ['pipeline/dist/read-deadlines.js', 'expire) {', 'expire) { return;'],
+      ['pipeline/dist/read-deadlines.js', 'begin(read, expire) {', 'begin(read, expire) { return;'],
     ],
   },
   'leaderless-server': {
@@ -77,7 +77,7 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
     ],
   },
   'former-cluster': {
-    ...{ faults: ['new-servers'], seconds: 0, shows: /^(linearizableReads|risingIndexes)/ },
+    ...{ faults: ['new-servers'], seconds: 0, shows: /^(linearizableReads|risingIndexes|all instances)/ },
     edits: [
       ['raft-core/dist/server/feed/feed-subscriber.js', 'this.isOfOtherCluster(resumes)', 'false'],
       ['replica/dist/base-view.js', 'this.doubt ??= newDoubt();', ';'],
