@@ -125,7 +125,8 @@ export async function applyLoad(sites: readonly Site[], scale: number, seconds: 
   const arrive = async (kind: Kind): Promise<void> => {
     const gapMs = (): number => (-Math.log(1 - random.next()) * 1_000) / (kind.perSecond * scale);
     for (let dueMs = performance.now() + gapMs(); dueMs < endMs; dueMs += gapMs()) {
-      if (dueMs > performance.now()) await pause(dueMs - performance.now());
+      const waitMs = dueMs - performance.now();
+      if (waitMs > 0) await pause(waitMs);
       sent.push(timed(kind));
     }
   };
