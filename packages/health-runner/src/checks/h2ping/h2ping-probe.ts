@@ -38,15 +38,17 @@ export function h2pingProbe(options: H2PingProbeOptions): Probe {
           settle(critical(`Failed to dial to ${target}: ${dialErrorText('tcp', target, error)}`)),
         );
         session.on('close', () => settle(critical(`Failed to send HTTP2 ping: connection closed`)));
-        session.once('connect', () =>
+        session.once('connect', () => {
+          // Node also reports the connection of a session that was destroyed meanwhile.
+          if (session.destroyed) return;
           session.ping((failure) =>
             settle(
               failure
                 ? critical(`Failed to send HTTP2 ping: ${failure.message}`)
                 : passing('HTTP2 ping was successful'),
             ),
-          ),
-        );
+          );
+        });
       }),
   };
 }
