@@ -3,6 +3,8 @@ import type { GrpcConnections } from './grpc';
 import type { Agent, Response } from './messages';
 
 const servername = 'server.dc1.consul';
+/** Consul's agents ping this often, and a server closes a connection that stays silent. */
+const PING_MS = 30_000;
 
 /** Consul's agents also recognize errors by their words. */
 const STATUS_OF_ERRORS: readonly (readonly [RegExp, number])[] = [
@@ -19,18 +21,27 @@ export interface SealedRequest {
   sealed(members: object): Buffer;
 }
 
+async function connect({ ports, tls }: Agent): Promise<ConsulClient> {
+  const client = await ConsulClient.connect(ports.server, { ...tls, servername });
+  const pings = setInterval(() => void client.ping(), PING_MS);
+  client.socket.once('close', () => clearInterval(pings));
+  return client;
+}
+
 /** Connections to the servers' RPC port, as a client agent of Consul opens them. */
 export class RpcConnections {
   private readonly clients = new Map<number, Promise<ConsulClient>>();
   private readonly bridges = new Map<number, Promise<GrpcBridge>>();
 
-  async send({ role, ports, tls }: Agent, method: string, token: string, members: object): Promise<Response> {
-    if (!this.clients.has(ports.server))
-      this.clients.set(ports.server, ConsulClient.connect(ports.server, { ...tls, servername }));
+  async send(agent: Agent, method: string, token: string, members: object): Promise<Response> {
+    const { role, ports } = agent;
+    if (!this.clients.has(ports.server)) this.clients.set(ports.server, connect(agent));
+    const client = await this.clients.get(ports.server)!;
+    if (client.socket.destroyed) throw new Error(`the ${role} has closed the connection for ${method}`);
     const common = { Datacenter: 'dc1', Token: token };
     const request = { ...common, ...members };
     const sent = 'sealed' in members ? (members as SealedRequest).sealed(common) : request;
-    const { error, body: result } = await (await this.clients.get(ports.server)!).call(method, sent);
+    const { error, body: result } = await client.call(method, sent);
     const body = error || JSON.stringify(result, (_, value) => (typeof value === 'bigint' ? String(value) : value));
     return {
       status: STATUS_OF_ERRORS.find(([words]) => words.test(error || refusalIn(result)))?.[1] ?? 500,
