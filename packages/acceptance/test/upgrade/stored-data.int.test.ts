@@ -57,6 +57,11 @@ const LATER_READS = [
 const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, default: ROOT } };
 const LATER_SETTINGS = { acl, connect: { enabled: true } };
 
+async function startPrevious(server: AgentProcess): Promise<void> {
+  await server.run(PREVIOUS).start().ready();
+  if (!isFirstRelease) await server.accepts(ROOT);
+}
+
 /** Part of it is in a snapshot, the rest in the log. */
 test('the data of a stopped server is the same in this version', async () => {
   const server = await AgentProcess.create('stored', {
@@ -65,7 +70,7 @@ test('the data of a stopped server is the same in this version', async () => {
   try {
     const { http } = server;
     const writes = (): Promise<unknown> => http.put('/v1/kv/first', 'x');
-    await server.run(PREVIOUS).start().ready();
+    await startPrevious(server);
     await writes();
     for (const [path, body] of isFirstRelease ? ORIGINAL : [...ORIGINAL, ...LATER]) await http.put(path, body);
     if (!isFirstRelease) {
@@ -111,7 +116,7 @@ test('tenants survive the upgrade, or can be enabled after it with all earlier d
       await eventually('the switch', async () => (await enable()).status === 200);
       for (const [path, body] of IN_TENANTS) if (!isFirstRelease || !path.includes('/acl/')) await http.put(path, body);
     };
-    await server.run(PREVIOUS).start().ready();
+    await startPrevious(server);
     await http.put('/v1/kv/color', 'red');
     const knowsTenants = (await enable()).status !== 404;
     if (knowsTenants) await fill();
