@@ -23,6 +23,8 @@ export interface Question {
   readonly mustExist?: boolean;
   /** Replaces the text of that error, for agents that recognize it by its wording. */
   readonly notFound?: string;
+  /** With this status, a JSON object is a result and no error. @default 409, as for a transaction that has failed */
+  readonly resultStatus?: number;
 }
 export type Parameters = Readonly<Record<string, string | number | boolean | bigint | readonly string[] | undefined>>;
 
@@ -89,15 +91,14 @@ export class ServerApi {
 
   /** Throws a {@link RefusedCall} for errors. */
   async ask(question: Question, asker: Asker): Promise<ApiAnswer> {
-    const { body } = question;
+    const { body, resultStatus = 409 } = question;
     const bytes = body === undefined || Buffer.isBuffer(body) ? body : encodeBody(body);
     const answer = await this.send(question, asker, bytes);
     const { statusCode: status = 0, headers } = answer;
     const text = await textOf(answer);
     if (status === 404 && !question.mustExist) return { status, headers, json: null };
     if (status === 404) throw new RefusedCall(status, question.notFound ?? text);
-    // A transaction that has failed has an answer like others.
-    if (isError(status) && !(status === 409 && text.startsWith('{'))) throw new RefusedCall(status, text);
+    if (isError(status) && !(status === resultStatus && text.startsWith('{'))) throw new RefusedCall(status, text);
     return { status, headers, json: text === '' ? null : parsed(text) };
   }
 

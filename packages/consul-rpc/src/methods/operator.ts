@@ -73,7 +73,7 @@ const servers: Methods = {
   'Operator.ServerHealth': write(
     dcSpecificRequest,
     autopilotHealthReply,
-    () => ({ path: ['operator', 'autopilot', 'health'] }),
+    () => ({ path: ['operator', 'autopilot', 'health'], resultStatus: 429 }),
     (health: { readonly Servers: readonly ServerHealth[] }) => ({
       ...health,
       Servers: health.Servers.map((one) => ({ ...one, SerfStatus: SERF_STATES.indexOf(one.SerfStatus) })),
