@@ -25,7 +25,8 @@ export class Table<Row> {
 
   get(key: string): ReadonlySignal<Row> | undefined {
     const row = this.rows.get(key);
-    if (row === undefined) return undefined;
+    // Reading the version draws the caller again when the row arrives.
+    if (row === undefined) return void this.version.value;
     let one = this.shown.get(key);
     if (!one) this.shown.set(key, (one = signal(row)));
     return one;
