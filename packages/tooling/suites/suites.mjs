@@ -39,7 +39,11 @@ export const SUITES = {
   datacenters: { command: script('test:datacenters'), needs: [...namespaces, packetDelay] },
   containers: {
     command: script('test:containers'),
-    needs: [containerEngine, program('curl'), program('dig', 'dnsutils')],
+    needs: [
+      containerEngine,
+      ...['curl', 'prometheus', 'promtool'].map((name) => program(name)),
+      program('dig', 'dnsutils'),
+    ],
   },
   kubernetes: {
     command: script('test:kubernetes'),

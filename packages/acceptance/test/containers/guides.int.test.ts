@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { eventually } from '@tribune/testkit';
+import { eventually, freePort } from '@tribune/testkit';
 import { ROOT } from '../../src/child';
 import { ENGINE } from '../../src/containers/engine';
 import { ManualBlocks } from '../../src/manual-blocks';
@@ -58,7 +58,7 @@ beforeAll(() => {
   for (const name of ['deploy', 'proto', '.dockerignore'])
     cpSync(join(ROOT, name), join(checkout, name), {
       recursive: true,
-      filter: (path) => !/(node_modules|certificates)$/.test(path),
+      filter: (path) => !/(node_modules|certificates|secrets)$/.test(path),
     });
 });
 afterEach(() => run('docker compose --project-name $COMPOSE_PROJECT_NAME down --volumes'));
@@ -71,17 +71,33 @@ describe('the commands of the guides, with the ports that they name', () => {
       await prints('dig @127.0.0.1 -p 8600 consul.service.consul +short', /^127\.0\.0\.1$/m);
     }));
 
-  it('start a cluster with a service and the web UI', () =>
-    during(blocks.claim('containers', 'cluster.yaml up'), async () => {
+  it('start a cluster, and end with TLS, ACLs, an audit log, a backup and a scrape', async () => {
+    const servesDnsAndUi = async (): Promise<void> => {
       await prints('dig @127.0.0.1 -p 8600 web.service.consul +short', /^[\d.]+$/m);
       await prints(`curl -sf ${API}/ui/`, /name="settings"/);
-    }));
+    };
+    const curl = 'curl -sf --cacert deploy/compose/certificates/consul-agent-ca.pem';
+    const web = `${curl} 'https://localhost:8501/v1/health/service/web?passing'`;
+    await during(blocks.claim('containers', 'cluster.yaml up'), servesDnsAndUi);
+    await during(blocks.claim('containers', 'tls ca create'), () => prints(web, /"Node": ?"client"/));
 
-  it('start it with TLS', () =>
-    during(blocks.claim('containers', 'cluster-tls.yaml'), async () => {
-      const curl = 'curl -sf --cacert deploy/compose/certificates/consul-agent-ca.pem';
-      await prints(`${curl} 'https://localhost:8501/v1/health/service/web?passing'`, /"Node": ?"client"/);
-    }));
+    const steps = ['tribune keygen', 'acl bootstrap', 'snapshot save', 'promtool'];
+    await run(steps.map((text) => blocks.claim('containers', text)).join(''));
+    await servesDnsAndUi();
+    const manager = `cd deploy/compose/secrets
+      export CONSUL_HTTP_ADDR=https://localhost:8501 CONSUL_CACERT=ca.pem CONSUL_HTTP_TOKEN_FILE=management.token`;
+    await prints(`${manager}\ntribune operator raft list-peers`, /( true .*\n.*){3}/);
+    await prints(`${manager}\ntribune members`, /( alive .*\n.*){4}/);
+    expect(await run(`${manager}\ntribune info`)).toMatch(/encrypted = true/);
+    expect(await run(`curl -s -X PUT ${API}/v1/kv/color`)).toContain('Permission denied');
+    await prints('docker compose -f deploy/compose/cluster.yaml exec client cat data/audit.json', /\/v1\/kv\/color/);
+
+    const prometheus = `127.0.0.1:${await freePort()}`;
+    await during(`${manager}\nprometheus --config.file=scrape.yaml --web.listen-address=${prometheus}`, () =>
+      prints(`promtool query instant http://${prometheus} 'sum(up)'`, /=> 3 /),
+    );
+    expect(await run(`${manager}\ntribune snapshot restore backup.snap`)).toContain('Restored');
+  });
 
   it('start the components, swap a DNS gateway, and swap it back', async () => {
     const compose = 'docker compose -f deploy/compose/pieces.yaml';

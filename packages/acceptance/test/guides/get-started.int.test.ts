@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually } from '@tribune/testkit';
@@ -11,6 +11,7 @@ const blocks = new ManualBlocks();
 const ADDRESSES = { 'server-1': '10.0.0.11', 'server-2': '10.0.0.12', 'server-3': '10.0.0.13', 'web-1': '10.0.0.21' };
 const PLACES: Readonly<Record<string, RegExp>> = { 'each server': /^server-/, 'each machine': /./ };
 const SINGLE = '# On a single machine';
+const FROM_GIT = join(process.env.TRIBUNE_GUIDES!, '.from-git');
 const API = 'http://127.0.0.1:8500';
 
 const installation = (text: string, withService = true): string =>
@@ -21,7 +22,17 @@ const INSTALLATIONS = {
   'the single executable': installation('install tribune-'),
   'the archive': installation('mkdir /opt/tribune'),
   'the npm package': installation('npm install'),
+  'an installation from git': `cp -a /mnt/release/.from-git/. /usr/local/\n${blocks.claim('install', 'useradd')}`,
 };
+
+/** The build needs the npm registry, which a temporary machine does not reach. The machines get the installed files. */
+function installFromGit(): void {
+  const page = readFileSync(join(ROOT, 'docs/get-started/install.md'), 'utf8');
+  const [command] = /npm install [^`\n]*git\+(?=<address>)/.exec(page)!;
+  mkdirSync(FROM_GIT);
+  execFileSync('sh', ['-c', `${command}"file://$0" --prefix "$1"`, ROOT, FROM_GIT], { cwd: tmpdir(), stdio: 'pipe' });
+}
+afterAll(() => rmSync(FROM_GIT, { recursive: true, force: true }));
 
 const inBackground = (command: string): string => `${command} > /dev/null 2>&1 &`;
 const prints = (machine: TemporaryMachine, script: string, expected: RegExp): Promise<unknown> =>
@@ -37,13 +48,14 @@ async function takeTutorial(machine: TemporaryMachine): Promise<void> {
   await machine.run('kill -INT $(cat /run/dev.pid); tail --pid=$(cat /run/dev.pid) -f /dev/null');
 }
 
-describe.each(Object.entries(INSTALLATIONS))('with %s', (_, install) => {
+describe.each(Object.entries(INSTALLATIONS))('with %s', (way, install) => {
   const network = new TemporaryMachines(process.env.TRIBUNE_GUIDES!);
   const machines: TemporaryMachine[] = [];
   let first: TemporaryMachine;
   let web: TemporaryMachine;
 
   beforeAll(async () => {
+    if (way.endsWith('git')) installFromGit();
     for (const [name, address] of Object.entries(ADDRESSES)) machines.push(await network.add(name, address));
     [first, web] = [machines[0]!, machines[3]!];
     await first.run(blocks.claim('install', 'sha256sum'));
@@ -101,22 +113,5 @@ test.each(['the Debian package', 'the RPM'] as const)('a single server from %s',
     expect(await machine.run(script)).toContain('Success! Data written to: color');
   } finally {
     await network.dispose();
-  }
-});
-
-/** The build needs the npm registry, which a temporary machine does not reach. The machine gets only the installed files. */
-test('the tutorial, after an installation from git', async () => {
-  const page = readFileSync(join(ROOT, 'docs/get-started/install.md'), 'utf8');
-  const [command] = /npm install [^`\n]*git\+(?=<address>)/.exec(page)!;
-  const prefix = mkdtempSync(join(tmpdir(), 'tribune-from-git-'));
-  const network = new TemporaryMachines(prefix);
-  try {
-    execFileSync('sh', ['-c', `${command}"file://$0" --prefix "$1"`, ROOT, prefix], { cwd: prefix, stdio: 'pipe' });
-    const machine = await network.add('single', '10.0.0.11');
-    await machine.run('ln -s /mnt/release/bin/tribune /usr/local/bin/');
-    await takeTutorial(machine);
-  } finally {
-    await network.dispose();
-    rmSync(prefix, { recursive: true });
   }
 });
