@@ -2,7 +2,8 @@
 // `npm run test:upgrade [-- COMMIT...]`: builds the releases whose data and servers this version has to work with, then runs
 // packages/acceptance/test/upgrade for each: a cluster is upgraded server by server under load. The builds are kept in the folder
 // for temporary files.
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -26,6 +27,9 @@ const RELEASES = [
   '10b55a86730e430c701cb53d1b4c2ca5acc4e1d1',
 ];
 
+/** The tests mostly wait for timeouts, so several releases are tested at the same time. */
+const CONCURRENT_RELEASES = 3;
+
 const run = (command, args, cwd) => execFileSync(command, args, { cwd, stdio: ['ignore', 2, 2] });
 
 function checkout(commit) {
@@ -37,7 +41,7 @@ function checkout(commit) {
 }
 
 const commits = process.argv.length > 2 ? process.argv.slice(2) : RELEASES;
-const releases = commits.map(checkout);
+const waiting = commits.map((commit) => ({ commit, previous: checkout(commit) }));
 setUp();
 const jest = [
   join(root, 'node_modules/jest/bin/jest.js'),
@@ -46,10 +50,21 @@ const jest = [
   '--runInBand',
   '--verbose',
 ];
-const results = releases.map((previous, i) => {
-  console.log(`Upgrading from ${commits[i]}...`);
-  const env = { ...process.env, TRIBUNE_PREVIOUS: previous };
-  const options = { cwd: root, stdio: 'inherit', env };
-  return spawnSync(process.execPath, [...jest, '--testPathPatterns', 'test/upgrade/'], options).status;
-});
-process.exit(results.every((status) => status === 0) ? 0 : 1);
+
+/** Prints the output of a release's tests in one piece, when they have ended. */
+async function upgradeFrom({ commit, previous }) {
+  const options = { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, TRIBUNE_PREVIOUS: previous } };
+  const tests = spawn(process.execPath, [...jest, '--testPathPatterns', 'test/upgrade/'], options);
+  console.log(`Upgrading from ${commit}...`);
+  const output = [];
+  for (const stream of [tests.stdout, tests.stderr]) stream.on('data', (chunk) => output.push(chunk));
+  const [status] = await once(tests, 'close');
+  console.log(`The upgrade from ${commit} ${status === 0 ? 'passed' : 'FAILED'}:\n${Buffer.concat(output).toString()}`);
+  if (status !== 0) process.exitCode = 1;
+}
+
+await Promise.all(
+  Array.from({ length: CONCURRENT_RELEASES }, async () => {
+    while (waiting.length > 0) await upgradeFrom(waiting.shift());
+  }),
+);
