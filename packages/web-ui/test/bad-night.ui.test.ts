@@ -37,7 +37,7 @@ test('the overview tells the cause of 297 failures in one line, and leads to all
   const lost = cause(page, LOST);
   await lost.getByText(/since \d\d:\d\d/).waitFor();
   expect(await lost.locator('header').getByText('Degraded').count()).toBe(0);
-  await lost.getByRole('link', { name: '297 instances of 270 services' }).click();
+  await lost.getByRole('link', { name: '297 instances of 270 services not passing' }).click();
   await page.getByRole('button', { name: /^270 × dial tcp/ }).waitFor();
   await rows(page).first().getByText(LOST).waitFor();
   await page.getByRole('columnheader', { name: 'Service' }).getByRole('button').click();

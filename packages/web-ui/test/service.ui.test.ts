@@ -167,7 +167,7 @@ test('when most instances fail, the pages say that answers keep them', async () 
   await row(list, service).getByText('protected').waitFor();
   const page = await shop.tab(`services/${service}/instances`);
   await page
-    .getByText('0 of 3 instances passing. Too few instances are healthy, so responses keep 3 that are not.')
+    .getByText('0 of 3 instances passing. Too few instances are healthy, so responses still include 3 unhealthy ones.')
     .waitFor();
   await row(page, `${service}-1`).getByText('up: no route (protected)').waitFor();
   await page.getByRole('link', { name: 'Responses', exact: true }).click();

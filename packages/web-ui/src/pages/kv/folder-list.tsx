@@ -8,7 +8,7 @@ import { keyOf } from './folder-change';
 import { folderHref, keyHref, lastName } from './kv-place';
 import { useLocked } from './use-locked';
 
-const HEADINGS = ['Name', 'Latest change', 'Ago'];
+const HEADINGS = ['Name', 'Latest change', 'Changed'];
 const COLUMNS = 'minmax(160px, 1fr) minmax(0, 1fr) 64px';
 
 interface FolderListProps {
@@ -33,7 +33,7 @@ export function FolderList({ folder, names, changes }: FolderListProps) {
       keyOf={(name) => name}
       sortValues={{
         Name: lastName,
-        Ago: (name) => -Date.parse(changeOf(name)?.Time ?? '') || undefined,
+        Changed: (name) => -Date.parse(changeOf(name)?.Time ?? '') || undefined,
       }}
     >
       {(name) => {

@@ -88,7 +88,7 @@ export function ImportView({ folder }: { readonly folder: string }) {
     <div class={styles.form}>
       <h2>Import keys</h2>
       <label>
-        A file of <code>tribune kv export</code>, or of Export in this menu:{' '}
+        A file from <code>tribune kv export</code>, or from Export in this menu:{' '}
         <input
           type="file"
           accept=".json,application/json"

@@ -71,7 +71,7 @@ export function RestoreFolder({ name, latest }: RestoreFolderProps) {
   };
   return (
     <div class={styles.form}>
-      <h2>Restore {name || 'all keys'} to a moment</h2>
+      <h2>Restore {name || 'all keys'} to a point in time</h2>
       <div>
         <Choices
           label="Point in time"

@@ -42,7 +42,7 @@ export function MeshMap() {
           ) : (
             <p class="quiet">No calls between services are configured yet.</p>
           )}
-          {IsCut && <p class="note">The mesh has more calls than the {count(Calls.length)} that the map knows.</p>}
+          {IsCut && <p class="note">The map is limited to {count(Calls.length)} calls. The mesh has more.</p>}
           {answer.isFiltered && <Filtered />}
         </>
       )}
@@ -135,7 +135,7 @@ const DeniedCalls = ({ calls }: { readonly calls: readonly MeshCall[] }) => (
           <a href={serviceHref(Destination, 'intentions')}>
             {Source} may not call {Destination}
           </a>
-          {IsRegistered && ', although it has that upstream'}
+          {IsRegistered && ', which is one of its upstreams'}
         </li>
       ))}
   </ul>

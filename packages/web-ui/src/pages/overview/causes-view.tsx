@@ -134,7 +134,7 @@ function Title({ failure: { nodes, services, kind }, trait }: Omit<FailureProps,
   const list = hrefInNamespace(namespace, 'services');
   return (
     <a href={others.length > 0 ? href('namespaces') : `${list}?${new URLSearchParams({ reason: kind })}`}>
-      {counted(instances, 'instance')} of {counted(services.length, 'service')}
+      {counted(instances, 'instance')} of {counted(services.length, 'service')} not passing
     </a>
   );
 }

@@ -73,7 +73,7 @@ export function Opening({ services, nodes, pulses, problem: unknownOthers }: Ope
             {nodes.length - failed.length === 1 || nodes.length === 1 ? 'is' : 'are'} up.{' '}
           </>
         )}
-        {hasLeader === false && 'Writes wait until a leader is elected.'}
+        {hasLeader === false && 'Writes fail until a leader is elected.'}
         {hasLeader && data && toleranceText(data.FailureTolerance)}
         {isCalm && pulses !== NO_ANSWER && <Calm minutes={minutesOfCalm(pulses.values())} />}
         {unknownOthers && ` Other namespaces could not be read: ${unknownOthers.message}`}

@@ -48,7 +48,7 @@ function situation(state: Autopilot): string {
 }
 
 function toleranceText({ Servers, FailureTolerance, Leader }: Autopilot): string {
-  if (!Leader) return 'There is no leader: writes wait.';
+  if (!Leader) return 'There is no leader: writes fail until one is elected.';
   const servers = Object.values(Servers);
   const healthy = servers.filter(({ Healthy }) => Healthy).length;
   const fails = FailureTolerance === 1 ? 'one of them fails' : `${FailureTolerance} of them fail`;

@@ -45,8 +45,12 @@ test('a protected instance keeps its weight, and the page says so', () => {
   const kept: Instance = { ...one, Service: { ...one.Service, Protected: true } };
   expect([stateOf(kept), totalWeight([kept, one])]).toEqual(['critical', 10]);
   expect(protectionText([one])).toBe('');
-  expect(protectionText([kept, one])).toBe('Too few instances are healthy, so responses keep one that is not.');
-  expect(protectionText([kept, kept])).toBe('Too few instances are healthy, so responses keep 2 that are not.');
+  expect(protectionText([kept, one])).toBe(
+    'Too few instances are healthy, so responses still include 1 unhealthy one.',
+  );
+  expect(protectionText([kept, kept])).toBe(
+    'Too few instances are healthy, so responses still include 2 unhealthy ones.',
+  );
 });
 
 test('the address of the node stands in for that of the service', () => {

@@ -82,7 +82,7 @@ export function worstState(instances: readonly Instance[]): HealthState | undefi
 export function protectionText(instances: readonly Instance[]): string {
   const kept = instances.filter(({ Service }) => Service.Protected).length;
   if (kept === 0) return '';
-  return `Too few instances are healthy, so responses keep ${kept === 1 ? 'one that is' : `${kept} that are`} not.`;
+  return `Too few instances are healthy, so responses still include ${kept} unhealthy ${kept === 1 ? 'one' : 'ones'}.`;
 }
 
 const firstLine = (text: string): string => text.trim().split('\n')[0]!;

@@ -24,7 +24,7 @@ export function ConfigEditor({ draft }: { readonly draft: Draft<AuthMethod> }) {
       change({ Config: revealed(JSON.parse(text) as Config, base.Config) });
       setProblem('');
     } catch (error) {
-      setProblem(`Not saved with the rest until it is valid JSON: ${(error as Error).message}`);
+      setProblem(`The configuration is not saved until it is valid JSON: ${(error as Error).message}`);
     }
   };
   const show = (): void => {

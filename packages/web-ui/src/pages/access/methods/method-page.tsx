@@ -77,7 +77,7 @@ function MethodActions({ method }: { readonly method: AuthMethod }) {
       title: `Delete the auth method ${Name}?`,
       text: 'Its binding rules and the tokens of its logins are deleted with it.',
       facts: [
-        ['Tokens that expire', count(tokens.length)],
+        ['Tokens', count(tokens.length)],
         ['Binding rules', count(rules.data?.length ?? 0)],
       ],
       commands: () => [{ name: 'acl auth-method delete', flags: { name: Name } }],

@@ -5,7 +5,7 @@ import { useAnswer } from '../../../live/answers';
 import { nodes, services } from '../../../live/tables';
 import { Icon } from '../../../parts/icon';
 import { NODES_RULE } from '../../../parts/nothing-seen';
-import { count } from '../../../parts/number';
+import { count, counted } from '../../../parts/number';
 import { Section } from '../../../parts/section';
 import { settings } from '../../../settings';
 import { tenant } from '../../../shell/router';
@@ -77,7 +77,7 @@ function Sentences({ rules }: { readonly rules: PolicyRules }) {
         <li key={text}>
           <Icon name={isAllowed ? 'check' : 'blocked'} />
           <span>{text}</span>
-          {rule.isPrefix && counts.has(rule) && <small>{count(counts.get(rule)!)} now</small>}
+          {rule.isPrefix && counts.has(rule) && <small>{counted(counts.get(rule)!, rule.resource)} now</small>}
         </li>
       ))}
       {meanings.length > SHOWN_MAX && <li class="faint">and {count(meanings.length - SHOWN_MAX)} more</li>}

@@ -21,7 +21,7 @@ export const TokenFacts = ({ token }: { readonly token: Token }) => (
         ['Created', <Since at={token.CreateTime} />],
         ['Expires', <Until at={token.ExpirationTime} />],
         ['Last use', <LastUse token={token} hasPlace />],
-        ['Reasons', <a href={`${href('access', 'why')}?accessor=${token.AccessorID}`}>Why denied?</a>],
+        ['Permissions', <a href={`${href('access', 'why')}?accessor=${token.AccessorID}`}>Why denied?</a>],
         ['From login', token.AuthMethod && <MethodLink name={token.AuthMethod} />],
       ]}
     />

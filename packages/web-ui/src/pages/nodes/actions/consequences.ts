@@ -17,7 +17,7 @@ export async function consequencesOf(names: readonly string[]): Promise<NonNulla
   const lost = rest.filter(({ isLost }) => isLost).map(({ service }) => service);
   const instances = found.reduce((sum, { Services }) => sum + (Services?.length ?? 0), 0);
   return [
-    ['Instances there', `${counted(instances, 'instance')} of ${counted(rest.length, 'service')}`],
+    ['Affected', `${counted(instances, 'instance')} of ${counted(rest.length, 'service')}`],
     ['Services left without a passing instance', lost.length === 0 ? 'none' : shortened(lost)],
   ];
 }

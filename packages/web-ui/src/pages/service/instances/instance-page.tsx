@@ -53,7 +53,7 @@ export function InstancePage({ service, node, id }: InstancePageProps) {
             )}
             {' · '}
             {checksText(instance)}
-            {instance.Service.Protected && ' · responses keep it, because too few others are healthy'}
+            {instance.Service.Protected && ' · responses still include it, because too few others are healthy'}
           </>
         }
       >

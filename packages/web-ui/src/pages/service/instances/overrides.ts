@@ -68,8 +68,8 @@ export function askReturnToService(what: string, outOfService: readonly Instance
     what,
     subjects: own.map(subjectOf),
     facts: [
-      ['Checks pass now', `${passing.length} of ${counted(outOfService.length, 'instance')}`],
-      ...(nodes.length > 0 ? ([['Stay out of service with their node', nodes.slice(0, 3).join(', ')]] as const) : []),
+      ['Passing their checks', `${passing.length} of ${counted(outOfService.length, 'instance')}`],
+      ...(nodes.length > 0 ? ([['Nodes that remain out of service', nodes.slice(0, 3).join(', ')]] as const) : []),
     ],
     act: (body) => several(own, (one) => override(one, body)),
     told: nodes.length > 0 ? `${nodes[0]} is still out of service: end that on the node’s page` : undefined,

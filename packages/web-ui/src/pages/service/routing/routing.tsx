@@ -41,7 +41,7 @@ function RateLimit({ entry }: { readonly entry: ConfigEntry | undefined }) {
   const limit = entry && serviceLimit(entry);
   return limit ? (
     <p class={styles.protocol}>
-      <a href={href('limits')}>Limit</a> per instance and second: {limit.rates}.
+      <a href={href('limits')}>Limit</a> per second, for each instance: {limit.rates}.
       {limit.mode === 'dry run' && ' It is a dry run: nothing is rejected.'}
     </p>
   ) : null;
