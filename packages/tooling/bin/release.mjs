@@ -36,10 +36,10 @@ async function changedFiles(version) {
   const manifests = ['package.json', ...packageNames().map((name) => `packages/${name}/package.json`)].filter((path) =>
     existsSync(join(root, path)),
   );
+  const withImage = git('grep', '--files-with-matches', 'tribune/agent:[0-9]', '--', 'deploy/*.yaml').split('\n');
   const edits = [
     ['deploy/kubernetes/chart/Chart.yaml', /(?<=^(version|appVersion): ).*/gm],
-    ['deploy/kubernetes/base/server.yaml', /(?<=tribune\/agent:).*/g],
-    ['deploy/kubernetes/client/client.yaml', /(?<=tribune\/agent:).*/g],
+    ...withImage.map((path) => [path, /(?<=tribune\/agent:).*/g]),
     ['deploy/kubernetes/overlays/production/kustomization.yaml', /(?<=newTag: ).*/],
   ];
   return [
