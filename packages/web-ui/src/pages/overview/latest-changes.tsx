@@ -13,8 +13,10 @@ const SHOWN = 8;
 /** Some keys change all the time: they do not take the place of the others. */
 const ASKED = 200;
 
-const whatOf = ({ events: [first] }: EventGroup): string =>
-  [first!.Namespace, first!.Subject, first!.Action, first!.Author.Description].join('\n');
+function whatOf({ events }: EventGroup): string {
+  const { Namespace, Subject, Node, ServiceID, Action, Author } = events[0]!;
+  return [Namespace, Subject, Node, ServiceID, Action, Author.Description].join('\n');
+}
 
 /** The newest of those that say the same. */
 function linesOf(events: readonly EventRow[]): readonly EventGroup[] {

@@ -34,7 +34,7 @@ export function Maintenance({ nodes }: { readonly nodes: readonly NodeRow[] }) {
     if (leftMs > 0) rows.push([`${title} expires`, `in ${spanText(leftMs)}`, href('nodes')]);
     else rows.push([`${title} expired`, `${spanText(-leftMs)} ago`, href('nodes')]);
   }
-  if (older > 0) rows.push(['Agents with an older version', `${count(older)} of ${count(known)}`, href('nodes')]);
+  if (older > 0) rows.push(['Agents with an older Consul API', `${count(older)} of ${count(known)}`, href('nodes')]);
   if (rows.length === 0) return null;
   return (
     <Section title="Maintenance">

@@ -48,6 +48,7 @@ export function Opening({ services, nodes, pulses, problem: unknownOthers }: Ope
           out: namesOf(critical.filter(isOut)),
           reduced: namesOf(critical.filter((row) => !isOut(row))),
           warning: namesOf(warning),
+          inMaintenance: outOfService,
           servers: Object.keys(data?.Servers ?? {}).length,
           tolerance: data?.FailureTolerance ?? 0,
           failedNodes: failed.map(({ Node }) => Node),

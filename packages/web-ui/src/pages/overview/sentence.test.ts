@@ -1,7 +1,7 @@
 import { sentence, type Situation } from './sentence';
 
 const calm: Situation = {
-  ...{ hasLeader: true, servers: 3, tolerance: 1, services: 73, seesAll: true },
+  ...{ hasLeader: true, servers: 3, tolerance: 1, services: 73, inMaintenance: 0, seesAll: true },
   ...{ failedNodes: [], out: [], reduced: [], warning: [] },
 };
 const many = (count: number): string[] => Array.from({ length: count }, (_, at) => `s${at}`);
@@ -25,6 +25,8 @@ test.each<[Partial<Situation>, string]>([
   [{ reduced: many(278) }, '278 services are degraded.'],
   [{ out: many(2), reduced: ['a'], warning: ['c'] }, 'Two services are down, and one is degraded.'],
   [{ warning: ['a', 'b'] }, 'Two services have warnings.'],
+  [{ inMaintenance: 1 }, 'No service is failing.'],
+  [{ inMaintenance: 1, seesAll: false }, 'No service that you can see is failing.'],
   [{ services: 0 }, 'Nothing is registered yet.'],
   [{ services: 0, seesAll: false }, 'Your token cannot see any services.'],
   [{ services: 1, seesAll: false }, 'All services that you can see are healthy.'],

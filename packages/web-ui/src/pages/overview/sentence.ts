@@ -14,6 +14,7 @@ export interface Situation {
   readonly reduced: readonly string[];
   readonly warning: readonly string[];
   readonly services: number;
+  readonly inMaintenance: number;
   /** Whether the token may read all services and nodes. */
   readonly seesAll: boolean;
 }
@@ -34,6 +35,7 @@ export function sentence(now: Situation): string {
     return warning.length === 1
       ? `${warning[0]} has a warning.`
       : `${capital(inWords(warning.length, 'service'))} have warnings.`;
+  if (now.inMaintenance > 0) return now.seesAll ? 'No service is failing.' : 'No service that you can see is failing.';
   if (!now.seesAll)
     return now.services === 0 ? 'Your token cannot see any services.' : 'All services that you can see are healthy.';
   return now.services === 0 ? 'Nothing is registered yet.' : 'All services are healthy.';

@@ -43,8 +43,8 @@ export function FirstSteps() {
     <ol class={styles.steps}>
       <li>
         <p>
-          {isHere ? 'Register a service.' : `Register a service, on a machine with an agent of ${datacenter.value}.`}{' '}
-          Its health is then checked every five seconds.
+          {isHere ? 'Register a service.' : `Register a service, on a machine with an agent of ${datacenter.value}.`}
+          {way !== 'command' && ' Its health is then checked every five seconds.'}
         </p>
         <div>
           <Choices
