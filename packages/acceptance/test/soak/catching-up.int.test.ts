@@ -9,9 +9,9 @@ import { speedGoal } from '../../src/speed-goal';
 
 const ENTRIES = 100_000;
 const STATE_BYTES = 200 * 1024 * 1024;
-/** The latest snapshot lacks the last 32 MiB or so of the log, so the values add up to more than `STATE_BYTES`. */
+/** The latest snapshot lacks up to 96 MiB of the log, so the values add up to more than `STATE_BYTES`. */
 const VALUE_BYTES = 500 * 1024;
-const KEYS = 512;
+const KEYS = 640;
 /** Concurrent requests while the log is filled. */
 const LANES = 64;
 
