@@ -15,11 +15,11 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { eventually } from '@tribune/testkit';
 
-/** The arguments are the root, and the directories that it shares. The machine's units and generators stay hidden. */
+/** The arguments are the root, and each directory that it shares as `SOURCE:TARGET`. The machine's units and generators stay hidden. */
 const BOOT = `set -e; root=$1; shift
 mount --bind "$root" "$root"; cd "$root"
 mkdir -p proc sys dev run tmp var/tmp var/log old
-for shared in /usr "$@"; do mkdir -p ".$shared"; mount -o bind,ro "$shared" ".$shared"; done
+for shared in /usr:/usr "$@"; do mkdir -p ".\${shared##*:}"; mount -o bind,ro "\${shared%:*}" ".\${shared##*:}"; done
 for link in bin sbin lib lib64; do ln -s "usr/$link" "$link"; done
 for hidden in lib/systemd/system lib/systemd/system-generators; do mount -t tmpfs none "usr/$hidden"; done
 mount --bind programs usr/local/bin
@@ -62,8 +62,9 @@ export class PrivateSystemd {
     return readFileSync(join(this.root, path), 'utf8');
   }
 
-  /** `shared` are directories of this machine that it can read. */
-  async boot(...shared: string[]): Promise<void> {
+  /** `directories` maps paths in its root to the directories of this machine that it can read there. */
+  async boot(directories: Readonly<Record<string, string>>): Promise<void> {
+    const shared = Object.entries(directories).map(([target, source]) => `${source}:${target}`);
     const enter = `chmod 755 ${this.root} && echo $$ > ${this.cgroup}/cgroup.procs && exec "$@"`;
     const command = ['unshare', ...NAMESPACES, '--kill-child', 'sh', '-c', BOOT, 'sh', this.root, ...shared];
     const { pid } = (this.launcher = spawn('sh', ['-c', enter, 'sh', ...command], { stdio: 'inherit' }));
