@@ -1,9 +1,9 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { get, type RequestOptions } from 'node:http';
 import { connect, type NetConnectOpts } from 'node:net';
-import { basename, dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '@tribune/testkit';
@@ -48,8 +48,8 @@ beforeAll(async () => {
   const [http, dns, grpc, serf_lan, server] = await freePorts(5);
   ports = { http, dns, grpc, serf_lan, server };
   systemd = new PrivateSystemd();
-  const program = realpathSync(TRIBUNE);
-  systemd.write('/programs/tribune', `#!/bin/sh\nexec /opt/node/node /opt/tribune/${basename(program)} "$@"\n`);
+  const program = join('/opt/tribune', relative(ROOT, TRIBUNE));
+  systemd.write('/programs/tribune', `#!/bin/sh\nexec /opt/node/node ${program} "$@"\n`);
   systemd.write(`${UNITS}/tribune.service`, readFileSync(join(ROOT, 'deploy/systemd/tribune.service'), 'utf8'));
   systemd.write(`${UNITS}/tribune.service.d/log.conf`, '[Service]\nStandardOutput=append:/var/log/client\n');
   systemd.write(`${UNITS}/server.service`, '[Service]\nExecStart=tribune agent -config-dir=/etc/server.d\n');
@@ -57,7 +57,7 @@ beforeAll(async () => {
   configure('/etc/server.d', '127.0.0.2', alone);
   configureClient();
   // The unit hides /home and /tmp, where the checkout may be.
-  await systemd.boot({ '/opt/tribune': dirname(program), '/opt/node': dirname(process.execPath) });
+  await systemd.boot({ '/opt/tribune': ROOT, '/opt/node': dirname(process.execPath) });
   await systemd.systemctl('start', 'server');
   await eventually('a leader', async () => (await atServer('/status/leader').catch(() => '')).includes(':'));
   await systemd.systemctl('start', 'tribune');
