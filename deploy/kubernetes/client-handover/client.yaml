@@ -249,7 +249,7 @@ spec:
                   console.error(`handover: the step ${step} has failed: ${message}`);
                   process.exitCode = 1;
                 });
-          image: tribune/agent:0.2.0
+          image: tribune/agent:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

@@ -4,4 +4,4 @@ resources: [../../base, namespace.yaml]
 components: [../../client]
 images:
   - name: tribune/agent
-    newTag: 0.2.0
+    newTag: 0.3.0
