@@ -57,8 +57,8 @@ export interface GossipCollaborators {
   readonly metrics: Metrics;
   /** Called when another agent has this agent's name and keeps it; the pool has stopped. */
   readonly nameLost?: (pool: Pool) => void;
-  /** Called when this agent is in a partition, and the server at this address says that tenancy is disabled. */
-  readonly tenancyOff?: (server: string) => void;
+  /** Called when this agent is in a partition, and the server at this address says that tenancy is disabled. `hasJoined` tells whether the agent has been in the partition's pool since it started. */
+  readonly tenancyOff?: (server: string, hasJoined: boolean) => void;
   /** The way to members of the WAN pool that do not answer at their address. @default all do */
   readonly far?: FarMembers | undefined;
 }

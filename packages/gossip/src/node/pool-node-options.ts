@@ -67,7 +67,7 @@ export interface PoolNodeCollaborators {
   /** Most members know another agent with this name. */
   readonly nameLost: () => void;
   /** The server at this address has refused the pool of a partition, because tenancy is disabled. */
-  readonly tenancyOff?: (server: string) => void;
+  readonly tenancyOff?: (server: string, hasJoined: boolean) => void;
   /** Why a member must not enter the pool; undefined accepts it. */
   readonly admit: (alive: Alive) => string | undefined;
   /** @default all members answer at their address */

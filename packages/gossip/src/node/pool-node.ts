@@ -338,7 +338,8 @@ export class PoolNode implements Startable {
         message: (message, from) => this.swim?.step(message, from, this.now()),
         packetEnd: () => this.pump(),
         exchange: async (remote) => this.exchanger.answer(remote),
-        tenancyOff: ({ host: ip, port: at }) => this.collaborators.tenancyOff?.(joinHostPort(ip, at)),
+        tenancyOff: ({ host: ip, port: at }, hasJoined) =>
+          this.collaborators.tenancyOff?.(joinHostPort(ip, at), hasJoined),
         malformed: (error, from) =>
           this.logger.debug('malformed input', { from: `${from.host}:${from.port}`, reason: messageOf(error) }),
       },

@@ -50,7 +50,7 @@ export interface TransportHandlers {
   exchange(remote: StateExchange): Promise<StateExchange>;
   malformed(error: unknown, from: Endpoint): void;
   /** This server has refused the pool of a partition, because the cluster has tenancy disabled. */
-  tenancyOff?: ((server: Endpoint) => void) | undefined;
+  tenancyOff?: ((server: Endpoint, hasJoined: boolean) => void) | undefined;
 }
 
 type Traffic = Readonly<Record<'packets' | 'udpBytes' | 'tcpBytes', Count>>;
@@ -62,6 +62,8 @@ const BIND_ATTEMPTS = 10;
 export class PoolTransport {
   /** Agents that ask for the pool of a partition are told so. */
   isTenancyOff = false;
+  /** Whether this member has exchanged its state with another one since it started. */
+  private hasJoined = false;
   private datagrams: DatagramSocket | undefined;
   private streams: StreamServer | undefined;
   private packets: PacketCodec;
@@ -163,7 +165,8 @@ export class PoolTransport {
     const answer = await this.call(to, await inTurns(encodeExchange(local)), this.options.streamTimeoutMs);
     if (answer[0] === MessageType.error) {
       const reason = decodeStreamError(answer);
-      if (reason === TENANCY_OFF && partitionOfPool(this.options.label) !== undefined) this.handlers.tenancyOff?.(to);
+      if (reason === TENANCY_OFF && partitionOfPool(this.options.label) !== undefined)
+        this.handlers.tenancyOff?.(to, this.hasJoined);
       throw malformed(`remote error: ${reason}`);
     }
     if (answer[0] !== MessageType.pushPull)
@@ -297,6 +300,7 @@ export class PoolTransport {
   }
 
   private readExchange(body: Buffer): Promise<StateExchange> {
+    this.hasJoined = true;
     return inTurns(decodeExchange(body, this.boundPort));
   }
 }

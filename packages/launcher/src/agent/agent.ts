@@ -185,6 +185,8 @@ export class Agent {
       );
       if (security.internalRpc !== 'plain')
         security.internalRpc.followFailures(({ refused }) => refused === 'own' && renewal.wasRefused());
+      // A component is stopped only after its start, and this one waits for as long as the servers refuse.
+      this.stopping.signal.addEventListener('abort', () => void renewal.stop(), { once: true });
       return renewal;
     });
   }

@@ -42,6 +42,11 @@ const ANNOUNCE_TIMEOUT_MS = 5_000;
 const PROCESSES_TIMEOUT_MS = 2_000;
 /** Limit for an orderly stop. */
 const STOP_TIMEOUT_MS = 5_000;
+/**
+ * An agent that cannot start in `default` within this time tries its own partition again. The token of a partition gets no
+ * certificate for `default`, and tenancy may have been enabled meanwhile.
+ */
+const DEFAULT_START_TIMEOUT_MS = 15_000;
 /** Time for the answer to `PUT /v1/agent/leave` to reach its client. */
 const ANSWER_GRACE_MS = 50;
 
@@ -58,11 +63,15 @@ export async function runAgent(argv: readonly string[], startedUp: StartedUp = (
     const config = flags === given ? first : loadConfig(flags);
     const received = config.autoConfig.isEnabled ? await fromServers(config) : undefined;
     const complete = received ? loadConfig(flags, undefined, received.settings) : config;
-    const run = new Run(flags, complete, received);
-    const code = await run.untilStopped(sockets, startedUp);
-    if (run.serverWithoutTenancy === undefined) return code;
-    const next = runInDefault(flags, complete.partition, run.serverWithoutTenancy, received);
-    return await next.untilStopped(sockets, run.hasStarted ? () => undefined : startedUp);
+    for (let onStart = startedUp; ;) {
+      const run = new Run(flags, complete, received);
+      const code = await run.untilStopped(sockets, onStart);
+      if (run.serverWithoutTenancy === undefined) return code;
+      if (run.hasStarted) onStart = () => undefined;
+      const next = runInDefault(flags, complete.partition, run.serverWithoutTenancy, received);
+      const nextCode = await next.untilStopped(sockets, onStart, DEFAULT_START_TIMEOUT_MS);
+      if (!next.hasTimedOut) return nextCode;
+    }
   } catch (error) {
     return print(process.stderr, errorText(error), 1);
   } finally {
@@ -108,6 +117,8 @@ function print(stream: NodeJS.WritableStream, text: string, code: number): numbe
 /** Runs an agent until it stops. */
 class Run {
   hasStarted = false;
+  /** Whether the run has ended because the agent did not start in time. */
+  hasTimedOut = false;
   /** Defined if the run has ended because this server knows no partitions. */
   serverWithoutTenancy: string | undefined;
   private readonly log: NodeJS.WritableStream;
@@ -128,7 +139,7 @@ class Run {
     this.ended = new Promise((resolve) => (this.end = resolve));
   }
 
-  async untilStopped(sockets: SystemdSockets, startedUp: StartedUp): Promise<number> {
+  async untilStopped(sockets: SystemdSockets, startedUp: StartedUp, startTimeoutMs?: number): Promise<number> {
     const { config, logger } = this;
     const folder = openDataFolder(config, systemRandom);
     // Components in processes of their own can share the data directory.
@@ -173,6 +184,8 @@ class Run {
     });
     // Nothing listens before the agent has a certificate, and its own timers do not keep the process alive.
     const alive = every(foregroundClock, 60_000, () => undefined);
+    const timeout =
+      startTimeoutMs === undefined ? undefined : systemClock.setTimer(startTimeoutMs, () => this.timeOut());
     try {
       await lag.start();
       await watchdog.start();
@@ -201,6 +214,7 @@ class Run {
       // What is still open would keep the process alive.
       if (!hasStopped) process.exit(1);
       alive.cancel();
+      timeout?.cancel();
     }
   }
 
@@ -232,6 +246,7 @@ class Run {
     this.logger.info('caught signal', { signal, leaves });
     this.isSignalled = true;
     this.serverWithoutTenancy = undefined;
+    this.hasTimedOut = false;
     if (!leaves) return this.end(0);
     within(LEAVE_TIMEOUT_MS, agent.leave()).then(
       (left) => this.end(left ? 0 : 1),
@@ -247,6 +262,7 @@ class Run {
     this.logger.info('caught signal, stopping for a restart', { signal: 'SIGQUIT' });
     this.isSignalled = true;
     this.serverWithoutTenancy = undefined;
+    this.hasTimedOut = false;
     markRestart(dataPath, systemClock.wallMs(), this.logger);
     await within(ANNOUNCE_TIMEOUT_MS, agent.announceRestart());
     const { processes } = agent;
@@ -261,6 +277,13 @@ class Run {
   private fail(reason: Error): void {
     if (reason instanceof TenancyOffError && !this.isSignalled) this.serverWithoutTenancy = reason.detail.server;
     else this.logger.error('the agent cannot continue', { reason: messageOf(reason) });
+    this.end(1);
+  }
+
+  private timeOut(): void {
+    if (this.hasStarted || this.isSignalled) return;
+    this.logger.warn('the agent cannot start in the partition "default", and tries its own partition again');
+    this.hasTimedOut = true;
     this.end(1);
   }
 

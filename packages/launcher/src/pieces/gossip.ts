@@ -10,6 +10,11 @@ import type { GossipPiece } from './piece';
 
 class NameLostError extends CodedError<{ code: 'NODE_NAME_LOST'; pool: string }> {}
 
+/** A restored snapshot can disable tenancy for a while. An agent that moved then would register its services in another tenant. */
+const STAYS_IN_PARTITION =
+  'namespaces and admin partitions have been disabled: this agent stays in its partition until they are enabled again, ' +
+  'or joins "default" when it is restarted';
+
 const MEMBERSHIP = 'tribune.membership.v1.Membership';
 
 /**
@@ -25,9 +30,11 @@ export function gossipPiece({ config, identity, ports, onFatal }: CompositionInp
       (gossip = createGossip(program?.options.gossip ?? gossipOptionsOf(config, identity), {
         ...{ ...ports, logger: program ? ports.logger : ports.logger.child(config.mode) },
         far,
-        tenancyOff(server) {
+        tenancyOff(server, hasJoined) {
           // Servers are in the pools of all partitions, and leave them a moment apart when tenancy ends.
-          if (config.mode !== 'server') onFatal(new TenancyOffError(server));
+          if (config.mode === 'server') return;
+          if (hasJoined) ports.logger.warn(STAYS_IN_PARTITION, { partition: config.partition, server });
+          else onFatal(new TenancyOffError(server));
         },
         nameLost(pool) {
           const message = `another agent of the ${pool} pool has the name ${config.nodeName}`;

@@ -46,6 +46,10 @@ class TcpServer extends EventEmitter {
     return this;
   }
 
+  get listening(): boolean {
+    return bindings.has(this);
+  }
+
   address(): net.AddressInfo | string | null {
     return bindings.get(this)?.address ?? null;
   }
