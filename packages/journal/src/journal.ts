@@ -1,5 +1,12 @@
 import { AccessError, type Authorizer, type LocalAccessControl } from '@tribune/acl';
-import { messageOf, type Clock, type Logger, type Metrics, type Startable } from '@tribune/platform';
+import {
+  isEnvironmentError,
+  messageOf,
+  type Clock,
+  type Logger,
+  type Metrics,
+  type Startable,
+} from '@tribune/platform';
 import { permissionDenied, unavailable, type JournalApi, type JournalPage, type JournalQuery } from '@tribune/protocol';
 import { DEFAULT_TENANT, localName, qualify } from '@tribune/tenancy';
 import type { Database } from './database/database';
@@ -73,8 +80,9 @@ export class Journal implements JournalApi, Startable {
     try {
       this.parts = await this.open(false);
     } catch (error) {
-      logger.error('cannot open the journal, a new one begins', { error: messageOf(error) });
-      this.parts = await this.open(true).catch((again: unknown) => {
+      const isDamaged = !isEnvironmentError(error);
+      if (isDamaged) logger.error('cannot open the journal, a new one begins', { error: messageOf(error) });
+      this.parts = await (isDamaged ? this.open(true) : Promise.reject(error)).catch((again: unknown) => {
         logger.error('there is no journal', { error: messageOf(again) });
         return undefined;
       });

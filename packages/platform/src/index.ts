@@ -28,6 +28,9 @@ export {
   splitHostPort,
   tlsReason,
 } from './errors/dial-error';
+export { isEnvironmentError } from './errors/environment-error';
+export { latin1Slice } from './internals/latin1-slice';
+export { reportMissingInternal } from './internals/missing-internal';
 export { fileErrorText } from './errors/file-error';
 export { keepBufferPoolsSmall, ownedBuffer, Slabs, slabsOfSmallValues } from './memory/owned-bytes';
 export { BoundedMap } from './limits/bounded-map';
@@ -106,7 +109,7 @@ export { compressed, COMPRESSED_BYTES_MIN, decompressed } from './files/compress
 export { largeBufferBytes, noteBuffer } from './memory/large-buffers';
 export { collectGarbage, collectUnusedCode } from './memory/collect-garbage';
 export { CLOUD_METADATA_VARIABLE } from './remote/metadata-variable';
-export { setV8Flag, V8_TUNING_VARIABLE, v8Tuning } from './memory/v8-flags';
+export { setV8Flag, V8_TUNING_VARIABLE, v8Tuning, v8WarningsOf } from './memory/v8-flags';
 export {
   ownMemoryLimits,
   processMemory,

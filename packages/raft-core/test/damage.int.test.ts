@@ -2,7 +2,7 @@
 import { cp, mkdtemp, open, readdir, readFile, rm, truncate, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { crc32 } from 'node:zlib';
+import zlib, { crc32 } from 'node:zlib';
 import { seededRandom } from '@tribune/platform';
 import { encodeConfiguration } from '../src/core/configuration-codec';
 import { entriesOf, type Run, RunWriter } from '../src/storage/entry-run';
@@ -16,6 +16,7 @@ const FLIPS = Number(process.env['RAFT_FLIPS'] ?? 24);
 const BATCHES = 30;
 const BATCH = 5;
 const LAST = BATCHES * BATCH;
+const realCrc32 = crc32;
 const hardState = { term: 4, votedFor: 'b' };
 
 /** Larger than the log of a test. */
@@ -118,6 +119,31 @@ describe('a damaged log', () => {
     expect(await log.open()).toMatchObject({ lastIndex: LAST, missingUpTo: undefined, damage: undefined });
     expect(await log.read(21, LAST, 1e9)).toEqual(entries(21, LAST, 4));
     await log.close();
+  });
+
+  it('is not assumed when a function of Node fails, at whichever call', async () => {
+    const image = await killedImage();
+    const missing = new TypeError('crc32 is not a function');
+    const checksums = jest.spyOn(zlib, 'crc32');
+    try {
+      // The first calls read the heads, and the later ones the entries.
+      for (const working of [0, 1, 2, 3, 4, 50]) {
+        let calls = 0;
+        checksums.mockImplementation((...words) => {
+          if (calls++ >= working) throw missing;
+          return realCrc32(...words);
+        });
+        const log = store(image);
+        await expect(log.open()).rejects.toBe(missing);
+        await log.close();
+      }
+    } finally {
+      checksums.mockRestore();
+    }
+    const log = store(image);
+    expect(await log.open()).toMatchObject({ hardState, lastIndex: LAST, missingUpTo: undefined });
+    await log.close();
+    expect(await readdir(image)).not.toContain('log-damaged');
   });
 
   it('a flipped byte in the newest batch is detected, although LevelDB drops the batch silently', async () => {

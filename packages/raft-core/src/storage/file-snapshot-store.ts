@@ -5,6 +5,7 @@ import type { SnapshotMeta } from '../core/message';
 import { syncDirectory } from './durable-file';
 import { decodeChunks, decodeHeader, encodeSnapshot, type TakeBytes } from './snapshot-format';
 import type { ByteChunks, SnapshotStore, StoredSnapshot } from './snapshot-store';
+import { asDamage } from './storage-error';
 
 const KEPT = 2;
 const SUFFIX = '.snapshot';
@@ -74,7 +75,7 @@ export class FileSnapshotStore implements SnapshotStore {
       const { meta, bytes } = await readThrough(path);
       return storedSnapshot(path, meta, bytes);
     } catch (error) {
-      this.logger.error('snapshot is corrupt: renamed to .damaged', { path, error });
+      this.logger.error('snapshot is corrupt: renamed to .damaged', { path, error: asDamage(error) });
       await rename(path, `${path}.damaged`);
       return undefined;
     }

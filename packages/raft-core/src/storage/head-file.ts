@@ -12,7 +12,7 @@
 import { closeSync, existsSync, fdatasyncSync, openSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { decodeHead, type LogHead } from './log-head';
-import { isUnknownFormat } from './storage-error';
+import { asDamage } from './storage-error';
 
 const SLOT_BYTES = 4096;
 
@@ -69,7 +69,7 @@ export class HeadFile {
     try {
       return decodeHead(bytes.subarray(4, 4 + length));
     } catch (error) {
-      if (isUnknownFormat(error)) throw error;
+      asDamage(error);
       return undefined;
     }
   }

@@ -20,7 +20,7 @@ import { decodeHead, encodeHead, type LogHead } from './log-head';
 import { compressedEntry, type Link, type LinkedEntry, missing, noLink, recordBytes } from './log-record';
 import { type LogScan, scanLog } from './log-scan';
 import type { LogBatch, LogStore, RestoredLog } from './log-store';
-import { isUnknownFormat, StorageError } from './storage-error';
+import { asDamage, StorageError } from './storage-error';
 import { findDamagedTable } from './table-check';
 
 const emptyHead: LogHead = {
@@ -218,7 +218,7 @@ export class LevelLogStore implements LogStore {
   private async settle(first: LogScan, isReadable: boolean): Promise<Omit<RestoredLog, 'isNew'>> {
     const { floor } = this.head;
     const isSound = isReadable && first.lastIndex >= floor;
-    const cut = isSound ? await this.incompleteWrite(first).catch(() => undefined) : undefined;
+    const cut = isSound ? await this.incompleteWrite(first).catch(ignoreDamage) : undefined;
     const scan = cut ? first : await this.rebuild(first.lastIndex, isReadable);
     this.lastIndex = scan.lastIndex;
     this.lastLink = scan.lastLink;
@@ -257,7 +257,7 @@ export class LevelLogStore implements LogStore {
     const fresh = await LevelDatabase.open(this.path('log-rebuilt'), { discard: true });
     if (damaged) {
       // Entries that cannot be read a second time are lost as well; the next scan finds where the valid part ends.
-      await this.copyEntries(damaged, fresh, lastSound).catch(() => undefined);
+      await this.copyEntries(damaged, fresh, lastSound).catch(ignoreDamage);
       await damaged.close();
     }
     await fresh.batch().write(encodeHead(this.head));
@@ -286,7 +286,7 @@ export class LevelLogStore implements LogStore {
       this.database = await LevelDatabase.open(this.path('log'));
       return undefined;
     } catch (error) {
-      return error;
+      return asDamage(error);
     }
   }
 
@@ -299,7 +299,6 @@ export class LevelLogStore implements LogStore {
   /** LevelDB's head or its copy, whichever is newer; undefined for a new log. */
   private async newestHead(copy: LogHead | undefined, isReadable: boolean): Promise<LogHead | undefined> {
     const { stored, error } = isReadable ? await this.storedHead() : {};
-    if (isUnknownFormat(error)) throw error;
     if (error && !copy) throw this.unusable(error);
     const newest = newerOf(stored, copy);
     if (!newest && (await this.database!.hasEntries())) throw this.unusable(undefined);
@@ -320,7 +319,7 @@ export class LevelLogStore implements LogStore {
       const bytes = await this.database!.head();
       return { stored: bytes && decodeHead(bytes) };
     } catch (error) {
-      return { error };
+      return { error: asDamage(error) };
     }
   }
 
@@ -352,6 +351,8 @@ export class LevelLogStore implements LogStore {
 }
 
 /** LevelDB locks its folder. */
+const ignoreDamage = (error: unknown): undefined => void asDamage(error);
+
 function isLocked(error: unknown): boolean {
   const { code, cause } = (error ?? {}) as { readonly code?: string; readonly cause?: unknown };
   return code === 'LEVEL_LOCKED' || (cause !== undefined && isLocked(cause));

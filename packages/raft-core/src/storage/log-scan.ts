@@ -5,7 +5,7 @@ import type { Configuration, Entry, LogIndex } from '../core/message';
 import { entriesOf, type Run } from './entry-run';
 import type { LogHead } from './log-head';
 import type { Link } from './log-record';
-import { isUnknownFormat } from './storage-error';
+import { asDamage } from './storage-error';
 
 export interface LogScan {
   lastIndex: LogIndex;
@@ -24,9 +24,8 @@ export async function scanLog(head: LogHead, batches: AsyncIterable<readonly Run
   const scan: LogScan = { lastIndex: head.base.index, lastLink: head.baseLink, termStarts: [], configurations: [] };
   try {
     for await (const batch of batches) for (const run of batch) takeRun(scan, run);
-  } catch (damage) {
-    if (isUnknownFormat(damage)) throw damage;
-    scan.damage = damage;
+  } catch (error) {
+    scan.damage = asDamage(error);
   }
   return scan;
 }

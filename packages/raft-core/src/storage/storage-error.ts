@@ -1,4 +1,4 @@
-import { CodedError } from '@tribune/platform';
+import { CodedError, isEnvironmentError } from '@tribune/platform';
 
 export class StorageError extends CodedError<
   /** A record is damaged: wrong checksum, index, length or predecessor. */
@@ -20,6 +20,12 @@ export class StorageError extends CodedError<
   | { code: 'RAFT_SNAPSHOT_CORRUPT'; file: string; reason: string }
 > {}
 
-/** Written by a later version: the data is not damaged and must stay unchanged. */
-export const isUnknownFormat = (error: unknown): boolean =>
-  error instanceof StorageError && error.code === 'RAFT_FORMAT_UNKNOWN';
+/**
+ * Returns an error that shows stored data to be damaged, and throws any other one. Data of a later version, or data that this
+ * process merely cannot read, must stay unchanged.
+ */
+export function asDamage(error: unknown): unknown {
+  const isUnknownFormat = error instanceof StorageError && error.code === 'RAFT_FORMAT_UNKNOWN';
+  if (isUnknownFormat || isEnvironmentError(error)) throw error;
+  return error;
+}

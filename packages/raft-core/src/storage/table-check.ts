@@ -11,6 +11,7 @@ import { join } from 'node:path';
 import { crc32c } from '@tribune/platform/crc32c';
 import { tablesInUse } from './level-manifest';
 import { LevelReader } from './level-reader';
+import { asDamage } from './storage-error';
 
 const FOOTER_BYTES = 48;
 const TRAILER_BYTES = 5;
@@ -46,8 +47,9 @@ function isSound(table: Buffer): boolean {
     if (!index || !meta) return false;
     for (const handle of handlesIn(index)) if (!validBlock(table, handle)) return false;
     return true;
-  } catch {
+  } catch (error) {
     // A table that cannot be parsed is damaged.
+    asDamage(error);
     return false;
   }
 }
