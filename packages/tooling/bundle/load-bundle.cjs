@@ -87,7 +87,7 @@ function evaluate(name, filename) {
   const digest = source.subarray(-DIGEST_BYTES);
   const cachedData = readCodeCache(name, digest);
   // The file is ASCII: one byte for each character in memory, too.
-  const script = new Script(source.latin1Slice(), { filename, cachedData });
+  const script = new Script(source.toString('latin1'), { filename, cachedData });
   if (!cachedData || script.cachedDataRejected) writeTimer ??= setTimeout(writeIfAllowed, WRITE_AFTER_MS).unref();
   const module = { exports: {} };
   script.runInThisContext()(module.exports, require, module, filename, __dirname);

@@ -6,7 +6,7 @@ for (const signal of ['USR1', 'USR2', 'ALRM', 'VTALRM', 'PROF', 'IO', 'PWR', 'XC
 /** What a signal has opened before this file was loaded. It is `close` of `node:inspector`, which takes long to load. */
 function closeDebugger() {
   const options = [...process.execArgv, process.env.NODE_OPTIONS ?? ''];
-  if (!options.some((option) => option.includes('--inspect'))) process._debugEnd?.();
+  if (!options.some((option) => option.includes('--inspect'))) (process._debugEnd ?? require('node:inspector').close)();
 }
 
 closeDebugger();

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import type { ParserError } from './broken-request';
+import { currentResponse, knowsCurrentResponse } from './current-response';
 import { answeringTo, escapedTarget, type InnerConnection } from './inner-connection';
 
 /** A request line and any complete header lines, up to the first line that ends without a carriage return. */
@@ -18,7 +19,7 @@ export function withCarriageReturns(
   socket: Socket,
   headerBytesMax: number,
 ): InnerConnection | undefined {
-  const isFirst = rawPacket?.length === socket.bytesRead && !('_httpMessage' in socket && socket._httpMessage);
+  const isFirst = rawPacket?.length === socket.bytesRead && knowsCurrentResponse() && !currentResponse(socket);
   if (!code?.startsWith('HPE_') || !isFirst) return undefined;
   const start = rawPacket.toString('latin1');
   if (!BARE_LINE_FEED.test(start) && !UNESCAPED_TARGET.test(start)) return undefined;

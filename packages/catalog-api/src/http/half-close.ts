@@ -1,6 +1,7 @@
-import type { ServerResponse } from 'node:http';
+import type { Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import { systemClock } from '@tribune/platform';
+import { reportMissingInternal, systemClock } from '@tribune/platform';
+import { currentResponse, knowsCurrentResponse } from './current-response';
 
 /** An answer has this time after the client's FIN. It is longer than the wait for a leader. */
 const ANSWER_MS = 10_000;
@@ -9,12 +10,19 @@ const FIRST_CHARACTERS = 'HTTP/1.';
 const PROBE_MS = 50;
 const BLOCKING = /[?&](index|hash)=/;
 
+/** Makes Node leave it to {@link closeWhenAnswered} what happens after a client's FIN. */
+export function allowHalfClose(server: Server): void {
+  if (!('httpAllowHalfOpen' in server))
+    reportMissingInternal('http.Server.httpAllowHalfOpen', 'a client that closes its side gets no response');
+  else if (knowsCurrentResponse()) server.httpAllowHalfOpen = true;
+}
+
 /**
  * Handles a client's FIN. As in Go, a client that has only closed its side, such as `nc -N`, still gets the answer to its request.
  * Blocking queries and streams end, because nothing else tells that their client has left.
  */
 export function closeWhenAnswered(socket: Socket): void {
-  const response = (socket as { readonly _httpMessage?: ServerResponse | null })._httpMessage;
+  const response = currentResponse(socket);
   const isAwaited = response?.req.complete && !response.headersSent && !BLOCKING.test(response.req.url ?? '');
   if (!isAwaited) return closeAtOnce(socket);
   const limit = systemClock.setTimer(ANSWER_MS, () => response.writableEnded || socket.destroy());

@@ -22,7 +22,7 @@ import type { ConnectionCap } from './connection-cap';
 import type { Dispatcher } from './dispatcher';
 import { HttpResponse, UnchunkedResponse } from './http-response';
 import { withCarriageReturns } from './bare-line-feeds';
-import { closeAtOnce, closeWhenAnswered } from './half-close';
+import { allowHalfClose, closeAtOnce, closeWhenAnswered } from './half-close';
 import type * as Http2Module from './http2-sessions';
 import { InnerConnection } from './inner-connection';
 import { RequestBatch } from './request-batch';
@@ -230,8 +230,7 @@ export class HttpServer implements Startable {
 
   private async listen({ address, security, isShared }: HttpListener): Promise<Server> {
     const server = this.create(security, (socket) => this.admit(socket));
-    // Node then leaves it to `closeWhenAnswered` what happens after a client's FIN.
-    Object.assign(server, { httpAllowHalfOpen: true });
+    allowHalfClose(server);
     if (security !== 'plain') divertHttp2(server, (socket) => this.serveHttp2(socket));
     server.on('connection', (socket) => this.keepReserve(socket));
     const bind = async (at: HttpListener['address']): Promise<unknown> => {

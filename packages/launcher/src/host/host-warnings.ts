@@ -1,4 +1,4 @@
-import { systemAuthorityWarnings, v8Tuning } from '@tribune/platform';
+import { systemAuthorityWarnings, V8_TUNING_VARIABLE, v8WarningsOf } from '@tribune/platform';
 
 const JITLESS =
   'V8 only interprets (--jitless), so this agent needs several times the CPU. The cause is usually MemoryDenyWriteExecute=yes in its unit';
@@ -10,7 +10,7 @@ export function hostWarnings(): readonly string[] {
   );
   return [
     ...systemAuthorityWarnings(),
-    ...(v8Tuning.warning ? [v8Tuning.warning] : []),
+    ...v8WarningsOf(process.env[V8_TUNING_VARIABLE], process.versions.node),
     ...(isJitless ? [JITLESS] : []),
   ];
 }

@@ -1,5 +1,6 @@
 import type { ChildProcess, IOType } from 'node:child_process';
 import type { Cluster } from 'node:cluster';
+import { reportMissingInternal } from '@tribune/platform';
 import { shareListeners } from './shared-listeners';
 
 export interface WorkerOptions {
@@ -28,9 +29,19 @@ export function forkWorker(exec: string, args: string[], { env, ...options }: Wo
   const cluster = require('node:cluster') as Cluster;
   cluster.setupPrimary({ ...options, exec, args, silent: false });
   // The worker repeats the errors of its process, which the caller follows.
-  const worker = cluster.fork(env).on('error', () => undefined).process;
-  closeUnacknowledgedConnections(worker);
-  shareListeners(worker);
+  const clusterWorker = cluster.fork(env).on('error', () => undefined);
+  const { process: worker } = clusterWorker;
+  let isUnderstood = false;
+  worker.prependOnceListener('internalMessage', ({ act }: ClusterMessage) => (isUnderstood = act === 'online'));
+  clusterWorker.once('online', () => {
+    if (isUnderstood) closeUnacknowledgedConnections(worker);
+    else
+      reportMissingInternal(
+        "the cluster's message format",
+        'a connection can hang if its worker dies before accepting it',
+      );
+  });
+  shareListeners(clusterWorker);
   // Node omits this event if the worker dies while a connection is in transit, and would go on giving it connections of other ports.
   worker.once('close', () => worker.emit('disconnect'));
   return worker;

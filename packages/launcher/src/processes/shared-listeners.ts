@@ -1,7 +1,7 @@
-import type { ChildProcess } from 'node:child_process';
+import type { Worker } from 'node:cluster';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import type { ListenOptions, Server } from 'node:net';
-import { inheritedSockets, streamName } from '@tribune/platform';
+import { inheritedSockets, reportMissingInternal, streamName } from '@tribune/platform';
 
 /** Node publishes each call of `listen` here, before it reads the options. */
 const LISTEN_CHANNEL = 'tracing:net.server.listen:asyncStart';
@@ -19,11 +19,19 @@ interface ListenCall {
 const handles = new Map<string, Handle | undefined>();
 
 /** Follows the listeners that Node's cluster opens for a worker, and gives them the sockets from systemd. */
-export function shareListeners(worker: ChildProcess): void {
+export function shareListeners(clusterWorker: Worker): void {
+  const { process: worker } = clusterWorker;
   const isListen = ({ act }: { readonly act?: string }): boolean => act === 'queryServer';
   // The cluster handles the message between these two listeners.
   worker.prependListener('internalMessage', (message: object) => isListen(message) && subscribe(LISTEN_CHANNEL, adopt));
   worker.on('internalMessage', (message: object) => isListen(message) && unsubscribe(LISTEN_CHANNEL, adopt));
+  clusterWorker.on('listening', ({ addressType }) => {
+    if (typeof addressType === 'number' && ![...handles.values()].some(Boolean))
+      reportMissingInternal(
+        "the cluster's listener",
+        'workers open their own sockets instead of taking those of systemd',
+      );
+  });
 }
 
 /** Accepts no further connection for the workers. Node would reset those that it accepts while the last worker stops. */

@@ -1,4 +1,5 @@
 import type { ClientRequest } from 'node:http';
+import { reportMissingInternal } from '../internals/missing-internal';
 
 /** A longer head goes to Node's parser as it is, which refuses it. */
 const HEAD_BYTES_MAX = 64 << 10;
@@ -11,6 +12,11 @@ const INFORMATIONAL = /^HTTP\/\S+ +1(?!01)\d\d/;
 export function acceptSloppyAnswer(request: ClientRequest): ClientRequest {
   return request.once('socket', (socket) => {
     const parsers = socket.listeners('data');
+    if (parsers.length === 0)
+      return reportMissingInternal(
+        "the HTTP client's data listener",
+        'checks and watch handlers refuse inexact HTTP responses',
+      );
     const parse = (bytes: Buffer): void => {
       for (const parser of parsers) if (bytes.length > 0 && !socket.destroyed) parser.call(socket, bytes);
     };

@@ -1,4 +1,4 @@
-import { v8TuningOf } from './v8-flags';
+import { v8TuningOf, v8WarningsOf } from './v8-flags';
 
 test.each([
   [undefined, '20.20.0', true],
@@ -14,4 +14,10 @@ test.each([
 test('a setting without effect says so', () => {
   expect(v8TuningOf('on', '26.1.0')).toEqual({ isOn: false, warning: expect.stringContaining('this is Node 26.1.0') });
   expect(v8TuningOf('no', '24.0.0')).toEqual({ isOn: true, warning: expect.stringContaining('got "no"') });
+});
+
+test('an untested version of Node gets one warning', () => {
+  expect(v8WarningsOf(undefined, '26.1.0')).toEqual([expect.stringContaining('this is Node 26.1.0, so an idle agent')]);
+  expect(v8WarningsOf('on', '26.1.0')).toHaveLength(1);
+  expect([...v8WarningsOf(undefined, '24.1.0'), ...v8WarningsOf('off', '24.1.0')]).toEqual([]);
 });

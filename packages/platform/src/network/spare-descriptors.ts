@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import type { Socket } from 'node:net';
+import { Socket } from 'node:net';
+import { reportMissingInternal } from '../internals/missing-internal';
 
 /** This share of the process's file descriptors, and at most this many, stays free for storage, other agents and checks. */
 const RESERVE = { share: 1 / 8, max: 256 };
@@ -11,8 +12,12 @@ let highest: number | undefined;
  * socket's own number tells how many are in use.
  */
 export function takesReservedDescriptor(socket: Socket): boolean {
-  const { fd = 0 } = (socket as { readonly _handle?: { readonly fd?: number } | null })._handle ?? {};
-  return fd >= (highest ??= highestForClients());
+  highest ??= highestForClients();
+  const { fd } = (socket as { readonly _handle?: { readonly fd?: number } | null })._handle ?? {};
+  if (fd !== undefined) return fd >= highest;
+  if (highest < Infinity && socket instanceof Socket && !socket.destroyed)
+    reportMissingInternal('Socket._handle.fd', 'HTTP clients can use up all file descriptors');
+  return false;
 }
 
 function highestForClients(): number {

@@ -1,11 +1,20 @@
 import type { Server } from '@grpc/grpc-js';
 import type { Http2Server, ServerHttp2Session } from 'node:http2';
-import { foregroundClock } from '@tribune/platform';
+import { foregroundClock, reportMissingInternal } from '@tribune/platform';
 
 /** Shows each new connection of a server to `use`. grpc-js has no way to ask for them. */
 export function followSessions(server: Server, use: (session: ServerHttp2Session) => void): void {
-  const { http2Servers } = server as unknown as { readonly http2Servers: ReadonlyMap<Http2Server, unknown> };
-  for (const one of http2Servers.keys()) one.on('session', use);
+  const { http2Servers } = server as unknown as { readonly http2Servers?: ReadonlyMap<Http2Server, unknown> };
+  if (!http2Servers) reportMissingInternal("grpc-js's http2Servers", "gRPC connections keep that library's own limits");
+  for (const one of http2Servers?.keys() ?? []) one.on('session', use);
+}
+
+/** The options with which grpc-js creates its HTTP/2 servers. If they are not found, changes of the result have no effect. */
+function http2OptionsOf(server: Server): { settings?: object } {
+  const { commonServerOptions } = server as unknown as { readonly commonServerOptions?: object };
+  if (!commonServerOptions)
+    reportMissingInternal("grpc-js's commonServerOptions", "gRPC streams keep HTTP/2's default limits");
+  return commonServerOptions ?? {};
 }
 
 /** Closes connections whose client does not begin to speak HTTP/2: it sends its settings at once. */
@@ -20,8 +29,7 @@ export const limitHandshakes = (server: Server, timeoutMs: number): void =>
  * "rapid reset" attacks. This raises both limits. It must be called before the server listens, and needs Node 22.10.
  */
 export function allowCancellations(server: Server, perSecond: number): void {
-  const { commonServerOptions } = server as unknown as { readonly commonServerOptions: object };
-  Object.assign(commonServerOptions, { streamResetBurst: 2 * perSecond, streamResetRate: perSecond });
+  Object.assign(http2OptionsOf(server), { streamResetBurst: 2 * perSecond, streamResetRate: perSecond });
 }
 
 /**
@@ -29,8 +37,8 @@ export function allowCancellations(server: Server, perSecond: number): void {
  * HTTP/2's default of 64 KiB, a large message takes a round trip for each part. It must be called before the server listens.
  */
 export function widenStreams(server: Server, windowBytes: number): void {
-  const { commonServerOptions } = server as unknown as { readonly commonServerOptions: { settings?: object } };
-  commonServerOptions.settings = { ...commonServerOptions.settings, initialWindowSize: windowBytes };
+  const options = http2OptionsOf(server);
+  options.settings = { ...options.settings, initialWindowSize: windowBytes };
 }
 
 /** The second half of {@link widenStreams}. It must be called once the server listens. */

@@ -1,9 +1,5 @@
+import { latin1Slice } from '@tribune/platform';
 import { decodeCommand, isKv } from './command-codec';
-
-// Methods of Buffer that also work on Uint8Array; their types do not say so.
-const { latin1Slice } = Buffer.prototype as unknown as {
-  latin1Slice: (this: Uint8Array, from: number, to: number) => string;
-};
 
 /** After the head of a list of two and of a map: the key `type` and its value, both short texts. */
 const TYPE_AT = 6;

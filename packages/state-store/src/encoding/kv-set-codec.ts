@@ -3,6 +3,7 @@
  * bytes are those of the general codec, which needs three times as long and creates a dozen objects for each operation. Each function
  * returns undefined for all other commands, also for malformed ones.
  */
+import { latin1Slice } from '@tribune/platform';
 import { decodedName } from '@tribune/tenancy';
 import { ownedSlice } from './owned-value';
 import { ENCODING_VERSION } from './packer';
@@ -51,11 +52,6 @@ const LENGTH_MAX = 65_535;
 const NO_FLAGS = 0n;
 /** In place of a position: the bytes or the operation are of another kind. */
 const OTHER = -1;
-
-// Methods of Buffer that also work on Uint8Array; their types do not say so.
-const { latin1Slice } = Buffer.prototype as unknown as {
-  latin1Slice: (this: Uint8Array, from: number, to: number) => string;
-};
 
 export function readKvSet(bytes: Uint8Array): KvSet | undefined {
   const reader = new SetReader(bytes);

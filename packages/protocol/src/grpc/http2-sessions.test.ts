@@ -1,0 +1,18 @@
+import { Server } from '@grpc/grpc-js';
+import { allowCancellations, limitHandshakes, widenConnections, widenStreams } from './http2-sessions';
+
+test("without grpc-js's private fields a server stays as it is, with one warning for each", () => {
+  const warnings = jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+  const tune = (server) => {
+    for (const change of [allowCancellations, widenStreams, limitHandshakes, widenConnections]) change(server, 100);
+    return server;
+  };
+  try {
+    tune(new Server());
+    expect(warnings).not.toHaveBeenCalled();
+    expect(tune({})).toEqual({});
+    expect(warnings).toHaveBeenCalledTimes(2);
+  } finally {
+    warnings.mockRestore();
+  }
+});
