@@ -5,6 +5,9 @@ import { WAIT_MAX_MS } from '@tribune/testkit';
 import { headerOptions, type Agent, type Request, type Response } from './messages';
 import { withinTimeLimits } from './time-limits';
 
+/** An event stream sends this comment when it has been idle, so its presence depends on timing. */
+const KEEPALIVE = /^:\n(id: \d+\n)?\n/gm;
+
 export type Framing = 'HTTP/1.1' | 'chunked' | 'HTTP/2';
 
 type Head = Pick<Response, 'status' | 'headers'>;
@@ -46,7 +49,8 @@ export class HttpConnections {
     const [head, stream] = await opened.catch(fail);
     return async () => {
       const bytes = await bodyOf(stream, head.status === 200 ? request.until : undefined).catch(fail);
-      return { ...head, bytes, body: bytes.toString(), replay };
+      const text = bytes.toString();
+      return { ...head, bytes, body: request.until ? text.replace(KEEPALIVE, '') : text, replay };
     };
   }
 
