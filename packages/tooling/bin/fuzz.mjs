@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { NPM_SETTINGS } from './installation.mjs';
+import { npmEnvironment } from '../install/npm.mjs';
 import { root, setUp } from './setup.mjs';
 
 /** npx fetches it at the first run, so that other installations are spared its 30 MB. On Linux it needs glibc 2.38. */
@@ -52,7 +52,7 @@ async function passes(name) {
   const included = covers.map((path) => `--includes=packages/${path}`);
   const input = values.replay ? ['--', resolve(process.env.INIT_CWD ?? '', values.replay)] : await prepareSearch(name);
   const target = join(root, 'packages/tooling/fuzz/entry.cjs');
-  const env = { ...process.env, ...NPM_SETTINGS, FUZZ_TARGET: name };
+  const env = { ...npmEnvironment(), FUZZ_TARGET: name };
   const words = [
     '--yes',
     `--package=${JAZZER}`,

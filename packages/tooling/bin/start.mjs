@@ -3,6 +3,11 @@
 import { request } from 'node:http';
 import { spawnAgent, onStop } from './lifeline.mjs';
 import { setUpAgent } from './setup.mjs';
+import { takenPorts } from './taken-ports.mjs';
+
+const DEFAULT_PORTS = [8300, 8301, 8302, 8500, 8502, 8503, 8600];
+const OTHER_PORTS =
+  '-http-port=9500 -dns-port=9600 -grpc-port=9502 -grpc-tls-port=9503 -server-port=9300 -serf-lan-port=9301 -serf-wan-port=9302';
 
 const NEXT_STEPS = `
 The agent is up. Its web UI: http://127.0.0.1:8500/ui/
@@ -36,8 +41,21 @@ async function printNextSteps() {
   if (agent.exitCode === null) console.log(NEXT_STEPS);
 }
 
+/** The agent would find this out, too, but only after the build. */
+async function requireFreePorts() {
+  const taken = await takenPorts(DEFAULT_PORTS);
+  if (taken.length === 0) return;
+  console.error(`Another program, probably an agent of Tribune or Consul, already listens on 127.0.0.1:${taken.join(', :')}.
+Stop it, or start this agent on other ports:
+
+  npm start -- ${OTHER_PORTS}`);
+  process.exit(1);
+}
+
+const hasDefaults = process.argv.length === 2;
+if (hasDefaults) await requireFreePorts();
 await setUpAgent();
 const agent = spawnAgent(['-dev', ...process.argv.slice(2)], 'inherit');
 onStop(() => agent.kill('SIGINT'));
 agent.on('exit', (code, signal) => process.exit(signal ? 1 : (code ?? 0)));
-if (process.argv.length === 2) void printNextSteps();
+if (hasDefaults) void printNextSteps();

@@ -83,6 +83,8 @@ async function replaceBundle() {
   mkdirSync(folder, { recursive: true });
   await Promise.all([bundle(folder), buildUi(join(folder, 'ui'))]);
   copyFiles(folder);
+  // If the removal is interrupted, the rest must not look like a current bundle.
+  rmSync(join(output, 'services.js'), { force: true });
   rmSync(output, { recursive: true, force: true });
   renameSync(folder, output);
 }
@@ -182,8 +184,9 @@ function workers() {
 function copyFiles(folder) {
   const starters = { tribune: "load('startup').start()" };
   for (const [name, module] of Object.entries(SERVICES)) starters[name] = `load('services')['${module}']()`;
+  const check = readFileSync(join(here, 'node-check.cjs'), 'utf8');
   for (const [name, start] of Object.entries(starters))
-    writeFileSync(join(folder, `${name}.js`), `#!/usr/bin/env node\nrequire('./load-bundle.js').${start};\n`);
+    writeFileSync(join(folder, `${name}.js`), `#!/usr/bin/env node\n${check}require('./load-bundle.js').${start};\n`);
   for (const name of ['load-bundle', 'signals']) cpSync(join(here, `${name}.cjs`), join(folder, `${name}.js`));
   cpSync(join(packages, 'launcher/bin/end-with-parent.cjs'), join(folder, 'end-with-parent.cjs'));
   cpSync(join(root, 'proto'), join(folder, 'proto'), { recursive: true });

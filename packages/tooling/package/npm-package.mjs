@@ -8,7 +8,7 @@ import { program, thirdPartyLicences } from './program.mjs';
 const PLATFORMS = ['linux-x64', 'linux-arm64', 'darwin-x64', 'darwin-arm64'];
 
 export function npmPackage({ version, epoch }, platforms = PLATFORMS) {
-  const { name, description, license, engines } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const { name, description, license } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const manifest = {
     name,
     version,
@@ -16,7 +16,8 @@ export function npmPackage({ version, epoch }, platforms = PLATFORMS) {
     license,
     keywords: ['consul', 'service-discovery', 'health-check', 'dns', 'key-value'],
     bin: { tribune: 'start.js' },
-    engines,
+    // The program needs less than its build: `zlib.crc32`, which came with Node 22.2.
+    engines: { node: '^20.19.0 || >=22.2.0' },
     os: ['linux', 'darwin'],
     cpu: ['x64', 'arm64'],
   };

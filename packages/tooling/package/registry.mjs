@@ -3,7 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { list } from 'tar';
 import { root } from '../bin/setup.mjs';
-import { NODE, withArchive } from '../runtime/shipped-node.mjs';
+import { withArchive } from '../install/npm.mjs';
+import { NODE } from '../install/shipped-node.mjs';
 
 const COMPILED = /\.node$/;
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../bin/setup.mjs';
-import { NODE } from '../runtime/shipped-node.mjs';
+import { NODE } from '../install/shipped-node.mjs';
 import { bundledPackages } from './program.mjs';
 
 const manifestIn = (directory) => JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8'));
