@@ -103,13 +103,12 @@ export class AgentProcess {
 
   /** Resolves when the agent has started all components and answers a read with default consistency, so when it knows a leader. */
   async ready(): Promise<this> {
-    await eventually(`${this.name} serves`, async () => {
+    const serves = async (): Promise<boolean> => {
       // It will not serve any more.
       if (!this.process.running) return true;
       return !isStarting(this.process.output) && (await this.http.send('GET', '/v1/kv/?keys')).status !== 500;
-    }).catch((error: Error) => {
-      throw new Error(`${error.message}\n${this.process.output.slice(-4000)}`, { cause: error });
-    });
+    };
+    await eventually(`${this.name} serves`, serves, { details: () => this.process.output.slice(-4000) });
     if (!this.process.running) throw new Error(`${this.name} ended:\n${this.process.output}`);
     return this;
   }

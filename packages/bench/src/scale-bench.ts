@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import { eventually, type WaitOptions } from '@tribune/testkit';
 import { TRIBUNE } from './agents/comparison';
 import { Datacenter } from './scale/datacenter';
 import { VirtualPool } from './scale/gossip/virtual-pool';
@@ -103,20 +104,14 @@ async function playAll(run: Run, names: readonly string[]): Promise<boolean> {
 function runOf(plan: Plan, { idleMs, limitMs }: { readonly idleMs: number; readonly limitMs: number }): Run {
   const datacenter = new Datacenter(plan);
   const zones = new Zones(plan);
-  const until = async (test: () => Promise<boolean>, missing = (): string => 'the time is over'): Promise<void> => {
-    // Asking costs CPU time, so it is done less often the longer a scenario takes.
-    for (const startMs = performance.now(); !(await test());) {
-      if (performance.now() > limitMs) throw new Error(missing());
-      await pause(Math.min(10 + (performance.now() - startMs) / 20, 500));
-    }
-  };
-  const untilDone = (change: number): Promise<void> => {
+  const waiting = (): WaitOptions => ({ timeoutMs: limitMs - performance.now() });
+  const allHaveSeen = async (change: number): Promise<void> => {
     let done = 0;
     const isDone = async (): Promise<boolean> => (done = (await zones.progress(change)).done) === zones.members;
-    return until(isDone, () => `${done} of ${zones.members} are done`);
+    await eventually('all members', isDone, { ...waiting(), details: () => `${done} of ${zones.members} are done` });
   };
   const pool = plan.kind === 'virtual-agents' ? new VirtualPool(plan) : undefined;
-  return { plan, datacenter, zones, pool, idleMs, victims: new Set(), until, untilDone };
+  return { plan, datacenter, zones, pool, idleMs, victims: new Set(), waiting, allHaveSeen };
 }
 
 function cleanUpAtExit({ plan, zones, datacenter }: Run, keepsDirectory: boolean): void {

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
+import { eventually } from '@tribune/testkit';
 import { run } from '../src/run';
 import { FakeTerminal } from './fake-terminal';
 import { TestAgent } from './test-agent';
@@ -107,7 +108,7 @@ test('a service registered by flags has their values', async () => {
 
 test('monitor streams until it is interrupted', async () => {
   const { terminal, ended } = agent.begin('monitor', '-log-level=info');
-  await agent.until(async () => {
+  await eventually(async () => {
     await agent.run('reload');
     return terminal.stdout.includes('reload');
   });
@@ -116,7 +117,7 @@ test('monitor streams until it is interrupted', async () => {
 });
 
 test('the operator sees the state of the servers', async () => {
-  await agent.until(async () => /^\{\s*"Healthy": ?true/.test(await agent.get('/v1/operator/autopilot/health')));
+  await eventually(async () => /^\{\s*"Healthy": ?true/.test(await agent.get('/v1/operator/autopilot/health')));
   const { code, stdout } = await agent.run('operator', 'autopilot', 'state');
   expect(code).toBe(0);
   expect(stdout).toMatch(
@@ -164,8 +165,8 @@ test('every listing is available as JSON', async () => {
 });
 
 test('the certificate authority is configured from a file', async () => {
-  await agent.until(async () => (await agent.get('/v1/connect/ca/roots')).includes('RootCert'));
-  await agent.until(async () => JSON.parse(await agent.get('/v1/connect/ca/configuration')).ModifyIndex > 1);
+  await eventually(async () => (await agent.get('/v1/connect/ca/roots')).includes('RootCert'));
+  await eventually(async () => JSON.parse(await agent.get('/v1/connect/ca/configuration')).ModifyIndex > 1);
   const file = agent.path('ca.json');
   const set = (content: string) => {
     writeFileSync(file, content);

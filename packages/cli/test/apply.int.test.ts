@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'nod
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
+import { eventually } from '@tribune/testkit';
 import { TestAgent } from './test-agent';
 
 const ROOT = '11111111-2222-3333-4444-555555555555';
@@ -369,7 +370,7 @@ describe('with namespaces', () => {
   afterEach(async () => {
     await agent.run('config', 'delete', '-kind=service-intentions', '-namespace=*', '-name=*');
     await tribune(0, 'namespace', 'delete', 'team');
-    await agent.until(async () => (await read('namespaces')).length === 1);
+    await eventually(async () => (await read('namespaces')).length === 1);
     await tribune(0, 'operator', 'tenancy', 'disable');
   });
 

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, request, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { freePort } from '@tribune/testkit';
+import { eventually, freePort } from '@tribune/testkit';
 import { TestAgent } from './test-agent';
 
 /** `api` answers requests with its name. */
@@ -39,7 +39,7 @@ test('proxies that know only names connect two services, and leave the catalog w
     ...['connect', 'proxy', '-service=web', `-upstream=api:${outbound}`, `-upstream=any.query:${query}`],
     `-pprof-addr=127.0.0.1:${profiles}`,
   );
-  await agent.until(async () => (await ask(outbound)) === 'api');
+  await eventually(async () => (await ask(outbound)) === 'api');
   expect(await ask(query)).toBe('api');
   expect(await fetch(`http://127.0.0.1:${profiles}/debug/pprof/goroutine`)).toMatchObject({ status: 200 });
   const registered = JSON.parse(await agent.get('/v1/agent/service/api-proxy-1')) as object;
@@ -72,9 +72,9 @@ test('the proxy of a sidecar does what its registration says, also when that cha
   });
   await register(web(first));
   const proxies = ['api', 'web'].map((id) => agent.begin('connect', 'proxy', '-sidecar-for', id));
-  await agent.until(async () => (await ask(first)) === 'api');
+  await eventually(async () => (await ask(first)) === 'api');
   await register(web(second));
-  await agent.until(async () => (await ask(second)) === 'api');
+  await eventually(async () => (await ask(second)) === 'api');
   expect(await ask(first)).toBe('');
   for (const { terminal } of proxies) terminal.pressCtrlC();
   await Promise.all(proxies.map(({ ended }) => ended));

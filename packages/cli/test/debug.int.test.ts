@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually } from '@tribune/testkit';
 import { list } from 'tar';
 import { systemClock } from '@tribune/platform';
 import { Capture } from '../src/commands/debug/capture';
@@ -66,9 +67,9 @@ test('logs and metrics are recorded until the time is over', async () => {
   const [, endRecording] = timers.mock.calls.find(([delayMs]) => delayMs === durationMs)!;
   timers.mockRestore();
   const [logs, metrics] = [agent.path('logs/consul.log'), agent.path('logs/metrics.json')];
-  await agent.until(() => existsSync(logs) && existsSync(metrics));
+  await eventually(() => existsSync(logs) && existsSync(metrics));
   await agent.put('/v1/kv/a', 'b');
-  await agent.until(() => readFileSync(logs, 'utf8').includes('/v1/kv/a'));
+  await eventually(() => readFileSync(logs, 'utf8').includes('/v1/kv/a'));
   endRecording();
   const { folder, names } = await recorded;
   expect(names).toEqual(expect.arrayContaining(['consul.log', 'metrics.json']));

@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { freePort } from '@tribune/testkit';
+import { eventually, freePort } from '@tribune/testkit';
 import { TestAgent } from './test-agent';
 
 let agent: TestAgent;
@@ -24,21 +24,21 @@ test('the history of a service shows when its process ended and was back, and wh
   let process = serve(port);
   const check = { Name: 'alive', HTTP: `http://127.0.0.1:${port}/`, Interval: '1s' };
   await agent.put('/v1/agent/service/register', JSON.stringify({ Name: 'web', Port: port, Check: check }));
-  await agent.until(isOnly('passing'));
+  await eventually(isOnly('passing'));
 
   const endedMs = Date.now();
   process.kill('SIGKILL');
   await once(process, 'exit');
-  await agent.until(isOnly('critical'));
+  await eventually(isOnly('critical'));
   const backMs = Date.now();
   process = serve(port);
-  await agent.until(isOnly('passing'));
+  await eventually(isOnly('passing'));
 
   const { code, stdout } = await agent.run('health', 'history', 'web');
   process.kill('SIGKILL');
   await once(process, 'exit');
   await agent.put('/v1/agent/service/deregister/web');
-  await agent.until(async () => !(await agent.get('/v1/catalog/services')).includes('web'));
+  await eventually(async () => !(await agent.get('/v1/catalog/services')).includes('web'));
   expect(code).toBe(0);
   const lines = stdout.split('\n').map(cells);
   const lineOf = (change: string) => lines.filter((line) => line[3] === `alive: ${change}`).at(-1)!;
@@ -54,11 +54,11 @@ test('the history of a service shows when its process ended and was back, and wh
 test('events follow each other as they happen', async () => {
   await agent.run('kv', 'put', 'app/color', 'blue');
   const { terminal, ended } = agent.begin('events', '-follow', '-subject=key/app/', '-limit=1');
-  await agent.until(() => terminal.stdout.includes('created'));
+  await eventually(() => terminal.stdout.includes('created'));
   await agent.run('kv', 'put', 'app/color', 'red');
   await agent.run('kv', 'put', 'other', 'x');
   await agent.run('kv', 'delete', 'app/color');
-  await agent.until(() => terminal.stdout.includes('deleted'));
+  await eventually(() => terminal.stdout.includes('deleted'));
   terminal.pressCtrlC();
   expect(await ended).toBe(0);
   const [head, ...lines] = terminal.stdout.trimEnd().split('\n').map(cells);

@@ -1,4 +1,5 @@
 import { foregroundClock } from '@tribune/platform';
+import { eventually } from '@tribune/testkit';
 import { run } from '../src/run';
 import { FakeTerminal } from './fake-terminal';
 import { TestAgent, type Outcome } from './test-agent';
@@ -14,7 +15,7 @@ describe('an agent that takes part', () => {
   beforeAll(async () => void (agent = await TestAgent.start('disable_remote_exec = false\n')));
   afterAll(() => agent.stop());
 
-  const prints = ({ terminal }: Job, text: string) => agent.until(() => terminal.stdout.includes(text));
+  const prints = ({ terminal }: Job, text: string) => eventually(() => terminal.stdout.includes(text));
 
   async function skipWait(jobs: readonly Job[]): Promise<readonly Outcome[]> {
     const entries: { Key: string; ModifyIndex: number }[] = JSON.parse(await agent.get('/v1/kv/_rexec?recurse'));

@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs';
+import { eventually } from '@tribune/testkit';
 import { TestAgent } from './test-agent';
 
 const SECRET = '11111111-2222-3333-4444-555555555555';
@@ -135,14 +136,14 @@ describe('proposals and canary values', () => {
       '1 node matches.\n',
       expect.stringMatching(/^\[\]/),
     ]);
-    await agent.until(async () => (await stepsOf('trial')).length === 4);
+    await eventually(async () => (await stepsOf('trial')).length === 4);
     expect((await stepsOf('trial')).slice(2).map(([action, , message]) => [action, message])).toEqual([
       ['canary started for node=here', ''],
       ['canary rolled back', 'nobody has released it in time'],
     ]);
     await agent.run('kv', 'restore', '-undo', 'trial');
     expect(await valueOf('trial')).toBe('1');
-    await agent.until(async () => (await stepsOf('trial')).length === 6);
+    await eventually(async () => (await stepsOf('trial')).length === 6);
     expect((await agent.run('kv', 'purge', 'trial')).stderr).toBe('');
     expect(await stepsOf('trial')).toEqual([]);
   });

@@ -1,4 +1,5 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { eventually } from '@tribune/testkit';
 import { TestAgent } from './test-agent';
 
 let agent: TestAgent;
@@ -45,9 +46,9 @@ test('a second holder waits for the first', async () => {
     'turn',
     `echo first >> ${log}; until [ -e ${gate} ]; do sleep 0.02; done; echo done >> ${log}`,
   );
-  await agent.until(() => text(log) === 'first\n');
+  await eventually(() => text(log) === 'first\n');
   const second = agent.begin('lock', 'turn', `echo second >> ${log}`);
-  await agent.until(async () => (await sessions()).length === 2);
+  await eventually(async () => (await sessions()).length === 2);
   await agent.put('/v1/kv/unrelated', 'x');
   expect(text(log)).toBe('first\n');
   writeFileSync(gate, '');
@@ -57,7 +58,7 @@ test('a second holder waits for the first', async () => {
 
 test('a timeout is an error, and the session is destroyed', async () => {
   const holder = agent.begin('lock', 'busy', `touch ${agent.path('busy')}; exec sleep 60`);
-  await agent.until(() => existsSync(agent.path('busy')));
+  await eventually(() => existsSync(agent.path('busy')));
   const { code, stderr } = await agent.run('lock', '-timeout=50ms', 'busy', 'true');
   expect({ code, stderr }).toEqual({ code: 1, stderr: 'Shutdown triggered or timeout during lock acquisition\n' });
   expect(await sessions()).toHaveLength(1);
@@ -74,7 +75,7 @@ test('a lost lock terminates the child', async () => {
     'lost',
     `trap 'echo term > ${agent.path('term')}; exit 4' TERM; touch ${agent.path('up')}; while :; do sleep 0.02; done`,
   );
-  await agent.until(() => existsSync(agent.path('up')));
+  await eventually(() => existsSync(agent.path('up')));
   const [session] = await sessions();
   expect(session).toMatchObject({ Name: 'mine', TTL: '15s', Behavior: 'release' });
   await agent.put(`/v1/session/destroy/${session!.ID}`);
@@ -89,16 +90,16 @@ test('what a shell leaves behind ends, too, even if it ignores SIGTERM', async (
   const pidFile = agent.path('stubborn');
   const script = `sh -c 'trap "" TERM; echo $$ > ${pidFile}; while :; do sleep 0.1; done'; true`;
   const { terminal, ended } = agent.begin('lock', '-verbose', 'stubborn', script);
-  await agent.until(() => text(pidFile).endsWith('\n'));
+  await eventually(() => text(pidFile).endsWith('\n'));
   terminal.pressCtrlC();
   expect(await ended).toBe(0);
   expect(terminal.stdout).toContain('Child did not exit after grace period');
-  await agent.until(() => !/\) [^Z]/.test(text(`/proc/${text(pidFile).trim()}/stat`)));
+  await eventually(() => !/\) [^Z]/.test(text(`/proc/${text(pidFile).trim()}/stat`)));
 });
 
 test('more monitor retries extend the TTL and the lock delay', async () => {
   const holder = agent.begin('lock', '-monitor-retry=13', 'patient', `touch ${agent.path('patient')}; exec sleep 60`);
-  await agent.until(() => existsSync(agent.path('patient')));
+  await eventually(() => existsSync(agent.path('patient')));
   expect(await sessions()).toMatchObject([{ TTL: '25s', LockDelay: 25e9 }]);
   holder.terminal.pressCtrlC();
   expect(await holder.ended).toBe(0);
@@ -106,7 +107,7 @@ test('more monitor retries extend the TTL and the lock delay', async () => {
 
 test('an interrupt terminates the child and releases the lock', async () => {
   const { terminal, ended } = agent.begin('lock', '-verbose', 'stop', `touch ${agent.path('started')}; exec sleep 60`);
-  await agent.until(() => existsSync(agent.path('started')));
+  await eventually(() => existsSync(agent.path('started')));
   terminal.pressCtrlC();
   expect(await ended).toBe(0);
   expect(terminal.stdout).toContain('Shutdown triggered, killing child\n');
@@ -129,15 +130,15 @@ test.each([
 test('a semaphore has the given number of holders; a dead holder does not count', async () => {
   const hold = (name: string) => agent.begin('lock', '-n=2', 'pool', `touch ${agent.path(name)}; exec sleep 60`);
   const one = hold('one');
-  await agent.until(() => existsSync(agent.path('one')));
+  await eventually(() => existsSync(agent.path('one')));
   const two = hold('two');
-  await agent.until(() => existsSync(agent.path('two')));
+  await eventually(() => existsSync(agent.path('two')));
   const three = hold('three');
-  await agent.until(async () => (await sessions()).length === 3);
+  await eventually(async () => (await sessions()).length === 3);
   expect(existsSync(agent.path('three'))).toBe(false);
   one.terminal.pressCtrlC();
   expect(await one.ended).toBe(0);
-  await agent.until(() => existsSync(agent.path('three')));
+  await eventually(() => existsSync(agent.path('three')));
   two.terminal.pressCtrlC();
   three.terminal.pressCtrlC();
   expect(await Promise.all([two.ended, three.ended])).toEqual([0, 0]);
@@ -159,7 +160,7 @@ test('a key without the lock flag is an error', async () => {
 
 test('holders must agree on the limit', async () => {
   const holder = agent.begin('lock', '-n=3', 'limit', `touch ${agent.path('limit')}; exec sleep 60`);
-  await agent.until(() => existsSync(agent.path('limit')));
+  await eventually(() => existsSync(agent.path('limit')));
   expect(await agent.run('lock', '-n=2', 'limit', 'true')).toMatchObject({
     code: 1,
     stderr: 'Lock acquisition failed: semaphore limit conflict (lock: 3, local: 2)\n',

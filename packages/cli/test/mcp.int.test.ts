@@ -1,5 +1,6 @@
 import { PassThrough } from 'node:stream';
 import { Client, StreamableHTTPClientTransport } from '@modelcontextprotocol/client';
+import { eventually } from '@tribune/testkit';
 import { serveLoopback, serveStreams, type Change } from '../src/assistant/server';
 import { HttpClient } from '../src/http/http-client';
 import { readSettings } from '../src/http/settings';
@@ -16,8 +17,8 @@ beforeAll(async () => {
   const Check = { Name: 'disk', TTL: '1h', Status: 'critical', Notes: '' };
   await agent.put('/v1/agent/service/register', JSON.stringify({ Name: 'tools', AI: { Role: 'mcp-server' }, Check }));
   await agent.put('/v1/agent/service/register', JSON.stringify({ Name: 'web' }));
-  await agent.until(async () => (await agent.get('/v1/health/checks/tools')).includes('disk'));
-  await agent.until(async () => (await agent.get('/v1/catalog/services')).includes('web'));
+  await eventually(async () => (await agent.get('/v1/health/checks/tools')).includes('disk'));
+  await eventually(async () => (await agent.get('/v1/catalog/services')).includes('web'));
 });
 afterAll(() => agent.stop());
 
@@ -85,7 +86,7 @@ test('a program that starts the command talks to it by its streams', async () =>
   const served = serveStreams({ input, write }, clientWith(SECRET), [], new AbortController().signal);
   const params = { protocolVersion: '2025-06-18', capabilities: {}, clientInfo: { name: 'test', version: '1' } };
   input.write(`${JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'initialize', params })}\n`);
-  await agent.until(() => answers.length > 0);
+  await eventually(() => answers.length > 0);
   expect(JSON.parse(answers[0]!)).toMatchObject({ id: 1, result: { serverInfo: { name: 'tribune' } } });
   input.end();
   await served;

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { freePort } from '@tribune/testkit';
+import { eventually, freePort } from '@tribune/testkit';
 import { TestAgent } from './test-agent';
 
 const start = async (datacenter: string): Promise<TestAgent> =>
@@ -30,10 +30,10 @@ test('clusters are peered, share what one exports, and part again', async () => 
 
   const establish = ['peering', 'establish', '-name=east', `-peering-token=@${token}`, '-meta=side=sunrise'];
   expect(await outputOf(west, ...establish)).toBe('Successfully established peering connection with east\n');
-  await west.until(async () => /^east +ACTIVE +1 +0 +side=sunrise$/m.test(await outputOf(west, 'peering', 'list')));
-  await east.until(async () => /^west +ACTIVE +0 +1/m.test(await outputOf(east, 'peering', 'list')));
+  await eventually(async () => /^east +ACTIVE +1 +0 +side=sunrise$/m.test(await outputOf(west, 'peering', 'list')));
+  await eventually(async () => /^west +ACTIVE +0 +1/m.test(await outputOf(east, 'peering', 'list')));
 
-  await west.until(async () => (await addressesIn(west, '?peer=east')) === 1);
+  await eventually(async () => (await addressesIn(west, '?peer=east')) === 1);
   expect(await addressesIn(west, '')).toBe(0);
   expect(await outputOf(east, 'peering', 'exported-services', '-name=west')).toBe('web\n');
 
@@ -42,7 +42,7 @@ test('clusters are peered, share what one exports, and part again', async () => 
   await east.put('/v1/config', JSON.stringify({ Kind: 'exported-services', Name: 'default', Services }));
   expect(await outputOf(east, 'peering', 'list')).toMatch(/^west +ACTIVE +0 +1/m);
   await outputOf(east, 'services', 'register', '-name=db', '-port=5432');
-  await east.until(async () => /^west +ACTIVE +0 +2/m.test(await outputOf(east, 'peering', 'list')));
+  await eventually(async () => /^west +ACTIVE +0 +2/m.test(await outputOf(east, 'peering', 'list')));
 
   // A peering token cannot be used again.
   const { code, stderr } = await west.run('peering', 'establish', '-name=other', `-peering-token=@${token}`);
@@ -52,6 +52,6 @@ test('clusters are peered, share what one exports, and part again', async () => 
   // A peering that one cluster deletes ends in both.
   await outputOf(east, 'peering', 'delete', '-name=west');
   expect(await outputOf(east, 'peering', 'list')).toBe('There are no peering connections.\n');
-  await west.until(async () => /^State: +TERMINATED$/m.test(await outputOf(west, 'peering', 'read', '-name=east')));
+  await eventually(async () => /^State: +TERMINATED$/m.test(await outputOf(west, 'peering', 'read', '-name=east')));
   expect(await addressesIn(west, '?peer=east')).toBe(0);
 });

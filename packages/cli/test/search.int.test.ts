@@ -1,3 +1,4 @@
+import { eventually } from '@tribune/testkit';
 import { TestAgent } from './test-agent';
 
 let agent: TestAgent;
@@ -8,7 +9,7 @@ test('search prints the line of each match, and tells by its exit code whether t
   await agent.put('/v1/kv/app/url', 'first\nurl = http://Shop.example/\x1b[31m');
   await agent.put('/v1/kv/shop/key', 'x');
   await agent.put('/v1/agent/service/register', '{"Name":"shop","Port":80,"Tags":["shop-v2"]}');
-  await agent.until(async () => (await agent.get('/v1/catalog/services')).includes('shop'));
+  await eventually(async () => (await agent.get('/v1/catalog/services')).includes('shop'));
   expect(await agent.run('search', 'SHOP')).toEqual({
     code: 0,
     stdout: `service  shop      Service  shop

@@ -1,5 +1,7 @@
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
 import { ObjectStoreMock } from '@tribune/cloud/testing';
+import { eventually } from '@tribune/testkit';
 import { run } from '../src/run';
 import { FakeTerminal } from './fake-terminal';
 import { S3Mock } from './s3-mock';
@@ -130,22 +132,24 @@ test('a check of the service tells when a snapshot is missing, and that of a sec
     const found = JSON.parse(await agent.get('/v1/health/checks/consul-snapshot'));
     return found.map(({ Name, Status, Output }) => `${Name.slice(22)} ${Status} ${Output.slice(0, 5)}`).sort();
   };
-  const until = async (expected) =>
-    agent.until(async () => JSON.stringify(await checks()) === JSON.stringify(expected));
   const store = [`-aws-s3-endpoint=${endpoint}`, '-aws-s3-bucket=backups', '-aws-s3-force-path-style'];
   const flags = ['-interval=1s', '-max-failures=1000', '-aws-access-key-id=key', '-aws-secret-access-key=x', ...store];
   const { terminal, ended } = agent.begin('snapshot', 'agent', ...flags);
-  await agent.until(() => terminal.stdout.includes('Saved snapshot consul-'));
-  await until(['Alive passing runni', 'Saving Snapshots passing saved']);
+  await eventually(() => terminal.stdout.includes('Saved snapshot consul-'));
+  await eventually(async () =>
+    isDeepStrictEqual(await checks(), ['Alive passing runni', 'Saving Snapshots passing saved']),
+  );
   s3.refuses = true;
-  await until(['Alive passing runni', 'Saving Snapshots critical PUT h']);
+  await eventually(async () =>
+    isDeepStrictEqual(await checks(), ['Alive passing runni', 'Saving Snapshots critical PUT h']),
+  );
   expect(terminal.stdout).toContain('Snapshot failed: PUT ');
   const second = agent.begin('snapshot', 'agent', ...flags);
-  await agent.until(() => second.terminal.stdout.includes('Waiting to obtain leadership'));
+  await eventually(() => second.terminal.stdout.includes('Waiting to obtain leadership'));
   expect(second.terminal.stdout).not.toContain('Obtained');
   for (const one of [terminal, second.terminal]) one.pressCtrlC();
   expect(await Promise.all([ended, second.ended])).toEqual([0, 0]);
-  await until([]);
+  await eventually(async () => isDeepStrictEqual(await checks(), []));
 });
 
 test('wrong settings are refused by name', async () => {

@@ -1,5 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
+import { eventually } from '@tribune/testkit';
 import { run } from '../src/run';
 import { FakeTerminal } from './fake-terminal';
 import { TestAgent } from './test-agent';
@@ -16,7 +17,7 @@ afterEach(async () => {
   for (const kind of ['partition', 'namespace']) {
     const others = async () => (await json(`${kind} list -format=json`)).filter(({ Name }) => Name !== 'default');
     for (const { Name } of await others()) await tribune(`${kind} delete ${Name}`);
-    await agent.until(async () => (await others()).length === 0);
+    await eventually(async () => (await others()).length === 0);
   }
   await tribune('kv delete old');
 });
@@ -103,7 +104,7 @@ test('namespaces and partitions are written from files, also from their own outp
     /typo\.hcl: unknown key "Quota\.key"/,
   );
   await tribune('partition delete eu');
-  await agent.until(async () => (await json('partition list -format=json')).length === 1);
+  await eventually(async () => (await json('partition list -format=json')).length === 1);
 });
 
 test('an export returns to its namespace, unless the import names another', async () => {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runAgent } from '@tribune/launcher';
-import { freePort } from '@tribune/testkit';
+import { eventually, freePort } from '@tribune/testkit';
 import { run } from '../src/run';
 import { FakeTerminal } from './fake-terminal';
 
@@ -14,7 +14,6 @@ export interface Outcome {
 
 /** A whole `agent -dev` in this process, and a command line that talks to it. */
 export class TestAgent {
-  private isStopped = false;
   private readonly begun: { readonly terminal: FakeTerminal; readonly ended: Promise<number> }[] = [];
 
   private constructor(
@@ -39,9 +38,9 @@ export class TestAgent {
     const ended = runAgent(['-dev', '-log-level=err', `-config-file=${config}`]);
     const agent = new TestAgent(`127.0.0.1:${port}`, token, folder, ended, silence);
     const has = (path: string, text: string) => async () => (await agent.get(path).catch(() => '')).includes(text);
-    await agent.until(has('/v1/health/node/here', 'serfHealth'));
+    await eventually(has('/v1/health/node/here', 'serfHealth'));
     // The agent completes the node that the leader has added. With access control it would need a token of its own.
-    if (token === '') await agent.until(has('/v1/catalog/node/here', 'consul-network-segment'));
+    if (token === '') await eventually(has('/v1/catalog/node/here', 'consul-network-segment'));
     return agent;
   }
 
@@ -79,15 +78,8 @@ export class TestAgent {
     return this.ask('PUT', path, body);
   }
 
-  /** Asks again until it is so, less often the longer that takes. An error ends the wait. */
-  async until(isSo: () => Promise<boolean> | boolean): Promise<void> {
-    for (let pauseMs = 10; !this.isStopped && !(await isSo()); pauseMs = Math.min(100, pauseMs * 1.2))
-      await new Promise((resolve) => setTimeout(resolve, pauseMs));
-  }
-
   /** Ends the commands that a failed test left behind, then the agent. */
   async stop(): Promise<void> {
-    this.isStopped = true;
     for (const { terminal } of this.begun) terminal.pressCtrlC();
     await Promise.all(this.begun.map(({ ended }) => ended));
     // The agent can close the connection before it responds.

@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { eventually } from '@tribune/testkit';
 import { TestAgent } from './test-agent';
 
 let agent: TestAgent;
@@ -17,10 +18,10 @@ test('a handler gets the current value, then every change, with the index', asyn
     '-key=watched',
     `cat >> ${log}; echo "index=$CONSUL_INDEX" >> ${log}`,
   );
-  await agent.until(() => lines(log).length === 2);
+  await eventually(() => lines(log).length === 2);
   await agent.put('/v1/kv/unrelated', 'x');
   await agent.put('/v1/kv/watched', 'two');
-  await agent.until(() => lines(log).length === 4);
+  await eventually(() => lines(log).length === 4);
   terminal.pressCtrlC();
   expect(await ended).toBe(0);
   const [first, firstIndex, second, secondIndex] = lines(log);
@@ -44,11 +45,11 @@ test('an event watch passes each event once', async () => {
     );
   await agent.run('event', '-name=deploy', 'one');
   const { terminal, ended } = agent.begin('watch', '-type=event', '-name=deploy', `cat >> ${log}`);
-  await agent.until(() => names().length >= 1);
+  await eventually(() => names().length >= 1);
   for (const payload of ['two', 'three', 'four']) {
     const before = names().length;
     await agent.run('event', '-name=deploy', payload);
-    await agent.until(() => names().length > before);
+    await eventually(() => names().length > before);
   }
   terminal.pressCtrlC();
   expect(await ended).toBe(0);
@@ -58,7 +59,7 @@ test('an event watch passes each event once', async () => {
 test('without a handler, every type prints JSON once', async () => {
   await agent.put('/v1/kv/listed', 'one');
   await agent.run('services', 'register', '-name=web', '-port=80');
-  await agent.until(async () => (await agent.get('/v1/catalog/services')).includes('web'));
+  await eventually(async () => (await agent.get('/v1/catalog/services')).includes('web'));
   for (const words of [
     ['services'],
     ['nodes'],
@@ -79,7 +80,7 @@ test('a handler that fails ends the watch', async () => {
 
 test('a handler need not read its input', async () => {
   const { terminal, ended } = agent.begin('watch', '-type=nodes', `touch ${agent.path('touched')}`);
-  await agent.until(() => existsSync(agent.path('touched')));
+  await eventually(() => existsSync(agent.path('touched')));
   terminal.pressCtrlC();
   expect(await ended).toBe(0);
 });

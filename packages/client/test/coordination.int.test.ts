@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '@tribune/testkit';
 import type { Lock } from '../src';
 import { CONSUL_BINARY, SERVERS, useServer } from './servers';
 
@@ -54,7 +55,7 @@ describe.each(SERVERS)('locks of %s', (_, binary) => {
     await sleep(1_000);
     events.push('released');
     await own!.release();
-    while (!events.includes('started')) await sleep(10);
+    await eventually(() => events.includes('started'));
     const next = await acquire();
     events.push('acquired');
     await Promise.all([exit, next.release(), ...others.map((other) => other.release())]);
@@ -114,10 +115,10 @@ describe.each(SERVERS)('locks of %s', (_, binary) => {
         },
       });
     const [a, b] = [candidate('a'), candidate('b')];
-    while (events.length === 0) await new Promise((resolve) => setTimeout(resolve, 10));
+    await eventually(() => events.length > 0);
     const [first, second] = a.isLeader ? [a, b] : [b, a];
     await first.stop();
-    while (!second.isLeader) await new Promise((resolve) => setTimeout(resolve, 10));
+    await eventually(() => second.isLeader);
     await second.stop();
     const [winner] = events[0]!;
     const other = winner === 'a' ? 'b' : 'a';

@@ -1,5 +1,6 @@
+import { eventually } from '@tribune/testkit';
 import { z } from 'zod';
-import { SERVERS, until, useServer } from './servers';
+import { SERVERS, firstOf, useServer } from './servers';
 
 describe.each(SERVERS)('keys of %s', (_, binary) => {
   const server = useServer(binary);
@@ -79,11 +80,11 @@ describe.each(SERVERS)('keys of %s', (_, binary) => {
       for await (const entries of kv.watch('watched/', { signal: ending.signal }))
         lists.push(entries.map((one) => one.text));
     })();
-    while (lists.length === 0) await new Promise((resolve) => setTimeout(resolve, 10));
+    await eventually(() => lists.length > 0);
     await kv.set('watched/a', '1');
-    await until(kv.watch('watched/'), (entries) => entries.length === 1);
+    await firstOf(kv.watch('watched/'), (entries) => entries.length === 1);
     await kv.set('watched/b', '2');
-    while (lists.at(-1)?.length !== 2) await new Promise((resolve) => setTimeout(resolve, 10));
+    await eventually(() => lists.at(-1)?.length === 2);
     ending.abort();
     await watching;
     expect(lists.at(-1)).toEqual(['1', '2']);

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Tribune } from '../src';
 import { startTribune } from '../src/testing';
-import { TRIBUNE, until } from './servers';
+import { TRIBUNE, firstOf } from './servers';
 
 const PACKAGE = resolve(__dirname, '..');
 const COMPILER = resolve(PACKAGE, '../../node_modules/typescript/bin/tsc');
@@ -110,7 +110,7 @@ test('a process that is told to end removes its instance first', async () => {
   child.kill('SIGTERM');
   expect(await once(child, 'exit')).toEqual([null, 'SIGTERM']);
   expect(await services.instances('web')).toEqual([]);
-  await until(services.watch('web', { passing: false }), (instances) => instances.length === 0);
+  await firstOf(services.watch('web', { passing: false }), (instances) => instances.length === 0);
   await agent.stop();
 });
 

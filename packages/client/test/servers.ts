@@ -31,7 +31,7 @@ export function useServer(binary: string): { readonly tribune: Tribune; readonly
 }
 
 /** The next value that meets the condition. */
-export async function until<T>(values: AsyncIterable<T>, condition: (value: T) => boolean): Promise<T> {
+export async function firstOf<T>(values: AsyncIterable<T>, condition: (value: T) => boolean): Promise<T> {
   for await (const value of values) if (condition(value)) return value;
   throw new Error('the values have ended');
 }

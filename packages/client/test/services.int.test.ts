@@ -1,7 +1,8 @@
 import timers, { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '@tribune/testkit';
 import { type Instance, Tribune, UnsupportedError } from '../src';
 import { start } from './http-instance';
-import { SERVERS, until, useServer } from './servers';
+import { SERVERS, firstOf, useServer } from './servers';
 
 const DRAIN_MS = 3_600_000;
 const { setTimeout: realSleep } = timers;
@@ -25,25 +26,25 @@ describe.each(SERVERS)('services of %s', (name, binary) => {
     const { services } = server.tribune;
     const web = await services.register({ name: 'web', port: 8080, tags: ['v1'], meta: { zone: 'a' }, weight: 5 });
     expect(web.id).toMatch(/^web-[0-9a-f]{8}$/);
-    const [instance] = await until(services.watch('web'), (all) => all.length > 0);
+    const [instance] = await firstOf(services.watch('web'), (all) => all.length > 0);
     const expected = { id: web.id, address: '127.0.0.1', port: 8080, tags: ['v1'], meta: { zone: 'a' }, weight: 5 };
     expect(instance).toMatchObject({ ...expected, status: 'passing' });
     await web.update({ tags: ['v2'] });
-    const [changed] = await until(services.watch('web', { tags: ['v2'] }), (all) => all.length > 0);
+    const [changed] = await firstOf(services.watch('web', { tags: ['v2'] }), (all) => all.length > 0);
     expect(changed).toMatchObject({ ...expected, tags: ['v2'] });
     await web.release();
-    expect(await until(services.watch('web'), (all) => all.length === 0)).toEqual([]);
+    expect(await firstOf(services.watch('web'), (all) => all.length === 0)).toEqual([]);
   });
 
   test('a suspended instance gets no requests', async () => {
     const { services } = server.tribune;
     const api = await services.register({ name: 'api', port: 80 });
-    await until(services.watch('api'), (all) => all.length === 1);
+    await firstOf(services.watch('api'), (all) => all.length === 1);
     await api.suspend('no database');
-    await until(services.watch('api'), (all) => all.length === 0);
+    await firstOf(services.watch('api'), (all) => all.length === 0);
     expect(await services.instances('api', { passing: false })).toMatchObject([{ id: api.id, status: 'critical' }]);
     await api.resume();
-    await until(services.watch('api'), (all) => all.length === 1);
+    await firstOf(services.watch('api'), (all) => all.length === 1);
     await api.release();
   });
 
@@ -56,22 +57,24 @@ describe.each(SERVERS)('services of %s', (name, binary) => {
       { tcp: true, intervalMs: 1_000 },
     ] as const;
     const checked = await services.register({ name: 'checked', port, checks });
-    await until(services.watch('checked'), (all) => all.length === 1);
+    await firstOf(services.watch('checked'), (all) => all.length === 1);
     status = 500;
-    await until(services.watch('checked'), (all) => all.length === 0);
+    await firstOf(services.watch('checked'), (all) => all.length === 0);
     await checked.release();
   });
 
   test('an instance that the servers have lost is registered again, and stays suspended', async () => {
     const { services } = server.tribune;
     const all = (condition: (instances: readonly Instance[]) => boolean): Promise<Instance[]> =>
-      until(services.watch('lost', { passing: false }), condition);
+      firstOf(services.watch('lost', { passing: false }), condition);
     renewSooner(15_000);
     const lost = await services.register({ name: 'lost', port: 80, lease: false });
     await lost.suspend('no database');
     await fetch(`${server.address}/v1/agent/service/deregister/${lost.id}`, { method: 'PUT' });
     // The catalog may never show the gap, but the agent responds with 404 until the instance is back.
-    while ((await fetch(`${server.address}/v1/agent/health/service/id/${lost.id}`)).status !== 503) await sleep(20);
+    await eventually(
+      async () => (await fetch(`${server.address}/v1/agent/health/service/id/${lost.id}`)).status === 503,
+    );
     expect(ids(await all(([instance]) => instance?.status === 'critical'))).toEqual([lost.id]);
     await lost.resume();
     await all(([instance]) => instance?.status === 'passing');
@@ -81,14 +84,14 @@ describe.each(SERVERS)('services of %s', (name, binary) => {
   test('an instance gets no new requests while it is drained', async () => {
     const { services } = server.tribune;
     const drained = await services.register({ name: 'drained', port: 80 });
-    await until(services.watch('drained'), (all) => all.length === 1);
+    await firstOf(services.watch('drained'), (all) => all.length === 1);
     // The pause of the drain lasts until the test ends it.
     let endDrain = (): void => undefined;
     const drain = new Promise<void>((resolve) => (endDrain = resolve));
     replacePause(DRAIN_MS, () => drain);
     let isReleased = false;
     const released = drained.release({ drainMs: DRAIN_MS }).then(() => (isReleased = true));
-    await until(services.watch('drained'), (all) => all.length === 0);
+    await firstOf(services.watch('drained'), (all) => all.length === 0);
     expect(isReleased).toBe(false);
     endDrain();
     await released;
@@ -97,9 +100,9 @@ describe.each(SERVERS)('services of %s', (name, binary) => {
   test('an instance is gone after its drain', async () => {
     const { services } = server.tribune;
     const brief = await services.register({ name: 'brief', port: 80 });
-    await until(services.watch('brief'), (all) => all.length === 1);
+    await firstOf(services.watch('brief'), (all) => all.length === 1);
     await brief.release({ drainMs: 100 });
-    await until(services.watch('brief', { passing: false }), (all) => all.length === 0);
+    await firstOf(services.watch('brief', { passing: false }), (all) => all.length === 0);
   });
 
   test.each([
@@ -137,9 +140,9 @@ describe.each(SERVERS)('services of %s', (name, binary) => {
       const replaced = await fetch(`${server.address}/v1/lease/register`, { method: 'PUT', body });
       const renewal = `${server.address}/v1/lease/renew/${late.id}?lease=${((await replaced.json()) as { Lease: string }).Lease}`;
       const ending = new AbortController();
-      const gone = until(services.watch('late', { signal: ending.signal }), (all) => all.length === 0);
+      const gone = firstOf(services.watch('late', { signal: ending.signal }), (all) => all.length === 0);
       // At its next renewal the process takes the instance back, which ends the late lease.
-      while ((await fetch(renewal, { method: 'PUT' })).ok) await sleep(50);
+      await eventually(async () => !(await fetch(renewal, { method: 'PUT' })).ok);
       ending.abort();
       await expect(gone).rejects.toThrow('the values have ended');
       await late.release();

@@ -1,8 +1,8 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from '@tribune/testkit';
 import { Tribune } from '../src';
 import { connectGrpc } from '../src/grpc-api';
 import { startTribune } from '../src/testing';
-import { TRIBUNE, until } from './servers';
+import { TRIBUNE, firstOf } from './servers';
 
 let agent;
 const clientOf = (namespace) => new Tribune({ address: agent.address, namespace });
@@ -22,8 +22,9 @@ test('a cluster without namespaces refuses a client that names one', async () =>
 describe('with namespaces', () => {
   beforeAll(async () => {
     // The leader must know the versions of all servers from gossip, and then it adds this check.
-    while (!(await (await fetch(`${agent.address}/v1/health/state/any`)).text()).includes('serfHealth'))
-      await sleep(50);
+    await eventually(async () =>
+      (await (await fetch(`${agent.address}/v1/health/state/any`)).text()).includes('serfHealth'),
+    );
     expect((await put('/v1/operator/tenancy', { Enabled: true })).status).toBe(200);
     for (const Name of ['shop', 'billing']) await put('/v1/namespace', { Name });
   });
@@ -31,7 +32,7 @@ describe('with namespaces', () => {
     for (const path of ['partition/eu', 'namespace/shop', 'namespace/billing']) {
       const url = `${agent.address}/v1/${path}`;
       await fetch(url, { method: 'DELETE' });
-      while ((await fetch(url)).ok) await sleep(50);
+      await eventually(async () => !(await fetch(url)).ok);
     }
     expect((await put('/v1/operator/tenancy', { Enabled: false })).status).toBe(200);
   });
@@ -58,7 +59,7 @@ describe('with namespaces', () => {
   test('a service of another namespace is found only by naming that', async () => {
     const registration = await clientOf('billing').services.register({ name: 'db', port: 5432 });
     const { services } = clientOf('shop');
-    const found = await until(services.watch('db', { namespace: 'billing' }), ({ length }) => length > 0);
+    const found = await firstOf(services.watch('db', { namespace: 'billing' }), ({ length }) => length > 0);
     expect([found.map(({ port }) => port), await services.instances('db')]).toEqual([[5432], []]);
     await registration.release();
   });

@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
+import { eventually, PermanentError } from '@tribune/testkit';
 import { freePort } from './free-port';
 
 const ROOT = resolve(__dirname, '..');
@@ -11,8 +12,6 @@ const TRIBUNE = resolve(ROOT, '../../node_modules/.bin/tribune');
 const SECRET = '11111111-aaaa-4bbb-8ccc-000000000001';
 /** Some for each route. More find more: see `fuzz.mjs`. */
 const REQUESTS = 2_000;
-/** On an overloaded machine. */
-const START_MS_MAX = 180_000;
 
 test('random requests without permissions show nothing that is stored, and change nothing', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'intruder-'));
@@ -27,15 +26,12 @@ test('random requests without permissions show nothing that is stored, and chang
   try {
     // Its own node is in the catalog once everything has started.
     const isReady = async (): Promise<boolean> => {
+      if (agent.exitCode !== null) throw new PermanentError('it has ended');
       const signal = AbortSignal.timeout(10_000);
       const answer = await fetch(`${address}/v1/catalog/nodes?token=${SECRET}`, { signal }).catch(() => undefined);
       return answer?.status === 200 && ((await answer.json()) as object[]).length > 0;
     };
-    const endMs = performance.now() + START_MS_MAX;
-    while (!(await isReady())) {
-      if (agent.exitCode !== null || performance.now() > endMs) throw new Error('the agent did not start');
-      await new Promise((done) => setTimeout(done, 100));
-    }
+    await eventually('the agent starts', isReady);
     const fuzz = [join(ROOT, 'fuzz.mjs'), '--a', address, '--token', SECRET, '--requests', String(REQUESTS)];
     const { stdout } = await promisify(execFile)(process.execPath, fuzz).catch((error: { stdout: string }) => error);
     expect(stdout.trim()).toBe(`${REQUESTS} requests, 0 kinds of differences`);

@@ -1,7 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { decode, encode } from 'dns-packet';
-import { eventually as eventuallyTrue } from '@tribune/testkit';
+import { eventually } from '@tribune/testkit';
 import {
   catalogService,
   connectCatalog,
@@ -30,12 +30,8 @@ import {
 const WEB = { name: 'web.service.consul', type: 'A' };
 
 /** Asks until the answer is as wanted: what was registered travels by a stream of its own. */
-async function eventually(port: number, asked: typeof WEB, wanted: (reply: Reply) => boolean): Promise<Reply> {
-  for (;;) {
-    const reply = await ask(port, asked);
-    if (wanted(reply)) return reply;
-  }
-}
+const replyThat = (port: number, asked: typeof WEB, wanted: (reply: Reply) => boolean): Promise<boolean> =>
+  eventually(`the reply for ${asked.name} meets ${String(wanted)}`, async () => wanted(await ask(port, asked)));
 
 describe('the gateway', () => {
   let test: TestGateway;
@@ -102,15 +98,15 @@ describe('the gateway', () => {
   it('watches a service from its first use, once, and shows every change', async () => {
     test = await startGateway();
     await test.catalog.register(registration('web', { node: 'n1', nodeAddress: '10.0.0.1' }));
-    await eventually(test.gateway.port, WEB, ({ rcode }) => rcode === 'NOERROR');
+    await replyThat(test.gateway.port, WEB, ({ rcode }) => rcode === 'NOERROR');
     await test.catalog.register(registration('web', { node: 'n2', nodeAddress: '10.0.0.2' }));
-    await eventually(test.gateway.port, WEB, ({ answer }) => answer.length === 2);
+    await replyThat(test.gateway.port, WEB, ({ answer }) => answer.length === 2);
     await test.catalog.register(registration('web', { node: 'n1', nodeAddress: '10.0.0.1', checks: ['critical'] }));
-    await eventually(test.gateway.port, WEB, ({ answer }) => answer.join() === 'web.service.consul. 0 A 10.0.0.2');
+    await replyThat(test.gateway.port, WEB, ({ answer }) => answer.join() === 'web.service.consul. 0 A 10.0.0.2');
     await test.catalog.register(nodeRegistration('n2', '10.0.0.22'));
-    await eventually(test.gateway.port, WEB, ({ answer }) => answer.join() === 'web.service.consul. 0 A 10.0.0.22');
+    await replyThat(test.gateway.port, WEB, ({ answer }) => answer.join() === 'web.service.consul. 0 A 10.0.0.22');
     await test.catalog.deregister({ node: 'n2' });
-    await eventually(test.gateway.port, WEB, ({ rcode }) => rcode === 'NXDOMAIN');
+    await replyThat(test.gateway.port, WEB, ({ rcode }) => rcode === 'NXDOMAIN');
     expect(test.catalog.opened.filter((name) => name === 'service/web')).toHaveLength(1);
   });
 
@@ -126,7 +122,7 @@ describe('the gateway', () => {
     test = await startGateway();
     await test.catalog.register(registration('web'));
     await test.catalog.register(registration('api', { node: 'n3', nodeAddress: '10.0.0.3' }));
-    await eventually(test.gateway.port, WEB, ({ rcode }) => rcode === 'NOERROR');
+    await replyThat(test.gateway.port, WEB, ({ rcode }) => rcode === 'NOERROR');
     test.catalog.cut();
     expect((await ask(test.gateway.port, WEB)).answer).toHaveLength(1);
     expect((await ask(test.gateway.port, { name: 'n3.node.consul', type: 'A' })).answer).toHaveLength(1);
@@ -134,8 +130,8 @@ describe('the gateway', () => {
     expect((await ask(test.gateway.port, { name: 'api.service.consul', type: 'A' })).rcode).toBe('SERVFAIL');
     await test.catalog.register(registration('web', { node: 'n2', nodeAddress: '10.0.0.2' }));
     test.catalog.restore();
-    await eventually(test.gateway.port, WEB, ({ answer }) => answer.length === 2);
-    await eventually(test.gateway.port, { name: 'api.service.consul', type: 'A' }, ({ rcode }) => rcode === 'NOERROR');
+    await replyThat(test.gateway.port, WEB, ({ answer }) => answer.length === 2);
+    await replyThat(test.gateway.port, { name: 'api.service.consul', type: 'A' }, ({ rcode }) => rcode === 'NOERROR');
   });
 
   it('without any catalog says SERVFAIL, and is not ready', async () => {
@@ -152,7 +148,7 @@ describe('the gateway', () => {
     test = await startGateway({ bounds: { watchesMax: 2 } });
     for (const service of ['a', 'b', 'c']) await test.catalog.register(registration(service));
     for (const service of ['a', 'b', 'c', 'a']) {
-      await eventually(
+      await replyThat(
         test.gateway.port,
         { name: `${service}.service.consul`, type: 'A' },
         ({ rcode }) => rcode === 'NOERROR',
@@ -177,7 +173,7 @@ describe('the gateway', () => {
     // Sent at once, so that all are in the kernel's queue.
     for (let i = 0; i < 100; i++) client.send(encode({ type: 'query', id: i, questions: [{ ...WEB, type: 'A' }] }));
     await test.stop();
-    await eventuallyTrue('an answer to each query', async () => answered === 100);
+    await eventually('an answer to each query', async () => answered === 100);
     client.close();
   });
 
@@ -195,7 +191,7 @@ describe('the gateway', () => {
   it('takes new settings without a restart', async () => {
     test = await startGateway();
     await test.catalog.register(registration('web', { checks: ['warning'] }));
-    await eventually(test.gateway.port, WEB, ({ rcode }) => rcode === 'NOERROR');
+    await replyThat(test.gateway.port, WEB, ({ rcode }) => rcode === 'NOERROR');
     test.gateway.reload({ ...dnsSettingsDefaults, onlyPassing: true });
     expect((await ask(test.gateway.port, WEB)).rcode).toBe('NXDOMAIN');
     const wrong = { ...dnsSettingsDefaults, nodeTtl: -1, recursors: ['nowhere'] };
@@ -205,7 +201,7 @@ describe('the gateway', () => {
   it('writes names in full when compression is off, and keeps one answer for all spellings', async () => {
     test = await startGateway({ settings: { disableCompression: true } });
     await test.catalog.register(registration('web'));
-    await eventually(test.gateway.port, WEB, ({ rcode }) => rcode === 'NOERROR');
+    await replyThat(test.gateway.port, WEB, ({ rcode }) => rcode === 'NOERROR');
     for (const name of ['WEB.service.consul', 'web.SERVICE.consul']) {
       const reply = await ask(test.gateway.port, { name, type: 'A' });
       expect(reply.answer).toEqual(['web.service.consul. 0 A 10.0.0.1']);
@@ -217,7 +213,7 @@ describe('the gateway', () => {
   it('repeats the case of the question from one kept answer', async () => {
     test = await startGateway();
     await test.catalog.register(registration('web'));
-    await eventually(test.gateway.port, WEB, ({ rcode }) => rcode === 'NOERROR');
+    await replyThat(test.gateway.port, WEB, ({ rcode }) => rcode === 'NOERROR');
     for (const name of ['WEB.service.consul', 'wEb.sErViCe.CoNsUl']) {
       expect((await ask(test.gateway.port, { name, type: 'A' })).answer).toEqual([`${name}. 0 A 10.0.0.1`]);
     }
@@ -250,7 +246,7 @@ describe('the gateway', () => {
   it('answers unusual requests as RFC 8906 says', async () => {
     test = await startGateway();
     await test.catalog.register(registration('web'));
-    await eventually(test.gateway.port, WEB, ({ rcode }) => rcode === 'NOERROR');
+    await replyThat(test.gateway.port, WEB, ({ rcode }) => rcode === 'NOERROR');
     const plain = encode({ type: 'query', id: 1, flags: 256, questions: [{ name: WEB.name, type: 'A' }] });
     const changed = async (change: (packet: Buffer) => void, tail: Buffer = Buffer.alloc(0)): Promise<Buffer> => {
       const packet = Buffer.concat([plain, tail]);
@@ -304,9 +300,9 @@ describe('the gateway behind gRPC', () => {
     expect((await ask(gateway.port, WEB)).answer).toHaveLength(1);
     await backend.register(registration('web', { node: 'n2', nodeAddress: '10.0.0.2' }));
     const second = await serve(port, backend);
-    await eventually(gateway.port, WEB, ({ answer }) => answer.length === 2);
+    await replyThat(gateway.port, WEB, ({ answer }) => answer.length === 2);
     await backend.register(registration('web', { node: 'n3', nodeAddress: '10.0.0.3' }));
-    await eventually(gateway.port, WEB, ({ answer }) => answer.length === 3);
+    await replyThat(gateway.port, WEB, ({ answer }) => answer.length === 3);
 
     await gateway.stop();
     catalog.close();

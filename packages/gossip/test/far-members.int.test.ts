@@ -1,7 +1,8 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Server } from 'node:net';
+import { eventually } from '@tribune/testkit';
 import type { FarConnection, FarMembers, Gossip } from '../src';
-import { eventually, FAST, membersAre, startAgent, stopAgents } from './pool-of-agents';
+import { FAST, membersAre, startAgent, stopAgents } from './pool-of-agents';
 
 /** Servers of two datacenters that do not reach one another at their addresses, which are the same. */
 describe('a WAN pool through mesh gateways', () => {
@@ -47,7 +48,7 @@ describe('a WAN pool through mesh gateways', () => {
     const alive = { 'a.dc1': 'alive', 'b.dc2': 'alive' };
     await Promise.all([a, b].map((agent) => membersAre(agent, alive, 'wan')));
     isCut = true;
-    await eventually(a, 'wan', (members) => members.some(({ status }) => status === 'failed'));
+    await eventually(async () => (await a.members('wan')).some(({ status }) => status === 'failed'));
     isCut = false;
     await Promise.all([a, b].map((agent) => membersAre(agent, alive, 'wan')));
   });

@@ -1,5 +1,4 @@
 import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platform';
-import type { Member } from '@tribune/model';
 import {
   connectMembership,
   GrpcServer,
@@ -9,6 +8,7 @@ import {
   MembershipService,
   type Pool,
 } from '@tribune/protocol';
+import { eventually } from '@tribune/testkit';
 import { createGossip, type Gossip, type GossipCollaborators, type GossipOptions, type Profile } from '../src';
 
 /** Ten times faster than a LAN, so that tests are short. */
@@ -91,31 +91,18 @@ export async function startPool(
 }
 
 /** Waits until the members of a pool have exactly these statuses. */
-export function membersAre(
+export async function membersAre(
   agent: Gossip,
   expected: Readonly<Record<string, string>>,
   pool: Pool = 'lan',
 ): Promise<void> {
-  const wanted = JSON.stringify(Object.entries(expected).sort());
-  return eventually(agent, pool, (members) => {
-    const actual = JSON.stringify(members.map(({ name, status }) => [name, status]).sort());
-    return actual === wanted;
-  });
-}
-
-export async function eventually(
-  agent: Gossip,
-  pool: Pool,
-  holds: (members: readonly Member[]) => boolean,
-): Promise<void> {
-  const abort = new AbortController();
-  // Checks again after every change.
-  const watch = agent.watch(abort.signal)[Symbol.asyncIterator]();
-  while (!(await watch.next()).done) {
-    if (!holds(await agent.members(pool))) continue;
-    abort.abort();
-    return;
-  }
+  const probe = async () => {
+    const members = await agent.members(pool);
+    expect(members.map(({ name, status }) => [name, status]).sort()).toEqual(Object.entries(expected).sort());
+    return true;
+  };
+  // A member that has left can be reaped soon afterwards, so the pause stays short.
+  await eventually(`the members of ${pool}`, probe, { pauseMs: 10 });
 }
 
 /** The next event that `matches`, from the start of the watch. */

@@ -5,18 +5,9 @@ import { connect } from 'node:net';
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Metrics, seededRandom } from '@tribune/platform';
-import { freePort } from '@tribune/testkit';
+import { eventually, freePort } from '@tribune/testkit';
 import { DatagramSocket } from '../src/transport/datagram-socket';
-import {
-  addressOf,
-  eventually,
-  FAST,
-  membersAre,
-  nextEvent,
-  startAgent,
-  startPool,
-  stopAgents,
-} from './pool-of-agents';
+import { addressOf, FAST, membersAre, nextEvent, startAgent, startPool, stopAgents } from './pool-of-agents';
 
 const KEY_A = Buffer.alloc(32, 1).toString('base64');
 const KEY_B = Buffer.alloc(16, 2).toString('base64');
@@ -81,7 +72,7 @@ describe('a pool of agents over real sockets', () => {
     await a.fireEvent(event('a1'));
     await b.join('lan', [addressOf(a)]);
     await membersAre(a, { a: 'alive', b: 'alive' });
-    await waitUntil(async () => (await a.events()).length === 3);
+    await eventually(async () => (await a.events()).length === 3);
     await a.fireEvent(event('new'));
     await nextEvent(b, (seen) => seen.kind === 'userEvent' && seen.event.name === 'new');
     expect((await b.events()).map(({ name }) => name)).toEqual(['b1', 'b2', 'new']);
@@ -97,7 +88,9 @@ describe('a pool of agents over real sockets', () => {
   it('broadcasts new tags', async () => {
     const [a, b] = await startPool(['a', 'b']);
     await b!.setTags({ role: 'consul', dc: 'dc1' });
-    await eventually(a!, 'lan', (members) => members.some(({ name, tags }) => name === 'b' && tags.role === 'consul'));
+    await eventually(async () =>
+      (await a!.members('lan')).some(({ name, tags }) => name === 'b' && tags.role === 'consul'),
+    );
     await expect(b!.setTags({ long: 'x'.repeat(600) })).rejects.toThrow(
       'Encoded length of tags exceeds limit of 512 bytes',
     );
@@ -186,7 +179,7 @@ describe('a pool of agents over real sockets', () => {
     const watching = (async () => {
       for await (const { kind } of agents[0]!.watch(abort.signal)) if (kind !== 'snapshot') changes.push(kind);
     })();
-    await waitUntil(() => dropped > 25);
+    await eventually(() => dropped > 25);
     abort.abort();
     await watching;
     expect(changes).toEqual([]);
@@ -286,7 +279,7 @@ describe('a pool of agents over real sockets', () => {
     const [a] = await startPool(['a', 'b']);
     const self = await a!.coordinate('lan', 'a');
     expect(self?.vec).toHaveLength(8);
-    await waitUntil(async () => (await a!.coordinate('lan', 'b')) !== undefined);
+    await eventually(async () => (await a!.coordinate('lan', 'b')) !== undefined);
     expect(await a!.coordinate('lan', 'nobody')).toBeUndefined();
   });
 
@@ -361,7 +354,7 @@ describe('a pool of agents over real sockets', () => {
     const a = await startAgent('a');
     const watching = nextEvent(a, () => false);
     const failing = expect(watching).rejects.toThrow('gossip has stopped');
-    await eventually(a, 'lan', (members) => members.length === 1);
+    await eventually(async () => (await a.members('lan')).length === 1);
     await a.stop();
     await failing;
   });
@@ -369,7 +362,3 @@ describe('a pool of agents over real sockets', () => {
 
 const portOf = (socket: DatagramSocket): number =>
   (socket as unknown as { socket: { address(): { port: number } } }).socket.address().port;
-
-async function waitUntil(holds: () => boolean | Promise<boolean>): Promise<void> {
-  while (!(await holds())) await new Promise((resolve) => setTimeout(resolve, 10));
-}

@@ -1,8 +1,8 @@
 import type { Logger } from '@tribune/platform';
 import { silentLogger } from '@tribune/platform';
 import type { Gossip } from '../src';
-import { addressOf, answerQueries, eventually, FAST, membersAre, startAgent, stopAgents } from './pool-of-agents';
-import { freePort } from '@tribune/testkit';
+import { addressOf, answerQueries, FAST, membersAre, startAgent, stopAgents } from './pool-of-agents';
+import { eventually, freePort } from '@tribune/testkit';
 
 const KEY = Buffer.alloc(32, 1).toString('base64');
 const NEW_KEY = Buffer.alloc(32, 2).toString('base64');
@@ -43,11 +43,9 @@ describe('network segments', () => {
 
     // An event reaches all segments, and each agent knows it once.
     await other.fireEvent({ name: 'deploy', payload: Buffer.from('1'), ...NO_FILTERS });
-    for (const agent of [s1, s2, one, other])
-      await eventuallyKnows(agent, async () => (await agent.events()).length > 0);
+    for (const agent of [s1, s2, one, other]) await eventually(async () => (await agent.events()).length > 0);
     await one.fireEvent({ name: 'again', payload: Buffer.from('2'), ...NO_FILTERS });
-    for (const agent of [s1, s2, one, other])
-      await eventuallyKnows(agent, async () => (await agent.events()).length > 1);
+    for (const agent of [s1, s2, one, other]) await eventually(async () => (await agent.events()).length > 1);
     expect((await other.events()).map(({ name }) => name)).toEqual(['deploy', 'again']);
 
     // A query to one segment is over when those have answered who were asked.
@@ -74,8 +72,8 @@ describe('network segments', () => {
     expect((await s1.coordinate('lan', 's1', 'alpha'))?.vec).toHaveLength(8);
 
     await other.stop();
-    await eventually(s2, 'lan', (members) =>
-      members.some(({ name, status }) => name === 'other' && status === 'failed'),
+    await eventually(async () =>
+      (await s2.members('lan')).some(({ name, status }) => name === 'other' && status === 'failed'),
     );
     expect(await s1.forceLeave('lan', 'other', true)).toBe('done');
     await Promise.all([s1, s2].map((server) => membersAre(server, { s1: 'alive', s2: 'alive', one: 'alive' })));
@@ -93,8 +91,3 @@ describe('network segments', () => {
     expect(await server.members('lan')).toHaveLength(1);
   });
 });
-
-/** Asks again after each event that the agent hears of. */
-async function eventuallyKnows(agent: Gossip, holds: () => Promise<boolean>): Promise<void> {
-  for await (const _ of agent.watch(new AbortController().signal)) if (await holds()) return;
-}

@@ -1,10 +1,10 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePort } from '@tribune/testkit';
+import { eventually, freePort } from '@tribune/testkit';
 import type { Gossip } from '../src';
 import { hasStockConsul, StockConsul, type ConsulMember } from '../src/testing/stock-consul';
-import { addressOf, eventually, membersAre, nextEvent, startAgent, stopAgents } from './pool-of-agents';
+import { addressOf, membersAre, nextEvent, startAgent, stopAgents } from './pool-of-agents';
 
 const KEY = Buffer.alloc(32, 5).toString('base64');
 const OTHER_KEY = Buffer.alloc(32, 6).toString('base64');
@@ -39,14 +39,18 @@ const story = (key: string | undefined) => async (): Promise<void> => {
     const b = await start('b', await freePort());
     for (const agent of [b, c]) await agent.join('lan', [addressOf(a)]);
     consul = await StockConsul.start({ dataDir: folder, join: addressOf(a), key });
-    const sees = (what: (members: ConsulMember[]) => boolean): Promise<void> =>
-      consul!.until<ConsulMember[]>('/v1/agent/members', what);
-    const status = (name: string, wanted: number): Promise<void> =>
+    const sees = (what: (members: ConsulMember[]) => boolean): Promise<boolean> =>
+      eventually(`the members meet ${String(what)}`, async () => {
+        const members = await consul!.get<ConsulMember[]>('/v1/agent/members');
+        return members && what(members);
+      });
+    const status = (name: string, wanted: number): Promise<boolean> =>
       sees((members) => members.some(({ Name, Status }) => Name === name && Status === wanted));
-    const serfHealth = (name: string, wanted: string): Promise<void> =>
-      consul!.until<{ CheckID: string; Status: string }[]>(`/v1/health/node/${name}`, (checks) =>
-        checks.some(({ CheckID, Status }) => CheckID === 'serfHealth' && Status === wanted),
-      );
+    const serfHealth = (name: string, wanted: string): Promise<boolean> =>
+      eventually(`${name} is ${wanted}`, async () => {
+        const checks = await consul!.get<{ CheckID: string; Status: string }[]>(`/v1/health/node/${name}`);
+        return checks?.some(({ CheckID, Status }) => CheckID === 'serfHealth' && Status === wanted);
+      });
     const everybody = { a: 'alive', b: 'alive', c: 'alive', stock: 'alive' };
     await Promise.all([a, b, c].map((agent) => membersAre(agent, everybody)));
 
@@ -57,8 +61,9 @@ const story = (key: string | undefined) => async (): Promise<void> => {
     // Events in both directions.
     const event = { name: 'ours', payload: Buffer.from('p'), nodeFilter: '', serviceFilter: '', tagFilter: '' };
     await a.fireEvent(event);
-    await consul.until<{ Name: string; Payload: string }[]>('/v1/event/list', (events) => {
-      return events.some(({ Name, Payload }) => Name === 'ours' && Payload === 'cA==');
+    await eventually('the event in Consul', async () => {
+      const events = await consul!.get<{ Name: string; Payload: string }[]>('/v1/event/list');
+      return events?.some(({ Name, Payload }) => Name === 'ours' && Payload === 'cA==');
     });
     const heard = nextEvent(b, (seen) => seen.kind === 'userEvent' && seen.event.name === 'theirs');
     await consul.cli('event', '-name=theirs', 'payload');
@@ -93,8 +98,10 @@ const story = (key: string | undefined) => async (): Promise<void> => {
     await consul.kill();
     await membersAre(a, { ...everybody, c: 'left', stock: 'failed' });
     consul.start('acl { enabled = true }');
-    await eventually(a, 'lan', (members) =>
-      members.some(({ name, status: now, tags: its }) => name === 'stock' && now === 'alive' && its.acls !== '0'),
+    await eventually(async () =>
+      (await a.members('lan')).some(
+        ({ name, status: now, tags: its }) => name === 'stock' && now === 'alive' && its.acls !== '0',
+      ),
     );
     await status('a', ALIVE);
     await consul.cli('leave');

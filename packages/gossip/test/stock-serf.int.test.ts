@@ -1,7 +1,7 @@
 import { Metrics } from '@tribune/platform';
-import { freePort } from '@tribune/testkit';
+import { eventually, freePort } from '@tribune/testkit';
 import { type Gossip, type GossipOptions, lanDefaults, type Profile } from '../src';
-import { addressOf, answerQueries, eventually, GrpcFront, membersAre, nextEvent, startAgent } from './pool-of-agents';
+import { addressOf, answerQueries, GrpcFront, membersAre, nextEvent, startAgent } from './pool-of-agents';
 import { hasStockSerf, StockAgent } from '../src/testing/stock-serf';
 import { encodeUserEvent } from '../src/node/user-events';
 import type { KeyOperation } from '../src/serf/key-operations';
@@ -13,11 +13,6 @@ const OTHER_KEY = Buffer.alloc(32, 6).toString('base64');
 /** LAN timing with frequent state exchanges, which repair what gossip misses. */
 const overrides: Partial<Profile> = { pushPullIntervalMs: 1000 };
 const lan = { port: 0, profile: 'lan', overrides } as const;
-
-/** Queries reach all members only with high probability, so several attempts are allowed. */
-async function repeatedly(succeeds: () => Promise<boolean>): Promise<void> {
-  while (!(await succeeds())) continue;
-}
 
 /** A Consul user event within a serf event. */
 const consulEvent = (name: string, payload: string): Buffer =>
@@ -89,7 +84,8 @@ const story = (key: string | undefined) => async (): Promise<void> => {
     // Queries in both directions, with acks and answers.
     const acks = new Set<string>();
     const responses = new Map<string, string>();
-    await repeatedly(async () => {
+    // A query reaches all members only with high probability.
+    await eventually(async () => {
       const answer = await s1.rpc('query', '-timeout=1s', '-format=json', 'load', 'now');
       const { Acks, Responses } = JSON.parse(answer) as { Acks: string[]; Responses: Record<string, string> };
       for (const from of Acks) acks.add(from);
@@ -100,7 +96,7 @@ const story = (key: string | undefined) => async (): Promise<void> => {
     front = await GrpcFront.open(o1);
     const heard = { acks: new Set<string>(), responses: new Map<string, string>() };
     const query = { name: 'who', payload: Buffer.alloc(0), nodes: [], tags: {}, relayFactor: 2, timeoutMs: 1000 };
-    await repeatedly(async () => {
+    await eventually(async () => {
       // On a busy machine the call may time out and is repeated.
       const outcome = await front!.client.query('lan', query).catch(() => undefined);
       if (!outcome?.ok) return false;
@@ -116,9 +112,11 @@ const story = (key: string | undefined) => async (): Promise<void> => {
 
     // Tag changes in both directions.
     await s1.rpc('tags', '-set', 'version=2');
-    await eventually(o3, 'lan', (members) => members.some(({ name, tags }) => name === 's1' && tags.version === '2'));
+    await eventually(async () =>
+      (await o3.members('lan')).some(({ name, tags }) => name === 's1' && tags.version === '2'),
+    );
     await o1.setTags({ role: 'changed' });
-    while ((await s2.members()).find(({ name }) => name === 'o1')?.tags.role !== 'changed');
+    await eventually(async () => (await s2.members()).find(({ name }) => name === 'o1')?.tags.role === 'changed');
 
     // Keyring operations from both sides.
     if (key !== undefined) {
@@ -127,16 +125,16 @@ const story = (key: string | undefined) => async (): Promise<void> => {
       const stocks = (agent: StockAgent, operation: string, wanted: string) => () =>
         agent.succeeds('keys', `-${operation}`, wanted);
       // Each operation once from either side: to a new key, and to another one.
-      await repeatedly(stocks(s1, 'install', THIRD_KEY));
-      await repeatedly(ours(o2, 'use', THIRD_KEY));
-      await repeatedly(stocks(s2, 'remove', key));
-      await repeatedly(ours(front.client, 'install', OTHER_KEY));
-      await repeatedly(stocks(s3, 'use', OTHER_KEY));
-      await repeatedly(ours(front.client, 'remove', THIRD_KEY));
-      await repeatedly(ours(o3, 'list', ''));
+      await eventually(stocks(s1, 'install', THIRD_KEY));
+      await eventually(ours(o2, 'use', THIRD_KEY));
+      await eventually(stocks(s2, 'remove', key));
+      await eventually(ours(front.client, 'install', OTHER_KEY));
+      await eventually(stocks(s3, 'use', OTHER_KEY));
+      await eventually(ours(front.client, 'remove', THIRD_KEY));
+      await eventually(ours(o3, 'list', ''));
       const [listed] = await o3.keyring('list', '');
       expect(listed).toMatchObject({ keys: { [OTHER_KEY]: 6 }, primaryKeys: { [OTHER_KEY]: 6 } });
-      await repeatedly(async () => (await s1.rpc('keys', '-list')).includes(`${OTHER_KEY}  [6/6]`));
+      await eventually(async () => (await s1.rpc('keys', '-list')).includes(`${OTHER_KEY}  [6/6]`));
     }
 
     // Both sides detect crashes within the time of the protocol.

@@ -4,7 +4,8 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { joinHostPort } from '@tribune/platform';
-import { TestAgent, until } from '../src/testing/test-agent';
+import { eventually } from '@tribune/testkit';
+import { TestAgent } from '../src/testing/test-agent';
 
 const hasIpv6 = Object.values(networkInterfaces()).some((list) => list?.some(({ address }) => address === '::1'));
 const HOSTS = hasIpv6 ? ['127.0.0.1', '::1'] : ['127.0.0.1'];
@@ -13,10 +14,10 @@ let own: TestAgent;
 beforeAll(async () => {
   own = new TestAgent('node_name = "both" client_addr = "0.0.0.0"', '-dev');
   await own.agent.start();
-  await until(
-    () => own.get<unknown[]>('/v1/catalog/nodes'),
-    (nodes) => Array.isArray(nodes) && nodes.length > 0,
-  );
+  await eventually(async () => {
+    const nodes = await own.get<unknown[]>('/v1/catalog/nodes');
+    return Array.isArray(nodes) && nodes.length > 0;
+  });
 });
 afterAll(() => own.stop());
 
@@ -45,10 +46,13 @@ test('connect.address_family gives the mesh of an IPv4 node the addresses of IPv
   const agent = new TestAgent(`connect { address_family = "ipv6" } ${service}`, '-dev');
   try {
     await agent.agent.start();
-    const [proxy] = await until(
-      () => agent.get<{ ServiceTaggedAddresses?: Record<string, object> }[]>('/v1/catalog/service/web-sidecar-proxy'),
-      ([first]) => JSON.stringify(first?.ServiceTaggedAddresses ?? '').includes('2000::'),
-    );
+    const [proxy] = await eventually(async () => {
+      const answer = await agent.get<{ ServiceTaggedAddresses?: Record<string, object> }[]>(
+        '/v1/catalog/service/web-sidecar-proxy',
+      );
+      const [first] = answer;
+      return JSON.stringify(first?.ServiceTaggedAddresses ?? '').includes('2000::') && answer;
+    });
     expect(proxy).toMatchObject({
       Address: '127.0.0.1',
       NodeMeta: { 'consul-mesh-family': 'ipv6' },

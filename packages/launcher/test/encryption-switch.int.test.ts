@@ -3,9 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connectMembership } from '@tribune/protocol';
-import { freePort } from '@tribune/testkit';
+import { eventually, freePort } from '@tribune/testkit';
 import { TestPrograms } from '../src/testing/test-programs';
-import { until } from './gossip-process';
 
 interface Encryption {
   readonly encryptKey?: string;
@@ -54,7 +53,10 @@ describe('encryption of a running pool', () => {
   async function expectComplete(): Promise<void> {
     for (const { grpcPort } of agents.values()) {
       const client = connectMembership({ security: 'plain', address: `127.0.0.1:${grpcPort}` });
-      await until(client, (members) => members.filter(({ status }) => status === 'alive').length === agents.size);
+      await eventually('all members are alive', async () => {
+        const members = await client.members('lan');
+        return members.filter(({ status }) => status === 'alive').length === agents.size;
+      });
       client.close();
     }
   }

@@ -1,14 +1,14 @@
 import { spawnSync } from 'node:child_process';
 import { join as joinPath } from 'node:path';
-import type { Member } from '@tribune/model';
-import { connectMembership } from '@tribune/protocol';
-import { GossipProcess, until } from './gossip-process';
+import { connectMembership, type MembershipClient } from '@tribune/protocol';
+import { eventually } from '@tribune/testkit';
+import { GossipProcess } from './gossip-process';
 
 const warning = (name: string): string =>
   `The flags and variables of ${name} are deprecated. Use 'tribune agent -pieces=${name} -config-dir=DIRECTORY' instead, which reads the configuration of the agent.\n`;
 
-const isIn = (name: string, status: string) => (members: readonly Member[]) =>
-  members.some((member) => member.name === name && member.status === status);
+const isIn = async (client: MembershipClient, name: string, status: string) =>
+  (await client.members('lan')).some((member) => member.name === name && member.status === status);
 
 describe('gossip as a separate process', () => {
   it('joins, can be watched over gRPC, detects a crash, and leaves on SIGTERM', async () => {
@@ -18,16 +18,16 @@ describe('gossip as a separate process', () => {
     const [b, c] = [new GossipProcess('--name=b', ...join), new GossipProcess('--name=c', ...join)];
     const client = connectMembership({ security: 'plain', address: `127.0.0.1:${grpcPort}` });
     try {
-      await until(client, (members) => isIn('b', 'alive')(members) && isIn('c', 'alive')(members));
+      await eventually(async () => (await isIn(client, 'b', 'alive')) && isIn(client, 'c', 'alive'));
       expect((await client.localMember()).tags).toEqual({ role: 'consul', dc: 'dc1' });
       expect(await (await fetch(`http://127.0.0.1:${adminPort}/readyz`)).text()).toBe('ready\n');
       expect(await (await fetch(`http://127.0.0.1:${adminPort}/metrics`)).text()).toMatch(
         /tribune_gossip_packets_sent_total/,
       );
       expect(await b.kill('SIGTERM')).toBe(0);
-      await until(client, isIn('b', 'left'));
+      await eventually(() => isIn(client, 'b', 'left'));
       await c.kill('SIGKILL');
-      await until(client, isIn('c', 'failed'));
+      await eventually(() => isIn(client, 'c', 'failed'));
     } finally {
       client.close();
       expect(await a.kill('SIGTERM')).toBe(0);

@@ -8,8 +8,9 @@ import { newPrivateKey, publicKeyOf, requestFor } from '@tribune/platform/x509';
 import { CERTIFICATE_ROOT, type CertificateRoot } from '@tribune/model';
 import { connectAuthority, type AuthorityApi } from '@tribune/protocol';
 import { entries } from '@tribune/state-store';
+import { eventually } from '@tribune/testkit';
 import { FakePool } from '../src/testing/fake-membership';
-import { TestServer, until } from '../src/testing/test-server';
+import { TestServer } from '../src/testing/test-server';
 
 const TOKEN = '5f0c6d0c-0000-4000-8000-000000000001';
 const privateKey = newPrivateKey();
@@ -43,7 +44,7 @@ describe('authority.v1', () => {
     await server.start();
     remote = connectAuthority({ servers: () => [server.address], security: 'plain', clock: systemClock });
     const tokens = () => entries(server.running.view.tables, ACL_KINDS.token).value;
-    await until(() => roots().length === 1 && tokens().some(({ value }) => value.includes(TOKEN)));
+    await eventually(() => roots().length === 1 && tokens().some(({ value }) => value.includes(TOKEN)));
   }
   async function stop(): Promise<void> {
     remote.close();

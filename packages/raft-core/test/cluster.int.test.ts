@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { GrpcServer } from '@tribune/protocol';
-import { eventually as patiently, freePort } from '@tribune/testkit';
+import { eventually, freePort } from '@tribune/testkit';
 import { RaftNode } from '../src/node/raft-node';
 import { FileSnapshotStore } from '../src/storage/file-snapshot-store';
 import { LevelLogStore } from '../src/storage/level-log-store';
@@ -66,10 +66,6 @@ class TestServer {
   }
 }
 
-async function eventually(claim: () => boolean, what: string): Promise<void> {
-  await patiently(what, async () => claim());
-}
-
 describe('servers over gRPC and LevelDB', () => {
   let folder: string;
   let running: TestServer[] = [];
@@ -95,7 +91,7 @@ describe('servers over gRPC and LevelDB', () => {
   const membersOf = (servers: TestServer[]) => servers.map(({ id, address }) => ({ id, address }));
   const leaderOf = async (servers: TestServer[]): Promise<TestServer> => {
     const find = () => servers.find((server) => running.includes(server) && server.node.status().role === 'leader');
-    await eventually(() => find() !== undefined, 'a leader');
+    await eventually('a leader', () => find() !== undefined);
     return find()!;
   };
 
@@ -110,7 +106,7 @@ describe('servers over gRPC and LevelDB', () => {
     await server.stop();
     await server.start();
     await leaderOf([server]);
-    await eventually(() => server.machine.texts.length === 1, 'the log is replayed');
+    await eventually('the log is replayed', () => server.machine.texts.length === 1);
   });
 
   it('three servers replicate, survive the loss of the leader, and restore it', async () => {
@@ -125,8 +121,8 @@ describe('servers over gRPC and LevelDB', () => {
     expect(await second.node.propose(text('after'))).toMatchObject({ kind: 'applied' });
     await first.start();
     running = [...servers];
-    await eventually(() => first.machine.texts.includes('after'), 'the old leader catches up');
-    for (const server of servers) await eventually(() => server.machine.texts.length === 51, 'all logs are equal');
+    await eventually('the old leader catches up', () => first.machine.texts.includes('after'));
+    for (const server of servers) await eventually('all logs are equal', () => server.machine.texts.length === 51);
     expect(new Set(servers.map((server) => JSON.stringify(server.machine.journal))).size).toBe(1);
   });
 
@@ -141,8 +137,8 @@ describe('servers over gRPC and LevelDB', () => {
     expect(await a.node.changeMembership([{ kind: 'addLearner', server: membersOf([b])[0]! }])).toMatchObject({
       kind: 'changed',
     });
-    await eventually(() => b.machine.texts.length === 1, 'the learner catches up');
-    await patiently('its promotion', async () => {
+    await eventually('the learner catches up', () => b.machine.texts.length === 1);
+    await eventually('its promotion', async () => {
       return (await a.node.changeMembership([{ kind: 'promote', id: 'b' }])).kind === 'changed';
     });
     expect(a.node.status().peers.map((peer) => `${peer.id} ${peer.suffrage}`)).toEqual(['a voter', 'b voter']);
@@ -161,7 +157,7 @@ describe('servers over gRPC and LevelDB', () => {
     const target = servers.find((server) => server !== leader)!;
     expect(await leader.node.transferLeadership(target.id)).toEqual({ kind: 'transferred', leaderId: target.id });
     expect(await leader.node.propose(text('y'))).toMatchObject({ kind: 'notLeader', leaderId: target.id });
-    await eventually(() => target.node.status().role === 'leader', 'the target leads');
+    await eventually('the target leads', () => target.node.status().role === 'leader');
     expect(await target.node.propose(text('y'))).toMatchObject({ kind: 'applied', result: 2 });
   });
 
@@ -173,19 +169,19 @@ describe('servers over gRPC and LevelDB', () => {
     await away.stop();
     running = servers.filter((server) => server !== away);
     for (let i = 0; i < 100; i++) await leader.node.propose(text(`command ${i}`));
-    await eventually(() => leader.node.status().firstIndex > 20, 'the log is compacted');
+    await eventually('the log is compacted', () => leader.node.status().firstIndex > 20);
     const installed: number[] = [];
     await away.start();
     away.node.on((event) => event.kind === 'snapshotInstalled' && installed.push(event.index));
     running = [...servers];
-    await eventually(() => away.machine.texts.length === 100, 'the follower has caught up');
+    await eventually('the follower has caught up', () => away.machine.texts.length === 100);
     // There is a second one if the leader took it during the first transfer.
     expect(installed).not.toEqual([]);
     expect(away.machine.journal).toEqual(leader.machine.journal);
     // It can restart from this snapshot.
     await away.stop();
     await away.start();
-    await eventually(() => away.machine.texts.length === 100, 'the follower has caught up again');
+    await eventually('the follower has caught up again', () => away.machine.texts.length === 100);
   });
 
   it('a restarting server completes a quorum while it loads its snapshot, and applies the log afterwards', async () => {
@@ -194,7 +190,7 @@ describe('servers over gRPC and LevelDB', () => {
     const first = await leaderOf(servers);
     for (let i = 0; i < 20; i++) await first.node.propose(text(`command ${i}`));
     const [slow, away] = servers.filter((server) => server !== first) as [TestServer, TestServer];
-    await eventually(() => slow.node.status().snapshotIndex > 0, 'a snapshot');
+    await eventually('a snapshot', () => slow.node.status().snapshotIndex > 0);
     await Promise.all([slow.stop(), away.stop()]);
     running = [first, slow];
     const machine = new JournalMachine();
@@ -203,11 +199,11 @@ describe('servers over gRPC and LevelDB', () => {
     const restore = machine.restore.bind(machine);
     machine.restore = (chunks, index) => mayLoad.then(() => restore(chunks, index));
     const started = slow.start(machine);
-    await patiently('a commit', async () => (await first.node.propose(text('meanwhile'))).kind === 'applied');
+    await eventually('a commit', async () => (await first.node.propose(text('meanwhile'))).kind === 'applied');
     expect(machine.texts).toEqual([]);
     load();
     await started;
-    await eventually(() => machine.appliedIndex === first.machine.appliedIndex, 'the same index');
+    await eventually('the same index', () => machine.appliedIndex === first.machine.appliedIndex);
     expect(machine.journal).toEqual(first.machine.journal);
   });
 
@@ -216,13 +212,13 @@ describe('servers over gRPC and LevelDB', () => {
     await server.node.bootstrap(membersOf([server]));
     await leaderOf([server]);
     for (let i = 0; i < 5; i++) await server.node.propose(text(`command ${i}`));
-    await eventually(() => server.node.status().snapshotIndex > 0, 'a snapshot');
+    await eventually('a snapshot', () => server.node.status().snapshotIndex > 0);
     await server.stop();
     const broken = Object.assign(new JournalMachine(), { restore: () => Promise.reject(new Error('unknown format')) });
     await expect(server.start(broken)).rejects.toThrow('unknown format');
     await server.stop();
     await server.start();
-    await eventually(() => server.machine.texts.length === 5, 'all commands');
+    await eventually('all commands', () => server.machine.texts.length === 5);
   });
 
   it('a write whose append failed is unknown, never refused, and the node stops', async () => {
@@ -266,7 +262,7 @@ describe('servers over gRPC and LevelDB', () => {
     const leader = await leaderOf(servers);
     for (let i = 0; i < 20; i++) await leader.node.propose(text(`command ${i}`));
     const hurt = servers.find((server) => server !== leader)!;
-    await eventually(() => hurt.machine.texts.length === 20, 'the follower has caught up');
+    await eventually('the follower has caught up', () => hurt.machine.texts.length === 20);
     for (const server of servers) await server.stop();
     await rm(join(folder, hurt.id, 'raft', 'log'), { recursive: true });
     running = [hurt];
@@ -278,8 +274,8 @@ describe('servers over gRPC and LevelDB', () => {
     running = servers;
     const healer = await leaderOf(others);
     await healer.node.propose(text('after the damage'));
-    await eventually(() => !hurt.node.status().recovering, 'the log is complete again');
-    await eventually(() => hurt.machine.texts.length === 21, 'the follower has caught up');
+    await eventually('the log is complete again', () => !hurt.node.status().recovering);
+    await eventually('the follower has caught up', () => hurt.machine.texts.length === 21);
     expect(hurt.machine.journal).toEqual(healer.machine.journal);
   });
 });

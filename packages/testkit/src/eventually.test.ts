@@ -14,7 +14,13 @@ test('calls the function until it returns a value', async () => {
 test('reports the condition and the last error after the timeout', async () => {
   const cause = new Error('refused');
   const failing = eventually('an answer', () => Promise.reject(cause), 0);
-  await expect(failing).rejects.toMatchObject({ message: 'an answer: timeout after 0 ms', cause });
+  await expect(failing).rejects.toMatchObject({ message: 'an answer: timeout after 0 ms; last error: refused', cause });
+});
+
+test('describes a condition without a name by its source, and adds the details', async () => {
+  const isOpen = false;
+  const failing = eventually(() => isOpen, { timeoutMs: 0, details: () => 'the log' });
+  await expect(failing).rejects.toThrow(/isOpen: timeout after 0 ms\nthe log$/);
 });
 
 test.each([new PermanentError('denied'), new TypeError('not a function'), new ReferenceError('not defined')])(

@@ -8,4 +8,4 @@ export { freePort } from './free-port';
 export { RecordingLogger } from './recording-logger';
 export { LocalState } from './local-state/local-state';
 export { LocalAuthority } from './local-authority';
-export { eventually, PermanentError, WAIT_MAX_MS } from './eventually';
+export { eventually, PermanentError, WAIT_MAX_MS, type WaitOptions } from './eventually';

@@ -1,5 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import { eventually } from '@tribune/testkit';
+import { type WaitOptions } from '@tribune/testkit';
 import type { KubernetesApi } from './api';
 import { KubernetesCluster } from './cluster';
 import { Images } from './images';
@@ -73,8 +72,9 @@ export class Kubernetes {
     await this.logged(this.cluster.helm(command, release, chart, ...options, ...created, ...settings));
   }
 
-  async until(what: string, holds: () => Promise<boolean>): Promise<void> {
-    await this.logged(eventually(what, () => sleep(PAUSE_MS).then(holds)));
+  /** Options for `eventually` that spare the API server, and add the output of all pods to an error. */
+  get waiting(): WaitOptions {
+    return { pauseMs: PAUSE_MS, details: () => this.kubelet.log };
   }
 
   async stop(): Promise<void> {

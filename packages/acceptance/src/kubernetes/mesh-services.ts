@@ -1,3 +1,4 @@
+import { eventually } from '@tribune/testkit';
 import type { Kubernetes } from './kubernetes';
 
 const UPSTREAM_PORT = 1234;
@@ -59,12 +60,16 @@ export class MeshServices {
   }
 
   async expectAnswer(pod: string, answer: string): Promise<void> {
-    await this.kubernetes.until(`an answer to ${pod}`, async () => (await this.answerTo(pod)) === answer);
+    await eventually(`an answer to ${pod}`, async () => (await this.answerTo(pod)) === answer, this.kubernetes.waiting);
   }
 
   /** Its sidecar listens, and the upstream closes the connection without an answer. */
   async expectRefusal(pod: string): Promise<void> {
-    await this.kubernetes.until(`the sidecar of ${pod}`, async () => (await this.answerTo(pod)) !== NOBODY_LISTENS);
+    await eventually(
+      `the sidecar of ${pod}`,
+      async () => (await this.answerTo(pod)) !== NOBODY_LISTENS,
+      this.kubernetes.waiting,
+    );
     expect(await this.answerTo(pod)).toMatch(CLOSED);
   }
 

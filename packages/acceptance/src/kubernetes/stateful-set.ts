@@ -58,7 +58,7 @@ export class StatefulSet {
     for (const pod of this.pods) pod.place = this.placesUsed++;
     this.publish();
     for (const pod of this.pods) this.start(pod, program);
-    await Promise.all(this.pods.map((pod) => this.untilReady(pod)));
+    await Promise.all(this.pods.map((pod) => this.ready(pod)));
   }
 
   /** A rolling update: the last pod first, and the next one when it is ready. It ends after `count` pods. */
@@ -68,7 +68,7 @@ export class StatefulSet {
       pod.place = this.placesUsed++;
       this.publish();
       this.start(pod, program);
-      await this.untilReady(pod);
+      await this.ready(pod);
     }
   }
 
@@ -119,16 +119,13 @@ export class StatefulSet {
     pod.process = child;
   }
 
-  private async untilReady(pod: Pod): Promise<void> {
+  private async ready(pod: Pod): Promise<void> {
     const [command, ...args] = [...this.within(pod), ...this.release.container.readinessProbe.exec.command];
     const probe = async (): Promise<boolean> => {
       const [code] = await once(spawn(command!, args, { stdio: 'ignore' }), 'exit');
-      if (code !== 0) await new Promise((resolve) => setTimeout(resolve, PROBE_MS));
       return code === 0;
     };
-    await eventually(`${pod.name} is ready`, probe).catch((error: Error) => {
-      throw new Error(`${error.message}\n${pod.output.slice(-4_000)}`, { cause: error });
-    });
+    await eventually(`${pod.name} is ready`, probe, { pauseMs: PROBE_MS, details: () => pod.output.slice(-4_000) });
   }
 
   private within({ place }: Pod): readonly string[] {

@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, freePort } from '@tribune/testkit';
 import { ROOT } from '../../src/child';
 import { ENGINE } from '../../src/containers/engine';
@@ -35,11 +34,14 @@ function start(script: string): { readonly pid: number; readonly output: Promise
 const run = (script: string): Promise<string> => start(script).output;
 
 const prints = (script: string, expected: RegExp): Promise<unknown> =>
-  eventually(script, async () => {
-    await sleep(RETRY_MS);
-    expect(await run(script)).toMatch(expected);
-    return true;
-  });
+  eventually(
+    script,
+    async () => {
+      expect(await run(script)).toMatch(expected);
+      return true;
+    },
+    { pauseMs: RETRY_MS },
+  );
 
 /** For a script that runs until the reader presses Ctrl-C. */
 async function during(script: string, look: () => Promise<unknown>): Promise<void> {

@@ -1,3 +1,4 @@
+import { eventually } from '@tribune/testkit';
 import { SECURE_VALUES } from '../../src/kubernetes/chart';
 import { consulChart } from '../../src/kubernetes/hashicorp-files';
 import { ConsulRelease } from '../../src/kubernetes/consul-release';
@@ -56,8 +57,8 @@ test('two clusters are federated through their mesh gateways, and services call 
   await mesh1.add('web', { service: 'api', datacenter: 'dc2' });
   await mesh1.add('other', { service: 'api', datacenter: 'dc2' });
   await mesh2.add('api', { service: 'web', datacenter: 'dc1' });
-  await dc2.until('the pod of api', async () => dc2.pod('api').phase === 'Running');
-  await dc1.until('the pod of web', async () => dc1.pod('web').phase === 'Running');
+  await eventually('the pod of api', async () => dc2.pod('api').phase === 'Running', dc2.waiting);
+  await eventually('the pod of web', async () => dc1.pod('web').phase === 'Running', dc1.waiting);
   network.separate([dc1.pod('web').place], [dc2.pod('api').place]);
   await mesh1.expectAnswer('web', 'api');
   await mesh2.expectAnswer('api', 'web');

@@ -1,3 +1,4 @@
+import { eventually } from '@tribune/testkit';
 import { HttpClient } from '../../src/http';
 import { Kubernetes } from '../../src/kubernetes/kubernetes';
 import { Network } from '../../src/kubernetes/network';
@@ -26,7 +27,7 @@ test('three servers keep their data when all of them come back with new addresse
     const peers = await http().json<string[]>('/v1/status/peers');
     return peers.length === 3 && !before.some((address) => peers.includes(`${address}:8300`));
   };
-  await kubernetes.until('the new servers', isBack);
+  await eventually('the new servers', isBack, kubernetes.waiting);
   expect((await http().send('GET', '/v1/kv/color?raw')).text).toBe('blue');
 });
 
@@ -42,10 +43,14 @@ describe('with client agents, TLS and ACLs, in a namespace that enforces the res
   /** Waits for the pod of this role that is ready, and has another address than `former`. */
   async function addressOf(role: 'server' | 'client', former?: string): Promise<string> {
     let address: string | undefined;
-    await kubernetes.until(`the ${role}`, async () => {
-      address = (await kubernetes.readyPod('tribune', `app.kubernetes.io/component=${role}`))?.place.advertise;
-      return address !== undefined && address !== former;
-    });
+    await eventually(
+      `the ${role}`,
+      async () => {
+        address = (await kubernetes.readyPod('tribune', `app.kubernetes.io/component=${role}`))?.place.advertise;
+        return address !== undefined && address !== former;
+      },
+      kubernetes.waiting,
+    );
     return address!;
   }
 
@@ -72,8 +77,10 @@ describe('with client agents, TLS and ACLs, in a namespace that enforces the res
     let [server, client] = [await addressOf('server'), await addressOf('client', first)];
     const Check = { TTL: '1h', Status: 'passing' };
     await ask(client, '/agent/service/register', { Name: 'web', Address: '10.1.0.1', Check });
-    await kubernetes.until('the instance', async () =>
-      (await ask(server, '/health/service/web?passing')).includes('serfHealth'),
+    await eventually(
+      'the instance',
+      async () => (await ask(server, '/health/service/web?passing')).includes('serfHealth'),
+      kubernetes.waiting,
     );
     for (const [host, key] of [
       [client, 'lock'],
@@ -87,8 +94,10 @@ describe('with client agents, TLS and ACLs, in a namespace that enforces the res
 
     await upgrade('client.config.log_level=debug');
     client = await addressOf('client', client);
-    await kubernetes.until('the new address', async () =>
-      (await ask(server, '/catalog/node/node1')).includes(`"${client}"`),
+    await eventually(
+      'the new address',
+      async () => (await ask(server, '/catalog/node/node1')).includes(`"${client}"`),
+      kubernetes.waiting,
     );
     expect(await ask(client, '/agent/services')).toContain('10.1.0.1');
     expect(await seen()).toEqual(before);
@@ -97,12 +106,20 @@ describe('with client agents, TLS and ACLs, in a namespace that enforces the res
     );
     await upgrade('client.config.log_level=debug', 'server.config.log_level=debug');
     server = await addressOf('server', server);
-    await kubernetes.until('the return of the client', async () => (await ask(client, '/kv/lock')) !== '');
+    await eventually(
+      'the return of the client',
+      async () => (await ask(client, '/kv/lock')) !== '',
+      kubernetes.waiting,
+    );
     expect(await seen()).toEqual(before);
 
     const { pod } = (await kubernetes.readyPod('tribune', 'app.kubernetes.io/component=client'))!;
     await kubernetes.api.delete(`/api/v1/namespaces/tribune/pods/${pod.metadata.name}`, 30);
-    await kubernetes.until('the leave', async () => !(await ask(server, '/session/list')).includes('node1'));
+    await eventually(
+      'the leave',
+      async () => !(await ask(server, '/session/list')).includes('node1'),
+      kubernetes.waiting,
+    );
     expect((await ask(await addressOf('client', client), '/agent/services')).trim()).toBe('{}');
   });
 });

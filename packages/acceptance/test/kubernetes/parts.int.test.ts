@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { eventually } from '@tribune/testkit';
 import { SECURE_VALUES } from '../../src/kubernetes/chart';
 import { consulChart } from '../../src/kubernetes/hashicorp-files';
 import { ConsulRelease } from '../../src/kubernetes/consul-release';
@@ -35,20 +36,28 @@ afterAll(() => kubernetes.stop().finally(() => network.close()));
 
 /** `api` answers at the load balancer of a gateway. */
 async function expectApiBehind(namespace: string, gateway: string): Promise<void> {
-  await kubernetes.until(`an answer of ${gateway}`, async () => {
-    const { status } = await kubernetes.api.get<Service>(`/api/v1/namespaces/${namespace}/services/${gateway}`);
-    const ip = status?.loadBalancer?.ingress?.[0]?.ip;
-    if (ip === undefined) return false;
-    const url = `http://${ip}:8080/`;
-    return (await kubernetes.pod('legacy').curl('--header', 'Host: api.example', url)) === 'api';
-  });
+  await eventually(
+    `an answer of ${gateway}`,
+    async () => {
+      const { status } = await kubernetes.api.get<Service>(`/api/v1/namespaces/${namespace}/services/${gateway}`);
+      const ip = status?.loadBalancer?.ingress?.[0]?.ip;
+      if (ip === undefined) return false;
+      const url = `http://${ip}:8080/`;
+      return (await kubernetes.pod('legacy').curl('--header', 'Host: api.example', url)) === 'api';
+    },
+    kubernetes.waiting,
+  );
 }
 
 test('each custom resource becomes a configuration entry', async () => {
-  await kubernetes.until('all resources', async () => {
-    expect(await mesh.notSynced()).toEqual([]);
-    return true;
-  });
+  await eventually(
+    'all resources',
+    async () => {
+      expect(await mesh.notSynced()).toEqual([]);
+      return true;
+    },
+    kubernetes.waiting,
+  );
   const entry = await release.read('/v1/config/service-resolver/api', await release.firstToken());
   expect(entry).toMatchObject({ ConnectTimeout: '15s', LoadBalancer: { Policy: 'maglev' } });
 });
@@ -61,11 +70,15 @@ test('a terminating gateway leads to a service that the catalog sync has registe
   mesh.expectAnswer('web', 'legacy'));
 
 test('the snapshot agent logs in and saves a snapshot', async () => {
-  await kubernetes.until('a snapshot', async () => {
-    const checks = await release.read('/v1/health/checks/consul-snapshot', await release.firstToken());
-    expect(checks).toContainEqual(
-      expect.objectContaining({ Name: 'Consul Snapshot Agent Saving Snapshots', Status: 'passing' }),
-    );
-    return true;
-  });
+  await eventually(
+    'a snapshot',
+    async () => {
+      const checks = await release.read('/v1/health/checks/consul-snapshot', await release.firstToken());
+      expect(checks).toContainEqual(
+        expect.objectContaining({ Name: 'Consul Snapshot Agent Saving Snapshots', Status: 'passing' }),
+      );
+      return true;
+    },
+    kubernetes.waiting,
+  );
 });

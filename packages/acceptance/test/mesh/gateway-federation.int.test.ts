@@ -65,10 +65,6 @@ withRoot('two datacenters that nothing but mesh gateways connects', () => {
     [...servers.map((server) => server.process), ...gateways]
       .map(({ name, output }) => `${name}:\n${output.slice(-3_000)}`)
       .join('\n');
-  const soon = (what: string, isSo: () => Promise<boolean>): Promise<unknown> =>
-    eventually(what, isSo).catch((error: Error) => {
-      throw new Error(`${error.message}\n${log()}`);
-    });
 
   beforeAll(async () => {
     links = new NamespaceLinks(DATACENTERS.length);
@@ -86,23 +82,35 @@ withRoot('two datacenters that nothing but mesh gateways connects', () => {
 
   it('find each other, and answer requests for each other', async () => {
     for (const server of servers) {
-      await soon(`both servers in the WAN pool of ${server.name}`, async () => {
-        const members = await server.http.json<{ Name: string; Status: number }[]>('/v1/agent/members?wan=1');
-        return members.filter(({ Status }) => Status === 1).length === 2;
-      });
+      await eventually(
+        `both servers in the WAN pool of ${server.name}`,
+        async () => {
+          const members = await server.http.json<{ Name: string; Status: number }[]>('/v1/agent/members?wan=1');
+          return members.filter(({ Status }) => Status === 1).length === 2;
+        },
+        { details: log },
+      );
       for (const datacenter of DATACENTERS)
-        await soon(`a write from ${server.name} to ${datacenter}`, async () => {
-          const { text } = await server.http.send('PUT', `/v1/kv/${server.name}?dc=${datacenter}`, 'x');
-          return text.trim() === 'true';
-        });
+        await eventually(
+          `a write from ${server.name} to ${datacenter}`,
+          async () => {
+            const { text } = await server.http.send('PUT', `/v1/kv/${server.name}?dc=${datacenter}`, 'x');
+            return text.trim() === 'true';
+          },
+          { details: log },
+        );
     }
   });
 
   it('know the mesh gateways of each other', async () => {
     for (const server of servers)
-      await soon(`the gateways in ${server.name}`, async () => {
-        const known = await server.http.json<object>('/v1/internal/federation-states/mesh-gateways');
-        return Object.values(known).filter((gateways: readonly object[]) => gateways.length === 1).length === 2;
-      });
+      await eventually(
+        `the gateways in ${server.name}`,
+        async () => {
+          const known = await server.http.json<object>('/v1/internal/federation-states/mesh-gateways');
+          return Object.values(known).filter((gateways: readonly object[]) => gateways.length === 1).length === 2;
+        },
+        { details: log },
+      );
   });
 });

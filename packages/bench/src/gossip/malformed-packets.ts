@@ -1,7 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { seededRandom } from '@tribune/platform';
 import { type Message, PacketCodec, Keyring } from '@tribune/gossip/testing';
-import { startProcessPool, untilAlive } from './process-pool';
+import { startProcessPool, seesAlive } from './process-pool';
 
 const KEY = Buffer.alloc(32, 1);
 const WRONG_KEY = Buffer.alloc(32, 2);
@@ -33,7 +33,7 @@ export async function runMalformedPackets(packets: number): Promise<void> {
       await victim!.membership.localMember();
       most = Math.max(most, victim!.cost().residentMiB);
     }
-    await untilAlive(victim!, 3);
+    await seesAlive(victim!, 3);
     const members = await victim!.membership.members('lan');
     const cells = [`${packets} packets`, `${members.length} members, all alive`];
     process.stdout.write(`| ${[...cells, `memory +${(most - before).toFixed(1)} MiB at most`].join(' | ')} |\n`);

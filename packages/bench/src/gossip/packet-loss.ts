@@ -2,7 +2,7 @@ import { seededRandom, sleep, systemClock } from '@tribune/platform';
 import type { ProfileName } from '@tribune/gossip';
 import { AgentProcess } from './agent-process';
 import { LossyRelay } from '@tribune/gossip/testing';
-import { untilAlive, watchFailures } from './process-pool';
+import { seesAlive, watchFailures } from './process-pool';
 
 /**
  * False positives with packet loss, and with blocked UDP and working TCP. Each agent is a separate process behind a
@@ -14,7 +14,7 @@ export async function runPacketLoss(agents: number, minutes: number, profile: Pr
   const pool = await Promise.all(relays.map((relay, i) => startBehind(relay, `n${i}`, relays[0]!, profile)));
   const abort = new AbortController();
   try {
-    await Promise.all(pool.map((agent) => untilAlive(agent, agents)));
+    await Promise.all(pool.map((agent) => seesAlive(agent, agents)));
     let verdicts = 0;
     for (const agent of pool) void watchFailures(agent, abort.signal, () => (verdicts += 1));
     for (const loss of [0.3, 1]) {

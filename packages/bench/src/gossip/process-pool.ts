@@ -1,3 +1,4 @@
+import { eventually } from '@tribune/testkit';
 import { AgentProcess } from './agent-process';
 
 /** Agents that are started at the same time: more would only compete for CPU time. */
@@ -12,18 +13,16 @@ export async function startProcessPool(count: number, args: readonly string[]): 
     const join = [`--retry-join=${first.address}`, '--retry-interval-ms=500'];
     pool.push(...(await Promise.all(names.map((i) => AgentProcess.start(`n${i}`, [...join, ...args])))));
   }
-  await Promise.all(pool.map((agent) => untilAlive(agent, count)));
+  await Promise.all(pool.map((agent) => seesAlive(agent, count)));
   return pool;
 }
 
 /** Waits until an agent reports this number of live members. */
-export async function untilAlive({ membership }: AgentProcess, count: number): Promise<void> {
-  const abort = new AbortController();
-  for await (const { kind } of membership.watch(abort.signal)) {
-    if (kind === 'userEvent') continue;
+export async function seesAlive({ membership }: AgentProcess, count: number): Promise<void> {
+  await eventually(`${count} live members`, async () => {
     const members = await membership.members('lan');
-    if (members.filter(({ status }) => status === 'alive').length === count) return abort.abort();
-  }
+    return members.filter(({ status }) => status === 'alive').length === count;
+  });
 }
 
 /** Calls back for every member that an agent reports as failed, until `signal` aborts. */

@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { sleep, systemClock } from '@tribune/platform';
+import { eventually } from '@tribune/testkit';
 import { AgentProcess } from './agent-process';
 import { startProcessPool, watchFailures } from './process-pool';
 import { StockConsul, StockAgent } from '@tribune/gossip/testing';
@@ -24,7 +25,6 @@ export type StockKind = 'serf' | 'consul';
 
 const OURS = 3;
 const STOCK_SERFS = 3;
-const LOOK_MS = 100;
 /** memberlist's message, in serf and Consul. */
 const SUSPECTED = /Suspect \S+ has failed/g;
 const FAILED = /EventMemberFailed/g;
@@ -110,7 +110,7 @@ async function noticed(what: string, victim: Peer, observers: readonly Peer[]): 
   const killedAt = performance.now();
   await victim.kill();
   const times = observers.map(async (observer) => {
-    await until(async () => (await observer.statusOf(victim.name)) === 'failed');
+    await eventually(async () => (await observer.statusOf(victim.name)) === 'failed');
     return (performance.now() - killedAt) / 1000;
   });
   const seconds = (await Promise.all(times)).map((time) => time.toFixed(1));
@@ -119,9 +119,5 @@ async function noticed(what: string, victim: Peer, observers: readonly Peer[]): 
 
 async function everybodySeesEverybody(peers: readonly Peer[]): Promise<void> {
   for (const observer of peers)
-    for (const { name } of peers) await until(async () => (await observer.statusOf(name)) === 'alive');
-}
-
-async function until(holds: () => Promise<boolean>): Promise<void> {
-  while (!(await holds())) await sleep(systemClock, LOOK_MS);
+    for (const { name } of peers) await eventually(async () => (await observer.statusOf(name)) === 'alive');
 }

@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
+import { eventually, type WaitOptions } from '@tribune/testkit';
 import { inParallel } from './api';
 import type { Datacenter } from './datacenter';
 import type { VirtualPool } from './gossip/virtual-pool';
@@ -14,10 +15,10 @@ export interface Run {
   readonly idleMs: number;
   /** The nodes that the scenario has made fail. */
   readonly victims: Set<string>;
-  /** Repeats the test until it holds. Throws when the time of the run is over. */
-  until(test: () => Promise<boolean>): Promise<void>;
+  /** Options for `eventually` that end a wait when the time of the run is over. */
+  waiting(): WaitOptions;
   /** Waits until all members are ready and have seen the change. */
-  untilDone(change: number): Promise<void>;
+  allHaveSeen(change: number): Promise<void>;
 }
 
 export interface Scenario {
@@ -34,22 +35,22 @@ const FAILING_ZONE = ZONES - 1;
 /** A server may have this many proxies more than its share before it moves some. */
 const balanced = (members: number): number => Math.max(100, Math.ceil(Math.ceil(members / 3) * 1.1));
 
-const changeForAll = async (run: Run): Promise<void> => run.untilDone(await run.datacenter.change());
+const changeForAll = async (run: Run): Promise<void> => run.allHaveSeen(await run.datacenter.change());
 
 async function start(run: Run): Promise<void> {
   const change = await run.datacenter.change();
   await run.pool?.start();
   run.zones.order({ kind: 'start' });
-  await run.untilDone(0);
+  await run.allHaveSeen(0);
   // Applications that watched from the beginning would get each instance of their upstreams as a change of its own.
   run.zones.order({ kind: 'watch' });
-  await run.untilDone(change);
+  await run.allHaveSeen(change);
 }
 
 async function deploy(run: Run): Promise<void> {
   for (let wave = 0; wave < WAVES; wave++) {
     run.zones.order({ kind: 'deploy', wave, waves: WAVES });
-    await run.untilDone(0);
+    await run.allHaveSeen(0);
   }
 }
 
@@ -72,10 +73,12 @@ async function killLeader(run: Run): Promise<void> {
 async function returnServer(run: Run): Promise<void> {
   const { datacenter, zones, plan } = run;
   for (const server of datacenter.servers) if (!server.pid) server.start();
-  await run.until(async () =>
-    (await datacenter.api.send('GET', '/operator/autopilot/health')).body.includes('"FailureTolerance":1'),
-  );
-  await run.until(async () => Math.max(...(await zones.progress(0)).servers) <= balanced(plan.members));
+  const isRedundant = async (): Promise<boolean> =>
+    (await datacenter.api.send('GET', '/operator/autopilot/health')).body.includes('"FailureTolerance":1');
+  await eventually('three healthy servers', isRedundant, run.waiting());
+  const isBalanced = async (): Promise<boolean> =>
+    Math.max(...(await zones.progress(0)).servers) <= balanced(plan.members);
+  await eventually('balanced servers', isBalanced, run.waiting());
   await changeForAll(run);
 }
 
@@ -103,11 +106,14 @@ async function failZone(run: Run): Promise<void> {
       }),
     );
   else
-    await run.until(async () => {
-      await pause(200);
-      const failed = new Set(datacenter.failures());
-      return [...nodes].every((node) => failed.has(node));
-    });
+    await eventually(
+      'the failures are noticed',
+      () => {
+        const failed = new Set(datacenter.failures());
+        return [...nodes].every((node) => failed.has(node));
+      },
+      { ...run.waiting(), pauseMs: 200 },
+    );
   await changeForAll(run);
 }
 

@@ -1,6 +1,6 @@
 /** The process of one zone. It runs its members, and obeys the orders of `Zones`. */
 import { createSecureContext } from 'node:tls';
-import { setTimeout as pause } from 'node:timers/promises';
+import { eventually } from '@tribune/testkit';
 import { Api, inParallel } from './api';
 import { clientSecurity } from './client-security';
 import type { Member } from './members/member';
@@ -12,7 +12,8 @@ import type { Order, Progress } from './zones';
 
 /** This many members of a zone start at a time, as when machines boot one after the other. */
 const STARTING_MAX = { 'virtual-agents': 32, 'real-agents': 2, proxies: 256 } as const;
-const POLL_MS = 50;
+/** The main process ends a run whose time is over. */
+const WAITING = { pauseMs: 50, timeoutMs: Infinity };
 
 function memberFactory(plan: Plan): (member: number) => Member {
   if (plan.kind === 'real-agents') return (member) => new RealAgent(plan, member);
@@ -34,14 +35,14 @@ function startAll(): Promise<void> {
     const member = create(number);
     members.push(member);
     await member.start();
-    while (!member.isReady) await pause(POLL_MS);
+    await eventually(() => member.isReady, WAITING);
   });
 }
 
 function watchAll(): Promise<void> {
   return inParallel(members, STARTING_MAX[plan.kind], async (member) => {
     member.watch?.();
-    while (!member.isReady) await pause(POLL_MS);
+    await eventually(() => member.isReady, WAITING);
   });
 }
 

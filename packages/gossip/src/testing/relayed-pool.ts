@@ -1,4 +1,5 @@
 import { Metrics, seededRandom, silentLogger, systemClock, systemRandom } from '@tribune/platform';
+import { eventually } from '@tribune/testkit';
 import type { Profile, ProfileName } from '../config/profiles';
 import { Gossip } from '../node/gossip';
 import type { SerfConfig } from '../serf/serf-config';
@@ -44,7 +45,8 @@ export class RelayedPool {
       relays[i]!.relayTo(agent.port('lan')!);
     }
     for (const agent of agents.slice(1)) await agent.join('lan', [`127.0.0.1:${relays[0]!.port}`]);
-    await Promise.all(agents.map((agent) => pool.untilComplete(agent)));
+    for (const agent of agents)
+      await eventually('a complete pool', async () => (await agent.members('lan')).length === count);
     for (const agent of agents) void pool.follow(agent);
     return pool;
   }
@@ -61,15 +63,6 @@ export class RelayedPool {
     this.watching.abort();
     await Promise.all(this.agents.map((agent) => agent.stop()));
     await Promise.all(this.relays.map((relay) => relay.close()));
-  }
-
-  private async untilComplete(agent: Gossip): Promise<void> {
-    const abort = new AbortController();
-    for await (const { kind } of agent.watch(abort.signal)) {
-      if (kind === 'userEvent') continue;
-      const members = await agent.members('lan');
-      if (members.length === this.agents.length) abort.abort();
-    }
   }
 
   private async follow(agent: Gossip): Promise<void> {

@@ -82,15 +82,6 @@ export class StockConsul {
     return response?.ok ? ((await response.json()) as T) : undefined;
   }
 
-  /** Repeats the request until the answer is as expected. */
-  async until<T>(path: string, isRight: (answer: T) => boolean): Promise<void> {
-    for (;;) {
-      const answer = await this.get<T>(path);
-      if (answer && isRight(answer)) return;
-      await new Promise((resolve) => setTimeout(resolve, 100));
-    }
-  }
-
   async statusOf(name: string): Promise<string | undefined> {
     const members = await this.get<ConsulMember[]>('/v1/agent/members');
     const member = members?.find(({ Name }) => Name === name);

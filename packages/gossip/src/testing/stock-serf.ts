@@ -1,7 +1,7 @@
 import { execFile, spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
-import { freePort } from '@tribune/testkit';
+import { eventually, freePort } from '@tribune/testkit';
 
 /** Whether a stock `serf` is on the PATH. Without it the recorded packets cover the wire format. */
 export const hasStockSerf = spawnSync('serf', ['version']).status === 0;
@@ -17,7 +17,6 @@ interface StockMember {
 /** A `serf agent` process and its RPC command line. */
 export class StockAgent {
   private output = '';
-  private waiting: (() => void)[] = [];
 
   private constructor(
     readonly name: string,
@@ -25,10 +24,7 @@ export class StockAgent {
     private readonly rpcAddress: string,
     private readonly process: ChildProcess,
   ) {
-    process.stdout?.on('data', (chunk: Buffer) => {
-      this.output += chunk.toString();
-      for (const wake of this.waiting.splice(0)) wake();
-    });
+    process.stdout?.on('data', (chunk: Buffer) => (this.output += chunk.toString()));
   }
 
   static async start(name: string, join: string, options: { key?: string; port?: number } = {}): Promise<StockAgent> {
@@ -57,7 +53,7 @@ export class StockAgent {
 
   /** Waits until `pattern` is in the agent's log. */
   async says(pattern: RegExp): Promise<void> {
-    while (!pattern.test(this.output)) await new Promise<void>((resolve) => this.waiting.push(resolve));
+    await eventually(`Serf logs ${pattern}`, () => pattern.test(this.output), { details: () => this.output });
   }
 
   /** How often `pattern`, with the flag g, is in the agent's log. */
@@ -99,7 +95,7 @@ export class StockAgent {
     const wanted = JSON.stringify(Object.entries(expected).sort());
     const statuses = async (): Promise<string> =>
       JSON.stringify((await this.members()).map(({ name, status }) => [name, status]).sort());
-    while ((await statuses()) !== wanted) await new Promise((resolve) => setTimeout(resolve, 50));
+    await eventually(async () => (await statuses()) === wanted);
   }
 
   async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {

@@ -7,7 +7,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { BUILD, CONSUL_VERSION } from '@tribune/platform';
 import { connectCatalog, connectMembership } from '@tribune/protocol';
-import { TestAgent, until } from '../testing/test-agent';
+import { eventually } from '@tribune/testkit';
+import { TestAgent } from '../testing/test-agent';
 
 const WEB = 'service { name = "web" port = 8080 tags = ["v1"] check { ttl = "1h" status = "passing" } }\n';
 
@@ -21,25 +22,19 @@ describe('a development agent', () => {
 
   it('accepts a write as soon as it has started, and is ready', async () => {
     expect(await one.put('/v1/kv/color', 'blue')).toBe('true');
-    await until(
-      () => one.get<string>('/readyz'),
-      (text) => text === 'ready\n',
-    );
+    await eventually(async () => (await one.get<string>('/readyz')) === 'ready\n');
     expect(await one.get<string>('/metrics')).toContain('tribune_');
   });
 
   it('serves a service from a file by HTTP and DNS', async () => {
-    await until(
-      () => one.get<unknown[]>('/v1/health/service/web?passing'),
-      (rows) => rows.length === 1,
-    );
+    await eventually(async () => (await one.get<unknown[]>('/v1/health/service/web?passing')).length === 1);
     const resolver = new Resolver();
     resolver.setServers([`127.0.0.1:${one.agent.listening().dns}`]);
     // DNS hears of it by a stream of its own.
-    const records = await until(
-      () => resolver.resolveSrv('web.service.consul').catch(() => []),
-      (found) => found.length > 0,
-    );
+    const records = await eventually(async () => {
+      const found = await resolver.resolveSrv('web.service.consul').catch(() => []);
+      return found.length > 0 && found;
+    });
     expect(records).toMatchObject([{ port: 8080, name: 'dev-1.node.dc1.consul' }]);
     expect(await resolver.resolve4('v1.web.service.consul')).toEqual(['127.0.0.1']);
   });
@@ -78,7 +73,7 @@ describe('a development agent', () => {
     const names = async (): Promise<string[]> => Object.keys(await one.get<object>('/v1/catalog/services')).sort();
     one.configure('services { name = "api" }\nservices { name = "db" }\n');
     await one.put('/v1/agent/reload');
-    await until(names, (list) => list.join() === 'api,consul,db');
+    await eventually(async () => (await names()).join() === 'api,consul,db');
     one.configure('services { port = "x" }\n');
     expect(await one.agent.reload()).toEqual(
       expect.arrayContaining([expect.stringContaining('services[0].port: expected a whole number')]),
@@ -112,20 +107,24 @@ test('a client finds the server, reads and writes through it, and leaves the cat
     await client.agent.start();
     const nodes = async (): Promise<string[]> =>
       (await server.get<{ Node: string }[]>('/v1/catalog/nodes')).map(({ Node }) => Node).sort();
-    expect(await until(nodes, (list) => list.length === 2)).toEqual(['client-1', 'server-1']);
+    expect(
+      await eventually(async () => {
+        const list = await nodes();
+        return list.length === 2 && list;
+      }),
+    ).toEqual(['client-1', 'server-1']);
     await client.whenRegistered('client-1');
     expect(await client.put('/v1/kv/from-client', 'x')).toMatch(/^true/);
     expect(await server.get('/v1/kv/from-client?raw')).toBe('x');
-    await until(
-      () => server.get<unknown[]>('/v1/health/service/web?passing'),
-      (rows) => rows.length === 1,
-    );
+    await eventually(async () => (await server.get<unknown[]>('/v1/health/service/web?passing')).length === 1);
     await client.put('/v1/agent/leave');
-    expect(await until(nodes, (list) => list.length === 1)).toEqual(['server-1']);
-    await until(
-      async () => client.hasLeft,
-      (hasLeft) => hasLeft,
-    );
+    expect(
+      await eventually(async () => {
+        const list = await nodes();
+        return list.length === 1 && list;
+      }),
+    ).toEqual(['server-1']);
+    await eventually(async () => client.hasLeft);
   } finally {
     await client.stop();
     await server.stop();
@@ -136,10 +135,11 @@ test('a server without certificates gets one for gRPC from its own authority', a
   const path = join(mkdtempSync(join(tmpdir(), 'grpc-')), 'socket');
   const one = new TestAgent(`addresses { grpc_tls = "unix://${path}" }`, '-dev', '-grpc-tls-port=8503');
   await one.agent.start();
-  const { Roots: roots, TrustDomain: domain } = await until(
-    () => one.get<{ Roots: { RootCert: string }[] | null; TrustDomain: string }>('/v1/connect/ca/roots'),
-    ({ Roots }) => Boolean(Roots),
-  );
+  const { Roots: roots, TrustDomain: domain } = await eventually(async () => {
+    const answer = await one.get<{ Roots: { RootCert: string }[] | null; TrustDomain: string }>('/v1/connect/ca/roots');
+    const { Roots } = answer;
+    return Boolean(Roots) && answer;
+  });
   const ca = roots!.map(({ RootCert }) => RootCert);
   const isSecure = (): Promise<boolean> =>
     new Promise((resolve) => {
@@ -147,7 +147,12 @@ test('a server without certificates gets one for gRPC from its own authority', a
       socket.once('secureConnect', () => resolve(socket.authorized)).once('error', () => resolve(false));
       socket.once('close', () => resolve(false)).once('secureConnect', () => socket.destroy());
     });
-  expect(await until(isSecure, Boolean)).toBe(true);
+  expect(
+    await eventually(async () => {
+      const answer = await isSecure();
+      return Boolean(answer) && answer;
+    }),
+  ).toBe(true);
   await one.stop();
   rmSync(dirname(path), { recursive: true });
 });
@@ -174,10 +179,7 @@ describe('an agent that denies by default', () => {
     log = join(mkdtempSync(join(tmpdir(), 'audit-')), 'audit.json');
     one = new TestAgent(`${acl}audit { enabled = true sink "f" { path = "${log}" } }`, '-dev');
     await one.agent.start();
-    await until(
-      () => one.get<string>(`/v1/acl/token/self?token=${SECRET}`),
-      (answer) => typeof answer === 'object',
-    );
+    await eventually(async () => typeof (await one.get<string>(`/v1/acl/token/self?token=${SECRET}`)) === 'object');
   });
   afterAll(async () => {
     await one.stop();
@@ -191,7 +193,10 @@ describe('an agent that denies by default', () => {
     await catalog.listServices();
     catalog.close();
     const seen = async (): Promise<string> => readFileSync(log, 'utf8');
-    const text = await until(seen, (lines) => /GRPCEvent.*OperationComplete/.test(lines));
+    const text = await eventually(async () => {
+      const lines = await seen();
+      return /GRPCEvent.*OperationComplete/.test(lines) && lines;
+    });
     const events = text
       .trimEnd()
       .split('\n')

@@ -1,7 +1,8 @@
 import { consulArchiveOf, ENTERPRISE_RECORDS, ENTERPRISE_TOKENS } from '@tribune/consul-data/testing';
 import { ConsulClient } from '@tribune/consul-rpc/testing';
 import { qualify, tenant } from '@tribune/tenancy';
-import { TestAgent, until } from '../testing/test-agent';
+import { eventually } from '@tribune/testkit';
+import { TestAgent } from '../testing/test-agent';
 
 const { root, team } = ENTERPRISE_TOKENS;
 let server: TestAgent;
@@ -25,10 +26,7 @@ beforeAll(async () => {
   server = new TestAgent(acl, '-dev', '-node=s1');
   await server.agent.start();
   const archive = await consulArchiveOf(ENTERPRISE_RECORDS);
-  await until(
-    async () => JSON.stringify(await ask('GET /v1/health/node/s1')),
-    (checks) => checks.includes('serfHealth'),
-  );
+  await eventually(async () => JSON.stringify(await ask('GET /v1/health/node/s1')).includes('serfHealth'));
   expect(await ask('PUT /v1/snapshot', root, archive)).toBe('');
   const [member] = await ask('GET /v1/agent/members');
   agent = await ConsulClient.connect(Number(member.Tags.port));
@@ -54,10 +52,7 @@ describe('an imported snapshot of Consul Enterprise', () => {
   });
 
   it('finishes the deletion of a namespace', async () => {
-    await until(
-      () => ask('GET /v1/namespace/old'),
-      (answer) => /^404/.test(answer),
-    );
+    await eventually(async () => /^404/.test(await ask('GET /v1/namespace/old')));
     expect(await ask('GET /v1/kv/left?ns=old')).toMatch(/^404/);
   });
 });

@@ -4,7 +4,8 @@ import { connect } from 'node:net';
 import { newPrivateKey, requestFor } from '@tribune/platform/x509';
 import { callUnary, openClient } from '@tribune/protocol';
 import { ConsulClient, grpcBridge } from '@tribune/consul-rpc/testing';
-import { TestAgent, until } from '../testing/test-agent';
+import { eventually } from '@tribune/testkit';
+import { TestAgent } from '../testing/test-agent';
 
 describe('an agent of Consul', () => {
   let server: TestAgent;
@@ -74,10 +75,10 @@ describe('an agent of Consul', () => {
     const state = { Datacenter: 'dc2', MeshGateways: [gateway], UpdatedAt: Buffer.alloc(0) };
     expect(await call('FederationState.Apply', { Op: 'upsert', State: state })).toBe(true);
     // The leader writes the state of its own datacenter in the background.
-    const { States } = await until(
-      () => call('FederationState.List', {}),
-      (list) => list.States.length === 2,
-    );
+    const { States } = await eventually(async () => {
+      const list = await call('FederationState.List', {});
+      return list.States.length === 2 && list;
+    });
     expect(States[1]).toMatchObject({ Datacenter: 'dc2', MeshGateways: [gateway] });
     expect(await call('FederationState.Apply', { Op: 'delete', State: { Datacenter: 'dc2' } })).toBe(true);
     const privateKey = newPrivateKey();
@@ -122,10 +123,11 @@ describe('an agent of Consul', () => {
     const stream = client.subscribe({ Topic: 'ServiceHealth', Key: 'db' });
     stream.on('data', (event: any) => events.push(event)).on('error', () => undefined);
     const seen = (count: number) =>
-      until(
-        async () => events,
-        ({ length }) => length >= count,
-      );
+      eventually(async () => {
+        const answer = events;
+        const { length } = answer;
+        return length >= count && answer;
+      });
     expect(await seen(1)).toMatchObject([{ EndOfSnapshot: true }]);
     await register({ ID: 'db', Service: 'db', Port: 5432 });
     const registered = { ServiceHealth: { Op: 'Register', CheckServiceNode: { Service: { ID: 'db', Port: 5432 } } } };

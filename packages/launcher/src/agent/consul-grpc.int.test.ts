@@ -1,6 +1,7 @@
 import { callUnary, openClient } from '@tribune/protocol';
 import { ConsulClient, grpcBridge, Metadata } from '@tribune/consul-rpc/testing';
-import { TestAgent, until } from '../testing/test-agent';
+import { eventually } from '@tribune/testkit';
+import { TestAgent } from '../testing/test-agent';
 
 const ROOT = '11111111-2222-3333-4444-555555555555';
 
@@ -20,10 +21,10 @@ describe('an agent of Consul, with ACLs', () => {
     const tokens = `tokens { initial_management = "${ROOT}" }`;
     server = new TestAgent(`acl { enabled = true, default_policy = "deny", ${tokens} }`, '-dev', '-node=s1');
     await server.agent.start();
-    const [member] = await until(
-      () => server.get<any[]>(`/v1/agent/members?token=${ROOT}`).catch(() => []),
-      (members) => Array.isArray(members) && members.length > 0,
-    );
+    const [member] = await eventually(async () => {
+      const members = await server.get<any[]>(`/v1/agent/members?token=${ROOT}`).catch(() => []);
+      return Array.isArray(members) && members.length > 0 && members;
+    });
     port = Number(member.Tags.port);
     bridge = await grpcBridge(port);
     const { address } = bridge;

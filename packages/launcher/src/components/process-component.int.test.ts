@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Metrics, systemClock } from '@tribune/platform';
-import { RecordingLogger } from '@tribune/testkit';
+import { eventually, RecordingLogger } from '@tribune/testkit';
 import { Supervisor } from '../supervisor/supervisor';
 import { ProcessComponent } from './process-component';
 
@@ -62,9 +62,9 @@ test('exits with the agent, even after SIGKILL', async () => {
     setInterval(() => undefined, 1000);`;
   const parent = spawn(process.execPath, ['-e', script], { stdio: ['ignore', 'pipe', 'inherit'] });
   const [pid] = await once(parent.stdout!, 'data');
-  await until(() => existsSync(socket));
+  await eventually(() => existsSync(socket));
   parent.kill('SIGKILL');
-  await until(() => commandOf(Number(pid)) === '');
+  await eventually(() => commandOf(Number(pid)) === '');
 });
 
 /** Empty for a process that has ended, reaped or not. */
@@ -74,10 +74,6 @@ function commandOf(pid: number): string {
   } catch {
     return '';
   }
-}
-
-async function until(isTrue: () => boolean): Promise<void> {
-  while (!isTrue()) await new Promise((resolve) => setTimeout(resolve, 10));
 }
 
 test('the supervisor restarts it as a new process', async () => {
@@ -90,7 +86,7 @@ test('the supervisor restarts it as a new process', async () => {
   await supervisor.start();
   const first = helper.pid!;
   process.kill(first, 'SIGKILL');
-  await until(() => helper.pid !== undefined && helper.pid !== first);
+  await eventually(() => helper.pid !== undefined && helper.pid !== first);
   await supervisor.stop();
   expect(helper.pid).toBeUndefined();
 });

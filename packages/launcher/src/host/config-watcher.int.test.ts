@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findFiles } from '@tribune/config';
 import { silentLogger } from '@tribune/platform';
-import { SimClock } from '@tribune/testkit';
+import { eventually, SimClock } from '@tribune/testkit';
 import { ConfigWatcher } from './config-watcher';
 
 let folder: string;
@@ -26,7 +26,7 @@ test('a changed file is noticed, also when another takes its place; the same con
   );
   await watcher.start();
   const noticed = async (): Promise<void> => {
-    while (clock.pending === 0) await new Promise((resolve) => setTimeout(resolve, 5));
+    await eventually(() => clock.pending > 0);
     clock.advance(60_000);
   };
   write('server = true');
@@ -58,10 +58,10 @@ test('a renewed Secret of Kubernetes is noticed, which replaces a link to a dire
   await watcher.start();
   for (const version of ['..second', '..third']) {
     publish(version);
-    while (!seen.includes(version)) {
-      await new Promise((resolve) => setTimeout(resolve, 5));
+    await eventually(version, () => {
       clock.advance(60_000);
-    }
+      return seen.includes(version);
+    });
   }
   await watcher.stop();
   expect(seen).toEqual(['..second', '..third']);

@@ -3,7 +3,8 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFi
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { addNetworkArea } from '@tribune/consul-data/testing';
-import { TestAgent, until } from '../testing/test-agent';
+import { eventually } from '@tribune/testkit';
+import { TestAgent } from '../testing/test-agent';
 
 const vectors = join(__dirname, '../../../catalog-api/test/vectors');
 const MANAGEMENT = '00000000-0000-0000-0000-000000000001';
@@ -31,10 +32,10 @@ describe('a server with the data_dir of a Consul server', () => {
       server = serverOn();
       await server.agent.start();
       // The leader writes this token first.
-      const policies = await until(
-        () => server.get<{ Name: string }[]>(`/v1/acl/policies?token=${MANAGEMENT}`),
-        (answer) => Array.isArray(answer),
-      );
+      const policies = await eventually(async () => {
+        const answer = await server.get<{ Name: string }[]>(`/v1/acl/policies?token=${MANAGEMENT}`);
+        return Array.isArray(answer) && answer;
+      });
       expect(policies.map(({ Name }) => Name)).toContain('global-management');
       expect(await server.put('/v1/kv/color', color)).toBe('true');
       const [entry] = await server.get<{ ModifyIndex: number }[]>('/v1/kv/color');
@@ -51,16 +52,19 @@ describe('a server with the data_dir of a Consul server', () => {
     const policies = (): Promise<unknown> => server.get(`/v1/acl/policies?token=${MANAGEMENT}`);
     server = serverOn();
     await server.agent.start();
-    await until(policies, Array.isArray);
+    await eventually(async () => Array.isArray(await policies()));
     await server.stop();
     renameSync(join(folder, 'raft'), join(folder, 'raft.tribune'));
     // Kubernetes brings Consul back without moving the older state.
     cpSync(join(folder, 'raft.consul'), join(folder, 'raft'), { recursive: true });
     server = serverOn();
     await server.agent.start();
-    expect(await until(policies, Array.isArray)).toEqual(
-      expect.arrayContaining([expect.objectContaining({ Name: 'global-management' })]),
-    );
+    expect(
+      await eventually(async () => {
+        const answer = await policies();
+        return Array.isArray(answer) && answer;
+      }),
+    ).toEqual(expect.arrayContaining([expect.objectContaining({ Name: 'global-management' })]));
     expect(existsSync(join(folder, 'raft.consul.1'))).toBe(true);
   });
 
@@ -68,7 +72,7 @@ describe('a server with the data_dir of a Consul server', () => {
     unpack('consul-acl-log.tgz');
     server = serverOn();
     await server.agent.start();
-    await until(() => server.get('/v1/status/leader'), Boolean);
+    await eventually(async () => Boolean(await server.get('/v1/status/leader')));
     await server.put('/v1/kv/color', 'blue');
     await server.stop();
     // Consul's two log stores begin like this.
@@ -83,7 +87,12 @@ describe('a server with the data_dir of a Consul server', () => {
     rmSync(join(folder, 'raft/wal'), { recursive: true });
     server = serverOn();
     await server.agent.start();
-    expect(await until(() => server.get('/v1/kv/color'), Array.isArray)).toMatchObject([{ Key: 'color' }]);
+    expect(
+      await eventually(async () => {
+        const answer = await server.get('/v1/kv/color');
+        return Array.isArray(answer) && answer;
+      }),
+    ).toMatchObject([{ Key: 'color' }]);
   });
 
   it('leaves it alone and does not start if it may not import it', async () => {
@@ -102,7 +111,7 @@ describe('a server with the data_dir of a Consul server', () => {
     await server.stop();
     server = serverOn('import_partial = true');
     await server.agent.start();
-    await until(() => server.get('/v1/status/leader'), Boolean);
+    await eventually(async () => Boolean(await server.get('/v1/status/leader')));
     expect(existsSync(join(folder, 'raft.consul/raft.db'))).toBe(true);
   });
 });

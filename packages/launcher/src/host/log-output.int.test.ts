@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
+import { eventually } from '@tribune/testkit';
 import { openLog } from './log-output';
 
 const options = {
@@ -32,7 +33,7 @@ test('a log file gets the same lines; a full one is renamed', async () => {
   logger.child('raft').warn('late', { ms: 5 });
   logger.child('raft').warn('late', { ms: 5 });
   const contents = (): string[] => readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8'));
-  while (contents().filter((text) => text !== '').length < 2) await new Promise((resolve) => setTimeout(resolve, 5));
+  await eventually(() => contents().filter((text) => text !== '').length >= 2);
   expect(readdirSync(folder).sort()).toEqual([expect.stringMatching(/^consul-\d+\.log$/), 'consul.log']);
   for (const text of contents()) expect(text).toMatch(LINE);
   rmSync(folder, { recursive: true });

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { loadConfig, parseFlags, type AgentConfig } from '@tribune/config';
 import { createLogger, Metrics, systemClock, systemRandom } from '@tribune/platform';
+import { eventually } from '@tribune/testkit';
 import { Agent } from '../agent/agent';
 import { composeAgent } from '../agent/compose-agent';
 import { openDataFolder } from '../host/data-folder';
@@ -66,13 +67,10 @@ export class TestAgent {
 
   /** Resolves when the leader has added the node and the agent has completed it. Until then the catalog changes by itself. */
   async whenRegistered(node: string, token = ''): Promise<void> {
-    await until(
-      async () => JSON.stringify(await this.get(`/v1/health/node/${node}?token=${token}`)),
-      (checks) => checks.includes('serfHealth'),
-    );
-    await until(
-      async () => JSON.stringify(await this.get(`/v1/catalog/node/${node}?token=${token}`)),
-      (row) => row.includes('consul-network-segment'),
+    const read = async (path: string) => JSON.stringify(await this.get(`${path}/${node}?token=${token}`));
+    await eventually(`${node} is alive`, async () => (await read('/v1/health/node')).includes('serfHealth'));
+    await eventually(`${node} is complete`, async () =>
+      (await read('/v1/catalog/node')).includes('consul-network-segment'),
     );
   }
 
@@ -84,14 +82,5 @@ export class TestAgent {
     await this.agent.stop();
     this.data.release();
     rmSync(this.folder, { recursive: true, force: true });
-  }
-}
-
-/** Asks again until `accept`; each question is answered by a running agent, so none is asked in haste. */
-export async function until<T>(ask: () => Promise<T>, accept: (answer: T) => boolean): Promise<T> {
-  for (;;) {
-    const answer = await ask();
-    if (accept(answer)) return answer;
-    await new Promise((resolve) => setTimeout(resolve, 25));
   }
 }

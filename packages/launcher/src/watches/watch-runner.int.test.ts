@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readWatchPlan, type WatchPlan } from '@tribune/config';
-import { RecordingLogger } from '@tribune/testkit';
+import { eventually, RecordingLogger } from '@tribune/testkit';
 import { systemClock, type PlainObject } from '@tribune/platform';
 import { WatchRunner } from './watch-runner';
 
@@ -126,7 +126,7 @@ test('a script gets the value on one line of standard input, with exact numbers,
     }
   };
   await watching(entry, answers, async (asked) => {
-    while (read() === '') await new Promise((resolve) => setTimeout(resolve, 10));
+    await eventually(() => read() !== '');
     expect(read()).toBe('{"Key":"a b\\" c","Flags":18446744073709551615,"Session":""}\n9\n');
     expect(asked[0]).toBe('/v1/kv/a/b');
   });

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
+import { eventually } from '../../../testkit/src/eventually';
 import { RotatingFile } from './rotating-file';
 
 const onLinux = process.platform === 'linux' ? test : test.skip;
@@ -15,7 +15,7 @@ onLinux('a full disk is reported once, and the file goes on afterwards', async (
   const file = new RotatingFile(options, (error) => errors.push(error.code));
   for (let count = 0; count < 5; count++) {
     file.write('lost\n');
-    while (file.waiting > 0 || errors.length === 0) await delay(2);
+    await eventually(() => file.waiting === 0 && errors.length > 0);
   }
   rmSync(path);
   file.write('afterwards\n');

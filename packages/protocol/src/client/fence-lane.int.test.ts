@@ -1,4 +1,5 @@
 import { silentLogger, systemRandom, type Clock } from '@tribune/platform';
+import { eventually } from '../../../testkit/src/eventually';
 import type { FenceResult, StateApi } from '../api/state';
 import { rateLimited, rateLimitReason, RETRY_ELSEWHERE } from '../grpc/rate-limit';
 import { GrpcServer } from '../grpc/server';
@@ -50,10 +51,6 @@ function connect(...servers: readonly { address: string }[]) {
   return { client, pass };
 }
 
-async function until(condition: () => boolean): Promise<void> {
-  while (!condition()) await new Promise((resolve) => setTimeout(resolve, 2));
-}
-
 it('asks for each fence anew, on one stream, which ends when nobody asks', async () => {
   let revision = 0;
   const server = await serve(() => confirmed(++revision));
@@ -64,7 +61,7 @@ it('asks for each fence anew, on one stream, which ends when nobody asks', async
   }
   expect(server.streams).toEqual({ opened: 1, closed: 0 });
   pass(5_000);
-  await until(() => server.streams.closed === 1);
+  await eventually(() => server.streams.closed === 1);
   expect(await client.readFence()).toEqual(confirmed(4));
 });
 
@@ -80,7 +77,7 @@ it("has the server advance the agent's feed to each new fence", async () => {
   const { client } = connect(await serve(() => confirmed(revisions.shift()!), false, feed));
   const stream = client.feed(new AbortController().signal);
   stream.send({ kind: 'await', revision: 0 });
-  await until(() => awaited.length === 1);
+  await eventually(() => awaited.length === 1);
   while (revisions.length > 0) await client.readFence();
   expect(awaited).toEqual([0, 5, 8].map((revision) => ({ kind: 'await', revision })));
   stream.close();
@@ -103,7 +100,7 @@ it.each(['stops', 'gives no answer'])('asks another server when one %s', async (
   const first = await serve(never);
   const { client, pass } = connect(first, await serve(() => confirmed(2)));
   const fence = client.readFence();
-  await until(() => never.mock.calls.length === 1);
+  await eventually(() => never.mock.calls.length === 1);
   if (what === 'stops') first.service.close();
   else pass(10_000);
   expect(await fence).toEqual(confirmed(2));
@@ -114,9 +111,9 @@ it('still gets the answer to a question when it is closed', async () => {
   const server = await serve(() => new Promise((resolve) => (answer = resolve)));
   const { client } = connect(server);
   const fence = client.readFence();
-  await until(() => answer !== undefined);
+  await eventually(() => answer !== undefined);
   client.close();
   answer!(confirmed(3));
   expect(await fence).toEqual(confirmed(3));
-  await until(() => server.streams.closed === 1);
+  await eventually(() => server.streams.closed === 1);
 });

@@ -3,6 +3,7 @@ import { connect as connectTo, createServer, type AddressInfo, type Socket } fro
 import { pipeline } from 'node:stream';
 import { Metadata } from '@grpc/grpc-js';
 import { silentLogger, systemClock, systemRandom, type Clock } from '@tribune/platform';
+import { eventually } from '../../../testkit/src/eventually';
 import { ownChange } from '../api/origin';
 import { GrpcServer } from '../grpc/server';
 import type { Implementation, Received, StateProto } from '../grpc/messages';
@@ -88,10 +89,6 @@ class FakeServer {
   }
 }
 
-async function until(condition: () => boolean): Promise<void> {
-  while (!condition()) await new Promise((resolve) => setTimeout(resolve, 2));
-}
-
 describe('the state client', () => {
   let first: FakeServer;
   let second: FakeServer;
@@ -137,7 +134,7 @@ describe('the state client', () => {
   it('gives each command its own result, in whatever order they come', async () => {
     first.answers = false;
     const results = Promise.all(['a', 'b', 'c'].map(propose));
-    await until(() => first.received.length === 3);
+    await eventually(() => first.received.length === 3);
     first.answerAll();
     expect((await results).map((result) => result.kind === 'applied' && result.revision)).toEqual([3, 2, 1]);
   });
@@ -145,7 +142,7 @@ describe('the state client', () => {
   it('does not send in-flight work again when the stream breaks: it may be applied', async () => {
     first.answers = false;
     const result = propose('a');
-    await until(() => first.received.length === 1);
+    await eventually(() => first.received.length === 1);
     first.breakStreams();
     expect(await result).toEqual({ kind: 'unknown', reason: expect.stringMatching(/^the server (?!.*UNAVAILABLE)/) });
     expect((await propose('b')).kind).toBe('applied');
@@ -171,7 +168,7 @@ describe('the state client', () => {
   it('leaves a server that is no longer listed, whose answers still count', async () => {
     first.answers = false;
     const early = propose('a');
-    await until(() => first.received.length === 1);
+    await eventually(() => first.received.length === 1);
     addresses = [second.address];
     expect((await propose('b')).kind).toBe('applied');
     expect(second.received).toEqual(['b']);
@@ -194,7 +191,7 @@ describe('the state client', () => {
     });
     first.answers = false;
     const early = propose('a');
-    await until(() => first.received.length === 1);
+    await eventually(() => first.received.length === 1);
     addresses = [second.address];
     expect((await propose('b')).kind).toBe('applied');
     // Longer than the keepalive between servers.
@@ -275,7 +272,7 @@ describe('the state client', () => {
     first.answers = false;
     const waiting = Array.from({ length: 16_384 }, () => propose('a'));
     expect(await propose('b')).toMatchObject({ kind: 'refused', retryable: true });
-    await until(() => first.received.length === 16_384);
+    await eventually(() => first.received.length === 16_384);
     expect(client.depth).toBe(16_384);
     first.answerAll();
     await Promise.all(waiting);
@@ -286,7 +283,7 @@ describe('the state client', () => {
   it('asks one fence for all who waited before it, and another for those who came later', async () => {
     first.releaseFence = () => undefined;
     const early = Array.from({ length: 100 }, () => client.readFence());
-    await until(() => first.fences === 1);
+    await eventually(() => first.fences === 1);
     const late = Array.from({ length: 100 }, () => client.readFence());
     const release = first.releaseFence;
     first.releaseFence = undefined;

@@ -4,16 +4,13 @@ import type { Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { once } from 'node:events';
 import { silentLogger, systemClock, systemRandom, type Clock } from '@tribune/platform';
+import { eventually } from '../../../testkit/src/eventually';
 import { GrpcServer } from '../grpc/server';
 import { tunnelService } from '../grpc/tunnel-service';
 import { TunnelAgent } from './tunnel-agent';
 import { connectTunnel, type Tunnel } from './tunnel-client';
 
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
-
-async function until(condition: () => unknown): Promise<void> {
-  while (!(await condition())) await new Promise((resolve) => setTimeout(resolve, 10));
-}
 
 class Servers {
   readonly grpc: GrpcServer[] = [];
@@ -142,9 +139,9 @@ describe('a tunnel', () => {
     tunnel = connectTunnel({ servers: () => [address], security: 'plain', ...ports });
     agent = new TunnelAgent(tunnel, 50);
     const slow = ask(agent, '/slow').then(text);
-    await until(() => endSlow);
+    await eventually(() => endSlow);
     expect(await text(await ask(agent, '/fast'))).toBe('/fast');
-    await until(() => closed.length > 0);
+    await eventually(() => closed.length > 0);
     expect(closed).toEqual(['/fast']);
     endSlow!();
     expect(await slow).toBe('/slow');
@@ -155,7 +152,7 @@ describe('a tunnel', () => {
     const http = open([address]);
     await text(await ask(http, '/'));
     servers.connections.at(-1)!.destroy();
-    await until(() => Object.keys(http.freeSockets).length === 0);
+    await eventually(() => Object.keys(http.freeSockets).length === 0);
     expect(await text(await ask(http, '/'))).toBe('here');
   });
 
@@ -173,7 +170,7 @@ describe('a tunnel', () => {
     });
     const response = await ask(open([address]), '/endless');
     response.pause();
-    await until(async () => {
+    await eventually(async () => {
       const before = sent;
       await new Promise((resolve) => setTimeout(resolve, 300));
       return sent === before;

@@ -1,4 +1,5 @@
 import { silentLogger } from '@tribune/platform';
+import { eventually } from '../../../testkit/src/eventually';
 import type { KvApi } from '../api/kv';
 import { ApiError } from '../api/api-error';
 import { connectKv } from '../client/kv-client';
@@ -48,7 +49,7 @@ it('calls, streams, tokens, errors and ends pass through', async () => {
     expect(event).toMatchObject({ history: 'me' });
     if (event.revision === 3) aborter.abort();
   }
-  while (!watched!.aborted) await new Promise((resolve) => setTimeout(resolve, 5));
+  await eventually(() => watched!.aborted);
   for (const one of [kv, relaying, client]) one.close();
   await Promise.all([front.stop(), behind.stop()]);
 });

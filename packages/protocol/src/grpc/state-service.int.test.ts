@@ -1,4 +1,5 @@
 import { silentLogger, systemClock, systemRandom } from '@tribune/platform';
+import { eventually } from '../../../testkit/src/eventually';
 import { ownChange, type Origin } from '../api/origin';
 import type { ProposeResult, StateApi } from '../api/state';
 import { connectState } from '../client/state-client';
@@ -45,7 +46,13 @@ it('a service that retires answers what it was sent, and its clients go elsewher
   const first = client.propose(Buffer.from('first'), '', ownChange('n'));
   await new Promise<void>((resolve) => (arrived = resolve));
   const retired = servers[0]!.service.retire(10_000);
-  await eventuallyRevision(client, 2);
+  // New proposals keep coming, as from a busy agent. Those that still reach the slow server stay unanswered for now.
+  const results: ProposeResult[] = [];
+  let count = 0;
+  const propose = () => client.propose(Buffer.from(`more ${count++}`), '', ownChange('n'));
+  const load = setInterval(() => void propose().then((result) => results.push(result)), 5);
+  const isFromOther = (result: ProposeResult) => result.kind === 'applied' && result.revision === 2;
+  await eventually('an answer of the other server', () => results.some(isFromOther)).finally(() => clearInterval(load));
   for (const give of given) give(applied(1));
   expect(await first).toMatchObject({ kind: 'applied', revision: 1 });
   await retired;
@@ -95,15 +102,4 @@ async function serve(api: StateApi): Promise<{ readonly grpc: GrpcServer; readon
   const service = new StateService({ api: () => api, leaderOnly: () => api, logger: silentLogger });
   await grpc.add('tribune.state.v1.State', service.implementation()).start();
   return { grpc, service };
-}
-
-/** Proposes, without waiting for the answers of the slow server, until one comes from the server of this revision. */
-async function eventuallyRevision(client: ReturnType<typeof connectState>, revision: number): Promise<void> {
-  let seen = false;
-  while (!seen) {
-    void client.propose(Buffer.from('more'), '', ownChange('n')).then((result) => {
-      if (result.kind === 'applied' && result.revision === revision) seen = true;
-    });
-    await new Promise((resolve) => setTimeout(resolve, 5));
-  }
 }

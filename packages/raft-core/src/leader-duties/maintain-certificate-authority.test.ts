@@ -8,9 +8,8 @@ import {
 } from '@tribune/model';
 import { initialConfiguration } from '@tribune/authority';
 import { signingAuthority } from '@tribune/authority';
-import { RecordingLogger } from '@tribune/testkit';
+import { eventually, RecordingLogger } from '@tribune/testkit';
 import { DutyWorld } from '../testing/duty-world';
-import { until } from '../testing/test-server';
 import { MaintainCertificateAuthority } from './maintain-certificate-authority';
 
 const HOUR_MS = 3_600_000;
@@ -28,7 +27,7 @@ describe('the certificate authority', () => {
     world.apply({ type: 'entry-set', ...AUTHORITY_CONFIGURATION, value: JSON.stringify({ ...initial, ...changed }) });
   /** Keys are made in another thread, in real time. */
   const ready = (generation: number) =>
-    until(() => {
+    eventually(() => {
       const authority = signingAuthority(world.machine.view);
       const [root, ...others] = active();
       return authority?.generation === generation && root?.certificate === authority.certificate && others.length === 0;
@@ -95,7 +94,7 @@ describe('the certificate authority', () => {
       await world.settle(17 * HOUR_MS);
       expect(roots()).toEqual([old]);
       await world.settle(1.5 * HOUR_MS);
-      await until(() => active()[0]!.id !== old!.id && active().length === 1);
+      await eventually(() => active()[0]!.id !== old!.id && active().length === 1);
       expect(active()[0]!.intermediates).toHaveLength(1);
     });
 
@@ -116,7 +115,7 @@ describe('the certificate authority', () => {
     duty.begin();
     await ready(0);
     configure({ config: { PrivateKeyBits: 384 }, generation: 1 });
-    await until(() => roots().length === 2);
+    await eventually(() => roots().length === 2);
     duty.end();
     world.failing = 'no longer the leader';
     await world.settle(1_000);

@@ -34,7 +34,7 @@ import { aService } from '@tribune/state-store/testing';
 import { eventually } from '@tribune/testkit';
 import { FakePool } from '../testing/fake-membership';
 import { nodeCommand, sessionCommand } from '../testing/duty-world';
-import { ORIGIN, setKey, TestServer, until, write } from '../testing/test-server';
+import { ORIGIN, setKey, TestServer, write } from '../testing/test-server';
 
 const MANAGEMENT = '11111111-aaaa-4bbb-8ccc-000000000001';
 const APP = '22222222-aaaa-4bbb-8ccc-000000000002';
@@ -62,12 +62,14 @@ describe('three servers that deny by default', () => {
     const settings = { bootstrapExpect: 3, initialManagementToken: MANAGEMENT };
     servers = await Promise.all(['one', 'two', 'three'].map((name) => TestServer.create(name, pool, settings)));
     await Promise.all(servers.map((server) => server.start()));
-    await until(() => servers.some((server) => server.isLeader));
+    await eventually(() => servers.some((server) => server.isLeader));
     client = connectState({ security: 'plain', servers: () => [follower().address], ...ports });
-    await until(() => serverSecret(leader().running.view.tables) !== undefined);
+    await eventually(() => serverSecret(leader().running.view.tables) !== undefined);
   });
   beforeEach(async () => {
-    await until(() => servers.every(({ running }) => tokenWithSecret(running.view.tables, MANAGEMENT) !== undefined));
+    await eventually(() =>
+      servers.every(({ running }) => tokenWithSecret(running.view.tables, MANAGEMENT) !== undefined),
+    );
     expect(await write(client, setKey('first', '1'), MANAGEMENT)).toEqual({ kind: 'done', ok: true });
     await write(client, appPolicy('key_prefix "app/" { policy = "write" }'), MANAGEMENT);
     const token = { AccessorID: UNKNOWN, SecretID: APP, Description: 'for the app', Local: false, CreateTime: '' };
@@ -112,7 +114,7 @@ describe('three servers that deny by default', () => {
       return applied;
     };
     for (const state of ways()) await state.propose(encodeCommand(setKey('app/color', 'red')), APP, origin);
-    await until(() => seen.filter(({ message }) => message === origin.message).length === 3);
+    await eventually(() => seen.filter(({ message }) => message === origin.message).length === 3);
     const author = { accessor: UNKNOWN, description: 'for the app', node: 'web-1', address: '10.0.0.9' };
     expect(seen.filter(({ message }) => message === origin.message).map((stamp) => stamp.author)).toEqual([
       author,
@@ -242,7 +244,7 @@ describe('three servers that deny by default', () => {
     for (const [sequence, rows] of backupWith('the others', OTHER).entries())
       await step({ type: 'restore-chunk', id: 'r', sequence, rows });
     expect(await step({ type: 'restore-commit', id: 'r', chunks: 1 })).toEqual({ kind: 'done', ok: true });
-    for (const { running } of servers) await until(() => serverSecret(running.view.tables) === 'the others');
+    for (const { running } of servers) await eventually(() => serverSecret(running.view.tables) === 'the others');
     for (const state of ways()) {
       for (const token of [OTHER, 'the others'])
         expect(await write(state, setKey('restored', token), token)).toEqual({ kind: 'done', ok: true });
@@ -252,10 +254,10 @@ describe('three servers that deny by default', () => {
         });
     }
     // The one of the configuration is valid in every state.
-    await until(() => tokenWithSecret(leader().running.view.tables, MANAGEMENT) !== undefined);
+    await eventually(() => tokenWithSecret(leader().running.view.tables, MANAGEMENT) !== undefined);
     await Promise.all(servers.map((server) => server.stop()));
     await Promise.all(servers.map((server) => server.start()));
-    await until(() => servers.some((server) => server.isLeader));
+    await eventually(() => servers.some((server) => server.isLeader));
     await eventually('a read fence', async () => (await client.readFence()).kind === 'confirmed');
     expect(await write(client, setKey('restarted', '1'), OTHER)).toEqual({ kind: 'done', ok: true });
     const { state, view } = follower().running;

@@ -3,7 +3,7 @@ import { setting } from '@tribune/state-store';
 import { eventually } from '@tribune/testkit';
 import { autopilotDefaults } from '../leader-duties/autopilot-settings';
 import { FakePool } from '../testing/fake-membership';
-import { TestServer, until } from '../testing/test-server';
+import { TestServer } from '../testing/test-server';
 
 type Infos = RaftConfigurationInfo['servers'];
 
@@ -15,7 +15,7 @@ describe('operators of a cluster of three servers', () => {
     const settings = { bootstrapExpect: 3, autopilot: { maxTrailingLogs: 77 } };
     servers = await Promise.all(['one', 'two', 'three'].map((name) => TestServer.create(name, pool, settings)));
     await Promise.all(servers.map((server) => server.start()));
-    await until(() => leader() !== undefined);
+    await eventually(() => leader() !== undefined);
   });
   afterEach(() => Promise.all(servers.map((server) => server.remove())));
   const leader = (): TestServer | undefined => servers.find((server) => server.isLeader);
@@ -23,7 +23,7 @@ describe('operators of a cluster of three servers', () => {
 
   it('get the autopilot configuration of the configuration files', async () => {
     const written = (): string | undefined => setting(leader()!.running.view.tables, 'autopilot').value?.value;
-    await until(() => written() !== undefined);
+    await eventually(() => written() !== undefined);
     expect(JSON.parse(written()!)).toEqual({
       CleanupDeadServers: autopilotDefaults.cleanupDeadServers,
       LastContactThreshold: '200ms',
@@ -38,13 +38,11 @@ describe('operators of a cluster of three servers', () => {
 
   it('get the health of all servers from any server', async () => {
     /** Repeats the request until the answer is as expected, since health can change on a busy machine. */
-    const answer = async (isWanted: (infos: Infos) => boolean): Promise<Infos> => {
-      for (;;) {
+    const answer = (isWanted: (infos: Infos) => boolean): Promise<Infos> =>
+      eventually('the health of the servers', async () => {
         const { servers: infos } = await followers()[0]!.state.raftConfiguration();
-        if (isWanted(infos)) return infos;
-        await new Promise((resolve) => setTimeout(resolve, 50));
-      }
-    };
+        return isWanted(infos) && infos;
+      });
     const isWell = ({ health }: Infos[number]): boolean => health?.healthy === true && health.lastIndex > 0;
     for (const { health, leader: leads } of await answer((infos) => infos.every(isWell))) {
       expect(health!.lastContactMs).toBeLessThanOrEqual(leads ? 0 : 200);

@@ -1,7 +1,8 @@
 import { CERTIFICATE_ROOT } from '@tribune/model';
 import { entries, type EntryRow } from '@tribune/state-store';
+import { eventually } from '@tribune/testkit';
 import { FakePool } from '../testing/fake-membership';
-import { TestServer, until } from '../testing/test-server';
+import { TestServer } from '../testing/test-server';
 
 describe('the certificate authority of a datacenter', () => {
   let servers: TestServer[];
@@ -18,12 +19,12 @@ describe('the certificate authority of a datacenter', () => {
     entries(server.running.view.tables, CERTIFICATE_ROOT).value;
 
   it('is created once and stays the same under the next leader', async () => {
-    await until(() => servers.every((server) => rootsOf(server).length === 1));
+    await eventually(() => servers.every((server) => rootsOf(server).length === 1));
     const [before] = rootsOf(servers[0]!);
     const first = leader()!;
     await first.stop();
     servers = servers.filter((server) => server !== first);
-    await until(() => leader() !== undefined);
+    await eventually(() => leader() !== undefined);
     await leader()!.state.readFence();
     expect(rootsOf(leader()!)).toEqual([before]);
     await first.remove();

@@ -1,8 +1,9 @@
 import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { connectState, type StateClient } from '@tribune/protocol';
 import { createReplica } from '@tribune/replica';
+import { eventually } from '@tribune/testkit';
 import { FakePool } from '../testing/fake-membership';
-import { proposeKey, setKey, TestServer, until, write, type TestServerSettings } from '../testing/test-server';
+import { proposeKey, setKey, TestServer, write, type TestServerSettings } from '../testing/test-server';
 
 const settings = { bootstrapExpect: 3, raft: { snapshotThreshold: 100, trailingLogs: 10 } };
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
@@ -17,7 +18,7 @@ describe('a cluster of three servers', () => {
     pool = new FakePool();
     servers = await Promise.all(NAMES.map((name) => TestServer.create(name, pool, settings)));
     await Promise.all(servers.map((server) => server.start()));
-    await until(() => leader() !== undefined);
+    await eventually(() => leader() !== undefined);
   };
 
   beforeEach(() => found(settings));
@@ -41,7 +42,7 @@ describe('a cluster of three servers', () => {
   };
 
   it('bootstraps once, and all servers agree on the leader', async () => {
-    await until(() => servers.every(({ state }) => (state.status() as { leaderId: string }).leaderId !== ''));
+    await eventually(() => servers.every(({ state }) => (state.status() as { leaderId: string }).leaderId !== ''));
     const statuses = await Promise.all(servers.map(({ state }) => state.status()));
     expect(new Set(statuses.map(({ leaderId }) => leaderId))).toEqual(new Set([leader()!.id]));
     const { servers: members } = await follower().state.raftConfiguration();
@@ -76,10 +77,10 @@ describe('a cluster of three servers', () => {
     const writer = (async () => {
       for (let i = 0; writing; i++) if (await write(state, setKey(`w${i}`, 'v'))) acknowledged.push(`w${i}`);
     })();
-    await until(() => acknowledged.length > 20);
+    await eventually(() => acknowledged.length > 20);
     await first.stop();
     const before = acknowledged.length;
-    await until(() => acknowledged.length > before + 20);
+    await eventually(() => acknowledged.length > before + 20);
     writing = false;
     await writer;
     const fence = (await follower().state.readFence()) as { revision: number };
@@ -102,7 +103,7 @@ describe('a cluster of three servers', () => {
     for (let i = 0; i < 20; i++) await write(servers[i % 3]!.state, setKey(`k${i}`, 'v'));
     await Promise.all(servers.map((server) => server.stop()));
     await Promise.all(servers.map((server) => server.start()));
-    await until(() => leader() !== undefined);
+    await eventually(() => leader() !== undefined);
     expect(await write(follower().state, setKey('after', 'v'))).toEqual({ kind: 'done', ok: true });
     const fence = (await leader()!.state.readFence()) as { revision: number };
     for (const server of servers) {
@@ -116,7 +117,7 @@ describe('a cluster of three servers', () => {
     // In other tests a request waits for the next leader as long as in production.
     await found({ ...settings, rpcHoldMs: 1_000 });
     const last = follower();
-    await until(() => last.running.readiness().ready);
+    await eventually(() => last.running.readiness().ready);
     await Promise.all(servers.filter((server) => server !== last).map((server) => server.stop()));
     const [result, fence] = await Promise.all([proposeKey(last.state, 'a', '1'), last.state.readFence()]);
     expect(fence).toEqual({ kind: 'noLeader' });
@@ -132,7 +133,7 @@ describe('a cluster of three servers', () => {
     const target = follower();
     // The target may not win in time on a busy machine; then the leader continues, reports it, and is asked again.
     while (!(await follower().state.transferLeadership(target.id)).ok && leader() !== target);
-    await until(() => leader() === target);
+    await eventually(() => leader() === target);
     for (const { state } of servers)
       expect((await state.terms()).at(-1)).toMatchObject({ leaderId: target.id, cause: 'transferred' });
     expect(await write(servers[0]!.state, setKey('a', '1'))).toEqual({ kind: 'done', ok: true });
@@ -146,12 +147,12 @@ describe('a cluster of three servers', () => {
       const peers = leader()?.running.raftStatus().peers ?? [];
       return peers.filter(({ suffrage }) => suffrage === 'voter').map(({ id }) => id);
     };
-    await until(() => voters().includes(fourth.id));
+    await eventually(() => voters().includes(fourth.id));
     const fence = (await fourth.state.readFence()) as { revision: number };
     await fourth.running.view.atLeast(fence.revision);
     expect(has(fourth, 'early')).toBe(true);
     pool.setStatus('four', 'left');
-    await until(() => !voters().includes(fourth.id));
+    await eventually(() => !voters().includes(fourth.id));
     expect(await write(follower().state, setKey('late', '1'))).toEqual({ kind: 'done', ok: true });
   });
 
@@ -166,7 +167,7 @@ describe('a cluster of three servers', () => {
     for (let round = 0; round < 5; round++) {
       await Promise.all(Array.from({ length: 60 }, (_, i) => write(state, setKey(`k${round}-${i}`, 'v'))));
     }
-    await until(() => leader()!.running.raftStatus().firstIndex > 200);
+    await eventually(() => leader()!.running.raftStatus().firstIndex > 200);
     await absent.start();
     const fence = (await absent.state.readFence()) as { revision: number };
     await absent.running.view.atLeast(fence.revision);

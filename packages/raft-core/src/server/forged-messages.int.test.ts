@@ -1,7 +1,8 @@
 import { Metadata, type Client, type ClientDuplexStream } from '@grpc/grpc-js';
 import { callUnary, openClient } from '@tribune/protocol';
+import { eventually } from '@tribune/testkit';
 import { FakePool } from '../testing/fake-membership';
-import { setKey, TestServer, until, write } from '../testing/test-server';
+import { setKey, TestServer, write } from '../testing/test-server';
 import { messageToWire } from '../transport/message-wire';
 
 type Exchange = Client & { exchange(metadata: Metadata): ClientDuplexStream<object, object> };
@@ -17,7 +18,7 @@ describe('forged messages on the server RPC port', () => {
     const names = ['one', 'two', 'three'];
     servers = await Promise.all(names.map((name) => TestServer.create(name, pool, { bootstrapExpect: 3 })));
     await Promise.all(servers.map((server) => server.start()));
-    await until(() => leader() !== undefined);
+    await eventually(() => leader() !== undefined);
   });
   afterAll(() => Promise.all(servers.map((server) => server.remove())));
 

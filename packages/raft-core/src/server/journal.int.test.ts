@@ -1,7 +1,8 @@
 import type { JournalPage } from '@tribune/protocol';
 import { decodeChange } from '@tribune/state-store';
+import { eventually } from '@tribune/testkit';
 import { FakePool } from '../testing/fake-membership';
-import { setKey, TestServer, until, write } from '../testing/test-server';
+import { setKey, TestServer, write } from '../testing/test-server';
 
 let pool: FakePool;
 const servers: TestServer[] = [];
@@ -32,20 +33,20 @@ async function keysIn({
 
 test('after a restart the journal has each change once, whether the log is applied again or not', async () => {
   const one = await server('j1', { bootstrap: true, raft: { snapshotThreshold: 20, trailingLogs: 5 } });
-  await until(() => one.isLeader);
+  await eventually(() => one.isLeader);
   const expected = Array.from({ length: 50 }, (_, i) => `k${i}=v`);
   for (let i = 0; i < 50; i++) await write(one.state, setKey(`k${i}`, 'v'));
   expect((await keysIn(one)).keys).toEqual(expected);
   await one.stop();
   await one.start();
-  await until(() => one.isLeader);
+  await eventually(() => one.isLeader);
   await write(one.state, setKey('after', 'restart'));
   expect((await keysIn(one)).keys).toEqual([...expected, 'after=restart']);
 });
 
 test('a reader that has seen a revision elsewhere gets everything up to it', async () => {
   const one = await server('w1', { bootstrap: true });
-  await until(() => one.isLeader);
+  await eventually(() => one.isLeader);
   const { journal, view } = one.running;
   // A new leader writes entries of its own, too.
   const throughRevision = view.revision + 40;
@@ -61,18 +62,17 @@ test('a server that was away gets the changes that its snapshot skipped from the
   const raft = { snapshotThreshold: 20, trailingLogs: 5 };
   const settings = { bootstrapExpect: 3, raft };
   const three = await Promise.all(['g1', 'g2', 'g3'].map((name) => server(name, settings)));
-  await until(() => three.some(({ isLeader }) => isLeader));
+  await eventually(() => three.some(({ isLeader }) => isLeader));
   const leader = three.find(({ isLeader }) => isLeader)!;
   const away = three.find(({ isLeader }) => !isLeader)!;
   await write(leader.state, setKey('before', 'v'));
-  await until(() => away.running.view.tables.kv.size === 1);
+  await eventually(() => away.running.view.tables.kv.size === 1);
   await away.stop();
   for (let i = 0; i < 100; i++) await write(leader.state, setKey(`k${i}`, 'v'));
   await away.start();
-  await until(() => away.running.view.tables.kv.size === 101);
+  await eventually(() => away.running.view.tables.kv.size === 101);
   const skipped = (await keysIn(away)).page;
   expect(skipped.completeAfter).toBeGreaterThan(0);
-  for (let isFilled = false; !isFilled; isFilled = (await keysIn(away)).page.completeAfter === 0)
-    await new Promise((resolve) => setTimeout(resolve, 200));
+  await eventually('the gap is filled', async () => (await keysIn(away)).page.completeAfter === 0);
   expect((await keysIn(away)).keys).toEqual((await keysIn(leader)).keys);
 });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { StateMachine } from '@tribune/state-store';
 import { eventually } from '@tribune/testkit';
 import { FakePool } from '../testing/fake-membership';
-import { proposeKey, setKey, TestServer, until, write } from '../testing/test-server';
+import { proposeKey, setKey, TestServer, write } from '../testing/test-server';
 import { recoverDataDir } from './recover-offline';
 
 const POISON = 'poisoned-key';
@@ -31,7 +31,7 @@ beforeEach(async () => {
   servers = await Promise.all(['one', 'two', 'three'].map((name) => TestServer.create(name, pool, settings)));
   for (const { dataDir, id } of servers) writeFileSync(join(dataDir, 'node-id'), id);
   await startAll();
-  await until(() => leader()?.running.raftStatus().peers.length === 3);
+  await eventually(() => leader()?.running.raftStatus().peers.length === 3);
 });
 
 afterEach(async () => {
@@ -44,12 +44,12 @@ it('servers that stop at an entry at every start continue with the state before 
   await expect(recoverDataDir(servers[0]!.dataDir, 1e6)).rejects.toThrow('another process is using');
   plantFault();
   void proposeKey(servers[0]!.state, POISON, '1');
-  await until(() => failures.length > 0);
+  await eventually(() => failures.length > 0);
   const [, index] = /^planted: log entry (\d+) cannot be applied$/.exec(failures[0]!.message)!;
   await stopAll();
   failures = [];
   await startAll();
-  await until(() => failures.length > 0);
+  await eventually(() => failures.length > 0);
   await stopAll();
 
   await expect(recoverDataDir(servers[0]!.dataDir, 1)).rejects.toThrow('the index is too low');
@@ -58,6 +58,6 @@ it('servers that stop at an entry at every start continue with the state before 
   await startAll();
   await eventually('a read fence', async () => (await servers[0]!.state.readFence()).kind === 'confirmed');
   expect(await write(servers[0]!.state, setKey('after', '1'))).toBeDefined();
-  await until(() => servers.every(({ running }) => running.view.tables.kv.size === 51));
+  await eventually(() => servers.every(({ running }) => running.view.tables.kv.size === 51));
   expect(failures).toEqual([]);
 });

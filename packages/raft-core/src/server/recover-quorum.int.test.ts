@@ -4,10 +4,11 @@ import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platf
 import { connectState } from '@tribune/protocol';
 import { createReplica } from '@tribune/replica';
 import { encodeCommand } from '@tribune/state-store';
+import { eventually } from '@tribune/testkit';
 import { TERM_MAX } from '../core/message';
 import { LevelLogStore } from '../storage/level-log-store';
 import { FakePool } from '../testing/fake-membership';
-import { ORIGIN, setKey, TestServer, until, write } from '../testing/test-server';
+import { ORIGIN, setKey, TestServer, write } from '../testing/test-server';
 
 describe('the recovery of a lost quorum', () => {
   let servers: TestServer[];
@@ -20,7 +21,7 @@ describe('the recovery of a lost quorum', () => {
     const names = ['one', 'two', 'three', 'four', 'five'].slice(0, count);
     servers = await Promise.all(names.map((name) => TestServer.create(name, pool, settings)));
     await Promise.all(servers.map((server) => server.start()));
-    await until(() => leader() !== undefined);
+    await eventually(() => leader() !== undefined);
   };
   const peersFile = (server: TestServer): string => join(server.dataDir, 'peers.json');
   const leave = (server: TestServer, survivors: readonly TestServer[]): void =>
@@ -51,7 +52,7 @@ describe('the recovery of a lost quorum', () => {
     await Promise.all(servers.map((server) => server.stop()));
     leave(survivor, [survivor]);
     await survivor.start();
-    await until(() => survivor.isLeader);
+    await eventually(() => survivor.isLeader);
     expect(existsSync(peersFile(survivor))).toBe(false);
     expect(await write(survivor.state, setKey('after', '1'))).toEqual({ kind: 'done', ok: true });
     expect([value(survivor, 'k9'), survivor.running.view.revision > before]).toEqual(['99', true]);
@@ -59,7 +60,7 @@ describe('the recovery of a lost quorum', () => {
     // Only once.
     await survivor.stop();
     await survivor.start();
-    await until(() => survivor.isLeader);
+    await eventually(() => survivor.isLeader);
     await current(survivor);
     expect(value(survivor, 'after')).toBe('1');
   });
@@ -75,19 +76,19 @@ describe('the recovery of a lost quorum', () => {
     await Promise.all(servers.map((server) => server.stop()));
     for (const server of [ahead, behind]) leave(server, [ahead, behind]);
     await Promise.all([behind.start(), ahead.start()]);
-    await until(() => ahead.isLeader);
+    await eventually(() => ahead.isLeader);
     await current(behind);
     expect([value(ahead, 'a'), value(behind, 'a')]).toEqual(['later 19', 'later 19']);
     // Leader duties continue to write: the states are compared at the same revision.
     const [one, other] = [ahead.running, behind.running];
-    await until(() => one.view.revision === other.view.revision);
+    await eventually(() => one.view.revision === other.view.revision);
     expect(one.stateMachine.hash()).toBe(other.stateMachine.hash());
   });
 
   it.each(['voter', 'learner'])('does not mix the data of servers that were behind with that of a %s', async (what) => {
     await start(3, 8_192);
     await write(servers[0]!.state, setKey('a', '1'));
-    await until(() => servers.every((server) => value(server, 'a') === '1'));
+    await eventually(() => servers.every((server) => value(server, 'a') === '1'));
     const [ahead, ...behind] = servers as [TestServer, TestServer, TestServer];
     for (const server of servers) pool.setStatus(server.name, 'failed');
     await Promise.all(servers.map((server) => server.stop()));
@@ -108,22 +109,22 @@ describe('the recovery of a lost quorum', () => {
       expect(leader()).toBeUndefined();
     }
     await ahead.start();
-    await until(() => leader() !== undefined);
+    await eventually(() => leader() !== undefined);
     expect(leader() === ahead).toBe(what === 'voter');
     expect(await write(leader()!.state, setKey('b', '2'))).toEqual({ kind: 'done', ok: true });
-    await until(() => servers.every((server) => value(server, 'b') === '2'));
+    await eventually(() => servers.every((server) => value(server, 'b') === '2'));
     const expected = what === 'voter' ? 'z' : '1';
     expect(servers.map((server) => value(server, 'a'))).toEqual([expected, expected, expected]);
     // From now on a majority is enough.
     await leader()!.stop();
-    await until(() => leader() !== undefined);
+    await eventually(() => leader() !== undefined);
   });
 
   it('continues with the server of the later term, even if another has more uncommitted entries', async () => {
     await start(3, 8_192);
     await write(servers[0]!.state, setKey('a', 'committed'));
     const [right, wrong] = servers as [TestServer, TestServer];
-    await until(() => [right, wrong].every((server) => value(server, 'a') === 'committed'));
+    await eventually(() => [right, wrong].every((server) => value(server, 'a') === 'committed'));
     for (const server of servers) pool.setStatus(server.name, 'failed');
     await Promise.all(servers.map((server) => server.stop()));
     const logs = [right, wrong].map(({ dataDir, id }) => {
@@ -143,7 +144,7 @@ describe('the recovery of a lost quorum', () => {
     await append(1, newest + 1, ['x', 'y', 'z', 'never committed']);
     for (const server of [right, wrong]) leave(server, [right, wrong]);
     await Promise.all([right.start(), wrong.start()]);
-    await until(() => right.isLeader);
+    await eventually(() => right.isLeader);
     await current(wrong);
     expect([value(right, 'a'), value(wrong, 'a')]).toEqual(['maybe committed', 'maybe committed']);
   });
@@ -152,7 +153,7 @@ describe('the recovery of a lost quorum', () => {
     await start(3, 8_192);
     await write(servers[0]!.state, setKey('before', '1'));
     const survivor = servers.find((server) => !server.isLeader)!;
-    await until(() => value(survivor, 'before') === '1');
+    await eventually(() => value(survivor, 'before') === '1');
     const lost = servers.filter((server) => server !== survivor);
     let addresses = lost.map(({ address }) => address);
     const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
@@ -162,13 +163,13 @@ describe('the recovery of a lost quorum', () => {
     await frontEnd.whenReady();
     await survivor.stop();
     for (let i = 0; i < 20; i++) await write(client, setKey('lost', String(i)));
-    await until(() => frontEnd.tables.kv.get('lost') !== undefined);
+    await eventually(() => frontEnd.tables.kv.get('lost') !== undefined);
     for (const server of servers) pool.setStatus(server.name, 'failed');
     await Promise.all(lost.map((server) => server.stop()));
     leave(survivor, [survivor]);
     await survivor.start();
     addresses = [survivor.address];
-    await until(() => survivor.isLeader);
+    await eventually(() => survivor.isLeader);
     const seen = frontEnd.revision;
     const outcome = await survivor.state.propose(encodeCommand(setKey('after', '1')), '', ORIGIN);
     expect(outcome).toMatchObject({ kind: 'applied' });
@@ -186,7 +187,7 @@ describe('the recovery of a lost quorum', () => {
   it.each([Number.MAX_SAFE_INTEGER, TERM_MAX])('repairs the term %d, which a forged message has set', async (term) => {
     await start(3, 8_192);
     await write(servers[0]!.state, setKey('a', '1'));
-    await until(() => servers.every((server) => value(server, 'a') === '1'));
+    await eventually(() => servers.every((server) => value(server, 'a') === '1'));
     await Promise.all(servers.map((server) => server.stop()));
     for (const { dataDir, id } of servers) {
       const log = new LevelLogStore({ directory: join(dataDir, 'log'), serverId: id });
@@ -200,9 +201,9 @@ describe('the recovery of a lost quorum', () => {
     });
     for (const server of servers) leave(server, servers);
     await Promise.all(servers.map((server) => server.start()));
-    await until(() => leader() !== undefined);
+    await eventually(() => leader() !== undefined);
     expect(await write(leader()!.state, setKey('b', '2'))).toEqual({ kind: 'done', ok: true });
-    await until(() => servers.every((server) => value(server, 'a') === '1' && value(server, 'b') === '2'));
+    await eventually(() => servers.every((server) => value(server, 'a') === '1' && value(server, 'b') === '2'));
     expect(leader()!.running.raftStatus().term).toBeLessThan(100);
   });
 
@@ -215,7 +216,7 @@ describe('the recovery of a lost quorum', () => {
     const endsAt = 5_000;
     writeFileSync(peersFile(server), JSON.stringify({ peers, endsAt }));
     await server.start();
-    await until(() => server.isLeader);
+    await eventually(() => server.isLeader);
     await current(server);
     expect([value(server, 'a'), server.running.raftStatus().snapshotIndex]).toEqual(['1', endsAt]);
     await server.stop();
@@ -223,7 +224,7 @@ describe('the recovery of a lost quorum', () => {
     const other = [{ id: 'somebody-else', address: '127.0.0.1:1', non_voter: false }];
     writeFileSync(peersFile(server), JSON.stringify({ peers: other, endsAt }));
     await server.start();
-    await until(() => server.isLeader);
+    await eventually(() => server.isLeader);
     expect(server.running.raftStatus()).toMatchObject({ snapshotIndex: endsAt, peers: [{ id: server.id }] });
     expect(existsSync(peersFile(server))).toBe(false);
   });
@@ -247,7 +248,7 @@ describe('the recovery of a lost quorum', () => {
     }
     leave(server, [server]);
     await server.start();
-    await until(() => server.isLeader);
+    await eventually(() => server.isLeader);
     await current(server);
     expect(value(server, 'a')).toBe('1');
   });

@@ -2,9 +2,10 @@ import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platf
 import { connectState, type StateClient } from '@tribune/protocol';
 import { createReplica } from '@tribune/replica';
 import { encodeCommand, kvGet, StateMachine, type Outcome, type RestoreCommand } from '@tribune/state-store';
+import { eventually } from '@tribune/testkit';
 import { FakePool } from '../testing/fake-membership';
 import { sessionCommand } from '../testing/duty-world';
-import { proposeKey, setKey, TestServer, until, write } from '../testing/test-server';
+import { proposeKey, setKey, TestServer, write } from '../testing/test-server';
 
 const settings = { bootstrapExpect: 3, raft: { snapshotThreshold: 50, trailingLogs: 5 } };
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
@@ -26,7 +27,7 @@ describe('a backup restored on three servers', () => {
     pool = new FakePool();
     servers = await Promise.all(['one', 'two', 'three'].map((name) => TestServer.create(name, pool, settings)));
     await Promise.all(servers.map((server) => server.start()));
-    await until(() => leader() !== undefined);
+    await eventually(() => leader() !== undefined);
     client = connectState({ security: 'plain', servers: () => [follower().address], ...ports });
   });
 
@@ -49,7 +50,7 @@ describe('a backup restored on three servers', () => {
     for (const server of servers) await server.running.view.atLeast(revision);
     // Leader duties continue to write: the states are compared at the same revision, and only then, as hashing blocks
     // all four servers.
-    await until(() => new Set(servers.map(({ running }) => running.view.revision)).size === 1);
+    await eventually(() => new Set(servers.map(({ running }) => running.view.revision)).size === 1);
     expect(new Set(servers.map(({ running }) => running.stateMachine.hash())).size).toBe(1);
   };
 
@@ -72,7 +73,7 @@ describe('a backup restored on three servers', () => {
       expect(view.tables.kv.get('before')).toBeUndefined();
       expect(kvGet(view.tables, 'before').index).toBeGreaterThan(before);
     }
-    await until(() => full.tables.kv.size === 2_000);
+    await eventually(() => full.tables.kv.size === 2_000);
     servers.push(await (await TestServer.create('four', pool, {})).start());
     await agree();
     expect(servers[3]!.running.view.tables.kv.size).toBe(2_000);
@@ -87,13 +88,13 @@ describe('a backup restored on three servers', () => {
     await absent.stop();
     // Enough for snapshots and compaction: the server must get the missed half of the restore from a snapshot.
     for (let i = 0; i < 120; i++) await write(client, setKey('noise', String(i)));
-    await until(() => leader()!.running.raftStatus().firstIndex > 60);
+    await eventually(() => leader()!.running.raftStatus().firstIndex > 60);
     await absent.start();
     await agree();
     const next = follower();
     // The target may not win in time on a busy machine; then the leader continues, reports it, and is asked again.
     while (!(await follower().state.transferLeadership(next.id)).ok && leader() !== next);
-    await until(() => leader() === next);
+    await eventually(() => leader() === next);
     await add(chunks.slice(2), 2);
     await commit(chunks.length);
     await agree();
@@ -104,7 +105,7 @@ describe('a backup restored on three servers', () => {
     const savedAt = 3_000_000_000;
     const saved = new StateMachine();
     saved.apply(savedAt, encodeCommand(setKey('kept', '1')));
-    await until(() => servers.every(({ running }) => running.stateMachine.enforcedLevel > 0));
+    await eventually(() => servers.every(({ running }) => running.stateMachine.enforcedLevel > 0));
     await step({ type: 'restore-begin', id: 'r', index: savedAt });
     await add([...saved.snapshot().chunks()], 0);
     await commit(1);
@@ -134,7 +135,7 @@ describe('a backup restored on three servers', () => {
     await begin();
     await add(chunks, 0);
     await commit(chunks.length);
-    await until(() => servers.every((server) => server.running.view.tables.sessions.size === 0));
-    await until(() => leader()!.running.view.tables.nodes.get('one') !== undefined);
+    await eventually(() => servers.every((server) => server.running.view.tables.sessions.size === 0));
+    await eventually(() => leader()!.running.view.tables.nodes.get('one') !== undefined);
   });
 });

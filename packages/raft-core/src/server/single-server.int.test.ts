@@ -3,8 +3,9 @@ import { createServer } from 'node:net';
 import { connectState, type StateClient } from '@tribune/protocol';
 import { silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { encodeCommand, kvGet, stampCommand } from '@tribune/state-store';
+import { eventually } from '@tribune/testkit';
 import { FakePool } from '../testing/fake-membership';
-import { ORIGIN, proposeKey, setKey, TestServer, until, write } from '../testing/test-server';
+import { ORIGIN, proposeKey, setKey, TestServer, write } from '../testing/test-server';
 
 const STAMP = {
   timeMs: 1,
@@ -70,7 +71,7 @@ describe('a single server', () => {
     expect(results).toEqual(results.map(() => ({ kind: 'done', ok: true })));
     await server.stop();
     await server.start();
-    await until(() => server.isLeader);
+    await eventually(() => server.isLeader);
     await write(server.state, setKey('after', 'x'));
     for (let i = 0; i < 200; i++) expect(value(`k${i}`)).toBe(`v${i}`);
     expect(kvGet(server.running.view.tables, 'after')).toBeDefined();
@@ -78,7 +79,7 @@ describe('a single server', () => {
 
   it('registers itself in the catalog with serfHealth and the service consul', async () => {
     const { view } = server.running;
-    await until(() => view.tables.services.get('one', 'consul') !== undefined);
+    await eventually(() => view.tables.services.get('one', 'consul') !== undefined);
     expect(view.tables.checks.get('one', 'serfHealth')).toMatchObject({
       status: 'passing',
       output: 'Agent alive and reachable',
@@ -96,7 +97,7 @@ describe('a single server', () => {
     await expect(other.start()).rejects.toThrow(/EADDRINUSE|No address added/);
     await new Promise((resolve) => taken.close(resolve));
     await other.start();
-    await until(() => other.isLeader);
+    await eventually(() => other.isLeader);
     await other.remove();
   });
 
@@ -107,7 +108,7 @@ describe('a single server', () => {
     stranger.listenOn(server.port);
     await expect(stranger.start(server.dataDir)).rejects.toThrow(/belongs to server one-/);
     await server.start();
-    await until(() => server.isLeader);
+    await eventually(() => server.isLeader);
     await stranger.remove();
   });
 

@@ -1,8 +1,9 @@
 import { silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { connectState } from '@tribune/protocol';
+import { eventually } from '@tribune/testkit';
 import { FakePool } from '../testing/fake-membership';
 import { stateApiCompliance } from '../testing/state-api-compliance';
-import { TestServer, until } from '../testing/test-server';
+import { TestServer } from '../testing/test-server';
 
 const connect = (address: string) =>
   connectState({
@@ -15,7 +16,7 @@ const connect = (address: string) =>
 
 async function single(): Promise<TestServer> {
   const server = await (await TestServer.create('one', new FakePool(), { bootstrap: true })).start();
-  await until(() => server.isLeader);
+  await eventually(() => server.isLeader);
   return server;
 }
 
@@ -26,7 +27,7 @@ async function pair(): Promise<{ follower: TestServer; close(): Promise<void> }>
     ['one', 'two'].map((name) => TestServer.create(name, pool, { bootstrapExpect: 2 })),
   );
   await Promise.all(servers.map((server) => server.start()));
-  await until(() => servers.some(({ isLeader }) => isLeader));
+  await eventually(() => servers.some(({ isLeader }) => isLeader));
   const follower = servers.find(({ isLeader }) => !isLeader)!;
   return { follower, close: async () => void (await Promise.all(servers.map((server) => server.remove()))) };
 }

@@ -150,8 +150,3 @@ export function setKey(key: string, value: string): Command {
 export function proposeKey(state: StateApi, key: string, value: string): Promise<ProposeResult> {
   return state.propose(encodeCommand(setKey(key, value)), '', ORIGIN);
 }
-
-/** Resolves when the condition holds; otherwise the test's timeout ends the wait. */
-export async function until(condition: () => boolean): Promise<void> {
-  while (!condition()) await new Promise((resolve) => setTimeout(resolve, 5));
-}

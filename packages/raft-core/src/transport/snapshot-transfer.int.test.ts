@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { silentLogger, systemClock } from '@tribune/platform';
 import { GrpcServer } from '@tribune/protocol';
-import { freePort } from '@tribune/testkit';
+import { eventually, freePort } from '@tribune/testkit';
 import type { SnapshotMeta } from '../core/message';
 import { SnapshotIntake } from '../node/snapshot-intake';
 import { FileSnapshotStore } from '../storage/file-snapshot-store';
@@ -74,14 +74,14 @@ describe('a snapshot transfer between two servers', () => {
       yield* file.slice(0, cut);
       if (cut === file.length) return;
       const stream = came.length;
-      while (earlier + (came[stream] ?? came.at(-1) ?? 0) < cut) await new Promise((resolve) => setTimeout(resolve, 2));
+      await eventually(() => earlier + (came[stream] ?? came.at(-1) ?? 0) >= cut);
       throw new Error('sender failed');
     };
     return sender.sendSnapshot(header, { [Symbol.asyncIterator]: source }, new AbortController().signal);
   };
   const idle = async (): Promise<void> => {
     // The receiver detects the closed stream shortly after the sender.
-    while (intake.isReceiving) await new Promise((resolve) => setTimeout(resolve, 2));
+    await eventually(() => !intake.isReceiving);
   };
   const content = async (): Promise<Buffer> => {
     const parts: Uint8Array[] = [];

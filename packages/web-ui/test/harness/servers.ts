@@ -3,11 +3,11 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { eventually } from '@tribune/testkit';
 
 const DIST = join(__dirname, '../../../../dist');
 /** Each server has its ports in a block of this length. */
 const BLOCK = 10;
-const WAIT_MS = 60_000;
 
 interface ServersOptions {
   /** @default 3 */
@@ -68,23 +68,20 @@ export class Servers {
   }
 
   /** The one that the others name. */
-  async leader(): Promise<number> {
-    for (const endMs = Date.now() + WAIT_MS; Date.now() < endMs; await pause()) {
+  leader(): Promise<number> {
+    return eventually('a leader', async () => {
       const named = await Promise.all([...this.running.keys()].map((at) => this.namedBy(at)));
       const [first] = named;
-      if (first !== undefined && this.running.has(first) && named.every((one) => one === first)) return first;
-    }
-    throw new Error('The servers have no leader');
+      return first !== undefined && this.running.has(first) && named.every((one) => one === first) && first;
+    });
   }
 
-  /** Tries again while there is no leader, as a client does. */
+  /** Waits until the server reaches a leader, and then writes once. */
   async register(at: number, service: string): Promise<void> {
     const body = JSON.stringify({ Node: 'n', Address: '10.0.0.1', Service: { Service: service } });
-    for (const endMs = Date.now() + WAIT_MS; Date.now() < endMs; await pause()) {
-      const answer = await fetch(`${this.url(at)}/v1/catalog/register`, { method: 'PUT', body }).catch(() => undefined);
-      if (answer?.ok) return;
-    }
-    throw new Error(`${service} could not be registered`);
+    await eventually('a consistent read', async () => (await fetch(`${this.url(at)}/v1/catalog/nodes?consistent`)).ok);
+    const answer = await fetch(`${this.url(at)}/v1/catalog/register`, { method: 'PUT', body });
+    if (!answer.ok) throw new Error(`${service} could not be registered: ${await answer.text()}`);
   }
 
   async close(): Promise<void> {
@@ -104,5 +101,3 @@ export class Servers {
     return port > 0 ? (port - 3 - this.firstPort) / BLOCK : undefined;
   }
 }
-
-const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 100));

@@ -1,6 +1,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { eventually } from '@tribune/testkit';
 import { scriptProbe } from './script-probe';
 
 const run = (args: string[], timeoutMs = 10_000, signal = new AbortController().signal) =>
@@ -56,5 +57,5 @@ async function untilGone(pid: number): Promise<void> {
       (stat) => stat.slice(stat.lastIndexOf(')') + 2, stat.lastIndexOf(')') + 3),
       () => 'gone',
     );
-  while (!['gone', 'Z', 'X'].includes(await state())) await new Promise((resolve) => setTimeout(resolve, 10));
+  await eventually(async () => ['gone', 'Z', 'X'].includes(await state()));
 }

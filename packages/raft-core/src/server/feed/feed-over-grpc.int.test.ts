@@ -3,7 +3,7 @@ import { connectState, type StateApi, type StateClient } from '@tribune/protocol
 import { createReplica, type FeedView } from '@tribune/replica';
 import { eventually } from '@tribune/testkit';
 import { FakePool } from '../../testing/fake-membership';
-import { proposeKey, setKey, TestServer, until, write } from '../../testing/test-server';
+import { proposeKey, setKey, TestServer, write } from '../../testing/test-server';
 
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
 
@@ -20,7 +20,7 @@ describe('replicas of the state', () => {
       ['one', 'two', 'three'].map((name) => TestServer.create(name, pool, { bootstrapExpect: 3, feedHistory })),
     );
     await Promise.all(servers.map((server) => server.start()));
-    await until(() => servers.some(({ isLeader }) => isLeader));
+    await eventually(() => servers.some(({ isLeader }) => isLeader));
   });
   afterEach(async () => {
     for (const close of closing.splice(0).reverse()) await close();
@@ -51,7 +51,7 @@ describe('replicas of the state', () => {
     const replicas = await Promise.all(servers.map((server) => view('on-demand', connect(server))));
     for (const replica of replicas) {
       await replica.require([{ kind: 'kvPrefix', prefix: 'k' }]);
-      await until(() => !replica.isUnconfirmed);
+      await eventually(() => !replica.isUnconfirmed);
       const hasPassed = async (): Promise<boolean> => {
         const fence = replica.deferFence!()!;
         await sleep(systemClock, 150);
@@ -76,7 +76,7 @@ describe('replicas of the state', () => {
     // The leader still registers the servers: the replicas are compared when both have the same revision.
     const truth = servers[2]!.running.view;
     let rows: unknown[][] = [];
-    await until(() => {
+    await eventually(() => {
       if (remote.revision !== truth.revision) return false;
       rows = [remote, truth].map(({ tables }) => [
         ...tables.indexes.rows(),
