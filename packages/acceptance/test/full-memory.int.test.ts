@@ -34,8 +34,8 @@ test('a cluster refuses writes before its smallest heap is used up, restarts, an
     small!.start();
     await cluster.ready();
     for (const CheckID of stored) expect((await send('deregister', { CheckID })).status).toBe(200);
-    // Only a write shows whether the servers have noticed the free memory.
-    await eventually('a new check', async () => (await register('new')).status === 200);
+    // The servers measure their memory only for a write, so further checks arrive until one is accepted.
+    await eventually('a new check', async () => (await register(`c${tried++}`)).status === 200);
     expect(small!.isRunning).toBe(true);
   } finally {
     await cluster.dispose();

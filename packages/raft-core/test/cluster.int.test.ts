@@ -138,9 +138,8 @@ describe('servers over gRPC and LevelDB', () => {
       kind: 'changed',
     });
     await eventually('the learner catches up', () => b.machine.texts.length === 1);
-    await eventually('its promotion', async () => {
-      return (await a.node.changeMembership([{ kind: 'promote', id: 'b' }])).kind === 'changed';
-    });
+    await eventually('the leader knows that', () => new Set(a.node.status().peers.map((peer) => peer.matchIndex)).size === 1);
+    expect(await a.node.changeMembership([{ kind: 'promote', id: 'b' }])).toMatchObject({ kind: 'changed' });
     expect(a.node.status().peers.map((peer) => `${peer.id} ${peer.suffrage}`)).toEqual(['a voter', 'b voter']);
     expect(await a.node.changeMembership([{ kind: 'remove', id: 'a' }])).toMatchObject({ kind: 'changed' });
     expect(await leaderOf([b])).toBe(b);
@@ -199,7 +198,8 @@ describe('servers over gRPC and LevelDB', () => {
     const restore = machine.restore.bind(machine);
     machine.restore = (chunks, index) => mayLoad.then(() => restore(chunks, index));
     const started = slow.start(machine);
-    await eventually('a commit', async () => (await first.node.propose(text('meanwhile'))).kind === 'applied');
+    await eventually('a quorum', async () => (await first.node.readIndex()).kind === 'confirmed');
+    expect(await first.node.propose(text('meanwhile'))).toMatchObject({ kind: 'applied' });
     expect(machine.texts).toEqual([]);
     load();
     await started;

@@ -1,10 +1,12 @@
 import { Resolver } from 'node:dns/promises';
+import { once } from 'node:events';
 import { join } from 'node:path';
+import { connect } from 'node:tls';
 import { eventually, freePort } from '@tribune/testkit';
 import { AgentProcess } from '../../src/agent-process';
 import { Child, TRIBUNE } from '../../src/child';
 import { describeClient, isInstalled, RunningClient } from '../../src/client-program';
-import type { Answer } from '../../src/http';
+import { textOf } from '../../src/http';
 import { AnsweringService } from '../../src/mesh/answering-service';
 import { Requests } from '../../src/mesh/requests';
 
@@ -17,6 +19,13 @@ const OTHER = 'other';
 
 interface Peering {
   readonly State: string;
+}
+
+/** A server has no certificate in its first seconds. */
+function shakesHands(port: number): Promise<boolean> {
+  const servername = 'server.peering.consul';
+  const socket = connect({ host: '127.0.0.1', port, servername, ALPNProtocols: ['h2'], rejectUnauthorized: false });
+  return once(socket, 'secureConnect').then(() => true).finally(() => socket.destroy());
 }
 
 /** A cluster of one server, of either product. Each calls the other one `other`, and exports `web` and `api` to it. */
@@ -40,6 +49,7 @@ class Cluster {
     if (isConsul) cluster.run('agent', `-config-file=${join(agent.folder, 'agent.json')}`);
     else agent.start();
     await eventually('a leader', async () => (await agent.http.json<string>('/v1/status/leader')) !== '');
+    await eventually('a certificate for peers', () => shakesHands(grpcTls.grpc_tls));
     const Services = ['web', 'api'].map((Name) => ({ Name, Consumers: [{ Peer: OTHER }] }));
     await agent.http.put('/v1/config', { Kind: 'exported-services', Name: 'default', Services });
     await cluster.setHealth('passing');
@@ -81,15 +91,13 @@ class Cluster {
     return (await this.agent.http.json<Peering[]>('/v1/peerings'))[0]?.State;
   }
 
-  /** Uses a peering token of another cluster, which can have no certificates in the first seconds. */
+  /** Uses a peering token of another cluster. */
   async join({ agent }: Cluster): Promise<void> {
-    const post = (one: AgentProcess, path: string, body: object): Promise<Answer> =>
-      one.http.send('POST', `/v1/peering/${path}`, JSON.stringify({ PeerName: OTHER, ...body }));
-    const token = await eventually('a token', async () => {
-      const { status, text } = await post(agent, 'token', {});
-      return status === 200 && (JSON.parse(text) as object);
-    });
-    await eventually('the peering', async () => (await post(this.agent, 'establish', token)).status === 200);
+    const post = async (one: AgentProcess, path: string, body: object): Promise<object> => {
+      const answer = await one.http.send('POST', `/v1/peering/${path}`, JSON.stringify({ PeerName: OTHER, ...body }));
+      return JSON.parse(textOf(`POST ${path}`, answer)) as object;
+    };
+    await post(this.agent, 'establish', await post(agent, 'token', {}));
   }
 
   async leave(): Promise<void> {

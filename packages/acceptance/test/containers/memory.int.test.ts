@@ -59,6 +59,6 @@ describe('a server in a container with 256 MiB of memory', () => {
     expect(stored.length * VALUE.length).toBeLessThan(128 << 20);
     await http.put('/v1/kv/fill/0', 'shorter');
     expect((await http.send('DELETE', '/v1/kv/fill/?recurse')).text).toMatch(/^true/);
-    await eventually('a new key', async () => (await http.send('PUT', '/v1/kv/new', VALUE)).status === 200);
+    await eventually('a new key', async () => (await http.send('PUT', `/v1/kv/new/${tried++}`, VALUE)).status === 200);
   });
 });

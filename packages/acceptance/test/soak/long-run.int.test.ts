@@ -1,4 +1,3 @@
-import { eventually } from '@tribune/testkit';
 import type { AgentProcess } from '../../src/agent-process';
 import { split } from '../../src/links/links';
 import { ServerCluster } from '../../src/server-cluster';
@@ -51,8 +50,7 @@ describe('three servers under continuous faults', () => {
     },
   ];
 
-  async function torment(): Promise<number> {
-    let count = 0;
+  async function torment(count: number): Promise<number> {
     for (; running; count++) {
       await faults[count % faults.length]!();
       // Every second cut lasts until after the next fault.
@@ -67,17 +65,21 @@ describe('three servers under continuous faults', () => {
     `stay linearizable for ${MINUTES} minutes, and lose no acknowledged write`,
     async () => {
       const chapters: Workload[] = [];
-      const tormented = torment();
+      let faultCount = 0;
       const until = performance.now() + MINUTES * 60_000;
       while (performance.now() < until) {
         const chapter = new Workload(cluster.servers, 120);
         chapters.push(chapter);
-        await eventually('sessions', () => chapter.start());
+        // The faults pause while the clients create their sessions.
+        await cluster.ready();
+        await chapter.start();
+        running = true;
+        const tormented = torment(faultCount);
         await sleep(Math.min(CHAPTER_MS, until - performance.now()));
         await chapter.stop();
+        running = false;
+        faultCount = await tormented;
       }
-      running = false;
-      const faultCount = await tormented;
       await cluster.ready();
       for (const chapter of chapters) {
         expect(await chapter.judge()).toBe('linearizable');

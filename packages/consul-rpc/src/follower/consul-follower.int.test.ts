@@ -126,6 +126,16 @@ class Consul extends Listener {
     const request = { Term, Entries, LeaderCommitIndex, PrevLogEntry, PrevLogTerm: PrevLogEntry && PrevLogTerm };
     return (await this.ask(to, REQUEST.append, request)).flag('Success');
   }
+  /** A follower refuses the transfer until it is connected to a majority. Meanwhile it gets heartbeats, as from a real leader. */
+  async transferTo(successor) {
+    const { cutover } = successor.follower;
+    await eventually('connections to a majority', async () => {
+      await this.ask(successor, REQUEST.append, { Term: 1, Entries: [], PrevLogEntry: 0, PrevLogTerm: 0 });
+      const { followers, needed } = cutover.election(true);
+      return !cutover.attempt && followers.filter(({ client }) => client.isOpen).length >= needed;
+    });
+    await this.ask(successor, REQUEST.timeoutNow, {});
+  }
   async hasVote(of, Term, LastLogIndex, LastLogTerm) {
     const request = { Term, LastLogIndex, LastLogTerm, LeadershipTransfer: true };
     return (await this.ask(of, REQUEST.vote, request)).flag('Granted');
@@ -197,10 +207,7 @@ test('takes over when the last server of Consul fails, with a write that only on
 
 test('takes over when the last server of Consul steps down, and has it forward its calls', async () => {
   const [c, t1, t2] = await group('c', 't1', 't2');
-  await eventually('the transfer', async () => {
-    await c.append(t1, 1, [write(2, 1, 'a')], 2);
-    return c.ask(t1, REQUEST.timeoutNow, {});
-  });
+  await c.transferTo(t1);
   await eventually('both begin', async () => Boolean(t1.first && t2.first));
   const { request } = await eventually('a heartbeat', async () =>
     c.received.find(({ type }) => type === REQUEST.append),
@@ -210,10 +217,7 @@ test('takes over when the last server of Consul steps down, and has it forward i
 
 test('sends the deposed leader each new state as a snapshot, which ends its blocking queries', async () => {
   const [c, t1] = await group('c', 't1', 't2');
-  await eventually('the transfer', async () => {
-    await c.append(t1, 1, [write(2, 1, 'a')], 2);
-    return c.ask(t1, REQUEST.timeoutNow, {});
-  });
+  await c.transferTo(t1);
   const snapshots = () => c.received.filter(({ type }) => type === REQUEST.snapshot).map(({ request }) => request.last);
   await eventually('the first snapshot', async () => snapshots().length === 1);
   t1.machine.skipTo(1e9);
@@ -240,10 +244,7 @@ test('does not interrupt a follower that is slow with its handover', async () =>
     await new Promise((resolve) => setTimeout(resolve, 1_500));
     return stageHandover.apply(slow.store, given);
   };
-  await eventually('the transfer', async () => {
-    await c.append(slow, 1, [write(2, 1, 'a')], 2);
-    return c.ask(slow, REQUEST.timeoutNow, {});
-  });
+  await c.transferTo(slow);
   await eventually('all begin', async () => followers.every(({ first }) => first));
   expect([staged, ...followers.map(({ store }) => store.vote.term)]).toEqual([1, 2, 2, 2]);
 });

@@ -26,7 +26,7 @@ test('an agent that keeps writing sends its writes to the leader, and gets by wi
     // The agent's own server is now a follower, and attempts to reach the leader delay nothing.
     let repair = separate(agent, [leader]);
     await timeline.sleep(8_000);
-    await cluster.until('a write', async () => (await cluster.ask(agent, 'PUT /kv/key', 'value')).status === 200);
+    await cluster.until('a read', async () => (await cluster.ask(agent, 'GET /kv/?keys&consistent')).status !== 500);
     expect(await write(5)).toBeLessThan(200);
     repair();
     await write(20);
