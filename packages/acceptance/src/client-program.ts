@@ -2,7 +2,7 @@ import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_proces
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
-import { ROOT } from './child';
+import { ROOT } from '@tribune/testkit';
 
 /** Kept between runs. Delete it to install everything again. */
 const INSTALLED = join(ROOT, '.tribune/clients');

@@ -1,5 +1,4 @@
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from './agent-process';
+import { AgentProcess, eventually } from '@tribune/testkit';
 import { WanLinks } from './links/wan-links';
 
 export interface FederationOptions {

@@ -1,8 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import type { AgentProcess } from './agent-process';
-import { ROOT } from './child';
+import { type AgentProcess, ROOT } from '@tribune/testkit';
 
 const DOCS = join(ROOT, 'docs');
 const PATH = `${join(ROOT, 'node_modules/.bin')}${delimiter}${process.env.PATH}`;

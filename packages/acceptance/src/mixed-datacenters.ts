@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess, type AgentPorts } from './agent-process';
+import { type AgentPorts, AgentProcess, eventually } from '@tribune/testkit';
 import { condaProgram, RunningClient } from './client-program';
 
 const CONSUL = process.env.CONSUL_BINARY ?? 'consul';

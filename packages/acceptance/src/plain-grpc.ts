@@ -9,7 +9,7 @@ import {
   type ServiceClientConstructor,
 } from '@grpc/grpc-js';
 import { loadSync } from '@grpc/proto-loader';
-import { ROOT } from './child';
+import { ROOT } from '@tribune/testkit';
 
 const packages = new Map<string, GrpcObject>();
 

@@ -1,7 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { PREVIOUS, TRIBUNE } from './child';
-import type { HttpClient } from './http';
+import { binaryOf, type HttpClient, ROOT, TRIBUNE } from '@tribune/testkit';
+
+/** `TRIBUNE_PREVIOUS`: a checkout of the previous release, for `test/upgrade`. */
+export const PREVIOUS = binaryOf(process.env.TRIBUNE_PREVIOUS ?? ROOT);
 
 /** The first release has no configuration entries, prepared queries, leases or access control. Its servers stop at such a command. */
 export const isFirstRelease = !existsSync(resolve(PREVIOUS, '../../../config-entry'));

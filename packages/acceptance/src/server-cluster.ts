@@ -1,5 +1,4 @@
-import { eventually } from '@tribune/testkit';
-import { AgentProcess, type AgentPorts } from './agent-process';
+import { type AgentPorts, AgentProcess, eventually } from '@tribune/testkit';
 import type { Links } from './links/links';
 import { NamespaceLinks } from './links/namespace-links';
 import { ProxiedLinks } from './links/proxied-links';

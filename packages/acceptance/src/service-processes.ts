@@ -1,10 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { Child, ROOT, TRIBUNE } from './child';
-import { HttpClient } from './http';
-import { freePorts } from './agent-process';
+import { Child, eventually, freePorts, HttpClient, ROOT, TRIBUNE } from '@tribune/testkit';
 
 export const SERVICES = ['gossip', 'raft-core', 'health-runner', 'catalog-api', 'dns-gateway'] as const;
 export type ServiceName = (typeof SERVICES)[number];

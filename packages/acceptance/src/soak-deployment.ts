@@ -17,7 +17,7 @@ import {
   type Agent,
   type Resources,
 } from '@tribune/simulator/real-agents';
-import { AgentProcess, type AgentPorts } from './agent-process';
+import { type AgentPorts, AgentProcess } from '@tribune/testkit';
 import type { Links } from './links/links';
 import { NamespaceLinks } from './links/namespace-links';
 import { ProxiedLinks } from './links/proxied-links';

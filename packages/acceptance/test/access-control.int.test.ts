@@ -1,8 +1,7 @@
 import { generateKeyPairSync, X509Certificate } from 'node:crypto';
 import { Metadata } from '@grpc/grpc-js';
 import { newPrivateKey, requestFor } from '@tribune/platform/x509';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
+import { AgentProcess, eventually } from '@tribune/testkit';
 import { ServerCluster } from '../src/server-cluster';
 import { signedToken } from '../src/signed-token';
 import { call, plainClient } from '../src/plain-grpc';

@@ -1,5 +1,5 @@
 import { networkInterfaces } from 'node:os';
-import { AgentProcess } from '../src/agent-process';
+import { AgentProcess } from '@tribune/testkit';
 
 const hasIpv6 = Object.values(networkInterfaces()).some((list) => list?.some(({ address }) => address === '::1'));
 const ONLY_IPV6 = { bind_addr: '::1' };

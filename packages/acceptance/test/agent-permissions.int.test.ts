@@ -1,8 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { eventually } from '@tribune/testkit';
-import type { AgentProcess } from '../src/agent-process';
-import type { Answer } from '../src/http';
+import { type AgentProcess, type Answer, eventually } from '@tribune/testkit';
 import { ServerCluster } from '../src/server-cluster';
 
 const ROOT = '11111111-2222-3333-4444-555555555555';

@@ -1,5 +1,5 @@
 import { connect } from 'node:net';
-import { AgentProcess } from '../src/agent-process';
+import { AgentProcess } from '@tribune/testkit';
 import { ServerCluster } from '../src/server-cluster';
 
 const ROOT = '11111111-2222-3333-4444-555555555555';

@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { eventually } from '@tribune/testkit';
-import { textOf } from '../src/http';
+import { eventually, textOf } from '@tribune/testkit';
 import { ServerCluster } from '../src/server-cluster';
 
 const ROOT = '11111111-2222-3333-4444-555555555555';

@@ -3,9 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
-import { TRIBUNE } from '../src/child';
+import { AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
 
 const ROOT_TOKEN = '11111111-2222-3333-4444-555555555555';
 const folder = mkdtempSync(join(tmpdir(), 'auto-join-'));

@@ -2,9 +2,7 @@ import { execFile } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
-import { TRIBUNE } from '../src/child';
+import { AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
 
 const SERVER = { server: true, bootstrap: true };
 /** This key pair protects nothing else. */

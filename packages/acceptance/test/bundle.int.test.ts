@@ -1,9 +1,7 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePort } from '@tribune/testkit';
-import { Child, ROOT } from '../src/child';
-import { HttpClient } from '../src/http';
+import { Child, freePort, HttpClient, ROOT } from '@tribune/testkit';
 import { call, plainClient, servicesAt } from '../src/plain-grpc';
 
 // The bundle (`dist/` at the top, created by `npm run build`) outside of the repository: it must contain everything it

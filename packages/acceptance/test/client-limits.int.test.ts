@@ -1,7 +1,6 @@
 import { Metadata, status } from '@grpc/grpc-js';
 import { once } from 'node:events';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
+import { AgentProcess, eventually } from '@tribune/testkit';
 import { call, plainClient } from '../src/plain-grpc';
 
 const ROOT = '5f1c0a52-7f0e-4a43-9d0e-0c1b7a0d2f11';

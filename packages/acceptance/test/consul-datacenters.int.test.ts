@@ -1,4 +1,4 @@
-import type { AgentProcess } from '../src/agent-process';
+import { type AgentProcess } from '@tribune/testkit';
 import { describeClient } from '../src/client-program';
 import { CONSUL_PROGRAMS, MixedDatacenters } from '../src/mixed-datacenters';
 

@@ -1,5 +1,4 @@
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
+import { AgentProcess, eventually } from '@tribune/testkit';
 
 /** Two servers that are told about one another while they run, and a client agent. */
 describe('two datacenters whose agents have a process for each service', () => {

@@ -4,9 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
-import { TRIBUNE } from '../src/child';
+import { AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
 
 /** Two servers in the first datacenter, one in each other, with encrypted gossip and a certificate for each datacenter. */
 describe('several datacenters with TLS', () => {

@@ -2,8 +2,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { AgentProcess } from '../src/agent-process';
-import { ROOT } from '../src/child';
+import { AgentProcess, ROOT } from '@tribune/testkit';
 
 /** The programs in JavaScript that documents show, each until it has printed what it is for. */
 describe('what documents show', () => {

@@ -1,9 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { eventually, PermanentError } from '@tribune/testkit';
-import { freshResolver } from '../src/dns-resolver';
-import { HttpClient } from '../src/http';
+import { eventually, freshResolver, HttpClient, PermanentError } from '@tribune/testkit';
 import { SERVICES, ServiceProcesses } from '../src/service-processes';
 import { call, plainClient } from '../src/plain-grpc';
 

@@ -1,6 +1,5 @@
 import type { ClientDuplexStream } from '@grpc/grpc-js';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
+import { AgentProcess, eventually } from '@tribune/testkit';
 import { plainClient } from '../src/plain-grpc';
 
 interface Answer {

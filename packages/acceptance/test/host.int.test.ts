@@ -3,8 +3,7 @@ import { copyFileSync, readFileSync } from 'node:fs';
 import { connect as connectHttp2, createSecureServer } from 'node:http2';
 import { connect } from 'node:tls';
 import { TestAuthority } from '@tribune/platform/testing';
-import { eventually, freePort } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
+import { AgentProcess, eventually, freePort } from '@tribune/testkit';
 
 describe('an agent on a host with a certificate authority of its company', () => {
   let root, company, agent, https;

@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { Resolver } from 'node:dns/promises';
 import { connect, type Socket } from 'node:net';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
+import { AgentProcess, eventually } from '@tribune/testkit';
 import { Workload } from '../src/workload/workload';
 
 const CONNECTIONS_MAX = 60;

@@ -1,5 +1,4 @@
-import { eventually } from '@tribune/testkit';
-import type { AgentProcess } from '../src/agent-process';
+import { type AgentProcess, eventually } from '@tribune/testkit';
 import { ServerCluster } from '../src/server-cluster';
 
 interface Entry {

@@ -1,5 +1,4 @@
-import { AgentProcess } from '../src/agent-process';
-import { Child, TRIBUNE } from '../src/child';
+import { AgentProcess, Child, TRIBUNE } from '@tribune/testkit';
 
 const KEYS = 1_000;
 

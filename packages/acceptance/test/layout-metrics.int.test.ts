@@ -1,9 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess, freePorts } from '../src/agent-process';
-import { Child, TRIBUNE } from '../src/child';
+import { AgentProcess, Child, eventually, freePorts, TRIBUNE } from '@tribune/testkit';
 
 const ALERTS = readFileSync(join(__dirname, '../../../deploy/monitoring/alerts.yaml'), 'utf8')
   .split('- alert: ')

@@ -3,9 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
-import { ROOT, TRIBUNE } from '../src/child';
+import { AgentProcess, eventually, ROOT, TRIBUNE } from '@tribune/testkit';
 import { call, plainClient } from '../src/plain-grpc';
 
 interface Leased {

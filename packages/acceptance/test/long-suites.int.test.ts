@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ROOT } from '../src/child';
+import { ROOT } from '@tribune/testkit';
 
 const logs = mkdtempSync(join(tmpdir(), 'tribune-long-suites-'));
 afterAll(() => rmSync(logs, { recursive: true }));

@@ -1,9 +1,7 @@
 import { connect } from 'node:net';
 import { seededRandom } from '@tribune/platform';
-import { WAIT_MAX_MS } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
+import { AgentProcess, residentMiB, WAIT_MAX_MS } from '@tribune/testkit';
 import { exchangeBytes, inParallel, sendDatagrams } from '../src/wire';
-import { residentMiB } from '../src/child';
 
 const random = seededRandom(20);
 const noise = (max: number): Uint8Array => random.bytes(1 + random.integer(max));

@@ -1,8 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
-import { ROOT } from '../src/child';
+import { AgentProcess, eventually, ROOT } from '@tribune/testkit';
 import { isInstalled, ManualBlocks, paste } from '../src/manual-blocks';
 
 const KEY = 'yJqVBxe12ZfE3z+4QSk8qA2sIfoP2HmbqT3f1pAyyM0=';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { AgentProcess } from '../src/agent-process';
+import { AgentProcess } from '@tribune/testkit';
 
 const FOLDER = join(__dirname, '../../../deploy/monitoring');
 

@@ -1,6 +1,5 @@
 import Consul from 'consul';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
+import { AgentProcess, eventually } from '@tribune/testkit';
 
 /** The most used Consul client for Node against an agent. */
 describe('the npm client "consul"', () => {

@@ -3,8 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { AgentProcess } from '../src/agent-process';
-import { ROOT } from '../src/child';
+import { AgentProcess, ROOT } from '@tribune/testkit';
 
 /** The binaries of other platforms are left out, because they would have to be downloaded. */
 const PACK = `

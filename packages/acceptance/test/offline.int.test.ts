@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ROOT } from '../src/child';
+import { ROOT } from '@tribune/testkit';
 
 // `npm start` and `npm run cluster` begin with this script. Nothing listens on port 1.
 const REGISTRY = 'http://127.0.0.1:1/';

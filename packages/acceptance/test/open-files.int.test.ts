@@ -1,6 +1,5 @@
 import { connect } from 'node:net';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
+import { AgentProcess, eventually } from '@tribune/testkit';
 
 const onLinux = process.platform === 'linux' ? test : test.skip;
 

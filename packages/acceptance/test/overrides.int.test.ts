@@ -1,6 +1,4 @@
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
-import { Child, TRIBUNE } from '../src/child';
+import { AgentProcess, Child, eventually, TRIBUNE } from '@tribune/testkit';
 
 interface Health {
   readonly Service: { readonly ID: string; readonly Weights: { readonly Passing: number } };

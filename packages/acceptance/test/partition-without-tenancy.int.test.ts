@@ -1,4 +1,4 @@
-import { AgentProcess } from '../src/agent-process';
+import { AgentProcess } from '@tribune/testkit';
 import { ServerCluster } from '../src/server-cluster';
 
 let cluster: ServerCluster;

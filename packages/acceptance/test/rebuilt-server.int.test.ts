@@ -1,8 +1,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { TestAuthority } from '@tribune/platform/testing';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
+import { AgentProcess, eventually } from '@tribune/testkit';
 
 const [FIRST, SECOND] = ['11111111-2222-3333-4444-555555555555', '66666666-2222-3333-4444-555555555555'];
 

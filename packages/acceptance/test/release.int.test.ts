@@ -2,8 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { AgentProcess } from '../src/agent-process';
-import { ROOT, TRIBUNE } from '../src/child';
+import { AgentProcess, ROOT, TRIBUNE } from '@tribune/testkit';
 
 test('the command and the agent name the same build', async () => {
   const printed = execFileSync(process.execPath, [TRIBUNE, 'version', '-format=json'], { encoding: 'utf8' });

@@ -1,8 +1,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
-import { TRIBUNE } from '../src/child';
+import { AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
 
 const ROOT = 'b1gs3cret-0000-4000-8000-000000000000';
 const AGENT = '5ec4e700-0000-4000-8000-000000000001';

@@ -1,5 +1,4 @@
-import { eventually } from '@tribune/testkit';
-import { AgentProcess, freePorts } from '../src/agent-process';
+import { AgentProcess, eventually, freePorts } from '@tribune/testkit';
 
 const KEY = Buffer.alloc(32, 7).toString('base64');
 

@@ -1,7 +1,5 @@
 import { Metadata } from '@grpc/grpc-js';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
-import { textOf } from '../src/http';
+import { AgentProcess, eventually, textOf } from '@tribune/testkit';
 import { call, plainClient } from '../src/plain-grpc';
 import { ServerCluster } from '../src/server-cluster';
 

@@ -4,10 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
-import { Child, TRIBUNE } from '../src/child';
-import { textOf } from '../src/http';
+import { AgentProcess, Child, eventually, textOf, TRIBUNE } from '@tribune/testkit';
 import { ServerCluster } from '../src/server-cluster';
 
 const ROOT = 'b1gs3cret-0000-4000-8000-000000000000';

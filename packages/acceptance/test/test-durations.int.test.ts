@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from '../src/child';
+import { ROOT } from '@tribune/testkit';
 
 const HOOK_MS = 200;
 const TOOLING = join(ROOT, 'packages/tooling');

@@ -2,8 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { AgentProcess } from '../src/agent-process';
-import { TRIBUNE } from '../src/child';
+import { type AgentProcess, TRIBUNE } from '@tribune/testkit';
 import { ServerCluster } from '../src/server-cluster';
 
 /** The rounds of "Enable TLS in a running cluster" in docs/guides/tls.md. */

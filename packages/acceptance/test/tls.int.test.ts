@@ -6,9 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { connect, type DetailedPeerCertificate, type TLSSocket } from 'node:tls';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
-import { TRIBUNE } from '../src/child';
+import { AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
 import { ServerCluster } from '../src/server-cluster';
 
 /** Each command of a rotation takes long enough to meet requests at this pace. */

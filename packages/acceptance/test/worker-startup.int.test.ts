@@ -3,8 +3,7 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../src/agent-process';
+import { AgentProcess, eventually } from '@tribune/testkit';
 
 const KILL = `process.kill(process.pid, 'SIGKILL');`;
 

@@ -1,13 +1,13 @@
 import { generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
 import { statSync, writeFileSync } from 'node:fs';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
 const MANAGEMENT = '7a1e0000-0000-4000-8000-0000000000aa';
-let agent: TestAgent;
+let agent: CliAgent;
 
 beforeAll(async () => {
   const access = `acl { enabled = true default_policy = "deny" tokens { initial_management = "${MANAGEMENT}" } }`;
-  agent = await TestAgent.start(access, MANAGEMENT);
+  agent = await CliAgent.start(access, MANAGEMENT);
 });
 afterAll(() => agent.stop());
 

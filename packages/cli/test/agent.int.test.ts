@@ -3,10 +3,10 @@ import { writeFileSync } from 'node:fs';
 import { eventually } from '@tribune/testkit';
 import { run } from '../src/run';
 import { FakeTerminal } from './fake-terminal';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
-let agent: TestAgent;
-beforeAll(async () => void (agent = await TestAgent.start()));
+let agent: CliAgent;
+beforeAll(async () => void (agent = await CliAgent.start()));
 afterAll(() => agent.stop());
 
 test('values are bytes: from a file and back', async () => {

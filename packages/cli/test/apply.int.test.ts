@@ -5,15 +5,15 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { eventually } from '@tribune/testkit';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
 const ROOT = '11111111-2222-3333-4444-555555555555';
 const SECOND = '22222222-2222-3333-4444-555555555555';
 const ACCESS = `acl { enabled = true default_policy = "deny" tokens { initial_management = "${ROOT}" agent = "${ROOT}" } }`;
 
-let agent: TestAgent;
+let agent: CliAgent;
 beforeAll(async () => {
-  agent = await TestAgent.start(`${ACCESS}\njournal { exclude_prefixes = ["unrecorded/"] }`, ROOT);
+  agent = await CliAgent.start(`${ACCESS}\njournal { exclude_prefixes = ["unrecorded/"] }`, ROOT);
   await agent.run('acl', 'token', 'create', '-policy-name=global-management', `-secret=${SECOND}`);
 });
 // An intention for all services would change the plans of other tests.

@@ -4,7 +4,7 @@ import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { readLimited } from '@tribune/platform';
 import { hashOf, signedHeaders } from '@tribune/platform/aws';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
 const SECRET = '11111111-2222-3333-4444-555555555555';
 const ACCESS = `acl { enabled = true default_policy = "deny" tokens { initial_management = "${SECRET}" } }`;
@@ -28,11 +28,11 @@ function hasSignature({ headers, url }: IncomingMessage, body: string): boolean 
   return signedHeaders(request, CREDENTIALS, scope, new Date(time))['authorization'] === headers.authorization;
 }
 
-let agent: TestAgent;
+let agent: CliAgent;
 let amazon: Server;
 const answered: string[] = [];
 beforeAll(async () => {
-  agent = await TestAgent.start(ACCESS, SECRET);
+  agent = await CliAgent.start(ACCESS, SECRET);
   amazon = createServer(async (request, response) => {
     const body = (await readLimited(request, 10_000)).toString();
     const isSigned = hasSignature(request, body);

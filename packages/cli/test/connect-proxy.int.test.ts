@@ -2,13 +2,13 @@ import { once } from 'node:events';
 import { createServer, request, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { eventually, freePort } from '@tribune/testkit';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
 /** `api` answers requests with its name. */
-let agent: TestAgent;
+let agent: CliAgent;
 let application: Server;
 beforeAll(async () => {
-  agent = await TestAgent.start();
+  agent = await CliAgent.start();
   application = createServer((_, response) => void response.end('api'));
   await once(application.listen(0, '127.0.0.1'), 'listening');
 });

@@ -8,10 +8,10 @@ import { recordFor } from '../src/commands/debug/record';
 import { HttpClient } from '../src/http/http-client';
 import { readSettings } from '../src/http/settings';
 import { FakeTerminal } from './fake-terminal';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
-let agent: TestAgent;
-beforeAll(async () => void (agent = await TestAgent.start()));
+let agent: CliAgent;
+beforeAll(async () => void (agent = await CliAgent.start()));
 afterAll(() => agent.stop());
 
 const STATIC = ['-capture=host', '-capture=agent', '-capture=members'];

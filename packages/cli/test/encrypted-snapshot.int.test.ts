@@ -3,9 +3,9 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { age } from '../src/commands/snapshots/age';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
-let agent: TestAgent;
+let agent: CliAgent;
 let secret: string;
 let recipient: string;
 const path = (name: string): string => agent.path(name);
@@ -14,7 +14,7 @@ const snapshot = (...words: string[]) => agent.run('snapshot', ...words);
 const value = (): Promise<string> => agent.get('/v1/kv/color?raw');
 
 beforeAll(async () => {
-  agent = await TestAgent.start();
+  agent = await CliAgent.start();
   secret = await age().generateIdentity();
   recipient = await age().identityToRecipient(secret);
   file('key.txt', `\uFEFF# public key: ${recipient}\r\n${secret}\r\n`);

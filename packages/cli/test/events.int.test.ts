@@ -1,10 +1,10 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { eventually, freePort } from '@tribune/testkit';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
-let agent: TestAgent;
-beforeAll(async () => void (agent = await TestAgent.start()));
+let agent: CliAgent;
+beforeAll(async () => void (agent = await CliAgent.start()));
 afterAll(() => agent.stop());
 
 /** The process of a service. */

@@ -2,17 +2,17 @@ import { foregroundClock } from '@tribune/platform';
 import { eventually } from '@tribune/testkit';
 import { run } from '../src/run';
 import { FakeTerminal } from './fake-terminal';
-import { TestAgent, type Outcome } from './test-agent';
+import { CliAgent, type Outcome } from './cli-agent';
 
 /** A job ends when no agent has written for this long. The tests skip that time once they have seen the results. */
 const WAIT = '-wait=1h';
 const WAIT_MS = 3_600_000;
 
-type Job = ReturnType<TestAgent['begin']>;
+type Job = ReturnType<CliAgent['begin']>;
 
 describe('an agent that takes part', () => {
-  let agent: TestAgent;
-  beforeAll(async () => void (agent = await TestAgent.start('disable_remote_exec = false\n')));
+  let agent: CliAgent;
+  beforeAll(async () => void (agent = await CliAgent.start('disable_remote_exec = false\n')));
   afterAll(() => agent.stop());
 
   const prints = ({ terminal }: Job, text: string) => eventually(() => terminal.stdout.includes(text));
@@ -78,8 +78,8 @@ describe('an agent that takes part', () => {
 });
 
 describe('an agent with the default configuration', () => {
-  let agent: TestAgent;
-  beforeAll(async () => void (agent = await TestAgent.start()));
+  let agent: CliAgent;
+  beforeAll(async () => void (agent = await CliAgent.start()));
   afterAll(() => agent.stop());
 
   test('runs nothing', async () => {

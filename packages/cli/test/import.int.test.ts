@@ -3,15 +3,15 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { withNetworkArea } from '@tribune/consul-data/testing';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
 const SNAPSHOT = join(__dirname, '../../catalog-api/test/vectors/consul.archive');
 const UNSUPPORTED = join(tmpdir(), `unsupported-${process.pid}.archive`);
 
-let agent: TestAgent;
+let agent: CliAgent;
 beforeAll(async () => {
   writeFileSync(UNSUPPORTED, withNetworkArea(readFileSync(SNAPSHOT)));
-  agent = await TestAgent.start();
+  agent = await CliAgent.start();
 });
 afterAll(async () => {
   rmSync(UNSUPPORTED);
@@ -63,7 +63,7 @@ test('the import of a data_dir names the writes that no snapshot confirms', asyn
   const directory = agent.path('consul-data');
   mkdirSync(directory);
   execFileSync('tar', ['-xzf', SNAPSHOT.replace('consul.archive', 'consul-wal.tgz'), '-C', directory]);
-  const own = await TestAgent.start();
+  const own = await CliAgent.start();
   const { code, stdout } = await own.run('import', '-partial', directory).finally(() => own.stop());
   expect([code, stdout]).toEqual([0, expect.stringMatching(/could not be verified: .*configuration entries: \d+/)]);
 });

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { eventually } from '@tribune/testkit';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
 const SECRET = '11111111-2222-3333-4444-555555555555';
 const SECOND = '22222222-2222-3333-4444-555555555555';
@@ -8,7 +8,7 @@ const ACCESS = `acl { enabled = true default_policy = "deny" tokens { initial_ma
 
 let agent;
 beforeAll(async () => {
-  agent = await TestAgent.start(
+  agent = await CliAgent.start(
     `${ACCESS}\nkv_replication { source = "dc2" prefix = "both/" both_ways = true }`,
     SECRET,
   );

@@ -1,7 +1,7 @@
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
-let agent: TestAgent;
-beforeAll(async () => void (agent = await TestAgent.start()));
+let agent: CliAgent;
+beforeAll(async () => void (agent = await CliAgent.start()));
 afterAll(() => agent.stop());
 
 test('a lease from its registration to its release', async () => {

@@ -4,16 +4,16 @@ import { eventually } from '@tribune/testkit';
 import { serveLoopback, serveStreams, type Change } from '../src/assistant/server';
 import { HttpClient } from '../src/http/http-client';
 import { readSettings } from '../src/http/settings';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
 const SECRET = '11111111-2222-3333-4444-555555555555';
 const ACCESS = `acl { enabled = true default_policy = "deny" tokens { initial_management = "${SECRET}" } }`;
 
-let agent: TestAgent;
+let agent: CliAgent;
 const clientWith = (token: string): HttpClient =>
   new HttpClient(readSettings({ 'http-addr': agent.address, token }, {}));
 beforeAll(async () => {
-  agent = await TestAgent.start(ACCESS, SECRET);
+  agent = await CliAgent.start(ACCESS, SECRET);
   const Check = { Name: 'disk', TTL: '1h', Status: 'critical', Notes: '' };
   await agent.put('/v1/agent/service/register', JSON.stringify({ Name: 'tools', AI: { Role: 'mcp-server' }, Check }));
   await agent.put('/v1/agent/service/register', JSON.stringify({ Name: 'web' }));

@@ -2,15 +2,15 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { consulArchiveOf, withNetworkArea } from '@tribune/consul-data/testing';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
 const vector = (name: string): string => join(__dirname, '../../catalog-api/test/vectors', name);
 const versionOf = (path: string): number =>
   Number(/"Version":(\d+)/.exec(gunzipSync(readFileSync(path)).toString('latin1'))![1]);
 
-let agent: TestAgent;
+let agent: CliAgent;
 beforeAll(async () => {
-  agent = await TestAgent.start();
+  agent = await CliAgent.start();
 });
 afterAll(() => agent.stop());
 

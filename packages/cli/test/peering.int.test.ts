@@ -1,24 +1,24 @@
 import { writeFileSync } from 'node:fs';
 import { eventually, freePort } from '@tribune/testkit';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
-const start = async (datacenter: string): Promise<TestAgent> =>
-  TestAgent.start(`datacenter = "${datacenter}"`, '', await freePort());
+const start = async (datacenter: string): Promise<CliAgent> =>
+  CliAgent.start(`datacenter = "${datacenter}"`, '', await freePort());
 
-let east: TestAgent;
-let west: TestAgent;
+let east: CliAgent;
+let west: CliAgent;
 beforeAll(async () => void ([east, west] = [await start('east'), await start('west')]));
 afterAll(async () => {
   await west.stop();
   await east.stop();
 });
 
-const outputOf = async (agent: TestAgent, ...argv: string[]): Promise<string> => {
+const outputOf = async (agent: CliAgent, ...argv: string[]): Promise<string> => {
   const { code, stdout, stderr } = await agent.run(...argv);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   return stdout;
 };
-const addressesIn = async (agent: TestAgent, query: string): Promise<number> =>
+const addressesIn = async (agent: CliAgent, query: string): Promise<number> =>
   (JSON.parse(await agent.get(`/v1/health/service/web${query}`)) as unknown[]).length;
 
 test('clusters are peered, share what one exports, and part again', async () => {

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { freePort } from '@tribune/testkit';
 import { EXPLANATIONS } from '../src/commands/migrate/rehearsal/explanations';
-import { TestAgent, type Outcome } from './test-agent';
+import { CliAgent, type Outcome } from './cli-agent';
 
 const MANAGEMENT = '5b3d2a52-8a1c-4d59-9e0a-0d1f6f2b7c11';
 const APPLICATION = {
@@ -13,11 +13,11 @@ const APPLICATION = {
   SecretID: '7c1e5f0e-3a52-4c0b-8d6e-2f4b9a1c6d22',
 };
 
-let agent: TestAgent;
+let agent: CliAgent;
 beforeAll(async () => {
   const acl = `acl { enabled = true default_policy = "deny" tokens { initial_management = "${MANAGEMENT}" dns = "${APPLICATION.SecretID}" } }`;
   const dns = 'domain = "example" dns_config { service_ttl { "*" = "5s" } }';
-  agent = await TestAgent.start(`${acl}\n${dns}`, MANAGEMENT, 0, await freePort());
+  agent = await CliAgent.start(`${acl}\n${dns}`, MANAGEMENT, 0, await freePort());
   const Rules = 'node_prefix "" { policy = "read" } service "web" { policy = "read" }';
   const Service = { Service: 'web', Tags: ['v1'], Port: 80 };
   await agent.put('/v1/acl/policy', JSON.stringify({ Name: 'application', Rules }));

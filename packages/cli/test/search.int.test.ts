@@ -1,8 +1,8 @@
 import { eventually } from '@tribune/testkit';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
-let agent: TestAgent;
-beforeAll(async () => void (agent = await TestAgent.start()));
+let agent: CliAgent;
+beforeAll(async () => void (agent = await CliAgent.start()));
 afterAll(() => agent.stop());
 
 test('search prints the line of each match, and tells by its exit code whether there is any', async () => {

@@ -5,7 +5,7 @@ import { eventually } from '@tribune/testkit';
 import { run } from '../src/run';
 import { FakeTerminal } from './fake-terminal';
 import { S3Mock } from './s3-mock';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
 const AWS = { AWS_ACCESS_KEY_ID: 'key', AWS_SECRET_ACCESS_KEY: 'secret' };
 
@@ -13,7 +13,7 @@ let agent;
 let s3;
 let endpoint;
 beforeAll(async () => {
-  agent = await TestAgent.start();
+  agent = await CliAgent.start();
   s3 = new S3Mock();
   endpoint = await s3.start();
 });

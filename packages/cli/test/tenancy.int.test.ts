@@ -3,14 +3,14 @@ import { writeFileSync } from 'node:fs';
 import { eventually } from '@tribune/testkit';
 import { run } from '../src/run';
 import { FakeTerminal } from './fake-terminal';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
 const TOKEN = 'e95b599e-166e-7d80-08ad-aee76e7ddf19';
 
 let agent;
 beforeAll(async () => {
   const acl = `acl { enabled = true default_policy = "deny" tokens { initial_management = "${TOKEN}" agent = "${TOKEN}" } }`;
-  agent = await TestAgent.start(acl, TOKEN);
+  agent = await CliAgent.start(acl, TOKEN);
 });
 beforeEach(() => tribune('operator tenancy enable'));
 afterEach(async () => {

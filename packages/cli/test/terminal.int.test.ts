@@ -3,14 +3,14 @@ import { run } from '../src/run';
 import { progressText } from '../src/terminal/progress';
 import { StatusLine } from '../src/terminal/status-line';
 import { FakeTerminal } from './fake-terminal';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
 const SECRET = '11111111-2222-3333-4444-555555555555';
 const ACCESS = `acl { enabled = true default_policy = "deny" tokens { initial_management = "${SECRET}" agent = "${SECRET}" } }`;
 
 let agent;
 beforeAll(async () => {
-  agent = await TestAgent.start(ACCESS, SECRET);
+  agent = await CliAgent.start(ACCESS, SECRET);
   for (const key of ['shop/db', 'shop/deep/a', 'shop/d$(reboot)', 'top']) await agent.run('kv', 'put', key, 'old');
   await agent.put('/v1/catalog/register', '{"Node":"n","Address":"10.0.0.1","Service":{"Service":"web"}}');
 });

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { eventually } from '@tribune/testkit';
-import { TestAgent } from './test-agent';
+import { CliAgent } from './cli-agent';
 
-let agent: TestAgent;
-beforeAll(async () => void (agent = await TestAgent.start()));
+let agent: CliAgent;
+beforeAll(async () => void (agent = await CliAgent.start()));
 afterAll(() => agent.stop());
 
 /** Whole lines; the shell makes the file before there is anything in it. */

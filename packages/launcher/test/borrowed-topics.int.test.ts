@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { TestAgent } from '../src/testing/test-agent';
+import { ComposedAgent } from '../src/testing/composed-agent';
 
 const ROOT = '5e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01';
 const ALL = `key_prefix "" { policy = "read" } service_prefix "" { policy = "read" } node_prefix "" { policy = "read" }`;
@@ -16,10 +16,10 @@ const READS = [
     '/catalog/node/closed',
   ],
 ];
-let server: TestAgent;
-let client: TestAgent;
+let server: ComposedAgent;
+let client: ComposedAgent;
 
-async function send(to: TestAgent, token: string, path: string, method = 'GET', body?: unknown) {
+async function send(to: ComposedAgent, token: string, path: string, method = 'GET', body?: unknown) {
   const url = `http://127.0.0.1:${to.agent.listening().http}/v1${path}`;
   const response = await fetch(url, { method, body: JSON.stringify(body), headers: { 'X-Consul-Token': token } });
   const filtered = response.headers.get('x-consul-results-filtered-by-acls');
@@ -47,10 +47,10 @@ beforeAll(async () => {
     tokens: string,
   ) => `acl { enabled = true default_policy = "deny" tokens { agent = "${ROOT}" ${tokens} } }
     telemetry { prometheus_retention_time = "1m" }`;
-  server = new TestAgent(common(`initial_management = "${ROOT}"`), '-dev', '-node=server');
+  server = new ComposedAgent(common(`initial_management = "${ROOT}"`), '-dev', '-node=server');
   await server.agent.start();
   const join = `-retry-join=127.0.0.1:${server.agent.listening().serfLan}`;
-  client = new TestAgent(common(''), '-dev', '-server=false', '-node=client', join);
+  client = new ComposedAgent(common(''), '-dev', '-server=false', '-node=client', join);
   await client.agent.start();
   for (const node of ['server', 'client']) await client.whenRegistered(node, ROOT);
   for (const key of ['app/color', 'app/secret']) await write(`/kv/${key}`, 'blue');

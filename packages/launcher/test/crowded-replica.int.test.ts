@@ -1,15 +1,15 @@
 import { eventually } from '@tribune/testkit';
-import { TestAgent } from '../src/testing/test-agent';
+import { ComposedAgent } from '../src/testing/composed-agent';
 
 const ROOT = '5e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01';
 const READER = '6e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01';
 const RULES = `key_prefix "app/" { policy = "write" } key "app/secret" { policy = "deny" }
   service_prefix "" { policy = "read" } node_prefix "" { policy = "read" }`;
-let server: TestAgent;
-let client: TestAgent;
+let server: ComposedAgent;
+let client: ComposedAgent;
 let hasTenants = false;
 
-async function send(to: TestAgent, token: string, path: string, method = 'GET', body?: string) {
+async function send(to: ComposedAgent, token: string, path: string, method = 'GET', body?: string) {
   const url = `http://127.0.0.1:${to.agent.listening().http}/v1${path}`;
   const response = await fetch(url, { method, body, headers: { 'X-Consul-Token': token } });
   const headers = [...response.headers].filter(([name]) => !['date', 'connection', 'keep-alive'].includes(name));
@@ -19,7 +19,7 @@ async function send(to: TestAgent, token: string, path: string, method = 'GET', 
 const write = (path: string, body: unknown) =>
   send(server, ROOT, path, 'PUT', typeof body === 'string' ? body : JSON.stringify(body));
 
-async function metric(of: TestAgent, pattern: RegExp): Promise<number> {
+async function metric(of: ComposedAgent, pattern: RegExp): Promise<number> {
   const { text } = await send(of, ROOT, '/agent/metrics?format=prometheus');
   const lines = text.split('\n').filter((line) => pattern.test(line));
   return lines.reduce((sum, line) => sum + Number(line.split(' ').at(-1)), 0);
@@ -39,10 +39,10 @@ beforeAll(async () => {
     tokens: string,
   ) => `acl { enabled = true default_policy = "deny" tokens { agent = "${ROOT}" ${tokens} } }
     telemetry { prometheus_retention_time = "1m" }`;
-  server = new TestAgent(common(`initial_management = "${ROOT}"`), '-dev', '-node=server');
+  server = new ComposedAgent(common(`initial_management = "${ROOT}"`), '-dev', '-node=server');
   await server.agent.start();
   const join = `-retry-join=127.0.0.1:${server.agent.listening().serfLan}`;
-  client = new TestAgent(common(''), '-dev', '-server=false', '-node=client', join);
+  client = new ComposedAgent(common(''), '-dev', '-server=false', '-node=client', join);
   await client.agent.start();
   await eventually('the client agent is in the catalog', async () =>
     (await send(client, ROOT, '/health/node/client')).text.includes('serfHealth'),
@@ -104,7 +104,7 @@ test('a deleted token reads nothing more', async () => {
 
 describe('a transaction', () => {
   const kv = (Verb: string, Key: string) => ({ KV: { Verb, Key } });
-  const run = (to: TestAgent, token: string, operations: readonly object[]) =>
+  const run = (to: ComposedAgent, token: string, operations: readonly object[]) =>
     send(to, token, '/txn', 'PUT', JSON.stringify(operations));
 
   test.each([

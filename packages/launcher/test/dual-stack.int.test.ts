@@ -5,17 +5,17 @@ import { connect } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { joinHostPort } from '@tribune/platform';
 import { eventually } from '@tribune/testkit';
-import { TestAgent } from '../src/testing/test-agent';
+import { ComposedAgent } from '../src/testing/composed-agent';
 
 const hasIpv6 = Object.values(networkInterfaces()).some((list) => list?.some(({ address }) => address === '::1'));
 const HOSTS = hasIpv6 ? ['127.0.0.1', '::1'] : ['127.0.0.1'];
 
-let own: TestAgent;
+let own: ComposedAgent;
 beforeAll(async () => {
-  own = new TestAgent('node_name = "both" client_addr = "0.0.0.0"', '-dev');
+  own = new ComposedAgent('node_name = "both" client_addr = "0.0.0.0"', '-dev');
   await own.agent.start();
   await eventually(async () => {
-    const nodes = await own.get<unknown[]>('/v1/catalog/nodes');
+    const nodes = await own.read<unknown[]>('/v1/catalog/nodes');
     return Array.isArray(nodes) && nodes.length > 0;
   });
 });
@@ -43,11 +43,11 @@ describe.each(HOSTS)('an agent at 0.0.0.0, asked at %s,', (host) => {
 
 test('connect.address_family gives the mesh of an IPv4 node the addresses of IPv6', async () => {
   const service = 'service { name = "web" port = 80 connect { sidecar_service {} } }';
-  const agent = new TestAgent(`connect { address_family = "ipv6" } ${service}`, '-dev');
+  const agent = new ComposedAgent(`connect { address_family = "ipv6" } ${service}`, '-dev');
   try {
     await agent.agent.start();
     const [proxy] = await eventually(async () => {
-      const answer = await agent.get<{ ServiceTaggedAddresses?: Record<string, object> }[]>(
+      const answer = await agent.read<{ ServiceTaggedAddresses?: Record<string, object> }[]>(
         '/v1/catalog/service/web-sidecar-proxy',
       );
       const [first] = answer;
@@ -58,7 +58,7 @@ test('connect.address_family gives the mesh of an IPv4 node the addresses of IPv
       NodeMeta: { 'consul-mesh-family': 'ipv6' },
       ServiceProxy: { LocalServiceAddress: '::1' },
     });
-    expect(await agent.get('/v1/agent/self')).toMatchObject({ Config: { BindAddr: '::' } });
+    expect(await agent.read('/v1/agent/self')).toMatchObject({ Config: { BindAddr: '::' } });
   } finally {
     await agent.stop();
   }

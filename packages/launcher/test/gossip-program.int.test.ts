@@ -1,8 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { join as joinPath } from 'node:path';
 import { connectMembership, type MembershipClient } from '@tribune/protocol';
-import { eventually } from '@tribune/testkit';
-import { GossipProcess } from './gossip-process';
+import { eventually, GossipProcess } from '@tribune/testkit';
 
 const warning = (name: string): string =>
   `The flags and variables of ${name} are deprecated. Use 'tribune agent -pieces=${name} -config-dir=DIRECTORY' instead, which reads the configuration of the agent.\n`;
@@ -12,10 +11,10 @@ const isIn = async (client: MembershipClient, name: string, status: string) =>
 
 describe('gossip as a separate process', () => {
   it('joins, can be watched over gRPC, detects a crash, and leaves on SIGTERM', async () => {
-    const a = new GossipProcess('--name=a', '--profile=local', '--tags=role=consul,dc=dc1');
+    const a = new GossipProcess(['--name=a', '--profile=local', '--tags=role=consul,dc=dc1']);
     const { lanPort, grpcPort, adminPort } = await a.ready();
     const join = [`--retry-join=127.0.0.1:${lanPort}`, '--retry-interval-ms=200', '--profile=local'];
-    const [b, c] = [new GossipProcess('--name=b', ...join), new GossipProcess('--name=c', ...join)];
+    const [b, c] = [new GossipProcess(['--name=b', ...join]), new GossipProcess(['--name=c', ...join])];
     const client = connectMembership({ security: 'plain', address: `127.0.0.1:${grpcPort}` });
     try {
       await eventually(async () => (await isIn(client, 'b', 'alive')) && isIn(client, 'c', 'alive'));
@@ -24,31 +23,33 @@ describe('gossip as a separate process', () => {
       expect(await (await fetch(`http://127.0.0.1:${adminPort}/metrics`)).text()).toMatch(
         /tribune_gossip_packets_sent_total/,
       );
-      expect(await b.kill('SIGTERM')).toBe(0);
+      await b.stop();
+expect((await b.exited).code).toBe(0);
       await eventually(() => isIn(client, 'b', 'left'));
-      await c.kill('SIGKILL');
+      await c.stop('SIGKILL');
       await eventually(() => isIn(client, 'c', 'failed'));
     } finally {
       client.close();
-      expect(await a.kill('SIGTERM')).toBe(0);
-      await Promise.all([b.kill('SIGKILL'), c.kill('SIGKILL')]);
+      await a.stop();
+expect((await a.exited).code).toBe(0);
+      await Promise.all([b.stop('SIGKILL'), c.stop('SIGKILL')]);
     }
   });
 
   it('reports all invalid flags and exits with 1', async () => {
-    const unknown = new GossipProcess('--name=a', '--colour=red');
-    const wrong = new GossipProcess(`--name=${'a'.repeat(256)}`, '--encrypt=c2hvcnQ=', '--wan-port=99999');
-    const profile = new GossipProcess('--name=a', '--profile=fast', '--tags=x');
-    expect(await unknown.exited).toBe(1);
+    const unknown = new GossipProcess(['--name=a', '--colour=red']);
+    const wrong = new GossipProcess([`--name=${'a'.repeat(256)}`, '--encrypt=c2hvcnQ=', '--wan-port=99999']);
+    const profile = new GossipProcess(['--name=a', '--profile=fast', '--tags=x']);
+    expect((await unknown.ended).code).toBe(1);
     expect(unknown.errors).toBe(`${warning('gossip')}unknown argument --colour=red\n`);
-    expect(await wrong.exited).toBe(1);
+    expect((await wrong.ended).code).toBe(1);
     expect(wrong.errors.trim().split('\n')).toEqual([
       warning('gossip').trim(),
       expect.stringMatching(/^name "a+": 1 to 255 bytes/),
       'encryptKey: key size must be 16, 24 or 32 bytes',
       expect.stringMatching(/^wan.port 99999: /),
     ]);
-    expect(await profile.exited).toBe(1);
+    expect((await profile.ended).code).toBe(1);
     expect(profile.errors).toBe(
       `${warning('gossip')}--profile fast: must be one of lan, brisk, wan, local\n--tags x: must be name=value\n`,
     );

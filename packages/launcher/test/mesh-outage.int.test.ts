@@ -1,12 +1,12 @@
 import { eventually } from '@tribune/testkit';
-import { TestAgent } from '../src/testing/test-agent';
+import { ComposedAgent } from '../src/testing/composed-agent';
 
 const ROOT = '5e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01';
 const [API, NARROW] = ['6e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01', '7e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01'];
 const acl = (tokens: string) => `acl { enabled = true default_policy = "deny" tokens { agent = "${ROOT}" ${tokens} } }
   performance { rpc_hold_timeout = "300ms" }`;
 
-async function send(to: TestAgent, token: string, path: string, method = 'GET', body?: object) {
+async function send(to: ComposedAgent, token: string, path: string, method = 'GET', body?: object) {
   const url = `http://127.0.0.1:${to.agent.listening().http}/v1${path}`;
   const response = await fetch(url, { method, body: JSON.stringify(body), headers: { 'X-Consul-Token': token } });
   return { status: response.status, text: await response.text() };
@@ -15,7 +15,7 @@ async function send(to: TestAgent, token: string, path: string, method = 'GET', 
 test.each([false, true])(
   'an agent serves roots and current decisions while no server is up (tenancy: %s)',
   async (enabled) => {
-    const server = new TestAgent(
+    const server = new ComposedAgent(
       `${acl(`initial_management = "${ROOT}"`)} tenancy { enabled = ${enabled} }`,
       '-dev',
       '-node=server',
@@ -23,7 +23,7 @@ test.each([false, true])(
     await server.agent.start();
     const join = `-retry-join=127.0.0.1:${server.agent.listening().serfLan}`;
     // The server's policy applies, during the outage as before it.
-    const client = new TestAgent(
+    const client = new ComposedAgent(
       `${acl('')} default_intention_policy = "allow"`,
       '-dev',
       '-server=false',

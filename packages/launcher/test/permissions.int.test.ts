@@ -4,13 +4,13 @@ import type { AddressInfo } from 'node:net';
 import type { Need, Operation, OperationName } from '@tribune/http-api';
 import { httpApi } from '@tribune/http-api/operations';
 import { eventually, freePort } from '@tribune/testkit';
-import { TestAgent } from '../src/testing/test-agent';
+import { ComposedAgent } from '../src/testing/composed-agent';
 import { NODE, PARTS, populate, type Population } from './permission-samples';
 
 const ROOT = '5e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01';
 const prometheus = createServer((_, response) => response.end('{}'));
-let agent: TestAgent;
-let client: TestAgent;
+let agent: ComposedAgent;
+let client: ComposedAgent;
 let population: Population;
 
 interface Answer {
@@ -37,7 +37,7 @@ async function write(method: string, path: string, body: unknown): Promise<strin
 beforeAll(async () => {
   await once(prometheus.listen(0, '127.0.0.1'), 'listening');
   const metrics = `http://127.0.0.1:${(prometheus.address() as AddressInfo).port}`;
-  agent = new TestAgent(
+  agent = new ComposedAgent(
     `acl { enabled = true default_policy = "deny" tokens { initial_management = "${ROOT}" agent = "${ROOT}" } }
      ui_config { metrics_provider = "other" metrics_proxy { base_url = "${metrics}" } }`,
     ...['-dev', `-node=${NODE}`, `-grpc-port=${await freePort()}`],
@@ -45,7 +45,7 @@ beforeAll(async () => {
   await agent.agent.start();
   await agent.whenRegistered(NODE, ROOT);
   await write('PUT', `/v1/catalog/node/${NODE}`, { Weight: 1 });
-  client = new TestAgent(
+  client = new ComposedAgent(
     `acl { enabled = true default_policy = "deny" tokens { agent = "${ROOT}" } }`,
     ...['-dev', '-server=false', '-node=client', `-retry-join=127.0.0.1:${agent.agent.listening().serfLan}`],
   );

@@ -1,8 +1,8 @@
 import { Resolver } from 'node:dns/promises';
-import { TestAgent } from '../src/testing/test-agent';
+import { ComposedAgent } from '../src/testing/composed-agent';
 
 test('the name above a prepared query with a dot exists, for resolvers that ask label by label', async () => {
-  const own = new TestAgent('', '-dev');
+  const own = new ComposedAgent('', '-dev');
   try {
     await own.agent.start();
     const { http, dns } = own.agent.listening();

@@ -1,22 +1,22 @@
 import { eventually } from '@tribune/testkit';
-import { TestAgent } from '../src/testing/test-agent';
+import { ComposedAgent } from '../src/testing/composed-agent';
 
 const ROOT = '5e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01';
 const ACL = `acl { enabled = true tokens { initial_management = "${ROOT}" default = "${ROOT}" } }`;
 const TENANT_MEMBER = /"(Namespace|Partition)": ?"default"/;
 
-let plain: TestAgent;
-let withTenants: TestAgent;
+let plain: ComposedAgent;
+let withTenants: ComposedAgent;
 
-async function send(to: TestAgent, line: string, body?: object): Promise<{ status: number; text: string }> {
+async function send(to: ComposedAgent, line: string, body?: object): Promise<{ status: number; text: string }> {
   const [method, path] = line.split(' ');
   const url = `http://127.0.0.1:${to.agent.listening().http}/v1/${path}`;
   const response = await fetch(url, { method: method!, ...(body && { body: JSON.stringify(body) }) });
   return { status: response.status, text: await response.text() };
 }
 
-async function started(hcl: string): Promise<TestAgent> {
-  const agent = new TestAgent(`${ACL}\n${hcl}`, '-dev', '-node=n1');
+async function started(hcl: string): Promise<ComposedAgent> {
+  const agent = new ComposedAgent(`${ACL}\n${hcl}`, '-dev', '-node=n1');
   await agent.agent.start();
   await eventually('the first token', async () => (await send(agent, 'GET acl/token/self')).status === 200);
   await eventually('the node', async () => (await send(agent, 'GET health/node/n1')).text.includes('passing'));
@@ -60,7 +60,7 @@ test.each([
 });
 
 test('only the one with tenancy names a tenant in a denial', async () => {
-  const denialBy = async (agent: TestAgent): Promise<string> => {
+  const denialBy = async (agent: ComposedAgent): Promise<string> => {
     await send(agent, 'PUT acl/policy', { Name: 'nothing', Rules: 'key_prefix "" { policy = "deny" }' });
     const { text } = await send(agent, 'PUT acl/token', { Policies: [{ Name: 'nothing' }] });
     return (await send(agent, `PUT kv/color?token=${(JSON.parse(text) as { SecretID: string }).SecretID}`)).text;

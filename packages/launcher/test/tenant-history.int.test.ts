@@ -2,13 +2,13 @@ import { randomUUID } from 'node:crypto';
 import { connectKv } from '@tribune/protocol';
 import { qualify, tenant } from '@tribune/tenancy';
 import { eventually } from '@tribune/testkit';
-import { TestAgent } from '../src/testing/test-agent';
+import { ComposedAgent } from '../src/testing/composed-agent';
 
 const ROOT = '5e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01';
 const READS_ALL = ['key', 'service', 'node'].map((resource) => `${resource}_prefix "" { policy = "read" }`).join(' ');
 /** This is the value, the reason and a part of the names of what must stay hidden. */
 const MARKER = /SECRET|U0VDUkVU/;
-let server: TestAgent;
+let server: ComposedAgent;
 let withoutTenants: ArrayBuffer;
 
 function send(line: string, body?: unknown, token = ROOT): Promise<Response> {
@@ -56,7 +56,7 @@ async function streamed(query: string, token: string, place = ''): Promise<strin
 
 beforeAll(async () => {
   const tokens = `tokens { agent = "${ROOT}" initial_management = "${ROOT}" }`;
-  server = new TestAgent(`acl { enabled = true default_policy = "deny" ${tokens} }`, '-dev', '-node=server');
+  server = new ComposedAgent(`acl { enabled = true default_policy = "deny" ${tokens} }`, '-dev', '-node=server');
   await server.agent.start();
   await eventually('the server is ready', async () => (await read('health/node/server', ROOT)).includes('serfHealth'));
   withoutTenants = await backup();

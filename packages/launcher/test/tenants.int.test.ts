@@ -1,5 +1,5 @@
 import { eventually } from '@tribune/testkit';
-import { TestAgent } from '../src/testing/test-agent';
+import { ComposedAgent } from '../src/testing/composed-agent';
 
 const ROOT = '5e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01';
 const acl = (tokens) => `acl { enabled = true default_policy = "deny" tokens { agent = "${ROOT}" ${tokens} } }`;
@@ -45,10 +45,10 @@ async function responsesTo(lines) {
 }
 
 beforeAll(async () => {
-  server = new TestAgent(acl(`initial_management = "${ROOT}"`), '-dev', '-node=server');
+  server = new ComposedAgent(acl(`initial_management = "${ROOT}"`), '-dev', '-node=server');
   await server.agent.start();
   const join = `-retry-join=127.0.0.1:${server.agent.listening().serfLan}`;
-  client = new TestAgent(acl(''), '-dev', '-server=false', '-node=client', join);
+  client = new ComposedAgent(acl(''), '-dev', '-server=false', '-node=client', join);
   await client.agent.start();
   await eventually('the client agent is in the catalog', async () =>
     (await ask('GET health/node/client')).text.includes('serfHealth'),

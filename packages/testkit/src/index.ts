@@ -1,5 +1,5 @@
 /**
- * Test doubles of the platform ports and of the state service. Development only.
+ * Test doubles, agents under test, and the function that waits. Development only.
  * @packageDocumentation
  */
 export { EventHeap } from './event-heap';
@@ -9,3 +9,9 @@ export { RecordingLogger } from './recording-logger';
 export { LocalState } from './local-state/local-state';
 export { LocalAuthority } from './local-authority';
 export { eventually, PermanentError, WAIT_MAX_MS, type WaitOptions } from './eventually';
+export { AgentProcess, freePorts, type AgentPorts } from './agents/agent-process';
+export { binaryOf, Child, residentMiB, ROOT, TRIBUNE, type Ending } from './agents/child';
+export { freshResolver } from './agents/dns-resolver';
+export { GossipProcess, type GossipPorts } from './agents/gossip-process';
+export { HttpClient, textOf, type Answer } from './agents/http-client';
+export { TestAgent } from './agents/test-agent';

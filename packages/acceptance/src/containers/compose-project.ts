@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { ROOT } from '../child';
+import { ROOT } from '@tribune/testkit';
 import { Container } from './container';
 import { engine } from './engine';
 

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { eventually } from '@tribune/testkit';
-import { HttpClient } from '../http';
+import { eventually, HttpClient } from '@tribune/testkit';
 import { engine, logsOf } from './engine';
 
 export interface RunOptions {

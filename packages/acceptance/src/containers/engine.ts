@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
-import { ROOT } from '../child';
+import { ROOT } from '@tribune/testkit';
 
 /** `docker` or `podman`; `npm run test:containers` sets it. */
 export const ENGINE = process.env.TRIBUNE_ENGINE ?? 'docker';

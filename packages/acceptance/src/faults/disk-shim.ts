@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import type { AgentProcess } from '../agent-process';
+import { type AgentProcess } from '@tribune/testkit';
 
 /** Simulates slow disks, and power cuts that lose unsynced data. Needs gcc (Linux). */
 export class DiskShim {

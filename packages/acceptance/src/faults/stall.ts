@@ -1,8 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { eventually } from '@tribune/testkit';
-import type { Child } from '../child';
+import { type Child, eventually } from '@tribune/testkit';
 
 /** Node options that let `stall` reach the process by its inspector. */
 export const STALLABLE = { NODE_OPTIONS: '--inspect=127.0.0.1:0' };

@@ -1,7 +1,7 @@
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { ROOT, TRIBUNE } from '../child';
+import { ROOT, TRIBUNE } from '@tribune/testkit';
 import { run } from '../client-program';
 import { hashicorpProgram } from './hashicorp-files';
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ROOT, TRIBUNE } from '../child';
+import { ROOT, TRIBUNE } from '@tribune/testkit';
 import { run } from '../client-program';
 
 export const OWN_CHART = join(ROOT, 'deploy/kubernetes/chart');

@@ -3,8 +3,7 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { HttpClient } from '../http';
+import { eventually, HttpClient } from '@tribune/testkit';
 import type { Links } from '../links/links';
 import type { ServerRelease } from './chart';
 

@@ -1,6 +1,4 @@
-import { eventually, freePort } from '@tribune/testkit';
-import { AgentProcess } from '../agent-process';
-import { Child, TRIBUNE } from '../child';
+import { AgentProcess, Child, eventually, freePort, TRIBUNE } from '@tribune/testkit';
 import { AnsweringService } from './answering-service';
 import { envoyCommand } from './envoy';
 import type { Requests } from './requests';

@@ -1,10 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { eventually, freePort } from '@tribune/testkit';
+import { eventually, freePort, freshResolver, HttpClient } from '@tribune/testkit';
 import { isInstalled, RunningClient } from '../client-program';
-import { freshResolver } from '../dns-resolver';
-import { HttpClient } from '../http';
 import { SteadyWriter } from '../workload/steady-writer';
 import { CONSUL, type Machine } from './machine';
 

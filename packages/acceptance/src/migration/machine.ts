@@ -1,8 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import type { AgentProcess } from '../agent-process';
-import { TRIBUNE } from '../child';
+import { type AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
 import { run, RunningClient } from '../client-program';
 
 export const CONSUL = process.env.CONSUL_BINARY ?? 'consul';

@@ -1,8 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess, type AgentPorts } from '../agent-process';
+import { type AgentPorts, AgentProcess, eventually } from '@tribune/testkit';
 import { run } from '../client-program';
 import { CONSUL, Machine, MANAGEMENT } from './machine';
 

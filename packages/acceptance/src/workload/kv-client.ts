@@ -1,6 +1,5 @@
 import type { KvAction, KvAnswer, KvOperation, KvRow } from '@tribune/simulator';
-import { WAIT_MAX_MS } from '@tribune/testkit';
-import { type Answer, HttpClient } from '../http';
+import { type Answer, HttpClient, WAIT_MAX_MS } from '@tribune/testkit';
 
 /** The end of a session is not an operation on a key. */
 type Asked = Exclude<KvAction, { kind: 'invalidate' }>;

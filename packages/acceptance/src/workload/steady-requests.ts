@@ -1,4 +1,4 @@
-import { HttpClient } from '../http';
+import { HttpClient } from '@tribune/testkit';
 import type { Door } from './kv-client';
 
 /** Sends requests at a constant rate to several agents in turn, without waiting for earlier answers. */

@@ -1,4 +1,4 @@
-import type { HttpClient } from '../http';
+import { type HttpClient } from '@tribune/testkit';
 import type { Door } from './kv-client';
 import { SteadyRequests } from './steady-requests';
 

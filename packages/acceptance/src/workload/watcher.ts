@@ -1,4 +1,4 @@
-import { HttpClient } from '../http';
+import { HttpClient } from '@tribune/testkit';
 import type { Door } from './kv-client';
 
 /** The value of the key in an answer of `/v1/kv`. */

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess, type AgentPorts } from '../../src/agent-process';
+import { type AgentPorts, AgentProcess, eventually } from '@tribune/testkit';
 import { condaProgram, describeClient, RunningClient } from '../../src/client-program';
 import { SteadyWriter } from '../../src/workload/steady-writer';
 import { Watcher } from '../../src/workload/watcher';

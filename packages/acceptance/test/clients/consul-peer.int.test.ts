@@ -2,11 +2,8 @@ import { Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
-import { eventually, freePort } from '@tribune/testkit';
-import { AgentProcess } from '../../src/agent-process';
-import { Child, TRIBUNE } from '../../src/child';
+import { AgentProcess, Child, eventually, freePort, textOf, TRIBUNE } from '@tribune/testkit';
 import { describeClient, isInstalled, RunningClient } from '../../src/client-program';
-import { textOf } from '../../src/http';
 import { AnsweringService } from '../../src/mesh/answering-service';
 import { Requests } from '../../src/mesh/requests';
 
@@ -23,8 +20,7 @@ interface Peering {
 
 /** A server has no certificate in its first seconds. */
 function shakesHands(port: number): Promise<boolean> {
-  const servername = 'server.peering.consul';
-  const socket = connect({ host: '127.0.0.1', port, servername, ALPNProtocols: ['h2'], rejectUnauthorized: false });
+  const socket = connect({ host: '127.0.0.1', port, ALPNProtocols: ['h2'], rejectUnauthorized: false });
   return once(socket, 'secureConnect').then(() => true).finally(() => socket.destroy());
 }
 

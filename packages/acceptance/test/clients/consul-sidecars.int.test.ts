@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../../src/agent-process';
+import { AgentProcess, eventually } from '@tribune/testkit';
 import { describeClient, RunningClient } from '../../src/client-program';
 
 /** Agents use gRPC for these calls since 1.14. No registry has such a version, so it must be named. */

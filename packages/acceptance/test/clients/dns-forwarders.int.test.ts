@@ -2,8 +2,7 @@ import { Resolver } from 'node:dns/promises';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { freePorts } from '../../src/agent-process';
+import { eventually, freePorts } from '@tribune/testkit';
 import { debianProgram, describeClient, RunningClient } from '../../src/client-program';
 import { ServerCluster } from '../../src/server-cluster';
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { TRIBUNE } from '../../src/child';
+import { TRIBUNE } from '@tribune/testkit';
 import { describeClient, installed, pathWith, run } from '../../src/client-program';
 
 /** The client of Consul 1.22.7. */

@@ -2,10 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { freePorts } from '../../src/agent-process';
+import { eventually, freePorts, HttpClient } from '@tribune/testkit';
 import { debianProgram, describeClient, RunningClient } from '../../src/client-program';
-import { HttpClient } from '../../src/http';
 import { ServerCluster } from '../../src/server-cluster';
 
 const configuration = (port: number, dns: number): string => `

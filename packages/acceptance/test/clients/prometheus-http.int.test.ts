@@ -3,11 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { connect, createServer as createTcpServer, type AddressInfo, type Server } from 'node:net';
 import { join } from 'node:path';
-import { eventually, freePort } from '@tribune/testkit';
-import { AgentProcess } from '../../src/agent-process';
-import { ROOT } from '../../src/child';
+import { AgentProcess, eventually, freePort, HttpClient, ROOT } from '@tribune/testkit';
 import { describeClient, RunningClient } from '../../src/client-program';
-import { HttpClient } from '../../src/http';
 
 const SERVICES = 2_000;
 const MANAGEMENT = '11111111-2222-3333-4444-555555555555';

@@ -1,8 +1,6 @@
 import { createServer, type Server } from 'node:http';
-import { eventually } from '@tribune/testkit';
-import { freePorts } from '../../src/agent-process';
+import { eventually, freePorts, HttpClient } from '@tribune/testkit';
 import { condaProgram, describeClient, RunningClient } from '../../src/client-program';
-import { HttpClient } from '../../src/http';
 import { ServerCluster } from '../../src/server-cluster';
 
 describeClient('Traefik', ['traefik', 'micromamba'], () => {

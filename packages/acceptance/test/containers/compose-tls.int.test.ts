@@ -4,8 +4,7 @@ import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { eventually } from '@tribune/testkit';
-import { TRIBUNE } from '../../src/child';
+import { eventually, TRIBUNE } from '@tribune/testkit';
 import { ComposeProject } from '../../src/containers/compose-project';
 
 const certificates = mkdtempSync(join(tmpdir(), 'tribune-certificates-'));

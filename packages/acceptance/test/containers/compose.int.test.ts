@@ -1,8 +1,7 @@
 import { Resolver } from 'node:dns/promises';
-import { eventually } from '@tribune/testkit';
+import { eventually, type HttpClient } from '@tribune/testkit';
 import { ComposeProject } from '../../src/containers/compose-project';
 import { Container } from '../../src/containers/container';
-import type { HttpClient } from '../../src/http';
 
 async function resolverOf(container: Container): Promise<Resolver> {
   const resolver = new Resolver({ timeout: 10_000 });

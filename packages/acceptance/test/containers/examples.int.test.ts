@@ -1,9 +1,8 @@
 import { Resolver } from 'node:dns/promises';
-import { eventually } from '@tribune/testkit';
+import { eventually, type HttpClient } from '@tribune/testkit';
 import { ComposeProject } from '../../src/containers/compose-project';
 import { Container } from '../../src/containers/container';
 import { build } from '../../src/containers/engine';
-import type { HttpClient } from '../../src/http';
 
 const WEB_SERVER = "require('node:http').createServer((_, answer) => answer.end(process.env.HOSTNAME)).listen(80)";
 const INSTANCES = ['blue', 'green'];

@@ -3,8 +3,7 @@ import { once } from 'node:events';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { eventually, freePort } from '@tribune/testkit';
-import { ROOT } from '../../src/child';
+import { eventually, freePort, ROOT } from '@tribune/testkit';
 import { ENGINE } from '../../src/containers/engine';
 import { ManualBlocks } from '../../src/manual-blocks';
 

@@ -1,5 +1,4 @@
-import { eventually } from '@tribune/testkit';
-import type { HttpClient } from '../../src/http';
+import { eventually, type HttpClient } from '@tribune/testkit';
 import { Container } from '../../src/containers/container';
 
 const SERVER = ['agent', '-server', '-bootstrap-expect=1', '-client=0.0.0.0'];

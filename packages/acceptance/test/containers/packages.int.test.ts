@@ -3,8 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { Resolver } from 'node:dns/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { ROOT } from '../../src/child';
+import { eventually, ROOT } from '@tribune/testkit';
 import { Container } from '../../src/containers/container';
 
 const IMAGE = 'node:24-bookworm-slim';

@@ -1,6 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { ROOT } from '../../src/child';
+import { ROOT } from '@tribune/testkit';
 import { ENGINE, engine } from '../../src/containers/engine';
 
 const IMAGES = ['agent', 'raft-core', 'gossip', 'catalog-api', 'dns-gateway', 'health-runner'];

@@ -1,12 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { eventually } from '@tribune/testkit';
-import { ROOT } from '../../src/child';
+import { eventually, HttpClient, ROOT } from '@tribune/testkit';
 import { ComposeProject } from '../../src/containers/compose-project';
 import { Container } from '../../src/containers/container';
 import { engine } from '../../src/containers/engine';
-import { HttpClient } from '../../src/http';
 
 const SHOP = 'deploy/examples/shop';
 const SERVERS = ['server-1', 'server-2', 'server-3'];

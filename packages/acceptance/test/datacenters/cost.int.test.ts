@@ -1,8 +1,6 @@
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { Child, residentMiB } from '../../src/child';
+import { Child, eventually, HttpClient, residentMiB } from '@tribune/testkit';
 import { Federation } from '../../src/federation';
-import { HttpClient } from '../../src/http';
 import { speedGoal } from '../../src/speed-goal';
 
 const ECHO =

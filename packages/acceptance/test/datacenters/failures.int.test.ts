@@ -1,7 +1,5 @@
-import { eventually } from '@tribune/testkit';
-import type { AgentProcess } from '../../src/agent-process';
+import { type AgentProcess, eventually, type HttpClient } from '@tribune/testkit';
 import { Federation } from '../../src/federation';
-import type { HttpClient } from '../../src/http';
 import { SteadyRequests } from '../../src/workload/steady-requests';
 import { speedGoal } from '../../src/speed-goal';
 

@@ -1,6 +1,4 @@
-import { eventually } from '@tribune/testkit';
-import type { AgentProcess } from '../../src/agent-process';
-import { Child, TRIBUNE } from '../../src/child';
+import { type AgentProcess, Child, eventually, TRIBUNE } from '@tribune/testkit';
 import { Federation } from '../../src/federation';
 import { speedGoal } from '../../src/speed-goal';
 

@@ -5,10 +5,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Metadata } from '@grpc/grpc-js';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../../src/agent-process';
+import { AgentProcess, Child, eventually } from '@tribune/testkit';
 import { BareMachine } from '../../src/bare-machine';
-import { Child } from '../../src/child';
 import { executableFor } from '../../src/made-packages';
 import { plainClient, servicesAt } from '../../src/plain-grpc';
 

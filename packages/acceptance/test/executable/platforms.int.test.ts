@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { AgentProcess } from '../../src/agent-process';
+import { AgentProcess } from '@tribune/testkit';
 import { executableFor } from '../../src/made-packages';
 
 /** `Child` puts the path of Node after the prefix, and this drops it. */

@@ -6,10 +6,8 @@ import { connect, type NetConnectOpts } from 'node:net';
 import { dirname, join, relative } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { eventually } from '@tribune/testkit';
+import { eventually, freePorts, ROOT, TRIBUNE } from '@tribune/testkit';
 import * as packets from 'dns-packet';
-import { freePorts } from '../../src/agent-process';
-import { ROOT, TRIBUNE } from '../../src/child';
 import { PrivateSystemd } from '../../src/private-systemd';
 
 const UNITS = '/etc/systemd/system';

@@ -1,9 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { eventually } from '@tribune/testkit';
-import type { AgentProcess } from '../../src/agent-process';
-import { Child, TRIBUNE } from '../../src/child';
+import { type AgentProcess, Child, eventually, TRIBUNE } from '@tribune/testkit';
 import { split } from '../../src/links/links';
 import { ServerCluster } from '../../src/server-cluster';
 

@@ -1,7 +1,6 @@
 import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import type { AgentProcess } from '../../src/agent-process';
+import { type AgentProcess, eventually } from '@tribune/testkit';
 import { flipText } from '../../src/faults/flip';
 import { ServerCluster } from '../../src/server-cluster';
 import { bound } from '../../src/soak';

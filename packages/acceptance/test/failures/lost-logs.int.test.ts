@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { AgentProcess } from '../../src/agent-process';
+import { type AgentProcess } from '@tribune/testkit';
 import { ServerCluster } from '../../src/server-cluster';
 
 /** A server keeps its identity and loses its log: its volume is not mounted, or the folder was deleted. */

@@ -1,6 +1,5 @@
 import { seededRandom } from '@tribune/platform';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../../src/agent-process';
+import { AgentProcess, eventually } from '@tribune/testkit';
 import { ServerCluster } from '../../src/server-cluster';
 import { bound, ROUND_MS, rounds } from '../../src/soak';
 import { SteadyWriter } from '../../src/workload/steady-writer';

@@ -2,8 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { ROOT } from '../../src/child';
+import { eventually, ROOT } from '@tribune/testkit';
 import { ManualBlocks } from '../../src/manual-blocks';
 import { TemporaryMachines, type TemporaryMachine } from '../../src/temporary-machines';
 

@@ -1,5 +1,4 @@
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../../src/agent-process';
+import { AgentProcess, eventually } from '@tribune/testkit';
 import {
   openLog,
   openStream,

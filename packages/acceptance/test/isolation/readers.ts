@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { Metadata, type ClientReadableStream } from '@grpc/grpc-js';
-import type { AgentProcess } from '../../src/agent-process';
+import { type AgentProcess } from '@tribune/testkit';
 import { call, plainClient } from '../../src/plain-grpc';
 import { manage, NODE, ROOT, withQuery, type Team } from './tenants';
 

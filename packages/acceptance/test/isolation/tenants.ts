@@ -1,5 +1,4 @@
-import type { AgentProcess } from '../../src/agent-process';
-import { textOf } from '../../src/http';
+import { type AgentProcess, textOf } from '@tribune/testkit';
 
 export const ROOT = '11111111-2222-3333-4444-555555555555';
 /** Each partition has a node of this name without an agent. */

@@ -1,5 +1,4 @@
-import { eventually } from '@tribune/testkit';
-import { HttpClient } from '../../src/http';
+import { eventually, HttpClient } from '@tribune/testkit';
 import { Kubernetes } from '../../src/kubernetes/kubernetes';
 import { Network } from '../../src/kubernetes/network';
 import { OWN_CHART, serverCertificate } from '../../src/kubernetes/own-chart';

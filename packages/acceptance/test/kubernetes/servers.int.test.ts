@@ -1,5 +1,4 @@
-import { eventually } from '@tribune/testkit';
-import { TRIBUNE } from '../../src/child';
+import { eventually, TRIBUNE } from '@tribune/testkit';
 import { describeClient } from '../../src/client-program';
 import { renderServers, type ServerRelease } from '../../src/kubernetes/chart';
 import { StatefulSet } from '../../src/kubernetes/stateful-set';

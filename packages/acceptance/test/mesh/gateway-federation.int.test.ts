@@ -2,9 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually, freePort } from '@tribune/testkit';
-import { AgentProcess } from '../../src/agent-process';
-import { Child, TRIBUNE } from '../../src/child';
+import { AgentProcess, Child, eventually, freePort, TRIBUNE } from '@tribune/testkit';
 import { NamespaceLinks } from '../../src/links/namespace-links';
 import { envoyCommand } from '../../src/mesh/envoy';
 

@@ -5,8 +5,7 @@ import { connect } from 'node:http2';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { eventually, freePort } from '@tribune/testkit';
-import { TRIBUNE } from '../../src/child';
+import { eventually, freePort, TRIBUNE } from '@tribune/testkit';
 import { Mesh } from '../../src/mesh/mesh';
 import { Requests } from '../../src/mesh/requests';
 

@@ -1,5 +1,4 @@
-import { freePort } from '@tribune/testkit';
-import type { Answer } from '../../src/http';
+import { type Answer, freePort } from '@tribune/testkit';
 import { AnsweringService } from '../../src/mesh/answering-service';
 import { Mesh } from '../../src/mesh/mesh';
 import { Requests } from '../../src/mesh/requests';

@@ -1,6 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../../src/agent-process';
+import { AgentProcess, eventually } from '@tribune/testkit';
 import { Machine, MANAGEMENT } from '../../src/migration/machine';
 
 let primary;

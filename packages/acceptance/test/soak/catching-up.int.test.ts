@@ -1,7 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { eventually } from '@tribune/testkit';
-import type { AgentProcess } from '../../src/agent-process';
-import { HttpClient } from '../../src/http';
+import { type AgentProcess, eventually, HttpClient } from '@tribune/testkit';
 import { ServerCluster } from '../../src/server-cluster';
 import { quantile } from '../../src/workload/steady-writer';
 import { SteadyWriter } from '../../src/workload/steady-writer';

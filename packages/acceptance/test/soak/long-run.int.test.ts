@@ -1,4 +1,4 @@
-import type { AgentProcess } from '../../src/agent-process';
+import { type AgentProcess } from '@tribune/testkit';
 import { split } from '../../src/links/links';
 import { ServerCluster } from '../../src/server-cluster';
 import { NETWORK } from '../../src/soak';

@@ -1,5 +1,4 @@
-import { eventually } from '@tribune/testkit';
-import { HttpClient } from '../../src/http';
+import { eventually, HttpClient } from '@tribune/testkit';
 import { ServerCluster } from '../../src/server-cluster';
 import { Watcher } from '../../src/workload/watcher';
 

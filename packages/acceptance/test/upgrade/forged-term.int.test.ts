@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Metadata, type ClientDuplexStream } from '@grpc/grpc-js';
-import { PREVIOUS, TRIBUNE } from '../../src/child';
+import { TRIBUNE } from '@tribune/testkit';
 import { plainClient } from '../../src/plain-grpc';
-import { isFirstRelease } from '../../src/previous-release';
+import { isFirstRelease, PREVIOUS } from '../../src/previous-release';
 import { ServerCluster } from '../../src/server-cluster';
 
 /** In the first release, any process that could connect to port 8300 could end all elections with one message. */

@@ -1,7 +1,5 @@
-import { eventually } from '@tribune/testkit';
-import type { AgentProcess } from '../../src/agent-process';
-import { PREVIOUS, TRIBUNE } from '../../src/child';
-import { hasNewCommands, usesNewCommands } from '../../src/previous-release';
+import { type AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
+import { hasNewCommands, PREVIOUS, usesNewCommands } from '../../src/previous-release';
 import { ServerCluster } from '../../src/server-cluster';
 
 /** Gossip on the upgraded servers does not know the third one when they start: it must be treated as an earlier version. */

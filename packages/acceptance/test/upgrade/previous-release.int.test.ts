@@ -1,7 +1,5 @@
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../../src/agent-process';
-import { PREVIOUS, TRIBUNE } from '../../src/child';
-import { hasNewCommands, isFirstRelease, usesNewCommands } from '../../src/previous-release';
+import { AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
+import { hasNewCommands, isFirstRelease, PREVIOUS, usesNewCommands } from '../../src/previous-release';
 import { ServerCluster } from '../../src/server-cluster';
 import { SteadyReader } from '../../src/workload/steady-reader';
 import { SteadyWriter } from '../../src/workload/steady-writer';

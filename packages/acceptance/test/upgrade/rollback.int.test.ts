@@ -1,9 +1,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import type { AgentProcess } from '../../src/agent-process';
-import { PREVIOUS, TRIBUNE } from '../../src/child';
-import { hasCurrentLevel, hasKeyRules } from '../../src/previous-release';
+import { type AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
+import { hasCurrentLevel, hasKeyRules, PREVIOUS } from '../../src/previous-release';
 import { ServerCluster } from '../../src/server-cluster';
 
 /** Releases below level 3 cannot be returned to, and a release of the current level has no level to hold. */

@@ -1,7 +1,5 @@
-import { eventually } from '@tribune/testkit';
-import { AgentProcess } from '../../src/agent-process';
-import { PREVIOUS, TRIBUNE } from '../../src/child';
-import { isFirstRelease } from '../../src/previous-release';
+import { AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
+import { isFirstRelease, PREVIOUS } from '../../src/previous-release';
 
 const ROOT = '11111111-1111-4111-8111-111111111111';
 const ROUNDS = 100;

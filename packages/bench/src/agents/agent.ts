@@ -1,9 +1,9 @@
-import { spawn, type ChildProcess } from 'node:child_process';
-import { mkdirSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { Agent as HttpAgent, request } from 'node:http';
 import { join } from 'node:path';
-import { stopProcess } from '../clusters/child';
+import { AgentProcess, eventually, PermanentError } from '@tribune/testkit';
 import { cpuSeconds } from '../measure';
+import { wordsOf } from './comparison';
 
 export interface Response {
   readonly status: number;
@@ -12,8 +12,9 @@ export interface Response {
 }
 
 const START_TIMEOUT_MS = 60_000;
+const KILL_AFTER_MS = 5_000;
 
-/** A single server with a data directory of its own. Both programs get the same configuration. */
+/** An agent of either program, and what can be measured of it. Both get the same configuration. */
 export class AgentUnderTest {
   private readonly connections = new HttpAgent({ keepAlive: true, maxSockets: Infinity });
   startupMs = 0;
@@ -21,7 +22,7 @@ export class AgentUnderTest {
   private constructor(
     readonly name: string,
     readonly httpPort: number,
-    private readonly process: ChildProcess,
+    private readonly agent: AgentProcess,
   ) {}
 
   get dnsPort(): number {
@@ -41,17 +42,11 @@ export class AgentUnderTest {
     settings: object = {},
   ): Promise<AgentUnderTest> {
     const home = join(folder, name);
-    mkdirSync(home);
-    const file = join(home, 'agent.json');
-    writeFileSync(file, JSON.stringify({ ...configuration(name, home, firstPort), ...settings }));
-    const log = openSync(join(home, 'log'), 'w');
-    const [program = '', ...words] = binary.split(' ');
-    // Consul would ask its maker for updates.
-    const env = { ...process.env, CHECKPOINT_DISABLE: '1' };
+    const launch = { program: wordsOf(binary), logFile: join(home, 'log') };
+    const process = AgentProcess.inFolder(home, { ...configuration(name, firstPort), ...settings }, launch);
     const startMs = performance.now();
-    const child = spawn(program, [...words, 'agent', `-config-file=${file}`], { stdio: ['ignore', log, log], env });
-    const agent = new AgentUnderTest(name, firstPort, child);
-    await agent.firstWrite(startMs, join(home, 'log'));
+    const agent = new AgentUnderTest(name, firstPort, process.start());
+    await agent.firstWrite();
     agent.startupMs = performance.now() - startMs;
     return agent;
   }
@@ -110,7 +105,7 @@ export class AgentUnderTest {
   }
 
   get pid(): number {
-    return this.process.pid!;
+    return this.agent.process.pid;
   }
 
   /** Bytes that the agent has had written to disks. */
@@ -119,30 +114,29 @@ export class AgentUnderTest {
   }
 
   kill(): void {
-    this.process.kill('SIGKILL');
+    void this.agent.kill();
   }
 
   async stop(): Promise<void> {
     this.connections.destroy();
-    await stopProcess(this.process);
+    await this.agent.process.stop('SIGTERM', KILL_AFTER_MS);
   }
 
-  private async firstWrite(startMs: number, log: string): Promise<void> {
-    for (;;) {
-      const answer = await this.send('PUT', '/v1/kv/ready', 'x').catch(() => undefined);
-      if (answer?.status === 200 && answer.body.trim() === 'true') return;
-      const isLate = performance.now() - startMs > START_TIMEOUT_MS;
-      if (this.process.exitCode !== null || isLate) throw new Error(`${this.name} did not start; see ${log}`);
-      await new Promise((resolve) => setTimeout(resolve, 20));
-    }
+  private async firstWrite(): Promise<void> {
+    const serves = async (): Promise<boolean> => {
+      if (!this.agent.isRunning) throw new PermanentError('it has ended');
+      return [200, 404].includes((await this.send('GET', '/v1/kv/ready?consistent')).status);
+    };
+    const details = (): string => this.agent.process.output.slice(-4_000);
+    await eventually(`${this.name} starts`, serves, { timeoutMs: START_TIMEOUT_MS, pauseMs: 20, details });
+    await this.put('/v1/kv/ready', 'x');
   }
 }
 
-function configuration(name: string, home: string, port: number): object {
+export function configuration(name: string, port: number) {
   return {
     server: true,
     bootstrap_expect: 1,
-    data_dir: join(home, 'data'),
     node_name: name,
     bind_addr: '127.0.0.1',
     client_addr: '127.0.0.1',

@@ -2,8 +2,12 @@
 import { join } from 'node:path';
 
 /** The build of this repository. */
-export const TRIBUNE = `${process.execPath} ${join(__dirname, '../../../cli/bin/tribune.cjs')}`;
-const BARE_SERVER = `${process.execPath} ${join(__dirname, '../floor/bare-server.js')}`;
+export const TRIBUNE = `"${process.execPath}" "${join(__dirname, '../../../cli/bin/tribune.cjs')}"`;
+const BARE_SERVER = `"${process.execPath}" "${join(__dirname, '../floor/bare-server.js')}"`;
+
+/** Splits a command line at spaces, except within double quotes. */
+export const wordsOf = (program: string): string[] =>
+  [...program.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
 
 export const programOf = (option: string): string => (option === 'bare' ? BARE_SERVER : option);
 

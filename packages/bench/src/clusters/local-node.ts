@@ -9,23 +9,33 @@ import { bytesOf } from '../load/target';
 const ID = '00000000-0000-4000-8000-000000000000';
 const ADDRESS = '127.0.0.1:1';
 
-/** Consensus alone on a real disk: no other servers, and a state machine that stores nothing. */
-export async function startLocalNode(dataDir: string): Promise<Target> {
-  const node = new RaftNode(
-    { id: ID, address: ADDRESS, freeBytesMin: 0 },
+/** Returns consensus alone on a real disk, without other servers. */
+export function localNode(dataDir: string, stateMachine: StateMachine, options: Partial<RaftNodeOptions> = {}): RaftNode {
+  return new RaftNode(
+    { id: ID, address: ADDRESS, freeBytesMin: 0, ...options },
     {
       logStore: new LevelLogStore({ directory: join(dataDir, 'log'), serverId: ID }),
       snapshotStore: new FileSnapshotStore(join(dataDir, 'snapshots'), silentLogger),
       transport: nobody,
-      stateMachine: nothing(),
+      stateMachine,
       clock: systemClock,
       random: systemRandom,
       logger: silentLogger,
     },
   );
+}
+
+/** Starts a node without data, and resolves when it leads. */
+export async function lead(node: RaftNode): Promise<void> {
   await node.start();
   await node.bootstrap([{ id: ID, address: ADDRESS }]);
   await eventually('the lead', async () => node.status().role === 'leader');
+}
+
+/** Starts a local node with a state machine that stores nothing. */
+export async function startLocalNode(dataDir: string): Promise<Target> {
+  const node = localNode(dataDir, nothing());
+  await lead(node);
   return {
     name: 'RaftNode',
     pids: [process.pid],
@@ -37,6 +47,8 @@ export async function startLocalNode(dataDir: string): Promise<Target> {
     stop: () => node.stop(),
   };
 }
+
+type RaftNodeOptions = ConstructorParameters<typeof RaftNode>[0];
 
 const nobody: PeerTransport = {
   attach: () => undefined,

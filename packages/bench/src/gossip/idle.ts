@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { sleep, systemClock } from '@tribune/platform';
-import type { AgentProcess } from './agent-process';
+import type { PoolMember } from './pool-member';
 import { startProcessPool, watchFailures } from './process-pool';
 
 const SAMPLE_MS = 60_000;
@@ -45,13 +45,13 @@ export async function runIdle(agents: number, minutes: number, args: readonly st
   }
 }
 
-const costs = (pool: readonly AgentProcess[]) => pool.map((agent) => agent.cost());
+const costs = (pool: readonly PoolMember[]) => pool.map((agent) => agent.cost());
 const print = (...cells: readonly (string | number)[]): void => void process.stdout.write(`| ${cells.join(' | ')} |\n`);
 
-const stalls = async (pool: readonly AgentProcess[]): Promise<number> =>
+const stalls = async (pool: readonly PoolMember[]): Promise<number> =>
   Math.max(...(await Promise.all(pool.map((agent) => agent.longestStallMs()))));
 
-async function heapsOf(pool: readonly AgentProcess[]): Promise<string> {
+async function heapsOf(pool: readonly PoolMember[]): Promise<string> {
   const heaps = await Promise.all(pool.slice(0, WATCHED_HEAPS).map((agent) => agent.heapWithoutGarbage()));
   return heaps.map((bytes) => `${(bytes / MIB).toFixed(2)} MiB`).join(', ');
 }

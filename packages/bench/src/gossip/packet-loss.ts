@@ -1,6 +1,6 @@
 import { seededRandom, sleep, systemClock } from '@tribune/platform';
 import type { ProfileName } from '@tribune/gossip';
-import { AgentProcess } from './agent-process';
+import { PoolMember } from './pool-member';
 import { LossyRelay } from '@tribune/gossip/testing';
 import { seesAlive, watchFailures } from './process-pool';
 
@@ -48,9 +48,9 @@ async function startBehind(
   name: string,
   first: LossyRelay,
   profile: ProfileName,
-): Promise<AgentProcess> {
+): Promise<PoolMember> {
   const join = relay === first ? [] : [`--retry-join=127.0.0.1:${first.port}`, '--retry-interval-ms=500'];
-  const agent = await AgentProcess.start(name, [`--profile=${profile}`, `--advertise-port=${relay.port}`, ...join]);
+  const agent = await PoolMember.start(name, [`--profile=${profile}`, `--advertise-port=${relay.port}`, ...join]);
   relay.relayTo(agent.ports.lanPort);
   return agent;
 }

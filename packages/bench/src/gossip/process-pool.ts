@@ -1,24 +1,24 @@
 import { eventually } from '@tribune/testkit';
-import { AgentProcess } from './agent-process';
+import { PoolMember } from './pool-member';
 
 /** Agents that are started at the same time: more would only compete for CPU time. */
 const STARTS_AT_ONCE = 8;
 
 /** Starts `count` agents that all know each other. */
-export async function startProcessPool(count: number, args: readonly string[]): Promise<AgentProcess[]> {
-  const first = await AgentProcess.start('n0', args);
+export async function startProcessPool(count: number, args: readonly string[]): Promise<PoolMember[]> {
+  const first = await PoolMember.start('n0', args);
   const pool = [first];
   while (pool.length < count) {
     const names = Array.from({ length: Math.min(STARTS_AT_ONCE, count - pool.length) }, (_, i) => pool.length + i);
     const join = [`--retry-join=${first.address}`, '--retry-interval-ms=500'];
-    pool.push(...(await Promise.all(names.map((i) => AgentProcess.start(`n${i}`, [...join, ...args])))));
+    pool.push(...(await Promise.all(names.map((i) => PoolMember.start(`n${i}`, [...join, ...args])))));
   }
   await Promise.all(pool.map((agent) => seesAlive(agent, count)));
   return pool;
 }
 
 /** Waits until an agent reports this number of live members. */
-export async function seesAlive({ membership }: AgentProcess, count: number): Promise<void> {
+export async function seesAlive({ membership }: PoolMember, count: number): Promise<void> {
   await eventually(`${count} live members`, async () => {
     const members = await membership.members('lan');
     return members.filter(({ status }) => status === 'alive').length === count;
@@ -27,7 +27,7 @@ export async function seesAlive({ membership }: AgentProcess, count: number): Pr
 
 /** Calls back for every member that an agent reports as failed, until `signal` aborts. */
 export async function watchFailures(
-  { membership }: AgentProcess,
+  { membership }: PoolMember,
   signal: AbortSignal,
   failed: (name: string) => void,
 ): Promise<void> {

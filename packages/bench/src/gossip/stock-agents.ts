@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { sleep, systemClock } from '@tribune/platform';
 import { eventually } from '@tribune/testkit';
-import { AgentProcess } from './agent-process';
+import { PoolMember } from './pool-member';
 import { startProcessPool, watchFailures } from './process-pool';
 import { StockConsul, StockAgent } from '@tribune/gossip/testing';
 
@@ -55,7 +55,7 @@ export async function runBesideStockAgents(
   }
 }
 
-async function startSerfs(first: AgentProcess, key: string | undefined): Promise<Stranger[]> {
+async function startSerfs(first: PoolMember, key: string | undefined): Promise<Stranger[]> {
   const start = async (name: string, port?: number): Promise<Stranger> => {
     const agent = await StockAgent.start(name, first.address, { key, port });
     return Object.assign(agent, { again: () => start(name, agent.port) });
@@ -63,7 +63,7 @@ async function startSerfs(first: AgentProcess, key: string | undefined): Promise
   return Promise.all(Array.from({ length: STOCK_SERFS }, (_, i) => start(`s${i}`)));
 }
 
-async function startConsul(first: AgentProcess, key: string | undefined, dataDir: string): Promise<Stranger[]> {
+async function startConsul(first: PoolMember, key: string | undefined, dataDir: string): Promise<Stranger[]> {
   const consul = await StockConsul.start({ dataDir, join: first.address, key });
   const again = async (): Promise<Stranger> => {
     consul.start();
@@ -73,7 +73,7 @@ async function startConsul(first: AgentProcess, key: string | undefined, dataDir
   return [stranger];
 }
 
-async function quietMinutes(ours: readonly AgentProcess[], stock: readonly Stranger[], minutes: number): Promise<void> {
+async function quietMinutes(ours: readonly PoolMember[], stock: readonly Stranger[], minutes: number): Promise<void> {
   const abort = new AbortController();
   let failed = 0;
   const watching = ours.map((agent) => watchFailures(agent, abort.signal, () => (failed += 1)));
@@ -92,14 +92,14 @@ async function quietMinutes(ours: readonly AgentProcess[], stock: readonly Stran
 }
 
 /** Kills (-9) one agent of each kind; the others are asked until they have detected it. */
-async function crashOnEachSide(ours: AgentProcess[], stock: Stranger[], args: readonly string[]): Promise<void> {
+async function crashOnEachSide(ours: PoolMember[], stock: Stranger[], args: readonly string[]): Promise<void> {
   const victim = ours.pop()!;
   const theirs = stock.pop()!;
   // The only consul agent cannot be asked after it was killed: one after the other.
   await noticed(`kill -9 of a Tribune agent`, victim, [...ours, ...stock, theirs]);
   await noticed(`kill -9 of a stock agent`, theirs, [...ours, ...stock]);
   const rejoin = [`--retry-join=${ours[0]!.address}`, `--lan-port=${victim.ports.lanPort}`];
-  ours.push(await AgentProcess.start(victim.name, [...args, ...rejoin]));
+  ours.push(await PoolMember.start(victim.name, [...args, ...rejoin]));
   stock.push(await theirs.again());
   const startedAt = performance.now();
   await everybodySeesEverybody([...ours, ...stock]);

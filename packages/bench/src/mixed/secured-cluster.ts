@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { AgentUnderTest } from '../agents/agent';
-import { TRIBUNE } from '../agents/comparison';
+import { TRIBUNE, wordsOf } from '../agents/comparison';
 
 export interface SecuredCluster {
   readonly servers: readonly AgentUnderTest[];
@@ -24,7 +24,7 @@ export async function startSecuredCluster(
   directory: string,
   started: AgentUnderTest[],
 ): Promise<SecuredCluster> {
-  const [node = '', ...words] = TRIBUNE.split(' ');
+  const [node = '', ...words] = wordsOf(TRIBUNE);
   for (const command of ['tls ca create', 'tls cert create -server', 'tls cert create -client'])
     execFileSync(node, [...words, ...command.split(' ')], { cwd: directory, stdio: 'ignore' });
   const secrets = { management: randomUUID(), gossip: randomBytes(32).toString('base64') };

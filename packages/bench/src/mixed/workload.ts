@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { Resolver } from 'node:dns/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 import { seededRandom } from '@tribune/platform';
+import { eventually } from '@tribune/testkit';
 import type { AgentUnderTest } from '../agents/agent';
 import { Latencies } from '../measure';
 import { Api, inParallel } from '../scale/api';
@@ -72,18 +73,19 @@ const apiOf = ({ httpPort }: AgentUnderTest, token = ''): Api => new Api(['127.0
 export async function populate({ servers, clients }: SecuredCluster): Promise<readonly Site[]> {
   const api = apiOf(servers[0]!);
   const tokens = range(COUNTS.tokens).map(() => randomUUID());
-  await api.insist('PUT', '/acl/policy', { Name: 'app', Rules: RULES });
+  await api.read('/acl/token/self');
+  await api.write('PUT', '/acl/policy', { Name: 'app', Rules: RULES });
   for (const SecretID of [DNS_TOKEN, ...tokens])
-    await api.insist('PUT', '/acl/token', { SecretID, Policies: [{ Name: 'app' }] });
+    await api.write('PUT', '/acl/token', { SecretID, Policies: [{ Name: 'app' }] });
   const set = (key: number): object => ({ KV: { Verb: 'set', Key: keyOf(key), Value: btoa('x'.repeat(300)) } });
   for (let first = 0; first < COUNTS.keys; first += 50)
-    await api.insist(
+    await api.write(
       'PUT',
       '/txn',
       range(50).map((i) => set(first + i)),
     );
   await inParallel(range(COUNTS.services * COUNTS.instances), COUNTS.instances, (instance) =>
-    api.insist('PUT', '/catalog/register', instanceOf(instance)),
+    api.write('PUT', '/catalog/register', instanceOf(instance)),
   );
   return Promise.all(clients.map((agent) => siteOn(agent, tokens)));
 }
@@ -97,10 +99,13 @@ function instanceOf(instance: number): object {
 
 async function siteOn(agent: AgentUnderTest, tokens: readonly string[]): Promise<Site> {
   const clients = tokens.map((token) => apiOf(agent, token));
+  for (const client of clients) await client.read('/acl/token/self');
+  // A session needs the node and its check.
+  await eventually(`${agent.name} is alive`, async () => (await apiOf(agent).read<object[]>(`/health/node/${agent.name}`)).length > 0);
   const Check = { TTL: '10m', Status: 'passing' };
   for (const i of range(COUNTS.ttlChecks))
-    await clients[i]!.insist('PUT', '/agent/service/register', { Name: `local-${i}`, Port: 80, Check });
-  const { ID: session } = await clients[0]!.insist<{ ID: string }>('PUT', '/session/create', { TTL: '60s' });
+    await clients[i]!.write('PUT', '/agent/service/register', { Name: `local-${i}`, Port: 80, Check });
+  const { ID: session } = await clients[0]!.write<{ ID: string }>('PUT', '/session/create', { TTL: '60s' });
   const resolver = new Resolver({ tries: 1 });
   resolver.setServers([`127.0.0.1:${agent.dnsPort}`]);
   return { clients, resolver, session };

@@ -1,5 +1,5 @@
 import { Agent, request } from 'node:http';
-import { setTimeout as pause } from 'node:timers/promises';
+import { eventually, PermanentError } from '@tribune/testkit';
 
 export interface Reply {
   /** It is 0 when no response has arrived. */
@@ -8,8 +8,7 @@ export interface Reply {
   readonly index: string;
 }
 
-const RETRY_MS = 200;
-const GIVE_UP_MS = 90_000;
+const WAITING = { pauseMs: 200, timeoutMs: 90_000 };
 
 /** A client of the HTTP API. After a failure it uses the next of its hosts. */
 export class Api {
@@ -42,14 +41,21 @@ export class Api {
     });
   }
 
-  /** Repeats the request until it succeeds, and returns the parsed response. */
-  async insist<T>(method: string, path: string, body?: object): Promise<T> {
-    for (const untilMs = performance.now() + GIVE_UP_MS; ; await pause(RETRY_MS)) {
-      const { status, body: text } = await this.send(method, path, body);
-      if (status === 200) return JSON.parse(text || 'null') as T;
-      if (status === 400 || performance.now() > untilMs) throw new Error(`${method} ${path}: ${status} ${text}`);
-    }
+  /** Sends a write once, and returns the parsed response. */
+  async write<T>(method: string, path: string, body?: object): Promise<T> {
+    return parsed(`${method} ${path}`, await this.send(method, path, body));
   }
+
+  /** Repeats a read until it succeeds, and returns the parsed response. */
+  read<T>(path: string): Promise<T> {
+    const probe = async (): Promise<T> => parsed(`GET ${path}`, await this.send('GET', path));
+    return eventually(`GET ${path}`, probe, WAITING);
+  }
+}
+
+function parsed<T>(request: string, { status, body }: Reply): T {
+  if (status === 200) return JSON.parse(body || 'null') as T;
+  throw new (status === 400 ? PermanentError : Error)(`${request}: ${status} ${body}`);
 }
 
 /** Does the work for all items, a limited number at a time. */

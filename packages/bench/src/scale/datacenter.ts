@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { type AgentProcess, eventually } from '@tribune/testkit';
 import { treeCpuSeconds, treeMemoryMiB } from '../agents/agent';
-import { AgentProcess } from './agent-process';
+import { wordsOf } from '../agents/comparison';
 import { Api, inParallel } from './api';
 import {
   allMembers,
@@ -15,6 +16,7 @@ import {
   SERVERS,
   type Plan,
 } from './plan';
+import { logOf, securedAgent } from './secured-agent';
 
 const APP_RULES = `service_prefix "" { policy = "write" } node_prefix "" { policy = "read" } session_prefix "" { policy = "write" }`;
 const FAILURE_LINE = /member failed, marking health critical: member=(\S+)/g;
@@ -29,21 +31,22 @@ export class Datacenter {
   private changes = 0;
 
   constructor(private readonly plan: Plan) {
-    const [program = '', ...words] = plan.program.split(' ');
+    const [program = '', ...words] = wordsOf(plan.program);
     for (const command of ['tls ca create', 'tls cert create -server', 'tls cert create -client'])
       execFileSync(program, [...words, ...command.split(' ')], { cwd: plan.directory, stdio: 'ignore' });
-    this.servers = SERVERS.map((host, place) => new AgentProcess(plan, serverName(place), host, 'server'));
+    this.servers = SERVERS.map((host, place) => securedAgent(plan, serverName(place), host, 'server'));
     this.api = new Api(SERVERS, portsOf(plan).http, ROOT_TOKEN);
   }
 
   async start(): Promise<void> {
     const { api, plan } = this;
     for (const server of this.servers) server.start();
-    await api.insist('PUT', '/acl/policy', { Name: 'app', Rules: APP_RULES });
-    await api.insist('PUT', '/acl/token', { SecretID: APP_TOKEN, Policies: [{ Name: 'app' }] });
+    await api.read('/acl/token/self?consistent');
+    await api.write('PUT', '/acl/policy', { Name: 'app', Rules: APP_RULES });
+    await api.write('PUT', '/acl/token', { SecretID: APP_TOKEN, Policies: [{ Name: 'app' }] });
     if (plan.kind === 'proxies')
       await inParallel(allMembers(plan), WRITERS, (member) =>
-        api.insist('PUT', '/catalog/register', proxyOf(plan, member)),
+        api.write('PUT', '/catalog/register', proxyOf(plan, member)),
       );
   }
 
@@ -51,42 +54,46 @@ export class Datacenter {
   async change(): Promise<number> {
     const change = ++this.changes;
     const Service = { Service: DATABASE, Address: databaseAddress(change), Port: 5432, Connect: { Native: true } };
-    await this.api.insist('PUT', '/catalog/register', { Node: 'database', Address: '10.0.0.2', Service });
+    await this.api.read('/acl/token/self?consistent');
+    await this.api.write('PUT', '/catalog/register', { Node: 'database', Address: '10.0.0.2', Service });
     return change;
   }
 
-  async leader(): Promise<AgentProcess> {
-    for (;;) {
-      const address = await this.api.insist<string>('GET', '/status/leader');
-      const leader = this.servers.find(({ host }) => address.startsWith(`${host}:`));
-      if (leader) return leader;
-    }
+  leader(): Promise<AgentProcess> {
+    return eventually('a leader', async () => {
+      const address = await this.api.read<string>('/status/leader');
+      return this.servers.find(({ host }) => address.startsWith(`${host}:`));
+    });
   }
 
   async kill(server: AgentProcess): Promise<void> {
-    if (server.pid) this.pastCpuSeconds += treeCpuSeconds(server.pid);
+    if (server.isRunning) this.pastCpuSeconds += treeCpuSeconds(server.process.pid);
     await server.kill();
   }
 
   /** Each election increases it. */
   async term(): Promise<number> {
-    const { Stats } = await this.api.insist<{ Stats: { raft: { term: string } } }>('GET', '/agent/self');
+    const { Stats } = await this.api.read<{ Stats: { raft: { term: string } } }>('/agent/self');
     return Number(Stats.raft.term);
   }
 
   /** The nodes that a leader has marked as failed so far, once for each time. */
   failures(): readonly string[] {
-    return this.servers.flatMap(({ log }) =>
-      [...readFileSync(log, 'utf8').matchAll(FAILURE_LINE)].map(([, name]) => name!),
+    return this.servers.flatMap(({ name }) =>
+      [...readFileSync(logOf(this.plan, name), 'utf8').matchAll(FAILURE_LINE)].map(([, node]) => node!),
     );
   }
 
   cpuSeconds(): number {
-    return this.servers.reduce((sum, { pid }) => sum + (pid ? treeCpuSeconds(pid) : 0), this.pastCpuSeconds);
+    return this.pids.reduce((sum, pid) => sum + treeCpuSeconds(pid), this.pastCpuSeconds);
   }
 
   /** The memory of the largest server, with its xDS workers. */
   memoryMiB(): number {
-    return Math.max(...this.servers.map(({ pid }) => (pid ? treeMemoryMiB(pid) : 0)));
+    return Math.max(0, ...this.pids.map(treeMemoryMiB));
   }
+
+  private get pids(): number[] {
+ return this.servers.filter((server) => server.isRunning).map((server) => server.process.pid);
+ }
 }

@@ -58,8 +58,8 @@ async function deploy(run: Run): Promise<void> {
 async function logInAndOut({ datacenter: { api } }: Run): Promise<void> {
   for (let login = 0; login < LOGINS; login++) {
     const ServiceIdentities = [{ ServiceName: `job-${login}` }];
-    const { AccessorID } = await api.insist<{ AccessorID: string }>('PUT', '/acl/token', { ServiceIdentities });
-    await api.insist('DELETE', `/acl/token/${AccessorID}`);
+    const { AccessorID } = await api.write<{ AccessorID: string }>('PUT', '/acl/token', { ServiceIdentities });
+    await api.write('DELETE', `/acl/token/${AccessorID}`);
   }
 }
 
@@ -72,7 +72,7 @@ async function killLeader(run: Run): Promise<void> {
 
 async function returnServer(run: Run): Promise<void> {
   const { datacenter, zones, plan } = run;
-  for (const server of datacenter.servers) if (!server.pid) server.start();
+  for (const server of datacenter.servers) if (!server.isRunning) server.start();
   const isRedundant = async (): Promise<boolean> =>
     (await datacenter.api.send('GET', '/operator/autopilot/health')).body.includes('"FailureTolerance":1');
   await eventually('three healthy servers', isRedundant, run.waiting());
@@ -99,7 +99,7 @@ async function failZone(run: Run): Promise<void> {
   pool?.fail(FAILING_ZONE);
   if (plan.kind === 'proxies')
     await inParallel([...nodes], 16, (Node) =>
-      datacenter.api.insist('PUT', '/catalog/register', {
+      datacenter.api.write('PUT', '/catalog/register', {
         Node,
         SkipNodeUpdate: true,
         Check: { Name: 'node', Status: 'critical' },

@@ -8,26 +8,26 @@ import { dirname, join } from 'node:path';
 import { BUILD, CONSUL_VERSION } from '@tribune/platform';
 import { connectCatalog, connectMembership } from '@tribune/protocol';
 import { eventually } from '@tribune/testkit';
-import { TestAgent } from '../testing/test-agent';
+import { ComposedAgent } from '../testing/composed-agent';
 
 const WEB = 'service { name = "web" port = 8080 tags = ["v1"] check { ttl = "1h" status = "passing" } }\n';
 
 describe('a development agent', () => {
-  let one: TestAgent;
+  let one: ComposedAgent;
   beforeAll(async () => {
-    one = new TestAgent(WEB, '-dev', '-node=dev-1');
+    one = new ComposedAgent(WEB, '-dev', '-node=dev-1');
     await one.agent.start();
   });
   afterAll(() => one.stop());
 
   it('accepts a write as soon as it has started, and is ready', async () => {
     expect(await one.put('/v1/kv/color', 'blue')).toBe('true');
-    await eventually(async () => (await one.get<string>('/readyz')) === 'ready\n');
-    expect(await one.get<string>('/metrics')).toContain('tribune_');
+    await eventually(async () => (await one.read<string>('/readyz')) === 'ready\n');
+    expect(await one.read<string>('/metrics')).toContain('tribune_');
   });
 
   it('serves a service from a file by HTTP and DNS', async () => {
-    await eventually(async () => (await one.get<unknown[]>('/v1/health/service/web?passing')).length === 1);
+    await eventually(async () => (await one.read<unknown[]>('/v1/health/service/web?passing')).length === 1);
     const resolver = new Resolver();
     resolver.setServers([`127.0.0.1:${one.agent.listening().dns}`]);
     // DNS hears of it by a stream of its own.
@@ -53,7 +53,7 @@ describe('a development agent', () => {
   });
 
   it('has the gossip tags that Consul reads', async () => {
-    const [member] = await one.get<{ Tags: Record<string, string> }[]>('/v1/agent/members');
+    const [member] = await one.read<{ Tags: Record<string, string> }[]>('/v1/agent/members');
     expect(member!.Tags).toMatchObject({
       role: 'consul',
       dc: 'dc1',
@@ -70,7 +70,7 @@ describe('a development agent', () => {
   });
 
   it('applies a changed file on reload, and keeps the old configuration if the file is invalid', async () => {
-    const names = async (): Promise<string[]> => Object.keys(await one.get<object>('/v1/catalog/services')).sort();
+    const names = async (): Promise<string[]> => Object.keys(await one.read<object>('/v1/catalog/services')).sort();
     one.configure('services { name = "api" }\nservices { name = "db" }\n');
     await one.put('/v1/agent/reload');
     await eventually(async () => (await names()).join() === 'api,consul,db');
@@ -84,7 +84,7 @@ describe('a development agent', () => {
   });
 
   it('uses a temporary folder that is removed when it stops', async () => {
-    const other = new TestAgent('', '-dev', '-node=dev-2');
+    const other = new ComposedAgent('', '-dev', '-node=dev-2');
     await other.agent.start();
     expect(existsSync(other.dataPath)).toBe(true);
     await other.stop();
@@ -93,11 +93,11 @@ describe('a development agent', () => {
 });
 
 test('a client finds the server, reads and writes through it, and leaves the catalog', async () => {
-  const server = new TestAgent('', '-dev', '-node=server-1');
+  const server = new ComposedAgent('', '-dev', '-node=server-1');
   await server.agent.start();
   const rpcPort = server.agent.listening();
   expect(rpcPort.serfLan).toBeGreaterThan(0);
-  const client = new TestAgent(
+  const client = new ComposedAgent(
     `bind_addr = "127.0.0.1"\n${WEB}`,
     '-node=client-1',
     `-data-dir=${join(server.folder, 'client')}`,
@@ -106,7 +106,7 @@ test('a client finds the server, reads and writes through it, and leaves the cat
   try {
     await client.agent.start();
     const nodes = async (): Promise<string[]> =>
-      (await server.get<{ Node: string }[]>('/v1/catalog/nodes')).map(({ Node }) => Node).sort();
+      (await server.read<{ Node: string }[]>('/v1/catalog/nodes')).map(({ Node }) => Node).sort();
     expect(
       await eventually(async () => {
         const list = await nodes();
@@ -115,8 +115,8 @@ test('a client finds the server, reads and writes through it, and leaves the cat
     ).toEqual(['client-1', 'server-1']);
     await client.whenRegistered('client-1');
     expect(await client.put('/v1/kv/from-client', 'x')).toMatch(/^true/);
-    expect(await server.get('/v1/kv/from-client?raw')).toBe('x');
-    await eventually(async () => (await server.get<unknown[]>('/v1/health/service/web?passing')).length === 1);
+    expect(await server.read('/v1/kv/from-client?raw')).toBe('x');
+    await eventually(async () => (await server.read<unknown[]>('/v1/health/service/web?passing')).length === 1);
     await client.put('/v1/agent/leave');
     expect(
       await eventually(async () => {
@@ -133,10 +133,10 @@ test('a client finds the server, reads and writes through it, and leaves the cat
 
 test('a server without certificates gets one for gRPC from its own authority', async () => {
   const path = join(mkdtempSync(join(tmpdir(), 'grpc-')), 'socket');
-  const one = new TestAgent(`addresses { grpc_tls = "unix://${path}" }`, '-dev', '-grpc-tls-port=8503');
+  const one = new ComposedAgent(`addresses { grpc_tls = "unix://${path}" }`, '-dev', '-grpc-tls-port=8503');
   await one.agent.start();
   const { Roots: roots, TrustDomain: domain } = await eventually(async () => {
-    const answer = await one.get<{ Roots: { RootCert: string }[] | null; TrustDomain: string }>('/v1/connect/ca/roots');
+    const answer = await one.read<{ Roots: { RootCert: string }[] | null; TrustDomain: string }>('/v1/connect/ca/roots');
     const { Roots } = answer;
     return Boolean(Roots) && answer;
   });
@@ -161,7 +161,7 @@ test('a port in use stops the start with an error that names the component', asy
   const holder = createServer().listen(0, '127.0.0.1');
   await once(holder, 'listening');
   const { port } = holder.address() as { port: number };
-  const agent = new TestAgent('', '-dev', `-http-port=${port}`);
+  const agent = new ComposedAgent('', '-dev', `-http-port=${port}`);
   try {
     await expect(agent.agent.start()).rejects.toThrow(/^catalog-api: listen tcp .*: bind: address already in use$/);
   } finally {
@@ -172,14 +172,14 @@ test('a port in use stops the start with an error that names the component', asy
 
 describe('an agent that denies by default', () => {
   const SECRET = '11111111-aaaa-4bbb-8ccc-000000000001';
-  let one: TestAgent;
+  let one: ComposedAgent;
   let log: string;
   beforeAll(async () => {
     const acl = `acl { enabled = true default_policy = "deny" tokens { initial_management = "${SECRET}" } }\n`;
     log = join(mkdtempSync(join(tmpdir(), 'audit-')), 'audit.json');
-    one = new TestAgent(`${acl}audit { enabled = true sink "f" { path = "${log}" } }`, '-dev');
+    one = new ComposedAgent(`${acl}audit { enabled = true sink "f" { path = "${log}" } }`, '-dev');
     await one.agent.start();
-    await eventually(async () => typeof (await one.get<string>(`/v1/acl/token/self?token=${SECRET}`)) === 'object');
+    await eventually(async () => typeof (await one.read<string>(`/v1/acl/token/self?token=${SECRET}`)) === 'object');
   });
   afterAll(async () => {
     await one.stop();
@@ -187,7 +187,7 @@ describe('an agent that denies by default', () => {
   });
 
   it('records HTTP and gRPC requests with the accessor of their token, and never the secret', async () => {
-    const { AccessorID: accessor } = await one.get<{ AccessorID: string }>(`/v1/acl/token/self?token=${SECRET}`);
+    const { AccessorID: accessor } = await one.read<{ AccessorID: string }>(`/v1/acl/token/self?token=${SECRET}`);
     const address = `127.0.0.1:${one.agent.listening().grpc}`;
     const catalog = connectCatalog({ security: 'plain', address, token: () => SECRET });
     await catalog.listServices();

@@ -2,10 +2,10 @@ import { consulArchiveOf, ENTERPRISE_RECORDS, ENTERPRISE_TOKENS } from '@tribune
 import { ConsulClient } from '@tribune/consul-rpc/testing';
 import { qualify, tenant } from '@tribune/tenancy';
 import { eventually } from '@tribune/testkit';
-import { TestAgent } from '../testing/test-agent';
+import { ComposedAgent } from '../testing/composed-agent';
 
 const { root, team } = ENTERPRISE_TOKENS;
-let server: TestAgent;
+let server: ComposedAgent;
 let agent: ConsulClient;
 
 async function ask(line: string, token = root, body?: string | Buffer): Promise<any> {
@@ -23,7 +23,7 @@ async function call(method: string, request: object): Promise<any> {
 
 beforeAll(async () => {
   const acl = `acl { enabled = true default_policy = "deny" tokens { initial_management = "${root}" } }`;
-  server = new TestAgent(acl, '-dev', '-node=s1');
+  server = new ComposedAgent(acl, '-dev', '-node=s1');
   await server.agent.start();
   const archive = await consulArchiveOf(ENTERPRISE_RECORDS);
   await eventually(async () => JSON.stringify(await ask('GET /v1/health/node/s1')).includes('serfHealth'));

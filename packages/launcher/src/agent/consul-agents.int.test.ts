@@ -5,10 +5,10 @@ import { newPrivateKey, requestFor } from '@tribune/platform/x509';
 import { callUnary, openClient } from '@tribune/protocol';
 import { ConsulClient, grpcBridge } from '@tribune/consul-rpc/testing';
 import { eventually } from '@tribune/testkit';
-import { TestAgent } from '../testing/test-agent';
+import { ComposedAgent } from '../testing/composed-agent';
 
 describe('an agent of Consul', () => {
-  let server: TestAgent;
+  let server: ComposedAgent;
   let port: number;
   let agent: ConsulClient;
   const call = async (method: string, request: unknown): Promise<any> => {
@@ -20,9 +20,9 @@ describe('an agent of Consul', () => {
     call('Catalog.Register', { Datacenter: 'dc1', Node, Address: '10.0.0.9', Service: service });
 
   beforeAll(async () => {
-    server = new TestAgent('', '-dev', '-node=s1');
+    server = new ComposedAgent('', '-dev', '-node=s1');
     await server.agent.start();
-    const [member] = await server.get<{ Tags: Record<string, string> }[]>('/v1/agent/members');
+    const [member] = await server.read<{ Tags: Record<string, string> }[]>('/v1/agent/members');
     port = Number(member!.Tags['port']);
     agent = await ConsulClient.connect(port);
   });
@@ -107,7 +107,7 @@ describe('an agent of Consul', () => {
     await Promise.all(
       Array.from({ length: 100 }, () => call('Health.NodeChecks', { Node: 'old-1', AllowStale: true })),
     );
-    const { Clients } = await server.get<{ Clients: { Route: string }[] }>('/v1/operator/top');
+    const { Clients } = await server.read<{ Clients: { Route: string }[] }>('/v1/operator/top');
     expect(Clients.map(({ Route }) => Route)).toContain('RPC read');
   });
 

@@ -4,11 +4,11 @@ import { text } from 'node:stream/consumers';
 import { ConsulTunnel } from '@tribune/consul-rpc';
 import { TunnelAgent } from '@tribune/protocol';
 import { WAIT_MAX_MS } from '@tribune/testkit';
-import { TestAgent } from '../testing/test-agent';
+import { ComposedAgent } from '../testing/composed-agent';
 
 /** Answers agents of Consul as Consul's servers do, so it can be asked as one of them. */
 describe('a datacenter that is run by Consul', () => {
-  let server: TestAgent;
+  let server: ComposedAgent;
   let tunnel: ConsulTunnel;
   let connections: TunnelAgent;
   const refused: string[] = [];
@@ -20,10 +20,10 @@ describe('a datacenter that is run by Consul', () => {
   };
 
   beforeAll(async () => {
-    server = new TestAgent('', '-dev', '-node=s1');
+    server = new ComposedAgent('', '-dev', '-node=s1');
     await server.agent.start();
     await server.whenRegistered('s1');
-    const [member] = await server.get<{ Tags: Record<string, string> }[]>('/v1/agent/members');
+    const [member] = await server.read<{ Tags: Record<string, string> }[]>('/v1/agent/members');
     const servers = ['127.0.0.1:1', `127.0.0.1:${member!.Tags['port']}`];
     const options = { datacenter: 'dc1', servers: () => servers, security: 'plain', acceptMs: WAIT_MAX_MS } as const;
     tunnel = new ConsulTunnel({ ...options, refused: (one) => void refused.push(one) });
@@ -47,7 +47,7 @@ describe('a datacenter that is run by Consul', () => {
     ...['catalog/node-services/n1', 'kv/a/b', 'kv/?recurse', 'kv/?keys', 'kv/?keys&separator=/'],
   ])('answers %s as its own HTTP API does', async (path) => {
     const { body, status } = await ask(path);
-    expect([status, JSON.parse(body)]).toEqual([200, await server.get(`/v1/${path}`)]);
+    expect([status, JSON.parse(body)]).toEqual([200, await server.read(`/v1/${path}`)]);
   });
 
   it('answers with values, and says what is missing or not offered', async () => {
@@ -64,8 +64,8 @@ describe('a datacenter that is run by Consul', () => {
     expect((await ask('kv/w?cas=1', 'PUT', 'two')).body).toBe('false');
     expect((await ask('kv/w?dry-run', 'PUT', 'two')).status).toBe(400);
     expect((await ask('kv/w', 'PUT', 'x'.repeat(2 << 20))).status).toBe(413);
-    expect(await server.get('/v1/kv/w')).toMatchObject([{ Value: 'b25l', Session: ID }]);
-    expect(JSON.parse((await ask('session/list')).body)).toEqual(await server.get('/v1/session/list'));
+    expect(await server.read('/v1/kv/w')).toMatchObject([{ Value: 'b25l', Session: ID }]);
+    expect(JSON.parse((await ask('session/list')).body)).toEqual(await server.read('/v1/session/list'));
     const failing = await ask('txn', 'PUT', '[{"KV":{"Verb":"check-not-exists","Key":"w"}}]');
     expect([failing.status, JSON.parse(failing.body).Errors]).toMatchObject([409, [{ OpIndex: 0 }]]);
     expect((await ask('kv/w', 'DELETE')).body).toBe('true');

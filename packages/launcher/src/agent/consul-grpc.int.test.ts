@@ -1,13 +1,13 @@
 import { callUnary, openClient } from '@tribune/protocol';
 import { ConsulClient, grpcBridge, Metadata } from '@tribune/consul-rpc/testing';
 import { eventually } from '@tribune/testkit';
-import { TestAgent } from '../testing/test-agent';
+import { ComposedAgent } from '../testing/composed-agent';
 
 const ROOT = '11111111-2222-3333-4444-555555555555';
 
 /** The metadata has the names that Consul 1.22.7 sends. `test:clients -- consul-sidecars` checks them with a real agent. */
 describe('an agent of Consul, with ACLs', () => {
-  let server: TestAgent;
+  let server: ComposedAgent;
   let port: number;
   let bridge: Awaited<ReturnType<typeof grpcBridge>>;
   let peerings: any;
@@ -19,10 +19,10 @@ describe('an agent of Consul, with ACLs', () => {
 
   beforeAll(async () => {
     const tokens = `tokens { initial_management = "${ROOT}" }`;
-    server = new TestAgent(`acl { enabled = true, default_policy = "deny", ${tokens} }`, '-dev', '-node=s1');
+    server = new ComposedAgent(`acl { enabled = true, default_policy = "deny", ${tokens} }`, '-dev', '-node=s1');
     await server.agent.start();
     const [member] = await eventually(async () => {
-      const members = await server.get<any[]>(`/v1/agent/members?token=${ROOT}`).catch(() => []);
+      const members = await server.read<any[]>(`/v1/agent/members?token=${ROOT}`).catch(() => []);
       return Array.isArray(members) && members.length > 0 && members;
     });
     port = Number(member.Tags.port);

@@ -4,22 +4,22 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { addNetworkArea } from '@tribune/consul-data/testing';
 import { eventually } from '@tribune/testkit';
-import { TestAgent } from '../testing/test-agent';
+import { ComposedAgent } from '../testing/composed-agent';
 
 const vectors = join(__dirname, '../../../catalog-api/test/vectors');
 const MANAGEMENT = '00000000-0000-0000-0000-000000000001';
 
 describe('a server with the data_dir of a Consul server', () => {
   let folder: string;
-  let server: TestAgent;
+  let server: ComposedAgent;
   beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'consul-'))));
   afterEach(async () => {
     await server.stop();
     rmSync(folder, { recursive: true });
   });
   const unpack = (name: string): void => void execFileSync('tar', ['-xzf', join(vectors, name), '-C', folder]);
-  const serverOn = (more = ''): TestAgent =>
-    new TestAgent(
+  const serverOn = (more = ''): ComposedAgent =>
+    new ComposedAgent(
       `server = true bootstrap_expect = 1 bind_addr = "127.0.0.1" data_dir = "${folder}"
        ${more}
        acl { enabled = true default_policy = "allow" tokens { initial_management = "${MANAGEMENT}" } }`,
@@ -33,12 +33,12 @@ describe('a server with the data_dir of a Consul server', () => {
       await server.agent.start();
       // The leader writes this token first.
       const policies = await eventually(async () => {
-        const answer = await server.get<{ Name: string }[]>(`/v1/acl/policies?token=${MANAGEMENT}`);
+        const answer = await server.read<{ Name: string }[]>(`/v1/acl/policies?token=${MANAGEMENT}`);
         return Array.isArray(answer) && answer;
       });
       expect(policies.map(({ Name }) => Name)).toContain('global-management');
       expect(await server.put('/v1/kv/color', color)).toBe('true');
-      const [entry] = await server.get<{ ModifyIndex: number }[]>('/v1/kv/color');
+      const [entry] = await server.read<{ ModifyIndex: number }[]>('/v1/kv/color');
       expect(entry!.ModifyIndex).toBeGreaterThan(1e9);
       await server.stop();
     }
@@ -49,7 +49,7 @@ describe('a server with the data_dir of a Consul server', () => {
 
   it('continues it again after the way back to Consul', async () => {
     unpack('consul-acl-log.tgz');
-    const policies = (): Promise<unknown> => server.get(`/v1/acl/policies?token=${MANAGEMENT}`);
+    const policies = (): Promise<unknown> => server.read(`/v1/acl/policies?token=${MANAGEMENT}`);
     server = serverOn();
     await server.agent.start();
     await eventually(async () => Array.isArray(await policies()));
@@ -72,7 +72,7 @@ describe('a server with the data_dir of a Consul server', () => {
     unpack('consul-acl-log.tgz');
     server = serverOn();
     await server.agent.start();
-    await eventually(async () => Boolean(await server.get('/v1/status/leader')));
+    await eventually(async () => Boolean(await server.read('/v1/status/leader')));
     await server.put('/v1/kv/color', 'blue');
     await server.stop();
     // Consul's two log stores begin like this.
@@ -89,7 +89,7 @@ describe('a server with the data_dir of a Consul server', () => {
     await server.agent.start();
     expect(
       await eventually(async () => {
-        const answer = await server.get('/v1/kv/color');
+        const answer = await server.read('/v1/kv/color');
         return Array.isArray(answer) && answer;
       }),
     ).toMatchObject([{ Key: 'color' }]);
@@ -111,7 +111,7 @@ describe('a server with the data_dir of a Consul server', () => {
     await server.stop();
     server = serverOn('import_partial = true');
     await server.agent.start();
-    await eventually(async () => Boolean(await server.get('/v1/status/leader')));
+    await eventually(async () => Boolean(await server.read('/v1/status/leader')));
     expect(existsSync(join(folder, 'raft.consul/raft.db'))).toBe(true);
   });
 });

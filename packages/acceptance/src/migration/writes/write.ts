@@ -1,5 +1,5 @@
 import { seededRandom, type Random } from '@tribune/platform';
-import type { Answer } from '../../http';
+import { type Answer } from '@tribune/testkit';
 import { MANAGEMENT, type Machine } from '../machine';
 
 /** A request for either program. IDs and indexes differ between the two, so it has placeholders for them. */

@@ -2,8 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Client, credentials, Metadata, status, type ClientDuplexStream, type ServiceError } from '@grpc/grpc-js';
 import { loadSync, type MethodDefinition, type ServiceDefinition } from '@grpc/proto-loader';
-import { WAIT_MAX_MS } from '@tribune/testkit';
-import { ROOT } from '../../../src/child';
+import { ROOT, WAIT_MAX_MS } from '@tribune/testkit';
 import { servicesAt } from '../../../src/plain-grpc';
 import { headerOptions, type Agent, type Headers, type Response } from './messages';
 

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { AgentProcess } from '../agent-process';
+import { type AgentProcess, eventually } from '@tribune/testkit';
 import { Api } from '../api';
 import {
   APP_TOKEN,
@@ -13,6 +13,7 @@ import {
   upstreamsOf,
   type Plan,
 } from '../plan';
+import { securedAgent } from '../secured-agent';
 import { HeldSession } from './held-session';
 import type { Member } from './member';
 
@@ -32,7 +33,7 @@ export class RealAgent implements Member {
     private readonly member: number,
   ) {
     const host = `127.1.${member >> 7}.${1 + (member & 127)}`;
-    this.process = new AgentProcess(plan, nodeOf(plan, member), host, 'client');
+    this.process = securedAgent(plan, nodeOf(plan, member), host, 'client');
     this.api = new Api([host], portsOf(plan).http, APP_TOKEN);
   }
 
@@ -47,11 +48,12 @@ export class RealAgent implements Member {
   async start(): Promise<void> {
     const { plan, member } = this;
     this.process.start();
+    await this.api.read('/acl/token/self');
     for (let place = 0; place < plan.instancesPerAgent; place++)
-      await this.api.insist('PUT', '/agent/service/register', instanceOf(plan, member, place));
+      await this.api.write('PUT', '/agent/service/register', instanceOf(plan, member, place));
     if (hasSession(member))
       void this.session.keep({ create: () => this.createSession(), renew: (id) => this.renewSession(id) });
-    void this.untilSynced();
+    void this.noticeSync();
   }
 
   watch(): void {
@@ -62,19 +64,20 @@ export class RealAgent implements Member {
     const { plan, member, api } = this;
     const old = instanceOf(plan, member, 0, this.version++).ID;
     this.isSynced = false;
-    await api.insist('PUT', '/agent/service/register', instanceOf(plan, member, 0, this.version));
-    await api.insist('PUT', `/agent/service/deregister/${old}`);
-    void this.untilSynced();
+    await api.write('PUT', '/agent/service/register', instanceOf(plan, member, 0, this.version));
+    await api.write('PUT', `/agent/service/deregister/${old}`);
+    void this.noticeSync();
   }
 
-  private async untilSynced(): Promise<void> {
+  private async noticeSync(): Promise<void> {
     const { plan, member, api, process } = this;
     const newest = instanceOf(plan, member, 0, this.version).ID;
-    for (; !this.isSynced; await pause(RETRY_MS)) {
-      const node = await api.insist<{ Services: object } | null>('GET', `/catalog/node/${process.name}?stale`);
+    const hasAll = async (): Promise<boolean> => {
+      const node = await api.read<{ Services: object } | null>(`/catalog/node/${process.name}?stale`);
       const ids = Object.keys(node?.Services ?? {});
-      this.isSynced = ids.length === plan.instancesPerAgent && ids.includes(newest);
-    }
+      return ids.length === plan.instancesPerAgent && ids.includes(newest);
+    };
+    this.isSynced = await eventually(`the instances of ${process.name}`, hasAll, { pauseMs: RETRY_MS, timeoutMs: Infinity });
   }
 
   private async follow(service: string): Promise<never> {

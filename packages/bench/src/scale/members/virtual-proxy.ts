@@ -67,8 +67,8 @@ export class VirtualProxy implements Member {
     this.isReady = false;
     this.versions = {};
     connection?.close();
-    await api.insist('PUT', '/catalog/register', proxyOf(plan, member, this.version));
-    await api.insist('PUT', '/catalog/deregister', { Node, ServiceID: Service.ID });
+    await api.write('PUT', '/catalog/register', proxyOf(plan, member, this.version));
+    await api.write('PUT', '/catalog/deregister', { Node, ServiceID: Service.ID });
     if (!this.connection) this.connect();
   }
 

@@ -1,5 +1,5 @@
 import { Agent, request as httpRequest } from 'node:http';
-import { eventually, PermanentError, WAIT_MAX_MS } from '@tribune/testkit';
+import { eventually, PermanentError, WAIT_MAX_MS } from '../eventually';
 
 export interface Answer {
   readonly status: number;

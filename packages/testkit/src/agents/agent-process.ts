@@ -1,11 +1,12 @@
 import type { Resolver } from 'node:dns/promises';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually, freePort, PermanentError } from '@tribune/testkit';
-import { Child, TRIBUNE } from './child';
+import { eventually, PermanentError } from '../eventually';
+import { freePort } from '../free-port';
+import { Child, type ChildOptions, TRIBUNE } from './child';
 import { freshResolver } from './dns-resolver';
-import { HttpClient } from './http';
+import { HttpClient } from './http-client';
 
 /** It is long enough for a busy machine, and leaves a wait the time to repeat a query that was lost in a restart. */
 const DNS_TIMEOUT_MS = 30_000;
@@ -17,6 +18,18 @@ export interface AgentPorts {
   readonly serf_lan: number;
   readonly serf_wan: number;
   readonly server: number;
+}
+
+/** How a benchmark runs an agent, which can be Consul's. */
+export interface Launch extends Pick<ChildOptions, 'logFile' | 'isDetached'> {
+  /** The words before `agent`. */
+  readonly program: readonly string[];
+}
+
+interface CompleteConfiguration {
+  readonly node_name: string;
+  readonly client_addr: string;
+  readonly ports: AgentPorts;
 }
 
 /** A `tribune agent` process with its own directory and ports. It can be killed and restarted with the same data. */
@@ -34,6 +47,7 @@ export class AgentProcess {
     private prefix: readonly string[],
     /** Address of its HTTP API. */
     readonly host: string,
+    private readonly launch?: Launch,
   ) {
     this.http = new HttpClient(ports.http, undefined, host, (error) => this.explain(error));
   }
@@ -57,6 +71,15 @@ export class AgentProcess {
     const complete = { ...defaults, ports: chosen, ...configuration };
     writeFileSync(join(folder, 'agent.json'), JSON.stringify(complete));
     return new AgentProcess(name, chosen, folder, prefix, complete.client_addr);
+  }
+
+  /** Returns an agent that has exactly this configuration, in a directory that the caller chooses. */
+  static inFolder(folder: string, configuration: CompleteConfiguration, launch: Launch): AgentProcess {
+    const { node_name: name, ports, client_addr: host } = configuration;
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, 'agent.json'), JSON.stringify({ data_dir: join(folder, 'data'), ...configuration }));
+    // Consul would ask its maker for updates.
+    return new AgentProcess(name, ports, folder, [], host, launch).surround({ CHECKPOINT_DISABLE: '1' });
   }
 
   static async choosePorts(): Promise<AgentPorts> {
@@ -83,8 +106,9 @@ export class AgentProcess {
   }
 
   start(...flags: string[]): this {
-    const argv = [this.binary, 'agent', `-config-file=${join(this.folder, 'agent.json')}`, ...flags];
-    this.child = new Child(this.name, argv, this.environment, this.prefix);
+    const [executable, ...words] = this.launch?.program ?? [process.execPath, this.binary];
+    const argv = [...words, 'agent', `-config-file=${join(this.folder, 'agent.json')}`, ...flags];
+    this.child = new Child(this.name, argv, this.environment, this.prefix, { ...this.launch, executable });
     return this;
   }
 
