@@ -118,7 +118,7 @@ describe('a cluster of three servers and two clients', () => {
     const killed = await cluster.leader();
     for (let i = 0; i < 20; i++) await write(clients[i % 2]!);
     await killed.kill();
-    // How long this takes is measured by bin/failover.mjs.
+    // How long this takes is measured by packages/bench/bin/failover.mjs.
     await cluster.ready();
     await write(servers.find((server) => server !== killed)!);
     await expectNothingLost(clients[0]!);

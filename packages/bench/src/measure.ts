@@ -14,6 +14,11 @@ export function cpuSeconds(pid: number): number {
 
 export const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[values.length >> 1]!;
 
+/** The smallest value that at least `percent` of all do not exceed (nearest rank). */
+export function percentile(values: ArrayLike<number>, percent: number): number {
+  return Float64Array.from(values).sort()[Math.max(0, Math.ceil((percent / 100) * values.length) - 1)] ?? NaN;
+}
+
 /** Keeps every latency, so that percentiles are exact. 8 bytes each: a minute at 50,000 per second is 24 MB. */
 export class Latencies {
   private values = new Float64Array(1 << 16);
@@ -24,11 +29,8 @@ export class Latencies {
     this.values[this.count++] = ms;
   }
 
-  /** The smallest latency that at least `percent` of all do not exceed (nearest rank). */
   percentile(percent: number): number {
-    if (this.count === 0) return NaN;
-    const sorted = this.values.slice(0, this.count).sort();
-    return sorted[Math.max(0, Math.ceil((percent / 100) * this.count) - 1)]!;
+    return percentile(this.values.subarray(0, this.count), percent);
   }
 
   private grow(): void {

@@ -2,6 +2,8 @@ import { join } from 'node:path';
 import { silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { RaftNode, type PeerTransport, type StateMachine } from '@tribune/raft-core';
 import { FileSnapshotStore, LevelLogStore } from '@tribune/raft-core/testing';
+import { encodeCommand } from '@tribune/state-store';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { eventually } from '@tribune/testkit';
 import type { Target } from '../load/target';
 import { bytesOf } from '../load/target';
@@ -30,6 +32,15 @@ export async function lead(node: RaftNode): Promise<void> {
   await node.start();
   await node.bootstrap([{ id: ID, address: ADDRESS }]);
   await eventually('the lead', async () => node.status().role === 'leader');
+}
+
+/** Writes a key through a node whose state machine is the server's. Returns false if the node refuses it for now. */
+export async function writeKey(node: RaftNode, key: string, value: Buffer): Promise<boolean> {
+  const operation = { verb: 'set', key: inDefaultTenant(key), value, flags: 0n } as const;
+  const outcome = await node.propose(encodeCommand({ type: 'kv', operation }));
+  if (outcome.kind === 'applied') return true;
+  if ('retryable' in outcome && outcome.retryable) return false;
+  throw new Error(`the write was not applied: ${JSON.stringify(outcome)}`);
 }
 
 /** Starts a local node with a state machine that stores nothing. */

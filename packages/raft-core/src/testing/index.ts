@@ -12,6 +12,7 @@ export { LanMembers } from '../server/lan-members';
 export { ExpireLockDelays } from '../leader-duties/expire-lock-delays';
 export { ExpireSessions } from '../leader-duties/expire-sessions';
 export { CORE_BUGS, plantBug, type CoreBug } from './planted-bugs';
+export { ReplicatedState } from '../server/replicated-state';
 export { LevelLogStore } from '../storage/level-log-store';
 export { FileSnapshotStore } from '../storage/file-snapshot-store';
 export { chunksFromWire, partsToWire } from '../transport/snapshot-wire';

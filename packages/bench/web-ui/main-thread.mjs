@@ -1,4 +1,6 @@
 // What the page costs while it is used. Processor time of its main thread: other programs on the machine do not change it.
+import { median } from '../dist/measure.js';
+
 const FRAMES = 100;
 const WORD = 'service-0421';
 const CHANGES = 11;
@@ -82,5 +84,3 @@ export async function manyChanges(page, write) {
   const ms = performance.now() - began;
   return `${((spent / ms) * 100).toFixed(0)} % busy at ${Math.round((count / ms) * 1_000)} changes a second`;
 }
-
-const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];

@@ -1,7 +1,7 @@
 // How much the agent sends for the list of services.
 import { get } from 'node:http';
 import { createGunzip } from 'node:zlib';
-import { tokens } from '../seed/tokens.mjs';
+import { tokens } from '../../web-ui/test/seed/tokens.mjs';
 
 /** Until the text that ends the answer has come. */
 const bytesUntil = (address, isDone) =>

@@ -1,5 +1,6 @@
 // When the overview tells the cause, in the night when many services of a large cluster lose a database.
-import { DATABASE } from '../seed/large.mjs';
+import { DATABASE } from '../../web-ui/test/seed/large.mjs';
+import { median } from '../dist/measure.js';
 
 const ROUNDS = 5;
 
@@ -13,6 +14,5 @@ export async function night(address, newPage, say) {
     times.push(Math.round(performance.now() - start));
     await page.context().close();
   }
-  times.sort((a, b) => a - b);
-  say('the overview tells the cause, ms: median, worst', `${times[ROUNDS >> 1]}, ${times.at(-1)}`);
+  say('the overview tells the cause, ms: median, worst', `${median(times)}, ${Math.max(...times)}`);
 }

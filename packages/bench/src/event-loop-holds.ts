@@ -1,17 +1,31 @@
-'use strict';
 /**
  * Measures how long the event loop of this thread was blocked, and by what. A timer of 1 ms compares the wall clock
  * with Linux's statistics of this thread: the time it ran, and the time it was ready but waited for a processor. The
  * difference is the time that the program itself caused: it ran, or it waited for the disk, a lock or another of its
  * threads (helpers of the garbage collector, the thread pool).
  */
-const { readFileSync } = require('node:fs');
+import { readFileSync } from 'node:fs';
+import { percentile } from './measure';
+
+interface Look {
+  readonly nowMs: number;
+  readonly ran: number;
+  readonly queued: number;
+}
+
+/** The time between two looks in milliseconds: `own` without, and `wall` with the time in which other processes ran. */
+interface Gap {
+  readonly atMs: number;
+  readonly wall: number;
+  readonly own: number;
+  readonly slept: number;
+}
 
 /**
  * Milliseconds that this thread ran (updated with a delay by Linux), and that it waited for a processor, since its
  * start.
  */
-function scheduled() {
+function scheduled(): Omit<Look, 'nowMs'> {
   try {
     const [ran, queued] = readFileSync(`/proc/self/task/${process.pid}/schedstat`, 'latin1').split(' ');
     return { ran: Number(ran) / 1e6, queued: Number(queued) / 1e6 };
@@ -24,7 +38,7 @@ function scheduled() {
 const LOOK_MS_MAX = 0.2;
 const LOOKS_MAX = 50;
 
-function look() {
+function look(): Look {
   for (let i = 1; ; i++) {
     const beganMs = performance.now();
     const { ran, queued } = scheduled();
@@ -33,30 +47,26 @@ function look() {
   }
 }
 
-class EventLoopHolds {
-  start() {
-    this.gaps = [];
-    this.last = look();
-    this.startedMs = this.last.nowMs;
-    this.timer = setInterval(() => this.look(), 1);
-  }
+/** Measures from its creation until {@link EventLoopHolds.stop}. */
+export class EventLoopHolds {
+  private readonly gaps: Gap[] = [];
+  private last = look();
+  private readonly startedMs = this.last.nowMs;
+  private readonly timer = setInterval(() => this.look(), 1);
 
-  /** Percentiles in milliseconds: `own` without, `wall` with the time in which other processes ran. */
-  stop() {
+  /** Returns the percentiles as text. With `HOLDS` in the environment, the five longest holds follow. */
+  stop(): string {
     clearInterval(this.timer);
-    const percentiles = (values) => {
-      const sorted = values.sort((a, b) => a - b);
-      const at = (share) => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
-      return { p50: at(0.5), p99: at(0.99), p999: at(0.999), max: sorted.at(-1) ?? 0 };
+    const of = (kind: 'own' | 'wall'): string => {
+      const values = this.gaps.map((gap) => gap[kind]);
+      return [50, 99, 99.9, 100].map((percent) => percentile(values, percent).toFixed(1)).join(' / ');
     };
-    return {
-      own: percentiles(this.gaps.map(({ own }) => own)),
-      wall: percentiles(this.gaps.map(({ wall }) => wall)),
-      longest: [...this.gaps].sort((a, b) => b.own - a.own).slice(0, 5),
-    };
+    const summary = `event loop held, p50 / p99 / p99.9 / max ms: ${of('own')} by this process, ${of('wall')} with the time given to others`;
+    const longest = process.env.HOLDS ? this.gaps.sort((a, b) => b.own - a.own).slice(0, 5) : [];
+    return [summary, ...longest.map(describe)].join('\n');
   }
 
-  look() {
+  private look(): void {
     const { last } = this;
     const next = look();
     const wall = next.nowMs - last.nowMs;
@@ -67,6 +77,5 @@ class EventLoopHolds {
   }
 }
 
-const text = ({ p50, p99, p999, max }) => [p50, p99, p999, max].map((ms) => ms.toFixed(1)).join(' / ');
-
-module.exports = { EventLoopHolds, text };
+const describe = ({ atMs, own, wall, slept }: Gap): string =>
+  `  at ${atMs} ms: ${own.toFixed(0)} of ${wall.toFixed(0)} ms, of these ${slept.toFixed(0)} asleep`;

@@ -1,13 +1,14 @@
 #!/usr/bin/env node
-// measure.mjs FOLDER fill COUNT: writes changes of keys, and of some services, to a journal in FOLDER.
-// measure.mjs FOLDER read: times lookups. measure.mjs FOLDER remove: times the removal of a hundredth of the changes.
-// Needs the build (`npm run typecheck`). The pauses are those of the event loop.
+// journal.mjs FOLDER fill COUNT: writes changes of keys, and of some services, to a journal in FOLDER.
+// journal.mjs FOLDER read: times lookups. journal.mjs FOLDER remove: times the removal of a hundredth of the changes.
+// Needs `npm run build`. The pauses are those of the event loop.
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
 import { Metrics, silentLogger, systemClock } from '@tribune/platform';
 import { stampCommand } from '@tribune/state-store';
-import { Journal, journalDefaults, LevelDatabase } from '../dist/index.js';
-import { Retention } from '../dist/retention/retention.js';
+import { Journal, journalDefaults, LevelDatabase } from '../../journal/dist/index.js';
+import { Retention } from '../../journal/dist/retention/retention.js';
+import { percentile } from '../dist/measure.js';
 
 const [folder, task, count = '10000000'] = process.argv.slice(2);
 const KEYS = 1_000_000;
@@ -103,12 +104,11 @@ async function timed(name, query) {
     entries += page.entries.length;
   }
   delay.disable();
-  took.sort((a, b) => a - b);
   const shown = (ms) => ms.toFixed(2).padStart(8);
   console.log(
     name.padEnd(46),
-    shown(took[ROUNDS / 2]),
-    shown(took[Math.floor(ROUNDS * 0.99)]),
+    shown(percentile(took, 50)),
+    shown(percentile(took, 99)),
     shown(delay.max / 1e6 - 1),
     String(Math.round(entries / ROUNDS)).padStart(6),
   );

@@ -7,19 +7,18 @@
 // A writer sends one request at a time to each running server, every 20 ms. The killed server is restarted in each round.
 // At the end of each round all acknowledged writes must exist. `--beside` measures another program in turn, on other ports.
 // `--explain` prints the requests and the servers' logs of rounds that took longer (ms).
-import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import http from 'node:http';
 import os from 'node:os';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-
-const TRIBUNE = new URL('../../cli/bin/tribune.cjs', import.meta.url);
+import { AgentProcess, eventually } from '@tribune/testkit';
+import { TRIBUNE, wordsOf } from '../dist/agents/comparison.js';
+import { percentile } from '../dist/measure.js';
 
 const { values: options } = parseArgs({
   options: {
-    bin: { type: 'string', default: `${process.execPath} ${fileURLToPath(TRIBUNE)}` },
+    bin: { type: 'string', default: TRIBUNE },
     beside: { type: 'string' },
     rounds: { type: 'string', default: '5' },
     base: { type: 'string', default: '23000' },
@@ -46,17 +45,16 @@ class Pool {
   #folder = fs.mkdtempSync(path.join(os.tmpdir(), 'failover-'));
 
   constructor(name, binary, base) {
-    Object.assign(this, { name, binary: binary.split(' '), base });
+    Object.assign(this, { name, binary: wordsOf(binary), base });
     process.on('exit', () => this.#processes.forEach((_, i) => this.#kill(i)));
   }
 
   async start() {
     const began = performance.now();
     for (const i of SERVERS) this.#launch(i);
-    while (!(await this.#put(0, 'up'))) {
-      if (performance.now() - began > 60_000) throw new Error(`${this.name}: no leader; ${this.#folder}`);
-      await sleep(50);
-    }
+    const serves = async () => (await this.#ask(0, 'GET', '/v1/kv/up?consistent')).status === 404;
+    await eventually(`a leader of ${this.name} in ${this.#folder}`, serves, { timeoutMs: 60_000, pauseMs: 50 });
+    if (!(await this.#put(0, 'up'))) throw new Error(`${this.name}: the first write has failed`);
     console.log(`${this.name}: first write after ${((performance.now() - began) / 1000).toFixed(2)} s`);
   }
 
@@ -94,14 +92,14 @@ class Pool {
 
   summary() {
     const sorted = [...this.gaps].sort((a, b) => a - b);
-    const at = (share) => ms(sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))]);
-    return `${this.name}: n ${sorted.length}, p50 ${at(0.5)} ms, p90 ${at(0.9)}, p99 ${at(0.99)}, slowest ${sorted.slice(-4).map(ms)}, lost ${this.lost} of ${this.acknowledged.size}, stale ${this.stale}`;
+    const at = (share) => ms(percentile(sorted, 100 * share));
+    return `${this.name}: n ${sorted.length}, p50 ${at(0.5)} ms, p90 ${at(0.9)}, p99 ${at(0.99)}, slowest ${sorted.slice(-4).map(ms).join()}, lost ${this.lost} of ${this.acknowledged.size}, stale ${this.stale}`;
   }
 
   async #strike(leader) {
     if (options.fault === 'stop') return process.kill(-this.#processes[leader].pid, 'SIGSTOP');
     const struck = options.fault === 'all' ? SERVERS : [leader];
-    const gone = struck.map((i) => new Promise((resolve) => this.#processes[i].once('exit', resolve)));
+    const gone = struck.map((i) => this.#processes[i].exited);
     for (const i of struck) this.#kill(i);
     if (options.fault !== 'all') return undefined;
     await Promise.all(gone);
@@ -119,12 +117,10 @@ class Pool {
 
   #launch(i) {
     const folder = path.join(this.#folder, `s${i}`);
-    fs.mkdirSync(folder, { recursive: true });
     const port = this.base + i * 10;
     const configuration = {
       server: true,
       bootstrap_expect: SERVERS.length,
-      data_dir: path.join(folder, 'data'),
       node_name: `s${i}`,
       bind_addr: '127.0.0.1',
       client_addr: '127.0.0.1',
@@ -134,14 +130,8 @@ class Pool {
       ports: { http: port, dns: port + 1, grpc: -1, serf_lan: port + 2, serf_wan: port + 3, server: port + 4 },
       ...(options.multiplier ? { performance: { raft_multiplier: Number(options.multiplier) } } : {}),
     };
-    const file = path.join(folder, 'agent.json');
-    fs.writeFileSync(file, JSON.stringify(configuration));
-    const log = fs.openSync(path.join(folder, 'log'), 'a');
-    const [command, ...words] = this.binary;
-    this.#processes[i] = spawn(command, [...words, 'agent', `-config-file=${file}`], {
-      stdio: ['ignore', log, log],
-      detached: true,
-    });
+    const launch = { program: this.binary, logFile: path.join(folder, 'log'), isDetached: true };
+    this.#processes[i] = AgentProcess.inFolder(folder, configuration, launch).start().process;
   }
 
   #kill(i) {
@@ -153,21 +143,15 @@ class Pool {
   }
 
   async #settled() {
-    for (;;) {
-      const answers = await Promise.all(SERVERS.map((i) => this.#ask(i, 'GET', '/v1/kv/up')));
-      if (answers.every(({ status }) => status === 200)) break;
-      await sleep(200);
-    }
+    for (const i of SERVERS) await eventually(`s${i} serves`, async () => (await this.#ask(i, 'GET', '/v1/kv/up')).status === 200);
     await sleep(3000);
   }
 
-  async #leader() {
-    for (;;) {
+  #leader() {
+    return eventually('a leader', async () => {
       const address = JSON.parse((await this.#ask(0, 'GET', '/v1/status/leader')).body || '""');
-      const leader = SERVERS.find((i) => address.endsWith(`:${this.base + i * 10 + 4}`));
-      if (leader !== undefined) return leader;
-      await sleep(100);
-    }
+      return SERVERS.find((i) => address.endsWith(`:${this.base + i * 10 + 4}`));
+    });
   }
 
   async #write(server, tell = () => undefined) {
@@ -231,5 +215,5 @@ if (options.beside) pools.push(new Pool('beside', options.beside, base + 100));
 for (const pool of pools) await pool.start();
 for (let round = 1; round <= Number(options.rounds); round++) for (const pool of pools) await pool.round(round);
 for (const pool of pools) console.log(pool.summary());
-console.log(`load ${os.loadavg().map((value) => value.toFixed(1))}, ${os.cpus().length} processors`);
+console.log(`load ${os.loadavg().map((value) => value.toFixed(1)).join()}, ${os.cpus().length} processors`);
 process.exit(pools.some(({ lost, stale }) => lost + stale > 0) ? 1 : 0);

@@ -1,21 +1,21 @@
 #!/usr/bin/env node
 // Measures the web UI with 10,000 services on 2,000 nodes, after `npm run build`:
-//   node packages/web-ui/bin/measure.mjs          how fast it is
-//   node packages/web-ui/bin/measure.mjs --hour   whether its memory grows within an hour; takes some minutes
-//   node packages/web-ui/bin/measure.mjs --night  with 1,500 services on 800 nodes, of which many lose a database: when it tells so
+//   node packages/bench/bin/web-ui.mjs          how fast it is
+//   node packages/bench/bin/web-ui.mjs --hour   whether its memory grows within an hour; takes some minutes
+//   node packages/bench/bin/web-ui.mjs --night  with 1,500 services on 800 nodes, of which many lose a database: when it tells so
 // Options: --services=<number>  --nodes=<number>  --port=<HTTP port of the agent>
 import { loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
-import { startAgent } from '../test/seed/agent.mjs';
-import { signIn, startBrowser } from '../test/seed/browser.mjs';
-import { fillLarge } from '../test/seed/large.mjs';
-import { startBusyStream } from '../test/measure/busy-stream.mjs';
-import { register, turn, writeMany } from '../test/measure/catalog.mjs';
-import { firstLoad, reload } from '../test/measure/first-load.mjs';
-import { hour } from '../test/measure/hour.mjs';
-import { changesToScreen, keyStrokes, manyChanges, scrolling } from '../test/measure/main-thread.mjs';
-import { night } from '../test/measure/night.mjs';
-import { wireBytes } from '../test/measure/wire.mjs';
+import { startAgent } from '../../web-ui/test/seed/agent.mjs';
+import { signIn, startBrowser } from '../../web-ui/test/seed/browser.mjs';
+import { fillLarge } from '../../web-ui/test/seed/large.mjs';
+import { startBusyStream } from '../web-ui/busy-stream.mjs';
+import { register, turn, writeMany } from '../web-ui/catalog.mjs';
+import { firstLoad, reload } from '../web-ui/first-load.mjs';
+import { hour } from '../web-ui/hour.mjs';
+import { changesToScreen, keyStrokes, manyChanges, scrolling } from '../web-ui/main-thread.mjs';
+import { night } from '../web-ui/night.mjs';
+import { wireBytes } from '../web-ui/wire.mjs';
 
 const text = (value) => ({ type: 'string', default: value });
 const { values: given } = parseArgs({

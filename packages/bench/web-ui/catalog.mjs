@@ -1,5 +1,5 @@
 // A large catalog, written with transactions.
-import { tokens } from '../seed/tokens.mjs';
+import { tokens } from '../../web-ui/test/seed/tokens.mjs';
 
 /** As many as a transaction may have. */
 const OPERATIONS_MAX = 128;
