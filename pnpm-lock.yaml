@@ -406,6 +406,9 @@ importers:
       '@grpc/proto-loader':
         specifier: 0.8.1
         version: 0.8.1
+      '@tribune/testkit':
+        specifier: workspace:*
+        version: link:../testkit
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
@@ -517,6 +520,9 @@ importers:
       '@tribune/cli':
         specifier: workspace:*
         version: link:../cli
+      '@tribune/testkit':
+        specifier: workspace:*
+        version: link:../testkit
       dns-packet:
         specifier: 5.6.1
         version: 5.6.1

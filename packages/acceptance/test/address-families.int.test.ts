@@ -1,5 +1,5 @@
 import { networkInterfaces } from 'node:os';
-import { AgentProcess } from '@tribune/testkit';
+import { AgentProcess, skipUnless } from '@tribune/testkit';
 
 const hasIpv6 = Object.values(networkInterfaces()).some((list) => list?.some(({ address }) => address === '::1'));
 const ONLY_IPV6 = { bind_addr: '::1' };
@@ -8,7 +8,7 @@ const wildcard = (advertise_addr: string) => ({ bind_addr: '0.0.0.0', advertise_
 const agents: AgentProcess[] = [];
 afterEach(() => Promise.all(agents.splice(0).map((agent) => agent.dispose())));
 
-(hasIpv6 ? test : test.skip).each([
+skipUnless(hasIpv6, 'IPv6').test.each([
   ['only IPv6', [ONLY_IPV6, ONLY_IPV6, ONLY_IPV6], ['::1', '::1', '::1']],
   ['both families', [wildcard('::1'), wildcard('127.0.0.1'), wildcard('127.0.0.1')], ['::1', '127.0.0.1', '127.0.0.1']],
 ])('two servers and a client agent with %s form a cluster', async (_, places, addresses) => {

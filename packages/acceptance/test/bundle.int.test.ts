@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Child, freePort, HttpClient, ROOT } from '@tribune/testkit';
+import { Child, freePort, HttpClient, onLinux, ROOT } from '@tribune/testkit';
 import { call, plainClient, servicesAt } from '../src/plain-grpc';
 
 // The bundle (`dist/` at the top, created by `npm run build`) outside of the repository: it must contain everything it
@@ -39,34 +39,40 @@ async function startAgent(flags: readonly string[], environment: Record<string, 
   };
 }
 
-test.each(['inline', 'processes'])('a copy of the bundle runs an agent (layout %s)', async (layout) => {
-  const { agent, http, grpcPort } = await startAgent([`-layout=${layout}`]);
-  await agent.prints(/agent running/);
-  await http.serves();
-  expect(await http.put('/v1/kv/key', 'value')).toBe('true');
-  expect(await servicesAt(grpcPort)).toEqual(
-    expect.arrayContaining(['tribune.kv.v1.KV', 'hashicorp.consul.dns.DNSService']),
-  );
-  const dns = plainClient('hashicorp/consul/dns/dns.proto', 'hashicorp.consul.dns.DNSService', grpcPort);
-  // Without a question: FORMERR.
-  const query = { msg: Buffer.alloc(12), protocol: 'PROTOCOL_UDP' };
-  expect((await call<{ msg: Buffer }>(dns, 'query', query)).msg[3]! & 0xf).toBe(1);
-  dns.close();
-  // What pgrep and killall look for.
-  expect(readFileSync(`/proc/${agent.pid}/comm`, 'utf8')).toBe('tribune\n');
-  agent.signal('SIGTERM');
-  expect(await agent.ended).toEqual({ code: 0, signal: null });
-});
+onLinux('/proc').test.each(['inline', 'processes'])(
+  'a copy of the bundle runs an agent (layout %s)',
+  async (layout) => {
+    const { agent, http, grpcPort } = await startAgent([`-layout=${layout}`]);
+    await agent.prints(/agent running/);
+    await http.serves();
+    expect(await http.put('/v1/kv/key', 'value')).toBe('true');
+    expect(await servicesAt(grpcPort)).toEqual(
+      expect.arrayContaining(['tribune.kv.v1.KV', 'hashicorp.consul.dns.DNSService']),
+    );
+    const dns = plainClient('hashicorp/consul/dns/dns.proto', 'hashicorp.consul.dns.DNSService', grpcPort);
+    // Without a question: FORMERR.
+    const query = { msg: Buffer.alloc(12), protocol: 'PROTOCOL_UDP' };
+    expect((await call<{ msg: Buffer }>(dns, 'query', query)).msg[3]! & 0xf).toBe(1);
+    dns.close();
+    // What pgrep and killall look for.
+    expect(readFileSync(`/proc/${agent.pid}/comm`, 'utf8')).toBe('tribune\n');
+    agent.signal('SIGTERM');
+    expect(await agent.ended).toEqual({ code: 0, signal: null });
+  },
+);
 
-test.each(['joined', 'started'])('a copy of the bundle notifies systemd when it has %s', async (event) => {
-  const port = await freePort();
-  const join = event === 'joined' ? [`-serf-lan-port=${port}`, `-retry-join=127.0.0.1:${port}`] : [];
-  const { agent } = await startAgent(join, { TRIBUNE_NOTIFY: event });
-  // The call reached libc, which reports ENOENT.
-  await agent.prints(/systemd notification failed: reason="cannot send to .*nobody: ENOENT"/);
-  agent.signal('SIGTERM');
-  expect(await agent.ended).toEqual({ code: 0, signal: null });
-});
+onLinux('its C library').test.each(['joined', 'started'])(
+  'a copy of the bundle notifies systemd when it has %s',
+  async (event) => {
+    const port = await freePort();
+    const join = event === 'joined' ? [`-serf-lan-port=${port}`, `-retry-join=127.0.0.1:${port}`] : [];
+    const { agent } = await startAgent(join, { TRIBUNE_NOTIFY: event });
+    // The call reached libc, which reports ENOENT.
+    await agent.prints(/systemd notification failed: reason="cannot send to .*nobody: ENOENT"/);
+    agent.signal('SIGTERM');
+    expect(await agent.ended).toEqual({ code: 0, signal: null });
+  },
+);
 
 test('an agent that is still starting its processes stops at once', async () => {
   // One of them never finishes its start.

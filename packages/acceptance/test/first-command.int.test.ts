@@ -4,8 +4,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, write
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
-import { ROOT } from '../src/child';
+import { eventually, ROOT } from '@tribune/testkit';
 
 const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
 const PINNED = manifest.packageManager.split('@')[1];

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { Resolver } from 'node:dns/promises';
 import { connect, type Socket } from 'node:net';
-import { AgentProcess, eventually } from '@tribune/testkit';
+import { AgentProcess, eventually, onLinux } from '@tribune/testkit';
 import { Workload } from '../src/workload/workload';
 
 const CONNECTIONS_MAX = 60;
@@ -27,7 +27,7 @@ describe('an agent with several instances of its front ends', () => {
   const instancesOf = (piece: string): readonly number[] => childrenOf(agent.process.pid, piece);
   const starts = (): number => agent.process.output.split('catalog-api is ready').length;
 
-  it('is linearizable, also while an instance is killed and replaced', async () => {
+  onLinux('/proc').test('is linearizable, also while an instance is killed and replaced', async () => {
     const workload = await new Workload([agent, agent]).start();
     const progress = async (): Promise<void> => {
       const before = workload.writes;
@@ -78,7 +78,7 @@ describe('an agent with several instances of its front ends', () => {
       await eventually('the metric', async () => (await connectionsOf(agent)) === CONNECTIONS_MAX - 10 + 1);
     });
 
-    it('holds for a restarted instance, which learns of the connections of the others', async () => {
+    onLinux('/proc').test('holds for a restarted instance, which learns of the connections of the others', async () => {
       while (await isAdmitted());
       const before = starts();
       process.kill(instancesOf('catalog-api')[0]!, 'SIGKILL');
@@ -93,7 +93,7 @@ describe('an agent with several instances of its front ends', () => {
     });
   });
 
-  it('closes a connection that was in transit to a killed instance', async () => {
+  onLinux('/proc').test('closes a connection that was in transit to a killed instance', async () => {
     const [victim] = instancesOf('catalog-api');
     const before = starts();
     process.kill(victim!, 'SIGSTOP');
@@ -127,7 +127,7 @@ describe('an agent with several instances of its front ends', () => {
     await read;
   });
 
-  it('answers DNS while an instance is replaced', async () => {
+  onLinux('/proc').test('answers DNS while an instance is replaced', async () => {
     await agent.http.put('/v1/agent/service/register', { Name: 'web', Port: 8080 });
     const ask = (): Promise<unknown> => {
       // Each has a port of its own, by which the system chooses the instance.

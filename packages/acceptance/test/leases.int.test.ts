@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { AgentProcess, eventually, ROOT, TRIBUNE } from '@tribune/testkit';
+import { AgentProcess, eventually, onLinux, ROOT, TRIBUNE } from '@tribune/testkit';
 import { call, plainClient } from '../src/plain-grpc';
 
 interface Leased {
@@ -11,7 +11,7 @@ interface Leased {
   readonly Address: string;
 }
 
-describe('a client agent with access control', () => {
+onLinux('further loopback addresses').describe('a client agent with access control', () => {
   const ROOT = 'b1gs3cret-0000-4000-8000-000000000000';
   const as = (path: string, token = ROOT): string => `${path}${path.includes('?') ? '&' : '?'}token=${token}`;
   let server: AgentProcess;
@@ -92,7 +92,7 @@ describe('an instance without an agent', () => {
     const text = readFileSync(join(ROOT, 'docs/guides/applications.md'), 'utf8');
     const [, script] = /```sh\n(.*?)```/s.exec(text)!;
     const address = `127.0.0.1:${agent.ports.http}`;
-    const commands = `tribune() { ${TRIBUNE} "$@"; }\n${script!.replaceAll('127.0.0.1:8500', address)}`;
+    const commands = `tribune() { "${process.execPath}" "${TRIBUNE}" "$@"; }\n${script!.replaceAll('127.0.0.1:8500', address)}`;
     const env = { ...process.env, TRIBUNE_HTTP_ADDR: address };
     const output = execFileSync('sh', ['-e', '-c', commands], { env, encoding: 'utf8', stdio: 'pipe' });
     expect(output).toMatch(/"TTL":"30s".*^web-1 +web .* active$.*^Draining: web-1, removed after 10s$/ms);

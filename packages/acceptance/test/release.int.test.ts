@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { AgentProcess, ROOT, TRIBUNE } from '@tribune/testkit';
+import { AgentProcess, onLinux, ROOT, TRIBUNE } from '@tribune/testkit';
 
 test('the command and the agent name the same build', async () => {
   const printed = execFileSync(process.execPath, [TRIBUNE, 'version', '-format=json'], { encoding: 'utf8' });
@@ -52,7 +52,7 @@ test.each([
   expect(execFileSync(process.execPath, args, options).trim()).toBe(manifest(version, range));
 });
 
-(process.platform === 'linux' ? test : test.skip)('a release stops at an artefact that does not start', () => {
+onLinux('its executables').test('a release stops at an artefact that does not start', () => {
   const directory = mkdtempSync(join(tmpdir(), 'tribune-artefacts-'));
   const name = `tribune-1.0.0-linux-${process.arch}`;
   writeFileSync(join(directory, name), '#!/bin/sh\necho require is not defined; exit 1\n', { mode: 0o755 });

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { AgentProcess, eventually } from '@tribune/testkit';
+import { AgentProcess, eventually, onLinux } from '@tribune/testkit';
 
 const KILL = `process.kill(process.pid, 'SIGKILL');`;
 
@@ -32,9 +32,11 @@ test('a worker that is killed during startup is restarted', async () => {
   );
 });
 
-test('a killed worker is restarted even if the agent gets a write error before it learns of the exit', async () => {
-  // The worker pauses the agent and asks for its port, so that the reply goes to a closed pipe.
-  await startWithPreload(`
+onLinux('/proc').test(
+  'a killed worker is restarted even if the agent gets a write error before it learns of the exit',
+  async () => {
+    // The worker pauses the agent and asks for its port, so that the reply goes to a closed pipe.
+    await startWithPreload(`
     const send = process.send.bind(process);
     process.send = (message, ...others) => {
       if (worker.id !== 1 || message.act !== 'queryServer') return send(message, ...others);
@@ -43,13 +45,14 @@ test('a killed worker is restarted even if the agent gets a write error before i
       send(message, ...others);
       ${KILL}
     };`);
-  await eventually('all threads of the worker have exited', async () => {
-    const pid = readFileSync(join(agent.folder, 'pid'), 'utf8');
-    return readdirSync(`/proc/${pid}/task`).length === 1;
-  }).finally(() => agent.process.signal('SIGCONT'));
-  await agent.process.prints(/agent running|Error starting agent/);
-  expect(agent.process.output).toMatch(/restarting: .* was killed by SIGKILL[^]*agent running/);
-});
+    await eventually('all threads of the worker have exited', async () => {
+      const pid = readFileSync(join(agent.folder, 'pid'), 'utf8');
+      return readdirSync(`/proc/${pid}/task`).length === 1;
+    }).finally(() => agent.process.signal('SIGCONT'));
+    await agent.process.prints(/agent running|Error starting agent/);
+    expect(agent.process.output).toMatch(/restarting: .* was killed by SIGKILL[^]*agent running/);
+  },
+);
 
 test('a worker that is killed at every start stops the agent, which names the signal', async () => {
   await startWithPreload(`if (worker.id !== 2) ${KILL}`);

@@ -143,7 +143,8 @@ class Pool {
   }
 
   async #settled() {
-    for (const i of SERVERS) await eventually(`s${i} serves`, async () => (await this.#ask(i, 'GET', '/v1/kv/up')).status === 200);
+    for (const i of SERVERS)
+      await eventually(`s${i} serves`, async () => (await this.#ask(i, 'GET', '/v1/kv/up')).status === 200);
     await sleep(3000);
   }
 
@@ -215,5 +216,10 @@ if (options.beside) pools.push(new Pool('beside', options.beside, base + 100));
 for (const pool of pools) await pool.start();
 for (let round = 1; round <= Number(options.rounds); round++) for (const pool of pools) await pool.round(round);
 for (const pool of pools) console.log(pool.summary());
-console.log(`load ${os.loadavg().map((value) => value.toFixed(1)).join()}, ${os.cpus().length} processors`);
+console.log(
+  `load ${os
+    .loadavg()
+    .map((value) => value.toFixed(1))
+    .join()}, ${os.cpus().length} processors`,
+);
 process.exit(pools.some(({ lost, stale }) => lost + stale > 0) ? 1 : 0);

@@ -48,7 +48,9 @@ export async function main([given = '5120']: readonly string[]): Promise<void> {
 async function writeAll(node: RaftNode, count: number): Promise<number> {
   let [sent, applied] = [0, 0];
   while (applied < count) {
-    const batch = Array.from({ length: WRITERS }, () => writeKey(node, `k${sent % KEYS}`, Buffer.alloc(VALUE_BYTES, sent++)));
+    const batch = Array.from({ length: WRITERS }, () =>
+      writeKey(node, `k${sent % KEYS}`, Buffer.alloc(VALUE_BYTES, sent++)),
+    );
     const outcomes = await Promise.all(batch);
     applied += outcomes.filter(Boolean).length;
   }

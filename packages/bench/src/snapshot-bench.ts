@@ -49,7 +49,8 @@ async function writeAndSave(directory: string, keys: number, value: Buffer): Pro
   console.log(`${state.machine.view.tables.kv.size} keys`);
   globalThis.gc?.();
   const alone = await measure('writes alone', () => pause(MEASURE_MS), write);
-  const during = await measure('writes during a snapshot', () => node.takeSnapshot(), write);
+  // A node has no public way to take a snapshot on request.
+  const during = await measure('writes during a snapshot', () => node['snapshotWork'].take(), write);
   console.log(`rate during the snapshot: ${((100 * during) / alone).toFixed(0)} %`);
   await node.stop();
 }
@@ -57,7 +58,9 @@ async function writeAndSave(directory: string, keys: number, value: Buffer): Pro
 /** Runs `work` during writes, prints how long the event loop was blocked, and returns the write rate. */
 async function measure(name: string, work: () => Promise<unknown>, write?: Write): Promise<number> {
   const collectionsMs: number[] = [];
-  const observer = new PerformanceObserver((list) => collectionsMs.push(...list.getEntries().map(({ duration }) => duration)));
+  const observer = new PerformanceObserver((list) =>
+    collectionsMs.push(...list.getEntries().map(({ duration }) => duration)),
+  );
   observer.observe({ entryTypes: ['gc'] });
   const holds = new EventLoopHolds();
   const startedMs = performance.now();

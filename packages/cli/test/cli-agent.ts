@@ -69,5 +69,4 @@ export class CliAgent extends TestAgent {
     await this.ended;
     this.silence.mockRestore();
   }
-
 }

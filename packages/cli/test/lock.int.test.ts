@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { eventually } from '@tribune/testkit';
+import { eventually, onLinux } from '@tribune/testkit';
 import { CliAgent } from './cli-agent';
 
 let agent: CliAgent;
@@ -86,7 +86,7 @@ test('a lost lock terminates the child', async () => {
   );
 });
 
-test('what a shell leaves behind ends, too, even if it ignores SIGTERM', async () => {
+onLinux('/proc').test('what a shell leaves behind ends, too, even if it ignores SIGTERM', async () => {
   const pidFile = agent.path('stubborn');
   const script = `sh -c 'trap "" TERM; echo $$ > ${pidFile}; while :; do sleep 0.1; done'; true`;
   const { terminal, ended } = agent.begin('lock', '-verbose', 'stubborn', script);

@@ -91,7 +91,8 @@ export function startAgent({ bin, profile, base, label, upstream, keep }) {
   fs.writeFileSync(file, JSON.stringify(config, null, 1));
   const args = ['agent', ...(p.dev ? ['-dev'] : []), `-config-file=${file}`];
   const log = fs.openSync(path.join(dir, 'log'), 'w');
-  const [cmd, ...pre] = bin.split(' ');
+  // A path can contain spaces.
+  const [cmd, ...pre] = fs.existsSync(bin) ? [bin] : bin.split(' ');
   const proc = spawn(cmd, [...pre, ...args], { stdio: ['ignore', log, log] });
   const exited = new Promise((r) => {
     proc.on('exit', r);

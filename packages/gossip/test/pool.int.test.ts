@@ -5,7 +5,7 @@ import { connect } from 'node:net';
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Metrics, seededRandom } from '@tribune/platform';
-import { eventually, freePort } from '@tribune/testkit';
+import { eventually, freePort, onLinux, skipUnless } from '@tribune/testkit';
 import { DatagramSocket } from '../src/transport/datagram-socket';
 import { addressOf, FAST, membersAre, nextEvent, startAgent, startPool, stopAgents } from './pool-of-agents';
 
@@ -20,7 +20,6 @@ const event = (name: string, payload = '') => ({
 });
 
 const hasIpv6 = Object.values(networkInterfaces()).some((list) => list?.some(({ address }) => address === '::1'));
-const noTest = (): void => undefined;
 
 describe('a pool of agents over real sockets', () => {
   let folder: string;
@@ -294,8 +293,7 @@ describe('a pool of agents over real sockets', () => {
     await membersAre(a, { a: 'alive', b: 'alive' });
   });
 
-  const itWithIpv6 = hasIpv6 ? it : noTest;
-  itWithIpv6('works over IPv6, and over IPv4 and IPv6 at the same time', async () => {
+  skipUnless(hasIpv6, 'IPv6').test('works over IPv6, and over IPv4 and IPv6 at the same time', async () => {
     const a = await startAgent('a', { bindAddress: '::1' });
     const b = await startAgent('b', { bindAddress: '::', advertiseAddress: '::1' });
     expect((await b.join('lan', [`[::1]:${a.port('lan')}`])).joined).toBe(1);
@@ -304,20 +302,21 @@ describe('a pool of agents over real sockets', () => {
     expect((await c.join('lan', [addressOf(b)])).errors).toEqual([]);
   });
 
-  // Other systems have only one loopback address.
-  const itOnLinux = process.platform === 'linux' ? it : noTest;
-  itOnLinux('has a separate address in each pool, and is found at every address of a name', async () => {
-    const wan = { port: 0, profile: 'wan', overrides: FAST } as const;
-    const tags = { role: 'consul' };
-    const a = await startAgent('a', { bindAddress: '127.0.0.2', wan: { ...wan, bindAddress: '127.0.0.3' }, tags });
-    const b = await startAgent('b', { wan, tags });
-    expect((await b.join('lan', [`127.0.0.2:${a.port('lan')}`])).joined).toBe(1);
-    expect((await b.join('wan', [`127.0.0.3:${a.port('wan')}`])).joined).toBe(1);
-    expect(b.pool('lan')!.member('a')?.address).toBe('127.0.0.2');
-    expect(b.pool('wan')!.member('a.dc1')?.address).toBe('127.0.0.3');
-    const c = await startAgent('c');
-    expect((await c.join('lan', [`localhost:${b.port('lan')}`])).joined).toBeGreaterThanOrEqual(1);
-  });
+  onLinux('further loopback addresses').test(
+    'has a separate address in each pool, and is found at every address of a name',
+    async () => {
+      const wan = { port: 0, profile: 'wan', overrides: FAST } as const;
+      const tags = { role: 'consul' };
+      const a = await startAgent('a', { bindAddress: '127.0.0.2', wan: { ...wan, bindAddress: '127.0.0.3' }, tags });
+      const b = await startAgent('b', { wan, tags });
+      expect((await b.join('lan', [`127.0.0.2:${a.port('lan')}`])).joined).toBe(1);
+      expect((await b.join('wan', [`127.0.0.3:${a.port('wan')}`])).joined).toBe(1);
+      expect(b.pool('lan')!.member('a')?.address).toBe('127.0.0.2');
+      expect(b.pool('wan')!.member('a.dc1')?.address).toBe('127.0.0.3');
+      const c = await startAgent('c');
+      expect((await c.join('lan', [`localhost:${b.port('lan')}`])).joined).toBeGreaterThanOrEqual(1);
+    },
+  );
 
   it('drops and counts malformed input, and continues', async () => {
     const metrics = new Metrics();

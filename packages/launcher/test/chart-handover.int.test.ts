@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { TestAuthority } from '@tribune/platform/testing';
+import { onLinux } from '@tribune/testkit';
 
 // `npm run test:kubernetes` runs these scripts with real agents and a real API server.
 const fileOf = (name: string): string =>
@@ -75,18 +76,21 @@ async function runPod(command = 'agent'): Promise<{ id: string; received: string
 
 const template = (generation: string) => ({ annotations: { 'deprecated.daemonset.template.generation': generation } });
 
-test('a pod whose DaemonSet has a newer template restarts its agent, and the data outlasts a pod whose agent fails', async () => {
-  daemonSet = template('10');
-  entries.abandoned = Buffer.alloc(8).toString('base64');
-  const { id, signal } = await runPod();
-  expect([id, signal]).toEqual([expect.stringMatching(/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/), 'QUIT']);
-  await runPod('typo');
-  daemonSet = template('9');
-  expect(await runPod()).toEqual({ id, received: 'QUIT', signal: 'TERM' });
-  expect(entries).toEqual({});
-});
+onLinux('the env of GNU').test(
+  'a pod whose DaemonSet has a newer template restarts its agent, and the data outlasts a pod whose agent fails',
+  async () => {
+    daemonSet = template('10');
+    entries.abandoned = Buffer.alloc(8).toString('base64');
+    const { id, signal } = await runPod();
+    expect([id, signal]).toEqual([expect.stringMatching(/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/), 'QUIT']);
+    await runPod('typo');
+    daemonSet = template('9');
+    expect(await runPod()).toEqual({ id, received: 'QUIT', signal: 'TERM' });
+    expect(entries).toEqual({});
+  },
+);
 
-test.each([
+onLinux('the env of GNU').test.each([
   ['is being deleted', { ...template('10'), deletionTimestamp: '2030-01-01T00:00:00Z' }],
   ['is gone', undefined],
 ])('the agent of a pod whose DaemonSet %s leaves', async (_case, metadata) => {
@@ -95,6 +99,9 @@ test.each([
   expect(entries).toEqual({});
 });
 
-test.each(['run-client.sh', 'handover.js'])('%s has nothing that Kubernetes would expand', (name) => {
-  expect(fileOf(name)).not.toMatch(/\$[($]/);
-});
+onLinux('the env of GNU').test.each(['run-client.sh', 'handover.js'])(
+  '%s has nothing that Kubernetes would expand',
+  (name) => {
+    expect(fileOf(name)).not.toMatch(/\$[($]/);
+  },
+);

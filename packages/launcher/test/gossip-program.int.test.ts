@@ -24,14 +24,14 @@ describe('gossip as a separate process', () => {
         /tribune_gossip_packets_sent_total/,
       );
       await b.stop();
-expect((await b.exited).code).toBe(0);
+      expect((await b.exited).code).toBe(0);
       await eventually(() => isIn(client, 'b', 'left'));
       await c.stop('SIGKILL');
       await eventually(() => isIn(client, 'c', 'failed'));
     } finally {
       client.close();
       await a.stop();
-expect((await a.exited).code).toBe(0);
+      expect((await a.exited).code).toBe(0);
       await Promise.all([b.stop('SIGKILL'), c.stop('SIGKILL')]);
     }
   });

@@ -15,3 +15,4 @@ export { freshResolver } from './agents/dns-resolver';
 export { GossipProcess, type GossipPorts } from './agents/gossip-process';
 export { HttpClient, textOf, type Answer } from './agents/http-client';
 export { TestAgent } from './agents/test-agent';
+export { onLinux, skipUnless } from './skipping';

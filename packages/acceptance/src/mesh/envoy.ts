@@ -1,6 +1,5 @@
 import { TRIBUNE } from '@tribune/testkit';
 
-
 /** Program from `npm run test:mesh`. */
 const ENVOY = process.env.TRIBUNE_ENVOY ?? 'envoy';
 

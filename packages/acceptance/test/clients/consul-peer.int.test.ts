@@ -21,7 +21,9 @@ interface Peering {
 /** A server has no certificate in its first seconds. */
 function shakesHands(port: number): Promise<boolean> {
   const socket = connect({ host: '127.0.0.1', port, ALPNProtocols: ['h2'], rejectUnauthorized: false });
-  return once(socket, 'secureConnect').then(() => true).finally(() => socket.destroy());
+  return once(socket, 'secureConnect')
+    .then(() => true)
+    .finally(() => socket.destroy());
 }
 
 /** A cluster of one server, of either product. Each calls the other one `other`, and exports `web` and `api` to it. */

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type AgentProcess, Child, eventually, TRIBUNE } from '@tribune/testkit';
+import { type AgentProcess, Child, eventually, onLinux, TRIBUNE } from '@tribune/testkit';
 import { split } from '../../src/links/links';
 import { ServerCluster } from '../../src/server-cluster';
 
@@ -51,32 +51,35 @@ async function waitingReads(agent: AgentProcess) {
   };
 }
 
-test('at agents that are cut off, waiting reads fail, and the work under locks and semaphores ends before the next begins', () =>
-  withCluster(async ({ leader, isolated, cut }) => {
-    const commands: Child[] = [];
-    const file = (name: string) => join(leader.folder, name);
-    const lock = (agent: AgentProcess, ...words: string[]) =>
-      commands.push(new Child('lock', [TRIBUNE, 'lock', `-http-addr=127.0.0.1:${agent.ports.http}`, ...words]));
-    const stubborn = (name: string) => `trap '' TERM; while touch ${file(name)}; do sleep 0.2; done`;
-    const exist = (...names: string[]) =>
-      eventually(`${names.join()} run`, async () => names.every((name) => existsSync(file(name))));
-    try {
-      lock(isolated[0]!, 'mutex', stubborn('holder'));
-      for (const [at, agent] of isolated.entries()) lock(agent, '-n=2', 'pool', stubborn(`place${at}`));
-      await exist('holder', 'place0', 'place1');
-      lock(leader, 'mutex', `touch ${file('next')}`);
-      lock(leader, '-n=2', 'pool', `touch ${file('next-place')}`);
-      const ends = [];
-      for (const agent of isolated) ends.push(await waitingReads(agent));
-      cut();
-      for (const expectEnd of ends) await expectEnd();
-      await exist('next', 'next-place');
-      const touchedMs = (name: string) => statSync(file(name)).mtimeMs;
-      // Work that still ran would touch its file again in this time.
-      await sleep(1_000);
-      expect(touchedMs('holder')).toBeLessThan(touchedMs('next'));
-      expect(Math.max(touchedMs('place0'), touchedMs('place1'))).toBeLessThan(touchedMs('next-place'));
-    } finally {
-      await Promise.all(commands.map((command) => command.stop('SIGKILL')));
-    }
-  }));
+onLinux('further loopback addresses and /proc').test(
+  'at agents that are cut off, waiting reads fail, and the work under locks and semaphores ends before the next begins',
+  () =>
+    withCluster(async ({ leader, isolated, cut }) => {
+      const commands: Child[] = [];
+      const file = (name: string) => join(leader.folder, name);
+      const lock = (agent: AgentProcess, ...words: string[]) =>
+        commands.push(new Child('lock', [TRIBUNE, 'lock', `-http-addr=127.0.0.1:${agent.ports.http}`, ...words]));
+      const stubborn = (name: string) => `trap '' TERM; while touch ${file(name)}; do sleep 0.2; done`;
+      const exist = (...names: string[]) =>
+        eventually(`${names.join()} run`, async () => names.every((name) => existsSync(file(name))));
+      try {
+        lock(isolated[0]!, 'mutex', stubborn('holder'));
+        for (const [at, agent] of isolated.entries()) lock(agent, '-n=2', 'pool', stubborn(`place${at}`));
+        await exist('holder', 'place0', 'place1');
+        lock(leader, 'mutex', `touch ${file('next')}`);
+        lock(leader, '-n=2', 'pool', `touch ${file('next-place')}`);
+        const ends = [];
+        for (const agent of isolated) ends.push(await waitingReads(agent));
+        cut();
+        for (const expectEnd of ends) await expectEnd();
+        await exist('next', 'next-place');
+        const touchedMs = (name: string) => statSync(file(name)).mtimeMs;
+        // Work that still ran would touch its file again in this time.
+        await sleep(1_000);
+        expect(touchedMs('holder')).toBeLessThan(touchedMs('next'));
+        expect(Math.max(touchedMs('place0'), touchedMs('place1'))).toBeLessThan(touchedMs('next-place'));
+      } finally {
+        await Promise.all(commands.map((command) => command.stop('SIGKILL')));
+      }
+    }),
+);

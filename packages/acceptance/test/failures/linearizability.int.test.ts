@@ -1,4 +1,4 @@
-import { eventually } from '@tribune/testkit';
+import { eventually, onLinux } from '@tribune/testkit';
 import { split } from '../../src/links/links';
 import { ServerCluster } from '../../src/server-cluster';
 import { bound, IS_SOAK, NETWORK, ROUND_MS, rounds } from '../../src/soak';
@@ -21,106 +21,106 @@ const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
  * with three servers; the soak command runs them TRIBUNE_ROUNDS times with three and with five. Client agents have access
  * control, and take all requests; `npm test` gives them the faults that make them change servers.
  */
-describe.each([...(IS_SOAK ? [3, 5] : [3]).map((count) => [count, 0] as const), [3, 2] as const])(
-  '%i servers and %i client agents',
-  (count, clients) => {
-    const doors = () => (clients > 0 ? cluster.clients : cluster.servers);
-    let cluster: ServerCluster;
-    let workload: Workload;
+onLinux('further loopback addresses and /proc').describe.each([
+  ...(IS_SOAK ? [3, 5] : [3]).map((count) => [count, 0] as const),
+  [3, 2] as const,
+])('%i servers and %i client agents', (count, clients) => {
+  const doors = () => (clients > 0 ? cluster.clients : cluster.servers);
+  let cluster: ServerCluster;
+  let workload: Workload;
 
-    beforeAll(async () => {
-      cluster = await ServerCluster.start(count, {
-        network: NETWORK,
-        clients,
-        configuration: clients > 0 ? WITH_ACLS : {},
-      });
-      // Sessions need the nodes.
-      await cluster.registered();
+  beforeAll(async () => {
+    cluster = await ServerCluster.start(count, {
+      network: NETWORK,
+      clients,
+      configuration: clients > 0 ? WITH_ACLS : {},
     });
-    afterAll(() => cluster.dispose());
+    // Sessions need the nodes.
+    await cluster.registered();
+  });
+  afterAll(() => cluster.dispose());
 
-    beforeEach(async () => {
-      workload = await new Workload(doors(), THINK_MS).start();
+  beforeEach(async () => {
+    workload = await new Workload(doors(), THINK_MS).start();
+    await progress();
+  });
+  afterEach(async () => {
+    cluster.links!.heal();
+    await workload.stop();
+    workload.close();
+  });
+
+  /** Waits for ten more acknowledged writes. */
+  async function progress(): Promise<void> {
+    const before = workload.writes;
+    await eventually('writes go on', async () => workload.writes >= before + 10);
+  }
+
+  async function expectSound(): Promise<void> {
+    cluster.links!.heal();
+    await progress();
+    await workload.stop();
+    await cluster.ready();
+    await Promise.all(cluster.clients.map((client) => client.ready()));
+    expect(await workload.judge()).toBe('linearizable');
+    for (const server of cluster.servers) expect(await workload.missing(server.http)).toEqual([]);
+  }
+
+  const faults: Record<string, () => Promise<void>> = {
+    'kill -9 of the leader': async () => {
+      const leader = await cluster.leader();
+      await leader.kill();
       await progress();
-    });
-    afterEach(async () => {
-      cluster.links!.heal();
-      await workload.stop();
-      workload.close();
-    });
-
-    /** Waits for ten more acknowledged writes. */
-    async function progress(): Promise<void> {
-      const before = workload.writes;
-      await eventually('writes go on', async () => workload.writes >= before + 10);
-    }
-
-    async function expectSound(): Promise<void> {
-      cluster.links!.heal();
-      await progress();
-      await workload.stop();
-      await cluster.ready();
-      await Promise.all(cluster.clients.map((client) => client.ready()));
-      expect(await workload.judge()).toBe('linearizable');
-      for (const server of cluster.servers) expect(await workload.missing(server.http)).toEqual([]);
-    }
-
-    const faults: Record<string, () => Promise<void>> = {
-      'kill -9 of the leader': async () => {
-        const leader = await cluster.leader();
-        await leader.kill();
-        await progress();
-        leader.start();
-      },
-      'SIGSTOP and SIGCONT of the leader': async () => {
-        const leader = await cluster.leader();
-        leader.process.signal('SIGSTOP');
-        await sleep(PAUSE_MS);
-        leader.process.signal('SIGCONT');
-      },
-      'full restart: kill -9 of all': async () => {
-        await Promise.all(cluster.servers.map((server) => server.kill()));
-        for (const server of cluster.servers) server.start();
-      },
-      'partition: the leader is separated from all others': async () => {
-        const leader = cluster.indexOf(await cluster.leader());
-        const others = cluster.servers.map((_, i) => i).filter((i) => i !== leader);
-        split(cluster.links!, [leader], others);
-        await sleep(FAULT_MS);
-      },
-      'partition in one direction: the leader receives messages and its own are lost': async () => {
-        const leader = cluster.indexOf(await cluster.leader());
-        for (let i = 0; i < count; i++) if (i !== leader) cluster.links!.cut(leader, i);
-        await sleep(FAULT_MS);
-      },
-      'random partitions, changed every 500 ms': async () => {
-        for (let i = 0; i < FAULT_MS / 500; i++) {
-          cluster.links!.heal();
-          for (let cuts = 0; cuts < count; cuts++) {
-            const [from, to] = [0, 0].map(() => Math.floor(Math.random() * count));
-            if (from !== to) cluster.links!.cut(from!, to!);
-          }
-          await sleep(500);
+      leader.start();
+    },
+    'SIGSTOP and SIGCONT of the leader': async () => {
+      const leader = await cluster.leader();
+      leader.process.signal('SIGSTOP');
+      await sleep(PAUSE_MS);
+      leader.process.signal('SIGCONT');
+    },
+    'full restart: kill -9 of all': async () => {
+      await Promise.all(cluster.servers.map((server) => server.kill()));
+      for (const server of cluster.servers) server.start();
+    },
+    'partition: the leader is separated from all others': async () => {
+      const leader = cluster.indexOf(await cluster.leader());
+      const others = cluster.servers.map((_, i) => i).filter((i) => i !== leader);
+      split(cluster.links!, [leader], others);
+      await sleep(FAULT_MS);
+    },
+    'partition in one direction: the leader receives messages and its own are lost': async () => {
+      const leader = cluster.indexOf(await cluster.leader());
+      for (let i = 0; i < count; i++) if (i !== leader) cluster.links!.cut(leader, i);
+      await sleep(FAULT_MS);
+    },
+    'random partitions, changed every 500 ms': async () => {
+      for (let i = 0; i < FAULT_MS / 500; i++) {
+        cluster.links!.heal();
+        for (let cuts = 0; cuts < count; cuts++) {
+          const [from, to] = [0, 0].map(() => Math.floor(Math.random() * count));
+          if (from !== to) cluster.links!.cut(from!, to!);
         }
-      },
-    };
+        await sleep(500);
+      }
+    },
+  };
 
-    const isChosen = (fault: string): boolean => IS_SOAK || clients === 0 || /of the leader|separated/.test(fault);
+  const isChosen = (fault: string): boolean => IS_SOAK || clients === 0 || /of the leader|separated/.test(fault);
 
-    it.each(Object.keys(faults).filter(isChosen))(
-      '%s: answers stay linearizable, and no acknowledged write is lost',
-      async (fault) => {
-        for (let round = 0; round < rounds(1); round++) {
-          if (round > 0) {
-            workload = await new Workload(doors(), THINK_MS).start();
-            await progress();
-          }
-          await faults[fault]!();
-          await expectSound();
-          workload.close();
+  it.each(Object.keys(faults).filter(isChosen))(
+    '%s: answers stay linearizable, and no acknowledged write is lost',
+    async (fault) => {
+      for (let round = 0; round < rounds(1); round++) {
+        if (round > 0) {
+          workload = await new Workload(doors(), THINK_MS).start();
+          await progress();
         }
-      },
-      ROUND_MS * rounds(1),
-    );
-  },
-);
+        await faults[fault]!();
+        await expectSound();
+        workload.close();
+      }
+    },
+    ROUND_MS * rounds(1),
+  );
+});

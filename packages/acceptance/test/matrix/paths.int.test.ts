@@ -1,3 +1,4 @@
+import { onLinux } from '@tribune/testkit';
 import { blockingAt, checkBlockedPaths } from './checks/blocked-paths';
 import { checkCanaries, OWN_ADDRESS } from './checks/canaries';
 import { checkIndexes } from './checks/indexes';
@@ -62,10 +63,9 @@ function testIndexes(tenant: Tenant): void {
 function testSettings(tenant: Tenant): void {
   test('kv_max_value_size applies on all paths', () => reporting((report) => checkValueLimit(world, report, tenant)));
 
-  test('each client gets its own canary value on all paths', () =>
-    reporting((report) =>
-      checkCanaries(world, report, tenant, ['127.0.0.1', '127.0.0.2', OWN_ADDRESS ?? '127.0.0.3']),
-    ));
+  onLinux('further loopback addresses').test('each client gets its own canary value on all paths', () =>
+    reporting((report) => checkCanaries(world, report, tenant, ['127.0.0.1', '127.0.0.2', OWN_ADDRESS ?? '127.0.0.3'])),
+  );
 }
 
 describe('without tenancy', () => {

@@ -89,10 +89,10 @@ withRoot('two datacenters that nothing but mesh gateways connects', () => {
         { details: log },
       );
       for (const datacenter of DATACENTERS) {
- const isReached = () => server.http.json(`/v1/catalog/nodes?consistent&dc=${datacenter}`);
- await eventually(`${server.name} reaches ${datacenter}`, isReached, { details: log });
- expect(await server.http.put(`/v1/kv/${server.name}?dc=${datacenter}`, 'x')).toBe('true');
-}
+        const isReached = () => server.http.json(`/v1/catalog/nodes?consistent&dc=${datacenter}`);
+        await eventually(`${server.name} reaches ${datacenter}`, isReached, { details: log });
+        expect(await server.http.put(`/v1/kv/${server.name}?dc=${datacenter}`, 'x')).toBe('true');
+      }
     }
   });
 

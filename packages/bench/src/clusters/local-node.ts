@@ -12,7 +12,11 @@ const ID = '00000000-0000-4000-8000-000000000000';
 const ADDRESS = '127.0.0.1:1';
 
 /** Returns consensus alone on a real disk, without other servers. */
-export function localNode(dataDir: string, stateMachine: StateMachine, options: Partial<RaftNodeOptions> = {}): RaftNode {
+export function localNode(
+  dataDir: string,
+  stateMachine: StateMachine,
+  options: Partial<RaftNodeOptions> = {},
+): RaftNode {
   return new RaftNode(
     { id: ID, address: ADDRESS, freeBytesMin: 0, ...options },
     {

@@ -59,6 +59,7 @@ createServer((incoming, response) => {
   const url = incoming.url!;
   if (url.startsWith('/v1/agent/check/')) response.end();
   else if (incoming.method === 'PUT' && !url.startsWith('/v1/session/renew/')) write(incoming, response);
+  else if (url.startsWith('/v1/health/node/')) response.end('[{}]');
   else if (url.includes('index=')) parked.push(response);
   // In production shape every read is linearizable, as Tribune's are.
   else if (tls || url.includes('consistent')) void request(NOTHING).then(() => response.end('[]'));

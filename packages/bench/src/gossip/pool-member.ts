@@ -57,4 +57,3 @@ export class PoolMember {
     await this.child.stop('SIGKILL');
   }
 }
-

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { connectState } from '@tribune/protocol';
+import { onLinux } from '@tribune/testkit';
 import { startLocalServer } from '../clusters/local-server';
 import { openRawLevel } from '../clusters/raw-level';
 import { checkPut, putOnState } from '../clusters/state-target';
@@ -12,7 +13,7 @@ import type { Target } from './target';
 /** Ends after 200 writes. */
 const LOAD: Load = { proposers: 16, warmUpMs: 0, measuredMs: 600_000, writesMax: 200 };
 
-describe('the load generator', () => {
+onLinux('/proc').describe('the load generator', () => {
   let folder: string;
   beforeEach(async () => (folder = await mkdtemp(join(tmpdir(), 'tribune-bench-'))));
   afterEach(() => rm(folder, { recursive: true, force: true }));

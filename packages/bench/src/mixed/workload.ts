@@ -101,7 +101,10 @@ async function siteOn(agent: AgentUnderTest, tokens: readonly string[]): Promise
   const clients = tokens.map((token) => apiOf(agent, token));
   for (const client of clients) await client.read('/acl/token/self');
   // A session needs the node and its check.
-  await eventually(`${agent.name} is alive`, async () => (await apiOf(agent).read<object[]>(`/health/node/${agent.name}`)).length > 0);
+  await eventually(
+    `${agent.name} is alive`,
+    async () => (await apiOf(agent).read<object[]>(`/health/node/${agent.name}`)).length > 0,
+  );
   const Check = { TTL: '10m', Status: 'passing' };
   for (const i of range(COUNTS.ttlChecks))
     await clients[i]!.write('PUT', '/agent/service/register', { Name: `local-${i}`, Port: 80, Check });

@@ -94,6 +94,6 @@ export class Datacenter {
   }
 
   private get pids(): number[] {
- return this.servers.filter((server) => server.isRunning).map((server) => server.process.pid);
- }
+    return this.servers.filter((server) => server.isRunning).map((server) => server.process.pid);
+  }
 }

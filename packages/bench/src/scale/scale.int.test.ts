@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
+import { onLinux } from '@tribune/testkit';
 
 const PROGRAM = join(__dirname, '../../bin/scale.mjs');
 
@@ -7,7 +8,7 @@ const PROGRAM = join(__dirname, '../../bin/scale.mjs');
 const output = (...words: string[]): Promise<string> =>
   new Promise((resolve) => execFile(process.execPath, [PROGRAM, ...words], (_, out, errors) => resolve(out + errors)));
 
-test.each([
+onLinux('further loopback addresses and /proc').test.each([
   ['--agents', '6', '21700'],
   ['--proxies', '6', '21720'],
 ])('virtual members are understood by real servers: %s %s', async (kind, count, port) => {

@@ -5,6 +5,7 @@ import { execFile, spawn } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';
 import { join } from 'node:path';
+import { eventually } from '@tribune/testkit';
 
 const [consul, ...wanted] = process.argv.slice(2);
 const folder = join(import.meta.dirname, 'recorded');
@@ -141,14 +142,8 @@ let token = '';
 
 const launch = (hcl) => spawn(consul, ['agent', '-dev', '-log-level=err', '-hcl', hcl], { stdio: 'ignore' });
 
-/** Asks until the answer matches. */
-async function until(expected, url, of = AGENT) {
-  const isSo = async () => {
-    const { answer } = await ask({ method: 'GET', url, of }).catch(() => ({ answer: '' }));
-    return expected.test(answer);
-  };
-  while (!(await isSo())) await new Promise((resolve) => setTimeout(resolve, 200));
-}
+const answers = (expected, url, of = AGENT) =>
+  eventually(`${url} matches ${expected}`, async () => expected.test((await ask({ method: 'GET', url, of })).answer));
 
 async function startAgent(isControlled) {
   agent?.kill();
@@ -156,12 +151,12 @@ async function startAgent(isControlled) {
   agent = launch(configuration + (isControlled ? accessControl : ''));
   token = isControlled ? MANAGEMENT : '';
   chosen = [];
-  await until(/cnode|:\d+/, isControlled ? '/v1/status/leader' : '/v1/coordinate/nodes');
+  await answers(/cnode|:\d+/, isControlled ? '/v1/status/leader' : '/v1/coordinate/nodes');
 }
 
 async function startPeer() {
   peer = launch(peerConfiguration);
-  await until(/cnode/, '/v1/coordinate/nodes', PEER);
+  await answers(/cnode/, '/v1/coordinate/nodes', PEER);
   await prepare(PEER_SETUP, true, PEER);
 }
 
@@ -192,7 +187,7 @@ for (const group of groups) {
     [argv, exchanges] = [words, []];
     const outcome = await run({ argv, stdin });
     // Services arrive some time after the connection.
-    if (argv[1] === 'establish' && outcome.code === 0) await until(/"ImportedServices":\s*\[\s*"/, '/v1/peerings');
+    if (argv[1] === 'establish' && outcome.code === 0) await answers(/"ImportedServices":\s*\[\s*"/, '/v1/peerings');
     // Both ask for it without using the answer.
     const used = exchanges.filter(({ url }) => url !== '/v1/agent/self' || !['maint', 'event'].includes(words[0]));
     recorded.push({ argv, ...(stdin !== undefined && { stdin }), exchanges: used, ...outcome });

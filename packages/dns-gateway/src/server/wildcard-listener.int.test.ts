@@ -1,13 +1,10 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { silentLogger } from '@tribune/platform';
-import { SimClock } from '@tribune/testkit';
+import { onLinux, SimClock } from '@tribune/testkit';
 import { WildcardListener } from './wildcard-listener';
 
-/** All of 127.0.0.0/8 belongs to a machine with Linux. */
-const onLinux = process.platform === 'linux' ? describe : describe.skip;
-
-onLinux('a listener at all addresses', () => {
+onLinux('further loopback addresses').describe('a listener at all addresses', () => {
   const clock = new SimClock();
   const known = new Map<string, string>();
   const handler = { handle: (packet: Buffer) => Buffer.from(packet) };

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net';
 import type { CheckDefinition } from '@tribune/model';
 import { silentLogger } from '@tribune/platform';
 import { GrpcServer } from '@tribune/protocol';
+import { onLinux, skipUnless } from '@tribune/testkit';
 import { pingProbe, pingProblem } from '../checks/ping/ping-probe';
 import { probeOf } from '../checks/probe-of';
 import { check } from '../testing/runner-fixture';
@@ -34,14 +35,17 @@ const echoHost: RequestListener = (request, response) => void response.end(reque
 const run = (given: Partial<CheckDefinition>, own = {}) =>
   probeOf(check(given), { ...limits, ...own })!.run(new AbortController().signal);
 
-test.each(['http', 'tcp', 'udp', 'grpc', 'h2ping'])('a %s check reaches no other address', async (kind) => {
-  const port = await listen(OTHER, echoHost);
-  for (const host of [OTHER, 'other.test', `[::ffff:${OTHER}]`]) {
-    const { status, output } = await run({ [kind]: `${kind === 'http' ? 'http://' : ''}${host}:${port}` });
-    expect([status, isRefusal(output)]).toEqual(['critical', true]);
-  }
-  expect(connections).toEqual([]);
-});
+onLinux('further loopback addresses').test.each(['http', 'tcp', 'udp', 'grpc', 'h2ping'])(
+  'a %s check reaches no other address',
+  async (kind) => {
+    const port = await listen(OTHER, echoHost);
+    for (const host of [OTHER, 'other.test', `[::ffff:${OTHER}]`]) {
+      const { status, output } = await run({ [kind]: `${kind === 'http' ? 'http://' : ''}${host}:${port}` });
+      expect([status, isRefusal(output)]).toEqual(['critical', true]);
+    }
+    expect(connections).toEqual([]);
+  },
+);
 
 test('by default, neither a name nor another notation leads to the server itself', async () => {
   const port = await listen(ALLOWED, echoHost);
@@ -59,7 +63,7 @@ test('a check connects to the allowed address of a name, and sends that name', a
   expect((await run({ tcp: `both.test:${port}` })).output).toBe(`TCP connect ${ALLOWED}:${port}: Success`);
 });
 
-test('each redirect is checked, too', async () => {
+onLinux('further loopback addresses').test('each redirect is checked, too', async () => {
   const [allowed, other] = [await listen(ALLOWED, echoHost), await listen(OTHER, echoHost)];
   const port = await listen(ALLOWED, ({ url }, response) => {
     response.writeHead(302, { location: `http:/${url}` }).end();
@@ -101,6 +105,6 @@ test('a ping reaches no other address', async () => {
   expect(isRefusal((await ping('other.test')).output)).toBe(true);
 });
 
-(pingProblem() === undefined ? test : test.skip)('a ping is answered, where the system allows one', async () => {
+skipUnless(pingProblem() === undefined, 'the permission to ping').test('a ping is answered', async () => {
   expect(await ping('both.test')).toEqual({ status: 'passing', output: `ping ${ALLOWED}: Success` });
 });

@@ -136,7 +136,9 @@ test('a server without certificates gets one for gRPC from its own authority', a
   const one = new ComposedAgent(`addresses { grpc_tls = "unix://${path}" }`, '-dev', '-grpc-tls-port=8503');
   await one.agent.start();
   const { Roots: roots, TrustDomain: domain } = await eventually(async () => {
-    const answer = await one.read<{ Roots: { RootCert: string }[] | null; TrustDomain: string }>('/v1/connect/ca/roots');
+    const answer = await one.read<{ Roots: { RootCert: string }[] | null; TrustDomain: string }>(
+      '/v1/connect/ca/roots',
+    );
     const { Roots } = answer;
     return Boolean(Roots) && answer;
   });

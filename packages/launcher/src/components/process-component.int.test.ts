@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Metrics, systemClock } from '@tribune/platform';
-import { eventually, RecordingLogger } from '@tribune/testkit';
+import { eventually, onLinux, RecordingLogger } from '@tribune/testkit';
 import { Supervisor } from '../supervisor/supervisor';
 import { ProcessComponent } from './process-component';
 
@@ -49,7 +49,7 @@ test('reports an unexpected exit and its cause', async () => {
   expect((await reason).message).toBe('the process of helper was killed by SIGKILL');
 });
 
-test('exits with the agent, even after SIGKILL', async () => {
+onLinux('/proc').test('exits with the agent, even after SIGKILL', async () => {
   const main = join(folder, 'main.js');
   const socket = join(folder, 's');
   const endsWithParent = join(__dirname, '../../bin/end-with-parent.cjs');

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { RecordingLogger, SimClock } from '@tribune/testkit';
+import { onLinux, RecordingLogger, SimClock } from '@tribune/testkit';
 import { notifySystemd, systemdWatchdog } from './systemd';
 import { libc as systemLibc } from '@tribune/platform';
 
@@ -22,15 +22,18 @@ function listen(path: string): () => string {
   };
 }
 
-test.each([join(folder, 'notify'), `@tribune-test-${process.pid}`])('sends READY=1 to %s', (path) => {
-  const logger = new RecordingLogger();
-  const receive = listen(path);
-  notifySystemd(path, logger);
-  expect(logger.records).toEqual([]);
-  expect(receive()).toBe('READY=1');
-});
+onLinux('its C library').test.each([join(folder, 'notify'), `@tribune-test-${process.pid}`])(
+  'sends READY=1 to %s',
+  (path) => {
+    const logger = new RecordingLogger();
+    const receive = listen(path);
+    notifySystemd(path, logger);
+    expect(logger.records).toEqual([]);
+    expect(receive()).toBe('READY=1');
+  },
+);
 
-test('does nothing without a socket, and logs a warning when sending fails', () => {
+onLinux('its C library').test('does nothing without a socket, and logs a warning when sending fails', () => {
   const logger = new RecordingLogger();
   notifySystemd(undefined, logger);
   expect(logger.records).toEqual([]);
@@ -38,22 +41,25 @@ test('does nothing without a socket, and logs a warning when sending fails', () 
   expect(logger.records).toMatchObject([{ level: 'warn', message: 'systemd notification failed' }]);
 });
 
-test('feeds the watchdog three times in each period, unless it is that of another process', async () => {
-  const [clock, logger] = [new SimClock(), new RecordingLogger()];
-  const env = { NOTIFY_SOCKET: join(folder, 'watchdog'), WATCHDOG_USEC: '30000000' };
-  const receive = listen(env.NOTIFY_SOCKET);
-  await systemdWatchdog({ ...env, WATCHDOG_PID: '0', NOTIFY_SOCKET: join(folder, 'none') }, clock, logger).start();
-  const watchdog = systemdWatchdog(env, clock, logger);
-  await watchdog.start();
-  expect(receive()).toBe('WATCHDOG=1');
-  // The socket is closed now, so each further message is a warning.
-  await clock.elapse(30_000);
-  await watchdog.stop();
-  await clock.elapse(30_000);
-  expect(logger.records).toHaveLength(3);
-});
+onLinux('its C library').test(
+  'feeds the watchdog three times in each period, unless it is that of another process',
+  async () => {
+    const [clock, logger] = [new SimClock(), new RecordingLogger()];
+    const env = { NOTIFY_SOCKET: join(folder, 'watchdog'), WATCHDOG_USEC: '30000000' };
+    const receive = listen(env.NOTIFY_SOCKET);
+    await systemdWatchdog({ ...env, WATCHDOG_PID: '0', NOTIFY_SOCKET: join(folder, 'none') }, clock, logger).start();
+    const watchdog = systemdWatchdog(env, clock, logger);
+    await watchdog.start();
+    expect(receive()).toBe('WATCHDOG=1');
+    // The socket is closed now, so each further message is a warning.
+    await clock.elapse(30_000);
+    await watchdog.stop();
+    await clock.elapse(30_000);
+    expect(logger.records).toHaveLength(3);
+  },
+);
 
-test('does not feed the watchdog while a process of the agent does not respond', async () => {
+onLinux('its C library').test('does not feed the watchdog while a process of the agent does not respond', async () => {
   const [clock, logger] = [new SimClock(), new RecordingLogger()];
   // Each message to this socket is a warning.
   const env = { NOTIFY_SOCKET: join(folder, 'none'), WATCHDOG_USEC: '30000000' };

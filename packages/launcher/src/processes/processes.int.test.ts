@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ConsulClient } from '@tribune/consul-rpc/testing';
-import { eventually, freePort } from '@tribune/testkit';
+import { eventually, freePort, onLinux } from '@tribune/testkit';
 
 // These start what users start, so they need the build: `npm run build` (which `npm test` does first).
 const TRIBUNE = join(__dirname, '../../../../dist/tribune.js');
@@ -59,67 +59,70 @@ async function ttlOf(dns: number): Promise<number | undefined> {
   return (await resolver.resolve4('web.service.consul', { ttl: true }))[0]?.ttl;
 }
 
-test('with layout = processes, an agent works, survives killed services, and stops in order', async () => {
-  const [http, grpc, dns, lan, wan, server] = await Promise.all(Array.from({ length: 6 }, () => freePort()));
-  const flags = {
-    'http-port': http,
-    'grpc-port': grpc,
-    'dns-port': dns,
-    'serf-lan-port': lan,
-    'serf-wan-port': wan,
-    'server-port': server,
-  };
-  const argv = Object.entries(flags).map(([name, port]) => `-${name}=${port}`);
-  const file = join(folder, 'services.json');
-  const define = (name: string, ttl: string, http_max_conns_per_client = 200): void =>
-    writeFileSync(
-      file,
-      JSON.stringify({
-        service: { name, port: 9 },
-        node_meta: { of: 'a,b' },
-        limits: { kv_max_value_size: 100, http_max_conns_per_client },
-        enable_debug: ttl === '7s',
-        dns_config: { service_ttl: { '*': ttl } },
-      }),
+onLinux('/proc').test(
+  'with layout = processes, an agent works, survives killed services, and stops in order',
+  async () => {
+    const [http, grpc, dns, lan, wan, server] = await Promise.all(Array.from({ length: 6 }, () => freePort()));
+    const flags = {
+      'http-port': http,
+      'grpc-port': grpc,
+      'dns-port': dns,
+      'serf-lan-port': lan,
+      'serf-wan-port': wan,
+      'server-port': server,
+    };
+    const argv = Object.entries(flags).map(([name, port]) => `-${name}=${port}`);
+    const file = join(folder, 'services.json');
+    const define = (name: string, ttl: string, http_max_conns_per_client = 200): void =>
+      writeFileSync(
+        file,
+        JSON.stringify({
+          service: { name, port: 9 },
+          node_meta: { of: 'a,b' },
+          limits: { kv_max_value_size: 100, http_max_conns_per_client },
+          enable_debug: ttl === '7s',
+          dns_config: { service_ttl: { '*': ttl } },
+        }),
+      );
+    define('first', '5s');
+    const agent = run(TRIBUNE, 'agent', '-dev', '-layout=processes', `-config-file=${file}`, ...argv);
+    await mainJob(http!, dns!);
+    const names = async (): Promise<string[]> =>
+      Object.keys(
+        (await (await fetch(`http://127.0.0.1:${http}/v1/catalog/services?node-meta=of:a,b`)).json()) as object,
+      );
+    const consul = await ConsulClient.connect(server!);
+    expect((await consul.call('Catalog.ListServices', {})).body).toMatchObject({ Services: { web: [] } });
+    consul.close();
+    await eventually('the service of a file', async () => (await names()).includes('first') || undefined);
+    const { DebugConfig } = (await (await fetch(`http://127.0.0.1:${http}/v1/agent/self`)).json()) as {
+      DebugConfig: object;
+    };
+    expect(DebugConfig).toMatchObject({ Layout: 'processes', KVMaxValueSize: 100 });
+    const tooLong = { method: 'PUT', body: 'x'.repeat(101) };
+    expect((await fetch(`http://127.0.0.1:${http}/v1/kv/long`, tooLong)).status).toBe(413);
+    define('second', '7s');
+    const reload = await fetch(`http://127.0.0.1:${http}/v1/agent/reload`, { method: 'PUT' });
+    expect(await reload.text()).toBe('');
+    expect(reload.status).toBe(200);
+    await eventually('the TTL of the changed file', async () => ((await ttlOf(dns!)) === 7 ? true : undefined));
+    // Settings of other pieces are in force, too.
+    expect((await fetch(`http://127.0.0.1:${http}/debug/pprof/cmdline`)).status).toBe(200);
+    process.kill(childOf(agent.pid!, 'health-runner'), 'SIGKILL');
+    await eventually('the service of the changed file', async () => {
+      const all = await names();
+      return (all.includes('second') && !all.includes('first')) || undefined;
+    });
+    for (const component of ['dns-gateway', 'catalog-api']) process.kill(childOf(agent.pid!, component), 'SIGKILL');
+    await eventually(
+      'HTTP again',
+      async () => (await fetch(`http://127.0.0.1:${http}/v1/status/leader`)).ok || undefined,
     );
-  define('first', '5s');
-  const agent = run(TRIBUNE, 'agent', '-dev', '-layout=processes', `-config-file=${file}`, ...argv);
-  await mainJob(http!, dns!);
-  const names = async (): Promise<string[]> =>
-    Object.keys(
-      (await (await fetch(`http://127.0.0.1:${http}/v1/catalog/services?node-meta=of:a,b`)).json()) as object,
-    );
-  const consul = await ConsulClient.connect(server!);
-  expect((await consul.call('Catalog.ListServices', {})).body).toMatchObject({ Services: { web: [] } });
-  consul.close();
-  await eventually('the service of a file', async () => (await names()).includes('first') || undefined);
-  const { DebugConfig } = (await (await fetch(`http://127.0.0.1:${http}/v1/agent/self`)).json()) as {
-    DebugConfig: object;
-  };
-  expect(DebugConfig).toMatchObject({ Layout: 'processes', KVMaxValueSize: 100 });
-  const tooLong = { method: 'PUT', body: 'x'.repeat(101) };
-  expect((await fetch(`http://127.0.0.1:${http}/v1/kv/long`, tooLong)).status).toBe(413);
-  define('second', '7s');
-  const reload = await fetch(`http://127.0.0.1:${http}/v1/agent/reload`, { method: 'PUT' });
-  expect(await reload.text()).toBe('');
-  expect(reload.status).toBe(200);
-  await eventually('the TTL of the changed file', async () => ((await ttlOf(dns!)) === 7 ? true : undefined));
-  // Settings of other pieces are in force, too.
-  expect((await fetch(`http://127.0.0.1:${http}/debug/pprof/cmdline`)).status).toBe(200);
-  process.kill(childOf(agent.pid!, 'health-runner'), 'SIGKILL');
-  await eventually('the service of the changed file', async () => {
-    const all = await names();
-    return (all.includes('second') && !all.includes('first')) || undefined;
-  });
-  for (const component of ['dns-gateway', 'catalog-api']) process.kill(childOf(agent.pid!, component), 'SIGKILL');
-  await eventually(
-    'HTTP again',
-    async () => (await fetch(`http://127.0.0.1:${http}/v1/status/leader`)).ok || undefined,
-  );
-  await found(dns!);
-  expect(await ended(agent, 'SIGINT')).toBe(0);
-  await expect(fetch(`http://127.0.0.1:${http}/v1/status/leader`)).rejects.toThrow();
-});
+    await found(dns!);
+    expect(await ended(agent, 'SIGINT')).toBe(0);
+    await expect(fetch(`http://127.0.0.1:${http}/v1/status/leader`)).rejects.toThrow();
+  },
+);
 
 /** The process of a component, found as an operator would find it. */
 function childOf(parent: number, component: string): number {

@@ -1,9 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { onLinux } from '../../../testkit/src/skipping';
 import { startChild } from './start-child';
-
-const onLinux = process.platform === 'linux' ? test : test.skip;
 
 async function run(argv, options) {
   const child = startChild(argv, options);
@@ -30,14 +29,14 @@ test.each([
   expect(await run(argv, { input: { text: 'in' } })).toEqual({ kind: 'notStarted', failure, output: '' });
 });
 
-onLinux('no descriptor stays open', async () => {
+onLinux('its C library and /proc').test('no descriptor stays open', async () => {
   const open = () => readdirSync('/proc/self/fd').length;
   const before = open();
   for (let count = 0; count < 20; count++) await run([count % 2 ? 'cat' : '/none'], { input: { text: 'in' } });
   expect(open()).toBeLessThan(before + 10);
 });
 
-onLinux('without free descriptors a start fails, and later ones work', () => {
+onLinux('its C library and /proc').test('without free descriptors a start fails, and later ones work', () => {
   const program = `
     const fs = require('node:fs');
     const { startChild } = require(${JSON.stringify(join(__dirname, '../../dist/child/start-child.js'))});

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { onLinux } from '../../../testkit/src/skipping';
 import { makeFolder } from './make-folder';
 
 let parent: string;
@@ -24,11 +25,10 @@ test('a file, or a link to nothing, is no folder', () => {
 });
 
 // Other systems have no such folder.
-const onLinux = process.platform === 'linux' ? test : test.skip;
-onLinux('ends where no folder can be made', () => {
+onLinux('/proc and /sys').test('ends where no folder can be made', () => {
   expect(() => makeFolder('/proc/none/a')).toThrow('ENOENT');
 });
 
-onLinux('a missing permission is not reported as a missing file', () => {
+onLinux('/proc and /sys').test('a missing permission is not reported as a missing file', () => {
   expect(() => makeFolder('/sys/none')).toThrow('mkdir');
 });

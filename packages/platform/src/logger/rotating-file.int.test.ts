@@ -2,11 +2,10 @@ import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually } from '../../../testkit/src/eventually';
+import { onLinux } from '../../../testkit/src/skipping';
 import { RotatingFile } from './rotating-file';
 
-const onLinux = process.platform === 'linux' ? test : test.skip;
-
-onLinux('a full disk is reported once, and the file goes on afterwards', async () => {
+onLinux('/dev/full').test('a full disk is reported once, and the file goes on afterwards', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'log-'));
   const path = join(folder, 'consul.log');
   symlinkSync('/dev/full', path);

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { CAN_SHARE_PORTS } from '@tribune/platform';
+import { skipUnless } from '../../../testkit/src/skipping';
 import { listenAt, type PortListeners } from './port-listeners';
 
 describe('the listeners of a port', () => {
@@ -18,13 +19,16 @@ describe('the listeners of a port', () => {
     close();
   });
 
-  (CAN_SHARE_PORTS ? it : it.skip)('accept many connections in each turn of the event loop', async () => {
-    for (let count = 0; count < 200; count++)
-      clients.push(connect(open.port, '127.0.0.1').on('error', () => undefined));
-    let turns = 0;
-    for (; accepted.length < clients.length; turns++) await nextTurn();
-    expect(turns).toBeLessThan(100);
-  });
+  skipUnless(CAN_SHARE_PORTS, 'Linux and Node 22.12, to share ports').test(
+    'accept many connections in each turn of the event loop',
+    async () => {
+      for (let count = 0; count < 200; count++)
+        clients.push(connect(open.port, '127.0.0.1').on('error', () => undefined));
+      let turns = 0;
+      for (; accepted.length < clients.length; turns++) await nextTurn();
+      expect(turns).toBeLessThan(100);
+    },
+  );
 
   it('keep the port from a second agent', async () => {
     const second = listenAt(`127.0.0.1:${open.port}`, 32, () => undefined);

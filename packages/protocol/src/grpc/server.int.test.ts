@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { silentLogger } from '@tribune/platform';
 import type { Client } from '@grpc/grpc-js';
+import { onLinux } from '../../../testkit/src/skipping';
 import { callUnary, GrpcServer, openClient } from '../index';
 
 describe('a gRPC server', () => {
@@ -21,19 +22,21 @@ describe('a gRPC server', () => {
 });
 
 // Other systems have only one loopback address.
-const onLinux = process.platform === 'linux' ? test : test.skip;
-onLinux.each([0, 5])('listens on further addresses with the same port (connections per client: %d)', async (max) => {
-  const options = { address: '127.0.0.1:0', furtherHosts: ['127.0.0.2'], connectionsPerClientMax: () => max };
-  const server = new GrpcServer({ ...options, security: 'plain' }, silentLogger);
-  await server.start();
-  for (const host of ['127.0.0.1', '127.0.0.2']) {
-    const address = `${host}:${server.port}`;
-    const client = openClient<Client>('grpc.health.v1.Health', { security: 'plain', address });
-    await expect(callUnary(client, 'check', { service: '' })).resolves.toEqual({ status: 'SERVING' });
-    client.close();
-  }
-  await server.stop();
-});
+onLinux('further loopback addresses').test.each([0, 5])(
+  'listens on further addresses with the same port (connections per client: %d)',
+  async (max) => {
+    const options = { address: '127.0.0.1:0', furtherHosts: ['127.0.0.2'], connectionsPerClientMax: () => max };
+    const server = new GrpcServer({ ...options, security: 'plain' }, silentLogger);
+    await server.start();
+    for (const host of ['127.0.0.1', '127.0.0.2']) {
+      const address = `${host}:${server.port}`;
+      const client = openClient<Client>('grpc.health.v1.Health', { security: 'plain', address });
+      await expect(callUnary(client, 'check', { service: '' })).resolves.toEqual({ status: 'SERVING' });
+      client.close();
+    }
+    await server.stop();
+  },
+);
 
 test('a client has a limited number of connections', async () => {
   const server = new GrpcServer(

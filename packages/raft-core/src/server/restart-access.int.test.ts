@@ -42,7 +42,9 @@ async function stoppedCluster(names: string[]) {
   for (const { running } of servers) running.reload({ raft: { snapshotThreshold: 1 } });
   // A snapshot is due after four times the threshold, however small the commands are.
   for (let i = 0; i < 4; i++) await commit(setKey('fill', String(i)));
-  await eventually('snapshots with the token', () => servers.every(({ running }) => running.raftStatus().snapshotIndex >= revision));
+  await eventually('snapshots with the token', () =>
+    servers.every(({ running }) => running.raftStatus().snapshotIndex >= revision),
+  );
   for (const { running } of servers) running.reload({ raft: { snapshotThreshold: 100_000 } });
   await commit({ type: 'entry-delete', kind: token(GONE).kind, name: token(GONE).name });
   await commit({ type: 'entry-set', ...token(KEPT) });

@@ -5,6 +5,7 @@
 import { closeSync, existsSync, fdatasyncSync, mkdtempSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { skipUnless } from '@tribune/testkit';
 import { LevelDatabase } from './level-database';
 
 const BATCHES = 50;
@@ -28,12 +29,15 @@ function syncsAreCounted() {
 
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-(syncsAreCounted() ? test : test.skip)('every batch of the log is synced', async () => {
-  const database = await LevelDatabase.open(join(directory, 'log'));
-  await database.batch().write(Buffer.from('head'));
-  const before = pagesWritten();
-  for (let i = 0; i < BATCHES; i++) await database.batch().write(Buffer.from('head'));
-  const pages = pagesWritten() - before;
-  await database.close();
-  expect(pages).toBeGreaterThanOrEqual(BATCHES);
-});
+skipUnless(syncsAreCounted(), 'Linux (/proc) and a file system on a disk').test(
+  'every batch of the log is synced',
+  async () => {
+    const database = await LevelDatabase.open(join(directory, 'log'));
+    await database.batch().write(Buffer.from('head'));
+    const before = pagesWritten();
+    for (let i = 0; i < BATCHES; i++) await database.batch().write(Buffer.from('head'));
+    const pages = pagesWritten() - before;
+    await database.close();
+    expect(pages).toBeGreaterThanOrEqual(BATCHES);
+  },
+);

@@ -19,7 +19,11 @@ const ANY_PORT = [
 /** The program `gossip` on ports of the system's choice. It needs the bundle. */
 export class GossipProcess extends Child {
   /** @param main the arguments of Node, up to the script */
-  constructor(args: readonly string[], main: readonly string[] = [join(ROOT, 'dist/gossip.js')], options?: ChildOptions) {
+  constructor(
+    args: readonly string[],
+    main: readonly string[] = [join(ROOT, 'dist/gossip.js')],
+    options?: ChildOptions,
+  ) {
     super('gossip', [...main, ...ANY_PORT, ...args], {}, [], options);
   }
 

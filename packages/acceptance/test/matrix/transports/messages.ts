@@ -1,6 +1,5 @@
 import { type AgentPorts } from '@tribune/testkit';
 
-
 /** The CA of the cluster, and the certificate of a client agent. */
 export type Credentials = Readonly<Record<'ca' | 'cert' | 'key', Buffer>>;
 

@@ -77,7 +77,10 @@ export class RealAgent implements Member {
       const ids = Object.keys(node?.Services ?? {});
       return ids.length === plan.instancesPerAgent && ids.includes(newest);
     };
-    this.isSynced = await eventually(`the instances of ${process.name}`, hasAll, { pauseMs: RETRY_MS, timeoutMs: Infinity });
+    this.isSynced = await eventually(`the instances of ${process.name}`, hasAll, {
+      pauseMs: RETRY_MS,
+      timeoutMs: Infinity,
+    });
   }
 
   private async follow(service: string): Promise<never> {

@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
+import { eventually, onLinux } from '@tribune/testkit';
 import { scriptProbe } from './script-probe';
 
 const run = (args: string[], timeoutMs = 10_000, signal = new AbortController().signal) =>
@@ -33,14 +33,14 @@ test('a missing program is critical', async () => {
   });
 });
 
-test('after its timeout a script is killed with its child processes', async () => {
+onLinux('/proc').test('after its timeout a script is killed with its child processes', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'script-'));
   const pidFile = join(folder, 'pid');
   const { status, output } = await shell(`echo partial; sleep 1000 & echo $! > ${pidFile}; wait`, 3_000);
   expect([status, output]).toEqual(['critical', 'Timed out (3s) running check\n\npartial\n']);
   const pid = Number(await readFile(pidFile, 'utf8'));
   await rm(folder, { recursive: true });
-  await untilGone(pid);
+  await eventually('the end of the child', () => isGone(pid));
 });
 
 test('a stopped check kills its script', async () => {
@@ -51,11 +51,7 @@ test('a stopped check kills its script', async () => {
 });
 
 /** A killed process is gone, or a zombie that was not reaped yet. */
-async function untilGone(pid: number): Promise<void> {
-  const state = (): Promise<string> =>
-    readFile(`/proc/${pid}/stat`, 'utf8').then(
-      (stat) => stat.slice(stat.lastIndexOf(')') + 2, stat.lastIndexOf(')') + 3),
-      () => 'gone',
-    );
-  await eventually(async () => ['gone', 'Z', 'X'].includes(await state()));
+async function isGone(pid: number): Promise<boolean> {
+  const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => '');
+  return !/\) [^ZX]/.test(stat);
 }
