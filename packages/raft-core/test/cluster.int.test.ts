@@ -138,10 +138,10 @@ describe('servers over gRPC and LevelDB', () => {
       kind: 'changed',
     });
     await eventually('the learner catches up', () => b.machine.texts.length === 1);
-    await eventually(
-      'the leader knows that',
-      () => new Set(a.node.status().peers.map((peer) => peer.matchIndex)).size === 1,
-    );
+    await eventually('the leader counts on the learner', () => {
+      const { recovery, matchIndex } = a.node['raft']!['state'].leadership!.progress.get('b')!;
+      return recovery === undefined && matchIndex > 0;
+    });
     expect(await a.node.changeMembership([{ kind: 'promote', id: 'b' }])).toMatchObject({ kind: 'changed' });
     expect(a.node.status().peers.map((peer) => `${peer.id} ${peer.suffrage}`)).toEqual(['a voter', 'b voter']);
     expect(await a.node.changeMembership([{ kind: 'remove', id: 'a' }])).toMatchObject({ kind: 'changed' });
