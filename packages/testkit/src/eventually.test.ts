@@ -1,4 +1,4 @@
-import { eventually, PermanentError } from './eventually';
+import { eventually, PermanentError, WAIT_MAX_MS } from './eventually';
 
 test('calls the function until it returns a value', async () => {
   const answers = [undefined, false, new Error('not yet'), new TypeError('fetch failed', { cause: 'refused' }), 0];
@@ -21,6 +21,12 @@ test('describes a condition without a name by its source, and adds the details',
   const isOpen = false;
   const failing = eventually(() => isOpen, { timeoutMs: 0, details: () => 'the log' });
   await expect(failing).rejects.toThrow(/isOpen: timeout after 0 ms\nthe log$/);
+});
+
+test('waits in the time that it is given', async () => {
+  const time = { nowMs: 0, sleep: async (ms: number) => (time.nowMs += ms) };
+  await expect(eventually('never', () => false, { time, pauseMs: 1_000 })).rejects.toThrow('never: timeout');
+  expect(time.nowMs).toBe(WAIT_MAX_MS + 1_000);
 });
 
 test.each([new PermanentError('denied'), new TypeError('not a function'), new ReferenceError('not defined')])(

@@ -24,7 +24,21 @@ export interface WaitOptions {
   readonly pauseMs?: number;
   /** Returns text to add to the error, such as the log of a process. */
   readonly details?: () => string;
+  /** The default is real time. The simulator gives its virtual time. */
+  readonly time?: Time;
 }
+
+interface Time {
+  readonly nowMs: number;
+  sleep(ms: number): Promise<unknown>;
+}
+
+const REAL_TIME: Time = {
+  get nowMs() {
+    return performance.now();
+  },
+  sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
+};
 
 /**
  * Calls `probe` until it returns a value (not undefined, not false). It fails at once on a {@link PermanentError} or a mistake in the
@@ -42,9 +56,9 @@ export function eventually<T>(
 }
 
 async function poll<T>(what: string, probe: Probe<T>, options: WaitOptions): Promise<T> {
-  const { timeoutMs = WAIT_MAX_MS, pauseMs, details } = options;
+  const { timeoutMs = WAIT_MAX_MS, pauseMs, details, time = REAL_TIME } = options;
   const report = (reason: string): string => `${what}: ${reason}${details ? `\n${details()}` : ''}`;
-  const beganMs = performance.now();
+  const beganMs = time.nowMs;
   let last: Error | undefined;
   for (;;) {
     try {
@@ -54,13 +68,13 @@ async function poll<T>(what: string, probe: Probe<T>, options: WaitOptions): Pro
       if (isPermanent(error)) throw new PermanentError(report(error.message), { cause: error });
       last = error as Error;
     }
-    const waitedMs = performance.now() - beganMs;
+    const waitedMs = time.nowMs - beganMs;
     if (waitedMs > timeoutMs) {
       const lastError = last ? `; last error: ${last.message ?? last}` : '';
       throw new Error(report(`timeout after ${Math.round(timeoutMs)} ms${lastError}`), { cause: last });
     }
     const growingMs = Math.min(PAUSE_MAX_MS, Math.max(PAUSE_MIN_MS, waitedMs * PAUSE_SHARE));
-    await new Promise((resolve) => setTimeout(resolve, pauseMs ?? growingMs));
+    await time.sleep(pauseMs ?? growingMs);
   }
 }
 

@@ -181,7 +181,7 @@ const paths = [...PATHS, ...KINDS.map((kind) => `config/${kind}`)];
 const record = (backend) => {
   const settings = `limits { kv_max_value_size = 1000000 } raft_logstore { backend = "${backend}" }`;
   return withConsul(consul, { name: `consul-${backend}`, settings }, async (data) => {
-    while (!(await put('kv/app/setting', 'precious').catch(() => false))) await sleep(200);
+    await put('kv/app/setting', 'precious');
     const session = await fill();
     if (backend === 'wal') await saveAnswers('consul', paths);
     saveSnapshot(consul, backend === 'wal' ? vector('consul.archive') : join(data, 'backup'));

@@ -1,3 +1,4 @@
+import { eventually, PermanentError } from '@tribune/testkit';
 import type { Timeline } from '../machine/timeline';
 import type { Clients, Request, Response } from './clients';
 import type { Resources } from './history';
@@ -67,10 +68,13 @@ export abstract class Deployment<A extends Agent = Agent> {
 
   /** Resolves when `holds` does, which is asked ten times a second. An error of `holds` ends the wait. */
   async until(what: string, holds: () => boolean | Promise<boolean>, limitMs = 60_000): Promise<void> {
-    const endMs = this.timeline.nowMs + limitMs;
-    while (!(await holds())) {
-      if (this.timeline.nowMs > endMs) throw new Error(`${what}: not within ${limitMs} ms`);
-      await this.timeline.sleep(100);
-    }
+    const probe = async (): Promise<boolean> => {
+      try {
+        return Boolean(await holds());
+      } catch (error) {
+        throw new PermanentError(String(error), { cause: error });
+      }
+    };
+    await eventually(what, probe, { time: this.timeline, pauseMs: 100, timeoutMs: limitMs });
   }
 }
