@@ -2,6 +2,7 @@ import type { Clock, Timer } from '@tribune/platform';
 import type { Origin } from '../api/origin';
 import type { ProposeResult } from '../api/state';
 import { ProposeStream, type Proposal } from './propose-stream';
+import { SenderWindows } from './sender-windows';
 import type { ServerChoice } from './server-choice';
 
 export interface ProposeLaneOptions {
@@ -24,6 +25,7 @@ const RETRY_MS = 50;
 export class ProposeLane {
   private queue: Proposal[] = [];
   private readonly outstanding = new Set<Proposal>();
+  private readonly windows = new SenderWindows();
   private bytes = 0;
   private stream: ProposeStream | undefined;
   private blocked = false;
@@ -48,8 +50,7 @@ export class ProposeLane {
       const proposal: Proposal = { command, token, origin, resolve, sinceMs: this.clock.monotonicMs() };
       this.outstanding.add(proposal);
       this.bytes += sizeOf(proposal);
-      this.queue.push(proposal);
-      this.schedule();
+      if (this.windows.enter(proposal)) this.enqueue(proposal);
     });
   }
 
@@ -63,8 +64,17 @@ export class ProposeLane {
     this.closed = true;
     this.retry?.cancel();
     this.watch?.cancel();
+    for (const proposal of this.windows.takeHeld()) {
+      this.outstanding.delete(proposal);
+      proposal.resolve({ kind: 'noLeader' });
+    }
     this.expire(Infinity);
     this.stream?.retire(RETIRE_GRACE_MS);
+  }
+
+  private enqueue(proposal: Proposal): void {
+    this.queue.push(proposal);
+    this.schedule();
   }
 
   private schedule(): void {
@@ -166,7 +176,9 @@ export class ProposeLane {
   }
 
   private forget(proposal: Proposal): void {
-    if (this.outstanding.delete(proposal)) this.bytes -= sizeOf(proposal);
+    if (!this.outstanding.delete(proposal)) return;
+    this.bytes -= sizeOf(proposal);
+    for (const next of this.windows.leave(proposal)) this.enqueue(next);
   }
 }
 
