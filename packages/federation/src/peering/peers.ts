@@ -15,6 +15,7 @@ import { PEERING, type PeerMesh } from '@tribune/model';
 import { connectTunnel, TunnelAgent, type Tunnel } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
+import { networkTarget } from './network-target';
 import { PEER_SECRET } from './peer-secret';
 import { peeringOf, type PeerContact, type Peering, type PeerStatus } from './peering';
 
@@ -170,7 +171,8 @@ export class Peers implements Startable {
       contact.authorities.length === 0
         ? 'plain'
         : TransportSecurity.trusting('peering', contact.authorities, contact.serverName);
-    const tunnel = connectTunnel({ ...this.ports, servers: () => contact.addresses, security, holdMs: HOLD_MS });
+    const servers = (): readonly string[] => contact.addresses.map(networkTarget);
+    const tunnel = connectTunnel({ ...this.ports, servers, security, holdMs: HOLD_MS });
     const link = { contact: text, tunnel, agent: new TunnelAgent(tunnel) };
     this.links.set(name, link);
     return link;

@@ -2,6 +2,7 @@ import { sleep, TransportSecurity, type Clock, type Security } from '@tribune/pl
 import { PEER_MESH, type PeerMesh } from '@tribune/model';
 import { connectPeer, RpcStatus, type PeerConnection } from '@tribune/protocol';
 import type { ReadTables } from '@tribune/state-store';
+import { networkTarget } from '../network-target';
 import type { PeerContact, Peering } from '../peering';
 import { trustDomainIn } from './trust-domain';
 
@@ -17,7 +18,7 @@ export const statusOf = (error: unknown): RpcStatus | undefined => (error as { r
 /** A server of a peer. */
 export function connectTo(address: string, peering: Peering, tables: ReadTables): PeerConnection {
   const { serverName } = peering.contact!;
-  return connectPeer(address, securityFor({ serverName, authorities: authoritiesOf(peering, tables) }));
+  return connectPeer(networkTarget(address), securityFor({ serverName, authorities: authoritiesOf(peering, tables) }));
 }
 
 /** Those of the token, and those that the peer has had since. PEM. */
@@ -41,7 +42,7 @@ export async function exchangeSecret(
   const endMs = clock.monotonicMs() + EXCHANGE_MS;
   const { addresses } = contact;
   for (let turn = 0; ; turn++) {
-    const connection = connectPeer(addresses[turn % addresses.length]!, securityFor(contact));
+    const connection = connectPeer(networkTarget(addresses[turn % addresses.length]!), securityFor(contact));
     try {
       return await connection.exchangeSecret(peerId, secret, CONNECT_MS, EXCHANGE_MS);
     } catch (error) {
