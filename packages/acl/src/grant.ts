@@ -53,6 +53,8 @@ export interface AccessControl {
    * @param isUse whether the token is used, or only asked about
    */
   resolve(secret: string, isUse?: boolean): Grant | Promise<Grant>;
+  /** Whether the token is known to exist. It neither asks nor waits, and so grants nothing. @default no token is */
+  knows?(secret: string): boolean;
 }
 
 /** With all tables in this process, as on servers. */

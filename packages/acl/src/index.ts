@@ -120,5 +120,7 @@ export { SERVICE_TEMPLATE, syntheticPolicy, templateNamed, TEMPLATES, type Templ
 
 export { decodeTerms, type DecodedTerms } from './resolution/grant-terms';
 export { authorizerOf, flatRules, tenantOfRules, type PolicyText } from './resolution/policy-text';
+export { enforceMethodAddresses, namesSpecialAddress } from './enforcement/method-addresses';
+export { tokenDirectory } from './resolution/token-directory';
 export { withRecoveryToken } from './resolution/recovery-token';
 export { TokenResolver, type ResolverOptions } from './resolution/token-resolver';

@@ -1,6 +1,7 @@
 import type { Agent } from 'node:http';
 import type { INestApplicationContext } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
+import { tokenDirectory } from '@tribune/acl';
 import { fairnessOf } from '@tribune/client-limits';
 import { Datacenters, PrimaryDatacenter, TokenLookup } from '@tribune/federation';
 import { clientAddress, relayedSender } from '@tribune/forwarding';
@@ -52,7 +53,7 @@ export function listenersOf(
   const shared = sharedBy(context, options, collaborators);
   const { logger } = shared.dispatcher;
   const { https, view, clientLimits, otherConnections } = collaborators;
-  clientLimits?.follow(view, (token) => accessorOf(token, shared.tokens));
+  clientLimits?.follow(view, (token) => tokenDirectory(shared.tokens.access).accessorOf(token));
   const metrics = context.get(CatalogApiMetrics);
   const cap = new ConnectionCap(
     () => options.limits.httpMaxConnsPerClient,
@@ -87,7 +88,7 @@ function sharedBy(
   const lookup = server && !context.get(PrimaryDatacenter).isHere ? context.get(TokenLookup) : undefined;
   const agentFor = (name: string): Agent | undefined => datacenters.agentFor(name) ?? gateway;
   const fairness = fairnessOf({ clock, logger, metrics });
-  fairness.nameTokensWith((token) => accessorOf(token, tokens));
+  fairness.verifyTokensWith(tokenDirectory(tokens.access));
   return {
     router: routerOf(context.get(DiscoveryService)),
     tokens,
@@ -175,14 +176,4 @@ function forPeers({ router, pipeline, dispatcher }: Shared, options: CatalogApiO
     // A peered cluster knows nothing about the agents here.
     senderOf: () => ({ node: options.nodeName, address: 'peer' }),
   });
-}
-
-/** Returns '' for a token that is not known. */
-function accessorOf(token: string, { access }: RequestTokens): string | Promise<string> {
-  try {
-    const grant = access.resolve(token, false);
-    return grant instanceof Promise ? grant.then(({ accessor }) => accessor).catch(() => '') : grant.accessor;
-  } catch {
-    return '';
-  }
 }

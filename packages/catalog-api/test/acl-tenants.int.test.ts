@@ -1,5 +1,10 @@
 import { generateKeyPairSync } from 'node:crypto';
+import { promises as dns } from 'node:dns';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { NAMESPACE, PARTITION, TENANCY } from '@tribune/model';
+import { joinHostPort } from '@tribune/platform';
+import { addressSpellings } from '@tribune/platform/testing';
 import { SignJWT } from 'jose';
 import { startGuarded } from './harness/access';
 import type { Harness } from './harness/agent-harness';
@@ -198,5 +203,47 @@ describe('logins', () => {
     );
     expect(statuses).toEqual([200, 403]);
     expect(await ok(root, 'GET /v1/acl/auth-methods?ns=*')).toMatchObject([{ Name: 'sso', Namespace: 'team' }]);
+  });
+});
+
+describe("the addresses in a namespace's auth method", () => {
+  let requests = 0;
+  const mock = createServer((_request, response) => response.end(`{"keys": [], "count": ${++requests}}`));
+  const urlOf = (host: string) => `http://${joinHostPort(host, (mock.address() as { port: number }).port)}`;
+  beforeAll(() => once(mock.listen(0, '127.0.0.1'), 'listening'));
+  afterAll(() => mock.close());
+
+  test.each([
+    ['jwt', 'JWKSURL'],
+    ['jwt', 'jwksurl'],
+    ['oidc', 'OIDCDiscoveryURL'],
+    ['kubernetes', 'Host'],
+    ['aws-iam', 'STSEndpoint'],
+    ['aws-iam', 'IAMEndpoint'],
+  ])('its administrator cannot aim %s with %s at any spelling of loopback', async (Type, setting) => {
+    requests = 0;
+    for (const host of [...addressSpellings('127.0.0.1'), 'LOCALHOST']) {
+      const method = { Name: 'aimed', Type, Config: { [setting]: urlOf(host) } };
+      expect(await refusal(admin, 'PUT /v1/acl/auth-method', method)).toMatch(/^403 .*acl:write/);
+    }
+    expect(requests).toBe(0);
+  });
+
+  test("the cluster's administrator can, and the namespace's may then keep them", async () => {
+    const method = { Name: 'local', Namespace: 'team', Type: 'jwt', Config: { JWKSURL: urlOf('127.0.0.1') } };
+    await ok(root, 'PUT /v1/acl/auth-method', method);
+    await ok(admin, 'PUT /v1/acl/auth-method', { ...method, Description: 'changed' });
+    const moved = { ...method, Config: { JWKSURL: `${method.Config.JWKSURL}/other` } };
+    expect(await refusal(admin, 'PUT /v1/acl/auth-method', moved)).toMatch(/^403/);
+    await ok(admin, 'DELETE /v1/acl/auth-method/local');
+  });
+
+  test('a name that resolves to loopback is refused when the server connects', async () => {
+    requests = 0;
+    const lookup = jest.spyOn(dns, 'lookup').mockResolvedValue([{ address: '127.0.0.1', family: 4 }] as never);
+    const method = { Name: 'aimed', Type: 'jwt', Config: { JWKSURL: urlOf('rebound.test') } };
+    const answer = await refusal(admin, 'PUT /v1/acl/auth-method', method);
+    lookup.mockRestore();
+    expect([answer, requests]).toEqual([expect.stringContaining('not one that servers may connect to'), 0]);
   });
 });

@@ -118,6 +118,8 @@ test.each([
   [{ Address: '0.0.0.0' }, 'Invalid service address'],
   [{ Checks: [{ TTL: '10s' }] }, 'Invalid Checks[0]: must be an HTTP, TCP, UDP, GRPC or H2PING check'],
   [{ Checks: [{ HTTP: 'http://10.0.0.8/', Interval: '10s' }] }, 'may only be about the instance itself'],
+  [{ Address: '::ffff:7f00:9', Checks: [{ HTTP: '/', Interval: '10s' }] }, 'servers can reach'],
+  [{ Address: 'db.test', Checks: [{ HTTP: '/', Interval: '10s' }] }, 'servers can reach'],
   [{ Address: '169.254.169.254', Checks: [{ HTTP: '/', Interval: '10s' }] }, 'servers can reach'],
 ])('%j is refused', async (fields, sentence) => {
   const body = { Name: 'web', Port: 80, Address: '10.0.0.7', ...fields };

@@ -9,4 +9,12 @@ export { teamOf } from './namespace-rates';
 export type { Account } from './fairness/account';
 export type { Ticket } from './fairness/fair-queue';
 export { FairRoom, type Holder } from './fairness/fair-room';
-export { COST_METRICS, fairnessOf, OTHERS, type Charge, type Fairness, type Work } from './fairness/fairness';
+export {
+  COST_METRICS,
+  fairnessOf,
+  OTHERS,
+  type Charge,
+  type Fairness,
+  type TokenDirectory,
+  type Work,
+} from './fairness/fairness';

@@ -1,5 +1,6 @@
 import {
   EXTERNAL_CHECKS_TAG,
+  NO_LEASED_CHECKS_TAG,
   levelTags,
   PARTITION_TAG,
   READ_REPLICA_TAGS,
@@ -61,6 +62,7 @@ function neededTags(config: AgentConfig, nodeId: string): Readonly<Record<string
     ...{ ft_fs: '1', ft_si: '1' },
     ...grpcPortTags(config),
     ...(config.keys.external_checks.enabled && { [EXTERNAL_CHECKS_TAG]: '1' }),
+    ...(!config.keys.leased_checks.enabled && { [NO_LEASED_CHECKS_TAG]: '1' }),
     // For agents of Consul: without it, they speak gRPC in plain text.
     ...(usesTls(config.tls.internalRpc) && { use_tls: '1' }),
     ...(config.isReadReplica && Object.fromEntries(READ_REPLICA_TAGS.map((tag) => [tag, '1']))),

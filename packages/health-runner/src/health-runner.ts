@@ -21,11 +21,6 @@ import { tenancyOf } from '@tribune/state-store';
 import { inPartition, NO_NAME, type StoredName } from '@tribune/tenancy';
 import { AliasWatcher } from './checks/alias/alias-watcher';
 import { CheckRunners } from './checks/check-runners';
-import type { AddressGuard } from './checks/probe';
-import { addressGuard } from './external/address-guard';
-import { ExternalChecks } from './external/external-checks';
-import { LeasedChecks } from './leased/leased-checks';
-import type { ServerChecksCollaborators } from './leased/server-checks';
 import { CheckRegistry } from './local/check-registry';
 import { FormerTenants } from './local/former-tenants';
 import { LastResults } from './local/last-results';
@@ -47,6 +42,10 @@ import {
   type HealthRunnerSettings,
 } from './options';
 import { openAgentStore, type AgentStore } from './persistence/agent-store';
+import { CheckScheduler } from './server-checks/check-scheduler';
+import { externalChecks } from './server-checks/external-checks';
+import { leasedChecks } from './server-checks/leased-checks';
+import type { ServerChecksCollaborators } from './server-checks/running-checks';
 import { ChangeOrigins, checkSubject, serviceSubject } from './sync/change-origins';
 import { SyncTokens } from './sync/sync-tokens';
 import { SyncWait } from './sync/sync-wait';
@@ -71,8 +70,8 @@ export class HealthRunner implements AgentApi, Startable {
   private readonly formerTenants: FormerTenants;
   private readonly reaper: Reaper;
   private readonly overrides: ServerOverrides;
-  private readonly leasedChecks: LeasedChecks;
-  private readonly externalChecks: ExternalChecks | undefined;
+  private readonly leasedChecks: CheckScheduler | undefined;
+  private readonly externalChecks: CheckScheduler | undefined;
   private readonly syncTokens: SyncTokens;
   private readonly syncer: Syncer;
   private readonly syncWait: SyncWait;
@@ -104,7 +103,7 @@ export class HealthRunner implements AgentApi, Startable {
       },
       { clock, random, logger, metrics, report },
     );
-    this.leasedChecks = new LeasedChecks(this.forServerChecks(collaborators));
+    this.leasedChecks = this.createLeasedChecks(collaborators);
     this.externalChecks = this.createExternalChecks(collaborators);
     this.syncTokens = new SyncTokens(collaborators.tokens ?? { secretOf: (name) => this.secrets[name] ?? '' });
     this.overrides = new ServerOverrides({ node: () => this.storedName, local, state, view, clock, logger });
@@ -172,28 +171,33 @@ export class HealthRunner implements AgentApi, Startable {
   }
 
   /** With runners of their own: their ids are those of another node, and the agent's certificate is not for them. */
-  private forServerChecks(
-    { state, view, serverToken: token = () => '', clock, random }: HealthRunnerCollaborators,
-    guard?: AddressGuard,
-  ): ServerChecksCollaborators {
+  private forServerChecks(collaborators: HealthRunnerCollaborators): ServerChecksCollaborators {
+    const { state, view, serverToken: token = () => '', clock, random } = collaborators;
     const { logger, metrics } = this;
     const { probesMax, checkOutputMaxSize: outputBytesMax, dockerHost } = this.settings;
-    const limits = { probesMax, outputBytesMax, dockerHost, guard };
     return {
-      ...{ node: () => this.localNode.node, state, view, token, clock, logger },
-      createRunners: (report) => new CheckRunners(limits, { clock, random, logger, metrics, report }),
+      node: () => this.localNode.node,
+      discardsOutput: () => this.discardsOutput,
+      createRunners: (guard, report) =>
+        new CheckRunners({ probesMax, outputBytesMax, dockerHost, guard }, { clock, random, logger, metrics, report }),
+      state,
+      view,
+      token,
+      clock,
+      logger,
     };
   }
 
-  private createExternalChecks(collaborators: HealthRunnerCollaborators): ExternalChecks | undefined {
-    const { externalChecks: given, checkUpdateIntervalNs } = this.settings;
-    if (!given) return undefined;
-    const guard = addressGuard(given);
-    const output = { outputIntervalMs: checkUpdateIntervalNs / 1e6, discardsOutput: () => this.discardsOutput };
-    return new ExternalChecks(
-      { nodeMeta: given.nodeMeta, guard, ...output },
-      this.forServerChecks(collaborators, guard),
-    );
+  private createLeasedChecks(collaborators: HealthRunnerCollaborators): CheckScheduler | undefined {
+    const { leasedChecks: given, checkNetworks: networks, node } = this.settings;
+    const source = given && leasedChecks({ ...given, networks, address: node.address }, collaborators.view);
+    return source && new CheckScheduler(source, this.forServerChecks(collaborators));
+  }
+
+  private createExternalChecks(collaborators: HealthRunnerCollaborators): CheckScheduler | undefined {
+    const { externalChecks: given, checkNetworks: networks, checkUpdateIntervalNs } = this.settings;
+    const source = given && externalChecks({ ...given, networks, outputIntervalMs: checkUpdateIntervalNs / 1e6 });
+    return source && new CheckScheduler(source, this.forServerChecks(collaborators));
   }
 
   /**
@@ -214,7 +218,7 @@ export class HealthRunner implements AgentApi, Startable {
     this.reaper.start();
     this.overrides.start();
     this.exposingProxies.start();
-    if (this.settings.runsLeasedChecks) this.leasedChecks.start();
+    this.leasedChecks?.start();
     this.externalChecks?.start();
     if (!this.settings.awaitDefinitions || this.hasDefinitions) this.syncer.start();
   }
@@ -227,7 +231,7 @@ export class HealthRunner implements AgentApi, Startable {
     this.reaper.stop();
     this.overrides.stop();
     this.exposingProxies.stop();
-    this.leasedChecks.stop();
+    this.leasedChecks?.stop();
     this.externalChecks?.stop();
     this.runners.stopAll();
     this.aliases.stop();

@@ -1,11 +1,18 @@
 import type { AgentTls } from './checks/probe';
-import { CONSUL_VERSION, type Clock, type Logger, type Metrics, type Random } from '@tribune/platform';
+import {
+  CONSUL_VERSION,
+  DEFAULT_ADDRESS_RULES,
+  type AddressRules,
+  type Clock,
+  type Logger,
+  type Metrics,
+  type Random,
+} from '@tribune/platform';
 import type { CheckDefinition, ServiceDefinition } from '@tribune/model';
 import type { AgentTokens, AgentTokenSecrets, LocalNode, StateApi } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import { DEFAULT_NAME, type Tenancy } from '@tribune/tenancy';
 import type { ViewOfToken } from './checks/alias/token-views';
-import type { AddressRules } from './external/address-guard';
 
 export interface HealthRunnerOptions {
   readonly node: LocalNode;
@@ -47,12 +54,14 @@ export interface HealthRunnerOptions {
   readonly exposePorts?: PortRange;
   /** The agent's access tokens, unless a collaborator has them. @default none */
   readonly tokens?: Partial<AgentTokenSecrets>;
-  /** On a server: runs its share of the checks of instances without an agent. @default false */
-  readonly runsLeasedChecks?: boolean;
+  /** On a server: whether it runs its share of the checks of instances without an agent. @default it has no share */
+  readonly leasedChecks?: { readonly isEnabled: boolean };
   /** The agent was restarting for this many milliseconds, in which no TTL could be renewed. @default 0 */
   readonly restartMs?: number;
   /** On a server: runs its share of the checks of external nodes. @default it runs none */
-  readonly externalChecks?: AddressRules & { readonly nodeMeta: Readonly<Record<string, string>> };
+  readonly externalChecks?: { readonly nodeMeta: Readonly<Record<string, string>> };
+  /** Where the checks of leased instances and external nodes may connect. @default to all but the special addresses */
+  readonly checkNetworks?: AddressRules;
   /** Where the Docker engine listens. @default `DOCKER_HOST`, or else unix:///var/run/docker.sock */
   readonly dockerHost?: string;
 }
@@ -62,8 +71,8 @@ export interface PortRange {
   readonly max: number;
 }
 
-export type HealthRunnerSettings = Required<Omit<HealthRunnerOptions, 'dataDir' | 'externalChecks'>> &
-  Pick<HealthRunnerOptions, 'dataDir' | 'externalChecks'>;
+type Optional = 'dataDir' | 'leasedChecks' | 'externalChecks';
+export type HealthRunnerSettings = Required<Omit<HealthRunnerOptions, Optional>> & Pick<HealthRunnerOptions, Optional>;
 
 export interface HealthRunnerCollaborators {
   readonly state: StateApi;
@@ -105,7 +114,7 @@ const DEFAULTS: Omit<HealthRunnerSettings, 'node' | 'dataDir'> = {
   sidecarPorts: { min: 21_000, max: 21_255 },
   exposePorts: { min: 21_500, max: 21_755 },
   tokens: {},
-  runsLeasedChecks: false,
+  checkNetworks: DEFAULT_ADDRESS_RULES,
   restartMs: 0,
   dockerHost: 'unix:///var/run/docker.sock',
 };

@@ -245,7 +245,8 @@ export {
 export { leaseRegistrationFromJson, leaseRegistrationSchema } from './definitions/lease-registration-json';
 export {
   aimedCheck,
-  isOfOneMachine,
+  leasedAddressRules,
+  NO_LEASED_CHECKS_TAG,
   leasedCheckKind,
   leasedDefinitionFrom,
   leasedDefinitionJson,

@@ -48,6 +48,15 @@ export { inheritedSockets, isSocketFor, passedDescriptors, streamName } from './
 export { listenDualStack, unmappedAddress } from './network/dual-stack';
 export { CAN_SHARE_PORTS } from './network/shared-ports';
 export { takesReservedDescriptor } from './network/spare-descriptors';
+export {
+  addressGuard,
+  addressTest,
+  DEFAULT_ADDRESS_RULES,
+  isAddressRefusal,
+  isLoopback,
+  type AddressGuard,
+  type AddressRules,
+} from './network/address-guard';
 export { IpAddress } from './network/ip-address';
 export { ipVersion } from './network/ip-version';
 export { isLocalClient } from './network/local-client';

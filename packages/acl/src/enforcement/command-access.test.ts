@@ -1,6 +1,7 @@
 import { leasedNode } from '@tribune/model';
 import type { Command, KvOperation, RegisterCommand, TxnOperation } from '@tribune/state-store';
 import { aService, harness } from '@tribune/state-store/testing';
+import { qualify, tenant } from '@tribune/tenancy';
 import { UNLIMITED_GRANT } from '../grant';
 import { grantOf } from '../testing/grant-of';
 import { vetCommand } from './command-access';
@@ -240,4 +241,18 @@ test('JSON for Envoy needs no `mesh:write` where services may configure it; the 
   );
   const lenient = { ...grant, authorizer: { ...authorizer, servicesConfigureEnvoy: true } };
   expect(vetCommand(lenient, command, state.tables)).toBeUndefined();
+});
+
+test("a proposal of a namespace's auth method needs acl:write of the cluster to name a special address", () => {
+  const team = tenant('default', 'team');
+  const vet = (JWKSURL: string, ...more: string[]) => {
+    const method = { Name: 'sso', Partition: 'default', Namespace: 'team', Config: { JWKSURL } };
+    const grant = grantOf(`acl:write ${qualify(team, '')}`, ...more);
+    return () => vetCommand(grant, entry('acl-auth-method', method, qualify(team, 'sso')), state.tables);
+  };
+  expect(vet('https://10.0.0.7/keys')).not.toThrow();
+  for (const url of ['http://0x7f.1/', 'http://[::ffff:a9fe:a9fe]/', 'http://localhost/']) {
+    expect(vet(url)).toThrow('Permission denied');
+    expect(vet(url, 'acl:write')).not.toThrow();
+  }
 });

@@ -12,11 +12,13 @@ import { forbidden } from '../access-error';
 import { isUuid } from '../changes/ids';
 import { enforce, type Grant } from '../grant';
 import { ANONYMOUS_ACCESSOR } from '../kinds';
+import { methodOf } from '../objects/auth-methods';
 import { builtinPolicy } from '../objects/builtin-policies';
 import { secretName } from '../objects/hash';
 import { tokenWithAccessor } from '../objects/lookup';
 import type { Owned } from '../objects/objects';
 import { ownerOf, tenantOfEntry } from '../objects/ownership';
+import { enforceMethodAddresses } from './method-addresses';
 import { toWrite } from './requirement';
 
 type Members = Readonly<Record<string, unknown>>;
@@ -36,6 +38,7 @@ export function enforceObject(grant: Grant, { kind, name, members }: GivenObject
   if (!members) return replaced ? undefined : enforceIn(grant.tenant ?? tenantOf(name));
   const owner = validOwner(members);
   enforceIn(owner);
+  if (kind === ACL_KINDS.authMethod) enforceMethodAddresses(grant, members, replaced && methodOf(replaced));
   const isNamedRight = kind !== ACL_KINDS.authMethod || isSameTenant(owner, tenantOf(name));
   if (!isNamedRight || (!isDefaultTenant(owner) && !hasOwnId(kind, name, members as Members, tables)))
     throw forbidden();

@@ -223,6 +223,12 @@ export class TokenResolver implements AccessControl {
     return grant;
   }
 
+  knows(secret: string): boolean {
+    if (this.grants.get(secret)) return true;
+    if (secret.length > SECRET_LENGTH_MAX) return false;
+    return this.view.tables.entries.get(ACL_KINDS.token, secretName(secret)) !== undefined;
+  }
+
   takeUses(): readonly TokenUse[] {
     return this.grants.takeUses();
   }

@@ -3,6 +3,7 @@ import {
   CONSUL_VERSION,
   TELEMETRY_DEFAULTS,
   withinMemory,
+  type AddressRules,
   type Rate,
   type Readiness,
   type TelemetryOptions,
@@ -84,6 +85,8 @@ export interface CatalogApiOptions {
   readonly datacenter: string;
   /** @default `datacenter` */
   readonly primaryDatacenter?: string;
+  /** Where servers may connect for the checks of leased instances. @default to all but the special addresses */
+  readonly checkNetworks?: AddressRules;
   /** Answers from other datacenters get the WAN addresses of nodes and instances (`translate_wan_addrs`). */
   readonly translatesWanAddresses: boolean;
   /** Domains that the DNS server answers for, for the names of services behind an ingress gateway. */

@@ -22,9 +22,12 @@ export interface Origin {
   readonly address: string;
 }
 
-/** The unit that gets a share: a token, or a machine that sends none. */
+/** The unit that gets a share: a known token, or a machine that sends none or an unknown one. */
 export class Client {
   readonly accounts = new Map<string, Account>();
+  readonly machines = new Map<string, Machine>();
+  /** The number of its machines that have a load. */
+  loadedMachines = 0;
   /** The account of its last request, which is most often that of the next one. */
   last: Account | undefined;
   /** The sum of its accounts' loads. */
@@ -34,13 +37,26 @@ export class Client {
 
   constructor(
     readonly key: string,
-    /** The secret, or '' without a token. */
+    /** The secret, or '' for a machine. */
     readonly token: string,
+  ) {}
+}
+
+/** The part of a client at one address or agent. The machines of a token share what the token gets. */
+export class Machine {
+  /** The sum of its accounts' loads, and their number. */
+  load = 0;
+  accounts = 0;
+
+  constructor(
+    readonly client: Client,
+    readonly name: string,
   ) {}
 }
 
 /** The requests of one client from one machine for one route. */
 export class Account implements Origin {
+  readonly client: Client;
   readonly node: string;
   readonly address: string;
   /** The weights of its requests in progress: those that began in this period, and those of the period before. */
@@ -57,13 +73,14 @@ export class Account implements Origin {
   requests = 0;
 
   constructor(
-    readonly client: Client,
+    readonly machine: Machine,
     readonly key: string,
     { node, address }: Origin,
     /** An HTTP method, or the name of another interface. */
     readonly verb: string,
     readonly route: string,
   ) {
+    this.client = machine.client;
     this.node = node;
     this.address = address;
   }

@@ -1,5 +1,5 @@
 import { BoundedMap, isLocalClient } from '@tribune/platform';
-import { Account, Client, type Origin } from './account';
+import { Account, Client, Machine, type Origin } from './account';
 
 const ACCOUNTS_MAX = 4_096;
 /** Recent cost is an exponential average with this time constant. */
@@ -23,13 +23,15 @@ export class Accounts {
     this.all = new BoundedMap({ sizeMax: ACCOUNTS_MAX, isPinned: isBusy, onEvict: (one) => this.forget(one) });
   }
 
+  /** The token must have been verified, or be ''. Otherwise a client could invent any number of shares. */
   of(token: string, origin: Origin, verb: string, route: string): Account {
     const client = this.clientOf(token, origin);
     const { last } = client;
     const { node, address } = origin;
     if (last?.route === route && last.verb === verb && last.address === address && last.node === node) return last;
     const key = `${verb} ${route} ${address} ${node}`;
-    return (client.last = client.accounts.get(key) ?? this.add(new Account(client, key, origin, verb, route)));
+    const known = client.accounts.get(key);
+    return (client.last = known ?? this.add(new Account(this.machineIn(client, origin), key, origin, verb, route)));
   }
 
   /** The accounts that were not refreshed for the longest time are forgotten first. */
@@ -65,13 +67,22 @@ export class Accounts {
     return client;
   }
 
+  private machineIn(client: Client, origin: Origin): Machine {
+    const name = machineOf(origin);
+    const machine = client.machines.get(name) ?? new Machine(client, name);
+    client.machines.set(name, machine);
+    return machine;
+  }
+
   private add(account: Account): Account {
+    account.machine.accounts++;
     account.client.accounts.set(account.key, account);
     this.all.set(account, account);
     return account;
   }
 
-  private forget({ client, key }: Account): void {
+  private forget({ client, machine, key }: Account): void {
+    if (--machine.accounts === 0) client.machines.delete(machine.name);
     client.accounts.delete(key);
     client.last = undefined;
     if (client.accounts.size === 0) this.clients.delete(client.key);

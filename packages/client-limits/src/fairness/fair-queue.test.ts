@@ -12,6 +12,8 @@ interface Workload {
   readonly cpuMs?: number;
   readonly route?: string;
   readonly machines?: number;
+  /** The number of its first machine. */
+  readonly at?: number;
 }
 
 const from = (machine: number) => ({ node: 'n1', address: `10.0.${machine >> 8}.${machine & 255}` });
@@ -29,8 +31,8 @@ function simulate(workloads: readonly Workload[], durationMs: number) {
   const repeat = (request: (typeof due)[0]): void =>
     void due.push({ ...request, atMs: nowMs + (workloads[request.of]!.pauseMs ?? 0) });
   const send = (request: (typeof due)[0]): void => {
-    const { token, bytes = 0, route = '/', machines = 1 } = workloads[request.of]!;
-    const account = queue.accounts.of(token, from(request.connection % machines), 'PUT', route);
+    const { token, bytes = 0, route = '/', machines = 1, at = 0 } = workloads[request.of]!;
+    const account = queue.accounts.of(token, from(at + (request.connection % machines)), 'PUT', route);
     const settle = (ticket: Ticket | string): void => {
       if (typeof ticket !== 'string') return void running.push({ request, ticket });
       results[request.of]!.refused++;
@@ -114,6 +116,22 @@ test('a flood is refused only if somebody else is served', () => {
 test('a flood does not block the other routes of its token', () => {
   const flood = { token: LIGHT.token, connections: 100, cpuMs: 3, route: '/list' };
   expect(simulate([LIGHT, flood], 3_000).results[0]!.waited).toBe(0);
+});
+
+describe.each([1, 2, 3, 4])('the machines of one token, seed %i', (seed) => {
+  const random = seededRandom(seed);
+  const flood = (at: number, route: string) => ({ ...floodOf('fleet', () => random.next()), machines: 1, at, route });
+
+  test('get similar parts, however many routes one of them uses', () => {
+    const greedy = Array.from({ length: 8 }, (_, route) => flood(0, `/${route}`));
+    const [modest, ...others] = simulate([flood(1, '/'), ...greedy], 2_000).results.map(({ servedMs }) => servedMs);
+    expect(modest! / others.reduce((sum, ms) => sum + ms)).toBeGreaterThan(0.5);
+  });
+
+  test('do not wait for a flood of another one, also with a costly request', () => {
+    const costly = { ...LIGHT, token: 'fleet', at: 1, bytes: 100_000 };
+    expect(simulate([costly, flood(0, '/')], 2_000).results[0]).toMatchObject({ waited: 0, refused: 0 });
+  });
 });
 
 test('a client that is spread over many cheap accounts is ranked first', () => {

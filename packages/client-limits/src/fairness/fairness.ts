@@ -1,6 +1,5 @@
 import type { Clock, FastCounter, Logger, Metrics } from '@tribune/platform';
 import { REQUEST_COST, type Account, type Client, type Origin } from './account';
-import { machineOf } from './accounts';
 import { FairQueue, PERIOD_MS, type Ticket, type Waiter } from './fair-queue';
 import { ranking, type CostRow } from './ranking';
 
@@ -36,10 +35,23 @@ export interface Work {
   readonly bytes?: number;
 }
 
+type WaitingRequest = Pick<Waiter, 'bytes' | 'heldBytes' | 'isAbandoned'>;
+
 export type Charge = (work: Work) => void;
 
-/** Returns the public name of a token, or '' if it is not known. It never throws. */
-type AccessorOf = (token: string) => string | Promise<string>;
+/** What a process knows about tokens. Neither function throws. */
+export interface TokenDirectory {
+  /** Whether the token is known to exist, without asking another process. No token is while ACLs are off. */
+  knows(token: string): boolean;
+  /** Returns the public name of a token, or '' if there is none. A client agent asks a server, and then knows the token. */
+  accessorOf(token: string): string | Promise<string>;
+}
+
+/** A process without an API only reports costs, and has no names for tokens. */
+const NO_DIRECTORY: TokenDirectory = { knows: () => true, accessorOf: () => '' };
+
+/** At most this many unknown tokens are looked up at a time, so that invented ones do not flood the servers. */
+const LOOKUPS_MAX = 16;
 
 /** The log names a client whose requests are refused at most this often. */
 const REPORT_MS = 10_000;
@@ -61,7 +73,8 @@ export class Fairness {
   private isScheduled = false;
   private hasTimer = false;
   private reportedMs = -Infinity;
-  private accessorOf: AccessorOf = () => '';
+  private tokens = NO_DIRECTORY;
+  private readonly lookups = new Set<string>();
 
   constructor(private readonly collaborators: FairnessCollaborators) {
     const { metrics } = collaborators;
@@ -72,12 +85,13 @@ export class Fairness {
     this.export('waiting', 'Requests of the costliest clients that wait for their share');
   }
 
-  nameTokensWith(accessorOf: AccessorOf): void {
-    this.accessorOf = accessorOf;
+  verifyTokensWith(tokens: TokenDirectory): void {
+    this.tokens = tokens;
   }
 
+  /** An unknown token is charged to the machine that has sent it. */
   accountOf(token: string, origin: Origin, verb: string, route: string): Account {
-    return this.queue.accounts.of(token, origin, verb, route);
+    return this.queue.accounts.of(token !== '' && this.tokens.knows(token) ? token : '', origin, verb, route);
   }
 
   /** Counts a request that goes first. */
@@ -91,7 +105,7 @@ export class Fairness {
     const { accounts } = this.queue;
     // Otherwise the next report would let this cost fade for all the time since the last one.
     accounts.fade(this.collaborators.clock.monotonicMs());
-    const account = accounts.of(token, origin, verb, route);
+    const account = accessor ? accounts.of(token, origin, verb, route) : this.accountOf(token, origin, verb, route);
     if (accessor) account.client.accessor = accessor;
     account.requests += requests;
     account.spent += requests * REQUEST_COST;
@@ -105,16 +119,19 @@ export class Fairness {
     return this.queue.tryStart(account, bytes);
   }
 
-  /** Resolves with undefined if the request is refused, or its client has left. */
-  wait(account: Account, request: Omit<Waiter, 'settle'>): Promise<Ticket | undefined> {
+  /** Resolves with undefined if the request is refused, or its client has left. The ticket can be of another account, once the token is known. */
+  wait(account: Account, token: string, request: WaitingRequest): Promise<Ticket | undefined> {
     this.delayed.count++;
+    const claimedToken = account.client.token === '' && token !== '' ? token : undefined;
     return new Promise((resolve) => {
       const settle: Waiter['settle'] = (outcome) => {
         if (outcome === 'refused') this.report(account);
         resolve(typeof outcome === 'string' ? undefined : outcome);
       };
       const { bytes, heldBytes, isAbandoned } = request;
-      this.queue.wait(account, { bytes, heldBytes, isAbandoned, settle }, this.collaborators.clock.monotonicMs());
+      const waiter = { bytes, heldBytes, claimedToken, isAbandoned, settle };
+      this.queue.wait(account, waiter, this.collaborators.clock.monotonicMs());
+      if (claimedToken !== undefined) this.lookUp(claimedToken);
       this.schedule();
     });
   }
@@ -122,6 +139,21 @@ export class Fairness {
   end(ticket: Ticket): void {
     this.queue.end(ticket);
     if (this.queue.needsTurn) this.schedule();
+  }
+
+  /** A client agent passes most tokens on unchecked. It asks about one when that decides who waits. */
+  private lookUp(token: string): void {
+    const { lookups, tokens } = this;
+    if (lookups.size >= LOOKUPS_MAX || lookups.has(token)) return;
+    const name = tokens.accessorOf(token);
+    if (typeof name === 'string') return;
+    lookups.add(token);
+    void name.then(() => {
+      lookups.delete(token);
+      if (!tokens.knows(token)) return;
+      this.queue.recognize(token);
+      this.schedule();
+    });
   }
 
   private schedule(): void {
@@ -149,7 +181,7 @@ export class Fairness {
     this.reportedMs = clock.monotonicMs();
     logger.warn('refusing requests of a client that uses more than its share', {
       accessor: this.nameOf(account.client),
-      client: machineOf(account),
+      client: account.machine.name,
       route: `${account.verb} ${account.route}`,
     });
   }
@@ -176,7 +208,7 @@ export class Fairness {
   /** A client agent has to ask a server, so it knows the name from the next time on. */
   private nameOf(client: Client): string {
     if (client.accessor !== undefined || client.token === '') return client.accessor ?? '';
-    const name = this.accessorOf(client.token);
+    const name = this.tokens.accessorOf(client.token);
     const keep = (accessor: string): void => void (client.accessor = accessor || undefined);
     if (typeof name === 'string') keep(name);
     else void name.then(keep);

@@ -1,5 +1,5 @@
 import type { Account, Client } from './account';
-import { machineOf, RECENT_MS } from './accounts';
+import { RECENT_MS } from './accounts';
 
 /** What some requests have recently cost. A row without a client, a machine or a route stands for all others. */
 export interface CostRow {
@@ -36,7 +36,7 @@ function costliest(rows: CostRow[]): [named: CostRow[], others: CostRow[]] {
 
 const rowOf = (account: Account, waiting: number): CostRow => ({
   client: account.client,
-  machine: machineOf(account),
+  machine: account.machine.name,
   route: `${account.verb} ${account.route}`,
   cost: account.spent / 1_000 / RECENT_MS,
   requestsPerSecond: (account.requests * 1_000) / RECENT_MS,

@@ -6,9 +6,11 @@ const load = (hcl: string) => loadConfig(parseFlags(['-data-dir=/d', '-bind=10.0
 
 test.each([
   ['server = true external_checks { enabled = true }', []],
+  ['server = true external_checks { denied_networks = ["10.0.0.0/8"] }', []],
+  ['leased_checks { enabled = false }', ['leased_checks has no effect on a client agent']],
   ['external_checks { enabled = true }', ['external_checks has no effect on a client agent']],
   [
-    'server = true external_checks { allowed_networks = ["10.0.0.0/8"] }',
+    'server = true leased_checks { enabled = false } external_checks { allowed_networks = ["10.0.0.0/8"] }',
     ['external_checks has no effect without enabled = true'],
   ],
 ])('%s warns of %j', (hcl, warnings) => {

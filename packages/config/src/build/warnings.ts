@@ -8,10 +8,7 @@ export function warningsOf(given: DecodedAgent, { nodeName, clientHosts, datacen
   const warnings = nameWarnings(nodeName);
   if (given.enable_script_checks && !given.acl.enabled && given.http_config.allow_write_http_from.length === 0)
     warnings.push(SCRIPT_WARNING);
-  const { enabled, ...external } = given.external_checks;
-  if (!enabled && Object.values(external).some((value) => Object.keys(value).length > 0))
-    warnings.push('external_checks has no effect without enabled = true');
-  if (enabled && !given.server) warnings.push('external_checks has no effect on a client agent');
+  warnings.push(...serverCheckWarnings(given));
   if (clientHosts.length === 0)
     warnings.push('client_addr is empty, client services (DNS, HTTP, gRPC) will not be listening for connections');
   if (!/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(datacenter))
@@ -23,6 +20,16 @@ export function warningsOf(given: DecodedAgent, { nodeName, clientHosts, datacen
       'stored_answers.services has no effect: only client agents with stored_answers.enabled store answers',
     );
   return [...warnings, ...bootstrapWarnings(given)];
+}
+
+function serverCheckWarnings({ server, external_checks: external, leased_checks: leased }: DecodedAgent): string[] {
+  const hasNetworks = external.allowed_networks.length + external.denied_networks.length > 0;
+  const warnings: string[] = [];
+  if (!external.enabled && (Object.keys(external.node_meta).length > 0 || (hasNetworks && server && !leased.enabled)))
+    warnings.push('external_checks has no effect without enabled = true');
+  if (!server && (external.enabled || hasNetworks)) warnings.push('external_checks has no effect on a client agent');
+  if (!server && !leased.enabled) warnings.push('leased_checks has no effect on a client agent');
+  return warnings;
 }
 
 const QUORUM_TABLE = 'See https://developer.hashicorp.com/docs/internals/consensus.html#deployment-table';

@@ -44,6 +44,8 @@ export const discoveryFields = {
     allowed_networks: networks(),
     denied_networks: networks(),
   }),
+  /** Not in Consul. */
+  leased_checks: group({ enabled: bool(true) }),
   disable_remote_exec: bool(true),
 
   domain: text('consul.', { flag: 'domain', help: 'Domain to use for DNS interface.' }),

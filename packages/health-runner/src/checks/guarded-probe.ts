@@ -1,5 +1,12 @@
-import { addressProblem, dialErrorText, joinHostPort, messageOf, splitHostPort } from '@tribune/platform';
-import { critical, type AddressGuard, type Probe } from './probe';
+import {
+  addressProblem,
+  dialErrorText,
+  joinHostPort,
+  messageOf,
+  splitHostPort,
+  type AddressGuard,
+} from '@tribune/platform';
+import { critical, type Probe } from './probe';
 
 /** Where one run connects. */
 export interface Resolved {

@@ -1,11 +1,12 @@
 import type { CheckDefinition } from '@tribune/model';
+import type { AddressGuard } from '@tribune/platform';
 import { OUTPUT_BYTES_MAX } from '../core/output';
 import { dockerProbe } from './docker/docker-probe';
 import { grpcProbe } from './grpc/grpc-probe';
 import { guardedProbe } from './guarded-probe';
 import { h2pingProbe } from './h2ping/h2ping-probe';
 import { httpProbe } from './http/http-probe';
-import { timeoutMsOf, type AddressGuard, type AgentTls, type Probe } from './probe';
+import { timeoutMsOf, type AgentTls, type Probe } from './probe';
 import { SCRIPT_TIMEOUT_MS, scriptProbe } from './script/script-probe';
 import { tcpProbe } from './tcp/tcp-probe';
 import { udpProbe } from './udp/udp-probe';

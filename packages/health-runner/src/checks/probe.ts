@@ -27,6 +27,3 @@ const PROBE_TIMEOUT_MS = 10_000;
 /** Whole milliseconds, limited to the maximum of a timer. */
 export const timeoutMsOf = (timeoutNs: number, defaultMs = PROBE_TIMEOUT_MS): number =>
   timeoutNs > 0 ? Math.min(TIMER_MS_MAX, Math.ceil(timeoutNs / 1e6)) : defaultMs;
-
-/** Resolves a host to the IP address that a check must connect to. Rejects if the check may not reach that host. */
-export type AddressGuard = (host: string) => Promise<string>;

@@ -27,6 +27,7 @@ export function heldAccess(
   return {
     isEnabled: access.isEnabled,
     defaultPolicy: access.defaultPolicy,
+    knows: (secret) => access.knows?.(secret) ?? false,
     resolve: (secret, isUse) => (isCurrent() ? access.resolve(secret, isUse) : resolveLater(secret, isUse)),
   };
 }

@@ -72,6 +72,10 @@ export class RemoteAccess implements AccessControl {
     return known;
   }
 
+  knows(secret: string): boolean {
+    return this.known.has(secret);
+  }
+
   /** During an outage, `extend-cache` would give the same result after a wait of several seconds. */
   private get answersFirst(): boolean {
     const { downPolicy } = this.config;

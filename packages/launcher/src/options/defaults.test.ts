@@ -128,7 +128,7 @@ const DIFFERENT = [
 const DERIVED = /^(leave_on_terminate|skip_leave_on_interrupt|connect\.enabled|ports\.grpc_tls|tls\..*)$/;
 /** Consul does not know them. */
 const OWN =
-  /^(journal\.|stored_answers\.|kv_replication$|import_consul_state$|follow_consul$|max_cluster_level$|layout$|pieces\.|performance\.read_leases$|http_config\.allowed_hosts$)/;
+  /^(journal\.|stored_answers\.|leased_checks\.|kv_replication$|import_consul_state$|follow_consul$|max_cluster_level$|layout$|pieces\.|performance\.read_leases$|http_config\.allowed_hosts$)/;
 /** Consul has no limit, which a file cannot say. */
 const UNLIMITED = /^cache\.entry_fetch_rate/;
 

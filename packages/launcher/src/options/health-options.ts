@@ -1,5 +1,6 @@
 import type { AgentConfig } from '@tribune/config';
 import type { HealthRunnerOptions } from '@tribune/health-runner';
+import { checkNetworksOf } from './check-networks';
 import { localNodeOf, type AgentIdentity } from './identity';
 
 const NS_PER_MS = 1e6;
@@ -21,14 +22,10 @@ export function healthOptionsOf(config: AgentConfig, identity: AgentIdentity): H
     sidecarPorts: config.sidecarPorts,
     exposePorts: config.exposePorts,
     restartMs: identity.restartMs ?? 0,
-    runsLeasedChecks: config.mode === 'server',
-    ...(external.enabled &&
-      config.mode === 'server' && {
-        externalChecks: {
-          nodeMeta: external.node_meta,
-          allowedNetworks: external.allowed_networks,
-          deniedNetworks: external.denied_networks,
-        },
-      }),
+    ...(config.mode === 'server' && {
+      checkNetworks: checkNetworksOf(config),
+      leasedChecks: { isEnabled: config.keys.leased_checks.enabled },
+      ...(external.enabled && { externalChecks: { nodeMeta: external.node_meta } }),
+    }),
   };
 }

@@ -2,6 +2,7 @@ import { catalogApiDefaults, type CatalogApiSettings } from '@tribune/catalog-ap
 import { grpcPortsOf, telemetryOptionsOf, type AgentConfig } from '@tribune/config';
 import type { AgentIdentity } from './identity';
 import { CONSUL_VERSION } from '@tribune/platform';
+import { checkNetworksOf } from './check-networks';
 import { debugConfigOf } from './debug-config';
 import { dnsOptionsOf, dnsRulesOf } from './dns-options';
 import { rpcRateOf } from './rpc-rate';
@@ -63,6 +64,7 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
     peering: { ...catalogApiDefaults.peering, isEnabled: config.keys.peering.enabled, grpcPort: peeringPort(config) },
     allowedHosts: httpConfig.allowed_hosts,
     allowWriteFrom: httpConfig.allow_write_http_from,
+    checkNetworks: checkNetworksOf(config),
     enableDebug: config.keys.enable_debug,
     grpcKeepalive: config.grpcKeepalive,
     grpcConnectionsPerClientMax: limits.grpc_max_conns_per_client,

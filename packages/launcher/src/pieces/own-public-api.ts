@@ -2,6 +2,7 @@ import { createPublicApi, publicApiDefaults, type PublicApi, type Watches } from
 import type { Peers, RemoteCatalogs } from '@tribune/federation';
 import type { MembershipApi } from '@tribune/protocol';
 import type { CompositionInput } from '../composition/composition';
+import { checkNetworksOf } from '../options/check-networks';
 import type { StatePiece } from './piece';
 
 export interface PublicApiNeeds {
@@ -23,7 +24,12 @@ export function ownPublicApi(
   const { performance, limits } = config.keys;
   const options = { datacenter, nodeName, segment, leaderHoldMs: performance.rpc_hold_timeout };
   return createPublicApi(
-    { ...publicApiDefaults, ...options, valueBytesMax: limits.kv_max_value_size },
+    {
+      ...publicApiDefaults,
+      ...options,
+      valueBytesMax: limits.kv_max_value_size,
+      checkNetworks: checkNetworksOf(config),
+    },
     {
       ...ports,
       ...data,

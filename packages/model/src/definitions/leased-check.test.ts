@@ -1,5 +1,6 @@
+import { addressTest, DEFAULT_ADDRESS_RULES } from '@tribune/platform';
 import { EMPTY_CHECK_DEFINITION } from '../check-definition';
-import { aimedCheck, isOfOneMachine, leasedDefinitionFrom, leasedDefinitionJson } from './leased-check';
+import { aimedCheck, leasedAddressRules, leasedDefinitionFrom, leasedDefinitionJson } from './leased-check';
 
 const instance = { address: '10.0.0.7', port: 8080 };
 const check = (fields: object) => ({ ...EMPTY_CHECK_DEFINITION, ...fields, intervalNs: 10e9 });
@@ -48,6 +49,9 @@ test.each<[string, boolean]>([
   ['10.0.0.7', false],
   ['203.0.113.9', false],
   ['fd00::7', false],
+  ['240.10.0.7', false],
+  ['127.0.0.9', false],
+  ['255.255.255.255', true],
   ['127.0.0.1', true],
   ['169.254.169.254', true],
   ['::1', true],
@@ -55,6 +59,7 @@ test.each<[string, boolean]>([
   ['fe80::1', true],
   ['239.0.0.1', true],
   ['metadata.internal', true],
-])('%s is of one machine: %s', (address, is) => {
-  expect(isOfOneMachine(address)).toBe(is);
+])('%s is refused for an instance whose own address is 127.0.0.9: %s', (address, isRefused) => {
+  const rules = leasedAddressRules(DEFAULT_ADDRESS_RULES, (one) => one === '127.0.0.9');
+  expect(addressTest(rules)(address)).toBe(!isRefused);
 });

@@ -1,11 +1,13 @@
-import { isIP } from 'node:net';
 import { formatGoDuration } from '@tribune/http-api';
-import { joinHostPort } from '@tribune/platform';
+import { joinHostPort, Networks, type AddressRules } from '@tribune/platform';
 import { DEFAULT_TENANT, type Local, type StoredName } from '@tribune/tenancy';
 import { checkDefinitionIn } from '../catalog-tenants';
 import type { CheckDefinition } from '../service-definition';
 import type { JsonObject, JsonValue, ServiceInstance } from '../catalog';
 import { checkDefinitionFromJson } from './check-definition-json';
+
+/** A server that runs no checks of leased instances has this gossip tag, and the leader copies it to the metadata of its service. */
+export const NO_LEASED_CHECKS_TAG = 'no_leased_checks';
 
 type Target = Pick<ServiceInstance, 'address' | 'port'>;
 
@@ -36,12 +38,18 @@ export function aimedCheck(check: CheckDefinition, instance: Target): CheckDefin
   return { ...check, [kind]: target, disableRedirects: true };
 }
 
-const LOCAL = /^(127\.|0\.|169\.254\.|::1?$|fe[89ab]|22[4-9]\.|23\d\.|255\.|ff)/i;
-const MAPPED = /^::ffff:/i;
+/** Kubernetes clusters give these reserved addresses to pods. The range 255.0.0.0/8 is left out. */
+const POD_NETWORKS = ['240.0.0.0/5', '248.0.0.0/6', '252.0.0.0/7', '254.0.0.0/8'];
 
-/** Whether an address means something else for each machine, or a group: a server would check itself, or its surroundings. */
-export const isOfOneMachine = (address: string): boolean =>
-  isIP(address) === 0 || LOCAL.test(address.replace(MAPPED, ''));
+/**
+ * Returns the rules for the address of a leased instance.
+ *
+ * @param isOwn whether a special address is the instance's own
+ */
+export function leasedAddressRules(networks: AddressRules, isOwn: (address: string) => boolean): AddressRules {
+  const pods = new Networks(POD_NETWORKS);
+  return { ...networks, isExempt: (address) => pods.has(address) || isOwn(address) };
+}
 
 type Field = readonly [name: string, value: (check: CheckDefinition) => JsonValue];
 const duration = (ns: number): string => (ns === 0 ? '' : formatGoDuration(ns));

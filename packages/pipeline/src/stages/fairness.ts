@@ -31,14 +31,18 @@ export const fairness: Stage<Operation> = ({ fairness: queue }, next) => {
       return next(operation);
     }
     const ticket = queue.tryStart(account, demand.bodyBytes);
-    return ticket ? run(operation, ticket) : waitForShare(queue, account, demand).then((late) => run(operation, late));
+    if (ticket) return run(operation, ticket);
+    return waitForShare(queue, account, caller.token, demand).then((late) => {
+      caller.account = late.account;
+      return run(operation, late);
+    });
   };
 };
 
-async function waitForShare(queue: Fairness, account: Account, demand: Demand): Promise<Ticket> {
+async function waitForShare(queue: Fairness, account: Account, token: string, demand: Demand): Promise<Ticket> {
   const { bodyBytes: bytes, isBodyInMemory } = demand;
   const heldBytes = WAITING_BYTES + (isBodyInMemory ? bytes : 0);
-  const ticket = await queue.wait(account, { bytes, heldBytes, isAbandoned: () => demand.isOver });
+  const ticket = await queue.wait(account, token, { bytes, heldBytes, isAbandoned: () => demand.isOver });
   if (!ticket) throw rateLimited(ABOVE_SHARE);
   return ticket;
 }

@@ -3,8 +3,9 @@ import type { AgentOptions } from 'node:https';
 import { urlToHttpOptions } from 'node:url';
 import { timeoutSignal } from '../clock/clock';
 import { sendRequest } from '../http/send-request';
-import { throughProxy } from '../http/through-proxy';
+import { throughGuard } from '../http/through-guard';
 import { expectedServer } from '../tls/server-name';
+import type { AddressGuard } from './address-guard';
 import { readLimited } from './read-limited';
 
 const TIMEOUT_MS = 10_000;
@@ -32,8 +33,11 @@ export class RemoteError extends Error {
 export class RemoteJson {
   private readonly tls: AgentOptions;
 
-  /** `ca`: PEM; '' for the authorities of the system. */
-  constructor({ ca, servername = '', ...tls }: AgentOptions) {
+  /** `ca`: PEM; '' for the authorities of the system. With a guard, requests reach only the addresses that it allows. */
+  constructor(
+    { ca, servername = '', ...tls }: AgentOptions,
+    private readonly guard?: AddressGuard,
+  ) {
     this.tls = { ...tls, ca: ca || undefined, ...expectedServer(servername) };
   }
 
@@ -41,8 +45,9 @@ export class RemoteJson {
   async ask(url: string, { method = 'GET', headers, body }: RemoteRequest = {}): Promise<Record<string, unknown>> {
     const signal = timeoutSignal(TIMEOUT_MS);
     const asked = { ...urlToHttpOptions(new URL(url)), ...this.tls, method, headers, signal, agent: false } as const;
+    const routed = await throughGuard(asked, this.guard);
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      sendRequest(throughProxy(asked), body, resolve).on('error', reject);
+      sendRequest(routed, body, resolve).on('error', reject);
     });
     const text = (await readLimited(response, BYTES_MAX)).toString('utf8');
     const status = response.statusCode ?? 0;

@@ -3,7 +3,8 @@ import type { Readable } from 'node:stream';
 import type { ConnectionOptions } from 'node:tls';
 import { urlToHttpOptions } from 'node:url';
 import { sendRequest } from '../http/send-request';
-import { throughProxy } from '../http/through-proxy';
+import { throughGuard } from '../http/through-guard';
+import type { AddressGuard } from '../network/address-guard';
 import { readLimited } from '../network/read-limited';
 import { elementIn } from './xml-text';
 
@@ -20,6 +21,8 @@ export interface RemoteRequest {
   readonly silenceMs?: number;
   /** The request ignores the proxy of the environment. @default false */
   readonly isDirect?: boolean;
+  /** Limits the addresses of a request that is not direct. @default it may reach any */
+  readonly guard?: AddressGuard | undefined;
 }
 
 /** A page of a list has a thousand rows. */
@@ -33,8 +36,9 @@ const ERROR_TEXT_MAX = 500;
 export async function askRemote(request: RemoteRequest): Promise<IncomingMessage> {
   const { method = 'GET', url, headers, body, tls, silenceMs = 60_000, isDirect = false } = request;
   const options = { ...urlToHttpOptions(url), ...tls, method, headers, timeout: silenceMs };
+  const routed = isDirect ? options : await throughGuard(options, request.guard);
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    const sent = sendRequest(isDirect ? options : throughProxy(options), body, resolve).on('error', reject);
+    const sent = sendRequest(routed, body, resolve).on('error', reject);
     sent.on('timeout', () =>
       sent.destroy(Object.assign(new Error(`${url.host} does not respond`), { isSilent: true })),
     );

@@ -1,2 +1,3 @@
 /** For tests only. */
 export { TestAuthority } from './test-authority';
+export { addressSpellings } from './address-spellings';

@@ -1,6 +1,7 @@
 import {
   CONSUL_SERVICE_NAME,
   EXTERNAL_CHECKS_TAG,
+  NO_LEASED_CHECKS_TAG,
   SERF_HEALTH_CHECK_ID,
   type Member,
   type Node,
@@ -77,6 +78,7 @@ export function serverServiceRecord(member: Member, server: ServerTags): Service
       ...(member.tags.grpc_port ? { grpc_port: member.tags.grpc_port } : {}),
       ...(member.tags.grpc_tls_port ? { grpc_tls_port: member.tags.grpc_tls_port } : {}),
       ...(member.tags[EXTERNAL_CHECKS_TAG] ? { [EXTERNAL_CHECKS_TAG]: 'true' } : {}),
+      ...(member.tags[NO_LEASED_CHECKS_TAG] ? { [NO_LEASED_CHECKS_TAG]: 'true' } : {}),
       non_voter: String(server.isReadReplica),
       raft_version: member.tags.raft_vsn ?? '3',
       read_replica: String(server.isReadReplica),

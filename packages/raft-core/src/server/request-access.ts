@@ -1,12 +1,14 @@
 import {
   AccessError,
   enforce,
+  tokenDirectory,
   vetCommand,
   visibleResults,
   type Grant,
   type LocalAccessControl,
   type Requirement,
 } from '@tribune/acl';
+import type { TokenDirectory } from '@tribune/client-limits';
 import { permissionDenied, RpcError, type ProposeResult } from '@tribune/protocol';
 import { encodeOutcome, type Outcome, type View } from '@tribune/state-store';
 import type { Write } from './admission/write';
@@ -26,6 +28,10 @@ export class RequestAccess {
 
   get isEnabled(): boolean {
     return this.control.isEnabled;
+  }
+
+  get tokens(): TokenDirectory {
+    return tokenDirectory(this.control);
   }
 
   /** Waits for a token that this datacenter does not have yet. Undefined if there is nothing to wait for. */

@@ -155,7 +155,7 @@ export class ServerCore {
   private admissionAt(level: ClusterLevel): Admission {
     const { options, collaborators, replicated, access, limits, members, metrics } = this.parts;
     const fairness = fairnessOf(collaborators);
-    fairness.nameTokensWith((token) => access.grantOf(token)?.accessor ?? '');
+    fairness.verifyTokensWith(access.tokens);
     return new Admission({
       shares: new FairShare(fairness, this.node),
       node: this.node,

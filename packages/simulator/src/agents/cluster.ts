@@ -85,6 +85,11 @@ export class Cluster extends Deployment<SimAgent> {
     return guest;
   }
 
+  /** Starts applications on the machine of an agent, so that their requests come from its address. */
+  clientsOn({ machine }: SimAgent): Clients {
+    return new Clients(machine.spawn());
+  }
+
   /** The configuration with which a machine would be a client agent. */
   clientSettingsOf({ name, address }: SimAgent): object {
     return this.settingsOf([...this.agents, { name, address, isServer: false }], this.agents.length);

@@ -5,9 +5,8 @@ import { ApiError, invalidArgument, type LeasedInstance, type MembershipApi, typ
 import { Fence, Writes, type Requester } from '@tribune/replica';
 import { hasTenants, type View } from '@tribune/state-store';
 import { inDefaultTenant, inPartition, localName, tenantOf, withSuffix, type StoredName } from '@tribune/tenancy';
-import type { CatalogApiOptions } from '../../http/options';
 import { MEMBERSHIP, OPTIONS, RANDOM, VIEW } from '../../http/tokens';
-import { leaseCommand } from './registration';
+import { leaseCommand, type LeaseOptions } from './registration';
 import { Renewals } from './renewals';
 
 const DRAIN_MAX_MS = 24 * 3_600_000;
@@ -22,7 +21,7 @@ export class Leases {
     private readonly fence: Fence,
     @Inject(VIEW) private readonly view: View,
     @Inject(RANDOM) private readonly random: Random,
-    @Inject(OPTIONS) private readonly options: Pick<CatalogApiOptions, 'datacenter'>,
+    @Inject(OPTIONS) private readonly options: LeaseOptions,
     /** Knows the addresses of agents that are not in the catalog yet. @default nobody does */
     @Inject(MEMBERSHIP) private readonly membership?: Pick<MembershipApi, 'members'>,
   ) {}
@@ -35,12 +34,7 @@ export class Leases {
       throw invalidArgument('id', 'is empty: whose is the lease?');
     const id = service.id || withSuffix(service.service, `-${random.uuid().slice(0, 8)}`);
     const address = await this.addressOf(by.origin, id);
-    const command = leaseCommand(
-      registration,
-      { id, lease, address },
-      this.options.datacenter,
-      hasTenants(this.view.tables),
-    );
+    const command = leaseCommand(registration, { id, lease, address }, this.options, hasTenants(this.view.tables));
     if (!(await writes.ask(command, by))) throw replaced(id);
     // An update that changes nothing has no effect on the lease's time.
     if (registration.lease !== undefined) return this.renew({ instance: id, lease }, by);

@@ -6,10 +6,10 @@ import {
   expectationProblems,
   instanceProblems,
   isAnyAddress,
-  isOfOneMachine,
   LEASE_TTL_MAX_MS,
   LEASE_TTL_MIN_MS,
   LEASE_TTL_MS,
+  leasedAddressRules,
   leasedCheckKind,
   leasedDefinitionJson,
   leasedNode,
@@ -21,6 +21,7 @@ import {
   type ServiceInstance,
   type Unindexed,
 } from '@tribune/model';
+import { addressTest, DEFAULT_ADDRESS_RULES, type AddressRules } from '@tribune/platform';
 import { invalidArgument } from '@tribune/protocol';
 import type { RegisterCommand } from '@tribune/state-store';
 import { localName, type StoredName } from '@tribune/tenancy';
@@ -37,13 +38,18 @@ export interface LeaseChoices {
   readonly address: string;
 }
 
+export interface LeaseOptions {
+  readonly datacenter: string;
+  readonly checkNetworks?: AddressRules;
+}
+
 type Instance = Unindexed<ServiceInstance>;
 
 /** The registration as a command. Names of fields in errors are those of `lease.v1`. */
 export function leaseCommand(
   registration: LeaseRegistration,
   { id, lease, address }: LeaseChoices,
-  datacenter: string,
+  { datacenter, checkNetworks = DEFAULT_ADDRESS_RULES }: LeaseOptions,
   hasTenants: boolean,
 ): RegisterCommand {
   const { service: given, checks, ttlMs = LEASE_TTL_MS } = registration;
@@ -58,7 +64,7 @@ export function leaseCommand(
     port: given.port || defaultPortOf(given.ports),
     lease: { id: lease, ttlMs, ...(isObserved && { addressFromConnection: true }) },
   };
-  if (checks.length > 0 && service.address !== address && isOfOneMachine(service.address))
+  if (checks.length > 0 && service.address !== address && !canBeChecked(service.address, checkNetworks))
     throw invalidArgument('checks', `need an address that servers can reach, not ${service.address}`);
   return {
     type: 'register',
@@ -68,6 +74,16 @@ export function leaseCommand(
     ...(registration.lease !== undefined && { heldBy: registration.lease }),
     checks: checks.map((check, at) => checkRow(check, service, { at, count: checks.length })),
   };
+}
+
+/**
+ * Tells the client early about a host name or a special address. The guard decides when a server connects, and an address that only
+ * the operator's networks exclude still gets its instance, with a critical check that says why.
+ */
+function canBeChecked(address: string, networks: AddressRules): boolean {
+  return [DEFAULT_ADDRESS_RULES, networks].some((rules) =>
+    addressTest(leasedAddressRules(rules, () => false))(address),
+  );
 }
 
 function checkRegistration({ service, checks }: LeaseRegistration, ttlMs: number, hasTenants: boolean): void {

@@ -1,3 +1,5 @@
+import type { AddressRules } from '@tribune/platform';
+
 export interface PublicApiOptions {
   readonly datacenter: string;
   /** The node to which `Near: _agent` refers in prepared queries. */
@@ -8,6 +10,8 @@ export interface PublicApiOptions {
   readonly leaderHoldMs: number;
   /** `limits.kv_max_value_size` @default 512 KiB */
   readonly valueBytesMax?: number;
+  /** Where servers may connect for the checks of leased instances. @default to all but the special addresses */
+  readonly checkNetworks?: AddressRules;
 }
 
 export const publicApiDefaults: PublicApiOptions = {

@@ -1,6 +1,6 @@
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
 import { urlToHttpOptions } from 'node:url';
-import { dialErrorText, joinHostPort, messageOf, tlsReason, withTimeLimit } from '@tribune/platform';
+import { dialErrorText, joinHostPort, messageOf, tlsReason, withTimeLimit, type AddressGuard } from '@tribune/platform';
 import {
   acceptSloppyAnswer,
   expectedServer,
@@ -11,7 +11,7 @@ import {
   throughProxy,
 } from '@tribune/platform/http';
 import { cutHead } from '../../core/output';
-import { critical, passing, type AddressGuard, type AgentTls, type Probe, warning, withLocalHost } from '../probe';
+import { critical, passing, type AgentTls, type Probe, warning, withLocalHost } from '../probe';
 import { Expectations, type ExpectationOptions } from './expectations';
 import { urlProblem } from './url-problem';
 

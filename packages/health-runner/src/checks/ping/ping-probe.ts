@@ -1,9 +1,9 @@
 import { createSocket } from 'node:dgram';
 import { closeSync } from 'node:fs';
 import { isIPv6 } from 'node:net';
-import { every, foregroundClock, libc, lookupErrorText, messageOf } from '@tribune/platform';
+import { every, foregroundClock, libc, lookupErrorText, messageOf, type AddressGuard } from '@tribune/platform';
 import type { Observation } from '../../core/check-state';
-import { critical, passing, type AddressGuard, type Probe } from '../probe';
+import { critical, passing, type Probe } from '../probe';
 
 /** A node is down when none of these echo requests is answered. */
 const REQUESTS = 5;

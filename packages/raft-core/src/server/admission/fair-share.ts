@@ -35,7 +35,7 @@ export class FairShare {
     write.ticket = fairness.tryStart(account, bytes.length);
     if (write.ticket) return undefined;
     const waiter = { bytes: bytes.length, heldBytes: Math.max(WAITING_BYTES, bytes.length), isAbandoned: never };
-    return fairness.wait(account, waiter).then((ticket) => {
+    return fairness.wait(account, by.token ?? '', waiter).then((ticket) => {
       write.ticket = ticket;
       return ticket ? undefined : REFUSAL;
     });

@@ -1,5 +1,14 @@
 import { Controller, Inject } from '@nestjs/common';
-import { ACL_KINDS, authMethodNamed, METHOD_TYPES, methodOf, ownedBy, toWrite, type AuthMethod } from '@tribune/acl';
+import {
+  ACL_KINDS,
+  authMethodNamed,
+  enforceMethodAddresses,
+  METHOD_TYPES,
+  methodOf,
+  ownedBy,
+  toWrite,
+  type AuthMethod,
+} from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
 import { authMethodRecord, formatGoDuration, quoteGo } from '@tribune/http-api';
 import type { Caller } from '@tribune/pipeline';
@@ -95,7 +104,7 @@ export class AuthMethodController {
     const NamespaceRules = given.NamespaceRules?.length ? given.NamespaceRules : undefined;
     const method = { ...given, Name: given.Name || call.tail, NamespaceRules, ...ownedBy(tenant) } as AuthMethod;
     const name = call.qualify(method.Name, tenant);
-    const complete = await this.checked(method, name, call.hasTenants);
+    const complete = await this.checked(method, name, call);
     await this.forgetFormer(call.caller, name);
     const plan = (tables: ReadTables) => {
       const stored = authMethodNamed(tables, name);
@@ -133,10 +142,12 @@ export class AuthMethodController {
   }
 
   /** Other systems are asked before anything is stored, so that a wrong address is noticed now. */
-  private async checked(given: AuthMethod, name: StoredName, hasTenants: boolean): Promise<AuthMethod> {
+  private async checked(given: AuthMethod, name: StoredName, { caller, hasTenants }: Call): Promise<AuthMethod> {
     if (given.Name === '') throw invalid('no Name is set');
     if (!NAME.test(given.Name)) throw invalid("invalid Name. Only alphanumeric characters, '-' and '_' are allowed");
-    const method = completed(given, await this.logins.methodRow(name));
+    const stored = await this.logins.methodRow(name);
+    const method = completed(given, stored);
+    enforceMethodAddresses(await caller.grant(), method, stored && methodOf(stored));
     if (!METHOD_TYPES.some((type) => type === method.Type))
       throw invalid(`Type should be one of: [${METHOD_TYPES.join(' ')}]`);
     checkTtl(method.MaxTokenTTL);

@@ -1,9 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { methodOf, ruleOf, shownOwner, type AuthMethod } from '@tribune/acl';
+import { methodOf, namesSpecialAddress, ownerOf, ruleOf, shownOwner, type AuthMethod } from '@tribune/acl';
 import { authMethodRecord, authMethodSummaryRecord, bindingRuleRecord, type ValueOf } from '@tribune/http-api';
-import { type Clock } from '@tribune/platform';
+import { addressGuard, DEFAULT_ADDRESS_RULES, type AddressGuard, type Clock } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { EntryRow } from '@tribune/state-store';
+import { isDefaultTenant } from '@tribune/tenancy';
 import { CLOCK } from '../../../http/tokens';
 import type { Verifier } from './identity';
 import { jwtVerifier } from './jwt-verifier';
@@ -34,13 +35,15 @@ export class Verifiers {
   constructor(@Inject(CLOCK) private readonly clock: Clock) {}
 
   /** Throws if the configuration is wrong, or another system that it names does not answer. */
-  async create({ Type, Config }: Pick<AuthMethod, 'Type' | 'Config'>, hasTenants = true): Promise<Verifier> {
+  async create(method: AuthMethod, hasTenants = true): Promise<Verifier> {
+    const { Type, Config } = method;
+    const guard = guardOf(method);
     const nowMs = (): number => this.clock.wallMs();
     const given = Config ?? {};
-    if (Type === 'jwt') return jwtVerifier(readConfig(given, JWT), nowMs);
-    if (Type === 'oidc') return oidcVerifier(readConfig(given, OIDC), nowMs);
-    if (Type === 'aws-iam') return aws().awsVerifier(readConfig(given, AWS), this.clock);
-    return kubernetesVerifier(readConfig(hasTenants ? withoutMapping(given) : given, KUBERNETES));
+    if (Type === 'jwt') return jwtVerifier(readConfig(given, JWT), nowMs, guard);
+    if (Type === 'oidc') return oidcVerifier(readConfig(given, OIDC), nowMs, guard);
+    if (Type === 'aws-iam') return aws().awsVerifier(readConfig(given, AWS), this.clock, guard);
+    return kubernetesVerifier(readConfig(hasTenants ? withoutMapping(given) : given, KUBERNETES), guard);
   }
 
   of(row: EntryRow): Promise<Verifier> {
@@ -55,6 +58,12 @@ export class Verifiers {
     this.made.set(row, made);
     return made;
   }
+}
+
+/** Only the cluster's administrators can write a method of the default tenant, or one that names a special address. */
+function guardOf(method: AuthMethod): AddressGuard | undefined {
+  const isTrusted = isDefaultTenant(ownerOf(method)) || namesSpecialAddress(method);
+  return isTrusted ? undefined : addressGuard(DEFAULT_ADDRESS_RULES);
 }
 
 /** Loaded with the first such method. */

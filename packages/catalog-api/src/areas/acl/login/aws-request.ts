@@ -1,5 +1,5 @@
 import { askAws, isAwsHost } from '@tribune/platform/aws';
-import { readLimited, sleep, type Clock } from '@tribune/platform';
+import { readLimited, sleep, type AddressGuard, type Clock } from '@tribune/platform';
 
 /** A request to Amazon that somebody else has signed: its answer tells who that is. */
 export interface SignedRequest {
@@ -17,6 +17,12 @@ export interface AwsService {
   readonly endpoint: string;
   /** '' for any. */
   readonly region: string;
+}
+
+interface Asking {
+  readonly retries: number;
+  readonly clock: Clock;
+  readonly guard?: AddressGuard | undefined;
 }
 
 const ANSWER_MAX = 1 << 20;
@@ -45,7 +51,7 @@ function targetOf({ url }: SignedRequest, service: AwsService): URL {
 export async function answerTo(
   request: SignedRequest,
   service: AwsService,
-  { retries, clock }: { readonly retries: number; readonly clock: Clock },
+  { retries, clock, guard }: Asking,
 ): Promise<string> {
   const url = targetOf(request, service);
   // The signature holds for the name that was signed for.
@@ -56,7 +62,7 @@ export async function answerTo(
   };
   for (let attempt = 0; ; attempt++) {
     try {
-      const answer = await askAws({ method: 'POST', url, headers, body: request.body });
+      const answer = await askAws({ method: 'POST', url, headers, body: request.body, guard });
       if (!/^text\/xml\b/.test(answer.headers['content-type'] ?? '')) throw new Error('response body is invalid');
       return (await readLimited(answer, ANSWER_MAX)).toString('utf8');
     } catch (error) {

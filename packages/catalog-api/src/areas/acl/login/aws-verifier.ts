@@ -1,4 +1,4 @@
-import type { Clock } from '@tribune/platform';
+import type { AddressGuard, Clock } from '@tribune/platform';
 import { callerIn, detailsIn, type AwsDetails, type AwsEntity } from './aws-entity';
 import { answerTo, type AwsService, type SignedRequest } from './aws-request';
 import type { Identity, Verifier } from './identity';
@@ -32,11 +32,11 @@ const struct = (names: readonly string[]) => ({
  * Auth methods of type `aws-iam`. A login is a request for `GetCallerIdentity` that only who it is about can have signed. The servers send it to
  * Amazon, whose answer names the role or user.
  */
-export function awsVerifier(config: AwsConfig, clock: Clock): Verifier {
+export function awsVerifier(config: AwsConfig, clock: Clock, guard?: AddressGuard): Verifier {
   checkConfig(config);
   const { EnableIAMEntityDetails: hasDetails, IAMEntityTags: tags } = config;
   const names = ['entity_name', 'entity_id', 'account_id', ...(hasDetails ? ['entity_path'] : [])];
-  const asking = { retries: Math.min(config.MaxRetries, RETRIES_MAX), clock };
+  const asking = { retries: Math.min(config.MaxRetries, RETRIES_MAX), clock, guard };
   const sts: AwsService = { name: 'STS', endpoint: config.STSEndpoint, region: config.STSRegion };
   const iam: AwsService = { name: 'IAM', endpoint: config.IAMEndpoint, region: '' };
   return {

@@ -1,3 +1,4 @@
+import type { AddressGuard } from '@tribune/platform';
 import { RemoteJson } from '@tribune/platform/remote-json';
 import { identityOf } from './claims';
 import type { Verifier } from './identity';
@@ -15,9 +16,9 @@ export const claimFields = ({ ClaimMappings }: Pick<JwtConfig, 'ClaimMappings'>)
 });
 
 /** Auth methods of type `jwt`: a token that another system has signed. Throws if the configuration is wrong. */
-export async function jwtVerifier(config: JwtConfig, nowMs: () => number): Promise<Verifier> {
+export async function jwtVerifier(config: JwtConfig, nowMs: () => number, guard?: AddressGuard): Promise<Verifier> {
   checkConfig(config);
-  const verifySignature = await signatureVerifier(config);
+  const verifySignature = await signatureVerifier(config, guard);
   return {
     ...claimFields(config),
     async verify(token) {
@@ -31,15 +32,15 @@ export async function jwtVerifier(config: JwtConfig, nowMs: () => number): Promi
   };
 }
 
-async function signatureVerifier(config: JwtConfig): Promise<VerifySignature> {
+async function signatureVerifier(config: JwtConfig, guard: AddressGuard | undefined): Promise<VerifySignature> {
   if (config.JWTValidationPubKeys.length > 0) return byPublicKeys(config);
   if (config.JWKSURL !== '') {
-    const { keys, verify } = byKeySet(config.JWKSURL, new RemoteJson({ ca: config.JWKSCACert }), config);
+    const { keys, verify } = byKeySet(config.JWKSURL, new RemoteJson({ ca: config.JWKSCACert }, guard), config);
     await keys.refresh().catch((error: Error) => fail('JWKSURL', error));
     return verify;
   }
   const { OIDCDiscoveryURL: url, OIDCDiscoveryCACert: ca } = config;
-  const remote = new RemoteJson({ ca });
+  const remote = new RemoteJson({ ca }, guard);
   const provider = await discover(url, remote).catch((error: Error) => fail('OIDCDiscoveryURL', error));
   const { verify } = byKeySet(provider.jwks_uri, remote, config);
   return async (token) => {

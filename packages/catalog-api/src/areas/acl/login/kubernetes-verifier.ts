@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto';
+import type { AddressGuard } from '@tribune/platform';
 import { RemoteJson } from '@tribune/platform/remote-json';
 import type { Identity, Verifier } from './identity';
 import { jose } from './jose';
@@ -26,9 +27,9 @@ interface ServiceAccount {
 }
 
 /** Auth methods of type `kubernetes`: the token of a service account, which the API server of the cluster verifies. */
-export function kubernetesVerifier(config: KubernetesConfig): Verifier {
+export function kubernetesVerifier(config: KubernetesConfig, guard?: AddressGuard): Verifier {
   checkConfig(config);
-  const remote = new RemoteJson({ ca: config.CACert });
+  const remote = new RemoteJson({ ca: config.CACert }, guard);
   const headers = { Authorization: `Bearer ${config.ServiceAccountJWT}`, 'Content-Type': 'application/json' };
   const host = config.Host.replace(/\/$/, '');
   return {

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import type { AddressGuard } from '@tribune/platform';
 import { RemoteError, RemoteJson } from '@tribune/platform/remote-json';
 import { identityOf } from './claims';
 import type { Identity, Verifier } from './identity';
@@ -23,9 +24,13 @@ type Claims = RegisteredClaims & Readonly<Record<string, unknown>>;
 const NO_LOGIN_BY_TOKEN = 'ClaimsFromJWT is incompatible with type "oidc"';
 
 /** Throws if the configuration is wrong or the provider does not answer. */
-export async function oidcVerifier(config: OidcConfig, nowMs: () => number): Promise<OidcVerifier> {
+export async function oidcVerifier(
+  config: OidcConfig,
+  nowMs: () => number,
+  guard?: AddressGuard,
+): Promise<OidcVerifier> {
   checkConfig(config);
-  const remote = new RemoteJson({ ca: config.OIDCDiscoveryCACert });
+  const remote = new RemoteJson({ ca: config.OIDCDiscoveryCACert }, guard);
   const provider = await discover(config.OIDCDiscoveryURL, remote).catch((error: Error) =>
     fail('OIDCDiscoveryURL', error),
   );

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { messageOf, type Clock, type Logger } from '@tribune/platform';
+import { messageOf, type AddressGuard, type Clock, type Logger } from '@tribune/platform';
 import type { CheckDefinition, HealthCheck } from '@tribune/model';
 import { ownChange, type StateApi } from '@tribune/protocol';
 import { encodeCommand, type TxnOperation, type View } from '@tribune/state-store';
@@ -7,6 +7,7 @@ import type { StoredName } from '@tribune/tenancy';
 import type { CheckRunners, Report } from '../checks/check-runners';
 import type { Probe } from '../checks/probe';
 import { initialState, isOverdue, isStarting, observe, type CheckState, type Observation } from '../core/check-state';
+import { isRefusal, withoutResponse } from './refusal';
 
 /** Results that are being written. The others are written with the next run of their check. */
 const WRITES_MAX = 64;
@@ -14,7 +15,9 @@ const WRITES_MAX = 64;
 export interface ServerChecksCollaborators {
   readonly node: () => string;
   /** Creates runners that no other checks use. */
-  readonly createRunners: (report: Report) => CheckRunners;
+  readonly createRunners: (guard: AddressGuard, report: Report) => CheckRunners;
+  /** Whether only the status is written. */
+  readonly discardsOutput: () => boolean;
   readonly state: StateApi;
   readonly view: View;
   /** With which servers write what no client has asked for. */
@@ -23,13 +26,13 @@ export interface ServerChecksCollaborators {
   readonly logger: Logger;
 }
 
-export interface ServerChecksOptions {
+export interface RunningOptions {
+  /** Every connection of a check passes it. */
+  readonly guard: AddressGuard;
   /** A change of the output alone is written at most this often. @default never */
   readonly outputIntervalMs?: number;
-  /** Whether an instance is removed when this failure has lasted for `DeregisterCriticalServiceAfter`. @default never */
-  readonly mayDeregister?: (output: string) => boolean;
-  /** Whether only the status is written. @default never */
-  readonly discardsOutput?: () => boolean;
+  /** Whether an instance is removed when its check has failed for `DeregisterCriticalServiceAfter`. @default false */
+  readonly deregisters?: boolean;
 }
 
 /** A check of the catalog that this server runs. */
@@ -37,8 +40,8 @@ export interface Assignment {
   /** Its row. With `modifyIndex` 0, the first result creates it. */
   readonly row: HealthCheck;
   readonly definition: CheckDefinition;
-  /** Creates the probe, if the definition does not describe it. */
-  readonly ping?: () => Probe;
+  /** The probe, if the definition does not describe it. `type` is its name in the metrics. */
+  readonly probe?: { readonly type: string; readonly create: () => Probe };
 }
 
 interface Running {
@@ -50,24 +53,20 @@ interface Running {
 }
 
 /** Runs checks that belong to no agent, and writes their results to the catalog. */
-export class ServerChecks {
+export class RunningChecks {
   private readonly running = new Map<StoredName, Running>();
   private readonly runners: CheckRunners;
   private writes = 0;
 
   constructor(
+    private readonly options: RunningOptions,
     private readonly collaborators: ServerChecksCollaborators,
-    private readonly options: ServerChecksOptions = {},
   ) {
-    this.runners = collaborators.createRunners((key, seen) => this.report(key, seen));
+    this.runners = collaborators.createRunners(options.guard, (key, seen) => this.report(key, seen));
   }
 
   get size(): number {
     return this.running.size;
-  }
-
-  keys(): IterableIterator<StoredName> {
-    return this.running.keys();
   }
 
   /** Starts or changes the check with this key, or stops it if there is no assignment. */
@@ -79,10 +78,10 @@ export class ServerChecks {
       this.running.delete(key);
       return;
     }
-    const { row, ping } = assignment;
+    const { row, probe } = assignment;
     const state = initialState(row, definition, this.collaborators.clock.monotonicMs());
     this.running.set(key, { row, definition, state, writtenAtMs: -Infinity, isWriting: false });
-    if (ping) this.runners.startProbe(definition, ping(), 'ping');
+    if (probe) this.runners.startProbe(definition, probe.create(), probe.type);
     else this.runners.start(definition);
   }
 
@@ -94,12 +93,12 @@ export class ServerChecks {
   private report(key: StoredName, seen: Observation): void {
     const running = this.running.get(key);
     if (!running) return;
-    const { view, clock } = this.collaborators;
+    const { view, clock, discardsOutput } = this.collaborators;
     const first = running.row;
     const row = view.tables.checks.get(first.node, first.checkId) ?? (first.modifyIndex === 0 ? first : undefined);
     if (!row) return;
     const nowMs = clock.monotonicMs();
-    const observation = this.options.discardsOutput?.() ? { ...seen, output: '' } : seen;
+    const observation = discardsOutput() ? { ...seen, output: withoutResponse(seen.output) } : seen;
     running.state = observe(running.state, running.definition, observation, nowMs);
     if (running.isWriting || this.writes >= WRITES_MAX) return;
     const removal = this.removalOf(running, row, seen, nowMs);
@@ -112,10 +111,11 @@ export class ServerChecks {
     void this.write(running, removal ? [update, removal] : [update]);
   }
 
-  /** A change of the output alone is rarely worth an entry in the log, except for the first and at the end of the start period. */
+  /** A change of the output alone is rarely worth an entry in the log, except for the first, the end of the start period, and a refusal. */
   private isWorthWriting({ state, writtenAtMs }: Running, row: HealthCheck, nowMs: number): boolean {
     if (state.status !== row.status || row.modifyIndex === 0) return true;
     if (state.output === row.output) return false;
+    if (isRefusal(state.output) || isRefusal(row.output)) return true;
     const { outputIntervalMs } = this.options;
     const isDue = outputIntervalMs !== undefined && nowMs - writtenAtMs >= outputIntervalMs;
     return isDue || row.output === '' || isStarting(state.output) !== isStarting(row.output);
@@ -124,8 +124,8 @@ export class ServerChecks {
   private removalOf(running: Running, row: HealthCheck, seen: Observation, nowMs: number): TxnOperation | undefined {
     const afterMs = running.definition.deregisterCriticalServiceAfterNs / 1e6;
     const isFailing = seen.status === 'critical' && row.status === 'critical';
-    if (!isFailing || !isOverdue(running.state, afterMs, nowMs) || !this.options.mayDeregister?.(seen.output))
-      return undefined;
+    const mayRemove = this.options.deregisters && !isRefusal(seen.output);
+    if (!isFailing || !mayRemove || !isOverdue(running.state, afterMs, nowMs)) return undefined;
     const service = this.collaborators.view.tables.services.get(row.node, row.serviceId);
     return service && { kind: 'service', verb: 'delete-cas', node: row.node, service, index: service.modifyIndex };
   }

@@ -2,7 +2,7 @@ import type { JsonObject } from '@tribune/model';
 import { aCheck, aNode, aService } from '@tribune/state-store/testing';
 import { RunnerFixture } from '../testing/runner-fixture';
 
-const ENABLED = { nodeMeta: {}, allowedNetworks: [], deniedNetworks: [] };
+const ENABLED = { nodeMeta: {} };
 const EXTERNAL = { 'external-node': 'true' };
 /** Each run of these fails without using the network: one target has no port, and the other is not allowed. */
 const FAILING = { TCP: 'nowhere', Interval: '1s' };

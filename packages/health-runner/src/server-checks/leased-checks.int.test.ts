@@ -51,7 +51,7 @@ beforeEach(async () => {
   runners = NODES.map((node) => {
     const own = { id: '', node, address: '127.0.0.1', datacenter: 'dc1', taggedAddresses: {}, meta: {} };
     const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: new Metrics() };
-    return createHealthRunner({ node: own, runsLeasedChecks: true }, { state, view: state.view, ...ports });
+    return createHealthRunner({ node: own, leasedChecks: { isEnabled: true } }, { state, view: state.view, ...ports });
   });
   await Promise.all(runners.map((runner) => runner.start()));
   for (let i = 0; i < COUNT; i++) registerInstance(`i${i}`, `/well${i}`);

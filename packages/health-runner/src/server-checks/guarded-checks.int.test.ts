@@ -3,14 +3,14 @@ import { createServer, type RequestListener, type Server } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { CheckDefinition } from '@tribune/model';
-import { silentLogger } from '@tribune/platform';
+import { addressGuard, silentLogger } from '@tribune/platform';
 import { GrpcServer } from '@tribune/protocol';
 import { onLinux, skipUnless } from '@tribune/testkit';
 import { pingProbe, pingProblem } from '../checks/ping/ping-probe';
 import { probeOf } from '../checks/probe-of';
 import { check } from '../testing/runner-fixture';
 import { SELF_SIGNED } from '../testing/self-signed';
-import { addressGuard, isRefusal } from './address-guard';
+import { isRefusal } from './refusal';
 
 const [ALLOWED, OTHER] = ['127.0.0.1', '127.0.0.2'];
 const NAMES: Record<string, string[]> = { 'both.test': [OTHER, ALLOWED], 'other.test': [OTHER], localhost: [ALLOWED] };
