@@ -1,7 +1,7 @@
 // Jest loads all modules again for each test file, which takes longer than most tests. So the files of a package are joined to groups:
 // a group is a file in which each test file is a `describe` of its own.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join, relative, sep } from 'node:path';
 
 /** What changes a whole file's modules, clock or limits has to stay alone. */
 const NEEDS_OWN_FILE =
@@ -11,7 +11,9 @@ const NEEDS_OWN_FILE =
 export const testsOf = (directory) =>
   ['src', 'test']
     .filter((part) => existsSync(join(directory, part)))
-    .flatMap((part) => readdirSync(join(directory, part), { recursive: true }).map((path) => join(part, path)))
+    .flatMap((part) =>
+      readdirSync(join(directory, part), { recursive: true }).map((path) => join(part, path).replaceAll(sep, '/')),
+    )
     .filter((path) => path.endsWith('.test.ts'))
     .sort();
 

@@ -9,7 +9,7 @@ export function rounds(inTests: number): number {
 /** Time limit of a round. Each step has a limit of its own, WAIT_MAX_MS. */
 export const ROUND_MS = 600_000;
 
-/** The soak command checks performance goals; `npm test` uses limits that hold on overloaded machines. */
+/** The soak command checks performance goals; `npm run test:full` uses limits that hold on overloaded machines. */
 export function bound(inSoak: number, inTests: number): number {
   return IS_SOAK ? inSoak : inTests;
 }

@@ -12,7 +12,7 @@ const NOT_RUN = [
   ['cluster', '', 'needs four machines; `npm run test:guides` runs them'],
   ['production', '', 'needs four machines; `npm run test:guides` runs them'],
   ['components', '', 'uses fixed ports; five-processes.int.test.ts and `npm run test:containers` cover them'],
-  ['apply', '', 'cli/test/apply.int.test.ts runs them'],
+  ['apply', '', 'cli/test/apply.slow.int.test.ts runs them'],
   ['containers', '', 'needs a container engine; `npm run test:containers` runs them'],
   ['kubernetes', '', 'needs Kubernetes'],
   ['migrate', 'helm upgrade', 'needs Kubernetes'],
@@ -90,7 +90,7 @@ describe('the commands of the manual, on an agent without ACLs', () => {
       /^\{"pool": 80\}$/m,
     ],
     [
-      // cli/test/encrypted-snapshot.int.test.ts runs the lines that need keys.
+      // cli/test/encrypted-snapshot.slow.int.test.ts runs the lines that need keys.
       'a backup and its restore',
       without(blocks.claim('backup'), /-recipient|-identity/)
         .replace(/ \/backups/g, ' backups')

@@ -58,7 +58,7 @@ async function checkVersion(version) {
 }
 
 function test() {
-  const { status } = spawnSync('npm', ['test'], { cwd: root, stdio: 'inherit' });
+  const { status } = spawnSync('npm', ['run', 'test:full'], { cwd: root, stdio: 'inherit' });
   check(status === 0, 'The tests do not pass. Nothing was changed.');
 }
 

@@ -1,15 +1,15 @@
 #!/usr/bin/env node
-// `npm run test:unit` runs the quick tests of all packages from the sources, without compiling or bundling.
+// `npm run test:unit` runs the unit tests of all packages from the sources, without compiling or bundling.
 // Words select files by their path: `npm run test:unit -- acl kv`.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { groupTests, testsOf } from '../test-groups.mjs';
-import { isQuick } from '../quick-tests.mjs';
+import { isUnitTest } from '../test-tiers.mjs';
 import { install, packageNames, root } from './installation.mjs';
 import { runTasks } from './turbo.mjs';
 
 const words = process.argv.slice(2);
-const isWanted = (path) => isQuick(path) && (words.length === 0 || words.some((word) => path.includes(word)));
+const isWanted = (path) => isUnitTest(path) && (words.length === 0 || words.some((word) => path.includes(word)));
 
 const packages = packageNames()
   .map((name) => {
@@ -18,7 +18,7 @@ const packages = packageNames()
   })
   .filter(({ files }) => files.length > 0);
 if (packages.length === 0) {
-  console.error(`No quick test has ${words.join(' or ')} in its path.`);
+  console.error(`No unit test has ${words.join(' or ')} in its path.`);
   process.exit(1);
 }
 

@@ -1,15 +1,18 @@
 #!/usr/bin/env node
-// `npm test`: builds, then runs the tests of each package that has changed, or that uses one; the results of the others are kept.
-// It prints the slowest test files, and in its last line the total. `--filter=@tribune/cli` tests one package, and `--force`
-// ignores the kept results. turbo only selects the tasks and computes their hashes, since it cannot divide a package into jobs.
+// `npm test`: builds, then runs the quick tier of each package that has changed, or that uses one; the results of the others are
+// kept. With `--full` it runs both tiers. It prints the slowest test files, and in its last line the total. `--filter=@tribune/cli`
+// tests one package, and `--force` ignores the kept results. turbo only selects the tasks and computes their hashes, since it
+// cannot divide a package into jobs.
 import { basename } from 'node:path';
+import { filesOf } from '../test-runner/jobs.mjs';
 import { formatCounts, runTests, summaryOf, totalOf } from '../test-runner/run-tests.mjs';
+import { TIERS } from '../test-tiers.mjs';
 import { setUp } from './setup.mjs';
 import { findTasks } from './turbo.mjs';
 
 /** @typedef {import('../test-runner/jobs.mjs').Task} Task */
 
-const SLOWEST_MAX = 15;
+const SLOWEST_MAX = 10;
 
 /** @param {readonly Task[]} tasks */
 function printSlowest(tasks) {
@@ -30,13 +33,27 @@ function hasPassed(task) {
   return summary?.hash === task.hash && summary.failed === 0;
 }
 
+/** @param {readonly Task[]} tasks */
+function printFullTier(tasks) {
+  const count = tasks.flatMap((task) => filesOf({ ...task, tier: 'full' })).length;
+  if (count === 0) return;
+  console.log(`This was the quick tier. \`npm run test:full\` adds ${count} test files, which take about ten minutes for all packages:
+clusters under faults, the complete generated tests, the simulator's scenarios, Consul's recorded responses, and the manual's commands.`);
+}
+
 setUp();
-const options = process.argv.slice(2);
-const tasks = findTasks(['test', 'test:cluster'], options);
+const isFull = process.argv.includes('--full');
+const options = process.argv.slice(2).filter((option) => option !== '--full');
+const selected = findTasks(['test', 'test:cluster'], options);
+const tasks = selected
+  .flatMap((task) => (isFull ? TIERS : ['quick']).map((tier) => ({ ...task, tier })))
+  .filter((task) => filesOf(task).length > 0);
 const changed = options.includes('--force') ? tasks : tasks.filter((task) => !hasPassed(task));
-console.log(`Running ${changed.length} of ${tasks.length} test tasks; the others have passed and are unchanged.`);
+const keptNote = changed.length < tasks.length ? '; the others have passed and are unchanged' : '';
+console.log(`Running ${changed.length} of ${tasks.length} test tasks${keptNote}.`);
 await runTests(changed);
 printSlowest(tasks);
+if (!isFull) printFullTier(selected);
 const total = totalOf(tasks.map(summaryOf));
 console.log(formatCounts(total));
 process.exit(total.failed > 0 ? 1 : 0);

@@ -4,10 +4,12 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
 import { groupTests, testsOf } from '../test-groups.mjs';
+import { tierOf } from '../test-tiers.mjs';
 
 /**
- * @typedef {{ name: string, directory: string, hash?: string }} Task `test` or `test:cluster` of a package
- * @typedef {{ task: Task, name: string, paths: string[], seconds: number }} Job `seconds` is the estimated duration
+ * @typedef {{ name: string, directory: string, hash?: string, tier?: import('../test-tiers.mjs').Tier }} Task
+ *   `test` or `test:cluster` of a package; without a tier, it has the files of both
+ * @typedef {{ task: Task, name: string, paths: string[], fileCount: number, seconds: number }} Job `seconds` is the estimated duration
  */
 
 const JOB_SECONDS_MAX = 60;
@@ -15,25 +17,34 @@ const JOB_SECONDS_MAX = 60;
 const SLOW_FILES = [
   [/^acceptance\/test\/matrix\/paths\./, 200],
   [/^acceptance\/test\/matrix\/leaks\./, 100],
-  [/^conformance\/test\/(consul|namespace)\./, 60],
+  [/^(conformance\/test\/(consul|namespace)|simulator\/src\/agents\/(drills\/drills|simulate-agents))\./, 60],
   [/^(client\/test\/package|gossip\/test\/stock-consul|nestjs\/test\/leader)\./, 40],
-  [/^(acceptance|bench)\/.*\.int\./, 10],
-  [/^simulator\//, 5],
-  [/^(gossip|raft-core)\/.*\.int\./, 4],
-  [/\.int\./, 2],
+  [/^(simulator\/.*\.smoke|acceptance\/test\/matrix\/sample|conformance\/test\/sample)\./, 30],
+  [/^(acceptance|bench)\/.*\.int\.|^simulator\/src\/agents\//, 10],
+  [/\.slow\./, 4],
+  [/\.int\./, 0.5],
 ];
 const USUAL_SECONDS = 0.1;
 
 const isIntegration = (path) => path.endsWith('.int.test.ts');
 
-/** Returns the files of a task, without those that the package's configuration leaves out. */
-function filesOf({ name, directory }) {
+/** @type {(task: Task) => string} */
+export const idOf = ({ name, tier }) => `${name.replace(':', '-')}${tier ? `-${tier}` : ''}`;
+
+/**
+ * Returns the files of a task, without those that the package's configuration leaves out.
+ *
+ * @param {Task} task
+ * @returns {string[]}
+ */
+export function filesOf({ name, directory, tier }) {
   const { scripts } = JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8'));
   const { testPathIgnorePatterns = [] } = createRequire(import.meta.url)(join(directory, 'jest.config.cjs'));
   const ignored = testPathIgnorePatterns.map((pattern) => new RegExp(pattern.replace('<rootDir>', '')));
   const taskOf = (path) => ('test:cluster' in scripts && isIntegration(path) ? 'test:cluster' : 'test');
+  const isInTier = (path) => !tier || tierOf(`${basename(directory)}/${path}`) === tier;
   return testsOf(directory).filter(
-    (path) => taskOf(path) === name && !ignored.some((pattern) => pattern.test(`/${path}`)),
+    (path) => taskOf(path) === name && isInTier(path) && !ignored.some((pattern) => pattern.test(`/${path}`)),
   );
 }
 
@@ -66,7 +77,7 @@ export function jobsOf(task, words) {
     .filter((path) => words.length === 0 || words.some((word) => path.includes(word)))
     .map((path) => ({ path, seconds: secondsOf(path) }));
   return divide(files).map(({ paths, seconds }, index) => {
-    const name = `${task.name.replace(':', '-')}-${index + 1}`;
-    return { task, name, paths: groupTests(task.directory, paths, name), seconds };
+    const name = `${idOf(task)}-${index + 1}`;
+    return { task, name, paths: groupTests(task.directory, paths, name), fileCount: paths.length, seconds };
   });
 }

@@ -2,13 +2,14 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { killJobs, runJob } from './jest-process.mjs';
-import { jobsOf } from './jobs.mjs';
+import { idOf, jobsOf } from './jobs.mjs';
 import { runInPool } from './pool.mjs';
+import { Progress } from './progress.mjs';
 
 /** @typedef {import('./jobs.mjs').Task} Task */
 /** @typedef {import('./jest-process.mjs').Summary} Summary */
 
-const summaryFile = ({ directory, name }) => join(directory, `dist/tests/${name}.json`);
+const summaryFile = (task) => join(task.directory, `dist/tests/${idOf(task)}.json`);
 
 /** @type {(task: Task) => (Summary & { hash?: string }) | undefined} */
 export const summaryOf = (task) =>
@@ -24,11 +25,13 @@ export function totalOf(summaries) {
   return { passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped'), durationsMs };
 }
 
+/** Stores the summary of a task, and returns a line about it. */
 function finish(task, summaries) {
   const summary = { ...totalOf(summaries), hash: task.hash };
   mkdirSync(dirname(summaryFile(task)), { recursive: true });
   writeFileSync(summaryFile(task), `${JSON.stringify(summary)}\n`);
-  console.log(`${basename(task.directory)}${task.name === 'test' ? '' : ' (clusters)'}: ${formatCounts(summary)}`);
+  const parts = [...(task.name === 'test' ? [] : ['clusters']), ...(task.tier === 'full' ? ['full tier'] : [])];
+  return `${basename(task.directory)}${parts.length > 0 ? ` (${parts.join(', ')})` : ''}: ${formatCounts(summary)}`;
 }
 
 /**
@@ -40,12 +43,16 @@ export async function runTests(tasks, words = []) {
   process.on('exit', killJobs);
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(130));
   for (const task of tasks) rmSync(summaryFile(task), { force: true });
-  const progress = new Map(tasks.map((task) => [task, { jobs: jobsOf(task, words), summaries: [] }]));
-  for (const [task, { jobs }] of progress) if (jobs.length === 0) finish(task, []);
-  const allJobs = [...progress.values()].flatMap(({ jobs }) => jobs);
+  const results = new Map(tasks.map((task) => [task, { jobs: jobsOf(task, words), summaries: [] }]));
+  for (const [task, { jobs }] of results) if (jobs.length === 0) finish(task, []);
+  const allJobs = [...results.values()].flatMap(({ jobs }) => jobs);
+  const progress = new Progress(allJobs);
   await runInPool(allJobs, async (job) => {
-    const { jobs, summaries } = progress.get(job.task);
+    const { jobs, summaries } = results.get(job.task);
+    progress.started(job);
     summaries.push(await runJob(job));
-    if (summaries.length === jobs.length) finish(job.task, summaries);
+    progress.ended(job);
+    if (summaries.length === jobs.length) progress.print(finish(job.task, summaries));
   });
+  progress.close();
 }

@@ -17,9 +17,9 @@ const WITH_ACLS = {
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /**
- * Faults while eight clients send requests. The history is checked after each. `npm test` runs each of the six faults once
+ * Faults while eight clients send requests. The history is checked after each. `npm run test:full` runs each of the six faults once
  * with three servers; the soak command runs them TRIBUNE_ROUNDS times with three and with five. Client agents have access
- * control, and take all requests; `npm test` gives them the faults that make them change servers.
+ * control, and take all requests; `npm run test:full` gives them the faults that make them change servers.
  */
 onLinux('further loopback addresses and /proc').describe.each([
   ...(IS_SOAK ? [3, 5] : [3]).map((count) => [count, 0] as const),

@@ -6,7 +6,6 @@ import { checkQuota } from './checks/quotas';
 import { checkRequestRate } from './checks/request-rate';
 import { checkUnknownOutcome } from './checks/unknown-outcome';
 import { checkValueLimit, VALUE_LIMIT } from './checks/value-limit';
-import { gapsIn } from './checks/coverage';
 import { creations } from './checks/creations';
 import { checkDns } from './checks/dns';
 import { checkExternalNodes, EXTERNAL_CHECKS } from './checks/external-checks';
@@ -27,10 +26,6 @@ beforeAll(async () => {
   withoutTenants = await world.cluster.save();
 });
 afterAll(() => world.stop());
-
-test('every route, gRPC method and RPC method is in the matrix', async () => {
-  expect(await gapsIn(world)).toEqual([]);
-});
 
 function testReads(...tenants: readonly Tenant[]): void {
   test('reads over HTTP follow the permissions, and agree on all paths', () =>

@@ -81,7 +81,7 @@ export interface Operation extends Reach {
   /**
    * What a token must be allowed for the things that a request names; lists leave out the others. `varies`: the request says which kinds of
    * things these are. Checks count as their service, or else as their node. It is enforced where rows are read and commands are applied;
-   * `launcher/test/permissions.int.test.ts` asks each operation with and without it. @default nothing
+   * `launcher/test/permissions.slow.int.test.ts` asks each operation with and without it. @default nothing
    */
   readonly needs?: readonly Need[] | 'varies';
   readonly query?: readonly (SharedName | Parameter)[];

@@ -3,7 +3,16 @@ import type { Response } from '../transports/messages';
 const EXAMPLES = 2;
 
 /** `MATRIX_ONLY` is a regular expression that selects operations by name. */
-export const isSelected = (operation: string): boolean => new RegExp(process.env.MATRIX_ONLY ?? '').test(operation);
+const ONLY = new RegExp(process.env.MATRIX_ONLY ?? '');
+let sample: RegExp | undefined;
+
+export const isSelected = (operation: string): boolean => ONLY.test(operation) && (sample?.test(operation) ?? true);
+
+/** Limits the tests of the current file to these operations. */
+export function selectSample(operations: RegExp): void {
+  beforeAll(() => void (sample = operations));
+  afterAll(() => void (sample = undefined));
+}
 
 export const isAllSelected = process.env.MATRIX_ONLY === undefined;
 

@@ -1,0 +1,3 @@
+import { OTHERS, testProfiles } from './profiles';
+
+testProfiles(OTHERS);

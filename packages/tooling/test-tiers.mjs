@@ -1,0 +1,29 @@
+// `npm test` runs the quick tier, and `npm run test:full` both. A file's path says to which one it belongs.
+
+/** @typedef {'quick' | 'full'} Tier */
+
+/** @type {readonly Tier[]} */
+export const TIERS = ['quick', 'full'];
+
+/** The tests in these places start clusters of whole agents. */
+const SLOW_PLACES = [/^acceptance\/.*\.int\.test\.ts$/, /^simulator\/src\/agents\//];
+
+const hasMark = (path, mark) => path.includes(`.${mark}.`);
+
+/**
+ * @param {string} path of a test file, beginning with the directory of its package
+ * @returns {Tier}
+ */
+export function tierOf(path) {
+  const isInSlowPlace = SLOW_PLACES.some((place) => place.test(path));
+  return hasMark(path, 'slow') || (isInSlowPlace && !hasMark(path, 'smoke')) ? 'full' : 'quick';
+}
+
+/**
+ * Whether `npm run test:unit` runs a file. It builds nothing, and the simulator runs compiled packages.
+ *
+ * @param {string} path of a test file, beginning with the directory of its package
+ * @returns {boolean}
+ */
+export const isUnitTest = (path) =>
+  tierOf(path) === 'quick' && !hasMark(path, 'int') && !hasMark(path, 'ui') && !path.startsWith('simulator/');
