@@ -8,6 +8,9 @@ import { runTasks } from './turbo.mjs';
 
 export { root };
 
+/** These tasks of turbo.json build everything. */
+export const BUILD = ['compile', 'bundle'];
+
 /** What an agent needs: types are not checked, and turbo is not installed. */
 export async function setUpAgent() {
   install('agent');
@@ -17,7 +20,7 @@ export async function setUpAgent() {
 /** All packages, for development. */
 export function setUp() {
   install('all');
-  const status = runTasks(['compile', 'bundle']);
+  const status = runTasks(BUILD);
   if (status !== 0) process.exit(status);
 }
 

@@ -7,8 +7,9 @@ import { basename } from 'node:path';
 import { filesOf } from '../test-runner/jobs.mjs';
 import { formatCounts, runTests, summaryOf, totalOf } from '../test-runner/run-tests.mjs';
 import { TIERS } from '../test-tiers.mjs';
-import { setUp } from './setup.mjs';
-import { findTasks } from './turbo.mjs';
+import { install } from './installation.mjs';
+import { BUILD } from './setup.mjs';
+import { findTasks, startTasks } from './turbo.mjs';
 
 /** @typedef {import('../test-runner/jobs.mjs').Task} Task */
 
@@ -41,7 +42,7 @@ function printFullTier(tasks) {
 clusters under faults, the complete generated tests, the simulator's scenarios, Consul's recorded responses, and the manual's commands.`);
 }
 
-setUp();
+install('all');
 const isFull = process.argv.includes('--full');
 const options = process.argv.slice(2).filter((option) => option !== '--full');
 const selected = findTasks(['test', 'test:cluster'], options);
@@ -51,7 +52,8 @@ const tasks = selected
 const changed = options.includes('--force') ? tasks : tasks.filter((task) => !hasPassed(task));
 const keptNote = changed.length < tasks.length ? '; the others have passed and are unchanged' : '';
 console.log(`Running ${changed.length} of ${tasks.length} test tasks${keptNote}.`);
-await runTests(changed);
+const built = startTasks(BUILD).then((status) => void (status === 0 || process.exit(status)));
+await runTests(changed, [], built);
 printSlowest(tasks);
 if (!isFull) printFullTier(selected);
 const total = totalOf(tasks.map(summaryOf));

@@ -4,12 +4,13 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
 import { groupTests, testsOf } from '../test-groups.mjs';
-import { tierOf } from '../test-tiers.mjs';
+import { isUnitTest, tierOf } from '../test-tiers.mjs';
 
 /**
  * @typedef {{ name: string, directory: string, hash?: string, tier?: import('../test-tiers.mjs').Tier }} Task
  *   `test` or `test:cluster` of a package; without a tier, it has the files of both
- * @typedef {{ task: Task, name: string, paths: string[], fileCount: number, seconds: number }} Job `seconds` is the estimated duration
+ * @typedef {{ task: Task, name: string, paths: string[], fileCount: number, needsBuild: boolean, seconds: number }} Job
+ *   `seconds` is the estimated duration
  */
 
 const JOB_SECONDS_MAX = 60;
@@ -78,6 +79,7 @@ export function jobsOf(task, words) {
     .map((path) => ({ path, seconds: secondsOf(path) }));
   return divide(files).map(({ paths, seconds }, index) => {
     const name = `${idOf(task)}-${index + 1}`;
-    return { task, name, paths: groupTests(task.directory, paths, name), fileCount: paths.length, seconds };
+    const needsBuild = !paths.every((path) => isUnitTest(`${basename(task.directory)}/${path}`));
+    return { task, name, paths: groupTests(task.directory, paths, name), fileCount: paths.length, needsBuild, seconds };
   });
 }

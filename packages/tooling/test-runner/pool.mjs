@@ -19,16 +19,23 @@ async function measureIdleCores() {
 }
 
 /**
- * Runs all jobs, the longest first, so that the short ones fill the gaps at the end.
+ * Runs all jobs, the longest first, so that the short ones fill the gaps at the end. The build leaves about one core idle,
+ * which the jobs that do not need it use meanwhile.
  *
  * @param {readonly import('./jobs.mjs').Job[]} jobs
+ * @param {Promise<void>} built
  * @param {(job: import('./jobs.mjs').Job) => Promise<void>} run
  * @returns {Promise<void>}
  */
-export async function runInPool(jobs, run) {
+export async function runInPool(jobs, built, run) {
   const waiting = jobs.toSorted((a, b) => b.seconds - a.seconds);
   const running = new Map();
-  const canStart = ({ task }) => [...running.keys()].filter((job) => job.task === task).length < JOBS_USUAL;
+  let isBuilt = false;
+  const building = built.then(() => (isBuilt = true));
+  const canStart = ({ task, needsBuild }) =>
+    isBuilt
+      ? [...running.keys()].filter((job) => job.task === task).length < JOBS_USUAL
+      : !needsBuild && running.size < CORES - 1;
   for (let idleCores = 0; waiting.length > 0; idleCores = await measureIdleCores()) {
     const wanted = Math.max(JOBS_USUAL, Math.min(JOBS_MAX, running.size + (idleCores >= IDLE_CORES_MIN ? 1 : 0)));
     while (running.size < wanted && waiting.some(canStart)) {
@@ -37,5 +44,5 @@ export async function runInPool(jobs, run) {
       running.set(job, ended);
     }
   }
-  await Promise.all(running.values());
+  await Promise.all([building, ...running.values()]);
 }

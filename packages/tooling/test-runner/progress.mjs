@@ -10,7 +10,10 @@ export class Progress {
   #done = 0;
   /** @type {Set<import('./jobs.mjs').Job>} */
   #running = new Set();
-  #reminder = setInterval(() => this.print(`running ${this.#runningPackages().join(', ')}`), SILENCE_MS_MAX);
+  #reminder = setInterval(
+    () => this.print(`running ${this.#runningPackages().join(', ') || 'the build'}`),
+    SILENCE_MS_MAX,
+  );
 
   /** @param {readonly import('./jobs.mjs').Job[]} jobs */
   constructor(jobs) {

@@ -37,9 +37,10 @@ function finish(task, summaries) {
 /**
  * @param {readonly Task[]} tasks
  * @param {readonly string[]} words select the files whose path has one of them
+ * @param {Promise<void>} built resolves when the packages are compiled and bundled
  * @returns {Promise<void>}
  */
-export async function runTests(tasks, words = []) {
+export async function runTests(tasks, words = [], built = Promise.resolve()) {
   process.on('exit', killJobs);
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(130));
   for (const task of tasks) rmSync(summaryFile(task), { force: true });
@@ -47,7 +48,7 @@ export async function runTests(tasks, words = []) {
   for (const [task, { jobs }] of results) if (jobs.length === 0) finish(task, []);
   const allJobs = [...results.values()].flatMap(({ jobs }) => jobs);
   const progress = new Progress(allJobs);
-  await runInPool(allJobs, async (job) => {
+  await runInPool(allJobs, built, async (job) => {
     const { jobs, summaries } = results.get(job.task);
     progress.started(job);
     summaries.push(await runJob(job));

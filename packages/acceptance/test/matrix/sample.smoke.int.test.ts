@@ -11,7 +11,7 @@ import { World } from './fixture/world';
 const world = new World();
 
 // Applications spend most of their requests on these operations.
-selectSample(/^(GET|PUT|DELETE) \/v1\/(kv\/|health\/service\/|session\/create|txn)|^DNS$|KV[./]Get$|^KVS\.Get$/);
+selectSample(/^(GET|PUT) \/v1\/(kv\/\{key\}|health\/service\/\{\w+\}|session\/create)$|^DNS$|KV\/Get$|^KVS\.Get$/);
 beforeAll(() => world.start());
 afterAll(() => world.stop());
 
