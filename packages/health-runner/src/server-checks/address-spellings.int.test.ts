@@ -82,12 +82,15 @@ describe.each(KINDS)('a %s check', (kind) => {
 
   test('reaches an address that the operator has allowed', async () => {
     await start(NODE.address, { allowedNetworks: [`${MOCK}/32`] });
-    expect((await outputsOf(kind, [MOCK, '0x7f.1'])).filter(isRefusal)).toEqual([]);
+    expect((await outputsOf(kind, [MOCK, '::ffff:7f00:1'])).filter(isRefusal)).toEqual([]);
     await eventually('the mock is reached', () => contacts >= 4);
   });
 
   test("reaches its agent's loopback address only for a leased instance", async () => {
     await start(MOCK, {});
-    expect((await outputsOf(kind, [MOCK, '::ffff:7f00:1'])).map(isRefusal)).toEqual([false, true, true, true]);
+    expect((await outputsOf(kind, [MOCK, '::ffff:7f00:1', '127.1'])).map(isRefusal)).toEqual([
+      false,
+      ...Array(5).fill(true),
+    ]);
   });
 });

@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import {
   aimedCheck,
   CONSUL_SERVICE_NAME,
@@ -59,6 +60,8 @@ function assignmentOf(row: HealthCheck, { services }: ReadTables, isEnabled: boo
   const given = instance?.lease && leasedDefinitionFrom(row.definition, row.checkId);
   if (!given || !leasedCheckKind(given)) return undefined;
   if (!isEnabled) return refusedCheck(row, 'the servers have leased_checks.enabled = false');
+  // A name could stand for an agent's loopback address, which admission would not have recognized.
+  if (isIP(instance.address) === 0) return refusedCheck(row, "the instance's address is no IP address");
   const definition = aimedCheck(given, instance);
   return definition ? { row, definition } : refusedCheck(row, "it names another host than the instance's address");
 }

@@ -56,11 +56,11 @@ export function addressTest({ allowedNetworks, deniedNetworks, isExempt }: Addre
   const [special, denied, nat64] = [new Networks(SPECIAL), new Networks(deniedNetworks), new Networks([NAT64])];
   const allowed = allowedNetworks.length > 0 ? new Networks(allowedNetworks) : undefined;
   const opened = new Networks(allowedNetworks.filter(isWithinSpecial));
-  const isClosed = (address: string): boolean =>
-    denied.has(address) || (special.has(address) && !opened.has(address) && !isExempt?.(address));
+  const isClosed = (address: string, given = address): boolean =>
+    denied.has(address) || (special.has(address) && !opened.has(address) && !isExempt?.(given));
   return (given) => {
     const address = given.replace(/%.*/s, '');
-    if (isIP(given) === 0 || isClosed(address)) return false;
+    if (isIP(given) === 0 || isClosed(address, given)) return false;
     if (nat64.has(address) && isClosed(embeddedIpv4(address))) return false;
     return allowed?.has(address) ?? true;
   };

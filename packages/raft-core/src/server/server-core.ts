@@ -1,6 +1,6 @@
 import { fairnessOf } from '@tribune/client-limits';
 import { join } from 'node:path';
-import { sleep } from '@tribune/platform';
+import { sleep, isLoopback, splitHostPort } from '@tribune/platform';
 import { connectState } from '@tribune/protocol';
 import { encodeCommand, HASH_FORMAT, type StateHashes } from '@tribune/state-store';
 import type { MembershipChange } from '../core/membership';
@@ -180,6 +180,7 @@ export class ServerCore {
       memory: new MemoryGuard(replicated.machine.view, () =>
         members.servers().flatMap(({ status, memory }) => (status !== 'left' && memory ? [memory] : [])),
       ),
+      isOnOneMachine: isLoopback(splitHostPort(options.advertiseAddress)?.host ?? options.advertiseAddress),
       hasCaughtUp: () => this.hasCaughtUp,
       isHandingOver: () => this.isStopping || this.router.isTransferring,
     });

@@ -27,6 +27,7 @@ import type { LeaderGate } from '../leader-gate';
 import type { RequestAccess } from '../request-access';
 import type { ServerLimits } from '../server-limits';
 import type { FairShare } from './fair-share';
+import { loopbackCheckRefusal } from './loopback-checks';
 import type { MemoryGuard } from './memory-guard';
 import { checkedProposal } from './proposal-check';
 import type { TenantAdmission } from './tenancy/tenant-admission';
@@ -46,6 +47,8 @@ export interface CheckParts {
   readonly memory: Pick<MemoryGuard, 'isFull' | 'enter' | 'leave'>;
   /** Whether this server has caught up with a leader since its start. */
   readonly hasCaughtUp: () => boolean;
+  /** Whether this server advertises a loopback address. @default false */
+  readonly isOnOneMachine?: boolean;
 }
 
 type Check = (write: Write, parts: CheckParts) => Finding;
@@ -61,6 +64,7 @@ export const CHECKS: readonly Check[] = [
   leader,
   share,
   access,
+  loopback,
   newRule,
   order,
   keyRules,
@@ -165,6 +169,10 @@ function share(write: Write, parts: CheckParts): Finding {
 
 function access(write: Write, parts: CheckParts): Finding {
   return write.source === 'leader' ? undefined : confirmed(parts.access.refusalOf(write), parts);
+}
+
+function loopback(write: Write, parts: CheckParts): Finding {
+  return parts.isOnOneMachine ? confirmed(loopbackCheckRefusal(write, parts.view.tables), parts) : undefined;
 }
 
 /** A rule is checked before it takes its place in the order, where it makes other writes wait. */
