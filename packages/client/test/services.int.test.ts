@@ -1,4 +1,4 @@
-import timers, { setTimeout as sleep } from 'node:timers/promises';
+import timers from 'node:timers/promises';
 import { eventually } from '@tribune/testkit';
 import { type Instance, Tribune, UnsupportedError } from '../src';
 import { start } from './http-instance';

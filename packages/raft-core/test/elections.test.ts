@@ -1,8 +1,8 @@
 /** `RAFT_FIGURES=update npx jest test/elections` writes docs/election-time.svg again, with 1000 trials per line. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { cdfSvg, type Line } from './simulation/cdf-svg';
-import { leaderlessMs } from './simulation/elections';
+import { cdfSvg, type Line } from './election-time/cdf-svg';
+import { leaderlessMs } from './election-time/elections';
 
 const IS_UPDATE = process.env['RAFT_FIGURES'] === 'update';
 const TRIALS = IS_UPDATE ? 1000 : 60;

@@ -2,6 +2,9 @@
  * Known consensus bugs, to prove that the checkers detect them. They are patched into the classes at run time:
  * production code contains no switch for them.
  */
+import { Progress } from '../core/progress';
+import { Raft } from '../core/raft';
+import { ReadRequests } from '../core/read-requests';
 import { Leadership } from '../core/role';
 import { RaftLog } from '../core/log';
 import { ReadIndexQueue } from '../core/read-index';
@@ -45,6 +48,40 @@ const BUGS = {
       (original) =>
         function (this: ReadIndexQueue, from, token) {
           return original.call(this, from, token, () => true);
+        },
+    ),
+  /** R26: a follower takes any answer of the leader for that to its last request for a read index. */
+  takesAnyReadAnswer: () =>
+    method(
+      ReadRequests.prototype,
+      'answered',
+      (original) =>
+        function (this: ReadRequests) {
+          return original.call(this, this['open']?.token ?? 0);
+        },
+    ),
+  countsSentEntries: () =>
+    method(
+      Progress.prototype,
+      'sent',
+      (original) =>
+        function (this: Progress, count, commitIndex) {
+          original.call(this, count, commitIndex);
+          this.matchIndex = this.nextIndex - 1;
+        },
+    ),
+  /** R1: responses are sent before the write that they confirm is durable. */
+  respondsBeforeSync: () =>
+    method(
+      Raft.prototype,
+      'ready',
+      (original) =>
+        function (this: Raft) {
+          const ready = original.call(this);
+          if (!ready?.persist) return ready;
+          const messages = [...ready.messages, ...ready.persist.thenSend];
+          Object.assign(ready.persist, { thenSend: [] });
+          return Object.assign(ready, { messages });
         },
     ),
   /** The lease lasts as long as the election timeout of a voter, without a margin for clock differences. */

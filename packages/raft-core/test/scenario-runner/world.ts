@@ -5,7 +5,7 @@ import type { MembershipChange } from '../../src/core/membership';
 import type { Entry, HardState, Message } from '../../src/core/message';
 import { Raft } from '../../src/core/raft';
 import type { Persist } from '../../src/core/ready';
-import { SimDisk } from '../simulation/sim-disk';
+import { SimDisk } from './sim-disk';
 import { printFact, printMessage, printServer } from './print';
 import { stall, TICK_MS } from './stalling-loop';
 
@@ -204,7 +204,7 @@ export class ScenarioWorld {
   private create(id: string): Server {
     const server: Server = {
       id,
-      disk: new SimDisk({}),
+      disk: new SimDisk(),
       raft: undefined,
       state: [],
       writes: [],

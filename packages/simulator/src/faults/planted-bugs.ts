@@ -4,6 +4,7 @@ import { noFaults, type Profile, profiles } from './profiles';
 /** Bugs of disk, state machine and RPC layer; those of consensus are `CoreBug`. */
 export const WORLD_BUGS = [
   'forgetsVote',
+  'forgetsTerm',
   'acknowledgesEarly',
   'keepsReplacedEntries',
   'tearsBatches',
@@ -57,7 +58,11 @@ export const bugProfiles: Record<Bug, Profile> = {
     shortPowerFailure: 0.3,
     reset: 0.2,
   },
+  forgetsTerm: manyFaults,
   acknowledgesEarly: manyFaults,
+  respondsBeforeSync: { ...manyFaults, slowDisk: 0.5, shortPowerFailure: 0.05 },
+  countsSentEntries: manyFaults,
+  takesAnyReadAnswer: { ...noFaults, seconds: 4, clients: 12, duplicate: 0.9, delayMsMax: 60 },
   keepsReplacedEntries: { ...fiveServers, isolateLeader: 0.3, servers: 3, shortPowerFailure: 0.05 },
   tearsBatches: { ...manyFaults, partition: 0.1, isolateLeader: 0.3, slowDisk: 0.5, shortPowerFailure: 0.05 },
   skipsRestore: { ...manyFaults, snapshotThreshold: 8 },
@@ -92,7 +97,11 @@ export const bugProfiles: Record<Bug, Profile> = {
  */
 export const bugSeeds: Record<Bug, number> = {
   forgetsVote: 12,
+  forgetsTerm: 4,
   acknowledgesEarly: 2,
+  respondsBeforeSync: 1,
+  countsSentEntries: 1,
+  takesAnyReadAnswer: 1,
   keepsReplacedEntries: 2,
   tearsBatches: 8,
   skipsRestore: 1,

@@ -48,7 +48,7 @@ export class SimLogStore implements LogStore {
 
   async append(batch: LogBatch): Promise<void> {
     this.onAppend(batch);
-    const kept = this.bug === 'forgetsVote' ? withoutVote(batch) : batch;
+    const kept = this.keptOf(batch);
     if (this.bug === 'acknowledgesEarly') {
       this.lateWrites = this.lateWrites.then(() => this.delay(5)).then(() => this.inner.append(kept));
       return this.delay(1);
@@ -75,6 +75,11 @@ export class SimLogStore implements LogStore {
 
   close(): Promise<void> {
     return this.inner.close();
+  }
+
+  private keptOf(batch: LogBatch): LogBatch {
+    if (this.bug === 'forgetsTerm' && batch.hardState) return { ...batch, hardState: { term: 0, votedFor: undefined } };
+    return this.bug === 'forgetsVote' ? withoutVote(batch) : batch;
   }
 
   /** An incomplete write above the durable floor: the store keeps the complete entries. */

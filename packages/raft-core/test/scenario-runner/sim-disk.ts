@@ -5,14 +5,7 @@ import { emptyState, type PersistentState } from '../../src/core/config';
 import type { Entry, HardState, LogPosition, SnapshotMeta } from '../../src/core/message';
 import type { Persist } from '../../src/core/ready';
 
-/** Bugs of a disk or a shell, to prove that the checkers detect them. */
-export interface DiskBugs {
-  readonly forgetsVote?: boolean;
-  readonly forgetsTerm?: boolean;
-  readonly keepsReplacedSuffix?: boolean;
-}
-
-export interface SimSnapshot {
+interface SimSnapshot {
   readonly meta: SnapshotMeta;
   readonly state: readonly string[];
 }
@@ -25,8 +18,6 @@ export class SimDisk {
   snapshot: SimSnapshot | undefined;
   /** Whether a leader has to restore the log. Initially not: these servers are known to be new. */
   isRecovering = false;
-
-  constructor(private readonly bugs: DiskBugs) {}
 
   get lastIndex(): number {
     return this.base.index + this.entries.length;
@@ -41,10 +32,9 @@ export class SimDisk {
     const first = entries[0];
     if (first) {
       const keep = first.index - this.base.index - 1;
-      const suffix = this.bugs.keepsReplacedSuffix ? this.entries.slice(keep + entries.length) : [];
-      this.entries = [...this.entries.slice(0, keep), ...entries, ...suffix];
+      this.entries = [...this.entries.slice(0, keep), ...entries];
     }
-    if (hardState) this.writeHardState(hardState);
+    if (hardState) this.hardState = hardState;
   }
 
   compact(index: number): void {
@@ -96,13 +86,5 @@ export class SimDisk {
 
   private termAt(index: number): number | undefined {
     return index === this.base.index ? this.base.term : this.entries[index - this.base.index - 1]?.term;
-  }
-
-  private writeHardState(next: HardState): void {
-    const { forgetsTerm, forgetsVote } = this.bugs;
-    this.hardState = {
-      term: forgetsTerm ? this.hardState.term : next.term,
-      votedFor: forgetsVote ? undefined : next.votedFor,
-    };
   }
 }
