@@ -30,6 +30,12 @@ export interface CheckSource extends RunningOptions {
   checksOf(subject: StoredName, tables: ReadTables): Iterable<Candidate>;
 }
 
+interface OwnChecks {
+  readonly subject: StoredName;
+  /** The keys of its checks, each with the reason why it is not run, or ''. */
+  readonly reasons: ReadonlyMap<StoredName, string>;
+}
+
 /** Changes are reviewed together, because an instance is registered with its checks. */
 const REVIEW_MS = 50;
 const RETRY_MS = 5_000;
@@ -37,8 +43,8 @@ const RETRY_MS = 5_000;
 /** Follows the catalog, and runs this server's share of the checks that belong to no agent. */
 export class CheckScheduler {
   private readonly running: RunningChecks;
-  /** The keys of this server's checks by subject, each with the reason why it is not run, or ''. */
-  private readonly own = new Map<string, ReadonlyMap<StoredName, string>>();
+  /** The subjects that have checks of this server, by their name in lower case. */
+  private readonly own = new Map<string, OwnChecks>();
   private readonly changed = new Set<StoredName>();
   private servers: readonly string[] = [];
   private timer: Timer | undefined;
@@ -120,7 +126,7 @@ export class CheckScheduler {
     this.servers = servers;
     if (isFull || isReassigned) for (const subject of this.source.subjects(tables)) this.changed.add(subject);
     // Rows can have gone while nothing was followed.
-    if (isFull) for (const subject of this.own.keys()) this.changed.add(subject as StoredName);
+    if (isFull) for (const { subject } of this.own.values()) this.changed.add(subject);
     for (const subject of this.changed) this.assign(subject, tables);
     this.changed.clear();
   }
@@ -129,7 +135,7 @@ export class CheckScheduler {
   private assign(subject: StoredName, tables: ReadTables): void {
     const { node: ownNode, logger } = this.collaborators;
     const name = subject.toLowerCase();
-    const before = this.own.get(name);
+    const before = this.own.get(name)?.reasons;
     const now = new Map<StoredName, string>();
     for (const { key, node, checkId, read } of this.source.checksOf(subject, tables)) {
       const found = ownerOf(key, this.servers) === ownNode() ? read() : undefined;
@@ -141,7 +147,7 @@ export class CheckScheduler {
       now.set(key, reason);
     }
     for (const key of before?.keys() ?? []) if (!now.has(key)) this.running.assign(key, undefined);
-    if (now.size > 0) this.own.set(name, now);
+    if (now.size > 0) this.own.set(name, { subject, reasons: now });
     else this.own.delete(name);
   }
 }
