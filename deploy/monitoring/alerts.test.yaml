@@ -38,6 +38,7 @@ tests:
       - { series: 'tribune_launcher_certificate_source_expiry_timestamp_seconds{job="t", instance="a", source="issued"}', values: "3600x200" }
       - { series: 'tribune_raft_core_log_incomplete{job="t", instance="a"}', values: "1x200" }
       - { series: 'tribune_raft_core_divergences_total{job="t", instance="a", table="kv"}', values: "_x20 1x180" }
+      - { series: 'tribune_raft_core_foreign_server{job="t", instance="a", server="stray", address="10.0.0.9:8300"}', values: "1x200" }
       - { series: 'tribune_raft_disk_free_bytes{job="t", instance="a"}', values: "200000000x200" }
       - { series: 'tribune_raft_disk_required_bytes{job="t", instance="a"}', values: "268435456x200" }
       - { series: 'tribune_raft_persist_seconds_bucket{job="t", instance="a", le="0.1"}', values: "0+10x200" }
@@ -60,6 +61,7 @@ tests:
           - { labels: '{alertname="TribuneVoterMissing"}', value: 1 }
           - { labels: '{alertname="TribuneLogIncomplete"}', value: 1 }
           - { labels: '{alertname="TribuneStateDivergence"}', value: 1 }
+          - { labels: '{alertname="TribuneForeignServer"}', value: 1 }
           - { labels: '{alertname="TribuneDiskNearlyFull"}', value: 1 }
           - { labels: '{alertname="TribuneDiskFull"}', value: 1 }
           - { labels: '{alertname="TribuneSlowDisk"}', value: 1 }

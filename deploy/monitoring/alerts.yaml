@@ -82,6 +82,14 @@ groups:
           summary: "{{ $labels.instance }} and another server differ in table {{ $labels.table }}"
           description: The log line "state divergence detected" names the server. Replace it as in docs/guides/servers.md.
 
+      - alert: TribuneForeignServer
+        expr: max by (job, server, address) (tribune_raft_core_foreign_server) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.server }} at {{ $labels.address }} is a server of another cluster in the gossip pool of {{ $labels.job }}"
+          description: Stop the server that joined by mistake, and correct its join addresses. See "A server of another cluster" in docs/guides/troubleshoot.md.
+
       - alert: TribuneReplicationLag
         expr: max by (job, source) (tribune_replication_lag_seconds) > 300
         for: 1m

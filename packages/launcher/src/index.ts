@@ -20,8 +20,12 @@ export const readServerSnapshot: typeof RaftModule.readSnapshotFile = (path, use
   (require('@tribune/raft-core') as typeof RaftModule).readSnapshotFile(path, use);
 
 /** Discards the entries after an index from the log of a stopped server. */
-export const recoverDataDir: typeof RaftModule.recoverDataDir = (path, last) =>
-  (require('@tribune/raft-core') as typeof RaftModule).recoverDataDir(path, last);
+export const recoverDataDir: typeof RaftModule.recoverDataDir = (path, last, options) =>
+  (require('@tribune/raft-core') as typeof RaftModule).recoverDataDir(path, last, options);
+
+/** Returns what {@link recoverDataDir} would discard. */
+export const planRecovery: typeof RaftModule.planRecovery = (path, last) =>
+  (require('@tribune/raft-core') as typeof RaftModule).planRecovery(path, last);
 
 /** Returns a thread that compares values with schemas, as the leader's does. */
 export const schemaThread = (): RaftModule.SchemaThread =>

@@ -123,7 +123,7 @@ export {
   DEFAULT_VIRTUAL_NETWORK,
   VIRTUAL_ADDRESS_TAG,
 } from './virtual-address';
-export { CLUSTER_ID } from './cluster-id';
+export { CLUSTER_ID, CLUSTER_ID_FILE, CLUSTER_TAG, clusterIdIn } from './cluster-id';
 export { SAVED_SNAPSHOT } from './saved-snapshot';
 export {
   isKeyChange,

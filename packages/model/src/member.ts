@@ -1,4 +1,5 @@
 import type { MemoryLimits } from '@tribune/platform';
+import { CLUSTER_TAG } from './cluster-id';
 import { levelOf } from './cluster-level';
 
 export type MemberStatus = 'none' | 'alive' | 'leaving' | 'left' | 'failed';
@@ -33,6 +34,8 @@ export interface ServerTags {
   readonly isReadReplica: boolean;
   /** Which stored features it knows, see `cluster-level.ts`. */
   readonly level: number;
+  /** The ID of its cluster, if it announces one. */
+  readonly cluster?: string | undefined;
 }
 
 /** Consul's older and newer name. */
@@ -92,6 +95,7 @@ export function serverOf(member: Member): ServerTags | undefined {
     bootstrap: tags.bootstrap === '1',
     isReadReplica: READ_REPLICA_TAGS.some((tag) => tags[tag] === '1'),
     level: levelOf(tags),
+    cluster: tags[CLUSTER_TAG],
     ...memoryIn(tags),
   };
 }

@@ -30,6 +30,7 @@ export {
   type TermInfo,
   type StateApi,
   type Topic,
+  type ForeignServerInfo,
 } from './api/state';
 export { type LeaseApi, type LeasedInstance } from './api/lease';
 export {

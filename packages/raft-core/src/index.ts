@@ -18,4 +18,4 @@ export type { FollowerPlan } from './server/following';
 export { refuseStranger, type Predecessor, type PredecessorState } from './server/predecessor';
 export { SchemaThread } from './server/key-rules/schema-thread';
 export { readSnapshotFile } from './storage/file-snapshot-store';
-export { recoverDataDir } from './server/recover-offline';
+export { planRecovery, recoverDataDir } from './server/recover-offline';

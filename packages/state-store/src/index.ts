@@ -61,7 +61,7 @@ export { decodeDeltas, encodeDeltas } from './encoding/delta-codec';
 export { appliedResult, outcomeOf } from './encoding/applied-result';
 export { decodeOutcome, encodeOutcome } from './encoding/outcome-codec';
 export { EncodingError } from './encoding/packer';
-export { decodeStamp, stampCommand, stampTimeMs } from './encoding/stamp';
+export { decodeStamp, stampCommand, stampLength, stampTimeMs } from './encoding/stamp';
 export { levelMarkOf } from './encoding/level-codec';
 export { encodeChunks } from './snapshot/chunks';
 

@@ -204,6 +204,9 @@ const autopilot = operations(COMMON, {
           ReadReplicas: list(string),
           RedundancyZones: map(object({ Servers: list(string), Voters: list(string), FailureTolerance: integer })),
           Upgrade: upgrade,
+          ForeignServers: list(
+            object({ ID: string, Name: string, Address: string, Cluster: string, Reason: string, Remedy: string }),
+          ),
         },
       ),
     ),

@@ -1,27 +1,31 @@
-import { messageOf, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
+import { messageOf, sleep, type Clock, type Logger, type Random, type Timer } from '@tribune/platform';
 import { isOfConsul, serverOf, type Member } from '@tribune/model';
 import { ServerRotation, type MembershipApi, type MembershipEvent } from '@tribune/protocol';
+import { OwnCluster, type ListedServer } from './own-cluster';
 
 /** Pause before the membership is watched again after it went away. */
 const RETRY_MS = 500;
 /** Joining takes less. */
 const UNKNOWN_MS = 3_000;
 const POLL_MS = 10;
+/** The members of a pool arrive one by one, so the agent waits this long before it settles on a cluster. */
+const SETTLE_MS = 1_000;
 const NONE_KNOWN =
   'no server is known: give this agent the address of one (retry_join), or make it the first server (server = true, bootstrap_expect = 1)';
 const ONLY_CONSUL =
   'the servers of this datacenter run Consul, which a Tribune client agent cannot use: migrate the servers first, or run Consul here';
 
-/** The server RPC addresses of this datacenter, as gossip knows them; a client agent dials them in this order. */
+/** The server RPC addresses of this agent's cluster, as gossip knows them; a client agent dials them in this order. */
 export class ServerList {
   /** The agent has run for longer than joining takes. */
   hasWaited = false;
   private hasMembers = false;
   private readonly order: ServerRotation;
-  /** Names of the servers that say so. */
-  private readonly controlled = new Set<string>();
+  private readonly cluster: OwnCluster;
+  private chosen: readonly ListedServer[] = [];
+  private settling: Timer | undefined;
   /** When each live server has joined, on the monotonic clock. */
-  private readonly joinedMs = new Map<string, number>();
+  private joinedMs = new Map<string, number>();
   private readonly agents = new Set<string>();
   private readonly consulServers = new Set<string>();
   private readonly listeners = new Set<() => void>();
@@ -34,9 +38,13 @@ export class ServerList {
       readonly clock: Clock;
       readonly random: Random;
       readonly logger: Logger;
+      /** The cluster that the agent had settled on before its start. */
+      readonly savedCluster?: string | undefined;
+      readonly saveCluster?: ((id: string) => void) | undefined;
     },
   ) {
     this.order = new ServerRotation(collaborators.random);
+    this.cluster = new OwnCluster(collaborators.savedCluster);
   }
 
   /** Empty while none is known. */
@@ -57,12 +65,17 @@ export class ServerList {
 
   /** The servers check tokens (`acl.enabled`), whatever this agent's configuration says. */
   get hasAccessControl(): boolean {
-    return this.controlled.size > 0;
+    return this.chosen.some(({ hasAccessControl }) => hasAccessControl);
   }
 
   /** Calls the listener when {@link hasAccessControl} has changed. */
   followAccessControl(listener: () => void): void {
     this.listeners.add(listener);
+  }
+
+  /** The server at this address has responded, and has a leader. */
+  heardFrom(address: string): void {
+    this.cluster.heardFrom(address);
   }
 
   start(): void {
@@ -80,6 +93,7 @@ export class ServerList {
 
   stop(): void {
     this.stopping.abort();
+    this.settling?.cancel();
   }
 
   /** Every request fails then, with Consul's short error: the log says what to do. */
@@ -111,50 +125,79 @@ export class ServerList {
 
   private take(event: MembershipEvent): void {
     if (event.kind === 'userEvent' || event.pool !== 'lan') return;
-    const before = this.hasAccessControl;
     const wasConsul = this.hasOnlyConsul;
-    this.update(event);
+    this.tellingListeners(() => this.update(event));
     if (this.hasWaited && this.hasOnlyConsul && !wasConsul) this.collaborators.logger.warn(ONLY_CONSUL);
-    if (before !== this.hasAccessControl) for (const tell of this.listeners) tell();
   }
 
   private update(event: Exclude<MembershipEvent, { readonly kind: 'userEvent' }>): void {
     if (event.kind === 'snapshot') {
       this.hasMembers = true;
-      this.order.clear();
       this.joinedMs.clear();
-      this.controlled.clear();
       this.agents.clear();
       this.consulServers.clear();
+      const names = new Set(event.members.map(({ name }) => name));
+      for (const name of this.cluster.names()) if (!names.has(name)) this.cluster.delete(name);
       for (const member of event.members) this.put(member);
+      this.choose();
     } else if (event.kind === 'reap' || event.kind === 'leave') {
       this.agents.delete(event.member.name);
-      this.remove(event.member.name);
-    } else this.put(event.member);
+      if (this.remove(event.member.name)) this.choose();
+    } else if (this.put(event.member)) this.choose();
   }
 
-  private put(member: Member): void {
-    if (member.status === 'alive') this.agents.add(member.name);
-    else this.agents.delete(member.name);
+  /** Returns whether the member is or was a server. */
+  private put(member: Member): boolean {
+    const { name, status, tags } = member;
+    if (status === 'alive') this.agents.add(name);
+    else this.agents.delete(name);
     const server = isOfConsul(member) ? undefined : serverOf(member);
-    const isOurs = server !== undefined && server.datacenter === this.datacenter && member.status !== 'left';
+    const isOurs = server !== undefined && server.datacenter === this.datacenter && status !== 'left';
     if (!isOurs) {
-      this.remove(member.name);
-      if (isOfConsul(member) && member.status === 'alive') this.consulServers.add(member.name);
-      return;
+      const wasServer = this.remove(name);
+      if (isOfConsul(member) && status === 'alive') this.consulServers.add(name);
+      return wasServer;
     }
-    this.consulServers.delete(member.name);
-    this.order.put(member.name, server.rpcAddress, member.status === 'alive');
-    if (member.status !== 'alive') this.joinedMs.delete(member.name);
-    else if (!this.joinedMs.has(member.name)) this.joinedMs.set(member.name, this.collaborators.clock.monotonicMs());
-    if (member.tags.acls === '1') this.controlled.add(member.name);
-    else this.controlled.delete(member.name);
+    this.consulServers.delete(name);
+    this.cluster.put({ ...server, name, isAlive: status === 'alive', hasAccessControl: tags.acls === '1' });
+    return true;
   }
 
-  private remove(name: string): void {
-    this.order.delete(name);
-    this.joinedMs.delete(name);
-    this.controlled.delete(name);
+  private remove(name: string): boolean {
     this.consulServers.delete(name);
+    return this.cluster.delete(name);
+  }
+
+  /** Lists the servers of the agent's own cluster. */
+  private choose(): void {
+    const { clock } = this.collaborators;
+    const chosen = this.cluster.servers();
+    for (const { name } of this.chosen) if (!chosen.some((server) => server.name === name)) this.order.delete(name);
+    this.chosen = chosen;
+    for (const { name, rpcAddress, isAlive } of chosen) this.order.put(name, rpcAddress, isAlive);
+    const alive = chosen.filter(({ isAlive }) => isAlive);
+    this.joinedMs = new Map(alive.map(({ name }) => [name, this.joinedMs.get(name) ?? clock.monotonicMs()]));
+    if (this.cluster.candidate !== undefined) this.settling ??= clock.setTimer(SETTLE_MS, () => this.settle());
+  }
+
+  private settle(): void {
+    const { logger, saveCluster } = this.collaborators;
+    const { candidate: cluster } = this.cluster;
+    this.settling = undefined;
+    if (cluster === undefined) return;
+    this.cluster.settle(cluster);
+    this.tellingListeners(() => this.choose());
+    logger.info('this agent belongs to a cluster', { cluster });
+    try {
+      saveCluster?.(cluster);
+    } catch (error) {
+      logger.warn('the cluster ID was not saved', { reason: messageOf(error) });
+    }
+  }
+
+  private tellingListeners(change: () => void): void {
+    const before = this.hasAccessControl;
+    change();
+    if (before !== this.hasAccessControl) for (const tell of this.listeners) tell();
   }
 }

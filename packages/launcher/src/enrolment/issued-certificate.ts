@@ -2,6 +2,7 @@ import { parseHostPort, type AgentConfig } from '@tribune/config';
 import { joinHostPort, messageOf, type IssuedCertificate, type Logger } from '@tribune/platform';
 import { serverOf } from '@tribune/model';
 import type { CertificateRequest, EnrolmentApi, EnrolmentCertificate, MembershipApi } from '@tribune/protocol';
+import { savedCluster } from '../host/cluster-file';
 import { discoverAddresses } from '../host/discovery';
 import { introToken, keepReceived, type ReceivedConfig } from './auto-config';
 import { CertificateRenewal } from './certificate-renewal';
@@ -38,7 +39,7 @@ export function issuedCertificate(
   };
   const requests = new CertificateRequests({ ...options, tls: config.tls.internalRpc }, collaborators);
   const servers = async (): Promise<readonly string[]> => {
-    const known = await liveServers(membership, config.datacenter);
+    const known = await liveServers(membership, config);
     return known.length > 0 ? known : joinedHosts(config, collaborators.logger);
   };
   const call = (api: EnrolmentApi, request: CertificateRequest, hasCertificate: boolean): Promise<Renewed> => {
@@ -78,13 +79,20 @@ function keep(config: AgentConfig, received: ReceivedConfig, logger: Logger): vo
   }
 }
 
-/** Before gossip runs, there are none. */
-async function liveServers(membership: Pick<MembershipApi, 'members'>, datacenter: string): Promise<readonly string[]> {
+/** Before gossip runs, there are none. A server of another cluster would sign with another authority, so the agent's own are preferred. */
+async function liveServers(
+  membership: Pick<MembershipApi, 'members'>,
+  { datacenter, keys }: AgentConfig,
+): Promise<readonly string[]> {
   const members = await Promise.resolve()
     .then(() => membership.members('lan'))
     .catch(() => []);
-  const servers = members.flatMap((member) => (member.status === 'alive' ? [serverOf(member)] : []));
-  return servers.flatMap((server) => (server?.datacenter === datacenter ? [server.rpcAddress] : []));
+  const servers = members
+    .flatMap((member) => (member.status === 'alive' && serverOf(member)) || [])
+    .filter((server) => server.datacenter === datacenter);
+  const cluster = savedCluster(keys.data_dir);
+  const own = servers.filter((server) => cluster !== undefined && server.cluster === cluster);
+  return (own.length > 0 ? own : servers).map(({ rpcAddress }) => rpcAddress);
 }
 
 /** As in Consul: the hosts of `retry_join`, with the port of server RPC. */

@@ -4,6 +4,7 @@ import { createReplica } from '@tribune/replica';
 import { AgentFeed } from '../access/agent-feed';
 import { serverAnswers } from '../access/server-answers';
 import { dnsTokenOf } from '../composition/agent-token-store';
+import { saveCluster, savedCluster } from '../host/cluster-file';
 import { storedAnswersOptionsOf } from '../options/stored-answers-options';
 import type { CompositionInput } from '../composition/composition';
 import { withClientStats } from './client-stats';
@@ -23,10 +24,16 @@ const REJOIN_MS = 1_000;
  */
 export function serverLink(input: CompositionInput, membership: MembershipApi): StatePiece {
   const { config, identity, ports, security, tokens } = input;
-  const servers = new ServerList(config.datacenter, { ...ports, membership });
+  const servers = new ServerList(config.datacenter, {
+    ...ports,
+    membership,
+    savedCluster: savedCluster(identity.dataPath),
+    // The agent's other processes make the same choice, and only read the file.
+    saveCluster: input.owner ? undefined : (id) => saveCluster(identity.dataPath, id),
+  });
   const toServers = { ...ports, servers: () => servers.addresses(), security: security.internalRpc };
   const agentCount = (): number => servers.agentCount;
-  const feedServer = new FeedServer();
+  const feedServer = new FeedServer((address) => servers.heardFrom(address));
   const state = connectState({
     ...toServers,
     agentCount,

@@ -185,6 +185,21 @@ export interface RaftServerHealth {
 export interface RaftConfigurationInfo {
   readonly servers: readonly RaftServerInfo[];
   readonly index: number;
+  /** The ID of the cluster, if the server knows it. */
+  readonly cluster?: string | undefined;
+  /** @default none */
+  readonly foreignServers?: readonly ForeignServerInfo[];
+}
+
+/** A live server in the gossip pool that has the log of another cluster. */
+export interface ForeignServerInfo {
+  readonly id: string;
+  readonly node: string;
+  readonly address: string;
+  /** Its cluster ID, or '' if it names none. */
+  readonly cluster: string;
+  readonly reason: string;
+  readonly remedy: string;
 }
 
 /** A term of Raft with a leader. */

@@ -10,6 +10,9 @@ export class FeedServer {
   private wasLeaderless = false;
   private readonly followers: Moved[] = [];
 
+  /** `heard` is told each time that a server has a leader, also when the feed has not moved. */
+  constructor(private readonly heard?: (address: string) => void) {}
+
   /** Returns the addresses with that of this server first. */
   first(servers: readonly string[]): readonly string[] {
     const { address } = this;
@@ -32,6 +35,7 @@ export class FeedServer {
     const { address: before, wasLeaderless } = this;
     this.address = address;
     this.wasLeaderless = false;
+    this.heard?.(address);
     if (address !== before) for (const moved of this.followers) moved(address, wasLeaderless);
   }
 

@@ -243,6 +243,8 @@ export const statusFromWire = (wire: Received<StateProto['StatusResponse']>): Le
 export const configurationToWire = (info: RaftConfigurationInfo): Sent<StateProto['RaftConfigurationResponse']> => ({
   servers: info.servers.map((server) => ({ health: undefined, ...server })),
   index: info.index,
+  cluster: info.cluster ?? '',
+  foreignServers: [...(info.foreignServers ?? [])],
 });
 
 export const configurationFromWire = (
@@ -252,6 +254,8 @@ export const configurationFromWire = (
     health ? { ...server, health: healthFromWire(health) } : server,
   ),
   index: indexFromWire(String(wire.index), 'index'),
+  ...(wire.cluster !== '' && { cluster: wire.cluster }),
+  ...(wire.foreignServers.length > 0 && { foreignServers: wire.foreignServers }),
 });
 
 const healthFromWire = (wire: Received<StateProto['RaftServerHealth']>): RaftServerHealth => ({

@@ -85,6 +85,10 @@ export class Raft {
     return this.state.leaderId;
   }
 
+  get configuration(): Configuration {
+    return this.state.configuration;
+  }
+
   /** Ticks until something is due. Those before it may come together, before the next input. */
   get ticksToSpare(): number {
     const { leadership, leaderId, electionElapsed, electionTicks, electionTimeout, graceTicks } = this.state;

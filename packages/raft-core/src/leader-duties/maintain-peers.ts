@@ -96,8 +96,19 @@ export class MaintainPeers implements Duty {
     this.reportDuplicates(status, servers);
     // After a cutover, the last server of Consul is still among the voters.
     const former = status.peers.find(({ id }) => id !== status.id && this.members.isOnlyOfConsul(id));
-    if (former) return { kind: 'change', changes: [{ kind: 'remove', id: former.id }] };
-    return nextStep(status, servers, this.gone, (isAlive) => this.votes.next(status, servers, isAlive));
+    // Two clusters can add the same empty server, which then follows only one of them.
+    const foreign = status.peers.find(
+      ({ id, suffrage }) => suffrage === 'learner' && this.members.standingOf(id) === 'foreign',
+    );
+    const removed = former ?? foreign;
+    if (removed) return { kind: 'change', changes: [{ kind: 'remove', id: removed.id }] };
+    const eligible = servers.filter((server) => this.isEligible(server, status));
+    return nextStep(status, eligible, this.gone, (isAlive) => this.votes.next(status, servers, isAlive));
+  }
+
+  /** A server is added only after it has said that it has no log, or that of this cluster. */
+  private isEligible({ id }: GossipServer, { peers }: NodeStatus): boolean {
+    return peers.some((peer) => peer.id === id) || this.members.standingOf(id) === 'own';
   }
 
   private reportDuplicates({ peers }: NodeStatus, servers: readonly GossipServer[]): void {

@@ -113,17 +113,25 @@ export class ReconcileMembers implements Duty {
     if (command) await this.write(command, change.member.name);
   }
 
-  /** It runs as a client agent now. Agents never remove the service that a leader has registered for a server. */
+  /**
+   * It runs as a client agent now, or is a server of another cluster. Agents never remove the service that a leader has registered
+   * for a server.
+   */
   private isFormerServer({ member }: MemberChange): boolean {
-    if (member.status !== 'alive' || servingTags(member.tags).role !== 'node') return false;
+    if (member.status !== 'alive' || (servingTags(member.tags).role !== 'node' && !this.isForeign(member)))
+      return false;
     return (
       this.collaborators.view.tables.services.get(member.name, CONSUL_SERVICE_NAME)?.meta?.raft_version !== undefined
     );
   }
 
+  private isForeign({ tags: { id } }: NodeMember): boolean {
+    return id !== undefined && this.members.standingOf(id) === 'foreign';
+  }
+
   private async removeServerService(node: StoredName): Promise<void> {
     const { logger, propose } = this.collaborators;
-    logger.info('a server has become a client agent', { node: displayName(node) });
+    logger.info('a node is no longer a server of this cluster', { node: displayName(node) });
     // If it fails, the next full round tries again.
     await propose({ type: 'deregister', node, serviceId: CONSUL_SERVICE_NAME }, 'node is no longer a server');
   }
@@ -189,7 +197,7 @@ export class ReconcileMembers implements Duty {
     const row = nodes.get(member.name);
     const node = nodeRecord(member, row, this.options);
     const check = serfHealthRecord(member.name, true);
-    const server = this.members.server(member);
+    const server = this.isForeign(member) ? undefined : this.members.server(member);
     const service = server && serverServiceRecord(member, server);
     const known =
       row?.id === node.id &&

@@ -15,7 +15,7 @@ import type { Fact } from '../core/ready';
 import { noBallast, type Ballast } from '../storage/ballast';
 import type { LogStore } from '../storage/log-store';
 import type { SnapshotStore } from '../storage/snapshot-store';
-import type { PeerTransport } from '../transport/peer-transport';
+import type { PeerTransport, SnapshotHeader } from '../transport/peer-transport';
 import { EventReporter } from './event-reporter';
 import { Applier } from './applier';
 import { ApplyLag } from './apply-lag';
@@ -35,6 +35,7 @@ import type {
   WriteLatency,
 } from './outcomes';
 import type { Answer, CountOutcomes } from './pending-proposals';
+import type { PeerGate } from './peer-gate';
 import { ProposalIntake } from './proposal-intake';
 import { recover, refuseInvalidTerm } from './recovery';
 import { SnapshotWork } from './snapshot-work';
@@ -52,6 +53,8 @@ export interface RaftNodeCollaborators {
   readonly snapshotStore: SnapshotStore;
   readonly transport: PeerTransport;
   readonly stateMachine: StateMachine;
+  /** @default every message is admitted */
+  readonly gate?: PeerGate;
   /** Reserved disk space that is freed when the disk is full. @default none */
   readonly ballast?: Ballast;
   readonly clock: Clock;
@@ -170,10 +173,10 @@ export class RaftNode implements Startable {
     const raft = new Raft(raftConfigOf(this.options), { ...state, isRestoring: true }, random);
     this.loop.begin(raft, this.workers());
     transport.attach({
-      message: (message) => this.receive(message),
+      message: (message, cluster) => this.receive(message, cluster),
       peerClosed: (id) => this.ticker.inTime(() => this.input((raft) => raft.peerClosed(id))),
       snapshotProgress: (header) => this.snapshots.intake.progress(header),
-      snapshot: async (header, chunks) => this.receive(await this.snapshotWork.receive(header, chunks)),
+      snapshot: (header, chunks) => this.receiveSnapshot(header, chunks),
     });
     await transport.start();
     this.connectPeers();
@@ -373,9 +376,21 @@ export class RaftNode implements Startable {
     };
   }
 
-  private receive(message: Message): void {
+  /** The gate is asked before the first chunk, because the next start would load a snapshot that has reached the disk. */
+  private async receiveSnapshot(header: SnapshotHeader, chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    const { from, term, cluster } = header;
+    if (
+      this.raft &&
+      this.collaborators.gate?.admits({ type: 'installSnapshot', from, term }, cluster, this.raft) === false
+    )
+      throw new Error(`${from} is not known to be of this cluster`);
+    this.receive(await this.snapshotWork.receive(header, chunks), cluster);
+  }
+
+  private receive(message: Message, cluster: string | undefined): void {
     this.ticker.inTime(() =>
       this.input((raft) => {
+        if (this.collaborators.gate?.admits(message, cluster, raft) === false) return;
         raft.step(message);
         if (message.from !== raft.leaderId) return;
         this.leaderHeardMs = this.collaborators.clock.monotonicMs();

@@ -3,6 +3,7 @@ import { serverOf } from '@tribune/model';
 import { DutyWorld } from '../testing/duty-world';
 import { fakeMembership, serverMember } from '../testing/fake-membership';
 import { AwaitedServers } from './awaited-servers';
+import { OwnTags } from './own-tags';
 
 const server = (name, build) => serverMember({ name, id: `${name}-id`, rpcPort: 8300, build });
 const CONSUL = '1.22.7:abcdef12';
@@ -20,7 +21,7 @@ describe('a server without a leader', () => {
     errors.length = 0;
     awaited = new AwaitedServers({
       members: world.members,
-      membership: fakeMembership(world.pool, 'own'),
+      tags: new OwnTags(fakeMembership(world.pool, 'own'), silentLogger),
       logger: { ...silentLogger, error: (message, { node }) => errors.push(node) },
       status: () => status,
     });

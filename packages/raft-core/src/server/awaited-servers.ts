@@ -1,12 +1,12 @@
-import { messageOf, type Logger } from '@tribune/platform';
-import { isFollower, serverOf, servingTags, waitingTags } from '@tribune/model';
-import type { MembershipApi } from '@tribune/protocol';
+import type { Logger } from '@tribune/platform';
+import { serverOf, servingTags, waitingTags } from '@tribune/model';
 import type { NodeStatus } from '../node/outcomes';
 import type { LanMembers } from './lan-members';
+import type { OwnTags } from './own-tags';
 
 export interface AwaitedServersCollaborators {
   readonly members: LanMembers;
-  readonly membership: Pick<MembershipApi, 'localMember' | 'setTags'>;
+  readonly tags: OwnTags;
   readonly logger: Logger;
   readonly status: () => Pick<NodeStatus, 'firstIndex' | 'lastIndex' | 'peers' | 'hasConfiguration'>;
 }
@@ -23,7 +23,6 @@ export class AwaitedServers {
   private isApart = false;
   private lastReason = '';
   private readonly reported = new Set<string>();
-  private telling: Promise<void> = Promise.resolve();
   private unfollow: (() => void) | undefined;
 
   constructor(private readonly collaborators: AwaitedServersCollaborators) {}
@@ -84,7 +83,8 @@ export class AwaitedServers {
   private missingPeers(): readonly string[] {
     const { members, status } = this.collaborators;
     const { peers } = status();
-    const isThere = (id: string): boolean => members.serverById(id)?.status === 'alive';
+    const isThere = (id: string): boolean =>
+      members.serverById(id)?.status === 'alive' && members.standingOf(id) !== 'foreign';
     return peers
       .filter(({ id, suffrage }) => suffrage === 'voter' && !isThere(id))
       .map(({ id, address }) => members.serverById(id)?.name ?? address);
@@ -109,17 +109,9 @@ export class AwaitedServers {
     this.collaborators.logger.error(text, { node });
   }
 
-  /** One after the other, always with the newest state. */
   private tell(): void {
-    const { membership, logger } = this.collaborators;
-    this.telling = this.telling.then(async () => {
-      try {
-        const { tags } = await membership.localMember();
-        const next = this.isApart ? waitingTags(servingTags(tags)) : servingTags(tags);
-        if (next.role !== tags.role || isFollower({ tags })) await membership.setTags(next);
-      } catch (error) {
-        logger.warn('the other agents were not told whether this server waits', { reason: messageOf(error) });
-      }
-    });
+    this.collaborators.tags.change('whether this server waits', (tags) =>
+      this.isApart ? waitingTags(servingTags(tags)) : servingTags(tags),
+    );
   }
 }

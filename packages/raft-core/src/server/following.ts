@@ -5,6 +5,7 @@ import { connectState, type LeaderStatus } from '@tribune/protocol';
 import type { StateMachine } from '@tribune/state-store';
 import type { LogPosition } from '../core/message';
 import { GrpcPeerTransport } from '../transport/grpc-peer-transport';
+import { ClusterIdentity } from './identity/cluster-identity';
 import type { ServerParts } from './options';
 import { agreedIndexAfter, storeFirstState, type FirstState } from './predecessor';
 import { ServerCore, storesOf } from './server-core';
@@ -118,6 +119,7 @@ function idleCore(parts: ServerParts): ServerCore {
   return new ServerCore({
     ...parts,
     dataDir: idleDirOf(parts),
+    identity: new ClusterIdentity(idleDirOf(parts), { logger, announce: () => undefined }),
     options: { ...options, identityDir: undefined, bootstrap: false, bootstrapExpect: 0, raft: { freeBytesMin: 0 } },
     collaborators: { ...collaborators, logger, predecessor: undefined },
     // Nobody can reach this transport.

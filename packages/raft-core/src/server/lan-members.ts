@@ -24,6 +24,9 @@ export interface GossipServer extends ServerTags {
   readonly status: MemberStatus;
 }
 
+/** Whether a server is known to have the log of this cluster or none (`own`), or that of another cluster. */
+export type Standing = 'own' | 'foreign' | 'unknown';
+
 /** A change of one member. `known` also for members that existed when the subscription began. */
 export interface MemberChange {
   readonly kind: 'known' | 'reaped';
@@ -58,6 +61,7 @@ export class LanMembers implements Startable {
       readonly clock: Clock;
       readonly logger: Logger;
     },
+    readonly standingOf: (id: string) => Standing = () => 'own',
   ) {}
 
   async start(): Promise<void> {
@@ -82,8 +86,20 @@ export class LanMembers implements Startable {
     return this.byName.get(name);
   }
 
+  /** The servers, without those of other clusters. */
   servers(): readonly GossipServer[] {
+    return this.allServers().filter(({ id }) => this.standingOf(id) !== 'foreign');
+  }
+
+  allServers(): readonly GossipServer[] {
     return [...this.serversByName.values()];
+  }
+
+  /** Tells the listeners about a server again, because more is known about its cluster. */
+  standingChanged(id: string): void {
+    this.compareLevels();
+    for (const { name } of this.allServers().filter((server) => server.id === id))
+      this.notify({ kind: 'known', member: this.byName.get(name)! });
   }
 
   /** Returns how much longer the failure of a member does not count because it is restarting, or 0. */

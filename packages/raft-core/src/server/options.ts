@@ -10,6 +10,7 @@ import type { RequestLimitOptions } from './request-limits';
 import type { RaftNodeOptions } from '../node/options';
 import type { HistoryLimits } from './feed/history';
 import type { GrpcPeerTransport } from '../transport/grpc-peer-transport';
+import type { ClusterIdentity } from './identity/cluster-identity';
 import type { LanMembers } from './lan-members';
 import type { ServerMetrics } from './metrics';
 import type { Predecessor } from './predecessor';
@@ -164,6 +165,7 @@ export interface ServerParts {
   readonly collaborators: RaftServerCollaborators;
   readonly replicated: ReplicatedState;
   readonly members: LanMembers;
+  readonly identity: ClusterIdentity;
   readonly transport: GrpcPeerTransport;
   readonly metrics: ServerMetrics;
   readonly access: RequestAccess;

@@ -30,6 +30,8 @@ import { handleDivergence } from './divergence';
 import { advertised, assertServerOptions } from './options';
 import type { RaftServerCollaborators, RaftServerOptions, ReloadableOptions, ServerParts } from './options';
 import type { Follower, FollowerPlan } from './following';
+import { ClusterIdentity } from './identity/cluster-identity';
+import { OwnTags } from './own-tags';
 import { LanMembers } from './lan-members';
 import { serverMetrics, type ServerMetrics } from './metrics';
 import { namespaceMetrics } from './namespace-metrics';
@@ -93,6 +95,8 @@ class Server implements RaftServer {
   private readonly replicated: ReplicatedState;
   private readonly changes: Journal;
   private readonly members: LanMembers;
+  private readonly tags: OwnTags;
+  private identity: ClusterIdentity | undefined;
   private readonly partitions: ServedPartitions;
   private readonly metrics: ServerMetrics;
   private readonly service: StateService;
@@ -117,7 +121,12 @@ class Server implements RaftServer {
       () => this.voters(),
       options.valueBytesMax,
     );
-    this.members = new LanMembers(options.datacenter, collaborators);
+    this.members = new LanMembers(
+      options.datacenter,
+      collaborators,
+      (id) => this.core?.foreign.standingOf(id) ?? 'unknown',
+    );
+    this.tags = new OwnTags(collaborators.membership, collaborators.logger);
     this.partitions = new ServedPartitions({
       ...collaborators,
       view: this.view,
@@ -224,6 +233,7 @@ class Server implements RaftServer {
       { id: options.id, security: collaborators.security },
       {
         addressBook: (id) => this.addressOf(id),
+        cluster: () => this.identity?.id,
         clock: collaborators.clock,
         logger: collaborators.logger.child('transport'),
       },
@@ -242,7 +252,12 @@ class Server implements RaftServer {
     this.partitions.start();
     const dataDir = options.dataDir ?? (this.temporaryDir = await mkdtemp(join(tmpdir(), 'tribune-')));
     const address = advertised(options.advertiseAddress, grpc.port);
+    this.identity = new ClusterIdentity(dataDir, {
+      logger: collaborators.logger.child('raft'),
+      announce: (id) => this.tags.announceCluster(id),
+    });
     const parts: ServerParts = {
+      identity: this.identity,
       ...{ options, collaborators, replicated, members, transport, metrics, access },
       limits: this.limits,
       congestedAtMs: () => grpc.congestedAtMs,
@@ -280,8 +295,8 @@ class Server implements RaftServer {
     // Requests are accepted from now on: before, there is no state to answer from.
     this.core = core;
     this.serving = true;
-    const { membership, logger } = collaborators;
-    this.awaited = new AwaitedServers({ members, membership, logger, status: () => core.node.status() });
+    const { logger } = collaborators;
+    this.awaited = new AwaitedServers({ members, tags: this.tags, logger, status: () => core.node.status() });
     this.awaited.start(this.follower !== undefined);
     this.catchUp = new CatchUp(core.fence, this.view, collaborators.clock, this.awaited);
     this.catchUp.start();
@@ -382,6 +397,8 @@ class Server implements RaftServer {
       addressOf: (id) => this.addressOf(id),
       awaitedAddress: () => this.awaited?.address ?? this.follower?.leaderAddress,
       followedContactMs: () => this.follower?.contactMs ?? Infinity,
+      cluster: () => this.identity?.id,
+      foreignServers: () => core().foreign.list(),
       healthOf: (id) => core().health.of(id),
       revisionOf: (logIndex) => this.stateMachine.revisionOf(logIndex),
       datacenters: () => this.countDatacenters(),

@@ -1,13 +1,49 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
+import { cp, mkdir, open, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { silentLogger } from '@tribune/platform';
+import { CLUSTER_ID_FILE } from '@tribune/model';
+import { messageOf, silentLogger } from '@tribune/platform';
 import type { LogIndex } from '../core/message';
+import { syncDirectory } from '../storage/durable-file';
+import type { Discarded } from './discarded-entries';
 import { RecoveryError } from './peers-file';
-import { recoverUpTo, type RecoveredLog } from './recover-quorum';
+import { discardedAfter, recoverUpTo, type RecoveredLog } from './recover-quorum';
 import { storesOf } from './server-core';
 
+export interface RecoverOptions {
+  /** Allows discarding writes other than the entry that cannot be applied. @default false */
+  readonly discardsWrites?: boolean;
+}
+
+/** What {@link recoverDataDir} has done. */
+export interface RecoveredDataDir extends RecoveredLog {
+  /** This directory holds the files from before the recovery, laid out as in the `data_dir`. */
+  readonly copy: string;
+}
+
+/** Returns what {@link recoverDataDir} would discard. */
+export async function planRecovery(path: string, last: LogIndex): Promise<Discarded> {
+  return discardedAfter(last, await stoppedServer(path));
+}
+
 /** Runs {@link recoverUpTo} on the `data_dir` of a stopped agent, or on the directory of the program `raft-core`. */
-export async function recoverDataDir(path: string, last: LogIndex): Promise<RecoveredLog> {
+export async function recoverDataDir(
+  path: string,
+  last: LogIndex,
+  { discardsWrites = false }: RecoverOptions = {},
+): Promise<RecoveredDataDir> {
+  const parts = await stoppedServer(path);
+  const { writeCount } = await discardedAfter(last, parts);
+  if (writeCount > 0 && !discardsWrites)
+    throw new RecoveryError(
+      'nothing was changed, because this would discard writes that may have been acknowledged. ' +
+        'Check the index, and add -discard-writes to give them up',
+    );
+  const copy = await keepCopy(path, parts.dataDir);
+  return { ...(await recoverUpTo(last, parts)), copy };
+}
+
+async function stoppedServer(path: string) {
   const dataDir = [join(path, 'raft'), path].find((one) => existsSync(join(one, 'log')));
   const idFile = join(path, 'node-id');
   if (dataDir === undefined || !existsSync(idFile)) throw new RecoveryError(`${path} is not the data_dir of a server`);
@@ -19,5 +55,33 @@ export async function recoverDataDir(path: string, last: LogIndex): Promise<Reco
   const stores = storesOf({ options: { id, identityDir: path }, dataDir, collaborators: { logger } });
   // The log's lock tells whether the server runs, before anything touches its snapshots.
   await stores.logStore.open().finally(() => stores.logStore.close());
-  return recoverUpTo(last, { id, logger, ...stores });
+  return { id, dataDir, logger, ...stores };
+}
+
+/** Copies what a recovery replaces. The copy gets its name only when it is complete and durable, and never replaces an earlier one. */
+async function keepCopy(path: string, dataDir: string): Promise<string> {
+  let number = 1;
+  while (existsSync(join(path, `before-recovery-${number}`))) number++;
+  const copy = join(path, `before-recovery-${number}`);
+  const partial = `${copy}.tmp`;
+  const raft = dataDir === path ? '' : 'raft';
+  const names = ['raft-head', ...['log', 'snapshots', CLUSTER_ID_FILE].map((name) => join(raft, name))];
+  try {
+    await rm(partial, { recursive: true, force: true });
+    await mkdir(partial, { mode: 0o700 });
+    for (const name of names.filter((one) => existsSync(join(path, one))))
+      await cp(join(path, name), join(partial, name), { recursive: true, dereference: true });
+    for (const name of ['', ...(await readdir(partial, { recursive: true }))]) await sync(join(partial, name));
+    await rename(partial, copy);
+    await syncDirectory(path);
+    return copy;
+  } catch (error) {
+    await rm(partial, { recursive: true, force: true });
+    throw new RecoveryError(`nothing was changed, because no copy could be kept: ${messageOf(error)}`, error);
+  }
+}
+
+async function sync(path: string): Promise<void> {
+  const file = await open(path, 'r');
+  await file.sync().finally(() => file.close());
 }

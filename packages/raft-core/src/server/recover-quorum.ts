@@ -6,6 +6,7 @@ import {
   INDEX_MAX,
   TERM_MAX,
   type Configuration,
+  type Entry,
   type LogIndex,
   type SnapshotMeta,
   type Term,
@@ -13,6 +14,8 @@ import {
 import { recover } from '../node/recovery';
 import type { LogStore } from '../storage/log-store';
 import type { ByteChunks, SnapshotStore, StoredSnapshot } from '../storage/snapshot-store';
+import { discardedOf, type Discarded } from './discarded-entries';
+import { readClusterId, recoveredId, storedClusterId, writeClusterId } from './identity/cluster-identity';
 import { configurationOf, PeersFile, RecoveryError } from './peers-file';
 
 export interface RecoveryParts {
@@ -84,9 +87,9 @@ export interface RecoveredLog {
 /**
  * Recovers a stopped server whose log has an entry that cannot be applied: as for a lost quorum with the same servers, but with the
  * state after entry `last`. The whole log still decides who is elected, because only the most up-to-date one is sure to have all
- * committed entries up to there.
+ * committed entries up to there. The cluster ID records `last`, so servers that were recovered to different points refuse each other.
  */
-export async function recoverUpTo(last: LogIndex, parts: Omit<RecoveryParts, 'dataDir'>): Promise<RecoveredLog> {
+export async function recoverUpTo(last: LogIndex, parts: RecoveryParts): Promise<RecoveredLog> {
   try {
     const { machine, term, lastIndex, storedTerm, servers } = await allOf(parts, last);
     if (!servers) throw new RecoveryError('this server knows no configuration: recover the others, and let it join');
@@ -96,8 +99,21 @@ export async function recoverUpTo(last: LogIndex, parts: Omit<RecoveryParts, 'da
     ]);
     const index = lastIndex + skippedIndexes(parts.id, configuration, term);
     if (index > INDEX_MAX) throw new RecoveryError(`index ${index} would be too high: restore a backup instead`);
+    const cluster = (await readClusterId(parts.dataDir)) ?? storedClusterId(machine.view.tables);
+    // The ID comes first: after a crash in between, the recovery can be repeated.
+    await writeClusterId(parts.dataDir, recoveredId(cluster, last));
     await beginAt({ index, term, configuration }, machine.snapshot().chunks(), parts, storedTerm);
     return { discarded: Math.max(0, lastIndex - last), voters: configuration.voters.map(({ address }) => address) };
+  } finally {
+    await parts.logStore.close();
+  }
+}
+
+/** Returns what {@link recoverUpTo} would discard. */
+export async function discardedAfter(last: LogIndex, parts: RecoveryParts): Promise<Discarded> {
+  try {
+    const { machine, lastIndex } = await allOf(parts, last);
+    return await discardedOf(entriesOf(parts.logStore, last + 1, lastIndex), machine);
   } finally {
     await parts.logStore.close();
   }
@@ -140,17 +156,29 @@ async function allOf({ id, logStore, snapshotStore, logger }: Omit<RecoveryParts
       `the snapshot of this server already includes the entries up to ${snapshot.index}: it is recovered, or the index is too low`,
     );
   let term = validTerm(snapshot?.term ?? base.term, 0);
-  for (let from = (snapshot?.index ?? 0) + 1; from <= lastIndex;) {
-    const entries = await logStore.read(from, lastIndex, PAGE_BYTES);
-    for (const entry of entries) {
-      if (entry.kind === 'command' && entry.index <= appliesUpTo)
-        machine.apply(machine.revisionOf(entry.index), entry.data);
-      term = validTerm(entry.term, term);
-    }
-    from = entries.at(-1)!.index + 1;
+  for await (const entry of entriesOf(logStore, (snapshot?.index ?? 0) + 1, lastIndex)) {
+    if (entry.kind === 'command' && entry.index <= appliesUpTo) apply(machine, entry);
+    term = validTerm(entry.term, term);
   }
   const servers = state.configurations.at(-1)?.configuration ?? snapshot?.configuration;
   return { machine, term, lastIndex, storedTerm: hardState.term, servers };
+}
+
+async function* entriesOf(logStore: LogStore, first: LogIndex, last: LogIndex): AsyncGenerator<Entry> {
+  for (let from = first; from <= last;) {
+    const entries = await logStore.read(from, last, PAGE_BYTES);
+    yield* entries;
+    from = entries.at(-1)!.index + 1;
+  }
+}
+
+function apply(machine: StateMachine, { index, data }: Entry): void {
+  try {
+    machine.apply(machine.revisionOf(index), data);
+  } catch (error) {
+    if (error instanceof Error) error.message += `: log entry ${index} cannot be applied`;
+    throw error;
+  }
 }
 
 /** Entries of an invalid term are after all others. */

@@ -1,7 +1,6 @@
 import { fairnessOf } from '@tribune/client-limits';
 import { join } from 'node:path';
 import { sleep, isLoopback, splitHostPort } from '@tribune/platform';
-import { connectState } from '@tribune/protocol';
 import { encodeCommand, HASH_FORMAT, type StateHashes } from '@tribune/state-store';
 import type { MembershipChange } from '../core/membership';
 import type { ExpireLeases } from '../leader-duties/expire-leases';
@@ -20,7 +19,10 @@ import { MemoryGuard } from './admission/memory-guard';
 import { TenantAdmission } from './admission/tenancy/tenant-admission';
 import { ClusterLevel, mayCompress } from './cluster-level';
 import { LeaderGate } from './leader-gate';
-import { ExpectBootstrap, type BootstrapState } from './bootstrap';
+import { ExpectBootstrap } from './bootstrap';
+import { ForeignServers } from './identity/foreign-servers';
+import { MessageGate } from './identity/message-gate';
+import { reportOf } from './server-report';
 import { serverDuties, type ServerDuties } from './server-duties';
 import type { ServerParts, RaftServerCollaborators } from './options';
 import { KeyRulesCheck } from './key-rules/key-rules';
@@ -45,6 +47,7 @@ export class ServerCore {
   readonly gate: LeaderGate;
   readonly proposer: Proposer;
   readonly fence: ReadFence;
+  readonly foreign: ForeignServers;
   private readonly duties: ServerDuties;
   private readonly keyRules: KeyRulesCheck;
   private readonly bootstrap: ExpectBootstrap;
@@ -56,7 +59,15 @@ export class ServerCore {
   constructor(private readonly parts: ServerParts) {
     const { options, collaborators, members, metrics, replicated } = parts;
     const { clock, random, logger } = collaborators;
-    const node = (this.node = raftNode(parts));
+    this.foreign = new ForeignServers({
+      identity: parts.identity,
+      members,
+      status: () => this.node.status(),
+      ask: (address) => reportOf(address, collaborators),
+      clock,
+      logger: logger.child('raft'),
+    });
+    const node = (this.node = raftNode(parts, new MessageGate(parts.identity, this.foreign)));
     this.keyRules = new KeyRulesCheck(replicated.machine.view, parts.access);
     const addressOf = (id: string): string | undefined => members.serverById(id)?.rpcAddress;
     const agentCount = (): number => replicated.machine.view.tables.nodes.size;
@@ -119,10 +130,13 @@ export class ServerCore {
     const { logger, predecessor } = collaborators;
     await continuePredecessor(predecessor, { id: options.id, ...storesOf(parts), logger });
     await recoverQuorum({ id: options.id, dataDir, ...storesOf(parts), logger });
+    await parts.identity.load();
     await node.start();
+    this.foreign.start();
     const { hasConfiguration, term } = node.status();
     // With a term but no configuration it was part of a cluster before, and waits for its leader.
     if (hasConfiguration || term > 0) return;
+    await parts.identity.forget();
     // `bootstrap_expect = 1` is the same as bootstrap mode.
     if (options.bootstrap || options.bootstrapExpect === 1) await node.bootstrap([{ id: options.id, address }]);
     else if (options.bootstrapExpect > 0) this.bootstrap.start();
@@ -147,9 +161,11 @@ export class ServerCore {
   }
 
   async stop(): Promise<void> {
+    this.foreign.stop();
     this.router.stop();
     await this.keyRules.stop();
     await this.node.stop();
+    await this.parts.identity.saved();
   }
 
   private admissionAt(level: ClusterLevel): Admission {
@@ -206,6 +222,7 @@ export class ServerCore {
     const { role, peers } = this.node.status();
     this.isAlone = role === 'leader' && peers.length === 1;
     logLeadership(event, (id) => this.parts.members.serverById(id)?.name, this.parts.collaborators.logger);
+    if (event.kind === 'configurationChanged') this.foreign.review();
     if (event.kind === 'leadershipEstablished') this.wasCurrent = true;
     if (event.kind === 'leadershipEstablished') duties.begin();
     if (event.kind === 'leadershipLost' || event.kind === 'failed') duties.end();
@@ -234,7 +251,7 @@ export function storesOf({ options, dataDir, collaborators: { logger } }: StoreP
 /** Enough for LevelDB's buffers, a manifest and the head. */
 const BALLAST_BYTES = 16 * 1024 * 1024;
 
-function raftNode(parts: ServerParts): RaftNode {
+function raftNode(parts: ServerParts, gate: MessageGate): RaftNode {
   const { options, collaborators, replicated, transport, address } = parts;
   const { clock, random, logger, metrics } = collaborators;
   // No ballast file without a limit for free space.
@@ -245,6 +262,7 @@ function raftNode(parts: ServerParts): RaftNode {
       ...storesOf(parts, () => mayCompress(parts.replicated.machine.view)),
       ballast: keepsReserve ? new BallastFile(join(parts.dataDir, 'ballast'), BALLAST_BYTES) : undefined,
       transport,
+      gate,
       stateMachine: replicated,
       patience: () => patienceFor(replicated.machine.view.tables),
       clock,
@@ -262,25 +280,9 @@ function expectBootstrap({ options, collaborators, members }: ServerParts, targe
     {
       target,
       members,
-      stateOf: (peer) => bootstrapState(peer, collaborators),
+      stateOf: (peer) => reportOf(peer, collaborators),
       clock,
       logger: logger.child('bootstrap'),
     },
   );
-}
-
-async function bootstrapState(
-  address: string,
-  { security, clock, random, logger }: RaftServerCollaborators,
-): Promise<BootstrapState> {
-  const ports = { security, clock, random, logger };
-  const peer = connectState({ servers: () => [address], holdMs: 0, forwarded: true, ...ports });
-  try {
-    // The term is read last: it may only be too high.
-    const { servers } = await peer.raftConfiguration();
-    const { term } = await peer.status();
-    return { term, servers: servers.map(({ id, address }) => ({ id, address })) };
-  } finally {
-    peer.close();
-  }
 }

@@ -1,6 +1,5 @@
 import {
   AUTHORITY_CONFIGURATION,
-  CLUSTER_ID,
   DEFAULT_VIRTUAL_NETWORK,
   ENTRIES_LEVEL,
   FEATURE_GATE_SETTING,
@@ -28,6 +27,7 @@ import { CreateAccessObjects } from '../leader-duties/create-access-objects';
 import { CleanUpDeadServers } from '../leader-duties/clean-up-dead-servers';
 import { DeleteTenants } from '../leader-duties/delete-tenants';
 import { DropStalledRestore } from '../leader-duties/drop-stalled-restore';
+import { KeepClusterId } from '../leader-duties/keep-cluster-id';
 import { KeepVirtualNetwork } from '../leader-duties/keep-virtual-network';
 import { LeaderDuties, type DutyCollaborators, type DutyProposal } from '../leader-duties/duty';
 import { EndOverrides } from '../leader-duties/end-overrides';
@@ -61,7 +61,7 @@ export interface ServerDuties {
 
 /** The duties of this server while it leads. */
 export function serverDuties(
-  { options, seedEntries, collaborators, replicated, members, access, metrics, congestedAtMs }: ServerParts,
+  { options, seedEntries, collaborators, replicated, members, identity, access, metrics, congestedAtMs }: ServerParts,
   node: VoteControl,
   proposer: Proposer,
   level: ClusterLevel,
@@ -89,12 +89,12 @@ export function serverDuties(
     { ...VIRTUAL_ADDRESS_POOL, value: '0' },
     { ...LINKED_ADDRESSES, value: '{}' },
     { ...PEER_ADDRESSES, value: '{}' },
-    { ...CLUSTER_ID, value: JSON.stringify(collaborators.random.uuid()) },
     ...(configuration ? [{ ...AUTHORITY_CONFIGURATION, value: JSON.stringify(configuration) }] : []),
   ];
   const seeds = new SeedEntries(() => [...ownEntries, ...(isSecondary ? [] : seedEntries())], duty, allApplyEntries);
   const duties = [
     new RaiseLevel(level, replicated.machine, duty),
+    new KeepClusterId(identity, collaborators.random, duty, allApplyEntries),
     ...(options.enablesTenancy && !isSecondary
       ? [
           new SeedEntries(

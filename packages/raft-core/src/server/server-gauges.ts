@@ -46,6 +46,12 @@ export function serverGauges(metrics: Metrics, { replicated, authority, clock, c
   gauge('log_incomplete', '1 while this server does not vote because log entries are missing', () =>
     status()?.recovering ? 1 : 0,
   );
+  metrics.computed(
+    'tribune_raft_core_foreign_server',
+    '1 for each live server in the gossip pool that has the log of another cluster',
+    () => (core()?.foreign.list() ?? []).map(({ node, address }) => [{ server: node, address }, 1] as const),
+    ['server', 'address'],
+  );
   metrics.computed('tribune_raft_last_index', 'Index of the last entry in the log', () => status()?.lastIndex ?? 0);
   metrics.computed('tribune_raft_oldest_log_age_seconds', 'Age of the oldest log entry; 0 on followers', () => {
     const node = status();

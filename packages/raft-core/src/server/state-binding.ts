@@ -65,6 +65,8 @@ export interface StateBindingParts extends RenewalParts {
   readonly awaitedAddress: () => string | undefined;
   /** The time since this server has heard the leader of Consul, if it has followed one. */
   readonly followedContactMs: () => number;
+  readonly cluster: () => string | undefined;
+  readonly foreignServers: () => RaftConfigurationInfo['foreignServers'];
   /** Health of a server; known to the leader only. */
   readonly healthOf: (id: string) => RaftServerInfo['health'];
   readonly revisionOf: (logIndex: number) => number;
@@ -173,7 +175,12 @@ export class StateBinding implements StateApi {
       protocolVersion: '3',
       health: role === 'leader' ? this.parts.healthOf(id) : undefined,
     }));
-    return { servers, index: configurationIndex };
+    return {
+      servers,
+      index: configurationIndex,
+      cluster: this.parts.cluster(),
+      foreignServers: this.parts.foreignServers(),
+    };
   }
 
   /** This server may have started later than the leader, or earlier. */

@@ -42,6 +42,8 @@ export interface GrpcPeerTransportOptions {
 
 export interface GrpcPeerTransportCollaborators {
   readonly addressBook: AddressBook;
+  /** Returns the cluster ID that messages and snapshots carry. @default none */
+  readonly cluster?: () => string | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -125,7 +127,8 @@ export class GrpcPeerTransport implements PeerTransport {
     for (const lane of [peer!.control, peer!.bulk]) lane.moveTo(address);
   }
 
-  async sendSnapshot(header: SnapshotHeader, chunks: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<void> {
+  async sendSnapshot(given: SnapshotHeader, chunks: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<void> {
+    const header = { ...given, cluster: this.collaborators.cluster?.() };
     const client = this.connect(header.to)?.client;
     if (!client) throw new Error(`the address of ${header.to} is not known`);
     try {
@@ -193,7 +196,7 @@ export class GrpcPeerTransport implements PeerTransport {
     const message = this.decode(from, wire, stream);
     if (!message) return;
     this.peers.get(from)?.outage.heard();
-    this.receiver?.message(message);
+    this.receiver?.message(message, wire.cluster || undefined);
   }
 
   /** An invalid message ends the call with a status, so that the sender opens a new one. */
@@ -270,7 +273,8 @@ export class GrpcPeerTransport implements PeerTransport {
     const { controlQueueMax = 4096, bulkQueueMax = 256, retryMs = 50 } = this.options;
     const metadata = this.identity.metadataFor(id);
     metadata.set('raft-lane', lane);
-    const settings = { metadata, queueMax: lane === 'control' ? controlQueueMax : bulkQueueMax, retryMs };
+    const { cluster = () => undefined } = this.collaborators;
+    const settings = { metadata, queueMax: lane === 'control' ? controlQueueMax : bulkQueueMax, retryMs, cluster };
     return new PeerLane(
       settings,
       this.collaborators.clock,

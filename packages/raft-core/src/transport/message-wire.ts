@@ -13,37 +13,41 @@ const KINDS = new Map<string, EntryKind>(Object.entries(WIRE_KINDS).map(([kind, 
 /** The encoding of the entries in an append; only receivers that announced it get packed ones. */
 export type EntriesForm = 'packed' | 'messages';
 
-export function messageToWire(message: Message, form: EntriesForm = 'messages'): Sent<RaftProto['PeerMessage']> {
+export function messageToWire(
+  message: Message,
+  form: EntriesForm = 'messages',
+  cluster = '',
+): Sent<RaftProto['PeerMessage']> {
   const { from, to, term } = message;
   switch (message.type) {
     case 'voteRequest':
-      return { from, to, term, voteRequest: message };
+      return { from, to, term, cluster, voteRequest: message };
     case 'voteResponse':
-      return { from, to, term, voteResponse: message };
+      return { from, to, term, cluster, voteResponse: message };
     case 'append': {
       const { previous, commitIndex, isNotice } = message;
       const { entries, packed } = entriesToWire(message.entries, form);
-      return { from, to, term, append: { previous, commitIndex, isNotice, entries, packed } };
+      return { from, to, term, cluster, append: { previous, commitIndex, isNotice, entries, packed } };
     }
     case 'appendAccepted':
-      return { from, to, term, appendAccepted: message };
+      return { from, to, term, cluster, appendAccepted: message };
     case 'appendRejected':
-      return { from, to, term, appendRejected: message };
+      return { from, to, term, cluster, appendRejected: message };
     case 'heartbeat': {
       const { commitIndex, leaderCommitIndex, readToken, recovery, quiesceTicks: restTicks, answersReads } = message;
       const heartbeat = { commitIndex, leaderCommitIndex, readToken, recovery, restTicks, answersReads };
-      return { from, to, term, heartbeat };
+      return { from, to, term, cluster, heartbeat };
     }
     case 'heartbeatResponse': {
       const { readToken, recoveryId, canQuiesce } = message;
-      return { from, to, term, heartbeatResponse: { readToken, recoveryId, canRest: canQuiesce } };
+      return { from, to, term, cluster, heartbeatResponse: { readToken, recoveryId, canRest: canQuiesce } };
     }
     case 'readRequest':
-      return { from, to, term, readRequest: message };
+      return { from, to, term, cluster, readRequest: message };
     case 'readAnswer':
-      return { from, to, term, readAnswer: message };
+      return { from, to, term, cluster, readAnswer: message };
     case 'timeoutNow':
-      return { from, to, term, timeoutNow: {} };
+      return { from, to, term, cluster, timeoutNow: {} };
     case 'installSnapshot':
       throw invalid('body', 'snapshots are sent on a separate stream');
   }

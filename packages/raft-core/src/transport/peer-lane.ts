@@ -14,6 +14,8 @@ export interface LaneSettings {
   /** Messages that were written and not yet sent; above it new ones are dropped. */
   readonly queueMax: number;
   readonly retryMs: number;
+  /** Returns the cluster ID that each message carries. */
+  readonly cluster: () => string | undefined;
 }
 
 type Exchange = ClientDuplexStream<Sent<RaftProto['PeerMessage']>, Received<RaftProto['PeerMessage']>>;
@@ -50,7 +52,7 @@ export class PeerLane {
     const stream = this.stream ?? this.open();
     if (!stream || this.queued >= this.settings.queueMax) return false;
     this.queued++;
-    stream.write(messageToWire(message, this.takesPacked ? 'packed' : 'messages'), () => {
+    stream.write(messageToWire(message, this.takesPacked ? 'packed' : 'messages', this.settings.cluster()), () => {
       if (stream === this.stream) this.queued--;
     });
     return true;

@@ -8,6 +8,8 @@ export interface SnapshotHeader {
   readonly term: Term;
   readonly meta: SnapshotMeta;
   readonly bytes: number;
+  /** The sender's cluster ID, which the transport adds. */
+  readonly cluster?: string | undefined;
   /**
    * The part that the receiver already has ({@link PeerReceiver.snapshotProgress}) and does not get again. @default
    * nothing
@@ -25,7 +27,8 @@ export interface SnapshotProgress {
 
 /** Receives the messages of peers. */
 export interface PeerReceiver {
-  message(message: Message): void;
+  /** `cluster` is the cluster ID that the sender has named. */
+  message(message: Message, cluster?: string): void;
   /** The connection with a peer closed: detects a killed process long before any timeout (R24). */
   peerClosed(id: ServerId): void;
   /** The received part of this snapshot; undefined when there is none. */

@@ -13,16 +13,27 @@ export function headerToWire({
   meta,
   bytes,
   skipped,
+  cluster = '',
 }: SnapshotHeader): Sent<RaftProto['SnapshotHeader']> {
   const { index, configuration } = meta;
   const position = { index, term: meta.term };
   const { needsAllVotes = false } = configuration;
-  return { from, to, term, position, ...mutable(configuration), bytes, skipped: skipped?.chunks ?? 0, needsAllVotes };
+  return {
+    from,
+    to,
+    term,
+    position,
+    ...mutable(configuration),
+    bytes,
+    skipped: skipped?.chunks ?? 0,
+    needsAllVotes,
+    cluster,
+  };
 }
 
 export function headerFromWire(wire: Received<RaftProto['SnapshotHeader']> | null | undefined): SnapshotHeader {
   if (!wire) throw invalid('header', 'the first part must be the header');
-  const { from, to, term, position, voters, outgoing, learners, bytes, needsAllVotes } = wire;
+  const { from, to, term, position, voters, outgoing, learners, bytes, needsAllVotes, cluster } = wire;
   const configuration = { ...mutable({ voters, outgoing, learners }), ...(needsAllVotes && { needsAllVotes }) };
   return {
     from,
@@ -30,6 +41,7 @@ export function headerFromWire(wire: Received<RaftProto['SnapshotHeader']> | nul
     term: termOf(term, 'header.term'),
     meta: { ...positionFromWire(position, 'header.position'), configuration },
     bytes: integer(bytes, 'header.bytes'),
+    cluster: cluster || undefined,
   };
 }
 

@@ -90,6 +90,23 @@ export class Cluster extends Deployment<SimAgent> {
     return new Clients(machine.spawn());
   }
 
+  /** Starts the servers of another cluster, which know only each other unless `settings` say otherwise. */
+  addCluster(size: number, settings: object = {}): readonly SimAgent[] {
+    const places = Array.from({ length: size }, (_, at) => ({
+      name: `other-${at + 1}`,
+      address: `10.0.3.${at + 1}`,
+      isServer: true,
+    }));
+    const servers = places.map((_, place) => this.agentOf(places, place));
+    for (const server of servers) {
+      server.files = this.agents[0]!.files;
+      server.settings = { ...server.settings, ...settings };
+      this.guests.push(server);
+      server.start();
+    }
+    return servers;
+  }
+
   /** The configuration with which a machine would be a client agent. */
   clientSettingsOf({ name, address }: SimAgent): object {
     return this.settingsOf([...this.agents, { name, address, isServer: false }], this.agents.length);

@@ -4,6 +4,7 @@ import type { Cluster } from './cluster';
 import type { Outage, Rollback } from './history';
 import { agentToken, createTenants, registerLocalService } from './provision';
 import { LOCAL_SERVICE, NAMESPACE } from './settings';
+import { meetOtherCluster } from './two-clusters';
 import { count } from './workloads/census';
 import { SUBJECTS, writeNext } from './workloads/subjects';
 import { holdSession } from './workloads/tenures';
@@ -175,6 +176,7 @@ const DISASTERS = {
     guest.start();
     await cluster.timeline.sleep(20_000);
   },
+  'two-clusters': (cluster, workload) => meetOtherCluster(cluster, (agent) => restartAll([agent], workload)),
 } satisfies Record<string, Disaster>;
 
 export type DisasterName = keyof typeof DISASTERS;

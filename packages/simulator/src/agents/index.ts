@@ -4,3 +4,4 @@ export { simulateAgents, type AgentsResult, type AgentsRun } from './simulate-ag
 export { runDrill } from './drills';
 export { resourcesOf } from './exercise';
 export { withFormerFault } from './former-faults';
+export { foundOtherCluster, untilApart } from './two-clusters';

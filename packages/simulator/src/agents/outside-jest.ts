@@ -9,5 +9,15 @@ const realRequire = realProcess.getBuiltinModule('node:module').createRequire(__
  * The compiled simulator, for tests. Jest's sandbox has a process, promises and errors of its own, which would give a seed
  * another history than `npm run sim` does.
  */
-export const { withCluster, simulateAgents, runDrill, resourcesOf, withFormerFault, DATA_DIR, NAMESPACE, TOKENS } =
-  realRequire(resolve(__dirname, '../../dist/agents')) as typeof Agents;
+export const {
+  withCluster,
+  simulateAgents,
+  runDrill,
+  resourcesOf,
+  withFormerFault,
+  foundOtherCluster,
+  untilApart,
+  DATA_DIR,
+  NAMESPACE,
+  TOKENS,
+} = realRequire(resolve(__dirname, '../../dist/agents')) as typeof Agents;

@@ -8,12 +8,13 @@ import {
   voteRules,
   type RatedServer,
 } from '@tribune/model';
-import type { LeaderStatus } from '@tribune/protocol';
+import type { ForeignServerInfo, LeaderStatus } from '@tribune/protocol';
 import { isHealthy, progressJson, stableSince } from './autopilot-health.json';
 import type { ServerHealth } from './operator.service';
 
 export interface AutopilotView {
   readonly servers: readonly ServerHealth[];
+  readonly foreignServers?: readonly ForeignServerInfo[] | undefined;
   readonly status: LeaderStatus;
   readonly config: Autopilot;
   /** By node name. */
@@ -22,7 +23,7 @@ export interface AutopilotView {
 
 /** `/v1/operator/autopilot/state`. What is not in use is absent. */
 export function stateJson(view: AutopilotView): object {
-  const { servers, config } = view;
+  const { servers, foreignServers = [], config } = view;
   const rated = servers.map((one) => rate(one, view));
   const voters = rated.filter(votes);
   const tolerance = Math.max(0, failureTolerance(voters));
@@ -41,8 +42,18 @@ export function stateJson(view: AutopilotView): object {
     ...(replicas.length > 0 && { ReadReplicas: replicas }),
     ...(config.RedundancyZoneTag !== '' && { RedundancyZones: zonesJson(rated) }),
     ...(config.UpgradeVersionTag !== '' && { Upgrade: upgradeJson(rated, config) }),
+    ...(foreignServers.length > 0 && { ForeignServers: foreignServers.map(foreignJson) }),
   };
 }
+
+const foreignJson = ({ id, node, address, cluster, reason, remedy }: ForeignServerInfo): object => ({
+  ID: id,
+  Name: node,
+  Address: address,
+  Cluster: cluster,
+  Reason: reason,
+  Remedy: remedy,
+});
 
 function rate(
   { server, status, isHealthy, isReadReplica }: ServerHealth,

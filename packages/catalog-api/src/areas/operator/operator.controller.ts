@@ -99,7 +99,8 @@ export class OperatorController {
   async health(call: Call): Promise<Reply> {
     readOptions(call, 0);
     await call.caller.require(toRead.operator());
-    const [servers, status] = await Promise.all([this.operator.health(), this.state.status()]);
+    const [configuration, status] = await Promise.all([this.operator.configuration(), this.state.status()]);
+    const servers = await this.operator.health(configuration);
     return json(healthJson(servers, status), [], isHealthy(servers) ? 200 : 429);
   }
 
@@ -107,8 +108,10 @@ export class OperatorController {
   async autopilotState(call: Call): Promise<Reply> {
     readOptions(call, 0);
     await call.caller.require(toRead.operator());
-    const [servers, status] = await Promise.all([this.operator.health(), this.state.status()]);
-    return json(stateJson({ servers, status, ...(await this.operator.voteLabels()) }));
+    const [configuration, status] = await Promise.all([this.operator.configuration(), this.state.status()]);
+    const servers = await this.operator.health(configuration);
+    const { foreignServers } = configuration;
+    return json(stateJson({ servers, foreignServers, status, ...(await this.operator.voteLabels()) }));
   }
 }
 

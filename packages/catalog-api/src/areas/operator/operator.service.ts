@@ -70,8 +70,8 @@ export class OperatorService {
   }
 
   /** Health as the leader reports it. Without a leader, a server is healthy if it is alive in gossip. */
-  async health(): Promise<readonly ServerHealth[]> {
-    const [{ servers }, members] = await Promise.all([this.state.raftConfiguration(), this.membership.members('lan')]);
+  async health({ servers }: RaftConfigurationInfo): Promise<readonly ServerHealth[]> {
+    const members = await this.membership.members('lan');
     return servers.map((server) => {
       const member = members.find((one) => isMemberOf(server, one));
       const status = member?.status ?? 'none';

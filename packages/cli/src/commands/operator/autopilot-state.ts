@@ -1,6 +1,7 @@
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import { printJson } from '../../json/exact-json';
+import { oneLine } from '../../output/printable';
 import { command } from '../command';
 import { withContext } from '../../errors/command-error';
 
@@ -10,7 +11,8 @@ type ServerState = AutopilotState['Servers'][string];
 export const autopilotState = command({
   usage: 'operator autopilot state [options]',
   about: `  Displays the current Autopilot state: whether the servers are healthy and how
-  many of them may fail.`,
+  many of them may fail. It also names servers of other clusters that have
+  joined the gossip pool.`,
   api: 'server',
   flags: formatFlag,
   async run({ flags: { format }, terminal, client }) {
@@ -40,7 +42,18 @@ export function stateText(state: AutopilotState): string {
     state.RedundancyZones ? `Redundancy Zones:\n${zonesText(state.RedundancyZones)}` : '',
     state.Upgrade ? `Upgrade:\n${upgradeText(state.Upgrade)}` : '',
     `Servers:\n${servers.join('')}`,
+    state.ForeignServers ? `Foreign Servers:\n${state.ForeignServers.map(foreignText).join('')}` : '',
   ].join('');
+}
+
+function foreignText({
+  ID,
+  Name,
+  Address,
+  Reason,
+  Remedy,
+}: NonNullable<AutopilotState['ForeignServers']>[number]): string {
+  return `   ${oneLine(ID)}\n${table('      ', { Name: oneLine(Name), Address: oneLine(Address), Reason: oneLine(Reason), Remedy })}`;
 }
 
 const idLines = (indent: string, ids: readonly string[] | undefined): string =>

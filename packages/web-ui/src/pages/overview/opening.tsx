@@ -77,6 +77,14 @@ export function Opening({ services, nodes, pulses, problem: unknownOthers }: Ope
         {hasLeader === false && 'Writes fail until a leader is elected.'}
         {hasLeader && data && toleranceText(data.FailureTolerance)}
         {isCalm && pulses !== NO_ANSWER && <Calm minutes={minutesOfCalm(pulses.values())} />}
+        {data?.ForeignServers && (
+          <>
+            {' '}
+            <a href={href('raft')}>
+              Servers of another cluster have joined: {data.ForeignServers.map(({ Name }) => Name).join(', ')}.
+            </a>
+          </>
+        )}
         {unknownOthers && ` Other namespaces could not be read: ${unknownOthers.message}`}
       </p>
     </header>

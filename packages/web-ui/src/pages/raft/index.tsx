@@ -6,6 +6,7 @@ import { PageHead } from '../../parts/page-head';
 import { Section } from '../../parts/section';
 import { Answered } from '../../parts/state-view';
 import { RaftDials } from './dials';
+import { ForeignServers } from './foreign-servers';
 import styles from './raft.module.css';
 import { askRestoreSnapshot } from './restore-snapshot';
 import { saveSnapshot } from './save-snapshot';
@@ -30,6 +31,7 @@ export function Page() {
       <Answered answer={answer}>
         {(state) => (
           <div class={styles.page}>
+            <ForeignServers state={state} />
             <RaftDials />
             <Section title="Servers">
               <ServerList state={state} />

@@ -1,0 +1,97 @@
+import type { ServerTags } from '@tribune/model';
+
+/** A server of this datacenter that has not left. */
+export interface ListedServer extends Pick<ServerTags, 'id' | 'rpcAddress' | 'cluster'> {
+  readonly name: string;
+  readonly isAlive: boolean;
+  readonly hasAccessControl: boolean;
+}
+
+/** This stands for the servers that announce no cluster ID: those of a cluster that is being founded, and of versions up to 0.3.0. */
+const UNNAMED = '';
+
+interface Known extends ListedServer {
+  readonly cluster: string;
+  readonly wasUnnamed: boolean;
+}
+
+/**
+ * Chooses the servers that a client agent uses when its gossip pool holds several clusters. The agent stays with its own cluster
+ * while that has servers. If all of them have failed, it moves to a cluster that has taken their place, but not to one that it has
+ * seen running beside them. An agent without a cluster takes the largest.
+ */
+export class OwnCluster {
+  private readonly byName = new Map<string, Known>();
+  /** These clusters were alive when the agent last heard from its own. */
+  private neighbours: ReadonlySet<string> = new Set();
+
+  constructor(private own: string | undefined) {}
+
+  /** The cluster that the agent uses without having settled on it. */
+  get candidate(): string | undefined {
+    const chosen = this.chosen();
+    return chosen === this.own || chosen === UNNAMED ? undefined : chosen;
+  }
+
+  names(): readonly string[] {
+    return [...this.byName.keys()];
+  }
+
+  /** A server keeps its cluster while it announces none, as at each start and after a rollback. */
+  put(server: ListedServer): void {
+    const known = this.byName.get(server.name);
+    const before = known?.id === server.id ? known : undefined;
+    const cluster = server.cluster ?? before?.cluster ?? UNNAMED;
+    this.byName.set(server.name, {
+      ...server,
+      cluster,
+      wasUnnamed: cluster === UNNAMED || before?.wasUnnamed === true,
+    });
+  }
+
+  /** Returns whether it was a server. */
+  delete(name: string): boolean {
+    return this.byName.delete(name);
+  }
+
+  settle(cluster: string): void {
+    this.own = cluster;
+    this.neighbours = new Set();
+  }
+
+  /** The server at this address has responded, and has a leader. */
+  heardFrom(address: string): void {
+    const alive = this.alive();
+    if (!alive.some(({ rpcAddress, cluster }) => rpcAddress === address && cluster === this.own)) return;
+    // A server without a cluster ID may be one of the agent's own that has not been upgraded.
+    this.neighbours = new Set(alive.map(({ cluster }) => cluster).filter((one) => one !== this.own && one !== UNNAMED));
+  }
+
+  servers(): readonly ListedServer[] {
+    const chosen = this.chosen();
+    // The servers of a new cluster announce its ID one after the other, and the agent keeps its connections meanwhile.
+    return [...this.byName.values()].filter(({ cluster, wasUnnamed }) =>
+      chosen === UNNAMED ? wasUnnamed : cluster === chosen || (cluster === UNNAMED && chosen !== this.own),
+    );
+  }
+
+  private chosen(): string {
+    const { own, neighbours } = this;
+    const alive = this.alive().map(({ cluster }) => cluster);
+    if (own !== undefined && alive.includes(own)) return own;
+    const listed = [...this.byName.values()].map(({ cluster }) => cluster);
+    const successor = largest(alive.filter((cluster) => !neighbours.has(cluster)));
+    if (own !== undefined && listed.includes(own)) return successor ?? own;
+    return successor ?? largest(alive) ?? largest(listed) ?? UNNAMED;
+  }
+
+  private alive(): readonly Known[] {
+    return [...this.byName.values()].filter(({ isAlive }) => isAlive);
+  }
+}
+
+/** Returns the most frequent cluster, and the first of equally frequent ones. */
+function largest(clusters: readonly string[]): string | undefined {
+  const sizeOf = (cluster: string): number => clusters.filter((one) => one === cluster).length;
+  return clusters.toSorted((a, b) => sizeOf(b) - sizeOf(a))[0];
+}
