@@ -136,7 +136,7 @@ test('an installation begins again after Ctrl-C, and is not disturbed while it r
       output: expect.stringContaining(`Process ${interrupted.pid} is installing`),
     });
   } finally {
-    process.kill(-interrupted.pid, 'SIGINT');
+    process.kill(-Number(interrupted.pid), 'SIGINT');
   }
   await interrupted;
   expect(await install()).toEqual({ status: 0, output: expect.stringContaining('was interrupted') });

@@ -1,6 +1,6 @@
 import { isEnvironmentError } from './environment-error';
 
-const coded = (code, message = '', cause = undefined) => Object.assign(new Error(message, { cause }), { code });
+const coded = (code, message = '', cause?) => Object.assign(new Error(message, { cause }), { code });
 const ofLevel = (code, message) => coded('LEVEL_DATABASE_NOT_OPEN', 'Database failed to open', coded(code, message));
 
 test.each([
