@@ -1,4 +1,5 @@
 import type * as KoffiModule from 'koffi' with { 'resolution-mode': 'import' };
+import { messageOf } from '../errors/coded-error';
 
 /** Calls to the C library of Linux, for what Node lacks. */
 export interface Libc {
@@ -7,16 +8,21 @@ export interface Libc {
   errno(): number;
 }
 
+const WITHOUT_LIBC =
+  'the native module koffi cannot be loaded, so notifications to systemd, its sockets, syslog and ping checks do not work';
+
 let loaded: Libc | null | undefined;
 
-/** Undefined on other systems, and where the optional package `koffi` is missing. */
+/** Undefined on other systems, and, with one warning, where the optional package `koffi` cannot be loaded. */
 export function libc(): Libc | undefined {
   if (loaded !== undefined) return loaded ?? undefined;
   try {
     loaded = process.platform === 'linux' ? load() : null;
   } catch (error) {
     // Without a free file descriptor nothing can be loaded now, but later it can.
-    if (!/EMFILE|ENFILE|Too many open files/i.test(String(error))) loaded = null;
+    if (/EMFILE|ENFILE|Too many open files/i.test(String(error))) return undefined;
+    loaded = null;
+    process.emitWarning(`${WITHOUT_LIBC}: ${messageOf(error).split('\n')[0]}`, { code: 'TRIBUNE_NATIVE_MODULE' });
   }
   return loaded ?? undefined;
 }

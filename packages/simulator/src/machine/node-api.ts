@@ -64,6 +64,8 @@ function processOf(owner: SimProcess, uptimeMs: () => number): object {
   const { version, versions, nextTick } = process;
   return Object.assign(owner.signals, {
     ...{ version, versions, nextTick, platform: 'linux', arch: 'x64', pid: 100, execPath: '/usr/bin/node' },
+    // A simulated process has no native modules, and warns of that.
+    emitWarning: () => undefined,
     ...{
       argv: ['node', 'tribune'],
       execArgv: [],

@@ -1,4 +1,5 @@
 // The files of the bundle are assets of the executable. The program reads them as if they were in the directory `ROOT`.
+const { normalize } = require('node:path');
 const { getRawAsset } = require('node:sea');
 
 /** This is a file, so no real path lies below it. */
@@ -36,7 +37,9 @@ function readDirectory(path) {
 function redirect(functions, replacements) {
   for (const [name, replacement] of Object.entries(replacements)) {
     const original = functions[name];
-    functions[name] = (path, ...rest) => (isEmbedded(path) ? replacement : original)(path, ...rest);
+    // koffi looks for its binary at a path with `..`.
+    functions[name] = (path, ...rest) =>
+      isEmbedded(path) ? replacement(normalize(path), ...rest) : original(path, ...rest);
   }
 }
 
