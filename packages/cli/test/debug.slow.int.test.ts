@@ -10,6 +10,12 @@ import { readSettings } from '../src/http/settings';
 import { FakeTerminal } from './fake-terminal';
 import { CliAgent } from './cli-agent';
 
+// The command probes the default ports, where a development agent can listen.
+jest.mock('../src/network/open-ports', () => ({
+  ...jest.requireActual('../src/network/open-ports'),
+  isOpen: async () => false,
+}));
+
 let agent: CliAgent;
 beforeAll(async () => void (agent = await CliAgent.start()));
 afterAll(() => agent.stop());
