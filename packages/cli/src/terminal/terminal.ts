@@ -1,4 +1,5 @@
 import type { Readable } from 'node:stream';
+import { withoutPrivateKeys } from '@tribune/platform/private-keys';
 import { StatusLine } from './status-line';
 
 /** The process around a command: its streams, environment and signals. */
@@ -9,7 +10,7 @@ export interface Terminal {
   print(line: string): void;
   /** Writes bytes or text to standard output as they are. */
   write(chunk: string | Uint8Array): void;
-  /** Writes one line to standard error. */
+  /** Writes one line to standard error, without the private keys in it. */
   printError(line: string): void;
   /** Replaces the status line; '' removes it. It is undefined unless standard error is a terminal. */
   readonly showStatus?: ((text: string) => void) | undefined;
@@ -46,7 +47,7 @@ export function processTerminal(): Terminal {
     env: process.env,
     print: (line) => writeTo(process.stdout, `${line}\n`),
     write: (chunk) => writeTo(process.stdout, chunk),
-    printError: (line) => writeTo(process.stderr, `${line}\n`),
+    printError: (line) => writeTo(process.stderr, `${withoutPrivateKeys(line)}\n`),
     showStatus: status && ((text) => status.show(text)),
     hasColour: isCapable && process.stdout.isTTY && !process.env['NO_COLOR'],
     outliveReaders: () => void (endsWithReader = false),

@@ -1,4 +1,5 @@
 import { messageOf } from './coded-error';
+import { withoutPrivateKeys } from './private-keys';
 
 const REASONS: Readonly<Record<string, string>> = {
   EACCES: 'permission denied',
@@ -13,5 +14,6 @@ const REASONS: Readonly<Record<string, string>> = {
 
 /** `open /etc/x.json: permission denied`: what operators know from Consul, without the names of Node's system calls. */
 export function fileErrorText(operation: string, path: string, thrown: unknown): string {
-  return `${operation} ${path}: ${REASONS[(thrown as NodeJS.ErrnoException).code ?? ''] ?? messageOf(thrown)}`;
+  const reason = REASONS[(thrown as NodeJS.ErrnoException).code ?? ''] ?? messageOf(thrown);
+  return withoutPrivateKeys(`${operation} ${path}: ${reason}`);
 }

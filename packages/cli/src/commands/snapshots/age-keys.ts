@@ -60,6 +60,8 @@ function keysIn(path: string): readonly GivenKey[] {
 }
 
 function textOf(path: string): string {
+  if (/^\s*AGE-SECRET-KEY-1/i.test(path))
+    throw new CommandError('Error reading key file: this is a private key, and not the name of a file');
   try {
     return fileText(readFileSync(path)).text;
   } catch (error) {
