@@ -74,7 +74,6 @@ const layers = {
 const DECODERS = [
   'acl/src/enforcement/row-access.ts',
   'acl/src/resolution/shared-rules.ts',
-  'catalog-api/src/areas/apply/record.ts',
   'catalog-api/src/areas/config-entry/entry-history.ts',
   'catalog-api/src/areas/kv/watchers/watcher-answers.ts',
   'catalog-api/src/areas/search/cursor.ts',
@@ -91,6 +90,7 @@ const DECODERS = [
   'journal/src/search/reader.ts',
   'mesh/src/configuration.ts',
   'mesh/src/recorded-catalog.ts',
+  'model/src/directory-record.ts',
   'model/src/mesh-names.ts',
   'protocol/src/grpc/',
   'replica/src/topic-leases.ts',

@@ -96,7 +96,12 @@ export {
   tokenWithSecret,
 } from './objects/lookup';
 export { linkedObjects } from './objects/linked-objects';
-export { defaultLinks, namedDefaults, namespaceManagementEntry } from './objects/namespace-objects';
+export {
+  defaultLinks,
+  namedDefaults,
+  NAMESPACE_MANAGEMENT,
+  namespaceManagementEntry,
+} from './objects/namespace-objects';
 export { ObjectError } from './objects/object-error';
 export {
   policyOf,

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
@@ -203,6 +203,8 @@ test.each<[string, Contents]>([
   ['cannot have the field "Acton"', { 'intentions/a.json': { SourceName: 'a', DestinationName: 'b', Acton: 'deny' } }],
   ['kv.json: "/a": invalid key name', { 'kv.json': [{ key: '/a' }] }],
   ['are the records of directories', { 'kv/tribune/apply/other': '{}' }],
+  ['secrets must be a list', { 'tribune.hcl': 'name = "x"\nsecrets = "kv/"' }],
+  ['at most 4 MiB as JSON', { 'kv/a': 'x'.repeat(3_500_000) }],
   ['kv/large: the value is too large', { 'kv/large': 'x'.repeat(524_289) }],
 ])('a directory is not valid, with or without a cluster: %s', async (problem, contents) => {
   rmSync(agent.path('invalid'), { recursive: true, force: true });
@@ -274,9 +276,134 @@ test('an undo changes nothing if it cannot revert everything', async () => {
   expect(await tribune(1, 'apply', '-undo=1', root)).toContain('no apply of this directory with the revision 1');
   expect(await tribune(0, 'apply', directory('undo', query(ROOT)))).toMatch(/cannot be undone.*<hidden, changed>/s);
   expect(await tribune(1, 'apply', '-undo=last', root)).toContain('had a secret');
-  await tribune(0, 'apply', directory('undo', { 'kv/unrecorded/a': '1', 'kv/undo/a': '2' }));
+  expect(await tribune(0, 'apply', directory('undo', { 'kv/unrecorded/a': '1', 'kv/undo/a': '2' }))).toMatch(
+    /unrecorded\/a \(has no history, so the apply cannot be undone\)\n {2}\+<hidden>\n.*It cannot be undone.\n$/s,
+  );
   expect(await tribune(1, 'apply', '-undo=last', root)).toContain('key "unrecorded/a" is not in the history');
   expect(await valueOf('undo/a')).toBe('2');
+});
+
+test('two exports with one name do not prune each other, and no other write changes their record', async () => {
+  for (const team of ['a', 'b']) {
+    await agent.put(`/v1/kv/team-${team}/setting`, '1');
+    await tribune(0, 'export', '-only=kv', `-prefix=team-${team}/`, agent.path(`${team}/same`));
+  }
+  await tribune(0, 'apply', '-prune', agent.path('a/same'));
+  expect(await tribune(3, 'apply', '-prune', agent.path('b/same'))).toContain('another directory has the name "same"');
+  expect(await tribune(1, 'apply', '-undo=last', agent.path('b/same'))).toContain('another directory has the name');
+
+  const key = 'tribune/apply/same';
+  const [{ ModifyIndex: first }] = await read(`kv/${key}`);
+  writeFileSync(agent.path('a/same/kv/team-a/setting'), '2');
+  await tribune(0, 'apply', agent.path('a/same'));
+  const record = await read(`kv/${key}`);
+  writeFileSync(
+    agent.path('all.json'),
+    JSON.stringify([
+      { key, value: '' },
+      { key: 'imported', value: btoa('1') },
+    ]),
+  );
+  expect(await tribune(0, 'kv', 'import', `@${agent.path('all.json')}`)).toMatch(
+    /Imported: imported\n.*Skipped: tribune/s,
+  );
+  expect(await tribune(1, 'kv', 'put', key, '{}')).toContain("only 'tribune apply' writes");
+  expect(await tribune(1, 'kv', 'delete', '-recurse', 't')).toContain('delete each of them by its name first');
+  expect(await agent.put(`/v1/kv/${key}?restore=${first}`)).toContain("only 'tribune apply' writes");
+  await agent.put(`/v1/kv/t?recurse&restore=${first}`);
+  expect([await valueOf('team-a/setting'), await read(`kv/${key}`)]).toEqual(['1', record]);
+
+  await tribune(0, 'kv', 'delete', key);
+  await tribune(0, 'apply', '-prune', agent.path('b/same'));
+  expect(await valueOf('team-a/setting')).toBe('1');
+});
+
+test('a token cannot make a directory manage an object that it may not write', async () => {
+  await agent.put('/v1/config', JSON.stringify(http('not-mine')));
+  const token = await tokenWith('keys', 'key_prefix "" { policy = "write" } service_prefix "" { policy = "read" }');
+  expect(await tribune(1, 'apply', token, directory('claims', { 'config/a.json': http('not-mine') }))).toContain(
+    "'service:write'",
+  );
+  expect(await valueOf('tribune/apply/claims')).toBe('');
+});
+
+test('a plan names the canaries, locks and proposals of its keys, and is out of date when one begins', async () => {
+  const root = directory('busy', { 'kv/busy/pool': '1', 'kv/busy/job': '1', 'kv/busy/ruled': '1' });
+  await tribune(0, 'apply', root);
+  directory('busy', { 'kv/busy/pool': '2' });
+  const reviewed = /-plan=\S+/.exec(await tribune(2, 'plan', root))![0];
+  await tribune(0, 'kv', 'propose', '-first=node=other', 'busy/pool', '80');
+  expect(await tribune(1, 'apply', reviewed, root)).toMatch(
+    /busy\/pool \(ends the running canary rollout\).*has changed since/s,
+  );
+
+  const { ID } = JSON.parse(await agent.put('/v1/session/create'));
+  await agent.put(`/v1/kv/busy/job?acquire=${ID}`, '1');
+  await agent.put(
+    '/v1/config',
+    JSON.stringify({ Kind: 'key-rules', Name: 'busy', Keys: 'busy/ruled', NeedsApproval: true }),
+  );
+  await tribune(0, 'kv', 'propose', 'busy/ruled', '2');
+  const planWith = (ruled: string) => tribune(2, 'plan', '-prune', directory('busy', { 'kv/busy/ruled': ruled }));
+  directory('busy', { 'kv/busy/job': undefined });
+  expect(await planWith('2')).toContain('(completes the waiting proposal)');
+  expect(await planWith('3')).toContain('(fails until the waiting proposal is withdrawn');
+  await tribune(0, 'config', 'delete', '-kind=key-rules', '-name=busy');
+  expect(await planWith('3')).toMatch(
+    new RegExp(`ends the waiting proposal.*busy/job \\(ends the lock of session ${ID}\\)`, 's'),
+  );
+  for (const key of ['busy/pool', 'busy/ruled']) await tribune(0, 'kv', 'withdraw', key);
+  await agent.put(`/v1/session/destroy/${ID}`);
+});
+
+test('a pipeline gets JSON without secrets, and can repeat an undo', async () => {
+  const json = async (code: number, command: string, ...words: string[]) => {
+    const { stdout, stderr, ...outcome } = await agent.run(command, '-format=json', ...words);
+    expect([outcome.code, stdout + stderr]).toEqual([code, expect.not.stringMatching(/hunter|aHVudGVy/)]);
+    return JSON.parse(stdout);
+  };
+  const version = (n: number) =>
+    directory('ci', {
+      'tribune.hcl': 'name = "ci"\nid = "ci-1"\nsecrets = ["kv/ci/pass"]',
+      'kv/ci/password': `hunter${n}`,
+    });
+  const root = version(1);
+  expect(await json(0, 'plan', '-offline', root)).toEqual({ Problems: [], Objects: 1 });
+  const { ID } = await json(2, 'plan', root);
+  expect(await json(0, 'apply', `-plan=${ID}`, root)).toMatchObject({ Changed: 1, Changes: [{ IsMasked: true }] });
+  const { Revision } = await json(0, 'apply', version(2));
+  const undo = `-plan=${(await json(2, 'plan', '-undo=last', root)).ID}`;
+  expect(await json(0, 'apply', '-undo=last', undo, root)).toMatchObject({ Changed: 1, Undoes: Revision });
+  for (const words of [['-undo=last', undo], ['-undo=last'], [`-undo=${Revision}`]])
+    expect(await json(0, 'apply', ...words, root)).toMatchObject({ Changed: 0, Undoes: Revision });
+  expect(await valueOf('ci/password')).toBe('hunter1');
+  expect(await json(1, 'apply', `-plan=${ID}`, root)).toMatchObject({
+    Error: expect.stringContaining('changed since'),
+  });
+
+  const rule = { Kind: 'key-rules', Name: 'ci', Keys: 'ci/', Schema: { type: 'object' } };
+  directory('ci', { 'config/rule.json': rule });
+  version(3);
+  expect((await json(3, 'plan', root)).Problems).toEqual([
+    { File: 'kv/ci/password', Message: expect.stringContaining('is not JSON') },
+  ]);
+});
+
+test('ignored files declare nothing, but a backup that was applied earlier stays a key', async () => {
+  await agent.put('/v1/apply/tidy', JSON.stringify({ Keys: [{ Key: 'tidy/old.bak', Value: btoa('1') }] }));
+  const root = directory('tidy', {
+    '.tribuneignore': '\uFEFF/scripts/\r\nrenovate.json\r\n',
+    'scripts/deploy.sh': '',
+    'renovate.json': '{}',
+    'config/a.hcl~': '',
+    'kv/tidy/color': 'blue',
+    'kv/tidy/color~': 'red',
+    'kv/tidy/old.bak': '1',
+  });
+  await tribune(0, 'apply', '-prune', root);
+  expect(await read('kv/tidy/?keys')).toEqual(['tidy/color', 'tidy/old.bak']);
+  await tribune(0, 'export', '-only=kv', '-prefix=tidy/', agent.path('tidy-again'));
+  expect(await tribune(0, 'plan', '-offline', agent.path('tidy-again'))).toContain('2 objects');
 });
 
 test('an agent without the routes is named as the reason', async () => {
@@ -392,6 +519,24 @@ describe('with namespaces', () => {
     expect(await tribune(1, 'apply', root)).toContain('quota exceeded');
     await tribune(0, 'apply', '-undo=last', root);
     expect(await valueOf('own', '&ns=team')).toBe('');
+  });
+
+  test("the export of a team's token names its namespace, and leaves the built-in policy out", async () => {
+    const link = { Policies: [{ Name: 'namespace-management' }] };
+    const token = `-token=${JSON.parse(await agent.put('/v1/acl/token?ns=team', JSON.stringify(link))).SecretID}`;
+    await agent.put('/v1/acl/role?ns=team', JSON.stringify({ Name: 'admin', ...link }));
+    const root = await expectEmptyPlanOfExport('by-team', token);
+    expect(readdirSync(root)).toEqual(['roles', 'tribune.hcl']);
+    await tribune(0, 'plan', '-offline', root);
+  });
+
+  test('a restored namespace has the records of its directories', async () => {
+    const root = directory('back', { 'tribune.hcl': 'name = "back"\nnamespace = "team"', 'kv/own': '1' });
+    await tribune(0, 'apply', root);
+    await tribune(0, 'namespace', 'delete', 'team');
+    await tribune(0, 'namespace', 'restore', 'team');
+    rmSync(join(root, 'kv/own'));
+    expect(await tribune(2, 'plan', '-prune', root)).toContain('delete key team/own');
   });
 
   test('two entries with the same mistake do not hide each other, and a namespace must exist', async () => {

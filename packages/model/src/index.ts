@@ -306,3 +306,13 @@ export {
   wildcardsOf,
   type ReferredTenant,
 } from './service-reference';
+export {
+  decodeRecord,
+  encodeRecord,
+  isRecordKey,
+  KEY_KIND,
+  NO_RECORD,
+  RECORD_PREFIX,
+  type DirectoryRecord,
+  type ObjectId,
+} from './directory-record';

@@ -51,7 +51,7 @@ export {
 } from './commands/register-command';
 export type { Outcome, TxnError, TxnResult } from './commands/outcome';
 
-export { decodeCommand, encodeCommand } from './encoding/command-codec';
+export { decodeCommand, encodeCommand, mayConcernKeys } from './encoding/command-codec';
 export { commandKind } from './encoding/command-kind';
 export { failingInstances } from './staging/failing-instances';
 export { firstProblem, isFirst, type KeyReader } from './staging/first-clients';

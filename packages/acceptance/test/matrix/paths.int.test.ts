@@ -7,6 +7,7 @@ import { checkRequestRate } from './checks/request-rate';
 import { checkUnknownOutcome } from './checks/unknown-outcome';
 import { checkValueLimit, VALUE_LIMIT } from './checks/value-limit';
 import { creations } from './checks/creations';
+import { checkRecords } from './checks/directory-records';
 import { checkDns } from './checks/dns';
 import { checkExternalNodes, EXTERNAL_CHECKS } from './checks/external-checks';
 import { checkFullMemory, shrinkHeaps } from './checks/full-memory';
@@ -57,6 +58,9 @@ function testIndexes(tenant: Tenant): void {
 
 function testSettings(tenant: Tenant): void {
   test('kv_max_value_size applies on all paths', () => reporting((report) => checkValueLimit(world, report, tenant)));
+
+  test('the record of a directory is no ordinary key on any path', () =>
+    reporting((report) => checkRecords(world, report, tenant)));
 
   onLinux('further loopback addresses').test('each client gets its own canary value on all paths', () =>
     reporting((report) => checkCanaries(world, report, tenant, ['127.0.0.1', '127.0.0.2', OWN_ADDRESS ?? '127.0.0.3'])),

@@ -14,6 +14,7 @@ import { enforce, type Grant } from '../grant';
 import { enforceNode, enforceOverride, enforceRegistration, vetDeregistration, vetLeaseEnd } from './catalog-writes';
 import { enforceEntry, queryName } from './entry-access';
 import { enforceKeyWrite } from './key-writes';
+import { vetRecord } from './record-access';
 import { toWrite } from './requirement';
 import { enforceKey, transactionErrors } from './transaction-access';
 
@@ -65,7 +66,7 @@ function vetBatch(grant: Grant, { operations, entries }: BatchCommand, tables: R
     const outcome = vetCommand(grant, entry, tables);
     if (outcome) return outcome;
   }
-  return undefined;
+  return operations.map((operation) => vetRecord(grant, operation, tables)).find(Boolean);
 }
 
 function vetEntry(grant: Grant, command: EntrySetCommand, tables: ReadTables): Outcome | undefined {

@@ -14,11 +14,13 @@ interface Defaults<Linked> {
   readonly RoleDefaults: readonly Linked[];
 }
 
+export const NAMESPACE_MANAGEMENT = 'namespace-management';
+
 /** Returns the policy that a new namespace gets. It is an ordinary policy, which can be changed and deleted. */
 export const namespaceManagementEntry = (owner: Tenant, id: string): ObjectEntry =>
   policyEntry({
     ID: id,
-    Name: 'namespace-management',
+    Name: NAMESPACE_MANAGEMENT,
     Description: 'Grants full access to this namespace',
     Rules: `${namespaceRules('write')}\nnode_prefix "" {\n  policy = "read"\n}`,
     ...ownedBy(owner),

@@ -129,6 +129,8 @@ export interface CatalogApiOptions {
   readonly disableHttpUnprintableCharFilter: boolean;
   /** Allows KV keys with `..` segments and with leading or trailing spaces. */
   readonly disableKvKeyValidation: boolean;
+  /** What the history of the servers keeps: `journal.enabled` and `journal.exclude_prefixes`. */
+  readonly history: { readonly isEnabled: boolean; readonly excludedPrefixes: readonly string[] };
   /** `ui_config`. */
   readonly ui: UiOptions;
   /** Path prefixes that are answered with 403 (`http_config.block_endpoints`). */
@@ -192,6 +194,7 @@ export const catalogApiDefaults: Omit<CatalogApiOptions, 'http' | 'nodeName' | '
   telemetry: TELEMETRY_DEFAULTS,
   disableHttpUnprintableCharFilter: false,
   disableKvKeyValidation: false,
+  history: { isEnabled: true, excludedPrefixes: [] },
   ui: { enabled: false },
   blockEndpoints: [],
   responseHeaders: {},

@@ -27,13 +27,34 @@ const named = {
   ),
   Name: schema.string,
 };
+const claim = schema.object(
+  {
+    ...named,
+    Directory: schema.described('The other directory; empty if the token may not read its record', schema.string),
+  },
+  tenantMembers,
+);
+const effect = schema.object({
+  Kind: schema.oneOf('canary', 'proposal', 'lock'),
+  ID: schema.described('Of the change of the key, or of the session', schema.string),
+  Effect: schema.described(
+    'The apply `ends` it, `keeps` it, or `completes` it by writing the same value. If it `blocks`, the apply fails until it is withdrawn',
+    schema.oneOf('ends', 'keeps', 'completes', 'blocks'),
+  ),
+});
 const change = schema.object(
   {
     ...named,
     Before: schema.described('Null: it is created', schema.nullable(members)),
     After: schema.described('Null: it is deleted', schema.nullable(members)),
+    IsMasked: schema.described('It is secret, so its values are `<hidden>` or `<hidden, changed>`', schema.boolean),
     NeedsApproval: schema.boolean,
-    IsFinal: schema.described('It cannot be undone, because the history keeps no secrets', schema.boolean),
+    IsFinal: schema.described(
+      'It cannot be undone, because the history lacks a secret or the whole change',
+      schema.boolean,
+    ),
+    IsUnrecorded: schema.described('The history is disabled, or excludes the change', schema.boolean),
+    Effects: schema.described('The canary, the proposal and the lock of a key', schema.list(effect)),
   },
   tenantMembers,
 );
@@ -67,6 +88,12 @@ const plan = schema.titled(
     Calls: schema.described('The calls in the mesh whose verdict changes', schema.list(call)),
     OmittedCalls: schema.integer,
     Unpruned: schema.described('What `prune` would delete', schema.list(schema.object(named, tenantMembers))),
+    HandedOver: schema.described('What the directory no longer holds, and leaves to another one', schema.list(claim)),
+    Conflicts: schema.described(
+      'What the directory holds, although it belongs to another one. A change of such an object is among the `Problems`',
+      schema.list(claim),
+    ),
+    Undoes: schema.described('The revision that an undo reverts, or has reverted already; otherwise 0', schema.integer),
     Adopted: schema.described('The number of unchanged objects that the directory begins to manage', schema.integer),
     Schemas: schema.described(
       'What the leader will compare with schemas: the rule itself if `Place` names it, and the keys at these positions of the request',
@@ -79,8 +106,17 @@ const plan = schema.titled(
 
 const QUERY = [
   'dc',
+  parameter('id', 'Tells the directory from others with its name. After an apply with it, every request needs it'),
+  parameter(
+    'secret',
+    'Masks the values of the objects whose path begins with this: `kv/KEY` or `KIND/NAME`. Can be repeated',
+    schema.list(schema.string),
+  ),
   parameter('prune', 'Also deletes what the directory has managed and no longer holds', flag),
-  parameter('undo', 'In place of a body: reverts the apply with this revision, or the `last` one'),
+  parameter(
+    'undo',
+    'In place of a body: reverts the apply with this revision, or the `last` one. Repeating it changes nothing',
+  ),
 ] as const;
 
 const COMMON = {

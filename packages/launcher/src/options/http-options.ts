@@ -58,6 +58,7 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
     sessionTtlMinNs: config.keys.session_ttl_min * 1e6,
     disableHttpUnprintableCharFilter: config.keys.disable_http_unprintable_char_filter,
     disableKvKeyValidation: config.keys.disable_kv_key_validation,
+    history: { isEnabled: config.journal.isEnabled, excludedPrefixes: config.keys.journal.exclude_prefixes },
     ui: config.ui,
     blockEndpoints: httpConfig.block_endpoints,
     responseHeaders: httpConfig.response_headers,

@@ -41,6 +41,17 @@ export function decodeCommand(bytes: Uint8Array): Command {
 /** Version byte, a MessagePack list of at most 15 elements, its first element. */
 export const isKv = (bytes: Uint8Array): boolean => (bytes[1]! & 0xf0) === 0x90 && bytes[2] === KV;
 
+const DELETE_TREE = Buffer.from('delete-tree');
+
+/**
+ * Whether a command of {@link encodeCommand} can write or delete a key whose name contains this ASCII text. It does not decode the
+ * command, so it also says yes for a value with the text, and for every recursive delete.
+ */
+export function mayConcernKeys(bytes: Uint8Array, text: Buffer): boolean {
+  const has = (part: Buffer): boolean => Buffer.prototype.includes.call(bytes, part) as boolean;
+  return has(text) || (isKv(bytes) ? KV_VERBS[bytes[3]!] === 'delete-tree' : has(DELETE_TREE));
+}
+
 function kvFields(operation: KvOperation): Fields {
   const verb = KV_VERBS.indexOf(operation.verb);
   switch (operation.verb) {

@@ -5,7 +5,8 @@ import { asParameters, DEFAULT, type Naming, type Tenant } from '../fixture/tena
 import type { World } from '../fixture/world';
 import { HTTP_READS, type HttpRead } from '../operations/http-reads';
 import { OTHER_READS, type OtherRead } from '../operations/other-reads';
-import { acceptedBy, requestOf } from '../operations/routes';
+import { PLANS } from '../operations/plans';
+import { acceptedBy, requestOf, ROUTES, type Sample } from '../operations/routes';
 import type { HttpConnections } from '../transports/http';
 import type { Agent, Response } from '../transports/messages';
 import { inClients } from './clients';
@@ -20,7 +21,9 @@ interface Target {
   readonly naming: Naming;
 }
 
-/** Sends every read on every interface about the objects of some tenants, and searches all responses for secrets. */
+const PLAN = ROUTES.find(({ name }) => name === 'POST /v1/plan/{name}')!;
+
+/** Sends every read on every interface, and plans, about the objects of some tenants, and searches all responses for secrets. */
 export class Sweep {
   /** The callers that have seen each secret. */
   readonly witnesses = new Map<Secret, Set<Caller>>();
@@ -39,7 +42,17 @@ export class Sweep {
     const isChosen = ({ name }: { name: string }): boolean => isSelected(name);
     await inClients(HTTP_READS.filter(isChosen), (read, http) => this.overHttp(http, read, named, forged));
     await inClients(OTHER_READS.filter(isChosen), (read) => this.overOthers(read, named, forged));
+    await inClients(isChosen(PLAN) ? PLANS : [], (sample, http) => this.overPlans(http, sample, named));
     return this;
+  }
+
+  private async overPlans(http: HttpConnections, sample: Sample, named: readonly Target[]): Promise<void> {
+    for (const { subject, naming } of named) {
+      const request = requestOf(PLAN, sample, subject);
+      for (const agent of this.agents(false, false))
+        for (const caller of this.callersFor(subject))
+          this.search(PLAN.name, caller, subject, await http.send(agent, onPath(request, caller, naming)));
+    }
   }
 
   private async overHttp(

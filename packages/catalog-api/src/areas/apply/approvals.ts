@@ -6,8 +6,8 @@ import { NO_NAME } from '@tribune/tenancy';
 import type { KeyChanges } from '../kv/changes/key-changes';
 import { keyState } from '../kv/changes/key-state';
 import { NEEDS_APPROVAL, PROPOSALS_MAX } from '../kv/restore/key-restore';
+import { needsApproval } from './key-effects';
 import type { Plan } from './plan';
-import { needsApproval } from './plan.json';
 
 const IS_OWN_PROPOSAL = /: a second token has to approve it: [^"]*$/;
 

@@ -1,5 +1,14 @@
 /** Makes the one command that carries a plan out. */
-import { ACL_KINDS, CONFIG_ENTRY_KINDS, TENANCY, type KvEntry } from '@tribune/model';
+import {
+  ACL_KINDS,
+  CONFIG_ENTRY_KINDS,
+  encodeRecord,
+  KEY_PROPOSAL,
+  STAGED_KEY,
+  TENANCY,
+  type DirectoryRecord,
+  type KvEntry,
+} from '@tribune/model';
 import { COMMAND_BYTES_MAX } from '@tribune/protocol';
 import {
   encodeCommand,
@@ -10,17 +19,23 @@ import {
   type EntryRow,
 } from '@tribune/state-store';
 import type { Draft, Step } from './draft';
-import { idText, isConfigEntry, isKeptWhole, KEY } from './objects';
-import { encodeRecord } from './record';
+import { idText, isConfigEntry, isKeptWhole, KEY, type ObjectId } from './objects';
+import { keptSecrets } from './secrets';
 
 /** The leader adds the time, the author and the message. */
 const BYTES_MAX = COMMAND_BYTES_MAX - 16_384;
 
 /** Returns undefined if there is nothing to write. */
 export function batchOf(draft: Draft): BatchCommand | undefined {
-  const { changes, record, managed } = draft;
-  const managesSame = record.managed.length === managed.size && record.managed.every((id) => managed.has(idText(id)));
-  return changes.length === 0 && managesSame ? undefined : commandOf(draft, [...draft.steps.values()]);
+  if (draft.isUndoneAlready) return undefined;
+  const isSame = draft.changes.length === 0 && lasting(draft.record) === lasting(recordAfter(draft));
+  return isSame ? undefined : commandOf(draft, [...draft.steps.values()]);
+}
+
+/** Returns what a record says beyond its last apply, in a form that can be compared. */
+function lasting({ id, managed, borrowed, secrets }: DirectoryRecord): string {
+  const sorted = (ids: readonly ObjectId[]): readonly string[] => ids.map(idText).sort();
+  return JSON.stringify([id, sorted(managed), sorted(borrowed), secrets.toSorted()]);
 }
 
 /** The command that undoes an apply must fit into the log, too. */
@@ -37,7 +52,9 @@ export function sizeProblem(draft: Draft): string | undefined {
 function commandOf(draft: Draft, steps: readonly Step[]): BatchCommand {
   const { tables } = draft.stored;
   const [keys, entries] = [steps.filter(({ id }) => id.kind === KEY), steps.filter(({ id }) => id.kind !== KEY)];
-  const kinds = [...new Set([TENANCY.kind, ...entries.flatMap(relatedKinds)])];
+  // A write of a key ends its canary and its proposal, which the plan must have shown.
+  const ofKeys = keys.some(({ before, after }) => before !== after) ? [STAGED_KEY, KEY_PROPOSAL] : [];
+  const kinds = [...new Set([TENANCY.kind, ...ofKeys, ...entries.flatMap(relatedKinds)])];
   return {
     type: 'batch',
     unchanged: { kinds, since: latestEntryIndex(tables, kinds) },
@@ -63,20 +80,25 @@ function operationsOf({ id: { name: key }, before, after }: Step): readonly Batc
   return after ? [check] : [check, { verb: 'delete', key }];
 }
 
-function recordOperation({
-  recordKey: key,
-  record,
-  managed,
-  changes,
-  stored: { tables },
-}: Draft): BatchOperation['operation'] {
-  const value = encodeRecord({
+function recordOperation(draft: Draft): BatchOperation['operation'] {
+  const { recordKey: key, stored } = draft;
+  const index = stored.tables.kv.get(key)?.modifyIndex ?? 0;
+  return { verb: 'cas', key, value: encodeRecord(recordAfter(draft)), flags: 0n, index };
+}
+
+function recordAfter(draft: Draft): DirectoryRecord {
+  const { record, changes, undone, stored } = draft;
+  return {
     serial: record.serial + 1,
-    managed: [...managed.values()],
+    // An undo has no objects that could show whose record this is.
+    id: undone > 0 ? record.id : draft.surroundings.id,
+    managed: [...draft.managed.values()],
+    borrowed: [...draft.borrowed.values()],
+    secrets: keptSecrets(draft),
     changed: changes.map(({ id }) => id),
-    final: changes.filter(({ before }) => before && !isKeptWhole(tables, before)).map(({ id }) => id),
-  });
-  return { verb: 'cas', key, value, flags: 0n, index: tables.kv.get(key)?.modifyIndex ?? 0 };
+    final: changes.filter(({ before }) => before && !isKeptWhole(stored.tables, before)).map(({ id }) => id),
+    undone,
+  };
 }
 
 function entryCommandsOf({ before, after }: Step): readonly EntryCommand[] {

@@ -11,7 +11,7 @@ import {
   type JsonObject,
   type Type,
 } from '@tribune/http-api';
-import { ACL_KINDS, PREPARED_QUERY } from '@tribune/model';
+import { ACL_KINDS, PREPARED_QUERY, RECORD_PREFIX } from '@tribune/model';
 import { badRequest } from '@tribune/platform/http-error';
 import type { EntryRow } from '@tribune/state-store';
 import { conflictOf, isTemplate } from '@tribune/state-store/prepared-queries';
@@ -31,7 +31,6 @@ import { storedKeyProblem } from '../kv/kv-key';
 import { problemOf, templateProblem } from '../prepared-query/problem';
 import type { Draft } from './draft';
 import { KEY, type ObjectId, type Row } from './objects';
-import { RECORD_PREFIX } from './record';
 
 /** Takes the JSON text of one object, and throws if that is not valid. */
 type Declaration = (draft: Draft, json: string) => readonly [ObjectId, Row];

@@ -1,9 +1,9 @@
 /** The form in which a directory declares an object: the JSON of the API, without what the servers add. */
-import { builtinPolicy } from '@tribune/acl';
+import { builtinPolicy, NAMESPACE_MANAGEMENT, ownerOf, type Owned } from '@tribune/acl';
 import { kindNamed, serviceIntentions } from '@tribune/config-entry';
 import { isObject, type JsonObject, type JsonValue } from '@tribune/http-api';
 import { ACL_KINDS, PREPARED_QUERY } from '@tribune/model';
-import { ANY_NAMESPACE } from '@tribune/tenancy';
+import { ANY_NAMESPACE, isDefaultTenant } from '@tribune/tenancy';
 
 const ADDED = ['ID', 'Hash', 'CreateIndex', 'ModifyIndex', 'Partition', 'Namespace', 'BlocksIgnored', 'Status'];
 const ADDED_TO_SOURCES = ['Precedence', 'Type', 'LegacyID', 'LegacyMeta', 'LegacyCreateTime', 'LegacyUpdateTime'];
@@ -19,8 +19,13 @@ export function declaredForm(kind: string, shown: object): JsonObject {
   return { ...entryForm(kind, json), ...(isForAll && { Namespace: ANY_NAMESPACE }) };
 }
 
-export const isBuiltIn = (kind: string, shown: object): boolean =>
-  kind === ACL_KINDS.policy && builtinPolicy((shown as { readonly ID: string }).ID) !== undefined;
+/** Whether the servers have created an object: the two policies of the cluster, and the one that each new tenant gets. */
+export function isBuiltIn(kind: string, shown: object): boolean {
+  if (kind !== ACL_KINDS.policy) return false;
+  const policy = shown as Owned & { readonly ID: string; readonly Name: string };
+  const isOfTenant = policy.Name.toLowerCase() === NAMESPACE_MANAGEMENT && !isDefaultTenant(ownerOf(policy));
+  return isOfTenant || builtinPolicy(policy.ID) !== undefined;
+}
 
 /** Says why no directory can hold an object that the API shows. Only queries have these members. */
 export function whyNotDeclared(shown: object): string | undefined {

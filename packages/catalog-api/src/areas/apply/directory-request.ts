@@ -1,6 +1,7 @@
-import { toRead } from '@tribune/acl';
+import { toRead, vetCommand } from '@tribune/acl';
 import type { PrimaryDatacenter } from '@tribune/federation';
 import { JsonSyntaxError, parseWholeJson } from '@tribune/http-api/exact-json';
+import { RECORD_PREFIX } from '@tribune/model';
 import { LINEARIZABLE } from '@tribune/pipeline';
 import { sleep, type Clock, type Random } from '@tribune/platform';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
@@ -21,10 +22,10 @@ import { checkConflicts } from '../kv/conflicts';
 import { closeProposals, refuseByKeyRules } from './approvals';
 import { directorySteps, REQUEST_BYTES_MAX, sizeProblemOf } from './directory-steps';
 import { Draft } from './draft';
+import { idProblem, nameProblem } from './identity';
 import { planOf, type Plan } from './plan';
 import { planJson } from './plan.json';
-import { nameProblem, RECORD_PREFIX } from './record';
-import { readApply, undoSteps } from './undo-steps';
+import { nothingToUndo, readApply, undoSteps } from './undo-steps';
 
 export interface ApplyParts {
   readonly fence: Fence;
@@ -55,7 +56,7 @@ export class DirectoryRequest {
   ) {}
 
   static async read(call: Call, parts: ApplyParts): Promise<DirectoryRequest> {
-    const problem = nameProblem(call.tail);
+    const problem = nameProblem(call.tail) ?? (call.query.has('id') ? idProblem(call.query.get('id')) : undefined);
     if (problem !== undefined) throw badRequest(problem);
     checkConflicts(call.query, ['undo', 'prune']);
     const recordKey = call.qualify(RECORD_PREFIX + call.tail);
@@ -77,8 +78,11 @@ export class DirectoryRequest {
       if (attempt > 0)
         await sleep(parts.clock, Math.min(BACKOFF_MS.max, BACKOFF_MS.first * 2 ** attempt) * parts.random.next());
       const { plan, reason } = await this.planned();
-      requireSame(call.query.has('plan') ? call.query.get('plan') : plan.id, plan);
+      const isReviewed = call.query.has('plan') && !plan.draft.isUndoneAlready;
+      requireSame(isReviewed ? call.query.get('plan') : plan.id, plan);
       if (!plan.batch) return json({ Revision: 0, Changed: 0 });
+      // A plan validates an entry completely only for a token that may write it, so this must hold for the same tables.
+      vetCommand(plan.draft.surroundings.grant, plan.batch, plan.draft.stored.tables);
       const { token, origin } = call.caller;
       const by: Requester = { token, origin: { ...origin, message: origin.message || reason } };
       const { revision, outcome } = await parts.writes.commit(plan.batch, by);
@@ -103,9 +107,16 @@ export class DirectoryRequest {
         reason: `apply of ${call.tail}`,
       };
     }
+    if (this.repeatsUndo(draft))
+      return { plan: await this.inSlices(planOf(draft, nothingToUndo(draft), [])), reason: '' };
     const past = await readApply(parts.journal, this.recordKey, this.undoneRevision(tables), call.caller.token);
     const reason = `undo of revision ${past.revision}`;
     return { plan: await this.inSlices(planOf(draft, undoSteps(draft, past), [reason])), reason };
+  }
+
+  /** A repeated undo must not revert the first one. */
+  private repeatsUndo({ record: { undone } }: Draft): boolean {
+    return undone > 0 && ['last', String(undone)].includes(this.call.query.get('undo'));
   }
 
   private undoneRevision({ kv }: ReadTables): number {
@@ -123,12 +134,15 @@ export class DirectoryRequest {
       tables,
       grant: await call.caller.grant(),
       name: call.tail,
+      id: call.query.get('id'),
+      secrets: call.query.all('secret'),
       tenant: call.tenant,
       datacenter: options.datacenter,
       primaryDatacenter: primary.name,
       hasAcls: tokens.access.isEnabled,
       keyLimits: call.keyLimits,
       byDefault: isAllowedByDefault(options, tokens.access) ? 'allow' : 'deny',
+      history: options.history,
       tenantExists: (tenant) => namespaceOf(tables, tenant) !== undefined,
       limitsChanges: true,
       newId: () => random.uuid(),

@@ -1,13 +1,13 @@
 /** Turns the objects of a directory into the steps of a draft. The generators yield where the work may pause. */
-import { builtinPolicy } from '@tribune/acl';
 import { printJson, type JsonObject } from '@tribune/http-api/exact-json';
 import { isObject } from '@tribune/http-api';
 import { ACL_KINDS } from '@tribune/model';
-import { qualify } from '@tribune/tenancy';
 import { DECLARATIONS } from './declarations';
 import type { Draft } from './draft';
-import { idText, isKey, type ObjectId } from './objects';
-import { decodeRecord, RECORD_PREFIX } from './record';
+import { checkIdentity, checkSameDirectory } from './identity';
+import { idText, isBuiltInRow, type ObjectId } from './objects';
+import { claimsOn } from './ownership';
+import { checkSecrets } from './secrets';
 
 type List = keyof typeof DECLARATIONS;
 export type Directory = { readonly [Name in List]?: readonly JsonObject[] };
@@ -27,6 +27,7 @@ export function sizeProblemOf(count: number, bytes: number): string | undefined 
 export function* directorySteps(draft: Draft, directory: unknown, prunes: boolean): Generator<void> {
   const problem = shapeProblem(directory);
   if (problem !== undefined) return draft.refuse('', problem);
+  if (!checkIdentity(draft)) return;
   const { Roles = [], ...others } = directory as Directory;
   const isRole = ({ kind }: ObjectId): boolean => kind === ACL_KINDS.role;
   const { managed } = draft.record;
@@ -39,6 +40,9 @@ export function* directorySteps(draft: Draft, directory: unknown, prunes: boolea
   );
   yield* declare(draft, 'Roles', Roles);
   yield* leftBehind(draft, managed.filter(isRole), prunes);
+  if (draft.problems.length > 0) return;
+  checkSameDirectory(draft);
+  yield* checkSecrets(draft);
 }
 
 function shapeProblem(directory: unknown): string | undefined {
@@ -69,29 +73,17 @@ function* leftBehind(draft: Draft, managed: readonly ObjectId[], prunes: boolean
   const missing = managed.filter((id) => !draft.steps.has(idText(id)));
   // An object that is not valid has no step, and must not count as missing.
   if (missing.length === 0 || draft.problems.length > 0) return;
-  const moved = yield* managedByOthers(draft);
+  const claims = yield* claimsOn(draft, missing);
   for (const id of missing) {
     const row = draft.find(id);
     yield;
-    if (!row || moved.has(idText(id)) || draft.steps.has(idText(id))) continue;
-    if (!isKey(row) && row.kind === ACL_KINDS.policy && builtinPolicy(row.name)) continue;
-    if (prunes) draft.set(id, undefined);
+    if (!row || draft.steps.has(idText(id)) || isBuiltInRow(row)) continue;
+    const claim = claims.get(idText(id));
+    if (claim) draft.handedOver.push(claim);
+    else if (prunes) draft.set(id, undefined);
     else {
       draft.unpruned.push(id);
       draft.manage(id);
     }
   }
-}
-
-/** An object that has moved to another directory of the tenant belongs to that one. */
-function* managedByOthers({
-  surroundings: { tables, tenant },
-  recordKey,
-}: Draft): Generator<void, ReadonlySet<string>> {
-  const ids = new Set<string>();
-  for (const { key, value } of tables.kv.withPrefix(qualify(tenant, RECORD_PREFIX))) {
-    if (key !== recordKey) for (const id of decodeRecord(value)?.managed ?? []) ids.add(idText(id));
-    yield;
-  }
-  return ids;
 }

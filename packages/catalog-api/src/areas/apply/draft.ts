@@ -1,12 +1,13 @@
 import { ObjectError, RulesError, type Grant } from '@tribune/acl';
 import type { CallVerdict } from '@tribune/config-entry/changed-calls';
 import { DecodeError } from '@tribune/http-api';
+import { decodeRecord, NO_RECORD, RECORD_PREFIX, type DirectoryRecord } from '@tribune/model';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import type { KeyLimits } from '@tribune/protocol';
 import { frozenTables, hasTenants, type ReadTables, type Tables } from '@tribune/state-store';
 import { qualify, type StoredName, type Tenant } from '@tribune/tenancy';
+import type { CatalogApiOptions } from '../../http/options';
 import { described, enforceRead, idText, isKey, isSame, StoredObjects, type ObjectId, type Row } from './objects';
-import { decodeRecord, NO_RECORD, RECORD_PREFIX, type DirectoryRecord } from './record';
 
 /** What a plan depends on, besides the objects of its directory. */
 export interface Surroundings {
@@ -15,6 +16,10 @@ export interface Surroundings {
   readonly grant: Grant;
   /** The name of the directory. */
   readonly name: string;
+  /** It tells the directory from others with that name, and can be empty. */
+  readonly id: string;
+  /** The beginnings of the paths that the directory marks as secret. */
+  readonly secrets: readonly string[];
   /** The record is in this tenant, and so are the objects that name none. */
   readonly tenant: Tenant;
   readonly datacenter: string;
@@ -23,6 +28,7 @@ export interface Surroundings {
   readonly keyLimits: Pick<KeyLimits, 'kvMaxValueSize' | 'allowsAnyKey'>;
   /** The verdict on a call that no intention matches. */
   readonly byDefault: CallVerdict;
+  readonly history: CatalogApiOptions['history'];
   readonly tenantExists: (tenant: Tenant) => boolean;
   /** Whether the changes must fit into one log entry. Offline, nobody knows how many of them the cluster lacks. */
   readonly limitsChanges: boolean;
@@ -44,6 +50,14 @@ export interface Problem {
   readonly message: string;
 }
 
+/** An object that another directory lists in its record. */
+export interface Claim {
+  readonly id: ObjectId;
+  readonly recordKey: StoredName;
+  /** False if that directory has only borrowed the object. */
+  readonly isOwner: boolean;
+}
+
 const PROBLEMS_MAX = 100;
 
 /** Collects the steps of a plan, and makes its changes of entries in a copy of the tables. */
@@ -57,6 +71,16 @@ export class Draft {
   readonly managed = new Map<string, ObjectId>();
   /** The directory no longer holds these, but they stay. */
   readonly unpruned: ObjectId[] = [];
+  /** The directory no longer holds these, and leaves them to another one. */
+  readonly handedOver: Claim[] = [];
+  /** The directory holds these, although another one owns them. */
+  readonly conflicts: Claim[] = [];
+  /** Of those, the ones that it does not own itself. */
+  readonly borrowed = new Map<string, ObjectId>();
+  /** The marks of the directory and of its earlier versions, whose values the cluster can still have. */
+  readonly secrets: Set<string>;
+  /** The revision that the plan reverts, or 0 if it is no undo. */
+  undone = 0;
   readonly recordKey: StoredName;
   readonly record: DirectoryRecord;
 
@@ -68,13 +92,23 @@ export class Draft {
     this.recordKey = qualify(tenant, RECORD_PREFIX + name);
     const row = tables.kv.get(this.recordKey);
     const record = row ? decodeRecord(row.value) : NO_RECORD;
-    if (!record)
-      this.refuse('', `the key ${RECORD_PREFIX}${name} is not the record of a directory: restore or delete it`);
+    if (!record) this.refuse('', `the key ${RECORD_PREFIX}${name} is not the record of a directory: delete it`);
     this.record = record ?? NO_RECORD;
+    this.secrets = new Set([...surroundings.secrets, ...this.record.secrets]);
   }
 
   get changes(): readonly Step[] {
     return [...this.steps.values()].filter(({ before, after }) => before !== after);
+  }
+
+  /** Whether the plan repeats the undo that was the last apply of the directory. */
+  get isUndoneAlready(): boolean {
+    return this.undone > 0 && this.undone === this.record.undone;
+  }
+
+  /** The steps of the objects that the request holds. */
+  get declared(): readonly Step[] {
+    return [...this.steps.values()].filter(({ place }) => place !== '');
   }
 
   /** Returns the stored object. A plan shows it, so the token must be allowed to read it. */

@@ -1,23 +1,33 @@
 /** The objects of a directory are found by kind and name, although policies, roles and queries are stored by ID. */
 import { isDeepStrictEqual } from 'node:util';
-import { enforce, enforceEntryRead, policyJson, roleJson, tenantOfEntry, toRead, type Grant } from '@tribune/acl';
+import {
+  enforce,
+  enforceEntryRead,
+  policyJson,
+  policyOf,
+  roleJson,
+  tenantOfEntry,
+  toRead,
+  type Grant,
+} from '@tribune/acl';
 import { nameKey } from '@tribune/config-entry';
 import { entryJson } from '@tribune/config-entry/stored-entries';
 import type { JsonObject } from '@tribune/http-api';
-import { ACL_KINDS, CONFIG_ENTRY_KINDS, PREPARED_QUERY, type KvEntry } from '@tribune/model';
+import {
+  ACL_KINDS,
+  CONFIG_ENTRY_KINDS,
+  KEY_KIND as KEY,
+  PREPARED_QUERY,
+  type KvEntry,
+  type ObjectId,
+} from '@tribune/model';
 import { hasTenants, recordedChange, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { isTemplate, stored } from '@tribune/state-store/prepared-queries';
-import { displayName, qualify, tenantOf, unscoped, type StoredName } from '@tribune/tenancy';
+import { displayName, qualify, tenantOf, unscoped } from '@tribune/tenancy';
 import { preparedQueryJson } from '../prepared-query/definition';
-import { declaredForm } from './declared-form';
+import { declaredForm, isBuiltIn } from './declared-form';
 
-/** This stands for keys among the kinds of entries. */
-export const KEY = 'key';
-
-export interface ObjectId {
-  readonly kind: string;
-  readonly name: StoredName;
-}
+export { KEY, type ObjectId };
 
 export type Row = KvEntry | EntryRow;
 
@@ -36,6 +46,9 @@ export function idOf(row: Row): ObjectId {
   const { Name } = JSON.parse(value) as { readonly Name: string };
   return { kind, name: kind === PREPARED_QUERY ? unscoped(Name) : qualify(tenantOfEntry(row), Name) };
 }
+
+export const isBuiltInRow = (row: Row): boolean =>
+  !isKey(row) && row.kind === ACL_KINDS.policy && isBuiltIn(row.kind, policyOf(row));
 
 export function enforceRead(grant: Grant, id: ObjectId): void {
   const { kind, name } = id;

@@ -5,22 +5,34 @@ import { KEY_RULES, PREPARED_QUERY } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import { displayName, qualifyLike, readable, shownName, tenantOf } from '@tribune/tenancy';
 import { tenantJson } from '../../http/tenant-json';
-import { rulesFor } from '../kv/changes/key-state';
-import type { Draft, Step } from './draft';
+import type { Claim, Draft, Step } from './draft';
+import { keyEffects, needsApproval } from './key-effects';
 import { formOf, idText, isKeptWhole, isKey, KEY, type ObjectId, type Row } from './objects';
+import { directoryOf } from './ownership';
 import type { Plan } from './plan';
+import { isExcluded, isSecret, masked, withoutCredentials } from './secrets';
 
 export type PlanJson = AnswerOf<HttpApi['POST /v1/plan/{name}']>;
 
-/** Plans end up in the logs of CI, so they do not show these members. */
-const SECRETS = ['Token', 'PrivateKey'];
+export type ChangeJson = PlanJson['Changes'][number];
 
-const NOTHING = { ID: '', Changes: [], Calls: [], OmittedCalls: 0, Unpruned: [], Adopted: 0, Schemas: [] };
+const NOTHING = {
+  ID: '',
+  Changes: [],
+  Calls: [],
+  OmittedCalls: 0,
+  Unpruned: [],
+  HandedOver: [],
+  Conflicts: [],
+  Adopted: 0,
+  Undoes: 0,
+  Schemas: [],
+};
 
 export function planJson({ draft, id, effects }: Plan): PlanJson {
   const Problems = draft.problems.map(({ place, message }) => ({ Place: place, Message: readable(message).trim() }));
   if (Problems.length > 0) return { ...NOTHING, Problems };
-  const known = new Set(draft.record.managed.map(idText));
+  const known = new Set([...draft.record.managed.map(idText), ...draft.borrowed.keys()]);
   return {
     ID: id,
     Problems,
@@ -31,6 +43,9 @@ export function planJson({ draft, id, effects }: Plan): PlanJson {
     })),
     OmittedCalls: effects.omitted,
     Unpruned: draft.unpruned.map((one) => idJson(draft, one)),
+    HandedOver: draft.handedOver.map((claim) => claimJson(draft, claim)),
+    Conflicts: draft.conflicts.map((claim) => claimJson(draft, claim)),
+    Undoes: draft.undone,
     Adopted: [...draft.steps].filter(([text, { before, after }]) => before === after && !known.has(text)).length,
     Schemas: schemasJson(draft),
   };
@@ -42,37 +57,42 @@ const idJson = ({ hasTenants }: Draft, { kind, name }: ObjectId) => ({
   ...tenantJson(tenantOf(name), hasTenants && kind !== PREPARED_QUERY),
 });
 
-function changeJson(draft: Draft, { id, before, after }: Step): PlanJson['Changes'][number] {
+/** The name of the other directory is that of a key, which the token may not be allowed to read. */
+const claimJson = (draft: Draft, claim: Claim) => ({
+  ...idJson(draft, claim.id),
+  Directory: directoryOf(draft, claim),
+});
+
+function changeJson(draft: Draft, step: Step): ChangeJson {
+  const { id, before, after } = step;
   const { tables } = draft.stored;
-  const [Before, After] = [versionJson(tables, before), versionJson(draft.after, after)];
-  return {
+  const isUnrecorded = lacksHistory(draft, id);
+  const change = {
     ...idJson(draft, id),
-    Before: withoutSecrets(Before, Before),
-    After: withoutSecrets(After, Before ?? After),
+    Before: versionJson(tables, before),
+    After: versionJson(draft.after, after),
+    IsMasked: false,
     NeedsApproval: needsApproval(draft, id),
-    IsFinal: before !== undefined && !isKeptWhole(tables, before),
+    IsFinal: isUnrecorded || (before !== undefined && !isKeptWhole(tables, before)),
+    IsUnrecorded: isUnrecorded,
+    Effects: keyEffects(draft, step),
   };
+  return isSecret(draft, id) ? masked(change) : withoutCredentials(change);
 }
 
-export const needsApproval = ({ stored, surroundings }: Draft, { kind, name }: ObjectId): boolean =>
-  kind === KEY && surroundings.hasAcls && rulesFor(stored.tables, name).some(({ NeedsApproval }) => NeedsApproval);
+/** An undo reads the record, too, from the history. */
+const lacksHistory = (draft: Draft, id: ObjectId): boolean =>
+  !draft.surroundings.history.isEnabled ||
+  [id, { kind: KEY, name: draft.recordKey }].some((one) => isExcluded(draft, one));
 
 function versionJson(tables: ReadTables, row: Row | undefined): JsonObject | null {
   if (!row) return null;
   return isKey(row) ? { Value: Buffer.from(row.value).toString('base64'), Flags: row.flags } : formOf(tables, row);
 }
 
-function withoutSecrets(version: JsonObject | null, earlier: JsonObject | null): JsonObject | null {
-  const hidden = SECRETS.filter((name) => version?.[name]).map((name) => [
-    name,
-    version![name] === earlier![name] ? '<hidden>' : '<hidden, changed>',
-  ]);
-  return version && { ...version, ...(Object.fromEntries(hidden) as JsonObject) };
-}
-
 /** A key is compared with a schema if one of them changes. Only the leader has the thread that does so, and the command has its own. */
 function schemasJson(draft: Draft): PlanJson['Schemas'] {
-  const keys = [...draft.steps.values()].filter(({ id, place }) => id.kind === KEY && place !== '');
+  const keys = draft.declared.filter(({ id }) => id.kind === KEY);
   return new StoredEntries(draft.after).ofKind(keyRules).flatMap(({ Name, Keys, Schema }) => {
     const own = draft.steps.get(idText({ kind: KEY_RULES, name: Name }));
     const Place = own && own.before !== own.after ? own.place : '';

@@ -1,15 +1,15 @@
 /** Checks the steps of a draft together, and completes the plan. */
 import { createHash } from 'node:crypto';
-import { entryOf, inconsistency } from '@tribune/config-entry';
-import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import { PREPARED_QUERY } from '@tribune/model';
-import type { BatchCommand, EntryRow } from '@tribune/state-store';
+import type { BatchCommand } from '@tribune/state-store';
 import { ANY_NAMESPACE, DEFAULT_NAME, tenantOf } from '@tribune/tenancy';
-import { patternProblem } from '../config-entry/entry-patterns';
 import { batchOf, sizeProblem } from './batch';
 import type { Draft, Step } from './draft';
+import { EntryFit } from './entry-fit';
+import { keyEffects } from './key-effects';
 import { callsOf, meshEffects, type MeshEffects } from './mesh-effects';
-import { described, formOf, idText, isConfigEntry, isKey, KEY } from './objects';
+import { described, formOf, idText, isKey, KEY } from './objects';
+import { checkOwners } from './ownership';
 
 export interface Plan {
   /** If it has problems, the other members are empty. */
@@ -38,8 +38,10 @@ export function* planOf(
 }
 
 function* check(draft: Draft): Generator<void> {
+  yield* checkOwners(draft);
+  const fit = new EntryFit(draft);
   for (const step of draft.changes) {
-    const problem = placementProblem(draft, step) ?? entryProblem(draft, step);
+    const problem = placementProblem(draft, step) ?? fit.problemOf(step);
     if (problem !== undefined) draft.refuse(step.place, step.place ? problem : `${described(step.id)}: ${problem}`);
     yield;
   }
@@ -59,15 +61,10 @@ function placementProblem({ surroundings }: Draft, { id, after }: Step): string 
     : `the namespace ${JSON.stringify(namespace)} of the partition ${JSON.stringify(partition)} does not exist`;
 }
 
-/** Each changed entry must fit the others as they are after all changes. */
-function entryProblem(draft: Draft, { id, before, after }: Step): string | undefined {
-  if (!isConfigEntry(id)) return undefined;
-  const [previous, entry] = [before, after].map((row) => row && entryOf(row as EntryRow));
-  const [earlier, later] = [new StoredEntries(draft.stored.tables), new StoredEntries(draft.after)];
-  return patternProblem(entry, previous) ?? inconsistency({ ...id, entry }, previous, later, earlier);
-}
-
-/** It covers the record, the objects of the directory, and the effect on calls, which also depends on other intentions. */
+/**
+ * It covers the record, the objects of the directory, the canaries and proposals that it would end, and the effect on calls, which
+ * also depends on other intentions.
+ */
 function* storedDigest(draft: Draft): Generator<void, string> {
   const { stored, recordKey, surroundings } = draft;
   const hash = createHash('sha256');
@@ -79,6 +76,13 @@ function* storedDigest(draft: Draft): Generator<void, string> {
       idText(id),
       before && (isKey(before) ? before.modifyIndex : [before.name, formOf(stored.tables, before)]),
     );
+  for (const step of draft.changes) {
+    // The first apply of a plan proposes its own values, and the second must still find the same ID.
+    const others = keyEffects(draft, step).filter(
+      ({ Kind, Effect }) => Kind === 'canary' || (Kind === 'proposal' && Effect !== 'completes'),
+    );
+    yield others.length > 0 ? add(others) : undefined;
+  }
   for (const calls of callsOf(draft, new Map())) yield calls.length > 0 ? add(calls) : undefined;
   return hash.digest('hex');
 }

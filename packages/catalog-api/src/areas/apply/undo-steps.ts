@@ -1,11 +1,12 @@
 /** Reverts an apply: completely, or not at all. */
+import { decodeRecord, NO_RECORD, type DirectoryRecord } from '@tribune/model';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import { decodeChange, rowAfter, rowBefore, type Delta } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import type { JournalReads } from '../journal/journal-reads';
 import type { Draft } from './draft';
+import { checkIdentity } from './identity';
 import { described, fromHistory, idOf, idText, isKeptWhole, isSame, KEY, type ObjectId, type Row } from './objects';
-import { decodeRecord, NO_RECORD, type DirectoryRecord } from './record';
 
 interface Versions {
   readonly before: Row | undefined;
@@ -50,6 +51,9 @@ function add(objects: Map<string, Versions>, change: Delta): void {
 }
 
 export function* undoSteps(draft: Draft, past: PastApply): Generator<void> {
+  if (!checkIdentity(draft)) return;
+  draft.undone = past.revision;
+  for (const secret of [...past.record.secrets, ...past.earlierRecord.secrets]) draft.secrets.add(secret);
   const final = new Set(past.record.final.map(idText));
   for (const id of past.record.changed) {
     draft.attempt('', () => {
@@ -61,6 +65,12 @@ export function* undoSteps(draft: Draft, past: PastApply): Generator<void> {
   const [earlier, later] = [past.earlierRecord, past.record].map(({ managed }) => new Set(managed.map(idText)));
   for (const id of draft.record.managed) if (earlier!.has(idText(id)) || !later!.has(idText(id))) draft.manage(id);
   for (const id of past.earlierRecord.managed) if (!later!.has(idText(id))) draft.manage(id);
+}
+
+/** Leaves the directory as its last apply, which was an undo, has left it. */
+export function* nothingToUndo(draft: Draft): Generator<void> {
+  if (checkIdentity(draft)) draft.undone = draft.record.undone;
+  yield;
 }
 
 function earlierVersion(draft: Draft, id: ObjectId, { objects, revision }: PastApply): Row | undefined {

@@ -3,6 +3,7 @@ import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import {
   ACL_KINDS,
   CONFIG_ENTRY_KINDS,
+  isRecordKey,
   SERF_HEALTH_CHECK_ID,
   type HealthCheck,
   type KvEntry,
@@ -85,10 +86,22 @@ export class Restoration {
   /** A session releases its keys before they are deleted, unless they are meant to end with it. */
   private async addKey(row: KvEntry): Promise<void> {
     if (row.session !== '') return this.lose('sessionKey');
+    if (isRecordKey(row.key)) return this.restoreRecord(row);
     const bytes = bytesOfKey(row);
     if (this.keys.length === KEYS_PER_WRITE || this.keyBytes + bytes > BYTES_PER_WRITE) await this.writeKeys();
     this.keys.push(row);
     this.keyBytes += bytes;
+  }
+
+  /** Only a batch can write the record of a directory. */
+  private async restoreRecord({ key, value, flags }: KvEntry): Promise<void> {
+    const outcome = await this.write({
+      type: 'batch',
+      unchanged: { kinds: [], since: 0 },
+      operations: [{ kind: 'kv', operation: { verb: 'cas', key, value, flags, index: 0 } }],
+      entries: [],
+    });
+    if (outcome.kind === 'done' && outcome.ok) this.restored.Keys++;
   }
 
   private async writeKeys(): Promise<void> {

@@ -1,16 +1,21 @@
+import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { CommandError, withContext } from '../../errors/command-error';
 import { text } from '../../flags/flag';
+import { formatFlag } from '../../flags/format-flag';
 import { tenancyFlags } from '../../flags/http-flags';
+import type { HttpClient } from '../../http/http-client';
 import { oneLine } from '../../output/printable';
+import { isDefault, tenancyOf, type Tenancy } from '../../tenancy/tenancy';
 import { command } from '../command';
 import { directories } from './directories';
 import { ExportedFiles } from './exported-files';
 import { EXPORTS } from './exported-parts';
 import { Files } from './files';
 import { IDENTITY_FILE, identityText } from './identity';
+import { Output } from './output';
 import { counted } from './plan-text';
 import { directoryOf } from './planning';
 
@@ -28,28 +33,41 @@ export const exportDirectory = command({
     name: text('The name of the directory in the cluster. The default is the last part of its path.'),
     only: text(`The parts to export, separated by commas. The default value is ${PARTS.join(',')}.`, PARTS.join(',')),
     prefix: text('Only the keys that begin with this.'),
+    ...formatFlag,
     ...tenancyFlags,
   },
-  async run({ flags, args, terminal, client }) {
-    const root = directoryOf(args);
-    const name = flags.name || basename(resolve(root));
-    const parts = flags.only.split(',').map((part) => part.trim());
-    refuseMistakes(root, name, parts);
-    const files = new ExportedFiles();
-    for (const part of new Set(parts))
-      await withContext(`Error exporting ${part} (-only can leave it out)`, () =>
-        EXPORTS[part]!(client(), files, flags.prefix),
+  run: ({ flags, args, terminal, client }) =>
+    Output.of(flags.format, terminal, async (output) => {
+      const root = directoryOf(args);
+      const name = flags.name || basename(resolve(root));
+      const parts = flags.only.split(',').map((part) => part.trim());
+      refuseMistakes(root, name, parts);
+      const tenancy = await withContext('Error reading the token', () => tenantOf(client()));
+      const files = new ExportedFiles();
+      for (const part of new Set(parts))
+        await withContext(`Error exporting ${part} (-only can leave it out)`, () =>
+          EXPORTS[part]!(client(), files, { prefix: flags.prefix, tenancy }),
+        );
+      const problem = directories().sizeProblemOf(files.count, files.requestBytes);
+      if (problem !== undefined) throw new CommandError(`Nothing was exported: ${problem} with -prefix and -only`);
+      const identity = [IDENTITY_FILE, identityText({ name, id: randomUUID(), tenancy })] as const;
+      for (const [file, content] of [...files.all(), identity])
+        await withContext(`Error writing ${join(root, file)}`, () => write(join(root, file), content));
+      for (const line of files.leftOut) terminal.printError(oneLine(`Left out: ${line}`));
+      output.report(
+        { Objects: files.count, LeftOut: files.leftOut },
+        () => `Exported ${counted(files.count, 'object')} to ${root}`,
       );
-    const problem = directories().sizeProblemOf(files.count, files.requestBytes);
-    if (problem !== undefined) throw new CommandError(`Nothing was exported: ${problem} with -prefix and -only`);
-    const identity = [IDENTITY_FILE, identityText({ name, tenancy: client().tenancy })] as const;
-    for (const [file, content] of [...files.all(), identity])
-      await withContext(`Error writing ${join(root, file)}`, () => write(join(root, file), content));
-    for (const line of files.leftOut) terminal.printError(oneLine(`Left out: ${line}`));
-    terminal.print(`Exported ${counted(files.count, 'object')} to ${root}`);
-    return 0;
-  },
+      return 0;
+    }),
 });
+
+/** Where the flags name no tenant, requests are in that of the token. The directory names it, so that every token applies it there. */
+async function tenantOf(client: HttpClient): Promise<Tenancy> {
+  const token = await client.ask('GET /v1/acl/token/self', {}, { accepts: [401, 403] });
+  const named = Object.entries(tenancyOf(token ?? {})).filter(([, name]) => !isDefault(name));
+  return { ...Object.fromEntries(named), ...client.tenancy };
+}
 
 function refuseMistakes(root: string, name: string, parts: readonly string[]): void {
   const unknown = parts.find((part) => !PARTS.includes(part));

@@ -1,5 +1,6 @@
 import { printJson, type JsonObject } from '../../json/exact-json';
 import { directories } from './directories';
+import { IgnoredFiles } from './ignored-files';
 import { KEYS_FILE } from './read-directory';
 import { readableJson } from './readable-json';
 
@@ -17,6 +18,7 @@ export class ExportedFiles {
   /** This is about the size of the request that plans them. */
   requestBytes = 0;
   readonly leftOut: string[] = [];
+  private readonly ignored = new IgnoredFiles();
   private readonly files = new Map<string, Content>();
   /** The spelling of each path, by its lower case. The path of a directory ends with a slash. */
   private readonly taken = new Map<string, string>();
@@ -31,7 +33,8 @@ export class ExportedFiles {
     const listed = { key, flags, value: value.toString('base64') };
     this.measure(listed);
     const isPortable = key.length <= KEY_LENGTH_MAX && key.split('/').every((part) => PORTABLE_NAME.test(part));
-    if (flags === 0n && isPortable && this.take(`kv/${key}`)) this.files.set(`kv/${key}`, value);
+    const path = `kv/${key}`;
+    if (flags === 0n && isPortable && !this.ignored.has(path) && this.take(path)) this.files.set(path, value);
     else this.listedKeys.push(listed);
   }
 

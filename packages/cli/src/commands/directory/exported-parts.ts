@@ -2,17 +2,22 @@
 import { HttpFailure } from '../../http/failure';
 import type { HttpClient } from '../../http/http-client';
 import type { JsonObject } from '../../json/exact-json';
-import { isDefault } from '../../tenancy/tenancy';
+import { isDefault, type Tenancy } from '../../tenancy/tenancy';
 import { queryKv } from '../kv/get';
 import { directories } from './directories';
 import type { ExportedFiles } from './exported-files';
 
-type Export = (client: HttpClient, files: ExportedFiles, prefix: string) => Promise<void>;
+interface Scope {
+  readonly prefix: string;
+  readonly tenancy: Tenancy;
+}
+
+type Export = (client: HttpClient, files: ExportedFiles, scope: Scope) => Promise<void>;
 
 const INTENTIONS = 'service-intentions';
 
 export const EXPORTS: Readonly<Record<string, Export>> = {
-  async kv(client, files, prefix) {
+  async kv(client, files, { prefix }) {
     const { RECORD_PREFIX } = directories();
     for (const { Key, Value, Flags, Session } of (await queryKv(client, { key: prefix, recurse: true })) ?? []) {
       if (Session) files.leftOut.push(`key ${Key}, because a session holds it`);
@@ -20,17 +25,17 @@ export const EXPORTS: Readonly<Record<string, Export>> = {
     }
   },
 
-  async config(client, files) {
+  async config(client, files, { tenancy }) {
     const { KIND_NAMES, kindNamed } = require('@tribune/config-entry') as typeof import('@tribune/config-entry');
     // Kinds with a scope belong to the whole partition.
-    const isOwn = (kind: string): boolean => !kindNamed(kind)!.scope || isDefault(client.tenancy.Namespace);
+    const isOwn = (kind: string): boolean => !kindNamed(kind)!.scope || isDefault(tenancy.Namespace);
     for (const kind of KIND_NAMES.filter((one) => one !== INTENTIONS && isOwn(one) && !kindNamed(one)!.refusal))
       for (const entry of await entriesOf(client, kind)) files.add(`config/${kind}`, kind, entry);
   },
 
-  async intentions(client, files) {
+  async intentions(client, files, { tenancy }) {
     for (const entry of await entriesOf(client, INTENTIONS)) files.add('intentions', INTENTIONS, entry);
-    if (!isDefault(client.tenancy.Namespace)) return;
+    if (!isDefault(tenancy.Namespace)) return;
     // The intentions for all namespaces are in none of them. Without tenancy, the request is refused.
     const forAll = await client.ask(
       'GET /v1/config/{kind}/{name}',
@@ -51,8 +56,8 @@ export const EXPORTS: Readonly<Record<string, Export>> = {
   },
 
   /** Queries belong to no tenant. */
-  async queries(client, files) {
-    if (!isDefault(client.tenancy.Namespace) || !isDefault(client.tenancy.Partition)) return;
+  async queries(client, files, { tenancy }) {
+    if (!isDefault(tenancy.Namespace) || !isDefault(tenancy.Partition)) return;
     for (const query of await client.ask('GET /v1/query')) files.add('queries', 'prepared-query', query);
   },
 };

@@ -1,10 +1,12 @@
 /** Finds and reads the files of a directory, and collects what is wrong with them. */
-import { readdirSync, readFileSync, statSync, type Dirent } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, type Dirent } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '@tribune/platform/coded-error';
 import { fileErrorText } from '@tribune/platform/file-error';
+import { exactText } from '@tribune/platform/file-text';
 import { CommandError } from '../../errors/command-error';
 import { oneLine } from '../../output/printable';
+import { IGNORE_FILE, IgnoredFiles } from './ignored-files';
 
 /** This exit code tells a mistake in the directory from a failed request. */
 export const INVALID = 3;
@@ -18,24 +20,47 @@ export interface FileProblem {
   readonly message: string;
 }
 
-export function invalid(root: string, problems: readonly FileProblem[]): CommandError {
-  const lines = problems.map(({ file, message }) =>
-    oneLine(`${join(root, file)}: ${message.replace(/\s*\n\s*/g, ' ').trim()}`),
-  );
-  const count = problems.length === 1 ? '1 problem' : `${problems.length} problems`;
-  return new CommandError([...lines, `The directory is not valid: ${count}.`].join('\n'), false, INVALID);
+export class InvalidDirectory extends CommandError {
+  constructor(
+    root: string,
+    readonly problems: readonly FileProblem[],
+  ) {
+    const lines = problems.map(({ file, message }) =>
+      oneLine(`${join(root, file)}: ${message.replace(/\s*\n\s*/g, ' ').trim()}`),
+    );
+    const count = problems.length === 1 ? '1 problem' : `${problems.length} problems`;
+    super([...lines, `The directory is not valid: ${count}.`].join('\n'), false, INVALID);
+  }
 }
 
 export class Files {
   readonly problems: FileProblem[] = [];
+  /** The files that were skipped because they look like backups. */
+  readonly backups: string[] = [];
+  private readonly ignored: IgnoredFiles;
 
-  constructor(readonly root: string) {}
+  /** @param kept files that are read although they look like backups */
+  constructor(
+    readonly root: string,
+    private readonly kept: ReadonlySet<string> = new Set(),
+  ) {
+    const hasRules = existsSync(join(root, IGNORE_FILE));
+    this.ignored = new IgnoredFiles(hasRules ? this.read(IGNORE_FILE, exactText) : '');
+  }
 
-  /** Hidden files belong to git and to editors. */
+  /** Leaves out the entries that are ignored. */
   entriesOf(path: string): readonly Dirent[] {
+    return this.allEntriesOf(path).filter((entry) => {
+      const own = `${path && `${path}/`}${entry.name}${entry.isDirectory() ? '/' : ''}`;
+      if (!this.ignored.has(own) || this.kept.has(own)) return true;
+      if (this.ignored.isBackup(own)) this.backups.push(own);
+      return false;
+    });
+  }
+
+  allEntriesOf(path: string): readonly Dirent[] {
     try {
-      const entries = readdirSync(join(this.root, path), { withFileTypes: true });
-      return entries.filter(({ name }) => !name.startsWith('.')).sort((a, b) => (a.name < b.name ? -1 : 1));
+      return readdirSync(join(this.root, path), { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
     } catch (error) {
       throw new CommandError(fileErrorText('open', join(this.root, path), error));
     }

@@ -2,21 +2,27 @@
 import { fileText } from '@tribune/platform/file-text';
 import { tenancyNamed, type Tenancy } from '../../tenancy/tenancy';
 import { directories } from './directories';
-import { Files, invalid } from './files';
+import { Files, InvalidDirectory } from './files';
 
 export const IDENTITY_FILE = 'tribune.hcl';
 
 export interface DirectoryIdentity {
   readonly name: string;
+  /** It tells the directory from others with the same name. */
+  readonly id: string | undefined;
   readonly tenancy: Tenancy;
+  /** Plans mask the objects whose paths begin with these. */
+  readonly secrets: readonly string[];
 }
+
+const TEXTS = ['name', 'id', 'namespace', 'partition'];
 
 export function readIdentity(root: string): DirectoryIdentity {
   const files = new Files(root);
-  const entry = files.entriesOf('').find(({ name }) => name === IDENTITY_FILE);
+  const entry = files.allEntriesOf('').find(({ name }) => name === IDENTITY_FILE);
   if (!entry) files.refuse(IDENTITY_FILE, 'this file is missing. It names the directory, as in: name = "shop"');
   const [identity] = (entry ? files.below(entry) : []).map((file) => files.read(file, parse));
-  if (!identity) throw invalid(root, files.problems);
+  if (!identity) throw new InvalidDirectory(root, files.problems);
   return identity;
 }
 
@@ -24,18 +30,27 @@ function parse(bytes: Buffer): DirectoryIdentity {
   const { readSource } = require('@tribune/config') as typeof import('@tribune/config');
   const source = readSource({ name: '', format: 'hcl', ...fileText(bytes) });
   if ('problem' in source) throw new Error(source.problem);
-  for (const [key, value] of Object.entries(source.tree)) {
-    if (!['name', 'namespace', 'partition'].includes(key))
-      throw new Error(`unknown key ${JSON.stringify(key)}; the keys are name, namespace and partition`);
+  const { secrets = [], ...texts } = source.tree;
+  for (const [key, value] of Object.entries(texts)) {
+    if (!TEXTS.includes(key))
+      throw new Error(`unknown key ${JSON.stringify(key)}; the keys are ${TEXTS.join(', ')} and secrets`);
     if (typeof value !== 'string') throw new Error(`${key} must be a string`);
   }
-  const { name, namespace, partition } = source.tree as Readonly<Record<string, string | undefined>>;
-  const problem = name === undefined ? 'the key "name" is missing' : directories().nameProblem(name);
+  if (!Array.isArray(secrets) || !secrets.every((one) => typeof one === 'string' && one !== ''))
+    throw new Error('secrets must be a list of paths, as in: secrets = ["kv/shop/password"]');
+  const { name, id, namespace, partition } = texts as Readonly<Record<string, string | undefined>>;
+  if (name === undefined) throw new Error('the key "name" is missing');
+  const { nameProblem, idProblem } = directories();
+  const problem = nameProblem(name) ?? (id === undefined ? undefined : idProblem(id));
   if (problem !== undefined) throw new Error(problem);
-  return { name: name!, tenancy: tenancyNamed(namespace, partition) };
+  return { name, id, tenancy: tenancyNamed(namespace, partition), secrets: secrets as string[] };
 }
 
-export const identityText = ({ name, tenancy: { Namespace, Partition } }: DirectoryIdentity): string =>
-  Object.entries({ name, namespace: Namespace, partition: Partition })
+export const identityText = ({
+  name,
+  id,
+  tenancy: { Namespace, Partition },
+}: Omit<DirectoryIdentity, 'secrets'>): string =>
+  Object.entries({ name, id, namespace: Namespace, partition: Partition })
     .flatMap(([key, value]) => (value ? `${key} = ${JSON.stringify(value)}\n` : []))
     .join('');

@@ -4,10 +4,12 @@ import { colouredDiff } from '../../output/diff-colours';
 import { oneLine } from '../../output/printable';
 import { tenantPath } from '../../tenancy/tenancy';
 import type { Terminal } from '../../terminal/terminal';
-import { describeDifference, sideOf, type Side } from '../kv/value-difference';
+import { sideOf, type Side } from '../kv/value-difference';
 import { readableJson } from './readable-json';
+import { differenceLines, lineEndingNotes } from './value-lines';
 
 type Change = PlanJson['Changes'][number];
+type Effect = Change['Effects'][number];
 type Call = PlanJson['Calls'][number];
 
 const VERDICTS = { allow: 'allowed', deny: 'denied', conditional: 'depends on the request', default: 'default policy' };
@@ -16,13 +18,16 @@ export const counted = (count: number, noun: string): string => `${count} ${noun
 
 /** Returns the paragraphs of a plan, with its summary last. */
 export function planText(plan: PlanJson, terminal: Terminal): string {
-  const { Changes, Calls, OmittedCalls, Unpruned, Adopted } = plan;
+  const { Changes, Calls, OmittedCalls, Unpruned, HandedOver, Conflicts, Adopted, Undoes } = plan;
   const calls = [...Calls.map(callLine), ...(OmittedCalls > 0 ? [`and ${OmittedCalls} more`] : [])];
   return [
     ...Changes.map((change) => `${heading(change)}\n${difference(change, terminal)}`),
     ...list('Calls in the mesh (* stands for all other services):', calls),
     ...list('No longer in the directory; -prune deletes them:', Unpruned.map(named)),
+    ...list('No longer in the directory; they stay, because another one holds them:', HandedOver.map(claimLine)),
+    ...list('Conflicts; these objects belong to another directory:', Conflicts.map(claimLine)),
     ...(Adopted > 0 ? [`After an apply, the directory also manages ${counted(Adopted, 'unchanged object')}.`] : []),
+    ...(Undoes > 0 && Changes.length === 0 ? [`Nothing of revision ${Undoes} is left to undo.`] : []),
     summary(Changes),
   ].join('\n\n');
 }
@@ -33,14 +38,27 @@ const list = (title: string, lines: readonly string[]): readonly string[] =>
 const named = (object: PlanJson['Unpruned'][number]): string =>
   `${object.Kind} ${tenantPath(object.Name, object) || '""'}`;
 
+const claimLine = (claim: PlanJson['Conflicts'][number]): string =>
+  `${named(claim)} (${claim.Directory ? `directory ${claim.Directory}` : 'a directory that the token may not read'})`;
+
 const actionOf = ({ Before, After }: Change): string => (!Before ? 'create' : After ? 'update' : 'delete');
 
 function heading(change: Change): string {
   const notes = [
     change.NeedsApproval && ' (needs approval)',
-    change.IsFinal && ' (has a secret, so the apply cannot be undone)',
+    change.IsFinal && ` (${change.IsUnrecorded ? 'has no history' : 'has a secret'}, so the apply cannot be undone)`,
+    ...change.Effects.map((effect) => ` (${oneLine(effectText(effect))})`),
   ];
   return oneLine(`${actionOf(change)} ${named(change)}`) + notes.filter(Boolean).join('');
+}
+
+function effectText({ Kind, ID, Effect: effect }: Effect): string {
+  const what = {
+    canary: 'the running canary rollout',
+    proposal: 'the waiting proposal',
+    lock: `the lock of session ${ID}`,
+  }[Kind];
+  return effect === 'blocks' ? `fails until ${what} is withdrawn: see 'tribune kv changes'` : `${effect} ${what}`;
 }
 
 function summary(changes: readonly Change[]): string {
@@ -58,14 +76,9 @@ function callLine({ Source, SourcePeer, Destination, Before, After }: Call): str
 
 function difference(change: Change, terminal: Terminal): string {
   const [before, after] = [sideIn(change, change.Before, 'before'), sideIn(change, change.After, 'after')];
-  const endsDiffer = before.value && after.value && (before.value.at(-1) === 10) !== (after.value.at(-1) === 10);
-  const lines = describeDifference('', before, after).trimEnd().split('\n');
-  const header = lines.findIndex((line) => line.startsWith('---'));
-  // The heading takes the place of the file names and of the first hunk's position.
-  if (header >= 0) lines.splice(header, 3);
-  const shown = lines
-    .filter((line) => endsDiffer || !line.startsWith('\\'))
-    .map((line) => line.split('\t').map(oneLine).join('\t'));
+  const notes =
+    change.Kind === 'key' || (change.Kind === 'acl-policy' && change.Before) ? lineEndingNotes(before, after) : [];
+  const shown = [...differenceLines(before, after), ...notes];
   const text = colouredDiff(`\n${shown.join('\n') || '(empty)'}`, terminal, false);
   return text.replaceAll('\n', '\n  ').slice(1);
 }

@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { CommandError, withContext } from '../../errors/command-error';
 import { optionalText, toggle } from '../../flags/flag';
 import { command } from '../command';
+import { Output, planMembers } from './output';
 import { counted, planText } from './plan-text';
 import { directoryOf, planAtServers, planningFlags, planOffline } from './planning';
 
@@ -21,7 +22,7 @@ export const plan = command({
       $ tribune plan -offline cluster/
 
   The exit code is 0 without changes, 2 with changes, 3 if the directory is not
-  valid, and 1 after any other error.`,
+  valid or conflicts with another one, and 1 after any other error.`,
   api: 'server',
   flags: {
     ...planningFlags,
@@ -34,20 +35,27 @@ export const plan = command({
     ),
     out: optionalText('Write the ID of the plan to this file, for "tribune apply -plan=@FILE".', 'file'),
   },
-  async run({ flags, args, terminal, client }) {
-    const [root, { base, out, prune }] = [directoryOf(args), flags];
-    const isOffline = flags.offline || base !== undefined;
-    if (isOffline && (out !== undefined || flags.undo !== undefined))
-      throw new CommandError('-out and -undo need a cluster');
-    const made = isOffline ? await planOffline(root, base, prune) : (await planAtServers(root, flags, client())).plan;
-    if (isOffline && base === undefined) {
-      terminal.print(`The directory is valid: ${counted(made.Changes.length, 'object')}.`);
-      return 0;
-    }
-    if (out !== undefined) await withContext('Error writing the ID of the plan', () => writeFile(out, `${made.ID}\n`));
-    terminal.print(planText(made, terminal));
-    if (made.Changes.length === 0) return 0;
-    if (!isOffline) terminal.print(`To apply exactly this plan, add -plan=${made.ID}`);
-    return HAS_CHANGES;
-  },
+  run: ({ flags, args, terminal, client }) =>
+    Output.of(flags.format, terminal, async (output) => {
+      const [root, { base, out, prune }] = [directoryOf(args), flags];
+      const isOffline = flags.offline || base !== undefined;
+      if (isOffline && (out !== undefined || flags.undo !== undefined))
+        throw new CommandError('-out and -undo need a cluster');
+      const made = isOffline
+        ? await planOffline(root, base, prune)
+        : (await planAtServers(root, flags, client(), terminal)).plan;
+      if (isOffline && base === undefined) {
+        output.report(
+          { Problems: [], Objects: made.Changes.length },
+          () => `The directory is valid: ${counted(made.Changes.length, 'object')}.`,
+        );
+        return 0;
+      }
+      if (out !== undefined)
+        await withContext('Error writing the ID of the plan', () => writeFile(out, `${made.ID}\n`));
+      output.report(planMembers(made), () => planText(made, terminal));
+      if (made.Changes.length === 0) return 0;
+      if (!isOffline) output.report({}, () => `To apply exactly this plan, add -plan=${made.ID}`);
+      return HAS_CHANGES;
+    }),
 });

@@ -1,21 +1,28 @@
 /** Makes the plan of a directory, at the servers or in this process. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import type { PlanJson } from '@tribune/catalog-api';
 import { CommandError, usageError } from '../../errors/command-error';
 import { optionalText, toggle, type FlagValues } from '../../flags/flag';
+import { formatFlag } from '../../flags/format-flag';
 import { tenancyFlags } from '../../flags/http-flags';
 import { HttpFailure } from '../../http/failure';
 import type { HttpClient } from '../../http/http-client';
-import { printJson } from '../../json/exact-json';
 import { tenantParameters, type Tenancy } from '../../tenancy/tenancy';
+import type { Terminal } from '../../terminal/terminal';
 import { directories } from './directories';
-import { invalid } from './files';
-import { IDENTITY_FILE, readIdentity } from './identity';
+import { InvalidDirectory } from './files';
+import { IDENTITY_FILE, readIdentity, type DirectoryIdentity } from './identity';
 import { DirectoryContents } from './read-directory';
 import { schemaProblems } from './schemas';
 
 export const planningFlags = {
   prune: toggle('Also delete the objects that this directory has managed and no longer holds.'),
-  undo: optionalText('Revert the apply of this directory that has this revision, or the "last" one.', 'revision'),
+  undo: optionalText(
+    'Revert the apply of this directory that has this revision, or the "last" one. Repeating it changes nothing.',
+    'revision',
+  ),
+  ...formatFlag,
   ...tenancyFlags,
 };
 
@@ -36,20 +43,56 @@ export async function planAtServers(
   root: string,
   { prune, undo }: FlagValues<typeof planningFlags>,
   client: HttpClient,
+  terminal: Terminal,
 ): Promise<Planned> {
   if (undo === '') throw new CommandError('-undo needs a revision, or "last"');
-  const { name, tenancy } = readIdentity(root);
+  const identity = readIdentity(root);
+  const { name, id, tenancy, secrets } = identity;
   refuseOtherTenant(tenancy, client.tenancy);
-  const contents = undo === undefined ? new DirectoryContents(root) : undefined;
-  const body = contents && printJson(contents.request);
-  const parameters = { name, ...tenantParameters(tenancy), ...(prune && { prune }), ...(undo && { undo }) };
-  const plan = await requested('Error planning', () => client.ask('POST /v1/plan/{name}', parameters, { body }));
+  const parameters = {
+    name,
+    ...tenantParameters(tenancy),
+    ...(id && { id }),
+    ...(secrets.length > 0 && { secret: secrets }),
+    ...(prune && { prune }),
+    ...(undo && { undo }),
+  };
+  const ask = (body?: string): Promise<PlanJson> =>
+    requested('Error planning', () => client.ask('POST /v1/plan/{name}', parameters, { body }));
+  const { plan: given, contents } = undo === undefined ? await planFiles(root, ask) : { plan: await ask() };
+  const plan = Object.hasOwn(given, 'Conflicts') ? given : fromEarlierServer(given, identity, terminal);
   if (contents) await refuseInvalid(plan, contents);
   else if (plan.Problems.length > 0)
     throw new CommandError(
       ['The apply cannot be undone:', ...plan.Problems.map(({ Message }) => Message)].join('\n  '),
     );
-  return { plan, parameters, body };
+  return { plan, parameters, body: contents?.body };
+}
+
+/** Version 0.3.0 applied files that look like backups. They stay in the directory, or else the next prune would delete their keys. */
+async function planFiles(
+  root: string,
+  ask: (body: string) => Promise<PlanJson>,
+): Promise<{ readonly plan: PlanJson; readonly contents?: DirectoryContents }> {
+  const contents = new DirectoryContents(root);
+  const plan = await ask(contents.body);
+  const left = [...plan.Unpruned, ...plan.Changes.filter(({ After }) => !After)];
+  const paths = new Set(left.filter(({ Kind }) => Kind === 'key').map(({ Name }) => `kv/${Name}`));
+  const kept = new Set(contents.backups.filter((path) => paths.has(path)));
+  if (kept.size === 0) return { plan, contents };
+  const whole = new DirectoryContents(root, kept);
+  return { plan: await ask(whole.body), contents: whole };
+}
+
+/** A server of version 0.3.0 ignores `id` and `secret`, and its plans lack some members. */
+function fromEarlierServer(plan: PlanJson, { id, secrets }: DirectoryIdentity, terminal: Terminal): PlanJson {
+  const { isMarked, masked } = directories();
+  if (id !== undefined) terminal.printError('The servers cannot check the id of a directory yet: upgrade them.');
+  const Changes = plan.Changes.map((given) => {
+    const change = { ...given, IsMasked: false, IsUnrecorded: false, Effects: [] };
+    return isMarked(secrets, change.Kind, change.Name) ? masked(change) : change;
+  });
+  return { ...plan, Changes, HandedOver: [], Conflicts: [], Undoes: 0 };
 }
 
 function refuseOtherTenant(own: Tenancy, asked: Tenancy): void {
@@ -62,22 +105,27 @@ function refuseOtherTenant(own: Tenancy, asked: Tenancy): void {
 
 /** Plans a directory for a cluster that holds nothing, or only the objects of `base`. */
 export async function planOffline(root: string, base: string | undefined, prunes: boolean): Promise<PlanJson> {
-  const { tenancy } = readIdentity(root);
+  const { tenancy, secrets } = readIdentity(root);
   const [own, earlier] = [new DirectoryContents(root), base === undefined ? undefined : new DirectoryContents(base)];
   const { OfflineCluster } = directories();
   const cluster = new OfflineCluster(tenancy, [own.request, earlier?.request ?? {}]);
-  if (earlier) await refuseInvalid({ ...cluster.apply(earlier.request, false), Schemas: [] }, earlier);
-  const plan = cluster.apply(own.request, prunes);
+  if (earlier)
+    await refuseInvalid({ ...cluster.apply(earlier.request, false, secretsOf(earlier)), Schemas: [] }, earlier);
+  const plan = cluster.apply(own.request, prunes, secrets);
   await refuseInvalid(plan, own);
   return plan;
 }
+
+/** The directory of -base needs no identity. */
+const secretsOf = ({ root }: DirectoryContents): readonly string[] =>
+  existsSync(join(root, IDENTITY_FILE)) ? readIdentity(root).secrets : [];
 
 async function refuseInvalid(plan: PlanJson, contents: DirectoryContents): Promise<void> {
   const problems = [
     ...plan.Problems.map(({ Place, Message }) => contents.located(Place, Message)),
     ...(await schemaProblems(plan, contents)),
   ];
-  if (problems.length > 0) throw invalid(contents.root, problems);
+  if (problems.length > 0) throw new InvalidDirectory(contents.root, problems);
 }
 
 /** Earlier releases, and Consul, do not have the routes. */

@@ -2,12 +2,14 @@
 import type { Directory } from '@tribune/catalog-api';
 import { exactText } from '@tribune/platform/file-text';
 import { nearest } from '@tribune/platform/nearest';
-import { JsonSyntaxError, parseJson, type JsonObject } from '../../json/exact-json';
+import { JsonSyntaxError, parseJson, printJson, type JsonObject } from '../../json/exact-json';
 import { tenancyNamed } from '../../tenancy/tenancy';
 import { parseEntry } from '../config/entry-file';
 import { readEntries } from '../kv/export-import';
-import { Files, invalid, type FileProblem } from './files';
+import { directories } from './directories';
+import { Files, InvalidDirectory, type FileProblem } from './files';
 import { IDENTITY_FILE } from './identity';
+import { IGNORE_FILE } from './ignored-files';
 import { entriesOfIntentions } from './intention-files';
 
 /** An object with the file that declares it. */
@@ -34,10 +36,17 @@ const PARTS: Readonly<Record<string, readonly [List, Reader]>> = {
 
 export class DirectoryContents {
   private readonly lists: { [Name in List]?: Declared[] } = {};
+  /** The files that were skipped because they look like backups. */
+  readonly backups: readonly string[];
+  /** The request as JSON. */
+  readonly body: string;
 
-  /** Throws with all problems of the files. */
-  constructor(readonly root: string) {
-    const files = new Files(root);
+  /** Throws with all problems of the files. Those in `kept` are read although they look like backups. */
+  constructor(
+    readonly root: string,
+    kept?: ReadonlySet<string>,
+  ) {
+    const files = new Files(root, kept);
     for (const entry of files.entriesOf('')) {
       const { name } = entry;
       if (Object.hasOwn(PARTS, name) && entry.isFile() === (name === KEYS_FILE)) {
@@ -46,7 +55,11 @@ export class DirectoryContents {
       } else if (!entry.isFile() || (/\.(hcl|json)$/.test(name) && name !== IDENTITY_FILE))
         files.refuse(name, unknownPart(name));
     }
-    if (files.problems.length > 0) throw invalid(root, files.problems);
+    this.backups = files.backups;
+    this.body = printJson(this.request);
+    const tooLarge = directories().sizeProblemOf(0, Buffer.byteLength(this.body));
+    if (tooLarge !== undefined) files.refuse('', tooLarge);
+    if (files.problems.length > 0) throw new InvalidDirectory(root, files.problems);
   }
 
   get request(): Directory {
@@ -76,7 +89,7 @@ function unknownPart(name: string): string {
   const meant = nearest(name, known);
   return meant && meant !== name
     ? `unknown name; did you mean ${meant}?`
-    : `a directory holds only ${known.join(', ')}`;
+    : `a directory holds only ${known.join(', ')}; list other files in ${IGNORE_FILE}`;
 }
 
 function keyFiles(files: Files, paths: readonly string[]): readonly Declared[] {

@@ -5,13 +5,16 @@ import type { DirectoryContents } from './read-directory';
 
 /** Compares the keys of a plan with their schemas, as the leader will. */
 export async function schemaProblems(
-  { Schemas }: PlanJson,
+  { Schemas, Changes }: PlanJson,
   contents: DirectoryContents,
 ): Promise<readonly FileProblem[]> {
   if (Schemas.length === 0) return [];
   const thread = (require('@tribune/launcher') as typeof import('@tribune/launcher')).schemaThread();
   // The thread alone does not keep the process running.
   const keepAlive = setInterval(() => undefined, 60_000);
+  const shown = new Set<unknown>(
+    Changes.filter(({ Kind, IsMasked }) => Kind === 'key' && !IsMasked).map(({ Name }) => Name),
+  );
   const problems: FileProblem[] = [];
   try {
     for (const { Rule, Schema, Place, Keys } of Schemas) {
@@ -19,10 +22,12 @@ export async function schemaProblems(
       const ownProblem = await thread.problemOf(schema);
       if (ownProblem !== undefined) problems.push(contents.located(Place, ownProblem));
       for (const place of ownProblem === undefined ? Keys.map((at) => `Keys[${at}]`) : []) {
-        const value = Buffer.from(contents.at(place)!.object['Value'] as string, 'base64');
-        const problem = await thread.problemOf(schema, value);
-        if (problem !== undefined)
-          problems.push(contents.located(place, `the value breaks the rule ${JSON.stringify(Rule)}: ${problem}`));
+        const { Key, Value } = contents.at(place)!.object;
+        const problem = await thread.problemOf(schema, Buffer.from(Value as string, 'base64'));
+        if (problem === undefined) continue;
+        // The error of the JSON parser quotes the value, which can be secret.
+        const reason = shown.has(Key) ? problem : problem.replace(/(?<=\(it is not JSON):.*/s, ')');
+        problems.push(contents.located(place, `the value breaks the rule ${JSON.stringify(Rule)}: ${reason}`));
       }
     }
     return problems;

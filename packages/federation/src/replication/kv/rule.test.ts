@@ -12,3 +12,8 @@ test('a copy cannot become a key of another tenant by losing its prefix', () => 
   const rule = keyRule({ prefix: 'shared/', destination: '' });
   expect(nameIn(`shared/${ofTeam}`, 'shared/', rule)).toBeUndefined();
 });
+
+test('no rule copies the record of a directory, or makes one', () => {
+  expect(nameIn('tribune/apply/shop', '', keyRule({}))).toBeUndefined();
+  expect(nameIn('app/apply/shop', 'app/', keyRule({ prefix: 'app/', destination: 'tribune/' }))).toBeUndefined();
+});

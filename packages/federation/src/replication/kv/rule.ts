@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { RECORD_PREFIX } from '@tribune/model';
 import { isQualified } from '@tribune/tenancy';
 
 /** Keys that are copied from another datacenter (`kv_replication`). */
@@ -38,5 +39,7 @@ export function nameIn(key: string, prefix: string, rule: ReplicationRule): stri
   const name = key.slice(prefix.length);
   // Rules are for the default tenant. After an empty prefix, such a name would be that of another tenant's key.
   if (isQualified(name) && (rule.prefix === '' || rule.destination === '')) return undefined;
+  // Each datacenter has its own records of directories.
+  if ([rule.prefix, rule.destination].some((side) => (side + name).startsWith(RECORD_PREFIX))) return undefined;
   return rule.exclude.some((excluded) => (rule.prefix + name).startsWith(excluded)) ? undefined : name;
 }

@@ -26,6 +26,7 @@ import type { KeyRulesCheck } from '../key-rules/key-rules';
 import type { LeaderGate } from '../leader-gate';
 import type { RequestAccess } from '../request-access';
 import type { ServerLimits } from '../server-limits';
+import { recordRefusal } from './directory-records';
 import type { FairShare } from './fair-share';
 import { loopbackCheckRefusal } from './loopback-checks';
 import type { MemoryGuard } from './memory-guard';
@@ -65,6 +66,7 @@ export const CHECKS: readonly Check[] = [
   share,
   access,
   loopback,
+  records,
   newRule,
   order,
   keyRules,
@@ -173,6 +175,10 @@ function access(write: Write, parts: CheckParts): Finding {
 
 function loopback(write: Write, parts: CheckParts): Finding {
   return parts.isOnOneMachine ? confirmed(loopbackCheckRefusal(write, parts.view.tables), parts) : undefined;
+}
+
+function records(write: Write, parts: CheckParts): Finding {
+  return confirmed(recordRefusal(write, parts.view.tables), parts);
 }
 
 /** A rule is checked before it takes its place in the order, where it makes other writes wait. */

@@ -3,9 +3,9 @@
  * while an earlier one could change its verdict: a change of the rules, a restore, or a write that concerns the same key and its approval.
  */
 import { KEY_PROPOSAL, KEY_RULES, STAGED_KEY } from '@tribune/model';
-import { isReadOnlyTxn, type Command, type EntryCommand, type KvOperation } from '@tribune/state-store';
+import type { Command, EntryCommand } from '@tribune/state-store';
 import type { Approvals } from '../key-rules/approvals';
-import { writesKeys, type Write } from './write';
+import { keyWritesOf, writesKeys, type Write } from './write';
 
 interface Keys {
   readonly key: string;
@@ -83,11 +83,3 @@ const overlap = (one: Keys, other: Keys): boolean =>
   one.key === other.key ||
   (one.isPrefix && other.key.startsWith(one.key)) ||
   (other.isPrefix && one.key.startsWith(other.key));
-
-function keyWritesOf(command: Command): readonly KvOperation[] {
-  if (command.type === 'kv') return [command.operation];
-  const operations = command.type === 'txn' || command.type === 'batch' ? command.operations : [];
-  return operations.flatMap((one) =>
-    one.kind === 'kv' && !isReadOnlyTxn([one]) ? [one.operation as KvOperation] : [],
-  );
-}

@@ -5,10 +5,12 @@ import {
   commandKind,
   decodeCommand,
   encodeCommand,
+  isReadOnlyTxn,
   withShortOutputs,
   type BatchCommand,
   type Command,
   type EntryCommand,
+  type KvOperation,
   type ReadTables,
 } from '@tribune/state-store';
 import type { Proponent } from '../stamps';
@@ -73,6 +75,14 @@ export class Write {
 
 export const writesKeys = ({ kind }: Write): boolean => kind === 'kv' || kind === 'txn' || kind === 'batch';
 
+export function keyWritesOf(command: Command): readonly KvOperation[] {
+  if (command.type === 'kv') return [command.operation];
+  const operations = command.type === 'txn' || command.type === 'batch' ? command.operations : [];
+  return operations.flatMap((one) =>
+    one.kind === 'kv' && !isReadOnlyTxn([one]) ? [one.operation as KvOperation] : [],
+  );
+}
+
 /** Whether the servers make a write that no client has asked for, such as a copy from another datacenter. */
 export function isOfServer({ source, by: { token, origin } }: Write, hasAcls: boolean, tables: ReadTables): boolean {
   if (source === 'leader') return true;
@@ -92,3 +102,10 @@ export type Verdict = ProposeResult | 'forward' | 'later';
 export type Finding = Verdict | Promise<Verdict | void> | undefined;
 
 export const refused = (reason: string, retryable: boolean): ProposeResult => ({ kind: 'refused', reason, retryable });
+
+export const invalid = (reason: string): ProposeResult => ({
+  kind: 'refused',
+  reason,
+  retryable: false,
+  invalid: true,
+});

@@ -1,7 +1,6 @@
 import { concernsKey } from '@tribune/config-entry';
 import { KEY_PROPOSAL, KEY_RULES, keyChangeIn, STAGED_KEY } from '@tribune/model';
 import { quoteGo } from '@tribune/http-api';
-import type { ProposeResult } from '@tribune/protocol';
 import {
   encodeOutcome,
   isReadOnlyTxn,
@@ -11,7 +10,7 @@ import {
   type TxnOperation,
   type View,
 } from '@tribune/state-store';
-import { isOfServer, writesKeys, type Finding, type Write } from '../admission/write';
+import { invalid, isOfServer, writesKeys, type Finding, type Write } from '../admission/write';
 import type { RequestAccess } from '../request-access';
 import { Approvals } from './approvals';
 import { Comparisons, type Schemas } from './comparisons';
@@ -145,5 +144,3 @@ export class KeyRulesCheck {
     return this.comparisons.get(write)?.running() ?? (problem === undefined ? undefined : invalid(problem));
   }
 }
-
-const invalid = (reason: string): ProposeResult => ({ kind: 'refused', reason, retryable: false, invalid: true });

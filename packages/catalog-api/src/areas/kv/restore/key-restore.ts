@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforceKeyWrite } from '@tribune/acl';
 import { quoteGo } from '@tribune/http-api';
+import { isRecordKey } from '@tribune/model';
 import type { Caller } from '@tribune/pipeline';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import { Fence, StateError, Writes } from '@tribune/replica';
@@ -84,7 +85,9 @@ export class KeyRestore {
     if (!isPrefix && cas !== undefined && cas !== (tables.kv.get(name)?.modifyIndex ?? 0)) return 'casMismatch';
     const plan = new RestorePlan(tables, request.includesLocked);
     const run = new QueryRun(resources, () => !signal.aborted);
-    await run.each([...target.rows], ([key, past]) => plan.add(key, past));
+    // The records of directories stay as they are, because only an apply writes them.
+    const rows = [...target.rows].filter(([key]) => !isPrefix || !isRecordKey(key));
+    await run.each(rows, ([key, past]) => plan.add(key, past));
     const { changes, kept } = plan;
     const command = restoreCommand(name, plan);
     if (request.isDryRun || changes.length === 0) return { changes, kept, revision };
