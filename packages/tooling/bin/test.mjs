@@ -55,7 +55,8 @@ console.log(`Running ${changed.length} of ${tasks.length} test tasks${keptNote}.
 const built = startTasks(BUILD).then((status) => void (status === 0 || process.exit(status)));
 await runTests(changed, [], built);
 printSlowest(tasks);
-if (!isFull) printFullTier(selected);
 const total = totalOf(tasks.map(summaryOf));
+for (const need of new Set(total.needs)) console.log(`Skipped: tests that need ${need}.`);
+if (!isFull) printFullTier(selected);
 console.log(formatCounts(total));
 process.exit(total.failed > 0 ? 1 : 0);

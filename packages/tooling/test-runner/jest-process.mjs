@@ -7,7 +7,7 @@ import { root } from '../bin/installation.mjs';
 import { durationsOf } from '../test-groups.mjs';
 import { replayCommands } from './replay.mjs';
 
-/** @typedef {{ passed: number, failed: number, skipped: number, durationsMs: Record<string, number> }} Summary */
+/** @typedef {{ passed: number, failed: number, skipped: number, needs: string[], durationsMs: Record<string, number> }} Summary */
 
 /** Tests that take longer hang. */
 const RUN_MS = 30 * 60_000;
@@ -52,6 +52,12 @@ async function runJest(args, log) {
   return status ?? signal;
 }
 
+/** Returns what each skipped test needs. `skipUnless` of testkit puts that at the end of a title. */
+const needsOf = (results) =>
+  results
+    .flatMap(({ assertionResults }) => assertionResults.filter(({ status }) => status === 'pending'))
+    .flatMap(({ ancestorTitles, title }) => [...ancestorTitles, title].flatMap((one) => / \(needs (.+)\)$/.exec(one)?.[1] ?? []));
+
 /**
  * Prints Jest's output only if a test has failed.
  *
@@ -75,6 +81,7 @@ export async function runJob({ task, name, paths }) {
     passed: full?.numPassedTests ?? 0,
     failed,
     skipped: full ? full.numPendingTests + full.numTodoTests : 0,
+    needs: needsOf(full?.testResults ?? []),
     durationsMs: durationsOf(task.directory, full?.testResults ?? []),
   };
 }

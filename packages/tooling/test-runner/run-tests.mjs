@@ -22,7 +22,8 @@ export const formatCounts = ({ passed, failed, skipped }) => `${passed} passed, 
 export function totalOf(summaries) {
   const sum = (count) => summaries.reduce((total, summary) => total + summary[count], 0);
   const durationsMs = Object.assign({}, ...summaries.map((summary) => summary.durationsMs));
-  return { passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped'), durationsMs };
+  const needs = summaries.flatMap((summary) => summary.needs);
+  return { passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped'), needs, durationsMs };
 }
 
 /** Stores the summary of a task, and returns a line about it. */
