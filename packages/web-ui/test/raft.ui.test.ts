@@ -45,3 +45,17 @@ test('a token without operator:read sees which rule is missing', async () => {
     .first()
     .waitFor();
 });
+
+test('a server of another cluster is named on the overview, and with its remedy on the Raft page', async () => {
+  const page = await shop.tab('overview', 'management');
+  const stray = { ID: 'id', Name: 'stray-1', Address: '10.0.0.9:8300', Cluster: 'other' };
+  const ForeignServers = [{ ...stray, Reason: 'it has the log of another cluster', Remedy: 'Stop it' }];
+  await page.route('**/v1/operator/autopilot/state*', async (route) => {
+    const state = (await (await route.fetch()).json()) as object;
+    await route.fulfill({ json: { ...state, ForeignServers } });
+  });
+  await page.getByRole('link', { name: 'Servers of another cluster have joined: stray-1.' }).click();
+  await page.getByText('stray-1 at 10.0.0.9:8300 is ignored: it has the log of another cluster.').waitFor();
+  await page.getByText('Stop it.').waitFor();
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+});

@@ -68,7 +68,7 @@ async function keepCopy(path: string, dataDir: string): Promise<string> {
   const names = ['raft-head', ...['log', 'snapshots', CLUSTER_ID_FILE].map((name) => join(raft, name))];
   try {
     await rm(partial, { recursive: true, force: true });
-    await mkdir(partial, { mode: 0o700 });
+    await mkdir(join(partial, raft), { recursive: true, mode: 0o700 });
     for (const name of names.filter((one) => existsSync(join(path, one))))
       await cp(join(path, name), join(partial, name), { recursive: true, dereference: true });
     for (const name of ['', ...(await readdir(partial, { recursive: true }))]) await sync(join(partial, name));
