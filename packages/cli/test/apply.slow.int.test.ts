@@ -308,7 +308,6 @@ test('two exports with one name do not prune each other, and no other write chan
     /Imported: imported\n.*Skipped: tribune/s,
   );
   expect(await tribune(1, 'kv', 'put', key, '{}')).toContain("only 'tribune apply' writes");
-  expect(await tribune(1, 'kv', 'delete', '-recurse', 't')).toContain('delete each of them by its name first');
   expect(await agent.put(`/v1/kv/${key}?restore=${first}`)).toContain("only 'tribune apply' writes");
   await agent.put(`/v1/kv/t?recurse&restore=${first}`);
   expect([await valueOf('team-a/setting'), await read(`kv/${key}`)]).toEqual(['1', record]);

@@ -14,5 +14,11 @@ const printing = ['--includeComments', '--grpcLib=@grpc/grpc-js', '--targetFileE
 const files = readdirSync(contracts, { recursive: true }).filter((path) => path.endsWith('.proto'));
 
 rmSync(output, { recursive: true, force: true });
-const words = [generator, ...decoding, '--includeDirs=.', ...printing, ...files.sort()];
+const words = [
+  generator,
+  ...decoding,
+  '--includeDirs=.',
+  ...printing,
+  ...files.sort((a, b) => a.localeCompare(b, 'en')),
+];
 execFileSync(process.execPath, words, { cwd: contracts, stdio: 'inherit' });

@@ -56,7 +56,9 @@ async function runJest(args, log) {
 const needsOf = (results) =>
   results
     .flatMap(({ assertionResults }) => assertionResults.filter(({ status }) => status === 'pending'))
-    .flatMap(({ ancestorTitles, title }) => [...ancestorTitles, title].flatMap((one) => / \(needs (.+)\)$/.exec(one)?.[1] ?? []));
+    .flatMap(({ ancestorTitles, title }) =>
+      [...ancestorTitles, title].flatMap((one) => / \(needs (.+)\)$/.exec(one)?.[1] ?? []),
+    );
 
 /**
  * Prints Jest's output only if a test has failed.

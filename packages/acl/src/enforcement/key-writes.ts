@@ -1,6 +1,4 @@
-import { isRecordKey } from '@tribune/model';
 import type { KvOperation } from '@tribune/state-store';
-import { tenantOf } from '@tribune/tenancy';
 import { denied } from '../access-error';
 import { enforce, type Grant } from '../grant';
 import { toWrite } from './requirement';
@@ -9,6 +7,4 @@ import { toWrite } from './requirement';
 export function enforceKeyWrite(grant: Grant, { verb, key }: Pick<KvOperation, 'verb' | 'key'>): void {
   if (verb !== 'delete-tree') enforce(grant, toWrite.key(key));
   else if (!grant.authorizer.allowsKeyTree(key)) throw denied(grant, toWrite.key(key));
-  // Without its record, a directory forgets objects of all kinds.
-  if ((verb === 'delete' || verb === 'delete-cas') && isRecordKey(key)) enforce(grant, toWrite.acl(tenantOf(key)));
 }

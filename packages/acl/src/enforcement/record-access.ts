@@ -6,15 +6,27 @@ import {
   KEY_KIND,
   NO_RECORD,
   PREPARED_QUERY,
+  RECORD_PREFIX,
   type DirectoryRecord,
   type ObjectId,
 } from '@tribune/model';
-import type { BatchOperation, Outcome, ReadTables } from '@tribune/state-store';
-import { tenantOf } from '@tribune/tenancy';
+import type { BatchOperation, KvOperation, Outcome, ReadTables } from '@tribune/state-store';
+import { localName, qualifyLike, tenantOf } from '@tribune/tenancy';
 import { forbidden } from '../access-error';
 import { enforce, type Grant } from '../grant';
 import { enforceEntry } from './entry-access';
 import { toWrite } from './requirement';
+
+/** Without its record, a directory forgets objects of all kinds. */
+export function enforceRecordDeletion(grant: Grant, operation: KvOperation, tables: ReadTables): void {
+  if (deletesRecord(operation, tables)) enforce(grant, toWrite.acl(tenantOf(operation.key)));
+}
+
+function deletesRecord({ verb, key }: KvOperation, { kv }: ReadTables): boolean {
+  if (verb !== 'delete-tree') return (verb === 'delete' || verb === 'delete-cas') && isRecordKey(key);
+  const coversAll = RECORD_PREFIX.startsWith(localName(key));
+  return (coversAll || isRecordKey(key)) && kv.withPrefix(coversAll ? qualifyLike(key, RECORD_PREFIX) : key).length > 0;
+}
 
 /**
  * A token must be allowed to write each object whose owner it changes. The record is compared with the stored one, so an operation

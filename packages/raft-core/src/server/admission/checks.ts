@@ -178,7 +178,7 @@ function loopback(write: Write, parts: CheckParts): Finding {
 }
 
 function records(write: Write, parts: CheckParts): Finding {
-  return confirmed(recordRefusal(write, parts.view.tables), parts);
+  return confirmed(recordRefusal(write), parts);
 }
 
 /** A rule is checked before it takes its place in the order, where it makes other writes wait. */

@@ -54,7 +54,6 @@ describe.each(['process', 'client', 'server'])('a write from a %s', (source) => 
       ...[KEY, `${KEY}-forged`, `${KEY}-ü`].flatMap((key) =>
         Object.entries(conditions).map(([verb, condition]) => ({ verb, key, ...value, ...condition })),
       ),
-      ...['', 't', 'tribune/', 'tribune/apply/', 'tribune/apply/s', KEY].map((key) => ({ verb: 'delete-tree', key })),
     ];
     const canary = { type: 'entry-set', kind: STAGED_KEY, name: KEY, value: '{}' };
     for (const command of [...operations.map(alone), ...operations.map(inTxn), canary])
@@ -70,7 +69,12 @@ describe.each(['process', 'client', 'server'])('a write from a %s', (source) => 
       { verb: 'delete', key: KEY },
       { verb: 'delete-cas', key: KEY, index },
     ];
-    for (const command of [alone(plain), alone(conditional), inTxn(plain), inTxn(conditional), inBatch(plain)])
+    const trees = ['', 't', 'tribune/', 'tribune/apply/', 'tribune/apply/s', KEY].map((key) => ({
+      verb: 'delete-tree',
+      key,
+    }));
+    const deletions = [plain, conditional, ...trees];
+    for (const command of [...deletions.map(alone), ...deletions.map(inTxn), inBatch(plain)])
       await admit(command, 'application', source);
     expect(isUntouched()).toBe(true);
     await admit(alone(plain), 'operator', source);
@@ -78,6 +82,12 @@ describe.each(['process', 'client', 'server'])('a write from a %s', (source) => 
       kind: 'applied',
     });
   });
+});
+
+test('an operator can still delete all keys at once', async () => {
+  const { admit, isUntouched } = leader();
+  await admit(alone({ verb: 'delete-tree', key: '' }), 'operator');
+  expect(isUntouched()).toBe(false);
 });
 
 test('other keys are written and deleted as before', async () => {
