@@ -38,7 +38,8 @@ export function openHealthProbe(settings: HealthProbeSettings): HealthProbeClien
         return { kind: 'failed', code: goCode(code), details };
       }
     },
-    close: () => client.close(),
+    // grpc-js resolves an IP address in the next tick, and would then connect for good, although the channel is closed.
+    close: () => process.nextTick(() => client.close()),
   };
 }
 
