@@ -48,6 +48,7 @@ export function paste(agent: AgentProcess, script: string, expectedStatus = 0): 
   // The project does not install dig, so a machine without it skips those lines.
   const prelude = `exec 2>&1; curl() { command curl -sS --fail-with-body "$@"; }; ${HAS_DIG ? '' : 'dig() { :; }'}`;
   const env = { ...process.env, PATH, CONSUL_HTTP_ADDR: address };
+  if (own.includes('/var/lib/')) throw new Error(`The script would touch the data of the machine's own agent:\n${own}`);
   const options = { cwd: agent.folder, env, encoding: 'utf8', timeout: 200_000 } as const;
   const { stdout, status } = spawnSync('sh', ['-ec', `${prelude}\n${own}`], options);
   if (status !== expectedStatus) throw new Error(`The script exited with ${status}:\n${own}\n${stdout}`);

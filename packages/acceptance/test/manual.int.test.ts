@@ -21,6 +21,7 @@ const NOT_RUN = [
   ['migrate', 'systemctl', 'needs systemd'],
   ['access-control', '-type oidc', 'needs an identity provider'],
   ['applications', 'grpcurl', 'needs grpcurl'],
+  ['troubleshoot', 'before-recovery', "replaces the log of the machine's own server"],
   ['datacenters', 'connect envoy', 'needs Envoy'],
 ];
 for (const [page, text] of NOT_RUN) blocks.claim(page, text);
@@ -72,7 +73,7 @@ describe('the commands of the manual, on an agent without ACLs', () => {
   test.each([
     ['monitoring', blocks.claim('monitor'), /leader.*"Healthy":true.*tribune_raft_core_healthy/s],
     ['the agent answers DNS', blocks.claim('dns-forwarding'), isInstalled('dig') ? /^127\./m : ''],
-    ['change history', blocks.claim('troubleshoot'), /service\/web|web-3/],
+    ['change history', blocks.claim('troubleshoot', 'tribune events'), /service\/web|web-3/],
     ['a watch', blocks.claim('watches'), /"Value": "Ymx1ZQ=="/],
     ['prepared queries', blocks.claim('prepared-queries'), /"Port": 5432.*"Name": "geo-".*"Service": "db"/s],
     ['many services', blocks.claim('applications', '/v1/health/services'), /"Name": "web".*\]\n\[/s],
