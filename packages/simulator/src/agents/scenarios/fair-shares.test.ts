@@ -3,7 +3,8 @@ import type { Clients } from '../clients';
 import type { Cluster } from '../cluster';
 import { TOKENS, withCluster } from '../outside-jest';
 
-const FLOOD = 96;
+/** A write that does not wait for its share is still overtaken by up to five commits of the flood, while it travels. */
+const FLOOD = 160;
 /** About twelve such writes fill a process. */
 const VALUE = 'x'.repeat(50_000);
 
