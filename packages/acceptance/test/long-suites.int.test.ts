@@ -33,10 +33,10 @@ test('one table shows every suite: its counts, its failure, or why it was skippe
   expect(readFileSync(join(logs, 'broken.log'), 'utf8')).toContain('7 passed');
 });
 
-test('every test script but the quick one is among the long suites', () => {
+test('every test script that CI does not run is among the long suites', () => {
   const commands = evaluate(`import { SUITES } from './suites.mjs'; console.log(JSON.stringify(SUITES));`);
   const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
-  const long = Object.keys(scripts).filter((name) => /^test:(?!unit$|long$)/.test(name));
+  const long = Object.keys(scripts).filter((name) => /^test:(?!unit$|full$|long$)/.test(name));
   expect(long.length).toBeGreaterThan(10);
   expect(long.filter((name) => !commands.includes(`"${name}"`))).toEqual([]);
 });

@@ -249,3 +249,4 @@ export { FeedServer, isSameServer } from './client/feed-server';
 export { ServersChannel } from './client/servers-channel';
 export { connectPublicApi, latest, type PublicClient } from './client/public-client';
 export { callDirectly, serveDirectly } from './grpc/direct-stream';
+export { TlsCredentials } from './grpc/tls-credentials';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createSecureContext } from 'node:tls';
-import { credentials } from '@grpc/grpc-js';
 import type { Security } from '@tribune/platform';
+import { TlsCredentials } from '@tribune/protocol';
 import { certificatesOf, KEY_EXCHANGE, type Plan } from './plan';
 
 /**
@@ -11,6 +11,6 @@ import { certificatesOf, KEY_EXCHANGE, type Plan } from './plan';
 export function clientSecurity(plan: Plan): Security {
   const { cert_file, key_file } = certificatesOf(plan, 'client');
   const [cert, key] = [cert_file, key_file].map((file) => readFileSync(file));
-  const context = createSecureContext({ ca: [], cert, key, ecdhCurve: KEY_EXCHANGE });
-  return credentials.createFromSecureContext(context, { rejectUnauthorized: false }) as unknown as Security;
+  const secureContext = createSecureContext({ ca: [], cert, key, ecdhCurve: KEY_EXCHANGE });
+  return new TlsCredentials(() => ({ secureContext, rejectUnauthorized: false })) as unknown as Security;
 }

@@ -1,5 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
+import { skipUnless } from '../../../testkit/src/skipping';
+import { v8Tuning } from './v8-flags';
 
 const MODULE = JSON.stringify(join(__dirname, '../../dist/memory/collect-garbage.js'));
 
@@ -42,9 +44,12 @@ const FRAGMENTED = `
   collectUnusedCode({ compacts: true });
   console.log(before - process.memoryUsage().heapTotal);`;
 
-const testFromNode24 = Number.parseInt(process.versions.node) >= 24 ? test : test.skip;
+const compacts = v8Tuning.isOn && Number.parseInt(process.versions.node) >= 24;
 
-testFromNode24('one compacting collection returns the pages of a fragmented heap', () => {
-  const returned = Number(execFileSync(process.execPath, ['-e', FRAGMENTED], { encoding: 'utf8' }));
-  expect(returned).toBeGreaterThan(32 << 20);
-});
+skipUnless(compacts, 'a tuned Node from 24 on').test(
+  'one compacting collection returns the pages of a fragmented heap',
+  () => {
+    const returned = Number(execFileSync(process.execPath, ['-e', FRAGMENTED], { encoding: 'utf8' }));
+    expect(returned).toBeGreaterThan(32 << 20);
+  },
+);
