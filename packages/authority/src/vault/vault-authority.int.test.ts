@@ -36,6 +36,14 @@ describe('a Vault', () => {
   }
   const told = ({ headers }: IncomingMessage, what: string): string => String(headers[`x-vault-${what}`] ?? '');
 
+  it('does not repeat a private key that is given as the name of its file', async () => {
+    const KeyFile = newPrivateKey();
+    const settings = { Address: await start(), Token: 't', RootPKIPath: 'pki', KeyFile };
+    const error = await checkVault(settings).catch((thrown: Error) => thrown);
+    expect(String(error)).toContain('open <private key>');
+    expect(String(error)).not.toContain(KeyFile.split('\n')[1]);
+  });
+
   it('has its auth methods in one namespace and the secrets engine in another', async () => {
     answers['POST auth/approle/login'] = [[200, { auth: { client_token: 't' } }]];
     const AuthMethod = { Type: 'approle', Params: { role_id: 'r' } };

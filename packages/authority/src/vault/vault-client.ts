@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { sleep, systemClock } from '@tribune/platform';
+import { fileErrorText, sleep, systemClock } from '@tribune/platform';
 import { RemoteError, RemoteJson, type RemoteRequest } from '@tribune/platform/remote-json';
 import type { VaultSettings } from '@tribune/model';
 import { loginRequest } from './vault-login';
@@ -92,9 +92,13 @@ export class VaultClient {
   }
 }
 
+/** The error of Node would repeat a private key that was given in place of its file's name. */
+const readPem = (path: string): Promise<string> =>
+  readFile(path, 'utf8').catch((error: unknown) => Promise.reject(new Error(fileErrorText('open', path, error))));
+
 async function tlsOptions({ tls, serverName, skipsVerification }: VaultSettings) {
   const [ca, cert, key] = await Promise.all(
-    [tls.caFile, tls.certFile, tls.keyFile].map(async (path) => (path === '' ? '' : readFile(path, 'utf8'))),
+    [tls.caFile, tls.certFile, tls.keyFile].map(async (path) => (path === '' ? '' : readPem(path))),
   );
   return {
     ca,
