@@ -2,8 +2,12 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { silentLogger } from '@tribune/platform';
+import { skipUnless } from '@tribune/testkit';
 import { ConnectionCap } from './connection-cap';
 import { HttpServer } from './http-server';
+
+// Older parsers accept unescaped targets and some bare line feeds themselves, so nothing is read a second time.
+const strict = skipUnless(Number.parseInt(process.versions.llhttp) >= 9, 'the strict HTTP parser of Node 20.19.2');
 
 let server, seen, closed;
 
@@ -46,13 +50,18 @@ test.each([
   [['PUT /a HTTP/1.1\r\nHost: x\r\nContent-Length: 3\r\n\r\n1\n2']],
   [['PUT /a HTTP/1.1\nHost: x\nContent-Length: 3\n\n1\n2']],
   [['PUT /a HTTP/1.0\r\nContent-Length: 3\r\n\n1\n2']],
-  [['PUT /a HTTP/1.1\n', 'Host: x\nContent-Le', 'ngth: 3\n', '\n1\n', '2']],
 ])('a client that sends %j and closes its side is answered', async (pieces) => {
   expect(await exchange(...pieces)).toMatch(/^HTTP\/1.1 200 [^]*\[127.0.0.1 1\n2\]$/);
   expect(seen).toEqual(['PUT /a']);
 });
 
-test.each([
+strict.test('a request with bare line feeds may arrive in pieces', async () => {
+  const response = await exchange('PUT /a HTTP/1.1\n', 'Host: x\nContent-Le', 'ngth: 3\n', '\n1\n', '2');
+  expect(response).toMatch(/^HTTP\/1.1 200 [^]*\[127.0.0.1 1\n2\]$/);
+  expect(seen).toEqual(['PUT /a']);
+});
+
+strict.test.each([
   ['Content-Length: 3', 'abc'],
   ['Transfer-Encoding: chunked', '3\r\nabc\r\n0\r\n\r\n'],
 ])('a target with unescaped UTF-8 is accepted when the body follows later (%s)', async (header, body) => {
@@ -69,7 +78,6 @@ const HIDDEN = 'GET /hidden HTTP/1.1\nHost: x\n\n';
 
 test.each([
   [[`GET /a HTTP/1.1\nHost: x\nConnection: keep-alive\n\n${HIDDEN.replaceAll('\n', '\r\n')}`], ['GET /a']],
-  [['GET /ü HTTP/1.1\r\nHost: x\r\n', `\r\n${HIDDEN.replaceAll('\n', '\r\n')}`], ['GET /%C3%BC']],
   [[`GET /a HTTP/1.0\nConnection: keep-alive\n\n${HIDDEN.replaceAll('\n', '\r\n')}`], ['GET /a']],
   [[`GET /a HTTP/1.1\r\nHost: x\r\n\r\n${HIDDEN}`], ['GET /a']],
   [['GET /a HTTP/1.1\r\nHost: x\r\n\r\n', HIDDEN], ['GET /a']],
@@ -80,4 +88,9 @@ test.each([
 ])('%j has no second request', async (pieces, requests) => {
   await exchange(...pieces);
   expect(seen).toEqual(requests);
+});
+
+strict.test('a request with unescaped UTF-8 in pieces has no second request', async () => {
+  await exchange('GET /ü HTTP/1.1\r\nHost: x\r\n', `\r\n${HIDDEN.replaceAll('\n', '\r\n')}`);
+  expect(seen).toEqual(['GET /%C3%BC']);
 });
