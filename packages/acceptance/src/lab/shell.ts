@@ -1,0 +1,14 @@
+import { eventually } from '@tribune/testkit';
+
+/** A shell is a place where an operator types commands, such as a host or a pod. */
+export interface Shell {
+  /** Runs a script, and stops at the first command that fails. Returns its output. */
+  run(script: string): Promise<string>;
+}
+
+/** Repeats a script that only reads until its output matches, and returns that output. */
+export function prints(shell: Shell, script: string, expected: RegExp): Promise<string> {
+  let output = '';
+  const matches = async (): Promise<string | false> => expected.test((output = await shell.run(script))) && output;
+  return eventually(`${script} prints ${expected}`, matches, { pauseMs: 1000, details: () => output.slice(-4000) });
+}
