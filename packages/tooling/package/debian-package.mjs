@@ -36,7 +36,9 @@ export function debianPackage(build, arch) {
     .add('usr/share/man/man1/tribune.1.gz', gzip(manualFile(build)))
     .include(completionFiles('tribune'), 'usr/share')
     .copy(deploy('systemd/tribune.service'), 'usr/lib/systemd/system/tribune.service')
-    .copy(deploy('packages/debian/tribune.hcl'), 'etc/tribune.d/tribune.hcl')
+    // `postinst` copies this file once. As a conffile, any change of it would stop upgrades at a question of dpkg.
+    .copy(deploy('packages/debian/tribune.hcl'), 'usr/share/tribune/tribune.hcl')
+    .directory('etc/tribune.d')
     .copy(deploy('packages/debian/first-server.hcl'), 'usr/share/tribune/first-server.hcl')
     .copy(deploy('packages/debian/lintian-overrides'), 'usr/share/lintian/overrides/tribune');
   tree.include(exampleFiles(), 'usr/share/doc/tribune/examples');
@@ -82,8 +84,6 @@ function pack(tree, build, fields) {
       .map(({ path, content }) => `${md5(content)}  ${path}\n`)
       .join(''),
   );
-  const settings = files.filter(({ path }) => path.startsWith('etc/')).map(({ path }) => `/${path}\n`);
-  if (settings.length > 0) control.add('conffiles', settings.join(''));
   if (fields.Package === 'tribune') for (const name of SCRIPTS) control.copy(deploy(`packages/debian/${name}`), name);
   const members = [
     ['debian-binary', Buffer.from('2.0\n')],

@@ -4,12 +4,19 @@ import { posix } from 'node:path';
 /** The files of one package, in memory: what is in them does not depend on the machine that makes it. */
 export class FileTree {
   #files = new Map();
+  #emptyDirectories = [];
 
   /** Programs can be executed: they begin with `#!` or are given the mode. */
   add(path, content, mode) {
     const bytes = Buffer.from(content);
     const isScript = bytes.subarray(0, 2).toString() === '#!';
     this.#files.set(path, { path, type: 'File', content: bytes, mode: mode ?? (isScript ? 0o755 : 0o644) });
+    return this;
+  }
+
+  /** Adds a directory without files to the result of `folders`. */
+  directory(path) {
+    this.#emptyDirectories.push(path);
     return this;
   }
 
@@ -59,6 +66,7 @@ export class FileTree {
       folders.add(path);
     };
     for (const path of this.#files.keys()) visit(posix.dirname(path));
+    this.#emptyDirectories.forEach(visit);
     return [...folders].sort();
   }
 }
