@@ -74,10 +74,13 @@ skipUnless(existsSync(join(ROOT, '.node/bin/node')), 'the Node of the packages')
   },
 );
 
-onLinux('its C library').test('a program whose native module is missing says so once, and runs', async () => {
-  const isKept = (path) => !/native\/koffi\/build|\.map$|dist\/(packages|ui)$/.test(path);
+onLinux('its C library').test.each([
+  ['koffi/build', /TRIBUNE_NATIVE_MODULE.*Cannot find the native Koffi module/],
+  ['msgpackr-extract', /TRIBUNE_NATIVE_MODULE.*msgpackr-extract cannot be loaded/],
+])('a program without the native module %s says so once, and runs', async (missing, warning) => {
+  const isKept = (path) => !path.includes(`native/${missing}`) && !/\.map$|dist\/(packages|ui)$/.test(path);
   cpSync(join(ROOT, 'dist'), join(directory, 'program'), { recursive: true, filter: isKept });
   await startServer([process.execPath, join(directory, 'program/tribune.js')], {});
-  await agent.process.prints(/TRIBUNE_NATIVE_MODULE.*Cannot find the native Koffi module/);
+  await agent.process.prints(warning);
   expect(agent.process.output.match(/TRIBUNE_NATIVE_MODULE/g)).toHaveLength(1);
 });

@@ -23,3 +23,14 @@ test('signals that Consul survives end no program, and open no debugger', async 
   expect(await once(child, 'exit')).toEqual([null, 'SIGTERM']);
   expect(errors).toBe('');
 });
+
+test.each([
+  ['without a handler', '', 2],
+  ['with a handler of its own', 'process.on("SIGQUIT", () => process.exit(0));', 0],
+])('SIGQUIT dumps no core of a program %s', async (_case, handler, code) => {
+  const script = `${handler} setInterval(() => process.stdout.write("."), 20)`;
+  const child = spawn(process.execPath, ['--require', SIGNALS, '-e', script]);
+  await once(child.stdout, 'data');
+  child.kill('SIGQUIT');
+  expect(await once(child, 'exit')).toEqual([code, null]);
+});

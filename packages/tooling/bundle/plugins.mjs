@@ -10,7 +10,12 @@ import { partFile } from './parts.mjs';
 /** Packages with compiled binaries: which file of theirs looks for them, with what, and where they are. */
 const NATIVE = {
   'classic-level': { finder: 'binding.js', loader: 'node-gyp-build', binaries: nativeOfLevel },
-  'msgpackr-extract': { finder: 'index.js', loader: 'node-gyp-build-optional-packages', binaries: nativeOfMsgpackr },
+  'msgpackr-extract': {
+    finder: 'index.js',
+    loader: 'node-gyp-build-optional-packages',
+    binaries: nativeOfMsgpackr,
+    loss: 'messages are decoded more slowly',
+  },
 };
 
 function nativeOfLevel(folder) {
@@ -24,6 +29,13 @@ function nativeOfMsgpackr(folder) {
   return existsSync(join(scope, name)) ? [[join(scope, name), `${process.platform}-${process.arch}`]] : [];
 }
 
+/** The library that uses an optional native module swallows its error, so the module reports it itself. */
+const reportingFailure = (code, name, loss) => `try { ${code} } catch (error) {
+  const reason = error.message.split('\\n')[0];
+  process.emitWarning('the native module ${name} cannot be loaded, so ${loss}: ' + reason, { code: 'TRIBUNE_NATIVE_MODULE' });
+  throw error;
+}`;
+
 /** Copies native binaries to `native` in the given folder, and lets their packages look for them there. */
 export function nativePackages(folder) {
   const filter = /node_modules[\\/](classic-level|msgpackr-extract)[\\/](binding|index)\.js$/;
@@ -32,12 +44,12 @@ export function nativePackages(folder) {
     setup(context) {
       context.onLoad({ filter }, ({ path }) => {
         const [, name, file] = filter.exec(path);
-        const { finder, loader, binaries } = NATIVE[name];
+        const { finder, loader, binaries, loss } = NATIVE[name];
         if (`${file}.js` !== finder) return undefined;
         for (const [from, to] of binaries(dirname(path)))
           cpSync(realpathSync(from), join(folder, 'native', name, 'prebuilds', to), { recursive: true });
-        const contents = `module.exports = require('${loader}')(require('node:path').join(__dirname, 'native/${name}'));`;
-        return { contents, resolveDir: dirname(path) };
+        const code = `module.exports = require('${loader}')(require('node:path').join(__dirname, 'native/${name}'));`;
+        return { contents: loss ? reportingFailure(code, name, loss) : code, resolveDir: dirname(path) };
       });
     },
   };

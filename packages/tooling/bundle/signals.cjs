@@ -3,6 +3,9 @@
 for (const signal of ['USR1', 'USR2', 'ALRM', 'VTALRM', 'PROF', 'IO', 'PWR', 'XCPU', 'XFSZ'])
   process.on(`SIG${signal}`, () => undefined);
 
+// Without a handler, SIGQUIT dumps core, with all keys and tokens. Programs in Go exit with this code instead.
+process.on('SIGQUIT', () => process.listenerCount('SIGQUIT') === 1 && process.exit(2));
+
 /** What a signal has opened before this file was loaded. It is `close` of `node:inspector`, which takes long to load. */
 function closeDebugger() {
   const options = [...process.execArgv, process.env.NODE_OPTIONS ?? ''];
