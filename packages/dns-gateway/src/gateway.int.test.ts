@@ -144,6 +144,17 @@ describe('the gateway', () => {
     expect((await ask(test.gateway.port, { name: 'example.com', type: 'A' })).rcode).toBe('REFUSED');
   });
 
+  it('lets queries wait while the catalog is not there yet at its start', async () => {
+    const catalog = new MemoryCatalog();
+    await catalog.register(registration('web'));
+    catalog.cut();
+    test = await startGateway({ bounds: { snapshotWaitMs: 30_000 } }, catalog);
+    const reply = ask(test.gateway.port, WEB);
+    await ask(test.gateway.port, { name: 'example.com', type: 'A' });
+    catalog.restore();
+    expect((await reply).rcode).toBe('NOERROR');
+  });
+
   it('closes the watch that was used first when there are too many, and opens it again', async () => {
     test = await startGateway({ bounds: { watchesMax: 2 } });
     for (const service of ['a', 'b', 'c']) await test.catalog.register(registration(service));

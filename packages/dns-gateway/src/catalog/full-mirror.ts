@@ -14,6 +14,9 @@ import { TokenStatus } from './token-status';
 import { serviceItems, WatchPool, type PoolOptions } from './watch-pool';
 import { nodeItems } from './on-demand-mirror';
 
+/** A restarted server has no catalog until it has caught up. For this long, queries wait for it instead of failing at once. */
+const START_MS = 15_000;
+
 /**
  * Keeps all service names and all nodes, and the instances of the services that are requested. Names that do not exist need no
  * request. For servers and separate gateways, which have the whole catalog nearby. Names outside of the default tenant are watched on demand.
@@ -30,6 +33,7 @@ export class FullMirror implements CatalogMirror {
   private aborter: AbortController | undefined;
   private watching: Promise<unknown> | undefined;
   private isReachable = true;
+  private startedMs = 0;
 
   constructor(
     options: PoolOptions,
@@ -57,6 +61,7 @@ export class FullMirror implements CatalogMirror {
   async start(): Promise<void> {
     if (this.aborter) return;
     this.aborter = new AbortController();
+    this.startedMs = this.collaborators.clock.monotonicMs();
     this.watching = this.watchLists(this.collaborators.catalog, this.aborter.signal);
     this.pool.start();
   }
@@ -107,7 +112,8 @@ export class FullMirror implements CatalogMirror {
   }
 
   private await(first: FirstSnapshot): Lookup<never> {
-    return this.isReachable && !this.denied.has(first)
+    const isStarting = this.collaborators.clock.monotonicMs() - this.startedMs < START_MS;
+    return (this.isReachable || isStarting) && !this.denied.has(first)
       ? { kind: 'awaited', until: first.wait() }
       : { kind: 'unreachable' };
   }
