@@ -11,7 +11,7 @@ const POLL_MS = 10;
 /** The members of a pool arrive one by one, so the agent waits this long before it settles on a cluster. */
 const SETTLE_MS = 1_000;
 const NONE_KNOWN =
-  'no server is known: give this agent the address of one (retry_join), or make it the first server (server = true, bootstrap_expect = 1)';
+  'no server is known: retry_join must have the address of one that this agent reaches, or the agent must be the first server (server = true, bootstrap_expect = 1)';
 const ONLY_CONSUL =
   'the servers of this datacenter run Consul, which a Tribune client agent cannot use: migrate the servers first, or run Consul here';
 

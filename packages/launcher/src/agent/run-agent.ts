@@ -30,7 +30,7 @@ import type { HeapOptions } from '../host/heap-size';
 import { LastSeen } from '../host/last-seen';
 import { logDestination, logTo, openLog } from '../host/log-output';
 import { markRestart, takeRestartMark } from '../host/restart-mark';
-import { notifySystemd, SystemdSockets, systemdWatchdog } from '../host/systemd';
+import { awaitServers, notifyStarted, notifySystemd, SystemdSockets, systemdWatchdog } from '../host/systemd';
 
 type StartedUp = (options: HeapOptions) => void;
 
@@ -96,7 +96,13 @@ async function fromServers(config: AgentConfig): Promise<ReceivedConfig> {
   const { receiveConfig } = require('../enrolment/auto-config') as typeof import('../enrolment/auto-config');
   // The agent's own timers do not keep the process alive.
   const alive = every(foregroundClock, 60_000, () => undefined);
-  return receiveConfig(config, ports, new AbortController().signal).finally(() => alive.cancel());
+  const watchdog = systemdWatchdog(process.env, systemClock, logger);
+  await watchdog.start();
+  const received = receiveConfig(config, ports, new AbortController().signal);
+  return awaitServers(received, process.env, systemClock, logger).finally(() => {
+    alive.cancel();
+    return watchdog.stop();
+  });
 }
 
 function errorText(error: unknown): string {
@@ -192,12 +198,15 @@ class Run {
       await admin.start();
       await this.watcher?.start();
       if (isLasting) await lastSeen.start();
+      const start = config.autoEncrypt.tls
+        ? awaitServers(agent.start(), process.env, systemClock, logger)
+        : agent.start();
       // A signal ends the start, too.
-      if (await Promise.race([agent.start().then(() => true), this.ended.then(() => false)])) {
+      if (await Promise.race([start.then(() => true), this.ended.then(() => false)])) {
         this.hasStarted = true;
         sockets.closeUnused(logger);
         startedUp({ mayPause: !config.pieces.here.includes('raft-core') });
-        if (process.env.TRIBUNE_NOTIFY === 'started') notifySystemd(process.env.NOTIFY_SOCKET, logger);
+        notifyStarted(process.env, logger);
         logger.info('Consul agent running!');
       }
       return await this.ended;

@@ -13,6 +13,7 @@ import {
   type Startable,
   type Timer,
 } from '@tribune/platform';
+import { isRolledBack } from './installed-build';
 import { UnixDatagram } from './unix-datagram';
 
 /** This names the sockets that the agent has left with systemd, as opposed to those of a socket unit. */
@@ -21,6 +22,10 @@ const STORE_NAME = 'tribune-listener';
 const FDS_PER_MESSAGE = 128;
 /** The watchdog gets this many messages in each of its periods, so that one may be late. */
 const PINGS_PER_PERIOD = 3;
+/** A client agent's start counts as complete when it has waited this long for the servers. */
+const SERVER_WAIT_MS = 20_000;
+const COPY_HINT =
+  "the sockets of the agent's processes need pidfd_getfd, which Linux before 5.6 and some containers lack";
 
 /**
  * Sends a message to systemd, by default that the service is up. `socketPath` is $NOTIFY_SOCKET. A helper process such as
@@ -43,6 +48,32 @@ export function notifySystemd(
   } catch (error) {
     logger.warn('systemd notification failed', { reason: messageOf(error) });
   }
+}
+
+/** Reports that the agent has started, to a unit that does not wait until it has joined. */
+export function notifyStarted(env: NodeJS.ProcessEnv, logger: Logger, message?: string): void {
+  if (env.TRIBUNE_NOTIFY === 'started') notifySystemd(env.NOTIFY_SOCKET, logger, message);
+}
+
+/**
+ * Waits for a step of the start that needs the servers. If they stay away, it reports the start and what the agent waits for,
+ * because systemd would otherwise fail the start and kill the agent.
+ */
+export async function awaitServers<T>(
+  step: Promise<T>,
+  env: NodeJS.ProcessEnv,
+  clock: Clock,
+  logger: Logger,
+): Promise<T> {
+  let hasReported = false;
+  const timer = clock.setTimer(SERVER_WAIT_MS, () => {
+    hasReported = true;
+    notifyStarted(env, logger, 'READY=1\nSTATUS=Waiting for a certificate from the servers');
+  });
+  return step.finally(() => {
+    timer.cancel();
+    if (hasReported) notifyStarted(env, logger, 'STATUS=');
+  });
 }
 
 /** Feeds the watchdog of a unit with `WatchdogSec`. The messages end when the event loop hangs, or `respond` does not resolve. */
@@ -118,11 +149,14 @@ export class SystemdSockets {
   /** Leaves the sockets to systemd, which passes them to the next agent. `copy` gets those that only other processes have. */
   async store(copy: CopySockets, logger: Logger): Promise<void> {
     if (this.names.length === 0) return;
+    // Earlier releases may not take the sockets, and would then find their ports in use at every start.
+    if (await isRolledBack()) return logger.info('an older build is installed, so systemd does not hold the sockets');
     const sockets = [...boundSockets()];
     const missing = (): SocketName[] =>
       this.names.filter((name) => !sockets.some((one) => portOf(one) === portOf(name)));
     if (missing().length > 0) await copy(missing(), (socket) => sockets.push(socket));
-    for (const name of missing()) logger.warn('systemd cannot hold a socket', { address: shown(name) });
+    for (const name of missing())
+      logger.warn('systemd cannot hold a socket', { address: shown(name), hint: COPY_HINT });
     const ports = new Set(this.names.map(portOf));
     for (const socket of sockets) if (this.ofUnit.has(socket.fd)) ports.delete(portOf(socket));
     const fds = sockets.flatMap((socket) => (ports.has(portOf(socket)) ? socket.fd : []));
