@@ -14,7 +14,7 @@ export function watchedFiles(flags: Flags, latest: () => AgentConfig): Omit<Conf
   };
 }
 
-function certificatePaths({ tls }: AgentConfig): readonly string[] {
+export function certificatePaths({ tls }: AgentConfig): readonly string[] {
   const paths = Object.values(tls).flatMap(({ caFile, caPath, certFile, keyFile }) => [
     caFile,
     caPath,

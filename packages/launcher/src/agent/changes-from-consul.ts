@@ -49,18 +49,3 @@ export function changedMeshFamily({ bindHost, advertiseHost, keys }: AgentConfig
       `connect.address_family = "ipv${bound}" keeps those of Consul 1.22 and later`,
   ];
 }
-
-/** Names the scripts that inherit the restrictions of `tribune.service`, which Consul's unit lacks. */
-export function restrictedScripts({ services, checks, watches, scriptChecks }: AgentConfig): readonly string[] {
-  const scripts = [
-    ...[...checks, ...services.flatMap((service) => service.checks)].map(({ args }) => args.join(' ')),
-    ...watches.map(({ handler }) => (handler.kind === 'script' ? [handler.command, ...handler.args].join(' ') : '')),
-    scriptChecks === 'on' ? 'any script check that is registered through the API' : '',
-  ];
-  return [...new Set(scripts)]
-    .filter((script) => script !== '')
-    .map(
-      (script) =>
-        `under tribune.service, this cannot use sudo, /home or the machine's /tmp, or write to /etc or /usr: ${script}`,
-    );
-}

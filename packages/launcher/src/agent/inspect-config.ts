@@ -1,5 +1,7 @@
 import { ConfigError, discoveryFindings, loadConfig, parseFlags, problemLine } from '@tribune/config';
-import { changedDefaults, changedMeshFamily, restrictedScripts } from './changes-from-consul';
+import { rightsOf } from '../host/user-rights';
+import { changedDefaults, changedMeshFamily } from './changes-from-consul';
+import { fileFindings, restrictedScripts } from './packaged-service';
 
 /** What `tribune migrate check` needs to know about the configuration of one agent. */
 export interface ConfigInspection {
@@ -10,20 +12,24 @@ export interface ConfigInspection {
   readonly lacksPeeringPort: boolean;
 }
 
-export function inspectConfig(paths: readonly string[]): ConfigInspection {
+/** `user` is the one that will run the agent. */
+export function inspectConfig(paths: readonly string[], user = 'tribune'): ConfigInspection {
   try {
     const flags = { ...parseFlags([]), paths };
     const config = loadConfig(flags);
     const { keys, grpc, grpcTls } = config;
+    const files = fileFindings(config, user, rightsOf(user));
     const warnings = [
       ...config.warnings,
       ...changedDefaults(flags, config),
       ...changedMeshFamily(config),
+      ...files.warnings,
       ...restrictedScripts(config),
     ];
     const problems = discoveryFindings(config).flatMap(({ key, message, isProblem }) =>
       isProblem ? [`${key}: ${message}`] : [],
     );
+    problems.push(...files.problems);
     return { problems, warnings, lacksPeeringPort: keys.server && grpc.length > 0 && grpcTls.length === 0 };
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;

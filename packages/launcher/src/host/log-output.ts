@@ -41,9 +41,9 @@ class Tee extends Writable {
   }
 }
 
+export const logFilePath = ({ file }: AgentConfig['log']): string =>
+  file.endsWith('/') ? join(file, 'consul.log') : file;
+
 /** `log_file`. A full disk must not end the agent: standard output still gets the log. */
 const logFile = (log: AgentConfig['log'], failed: (error: Error) => void): LogCopy =>
-  new RotatingFile(
-    { ...log, path: log.file.endsWith('/') ? join(log.file, 'consul.log') : log.file, mode: 0o640 },
-    failed,
-  );
+  new RotatingFile({ ...log, path: logFilePath(log), mode: 0o640 }, failed);

@@ -26,13 +26,22 @@ export const migrateCheck = command({
   Returns 0 if nothing blocks the migration, 2 if something does, and 1 after an
   error.`,
   api: 'server',
-  flags: { snapshot: text('Check this snapshot instead of the running cluster.', '', 'file') },
+  flags: {
+    snapshot: text('Check this snapshot instead of the running cluster.', '', 'file'),
+    user: text(
+      'The user that will run Tribune, and must be able to use the files that the configuration names.',
+      'tribune',
+    ),
+  },
   async run({ flags, args, terminal, client }) {
     const isRunning = flags.snapshot === '';
     const inspected: Inspected = {
       state: await (isRunning ? stateOfCluster(client()) : stateOfFile(flags.snapshot)),
       cluster: isRunning ? await inspectCluster(client()) : undefined,
-      config: args.length > 0 ? (require('@tribune/launcher') as typeof LauncherModule).inspectConfig(args) : undefined,
+      config:
+        args.length > 0
+          ? (require('@tribune/launcher') as typeof LauncherModule).inspectConfig(args, flags.user)
+          : undefined,
     };
     const blockers = blockersOf(inspected);
     const verdict = blockers.length === 0 ? 'Ready to migrate' : 'Not ready to migrate: resolve the blockers first';
