@@ -2,6 +2,17 @@
 groups:
   - name: tribune
     rules:
+      # Without a scraped server, the other rules have no data. A job with another name is recognized by its samples of the last day.
+      - alert: TribuneServersUnreachable
+        expr: >
+          count by (job) (up{job="tribune"} or last_over_time(tribune_raft_is_leader[1d]))
+          unless on (job) tribune_raft_is_leader
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "No server of {{ $labels.job }} answers Prometheus"
+          description: All servers are down, or the scrapes fail, for example because their token has expired. Prometheus' page of targets has the reason.
+
       - alert: TribuneNoLeader
         expr: sum by (job) (tribune_raft_is_leader) == 0
         for: 30s
@@ -49,7 +60,7 @@ groups:
           description: Its log line "no certificate from a server" has the reason. The limit suits certificates of three days.
 
       - alert: TribuneVoterMissing
-        expr: max by (job) (tribune_raft_core_voters) > count by (job) (tribune_raft_core_voters)
+        expr: max by (job) (tribune_raft_core_voters) > count by (job) (tribune_raft_core_voters unless tribune_raft_core_standby == 1)
         for: 2m
         labels: { severity: critical }
         annotations:
@@ -57,7 +68,7 @@ groups:
           description: One more failure can cost the majority. Start the missing server, or replace it as in docs/guides/servers.md.
 
       - alert: TribuneServerWithoutVote
-        expr: count by (job) (tribune_raft_core_voters) > max by (job) (tribune_raft_core_voters)
+        expr: count by (job) (tribune_raft_core_voters unless tribune_raft_core_standby == 1) > max by (job) (tribune_raft_core_voters)
         for: 10m
         labels: { severity: warning }
         annotations:

@@ -47,6 +47,11 @@ export class ServerVotes {
     };
     return nextVoteChange(peers.map(rate), voteRules(tags));
   }
+
+  /** Returns whether it is normal for this server to have no vote: it is a read replica, or belongs to a redundancy zone. */
+  mayStandBy({ name, isReadReplica }: GossipServer): boolean {
+    return isReadReplica || voteLabels(this.view.tables.nodes.get(name)?.meta, voteTags(this.settings())).zone !== '';
+  }
 }
 
 const voteTags = ({ redundancyZoneTag, upgradeVersionTag, disableUpgradeMigration }: AutopilotSettings): VoteTags => ({

@@ -104,6 +104,14 @@ export class ServerCore {
     return this.duties.health;
   }
 
+  /** This server has no vote, and is not waiting for one. */
+  get isStandby(): boolean {
+    const { id, peers } = this.node.status();
+    const own = this.parts.members.serverById(id);
+    const isVoter = peers.some((peer) => peer.id === id && peer.suffrage === 'voter');
+    return !isVoter && own !== undefined && this.duties.votes.mayStandBy(own);
+  }
+
   /** Whether the tables have been current at any time since the start. Until then they are those of an old snapshot. */
   get hasCaughtUp(): boolean {
     const { view } = this.parts.replicated.machine;

@@ -54,6 +54,7 @@ export interface ServerDuties {
   readonly sessions: ExpireSessions;
   readonly leases: ExpireLeases;
   readonly health: ServerHealthRecord;
+  readonly votes: ServerVotes;
   /** The entries of a new datacenter. */
   readonly seeds: SeedEntries;
   readonly all: LeaderDuties;
@@ -80,6 +81,7 @@ export function serverDuties(
   const configured = options.autopilot ?? autopilotDefaults;
   const settings = (): AutopilotSettings => autopilotSettings(duty.view.tables, configured);
   const health = new ServerHealthRecord(duty.clock, settings, (ms) => metrics.lastContactSeconds.observe(ms / 1000));
+  const votes = new ServerVotes(health, settings, duty.view);
   const forceLeave = (name: string): Promise<unknown> => collaborators.membership.forceLeave('lan', name, false);
   const { autopilot, featureGates, certificateAuthority, primaryDatacenter = datacenter } = options;
   const allApplyEntries = (): boolean => level.current >= ENTRIES_LEVEL;
@@ -139,7 +141,7 @@ export function serverDuties(
         ]
       : []),
     new ReconcileMembers({ datacenter, own: { name, taggedAddresses, meta } }, members, duty, metrics),
-    new MaintainPeers(node, members, duty, health, new ServerVotes(health, settings, duty.view)),
+    new MaintainPeers(node, members, duty, health, votes),
     new AuditState(duty, replicated.audit, options.auditMs),
     new CleanUpDeadServers(node, members, settings, { ...duty, forceLeave }),
     sessions,
@@ -152,7 +154,7 @@ export function serverDuties(
     new ReapTombstones(duty),
     new AnnounceLeader(name, collaborators.membership),
   ];
-  return { sessions, leases, health, seeds, all: new LeaderDuties(duties, duty.logger) };
+  return { sessions, leases, health, votes, seeds, all: new LeaderDuties(duties, duty.logger) };
 }
 
 async function proposeDuty(proposer: Proposer, command: Command, message?: string): Promise<DutyProposal> {

@@ -28,6 +28,9 @@ export function serverGauges(metrics: Metrics, { replicated, authority, clock, c
   gauge('cluster_level', 'The level that all servers have reached', () => storedLevel(replicated.machine.view.tables));
   gauge('peers', 'Servers in the Raft configuration of this server', () => status()?.peers.length ?? 0);
   gauge('voters', 'Voters in the Raft configuration of this server', () => voters().length);
+  gauge('standby', '1 on a read replica, and on a server of a redundancy zone that has no vote', () =>
+    core()?.isStandby ? 1 : 0,
+  );
   gauge(
     'unhealthy_servers',
     'Servers that the leader considers unhealthy; 0 on the others',
