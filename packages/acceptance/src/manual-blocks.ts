@@ -31,6 +31,12 @@ export class ManualBlocks {
     return found.map(({ script }) => script).join('');
   }
 
+  /** Returns a command as a line of a script, and throws unless a sentence of the guide has it. */
+  inline(name: string, command: string): string {
+    if (readFileSync(join(DOCS, `guides/${name}.md`), 'utf8').includes(`\`${command}\``)) return `${command}\n`;
+    throw new Error(`${name}.md does not have the command "${command}"`);
+  }
+
   /** Returns the blocks of a page, in their order. */
   of(name: string): readonly string[] {
     return this.all.filter(({ page }) => page.endsWith(`/${name}.md`)).map(({ script }) => script);

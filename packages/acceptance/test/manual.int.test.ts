@@ -8,17 +8,17 @@ const blocks = new ManualBlocks();
 
 /** These blocks change the machine or need more than an agent. `cli/test/documents.test.ts` checks their commands and flags. */
 const NOT_RUN = [
-  ['install', '', 'installs as root; `npm run test:guides` runs them'],
-  ['cluster', '', 'needs four machines; `npm run test:guides` runs them'],
-  ['production', '', 'needs four machines; `npm run test:guides` runs them'],
+  ['install', '', 'installs as root; `npm run test:hosts` runs them'],
+  ['cluster', '', 'needs four machines; `npm run test:hosts` runs them'],
+  ['production', '', 'needs four machines; `npm run test:hosts` runs them'],
   ['components', '', 'uses fixed ports; five-processes.int.test.ts and `npm run test:containers` cover them'],
   ['apply', '', 'cli/test/apply.slow.int.test.ts runs them'],
   ['containers', '', 'needs a container engine; `npm run test:containers` runs them'],
   ['kubernetes', '', 'needs Kubernetes'],
   ['migrate', 'helm upgrade', 'needs Kubernetes'],
   ['migrate', 'consul peering', 'needs Consul'],
-  ['migrate', '/etc/tribune.d', 'needs the installed packages of both programs'],
-  ['migrate', 'systemctl', 'needs systemd'],
+  ['migrate', '# On ', 'needs the packages of both programs; `npm run test:hosts` runs them'],
+  ['upgrade', '# ', 'needs installed packages; `npm run test:hosts` runs them'],
   ['access-control', '-type oidc', 'needs an identity provider'],
   ['applications', 'grpcurl', 'needs grpcurl'],
   ['troubleshoot', 'before-recovery', "replaces the log of the machine's own server"],

@@ -52,13 +52,15 @@ test.each([
   expect(execFileSync(process.execPath, args, options).trim()).toBe(manifest(version, range));
 });
 
-onLinux('its executables').test('a release stops at an artefact that does not start', () => {
+onLinux('a shell script in place of npm').test('a release stops if its packages fail the checklist', () => {
   const directory = mkdtempSync(join(tmpdir(), 'tribune-artefacts-'));
-  const name = `tribune-1.0.0-linux-${process.arch}`;
-  writeFileSync(join(directory, name), '#!/bin/sh\necho require is not defined; exit 1\n', { mode: 0o755 });
-  const script = `import { tryPackages } from './trial.mjs'; await tryPackages(process.argv[1]);`;
-  const options = { cwd: join(ROOT, 'packages/tooling/release'), encoding: 'utf8' };
-  const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script, directory], options);
+  const programs = { git: 'printf "## [1.0.0]\\n\\n- A change.\\n" > CHANGELOG.md', npm: '[ "$2" != test:hosts ]' };
+  for (const [name, script] of Object.entries(programs))
+    writeFileSync(join(directory, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  const script = `import { makeArtefacts } from './artefacts.mjs'; await makeArtefacts('1.0.0', { skipsImages: true });`;
+  const env = { ...process.env, PATH: `${directory}:${process.env.PATH}` };
+  const options = { cwd: join(ROOT, 'packages/tooling/release'), encoding: 'utf8', env };
+  const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], options);
   rmSync(directory, { recursive: true });
-  expect(stderr).toContain(`${name} did not store a key:\nrequire is not defined`);
+  expect(stderr).toContain('test:hosts -- checklist upgrade` failed');
 });

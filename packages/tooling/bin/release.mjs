@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { makeArtefacts } from '../release/artefacts.mjs';
 import { datedChangelog } from '../release/changelog.mjs';
 import { check, ReleaseError } from '../release/release-error.mjs';
+import { demand } from '../suites/suites.mjs';
 import { install, packageNames, root } from './installation.mjs';
 
 const USAGE = `Usage: npm run release -- X.Y.Z [--dry-run] [--skip-tests] [--skip-images]   tags a version and makes its artefacts
@@ -72,6 +73,7 @@ async function fromTag(tag, { isDryRun, skipsImages }) {
 }
 
 async function release({ version, isDryRun, skipsTests, skipsImages }) {
+  if (!isDryRun) demand('hosts');
   if (version.startsWith('v')) return fromTag(version, { isDryRun, skipsImages });
   install('all');
   await checkVersion(version);

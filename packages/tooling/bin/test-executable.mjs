@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // `npm run test:executable`: makes the single executables and the RPMs, and runs packages/acceptance/test/executable with them. It needs
-// root, python3, and Debian's systemd, rpm, qemu-user and libstdc++6-arm64-cross. Words after `--` choose files.
+// root, python3, and Debian's rpm, qemu-user and libstdc++6-arm64-cross. Words after `--` choose files.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { root } from './setup.mjs';

@@ -2,11 +2,10 @@
 // `npm run test:upgrade [-- COMMIT...]`: builds the releases whose data and servers this version has to work with, then runs
 // packages/acceptance/test/upgrade for each: a cluster is upgraded server by server under load. The builds are kept in the folder
 // for temporary files.
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { checkout } from '../suites/release-checkout.mjs';
 import { root, setUp } from './setup.mjs';
 
 const RELEASES = [
@@ -31,16 +30,6 @@ const RELEASES = [
 
 /** The tests mostly wait for timeouts, so several releases are tested at the same time. */
 const CONCURRENT_RELEASES = 3;
-
-const run = (command, args, cwd) => execFileSync(command, args, { cwd, stdio: ['ignore', 2, 2] });
-
-function checkout(commit) {
-  const folder = join(tmpdir(), `tribune-${commit.slice(0, 12)}`);
-  if (!existsSync(folder)) run('git', ['clone', '--quiet', '--no-checkout', root, folder], root);
-  run('git', ['checkout', '--quiet', commit], folder);
-  run('npm', ['run', '--silent', 'build'], folder);
-  return folder;
-}
 
 const commits = process.argv.length > 2 ? process.argv.slice(2) : RELEASES;
 const waiting = commits.map((commit) => ({ commit, previous: checkout(commit) }));

@@ -7,9 +7,9 @@ import { root } from '../bin/installation.mjs';
 import { engine } from '../containers/engine.mjs';
 import { sectionOf } from './changelog.mjs';
 import { check } from './release-error.mjs';
-import { tryImages, tryPackages } from './trial.mjs';
+import { tryImages } from './trial.mjs';
 
-/** Writes all packages and the release notes to `release/v<version>`, once they have run. The images stay in the container engine. */
+/** Writes all packages and the release notes to `release/v<version>`, once they have passed the checklist. The images stay in the container engine. */
 export async function makeArtefacts(version, { skipsImages }) {
   const tag = `v${version}`;
   const clone = mkdtempSync(join(tmpdir(), 'tribune-release-'));
@@ -21,7 +21,7 @@ export async function makeArtefacts(version, { skipsImages }) {
     run('git', '-c', 'advice.detachedHead=false', 'clone', '--quiet', '--branch', tag, root, '.');
     const notes = sectionOf(readFileSync(join(clone, 'CHANGELOG.md'), 'utf8'), version);
     run('npm', 'run', 'package');
-    await tryPackages(join(clone, 'dist/packages'));
+    run('env', 'TRIBUNE_PACKAGES=dist/packages', 'npm', 'run', 'test:hosts', '--', 'checklist', 'upgrade');
     if (!skipsImages) {
       run('npm', 'run', 'images');
       await tryImages(engine(), version);

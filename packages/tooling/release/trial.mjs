@@ -1,14 +1,8 @@
-// Before a release is finished, each of its artefacts that can run on this machine starts an agent and stores a key.
+// Before a release is finished, its images start in the container engine that has built them, and store a key.
 import { spawn, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { once } from 'node:events';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { COMPONENTS } from '../containers/engine.mjs';
-import { isInstalled } from '../suites/requirements.mjs';
 import { check } from './release-error.mjs';
 
 const WAIT_MS = 180_000;
@@ -16,55 +10,16 @@ const RETRY_MS = 500;
 const STOP_MS = 30_000;
 const SERVER = `server = true, bootstrap = true, bind_addr = "127.0.0.1", data_dir = "/tribune/data", ports { grpc = 8502 }
   node_name = "trial", node_id = "${randomUUID()}"`;
-const isLinux = process.platform === 'linux';
-const { arch } = process;
-
-/** `unpack` is a script that gets the file as `$0` in an empty directory. `program` is the command that runs there afterwards. */
-const KINDS = [
-  { name: new RegExp(`-linux-${arch}$`), canRun: isLinux, unpack: 'cp "$0" tribune', program: ['./tribune'] },
-  {
-    name: new RegExp(`-linux-${arch}\\.tar\\.gz$`),
-    canRun: isLinux,
-    unpack: 'tar -xzf "$0" --strip-components=1',
-    program: ['bin/tribune'],
-  },
-  {
-    name: new RegExp(`^tribune_.*_${arch === 'x64' ? 'amd64' : arch}\\.deb$`),
-    canRun: isLinux && isInstalled('dpkg-deb'),
-    unpack: 'dpkg-deb --extract "$0" .',
-    program: ['usr/lib/tribune/node', 'usr/bin/tribune'],
-  },
-  {
-    name: new RegExp(`\\.${arch === 'x64' ? 'x86_64' : 'aarch64'}\\.rpm$`),
-    canRun: isLinux && isInstalled('rpm2cpio') && isInstalled('cpio'),
-    unpack: 'rpm2cpio "$0" | cpio --extract --make-directories --quiet',
-    program: ['usr/bin/tribune'],
-  },
-  {
-    name: /^tribune-\d.*\.tgz$/,
-    canRun: true,
-    unpack: 'npm install --global --offline --prefix . --cache cache "$0"',
-    program: ['bin/tribune'],
-  },
-];
-
-async function freePorts(count) {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
-  await Promise.all(servers.map((server) => once(server, 'listening')));
-  const ports = servers.map((server) => server.address().port);
-  await Promise.all(servers.map((server) => once(server.close(), 'close')));
-  return ports;
-}
 
 /** Runs a command to its end. One that hangs fails. */
-function run([command, ...argv], cwd) {
-  const options = { cwd, encoding: 'utf8', timeout: WAIT_MS, killSignal: 'SIGKILL' };
+function run([command, ...argv]) {
+  const options = { encoding: 'utf8', timeout: WAIT_MS, killSignal: 'SIGKILL' };
   const { status, stdout, stderr, error } = spawnSync(command, argv, options);
   return { isOk: status === 0, output: stdout, problem: error?.message ?? stdout + stderr };
 }
 
-function start([command, ...argv], cwd) {
-  const child = spawn(command, argv, { cwd });
+function start([command, ...argv]) {
+  const child = spawn(command, argv);
   const state = { log: '', hasEnded: false };
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (state.log += text));
   child.on('error', (error) => (state.log += error.message));
@@ -78,12 +33,12 @@ function start([command, ...argv], cwd) {
 }
 
 /** While all `programs` run, each of the `probes` must succeed, and then the commands that `kv` returns. */
-async function storeKey(name, { programs, probes = [], kv, cwd }) {
-  const running = programs.map((program) => start(program, cwd));
+async function storeKey(name, { programs, probes, kv }) {
+  const running = programs.map((program) => start(program));
   const deadline = Date.now() + WAIT_MS;
   async function succeed(command) {
     for (;;) {
-      const { isOk, output, problem } = run(command, cwd);
+      const { isOk, output, problem } = run(command);
       await delay(RETRY_MS);
       const ended = running.filter(({ hasEnded }) => hasEnded);
       const logs = (ended.length > 0 ? ended : running).map(({ log }) => log).join('');
@@ -97,30 +52,6 @@ async function storeKey(name, { programs, probes = [], kv, cwd }) {
     console.error(`${name} starts and stores a key.`);
   } finally {
     await Promise.all(running.map(({ stop }) => stop()));
-  }
-}
-
-async function tryPackage(file, { unpack, program }) {
-  const name = basename(file);
-  const cwd = mkdtempSync(join(tmpdir(), 'tribune-trial-'));
-  try {
-    const { isOk, problem } = run(['sh', '-c', unpack, file], cwd);
-    check(isOk, `${name} could not be unpacked:\n${problem}`);
-    const [http, server, gossip] = await freePorts(3);
-    const ports = `ports { http = ${http} server = ${server} serf_lan = ${gossip} serf_wan = -1 grpc = -1 dns = -1 }`;
-    const kv = (command, ...words) => [...program, 'kv', command, `-http-addr=127.0.0.1:${http}`, ...words];
-    await storeKey(name, { programs: [[...program, 'agent', '-dev', '-hcl', ports]], kv, cwd });
-  } finally {
-    rmSync(cwd, { recursive: true });
-  }
-}
-
-/** Throws a `ReleaseError` for the first package in the directory that fails. */
-export async function tryPackages(directory) {
-  for (const name of readdirSync(directory)) {
-    const kind = KINDS.find((one) => one.name.test(name));
-    if (kind?.canRun) await tryPackage(join(directory, name), kind);
-    else if (kind) console.error(`${name} was not started: this machine cannot unpack or run it.`);
   }
 }
 

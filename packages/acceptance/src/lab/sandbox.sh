@@ -69,7 +69,8 @@ init() {
     if [ -z "$name" ]; then mount -t cgroup2 none "$point"; else mount -t cgroup -o "${name/name=/none,name=}" none "$point"; fi
   done < /proc/self/cgroup
   ip link set lo up
-  echo "$outer_pid" | tee "$directory/pid"
+  echo "$outer_pid" > "$directory/pid"
+  echo started
   # While it waits for a command, the shell also reaps orphans.
   cat > /dev/null
 }

@@ -1,0 +1,30 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { root } from '../bin/installation.mjs';
+
+const run = (command, args, cwd) => execFileSync(command, args, { cwd, stdio: ['ignore', 2, 2] });
+
+const directoryOf = (commit) => join(tmpdir(), `tribune-${commit.slice(0, 12)}`);
+
+/** Returns a built checkout of a commit. It is kept between runs, in the directory for temporary files. */
+export function checkout(commit) {
+  const directory = directoryOf(commit);
+  if (!existsSync(directory)) run('git', ['clone', '--quiet', '--no-checkout', root, directory], root);
+  run('git', ['checkout', '--quiet', commit], directory);
+  run('npm', ['run', '--silent', 'build'], directory);
+  return directory;
+}
+
+/** Makes the packages of a checkout that run on x64, and returns their directory. */
+export function makePackages(directory) {
+  run('npm', ['run', '--silent', 'package', '--', 'npm', 'x64'], directory);
+  return join(directory, 'dist/packages');
+}
+
+/** Returns the directory with the packages of a commit, which are made only once. */
+export function packagesOf(commit) {
+  const directory = join(directoryOf(commit), 'dist/packages');
+  return existsSync(join(directory, 'SHA256SUMS')) ? directory : makePackages(checkout(commit));
+}
