@@ -25,9 +25,14 @@ if (new RegExp(files).test('test/hosts/upgrade.int.test.ts'))
   for (const [version, commit] of Object.entries(RELEASES)) packages[version] = packagesOf(commit);
 
 const jest = [join(root, 'node_modules/jest/bin/jest.js'), '--projects', 'packages/acceptance', '--runInBand'];
-const { status } = spawnSync(process.execPath, [...jest, '--verbose', ...options, '--testPathPatterns', files], {
-  cwd: root,
-  stdio: 'inherit',
-  env: { ...process.env, TRIBUNE_HOSTS: JSON.stringify(packages) },
-});
+// A lab whose start has failed is removed only when jest exits.
+const { status } = spawnSync(
+  process.execPath,
+  [...jest, '--verbose', '--forceExit', ...options, '--testPathPatterns', files],
+  {
+    cwd: root,
+    stdio: 'inherit',
+    env: { ...process.env, TRIBUNE_HOSTS: JSON.stringify(packages) },
+  },
+);
 process.exit(status ?? 1);

@@ -6,64 +6,73 @@ import { ManualBlocks } from '../../src/manual-blocks';
 
 const blocks = new ManualBlocks();
 const step = (text) => blocks.claim('upgrade', text);
-const CASES = Object.keys(ARTIFACTS).flatMap((name) => EARLIER_RELEASES.map((release) => [name, release]));
+const NAMES = Object.keys(ARTIFACTS);
+const ROLES = ['a server', 'a server', 'a server', 'a client agent', 'a client agent'];
 
-describe.each(CASES)('%s of %s', (name, release) => {
-  const artifact = ARTIFACTS[name];
+const buildOf = async (host) => (await host.request('GET', '/agent/version')).SHA;
+
+/** Where systemd cannot hold the sockets, clients are refused for a moment, but get no wrong response. */
+const besidesRefusals = (failures) =>
+  failures.filter((one) => !/Connection(Refused|Reset)|RemoteDisconnected/.test(one));
+
+// Each host of a cluster has another artifact, and the roles change from one release to the next. The tests run in this order.
+describe.each(EARLIER_RELEASES)('%s', (release) => {
   const isFirst = release === '0.2.0';
-  const cannotNotify = /RPM|executable/.test(name) && ['0.2.0', '0.3.0'].includes(release);
-  let cluster, application, formerBuild;
+  const members = ROLES.map((role, place) => {
+    const name = NAMES[(place + 2 * EARLIER_RELEASES.indexOf(release)) % NAMES.length];
+    const cannotNotify = /RPM|executable/.test(name) && ['0.2.0', '0.3.0'].includes(release);
+    return { name, role, place, cannotNotify, isServer: role === 'a server' };
+  });
+  const applications = new Map();
+  let cluster, formerBuild;
 
   beforeAll(async () => {
     cluster = await bootWithReleases();
-    await cluster.onAll(installation(artifact, release) + (cannotNotify ? step('Type=simple') : ''));
+    cluster.hosts.push(await cluster.lab.add('web-2', '10.0.0.22'));
+    for (const { name, place, cannotNotify } of members)
+      await cluster.hosts[place].run(
+        installation(ARTIFACTS[name], release) + (cannotNotify ? step('Type=simple') : ''),
+      );
     await startInProductionShape(cluster);
     await cluster.onAll('sha256sum /etc/tribune.d/tribune.hcl > edited');
-    application = await cluster.applicationOn(cluster.web);
+    for (const client of cluster.clients) applications.set(client, await cluster.applicationOn(client));
     formerBuild = await buildOf(cluster.first);
   });
   afterAll(() => cluster?.lab.dispose());
 
-  const buildOf = async (host) => (await host.request('GET', '/agent/version')).SHA;
-
-  async function replace(host, target, before = '') {
-    await host.run(download(target) + before + artifact.replace);
-    if (host !== cluster.web) await host.run(step('autopilot/health'));
-    await cluster.healthy();
+  /** Types the steps that apply, installs the other version, and returns the failed requests of an application. */
+  async function replace({ name, place, isServer }, target, steps) {
+    const host = cluster.hosts[place];
+    const failures = await applications.get(isServer ? cluster.web : host).during(async () => {
+      await host.run(download(target) + steps.filter(Boolean).join('') + ARTIFACTS[name].replace);
+      if (isServer) await host.run(step('autopilot/health'));
+      await cluster.healthy();
+    }, [['health'], ['write'], ['dns', 8600, isServer ? 1 : 12]]);
     expect((await buildOf(host)) === formerBuild).toBe(target === release);
     await host.run('sha256sum --check edited; test -z "$(dpkg --audit)"');
     expect(await host.journal()).not.toMatch(/address already in use|code=dumped|Scheduled restart/);
+    return failures;
   }
 
-  /** Where systemd cannot hold the sockets, clients are refused for a moment, but get no wrong response. */
-  const besidesRefusals = (failures) =>
-    failures.filter((one) => !/Connection(Refused|Reset)|RemoteDisconnected|dns: Timeout/.test(one));
-
-  test('is upgraded', async () => {
-    const before = cannotNotify ? step('rm /etc/systemd') : '';
-    const failures = await application.during(async () => {
-      for (const server of await cluster.followersFirst()) {
-        const isLeader = server === (await cluster.followersFirst()).at(-1);
-        if (isFirst && isLeader) await server.run('tribune operator raft transfer-leader');
-        await replace(server, 'current', before + step('max_cluster_level'));
-      }
-    });
-    expect(unexpected(failures)).toEqual([]);
-    const ofClient = await application.during(() => replace(cluster.web, 'current', before));
-    expect(isFirst || cannotNotify ? besidesRefusals(ofClient) : ofClient).toEqual([]);
-    for (const host of cluster.hosts) expect(await host.property('Type')).toBe('notify');
+  test.each(members)('$name is upgraded on $role', async (member) => {
+    const { place, isServer, cannotNotify } = member;
+    const isLeader = cluster.hosts[place] === (await cluster.followersFirst()).at(-1);
+    const failures = await replace(member, 'current', [
+      isFirst && isLeader && blocks.inline('upgrade', 'tribune operator raft transfer-leader'),
+      isServer && step('max_cluster_level'),
+      cannotNotify && step('rm /etc/systemd'),
+    ]);
+    if (isServer) expect(unexpected(failures)).toEqual([]);
+    else expect(isFirst || cannotNotify ? besidesRefusals(failures) : failures).toEqual([]);
+    expect(await cluster.hosts[place].property('Type')).toBe('notify');
   });
 
-  test('is rolled back', async () => {
-    const before = cannotNotify ? step('Type=simple') : '';
-    const ofClient = await application.during(() =>
-      replace(cluster.web, release, (isFirst ? step('leave_on_terminate') : '') + before),
-    );
-    expect(besidesRefusals(ofClient)).toEqual([]);
-    const failures = await application.during(async () => {
-      for (const server of await cluster.followersFirst())
-        await replace(server, release, before + step('rm /etc/tribune.d'));
-    });
-    expect(unexpected(failures)).toEqual([]);
+  test.each(members.toReversed())('$name is rolled back on $role', async (member) => {
+    const { isServer, cannotNotify } = member;
+    const failures = await replace(member, release, [
+      isServer ? step('rm /etc/tribune.d') : isFirst && step('leave_on_terminate'),
+      cannotNotify && step('Type=simple'),
+    ]);
+    expect(isServer ? unexpected(failures) : besidesRefusals(failures)).toEqual([]);
   });
 });

@@ -16,7 +16,7 @@ export class HostCluster {
 
   private constructor(
     readonly lab: HostLab,
-    readonly hosts: readonly Host[],
+    readonly hosts: Host[],
   ) {
     [this.servers, this.first, this.web] = [hosts.slice(0, 3), hosts[0]!, hosts[3]!];
   }
@@ -30,6 +30,11 @@ export class HostCluster {
     await cluster.web.write('/etc/systemd/system/web.service', unit);
     await cluster.web.run('systemctl enable --now web');
     return cluster;
+  }
+
+  /** These hosts run client agents. */
+  get clients(): readonly Host[] {
+    return this.hosts.slice(this.servers.length);
   }
 
   async onAll(script: string): Promise<void> {
@@ -51,10 +56,8 @@ export class HostCluster {
       (await this.first.request<{ FailureTolerance: number }>('GET', '/operator/autopilot/health')).FailureTolerance >
       0;
     await eventually('three healthy voters', hasReserve, { pauseMs: 1000 });
-    for (const host of this.hosts) {
-      await prints(host, 'dig @127.0.0.1 -p 8600 web.service.consul +short', /^10\.0\.0\.21$/m);
-      await prints(host, 'curl -s http://127.0.0.1:8500/v1/status/leader', /^"[\d.]+:8300"/);
-    }
+    const script = 'dig @127.0.0.1 -p 8600 web.service.consul +short; curl -s http://127.0.0.1:8500/v1/status/leader';
+    await Promise.all(this.hosts.map((host) => prints(host, script, /^10\.0\.0\.21\n"[\d.]+:8300"/)));
   }
 
   /** Returns the secret of a new token with these rules. */

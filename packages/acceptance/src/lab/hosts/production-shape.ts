@@ -49,9 +49,9 @@ const serverSettings = (directory: string, datacenter: string): object => ({
   },
 });
 
-const clientSettings = (host: Host): object => ({
-  auto_encrypt: { tls: true },
-  ports: { grpc: 8502 },
+const CLIENT_SETTINGS = { auto_encrypt: { tls: true }, ports: { grpc: 8502 } };
+
+const webService = (host: Host): object => ({
   service: { name: 'web', port: 8080, token: agentToken(host), check: { tcp: '127.0.0.1:8080', interval: '2s' } },
 });
 
@@ -88,7 +88,7 @@ async function createTokens({ first, hosts, web }: HostCluster): Promise<void> {
 
 /** Starts the installed program with TLS, gossip encryption, default-deny ACLs and restricted tokens. */
 export async function startInProductionShape(cluster: HostCluster, program: Program = 'tribune'): Promise<void> {
-  const { first, servers, web } = cluster;
+  const { first, servers, clients, web } = cluster;
   const retry_join = servers.map(({ address }) => address);
   const start = (host: Host): Promise<string> => host.run(`systemctl enable --now ${program}`);
   await first.run(`mkdir certificates; cd certificates; ${program} tls ca create; ${program} tls cert create -server`);
@@ -98,9 +98,10 @@ export async function startInProductionShape(cluster: HostCluster, program: Prog
       retry_join,
       bootstrap_expect: 3,
     });
-  await configure(web, program, { ...clientSettings(web), retry_join });
+  for (const client of clients)
+    await configure(client, program, { ...CLIENT_SETTINGS, ...(client === web && webService(web)), retry_join });
   await Promise.all(servers.map(start));
   await createTokens(cluster);
-  await start(web);
+  await Promise.all(clients.map(start));
   await cluster.healthy();
 }

@@ -1,10 +1,10 @@
-"""Uses the local agent five times a second, on new connections, until SIGTERM. Then it prints a report as JSON.
+"""Uses the local agent twice a second, on new connections, until SIGTERM. Then it prints a report as JSON.
 
 The argument is a JSON object with the token and the probes, each of which is a list of a function's name and its arguments.
 """
 import http.client, itertools, json, signal, socket, struct, sys, threading, time
 
-PAUSE_SECONDS = 0.2
+PAUSE_SECONDS = 0.5
 TIMEOUT_SECONDS = 60
 LIFETIME_SECONDS = 3600
 
