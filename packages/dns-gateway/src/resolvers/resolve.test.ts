@@ -129,9 +129,11 @@ describe('a service', () => {
       instance('web', { node: 'b', nodeAddress: '10.0.0.2', weights, checks: ['warning'] }),
       instance('web', { node: 'c', nodeAddress: '10.0.0.3', weights, checks: ['odd'] }),
       instance('web', { node: 'd', nodeAddress: '10.0.0.4', weights: { passing: 0, warning: 0 } }),
+      instance('web', { node: 'e', nodeAddress: '10.0.0.5', weights: { passing: 1, warning: 0 }, checks: ['warning'] }),
     ]);
     const { answer } = answerTo({ qname: 'web.service.consul', qtype: 'SRV' }, context);
     expect(answer.map((record) => record.split(' ').slice(4).join(' '))).toEqual([
+      '0 80 e.node.dc1.consul.',
       '1 80 c.node.dc1.consul.',
       '1 80 d.node.dc1.consul.',
       '10 80 a.node.dc1.consul.',

@@ -174,6 +174,7 @@ function draw({ order, rankEnds, weights }: AnswerSet, from: number, random: Ran
   if (!weights || from >= WEIGHTED_PLACES) return from + random.integer(end - from);
   let total = 0;
   for (let at = from; at < end; at++) total += weights[order[at]!]!;
+  if (total === 0) return from + random.integer(end - from);
   let left = random.next() * total;
   for (let at = from; at < end - 1; at++) {
     left -= weights[order[at]!]!;

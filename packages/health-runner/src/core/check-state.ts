@@ -75,6 +75,15 @@ export function initialState(
   };
 }
 
+/**
+ * Continues a status from before a restart or a handover: it changes only after as many results as its thresholds ask for. A critical
+ * check keeps its failures, or it would pass through `warning` again.
+ */
+export function resumed(state: CheckState): CheckState {
+  if (isStarting(state.output)) return state;
+  return { ...state, successes: 0, failures: state.status === 'critical' ? state.failures : 0 };
+}
+
 /** Applies the result of a probe. If the published status and output stay the same, the catalog is not updated. */
 export function observe(state: CheckState, thresholds: Thresholds, seen: Observation, nowMs: number): CheckState {
   const isFailure = seen.status === 'critical';

@@ -6,7 +6,7 @@ import { localName, NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { AliasWatcher } from '../checks/alias/alias-watcher';
 import type { CheckRunners } from '../checks/check-runners';
 import { kindOf } from '../checks/probe-of';
-import { initialState, NO_THRESHOLDS, observe, publish, type CheckState, type Observation } from '../core/check-state';
+import { initialState, NO_THRESHOLDS, observe, publish, resumed, type CheckState, type Observation } from '../core/check-state';
 import type { AgentStore, StoredTtl } from '../persistence/agent-store';
 import type { PortRange } from '../options';
 import { ExposedChecks } from './exposed-checks';
@@ -175,8 +175,7 @@ export class CheckRegistry {
     const last = isFresh ? stored : this.collaborators.results.of(definition)?.result;
     const start = last ?? { status: definition.status || 'critical', output: '' };
     const state = initialState(start, definition, this.nowMs, last !== undefined);
-    // A status from before a restart changes only after as many results as its thresholds ask for.
-    return last?.output ? { ...state, successes: 0, failures: 0 } : state;
+    return last && (last.output || this.collaborators.discardOutput()) ? resumed(state) : state;
   }
 
   private get nowMs(): number {

@@ -6,7 +6,7 @@ import { encodeCommand, type TxnOperation, type View } from '@tribune/state-stor
 import type { StoredName } from '@tribune/tenancy';
 import type { CheckRunners, Report } from '../checks/check-runners';
 import type { Probe } from '../checks/probe';
-import { initialState, isOverdue, isStarting, observe, type CheckState, type Observation } from '../core/check-state';
+import { initialState, isOverdue, isStarting, observe, resumed, type CheckState, type Observation } from '../core/check-state';
 import { isRefusal, withoutResponse } from './refusal';
 
 /** Results that are being written. The others are written with the next run of their check. */
@@ -79,7 +79,8 @@ export class RunningChecks {
       return;
     }
     const { row, probe } = assignment;
-    const state = initialState(row, definition, this.collaborators.clock.monotonicMs());
+    const first = initialState(row, definition, this.collaborators.clock.monotonicMs());
+    const state = this.hasResult(row) ? resumed(first) : first;
     this.running.set(key, { row, definition, state, writtenAtMs: -Infinity, isWriting: false });
     if (probe) this.runners.startProbe(definition, probe.create(), probe.type);
     else this.runners.start(definition);
@@ -88,6 +89,12 @@ export class RunningChecks {
   stop(): void {
     this.runners.stopAll();
     this.running.clear();
+  }
+
+  /** Without outputs, only a critical check that was never written is certain to have none. */
+  private hasResult({ output, status, createIndex, modifyIndex }: HealthCheck): boolean {
+    if (output !== '') return true;
+    return this.collaborators.discardsOutput() && (status !== 'critical' || modifyIndex > createIndex);
   }
 
   private report(key: StoredName, seen: Observation): void {

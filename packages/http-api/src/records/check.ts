@@ -64,10 +64,19 @@ const durations = {
   TimeoutDuration: duration,
   DeregisterCriticalServiceAfterDuration: duration,
 };
+/** Unknown members are ignored here, so those that Consul lacks are also known as a configuration file spells them. */
+const ALIASES = {
+  expected_status: 'ExpectedStatus',
+  expected_body: 'ExpectedBody',
+  start_period: 'StartPeriod',
+  success_before_passing: 'SuccessBeforePassing',
+  failures_before_warning: 'FailuresBeforeWarning',
+  failures_before_critical: 'FailuresBeforeCritical',
+};
 const givenDefinition = record(
   'HealthCheckDefinition',
   { ...definitionFields, ...durations },
-  { isCustom: true, isLenient: true },
+  { isCustom: true, isLenient: true, aliases: ALIASES },
 );
 const printedDefinition = record(
   'HealthCheckDefinition',

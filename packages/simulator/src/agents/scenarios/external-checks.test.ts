@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type * as Http from 'node:http';
 import type { Cluster } from '../cluster';
 import { NAMESPACE, TOKENS, withCluster } from '../outside-jest';
@@ -55,3 +57,49 @@ test('each check of an external node is run by one server, also across the loss 
     await timeline.sleep(20_000);
     expect(await observe('up')).toEqual({ passing: NODES.length, askers, servers: 3 });
   }));
+
+const GUIDE = readFileSync(join(__dirname, '../../../../../docs/guides/health-checks.md'), 'utf8');
+const SPRING_PATTERN = JSON.parse(/expected_body += (".*")/.exec(GUIDE)[1]) as string;
+const springHealth = (status: string): string => JSON.stringify({ status, components: { disk: { status: 'UP' } } });
+
+test.each([false, true])("thresholds outlast a server's restart, with discard_check_output = %s", (discards) =>
+  withCluster(
+    { seed: 1, servers: 1, clientAgents: 1, settings: { ...settings, discard_check_output: discards } },
+    async (cluster) => {
+      const [server] = cluster.servers;
+      const targets = startTargets(cluster);
+      const Definition = {
+        http: `http://${targets.address}:${PORT}/`,
+        interval: '2s',
+        expected_body: SPRING_PATTERN,
+        success_before_passing: 15,
+        failures_before_warning: 3,
+        failures_before_critical: 15,
+      };
+      async function statusAfter(waitMs: number): Promise<string> {
+        await cluster.timeline.sleep(waitMs);
+        return (await cluster.json<{ Status: string }[]>(server, 'GET /health/node/db'))[0].Status;
+      }
+      async function statusAfterRestart(health: string): Promise<string> {
+        await server.stop('SIGQUIT');
+        targets.body = springHealth(health);
+        server.start();
+        return statusAfter(20_000);
+      }
+      targets.body = springHealth('UP');
+      await cluster.json(server, 'PUT /catalog/register', {
+        Node: 'db',
+        Address: targets.address,
+        NodeMeta: { 'external-node': 'true' },
+        Check: { Name: 'up', Definition },
+      });
+
+      expect(await statusAfter(5_000)).toBe('passing');
+      expect(await statusAfterRestart('DOWN')).toBe('warning');
+      expect(await statusAfter(25_000)).toBe('critical');
+      expect(await statusAfterRestart('DOWN')).toBe('critical');
+      expect(await statusAfterRestart('UP')).toBe('critical');
+      expect(await statusAfter(25_000)).toBe('passing');
+    },
+  ),
+);
