@@ -28,8 +28,9 @@ import { checkRow } from './local/local-records';
 import { ExposingProxies } from './local/exposing-proxies';
 import { LocalState } from './local/local-state';
 import { Maintenance } from './local/maintenance';
-import { failed } from './local/outcomes';
+import { failed, notFound, unknownCheck } from './local/outcomes';
 import { Reaper } from './local/reaper';
+import { Recoveries } from './local/recoveries';
 import { Registrar } from './local/registrar';
 import { ServerOverrides } from './local/server-overrides';
 import { loadDefinitions, restoreStored, type RestoreCollaborators } from './local/restore';
@@ -70,6 +71,7 @@ export class HealthRunner implements AgentApi, Startable {
   private readonly formerTenants: FormerTenants;
   private readonly reaper: Reaper;
   private readonly overrides: ServerOverrides;
+  private readonly recoveries: Recoveries;
   private readonly leasedChecks: CheckScheduler | undefined;
   private readonly externalChecks: CheckScheduler | undefined;
   private readonly syncTokens: SyncTokens;
@@ -107,6 +109,7 @@ export class HealthRunner implements AgentApi, Startable {
     this.externalChecks = this.createExternalChecks(collaborators);
     this.syncTokens = new SyncTokens(collaborators.tokens ?? { secretOf: (name) => this.secrets[name] ?? '' });
     this.overrides = new ServerOverrides({ node: () => this.storedName, local, state, view, clock, logger });
+    this.recoveries = new Recoveries({ node: () => this.storedName, local, view, clock, logger });
     const { adopt } = this.overrides;
     const { viewOfToken = () => undefined } = collaborators;
     this.aliases = new AliasWatcher(this.storedName, {
@@ -156,6 +159,7 @@ export class HealthRunner implements AgentApi, Startable {
         tenancy: collaborators.tenancy ?? tenancyOf(view),
         tenantsSettled: () => this.formerTenants.settled(),
         origins: this.origins,
+        recoveries: this.recoveries,
         tokens: this.syncTokens,
         isViewPartial: collaborators.isViewPartial ?? (() => false),
         local,
@@ -297,7 +301,19 @@ export class HealthRunner implements AgentApi, Startable {
   }
 
   updateTtl(checkId: string, status: string, output: string): Promise<AgentOutcome> {
-    return this.asked(checkSubject(checkId), undefined, () => this.registry.updateTtl(checkId, status, output));
+    return this.asked(checkSubject(checkId), undefined, () => this.heartbeat(checkId, status, output));
+  }
+
+  /** Frameworks register again after a 404. For a removed instance, only a new status counts, which can be its recovery. */
+  private async heartbeat(checkId: string, status: string, output: string): Promise<AgentOutcome> {
+    const check = this.local.check(checkId);
+    const isRemoved = (): boolean => check?.type === 'ttl' && this.recoveries.isAwaited(check.serviceId);
+    if (!isRemoved() || check?.state.status !== status) {
+      const outcome = await this.registry.updateTtl(checkId, status, output);
+      if (!isRemoved()) return outcome;
+    }
+    this.logger.warn('Heartbeat refused, as its service was removed from the catalog', { check: checkId });
+    return notFound(unknownCheck(checkId));
   }
 
   nodeMaintenance(enable: boolean, reason: string, by: AskedBy = {}): Promise<AgentOutcome> {

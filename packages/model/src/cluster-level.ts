@@ -9,19 +9,22 @@
  *   5  namespaces, admin partitions and quotas
  *   6  the level in the log and in snapshots, where older servers stop at it; restores and reaped tombstones that keep their indexes;
  *      expectations and start periods in the checks of leased instances; batches; compressed values in the log and the journal
+ *   7  removals that end when their instance recovers
  *
  * A release that stores something new adds a line here, and names its level as `since` in `entry-kinds.ts`.
  */
 import { releasedLevelOf, RELEASED_TAGS } from './released-levels';
 
 /** The level of this build. */
-export const LEVEL = 6;
+export const LEVEL = 7;
 /** From this level on, a server refuses the data of a cluster whose level is above its own. */
 export const ENFORCED_LEVEL = 6;
 /** Servers below this level stop at a batch in the log. */
 export const BATCH_LEVEL = 6;
 /** Servers below this level cannot read a log or a journal with compressed values, which matters for a rollback. */
 export const COMPRESSION_LEVEL = 6;
+/** Servers below this level make every removal last, so all of them do until the cluster has reached it. */
+export const RECOVERY_LEVEL = 7;
 /** Servers below this level stop at an entry or a stamp in the log. */
 export const ENTRIES_LEVEL = 2;
 

@@ -28,6 +28,8 @@ export interface Override {
   readonly reason?: string;
   /** Removed from the catalog, until the agent registers it again. */
   readonly removed?: true;
+  /** The health of the instance at its removal. Only a removal that ends when the instance recovers has it. */
+  readonly removedAs?: 'passing' | 'warning' | 'critical';
   /** Of the instance that was removed. */
   readonly service?: StoredName;
   /** The agent's own maintenance check, which is not in the catalog while `maintenance` is set here. */

@@ -15,6 +15,8 @@ interface RequireWaiter {
 const REQUIRE_TIMEOUT_MS = 10_000;
 /** Servers send progress every 5 s, so a healthy feed confirms its view before this time has passed. */
 const CONFIRMED_MS = 6_500;
+/** The leader can have removed a node that was away for this long. */
+const GAP_MS = 10_000;
 
 /** Common parts of full and partial views: a replica and its feed. */
 export abstract class BaseView implements FeedView {
@@ -30,6 +32,8 @@ export abstract class BaseView implements FeedView {
   private streamHistory: string | undefined;
   /** The feed was lost, and no server has confirmed the rows since. They can be those of a cluster that was replaced. */
   private doubt: { readonly ended: Promise<void>; readonly end: () => void } | undefined;
+  private readonly gapListeners = new Set<() => void>();
+  private hasGap = false;
   private isReady = false;
   private readyWaiters: (() => void)[] = [];
   private readonly requireWaiters = new Set<RequireWaiter>();
@@ -89,6 +93,11 @@ export abstract class BaseView implements FeedView {
     return this.replica.view.follow(listener, tables);
   }
 
+  followGaps(listener: () => void): () => void {
+    this.gapListeners.add(listener);
+    return () => void this.gapListeners.delete(listener);
+  }
+
   async start(): Promise<void> {
     this.reader.start();
   }
@@ -130,17 +139,25 @@ export abstract class BaseView implements FeedView {
     this.replica.receive(event);
     if (event.kind === 'snapshot' && event.first) this.metrics.snapshots.inc();
     if (this.disconnectedSinceMs !== undefined) this.metrics.connected.set(1);
+    this.hasGap ||= this.disconnectedMs > GAP_MS;
     this.disconnectedSinceMs = undefined;
     if (event.kind !== 'progress') return;
     this.serverValueBytesMax = event.valueBytesMax;
     this.streamHistory = event.history ?? this.streamHistory;
     if (this.revision === event.revision && this.replica.isComplete) {
       this.confirmedMs = this.collaborators.clock.monotonicMs() - (event.lastContactMs ?? Infinity);
-      this.shownHistory = this.streamHistory;
+      this.showHistory();
       this.doubt?.end();
       this.doubt = undefined;
     }
     this.progress();
+  }
+
+  private showHistory(): void {
+    const hasGap = this.hasGap || (this.shownHistory !== undefined && this.shownHistory !== this.streamHistory);
+    this.shownHistory = this.streamHistory;
+    this.hasGap = false;
+    if (hasGap) for (const listener of this.gapListeners) listener();
   }
 
   protected lose(): void {

@@ -160,7 +160,7 @@ export class StateMachine {
     if (decoded?.type === 'audit') return this.applyAudit(index, decoded);
     if (isRestoreCommand(decoded)) return this.applyRestore(index, decoded);
     this.protection.prepare(this.tables);
-    const transaction = new Transaction(this.tables, index);
+    const transaction = new Transaction(this.tables, index, this.mark.level);
     const outcome = applyCommand(transaction, decoded);
     this.protection.follow(transaction, stamp && stampTimeMs(stamp));
     this.live.advance(index, transaction.deltas);

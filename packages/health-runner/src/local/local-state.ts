@@ -2,12 +2,15 @@ import { proxyDestinationId } from '@tribune/model';
 import type { StoredName } from '@tribune/tenancy';
 import type { LocalCheckRecord, LocalServiceRecord } from './local-records';
 
+/** What decides the token of a service or check. */
+export type Registrant = Pick<LocalServiceRecord, 'token' | 'fromFile'>;
+
 /** A change. A change of `output` alone may be synced later; everything else is synced at once. */
 export type LocalChange =
-  | { readonly kind: 'service'; readonly id: StoredName }
+  | { readonly kind: 'service'; readonly id: StoredName; readonly removed?: Registrant }
   /** What servers have set for this node or its services. */
   | { readonly kind: 'overrides' }
-  | { readonly kind: 'check'; readonly id: StoredName; readonly serviceId: string; readonly what: 'row' | 'output' };
+  | { readonly kind: 'check'; readonly id: StoredName; readonly serviceId: string; readonly what: 'row' | 'output'; readonly removed?: Registrant };
 
 /** The services and checks of this agent, which anti-entropy writes to the catalog. */
 export class LocalState {
@@ -93,7 +96,8 @@ export class LocalState {
 
   removeService(id: StoredName): void {
     this.forgetProxy(id);
-    if (this.serviceRecords.delete(id)) this.notify({ kind: 'service', id });
+    const removed = this.serviceRecords.get(id);
+    if (this.serviceRecords.delete(id)) this.notify({ kind: 'service', id, removed });
   }
 
   /**
@@ -117,7 +121,7 @@ export class LocalState {
     const before = this.checkRecords.get(id);
     if (!before) return;
     this.forgetCheck(before);
-    this.notify({ kind: 'check', id, serviceId: before.serviceId, what: 'row' });
+    this.notify({ kind: 'check', id, serviceId: before.serviceId, what: 'row', removed: before });
   }
 
   private forgetCheck({ id, serviceId }: LocalCheckRecord): void {

@@ -13,6 +13,7 @@ import { isQualified, localName, type StoredName, type Tenancy } from '@tribune/
 import { DONE, failed } from '../local/outcomes';
 import type { ChangeOrigins } from './change-origins';
 import type { CatalogWrite } from './plan';
+import type { RemovedRows } from './removed-rows';
 import { NO_TOKENS, type SyncLog } from './sync-log';
 import type { SyncTokens } from './sync-tokens';
 import { changedHealth, worseChecks } from './worse-checks';
@@ -25,6 +26,7 @@ export interface CatalogLinkCollaborators {
   readonly clock: Clock;
   readonly log: SyncLog;
   readonly tokens: SyncTokens;
+  readonly removed: Pick<RemovedRows, 'registrantOf'>;
   readonly tenancy: Tenancy;
   /** Is called for a write that has to be tried again later, and that must not delay the others. */
   readonly postponed: () => void;
@@ -34,6 +36,10 @@ export interface CatalogLinkCollaborators {
 const COMMANDS_AT_ONCE = 64;
 /** Maximum time to wait until the feed has reached the required revision. */
 const FEED_WAIT_MS = 5_000;
+/** The tokens of a rebuilt cluster are created one by one, so refused writes are retried sooner for this long. */
+const SETTLING_MS = 300_000;
+/** A token without `node:write` gets this error for a row that is not there. */
+const ALREADY_GONE = /^Unknown (service|check) ID /;
 
 const NO_TENANTS = 'namespaces and admin partitions are not enabled in this cluster';
 
@@ -41,6 +47,7 @@ const NO_TENANTS = 'namespaces and admin partitions are not enabled in this clus
 export class CatalogLink {
   /** The minimum revision for a comparison: this agent's newest write, or the newest read fence. */
   private requiredRevision = 0;
+  private settlesAtMs = -Infinity;
   private isClosed = false;
   /** These reject the calls in progress. */
   private readonly waiting = new Set<(reason: Error) => void>();
@@ -54,6 +61,12 @@ export class CatalogLink {
   close(): void {
     this.isClosed = true;
     for (const reject of this.waiting) reject(new Error('the agent stops'));
+  }
+
+  /** The catalog may be that of another cluster, in which the revisions so far mean nothing. */
+  beginAnew(): void {
+    this.requiredRevision = 0;
+    this.settlesAtMs = this.collaborators.clock.monotonicMs() + SETTLING_MS;
   }
 
   get tables(): View['tables'] {
@@ -105,6 +118,16 @@ export class CatalogLink {
     return DONE;
   }
 
+  /** What the agent's token may not deregister, the token that has registered it may. */
+  private afterDenial({ command, token }: CatalogWrite, reason: string): Promise<AgentOutcome> {
+    const { removed, tokens, log, clock, postponed } = this.collaborators;
+    const registrant = removed.registrantOf(command);
+    if (registrant && tokens.of(registrant) !== token) return this.propose({ command, token: tokens.of(registrant) });
+    log.refused(command, reason);
+    if (reason.startsWith(NO_TOKENS) || clock.monotonicMs() < this.settlesAtMs) postponed();
+    return this.writeWorse(command, token);
+  }
+
   /** After a refusal. The token of a service can be gone before the service is. */
   private async writeWorse(refused: Command, token: string): Promise<AgentOutcome> {
     const { state, node, tokens, log } = this.collaborators;
@@ -154,6 +177,7 @@ export class CatalogLink {
       case 'applied': {
         this.requiredRevision = Math.max(this.requiredRevision, result.revision);
         const outcome = decodeOutcome(result.outcome);
+        if (outcome.kind === 'error' && command.type === 'deregister' && ALREADY_GONE.test(outcome.message)) return DONE;
         if (outcome.kind === 'error')
           return isOfTenant ? this.postpone(command, outcome.message) : failed(outcome.message);
         this.collaborators.log.synced(command);
@@ -167,9 +191,7 @@ export class CatalogLink {
           return isOfTenant || isTenantRefusal(result.reason)
             ? this.postpone(command, result.reason)
             : failed(result.reason);
-        this.collaborators.log.refused(command, result.reason);
-        if (result.reason.startsWith(NO_TOKENS)) this.collaborators.postponed();
-        return this.writeWorse(command, token);
+        return this.afterDenial({ command, token }, result.reason);
       case 'unknown':
         return failed(result.reason);
     }

@@ -2,6 +2,7 @@ import { overrideName, type Override } from '@tribune/model';
 import { overridesOn, type Command, type ReadTables } from '@tribune/state-store';
 import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { LocalState } from '../local/local-state';
+import type { Recoveries } from '../local/recoveries';
 
 /**
  * What was removed at a server, so that anti-entropy does not bring it back. A registration ends a removal that was
@@ -14,6 +15,7 @@ export class Removals {
     private readonly tables: ReadTables,
     private readonly node: StoredName,
     private readonly registered: ReadonlySet<string>,
+    private readonly recoveries: Pick<Recoveries, 'hasRecovered'>,
   ) {
     this.overrides = overridesOn(tables, node);
   }
@@ -25,7 +27,7 @@ export class Removals {
 
   has(serviceId: StoredName): boolean {
     if (serviceId === '' || this.overrides.size === 0 || this.registered.has(serviceId)) return false;
-    return this.overrides.get(overrideName(serviceId))?.removed === true;
+    return this.overrides.get(overrideName(serviceId))?.removed === true && !this.recoveries.hasRecovered(serviceId);
   }
 
   /** Ends what was set for instances that are neither here nor in the catalog any more. */

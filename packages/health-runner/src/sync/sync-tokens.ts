@@ -4,7 +4,7 @@ import { ownTokenOf, type AgentTokens } from '@tribune/protocol';
 export class SyncTokens {
   constructor(private readonly tokens: AgentTokens) {}
 
-  /** For the node itself, and for everything that is removed. */
+  /** For the node itself, and the first choice for everything that is removed. */
   get agent(): string {
     return ownTokenOf(this.tokens);
   }

@@ -4,8 +4,10 @@ import { registeredCheck, type Command, type View } from '@tribune/state-store';
 import type { StoredName, Tenancy } from '@tribune/tenancy';
 import type { LocalChange, LocalState } from '../local/local-state';
 import { DONE, failed } from '../local/outcomes';
+import type { Recoveries } from '../local/recoveries';
 import type { HealthRunnerMetrics } from '../metrics';
 import { CatalogLink } from './catalog-link';
+import { CatalogWatch } from './catalog-watch';
 import type { ChangeOrigins } from './change-origins';
 import { planNode, planRows, tagOverrides, type OwnNode } from './plan';
 import { Removals } from './removals';
@@ -24,6 +26,7 @@ export interface SyncerOptions {
 export interface SyncerCollaborators {
   readonly node: () => OwnNode;
   readonly origins: ChangeOrigins;
+  readonly recoveries: Recoveries;
   readonly tokens: SyncTokens;
   /** The view has only the rows that the agent's token may read. */
   readonly isViewPartial: () => boolean;
@@ -46,6 +49,7 @@ export interface SyncerCollaborators {
  *
  *     change ──► dirty ids ──► one sync per turn, those ids only        output only ──► delayed, then dirty
  *     every minute (scaled, jittered) ──► full comparison               failure ──► retry, everything compared
+ *     restore, new cluster, lost row ──► full comparison
  */
 export class Syncer {
   private dirtyServices = new Set<StoredName>();
@@ -61,6 +65,7 @@ export class Syncer {
   private running: Promise<AgentOutcome> | undefined;
   private timer: Timer | undefined;
   private unfollow: (() => void) | undefined;
+  private watch: CatalogWatch | undefined;
   private isStopped = true;
   private link: CatalogLink;
   private readonly log: SyncLog;
@@ -76,7 +81,7 @@ export class Syncer {
   }
 
   private newLink(): CatalogLink {
-    return new CatalogLink({ ...this.collaborators, log: this.log, postponed: () => void (this.hasPostponed = true) });
+    return new CatalogLink({ ...this.collaborators, log: this.log, removed: this.removed, postponed: () => void (this.hasPostponed = true) });
   }
 
   start(): void {
@@ -84,12 +89,14 @@ export class Syncer {
     this.isStopped = false;
     this.link = this.newLink();
     this.unfollow = this.collaborators.local.follow((change) => this.handleChange(change));
+    this.watch = new CatalogWatch(this.collaborators, (isReplaced) => this.compareAgain(isReplaced));
     this.plan(0);
   }
 
   async stop(): Promise<void> {
     this.isStopped = true;
     this.unfollow?.();
+    this.watch?.stop();
     this.timer?.cancel();
     this.timer = undefined;
     for (const timer of this.delayed.values()) timer.cancel();
@@ -124,8 +131,20 @@ export class Syncer {
     return this.fullWanted || this.dirtyServices.size > 0 || this.dirtyChecks.size > 0;
   }
 
+  private compareAgain(isReplaced: boolean): void {
+    const { isViewPartial, node } = this.collaborators;
+    if (isReplaced) {
+      this.link.beginAnew();
+      this.postponements = 0;
+      // A backup can have rows that were deregistered since, and an agent without a token cannot see them.
+      if (isViewPartial() && !this.link.tables.nodes.get(node().node)) this.removed.repeat();
+    }
+    this.fullWanted = true;
+    this.plan(0);
+  }
+
   private handleChange(change: LocalChange): void {
-    if (this.collaborators.isViewPartial()) this.removed.note(change);
+    this.removed.note(change, this.collaborators.isViewPartial());
     if (change.kind === 'service') this.dirtyServices.add(change.id);
     // A removal may have ended: what was held back is registered again.
     else if (change.kind === 'overrides') this.fullWanted = true;
@@ -233,7 +252,7 @@ export class Syncer {
     const name = this.collaborators.node().node;
     return this.link.withNode(name, async () => {
       await this.collaborators.tenantsSettled();
-      const removals = new Removals(this.link.tables, name, registered);
+      const removals = new Removals(this.link.tables, name, registered, this.collaborators.recoveries);
       if (removals.ofNode) return DONE;
       // Before the comparison, which removes what can be seen.
       const unseen = this.removed.take(name, this.link.tables);

@@ -1,6 +1,6 @@
 import { schema, type JsonSchema } from '../description/json-schema';
 import { json, operations } from '../description/operation';
-import { READ } from '../description/parameters';
+import { flag, parameter, READ } from '../description/parameters';
 import { instanceRecord, serviceNodeRecord } from '../records/instance';
 import { nodeRecord } from '../records/node';
 
@@ -24,6 +24,7 @@ export const catalog = operations(COMMON, {
     dc: false,
     summary: 'Removes a node, or one service instance or check of it',
     needs: ['node:write'],
+    query: [parameter('lasting', 'A live node, or an instance that recovers, does not return by itself', flag)],
     body: json(schema.record('CatalogDeregistration')),
     answer: json(schema.boolean),
   },

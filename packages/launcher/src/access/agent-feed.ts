@@ -1,4 +1,4 @@
-import type { Clock, Logger } from '@tribune/platform';
+import type { Clock, Logger, Timer } from '@tribune/platform';
 import { ownTokenOf, type FeedStream, type StateApi } from '@tribune/protocol';
 import type { AgentTokenStore } from '../composition/agent-token-store';
 import { tokenFeed } from './token-feed';
@@ -13,6 +13,7 @@ const RETRY_MS = 30_000;
 export class AgentFeed implements Pick<StateApi, 'feed'> {
   private changed = new AbortController();
   private unknown: string | undefined;
+  private retry: Timer | undefined;
 
   constructor(
     private readonly state: Pick<StateApi, 'feed'>,
@@ -32,14 +33,20 @@ export class AgentFeed implements Pick<StateApi, 'feed'> {
     });
   }
 
+  /** Tries an unknown token again now, because a restore may have brought it back. */
+  retryToken(): void {
+    if (this.unknown !== undefined) this.beginAnew();
+  }
+
   private refuse(token: string, reason: string): void {
     const { clock, logger } = this.ports;
     logger.warn("the agent's own token is refused", { reason });
     this.unknown = token;
-    clock.setTimer(RETRY_MS, () => this.beginAnew());
+    this.retry = clock.setTimer(RETRY_MS, () => this.beginAnew());
   }
 
   private beginAnew(): void {
+    this.retry?.cancel();
     this.unknown = undefined;
     this.changed.abort();
     this.changed = new AbortController();

@@ -67,6 +67,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
     { topics: 'on-demand', tokens: isEnabled ? clientTokens : undefined, stored },
     { ...ports, state: feed, agentCount },
   );
+  view.followGaps?.(() => feed.retryToken());
   const link: Startable = {
     async start() {
       servers.start();

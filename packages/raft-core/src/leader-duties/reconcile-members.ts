@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Metrics, sleep, type Timer } from '@tribune/platform';
 import { CONSUL_SERVICE_NAME, SERF_HEALTH_CHECK_ID, servingTags, type Node } from '@tribune/model';
-import { overrideFrom, overrideOf, overrideRows, type Command, type RegisterCommand } from '@tribune/state-store';
+import { overrideFrom, overrideOf, overrideRows, type Command, type Delta, type RegisterCommand } from '@tribune/state-store';
 import { displayName, readable, type StoredName } from '@tribune/tenancy';
 import type { LanMembers, MemberChange, NodeMember } from '../server/lan-members';
 import { serverMetrics, type ServerMetrics } from '../server/metrics';
@@ -17,6 +17,9 @@ const FULL_RECONCILE_MS = 60_000;
 const ABSENT_CRITICAL_MS = FULL_RECONCILE_MS;
 const ABSENT_DEREGISTER_MS = 10 * 60_000;
 
+/** A live member that was deregistered returns after this time, unless it has left meanwhile. */
+const RETURN_MS = 3_000;
+
 /** This many members are written at a time, so that a failed zone does not take a round of the log for each of its nodes. */
 const GROUP_MAX = 64;
 
@@ -25,7 +28,7 @@ export class ReconcileMembers implements Duty {
   readonly name = 'reconcile-members';
   private readonly waiting = new Map<string, MemberChange>();
   private readonly absentSince = new Map<string, number>();
-  /** These timers end the grace of members that are restarting. */
+  /** These timers end the grace of members that are restarting, or that were deregistered. */
   private readonly graces = new Map<string, Timer>();
   private working = false;
   private leading = false;
@@ -43,7 +46,11 @@ export class ReconcileMembers implements Duty {
 
   begin(): void {
     this.leading = true;
-    this.unfollow = this.members.follow((change) => this.enqueue(change));
+    const ends = [
+      this.members.follow((change) => this.enqueue(change)),
+      this.collaborators.view.follow((_revision, deltas) => this.observe(deltas), ['nodes']),
+    ];
+    this.unfollow = () => ends.forEach((end) => end());
     this.reconcileAll();
   }
 
@@ -63,6 +70,17 @@ export class ReconcileMembers implements Duty {
     for (const member of this.members.all()) this.enqueue({ kind: 'known', member });
     if (this.members.isComplete) for (const node of this.absentNodes()) this.reconcileAbsent(node);
     this.metrics.reconcileSeconds.observe((this.collaborators.clock.monotonicMs() - startedMs) / 1000);
+  }
+
+  /** Finds live members without `serfHealth`: their node was deregistered, or their agent has registered it again. */
+  private observe(deltas: readonly Delta[]): void {
+    const { view, clock } = this.collaborators;
+    for (const { table, row } of deltas) {
+      if (table !== 'nodes' || view.tables.checks.get(row.node, SERF_HEALTH_CHECK_ID)) continue;
+      const member = this.members.get(row.node);
+      if (member?.status !== 'alive' || this.graces.has(member.name)) continue;
+      this.graces.set(member.name, clock.setTimer(RETURN_MS, () => this.enqueue({ kind: 'known', member })));
+    }
   }
 
   // Only the newest status of a member waits: a member that changes rapidly causes one write, not a queue of them.

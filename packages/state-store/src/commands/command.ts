@@ -48,6 +48,8 @@ export interface DeregisterCommand {
   readonly checkId?: StoredName;
   /** The agent of the node does not register it again by itself, and what was set for it ends. */
   readonly lasts?: boolean;
+  /** It lasts only until the instance recovers, and not at all for a live node. */
+  readonly heals?: boolean;
 }
 
 /**
@@ -123,6 +125,7 @@ export type TxnOperation =
       readonly index: number;
       /** Of a deletion, as in {@link DeregisterCommand}. */
       readonly lasts?: boolean;
+      readonly heals?: boolean;
     }
   | {
       readonly kind: 'service';
@@ -132,6 +135,7 @@ export type TxnOperation =
       readonly index: number;
       /** Of a deletion, as in {@link DeregisterCommand}. */
       readonly lasts?: boolean;
+      readonly heals?: boolean;
     }
   | {
       readonly kind: 'check';

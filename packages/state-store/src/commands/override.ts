@@ -46,6 +46,7 @@ function changed(before: Override, command: OverrideCommand): Override {
     weight: next(command.weight, before.weight),
     reason: maintenance || drain ? next(command.reason, before.reason) : undefined,
     removed,
+    removedAs: removed && before.removedAs,
     service: removed && before.service,
     own: before.own,
   };

@@ -61,7 +61,7 @@ export function writeOverridingChecks(
 export function resumeOverride(txn: Transaction, subject: CheckSubject): void {
   const override = overrideOf(txn.read, subject.node, subject.serviceId);
   if (!override) return;
-  const { removed: _removed, service: _service, own: _own, ...rest } = override;
+  const { removed: _removed, removedAs: _health, service: _service, own: _own, ...rest } = override;
   storeOverride(txn, subject.serviceId, rest);
   writeOverridingChecks(txn, subject, {}, rest);
 }

@@ -58,9 +58,9 @@ function prefixed(what: string, message: string | undefined): string | undefined
 
 /** A service id wins over a check id, as in Consul. Removing what is not there succeeds. */
 export function applyDeregister(txn: Transaction, command: DeregisterCommand): Outcome {
-  const { node, serviceId, checkId, lasts = false } = command;
-  if (serviceId) removeInstance(txn, node, serviceId, lasts);
+  const { node, serviceId, checkId } = command;
+  if (serviceId) removeInstance(txn, node, serviceId, command);
   else if (checkId) removeCheck(txn, node, checkId);
-  else removeNode(txn, node, lasts);
+  else removeNode(txn, node, command);
   return { kind: 'done', ok: true };
 }

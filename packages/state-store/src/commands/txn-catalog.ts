@@ -23,7 +23,7 @@ interface Subject<Row extends { readonly modifyIndex: number }> {
 
 export function runNodeOperation(
   txn: Transaction,
-  { verb, node, index, lasts = false }: Operation<'node'>,
+  { verb, node, index, lasts, heals }: Operation<'node'>,
 ): OperationEffect {
   const { nodes } = txn.read;
   return run(verb, index, {
@@ -33,7 +33,7 @@ export function runNodeOperation(
       return found && isElsewhere(txn, found, node) ? undefined : found;
     },
     ensure: () => ensureNode(txn, node),
-    delete: () => removeNode(txn, node.node, lasts),
+    delete: () => removeNode(txn, node.node, { lasts, heals }),
     result: (row) => ({ kind: 'node', node: row }),
     name: `node ${quoteGo(node.node)}`,
   });
@@ -41,12 +41,12 @@ export function runNodeOperation(
 
 export function runServiceOperation(
   txn: Transaction,
-  { verb, node, service, index, lasts = false }: Operation<'service'>,
+  { verb, node, service, index, lasts, heals }: Operation<'service'>,
 ): OperationEffect {
   return run(verb, index, {
     find: () => txn.read.services.get(node, service.id),
     ensure: () => ensureService(txn, { ...service, node }),
-    delete: () => removeInstance(txn, node, service.id, lasts),
+    delete: () => removeInstance(txn, node, service.id, { lasts, heals }),
     result: (row) => ({ kind: 'service', service: row }),
     name: `service ${quoteGo(service.id)} on node ${quoteGo(node)}`,
   });

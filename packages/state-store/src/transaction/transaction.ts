@@ -14,6 +14,8 @@ export class Transaction {
     protected readonly tables: Tables,
     /** The revision of this command. */
     readonly index: number,
+    /** The cluster level that the log has enforced so far. */
+    readonly level = 0,
   ) {}
 
   get read(): ReadTables {

@@ -41,6 +41,11 @@ export interface View {
    * not compared.
    */
   follow(listener: ChangeListener, tables?: readonly TableName[]): () => void;
+  /**
+   * A replica calls the listener when rows that it does not have may have changed, too: after a restore, in another cluster, with other
+   * permissions, and after a long time without a server.
+   */
+  followGaps?(listener: () => void): () => void;
 }
 
 /** `isReplaced`: the whole state was replaced, so that `deltas` are the differences of several revisions. */

@@ -79,13 +79,14 @@ export class CatalogService {
     return this.writes.ask(command, by);
   }
 
-  async deregister(node: StoredName, serviceId: StoredName, checkId: StoredName, by: Requester): Promise<boolean> {
+  async deregister(node: StoredName, serviceId: StoredName, checkId: StoredName, heals: boolean, by: Requester): Promise<boolean> {
     const command = {
       type: 'deregister',
       node,
       serviceId: serviceId || undefined,
       checkId: (await meantCheckId(this.fence, node, checkId)) || undefined,
       lasts: true,
+      heals,
     } as const;
     return this.writes.ask(command, by);
   }

@@ -47,7 +47,7 @@ const override = (name: string, body: Override): Promise<unknown> =>
 /** From the catalog and, if its agent has failed, from the members. Without `operator:write` it stays there for three days. */
 async function remove(name: string): Promise<void> {
   const isFailedAgent = nodes.get(name)?.peek().Reason?.CheckID === 'serfHealth';
-  await call('PUT /v1/catalog/deregister', {}, { Node: name });
+  await call('PUT /v1/catalog/deregister', { lasting: true }, { Node: name });
   if (!isFailedAgent) return;
   await call('PUT /v1/agent/force-leave/{node}', { node: name, prune: true }).catch((error: unknown) => {
     if (problemOf(error).kind !== 'denied') throw error;

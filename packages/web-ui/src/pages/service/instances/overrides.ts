@@ -11,7 +11,7 @@ export const override = ({ Node, Service }: Instance, body: Override): Promise<u
   call('PUT /v1/catalog/instance/{node}/{service}', { node: Node.Node, service: Service.ID }, body);
 
 export const deregister = ({ Node, Service }: Instance): Promise<unknown> =>
-  call('PUT /v1/catalog/deregister', {}, { Node: Node.Node, ServiceID: Service.ID });
+  call('PUT /v1/catalog/deregister', { lasting: true }, { Node: Node.Node, ServiceID: Service.ID });
 
 type Facts = NonNullable<Question['facts']>;
 
