@@ -39,7 +39,7 @@ export {
   canReadPartition,
   enforceAll,
 } from './enforcement/tenant-access';
-export { canReadTopicName } from './enforcement/topic-access';
+export { canReadTopicName, readsPartOfCatalog } from './enforcement/topic-access';
 export { may, requirementOf, toList, toRead, toWrite } from './enforcement/requirement';
 export { canReadRow, visibleDeltas, visibleRows } from './enforcement/row-access';
 export { transactionErrors, visibleResults } from './enforcement/transaction-access';

@@ -18,7 +18,6 @@ import { Dispatcher, type DispatcherCollaborators } from './http/dispatcher';
 import { Forwarder } from './http/forwarder';
 import { HttpServer } from './http/http-server';
 import type { CatalogApiOptions } from './http/options';
-import { OutageCache } from './http/outage-cache';
 import { CatalogApiMetrics, RequestCounter } from './http/request-metrics';
 import { RequestTokens } from './http/request-tokens';
 import { routerOf } from './http/route-table';
@@ -122,11 +121,10 @@ function sharedBy(
 function forClients(
   { router, tokens, agentFor, ...shared }: Shared,
   options: CatalogApiOptions,
-  { servers, gateway, asksServers = () => true, permits, stored, audit, view, clock, random }: CatalogApiCollaborators,
+  { servers, gateway, asksServers = () => true, permits, stored, audit, clock, random }: CatalogApiCollaborators,
   budget: RequestBudget | undefined,
 ): Dispatcher {
   const { blockEndpoints, allowWriteFrom, ui, nodeName } = options;
-  const outageCache = permits && new OutageCache(permits, view, clock);
   return new Dispatcher(router, options, {
     ...shared.dispatcher,
     tokens,
@@ -140,7 +138,7 @@ function forClients(
       isBesideServers: gateway !== undefined,
       asksServers: servers && asksServers,
     }),
-    forwarder: new Forwarder(options, { servers: servers ?? gateway, agentFor, budget, outageCache, stored }),
+    forwarder: new Forwarder(options, { servers: servers ?? gateway, agentFor, budget, stored }),
     senderOf: ({ socket }) => ({ node: nodeName, address: clientAddress(socket) }),
     site: ui.enabled
       ? new Site(

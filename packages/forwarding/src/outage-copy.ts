@@ -8,9 +8,14 @@ export interface KeptAnswer {
 
 /** The last successful answer to a request, for the time when no server gives one. */
 export interface OutageCopy {
+  /** Whether the client takes a copy at all. */
+  readonly isAccepted: boolean;
   /** Returns whether the servers are known to be away, so that the client need not wait for an attempt. */
   isPreferred(): boolean;
-  keep(answer: KeptAnswer): void;
+  /** Returns whether a copy is better than this answer of a server. */
+  replaces(answer: KeptAnswer): boolean;
+  /** Takes what the client gets from a server. A body that is streamed is left out. */
+  keep(head: KeptAnswer['head'], body?: Buffer): void;
   /** Undefined if there is no copy that this client accepts. */
   recall(): { readonly answer: KeptAnswer; readonly ageS: number } | undefined;
 }

@@ -10,7 +10,7 @@ test('a request that waits for a silent server gets the outage copy once the age
   const agent = Object.assign(new Agent(), { createConnection: () => silent });
   const relay = new RequestRelay({ agent, datacenter: 'dc1', responseHeaders: [], stalledMs: 60_000 });
   const answer = { head: { statusCode: 200, statusMessage: 'OK', rawHeaders: [] }, body: Buffer.from('kept') };
-  const copy = { isPreferred: () => isAway, recall: () => ({ answer, ageS: 3 }) };
+  const copy = { isAccepted: true, isPreferred: () => isAway, recall: () => ({ answer, ageS: 3 }) };
   const rest = {
     copy,
     target: '/?cached',

@@ -95,9 +95,9 @@ export class RequestRelay {
 
   pass(relayed: RelayedRequest): void {
     const { copy, failed } = relayed;
-    if (!copy) return this.send(relayed);
+    if (!copy?.isAccepted) return this.send(relayed);
     if (copy.isPreferred() && this.giveCopy(relayed)) return;
-    if (copy.recall()) this.giveCopyOnceAway(relayed, copy);
+    this.giveCopyOnceAway(relayed, copy);
     this.send({ ...relayed, failed: (error) => (this.giveCopy(relayed) ? undefined : failed(error)) });
   }
 
@@ -181,6 +181,7 @@ export class RequestRelay {
         if (rewrite) return void this.rewritten(relayed, answer);
         const isShort = Number(answer.headers['content-length']) <= (relayed.copy ? COPIED_BYTES_MAX : SHORT_BYTES_MAX);
         if (isShort && question.method !== 'HEAD') return this.whole(relayed, question, answer, isRepeated);
+        relayed.copy?.keep(answer);
         sending(relayed, () => this.stream(relayed, answer));
       },
       failed: (error) => (response.closed ? undefined : failed(error)),
@@ -209,9 +210,8 @@ export class RequestRelay {
 
   /** Sends an answer that has arrived completely. */
   private give(relayed: RelayedRequest, answer: KeptAnswer): void {
-    const { statusCode = 500, statusMessage, rawHeaders } = answer.head;
-    if (statusCode >= 500 && this.giveCopy(relayed)) return;
-    if (statusCode === 200) relayed.copy?.keep({ head: { statusCode, statusMessage, rawHeaders }, body: answer.body });
+    if (relayed.copy?.replaces(answer) && this.giveCopy(relayed)) return;
+    relayed.copy?.keep(answer.head, answer.body);
     if (!relayed.response.closed) sending(relayed, () => this.giveWhole(relayed, answer));
   }
 

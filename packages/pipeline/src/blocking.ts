@@ -32,6 +32,8 @@ export function block(
       const isFenced = !fence || (fence.end() && last.isCurrent);
       const isGranted = grant.isCurrent && !hasNewCanary(read, parts.view.tables);
       if (failure) fail(failure);
+      // A cluster that awaits its restore may only have emptied the result.
+      else if (parts.stored?.former && !query.isAbandoned) readAgain(read).then(send, fail);
       else if (isGranted && (isFenced || query.isAbandoned)) send(query.respond(last, read));
       else if (permit && !isGranted) send(handOver(read, endMs - parts.clock.monotonicMs()));
       else readAgain(read).then(send, fail);

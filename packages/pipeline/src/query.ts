@@ -64,6 +64,8 @@ export interface CachedQuery<Response, Result extends CachedResult = CachedResul
   respond(result: Result, read: GrantedRead): Response;
   /** The caller accepts stored rows up to this age. */
   readonly storedAgeMsMax: number;
+  /** Identifies a server's stored response to the same request. */
+  readonly storedRequest: string;
   /** Evaluates the query on stored rows, for this caller alone. */
   evaluateStored(
     tables: ReadTables,

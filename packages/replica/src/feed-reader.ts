@@ -57,6 +57,12 @@ export class FeedReader {
     if (this.isAwaited) this.hurry?.();
   }
 
+  /** Ends the stream, so that another one is opened. */
+  reopen(): void {
+    this.isAwaited = true;
+    this.stream?.close();
+  }
+
   private async read(): Promise<void> {
     const { clock, random, logger } = this.collaborators;
     const { signal } = this.abort;

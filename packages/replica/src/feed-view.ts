@@ -3,11 +3,13 @@ import type { StateApi, Topic } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import type { ServerPresence } from './stored/outage';
 import type { RecorderOptions } from './stored/recorder';
-import type { DownPolicy, StoredAnswers } from './stored/stored-answers';
+import type { StoredAnswers } from './stored/stored-answers';
 import type { EntryOptions } from './stored/stored-entries';
 import type { Permits, TokenOptions } from './tokens/token-topics';
 
-export interface StoredAnswersOptions extends EntryOptions, RecorderOptions, Pick<DownPolicy, 'allowsUnknown'> {
+export interface StoredAnswersOptions extends EntryOptions, RecorderOptions {
+  /** While no server responds, a token that is not known may read everything. */
+  readonly allowsUnknown: boolean;
   readonly servers: ServerPresence;
 }
 

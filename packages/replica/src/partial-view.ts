@@ -3,12 +3,10 @@ import type { FeedEvent, FeedRequest, Topic } from '@tribune/protocol';
 import { Replica, type DeferredFence, type WatchKey } from '@tribune/state-store';
 import { BaseView } from './base-view';
 import { FeedFences } from './feed-fences';
-import type { ReplicaCollaborators, ReplicaOptions, StoredAnswersOptions } from './feed-view';
-import { Outage } from './stored/outage';
-import { AnswerRecorder } from './stored/recorder';
+import type { ReplicaCollaborators, ReplicaOptions } from './feed-view';
+import { AgeRule } from './stored/age-rule';
 import { StoredAnswers } from './stored/stored-answers';
-import { StoredEntries } from './stored/stored-entries';
-import { TokenTopics, type TokenOptions } from './tokens/token-topics';
+import { TokenTopics } from './tokens/token-topics';
 import { TopicLeases, type Lease } from './topic-leases';
 
 /** Exceeded while all topics are in use: each belongs to a request, and requests are limited. */
@@ -19,7 +17,7 @@ export class PartialView extends BaseView {
   readonly isPartial = true;
   readonly permits: TokenTopics | undefined;
   readonly stored: StoredAnswers | undefined;
-  private recorder: AnswerRecorder | undefined;
+  private stream: 'new' | 'used' | 'ignored' = 'new';
   private readonly leases: TopicLeases;
   private readonly fences: FeedFences;
   private readonly idleMs: number;
@@ -35,6 +33,7 @@ export class PartialView extends BaseView {
       dropped: (lease) => this.drop(lease),
     });
     this.fences = new FeedFences((request) => this.reader.send(request), collaborators.clock);
+    const rule = new AgeRule(options.stored?.ageMsMax, options.tokens?.offlineMs);
     this.permits =
       options.tokens &&
       new TokenTopics(options.tokens, {
@@ -43,9 +42,22 @@ export class PartialView extends BaseView {
         send: (request) => this.reader.send(request),
         subscription: (id, topic) => this.subscription({ id, topic }),
         disconnectedMs: () => this.disconnectedMs,
-        revoked: (secret) => this.recorder?.forget(secret),
+        rule,
+        isRebuilt: () => this.stored?.former !== undefined,
+        dropping: (id, topic) => this.stored?.recorder.dropping(id, topic),
+        revoked: (secret) => this.stored?.recorder.forget(secret),
       });
-    this.stored = options.stored && this.storedAnswers(options.stored, options.tokens);
+    this.stored =
+      options.stored &&
+      new StoredAnswers(options.stored, {
+        ...collaborators,
+        view: this,
+        replica: this.replica,
+        permits: this.permits,
+        rule,
+        use: (topic) => void this.leases.use(topic),
+        hurry: () => this.reader.send({ kind: 'await', revision: this.awaited }),
+      });
   }
 
   override require(topics: readonly Topic[]): Promise<void> | undefined {
@@ -102,7 +114,9 @@ export class PartialView extends BaseView {
   }
 
   override async start(): Promise<void> {
-    if (!this.sweep) this.recorder?.start();
+    if (!this.sweep) this.stored?.recorder.start();
+    // The first server is compared with the cluster that the file is from.
+    if (this.stored) await this.stored.recorder.loaded;
     await super.start();
     this.sweep ??= this.scheduleSweep();
   }
@@ -111,7 +125,7 @@ export class PartialView extends BaseView {
     this.sweep?.cancel();
     this.fences.lost();
     await super.stop();
-    await this.recorder?.stop();
+    await this.stored?.stop();
   }
 
   protected override requests(): readonly FeedRequest[] {
@@ -124,15 +138,16 @@ export class PartialView extends BaseView {
   }
 
   protected override receive(event: FeedEvent): void {
+    if (this.ignores(event)) return;
+    if (event.kind === 'progress') this.meet(event);
     const before = this.revision;
     this.permits?.receive(event);
     super.receive(event);
     if (this.revision < before) this.awaited = 0;
-    if (event.kind === 'refused') this.recorder?.refused(event.id);
+    if (event.kind === 'refused') this.stored?.recorder.refused(event.id);
     if (event.kind !== 'progress') return;
     this.permits?.shown();
-    this.recorder?.progressed();
-    this.stored?.outage.end();
+    this.stored?.progressed();
     this.countTopics();
     this.fences.progress(event, this.revision);
   }
@@ -140,20 +155,28 @@ export class PartialView extends BaseView {
   protected override lose(): void {
     super.lose();
     this.permits?.lost();
-    this.recorder?.lost();
+    this.stored?.lost();
+    this.stream = 'new';
     this.fences.lost();
   }
 
-  private storedAnswers(options: StoredAnswersOptions, tokens: TokenOptions | undefined): StoredAnswers {
-    const { replica, permits } = this;
-    const { clock, logger } = this.collaborators;
-    const { servers, ageMsMax, allowsUnknown } = options;
-    const entries = new StoredEntries(options, { clock, logger });
-    const use = (topic: Topic): void => void this.leases.use(topic);
-    const recorder = (this.recorder = new AnswerRecorder(entries, options, { replica, permits, use, clock, logger }));
-    const outage = new Outage(this, servers, clock, () => this.reader.send({ kind: 'await', revision: this.awaited }));
-    const downPolicy = tokens && { offlineMs: tokens.offlineMs, allowsUnknown };
-    return new StoredAnswers({ entries, recorder, outage, clock, ageMsMax, downPolicy });
+  /**
+   * A server without a state, such as the first replacement of lost ones, would refuse every token and empty every topic. The outage
+   * goes on for the agent, which opens another stream when that server has a state.
+   */
+  private ignores(event: FeedEvent): boolean {
+    const revision = 'revision' in event ? event.revision : undefined;
+    if (this.stream === 'new' && revision === 0 && this.stored?.hasHadState) {
+      this.stream = 'ignored';
+      this.reader.send({ kind: 'await', revision: 1 });
+    } else if (this.stream === 'ignored' && revision) this.reader.reopen();
+    return this.stream === 'ignored';
+  }
+
+  private meet({ history, sharedIndexes }: FeedEvent & { kind: 'progress' }): void {
+    // A server that sends shared indexes is new enough to name its cluster, as soon as that has an ID.
+    if (history !== undefined || (this.stream === 'new' && sharedIndexes)) this.stored?.meet(history ?? '');
+    this.stream = 'used';
   }
 
   private take(lease: Lease): void {
@@ -162,7 +185,8 @@ export class PartialView extends BaseView {
     this.countTopics();
   }
 
-  private drop({ id }: Lease): void {
+  private drop({ id, topic }: Lease): void {
+    this.stored?.recorder.dropping(id, topic);
     this.replica.unsubscribe(id);
     this.reader.send({ kind: 'unsubscribe', id });
     this.countTopics();

@@ -1,3 +1,4 @@
+import type { Tenant } from '@tribune/tenancy';
 import type { Topic } from '@tribune/protocol';
 import type { Authorizer } from '../authorizer';
 import { may, toRead } from './requirement';
@@ -11,3 +12,7 @@ export function canReadTopicName(authorizer: Authorizer, topic: Topic): boolean 
   if (topic.kind === 'service') return may(authorizer, toRead.service(topic.service));
   return topic.kind !== 'node' || may(authorizer, toRead.node(topic.node));
 }
+
+/** Whether a list of services or nodes can have any row for this token. */
+export const readsPartOfCatalog = (authorizer: Authorizer, tenant?: Tenant): boolean =>
+  authorizer.allowsAny('service', 'read', tenant) || authorizer.allowsAny('node', 'read', tenant);

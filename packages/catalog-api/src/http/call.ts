@@ -15,7 +15,7 @@ import {
 } from '@tribune/pipeline';
 import { announcesBody, inviteBody, type Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
-import type { KeyLimits } from '@tribune/protocol';
+import type { KeyLimits, Topic } from '@tribune/protocol';
 import {
   DEFAULT_TENANT,
   inDefaultTenant,
@@ -77,6 +77,8 @@ export class Call implements Operation<Reply>, Demand {
   bodyRead: Buffer | undefined;
   /** The read has been failed at its deadline, so a later outcome is dropped. */
   isOverdue = false;
+  /** The topics of the handler's query, once it has one. */
+  topics: readonly Topic[] | undefined;
   private aborter: AbortController | undefined;
   private ownSubject: string | undefined;
   private ownTenant: Tenant | undefined;
@@ -110,6 +112,7 @@ export class Call implements Operation<Reply>, Demand {
 
   /** Sends a query through the rest of the pipeline. */
   read<Response>(query: ReadQuery<Response>, options: ReadOptions): Outcome<Response> {
+    this.topics = query.topics;
     return this.reader!(this, query, options);
   }
 

@@ -22,6 +22,7 @@ import { redirect, splitTarget } from './request-target';
 import type { RequestTokens } from './request-tokens';
 import { Responder, type Exchange } from './responder';
 import type { Endpoint, Match, Router } from './router';
+import { acceptsStored } from './stored-copy';
 import { needsConfirmation } from './tenancy';
 
 export interface DispatcherCollaborators {
@@ -32,7 +33,7 @@ export interface DispatcherCollaborators {
   readonly metrics: RequestMetrics;
   readonly logger: Logger;
   readonly tokens: RequestTokens;
-  readonly tenancy: Pick<TenancySwitch, 'hasTenants' | 'isKnown' | 'confirm'>;
+  readonly tenancy: Pick<TenancySwitch, 'hasTenants' | 'hadTenants' | 'isKnown' | 'confirm'>;
   readonly audit?: AuditLog | undefined;
   readonly senderOf: (request: IncomingMessage) => Sender;
   /** The requests come from other agents, whose key limits apply. @default false */
@@ -167,7 +168,9 @@ export class Dispatcher {
       end: audit?.begin(auditedRequest(request, path, query), caller),
     };
     if (!given) return this.responses.answer(exchange, text(500, ''));
-    const hasTenants = tenancy.hasTenants;
+    const hasTenants =
+      tenancy.hasTenants ||
+      (tenancy.hadTenants && acceptsStored({ method, query, reach: route.reach, route: route.pattern, tail }));
     const rejection =
       (route.method === method ? undefined : withoutHandler(endpoint, method)) ??
       (hasTenants ? undefined : enterpriseRefusal(route.reach, headers, query)) ??
@@ -256,7 +259,8 @@ export class Dispatcher {
 
   /** A read is printed by the switch that it was parsed by. Returns whether that has changed since. */
   private isOutdated(call: Call): boolean {
-    return call.isRead && call.hasTenants !== this.collaborators.tenancy.hasTenants;
+    const { tenancy } = this.collaborators;
+    return call.isRead && call.hasTenants !== (tenancy.hasTenants || (tenancy.hadTenants && acceptsStored(call)));
   }
 
   /** Decodes a blocking query again, and responds at once. Of repeated parameters, the first one counts. */

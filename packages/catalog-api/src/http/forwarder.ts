@@ -1,15 +1,14 @@
 import type { Agent } from 'node:http';
-import { RequestRelay, tokenAbroad, withWanAddresses, type OutageCopy } from '@tribune/forwarding';
+import { RequestRelay, tokenAbroad, withWanAddresses } from '@tribune/forwarding';
 import { encodeJson } from '@tribune/http-api';
 import { keyOf, type Forward } from '@tribune/pipeline';
 import { STALLED_READER_MS } from '@tribune/platform/http';
 import { areDefaultKeyLimits, keyLimitHeaders } from '@tribune/protocol';
-import { noServer, type RequestBudget, type StoredAnswers } from '@tribune/replica';
+import type { RequestBudget, StoredAnswers } from '@tribune/replica';
 import { configuredHeaders } from './agent-headers';
 import type { Call } from './call';
 import type { CatalogApiOptions } from './options';
-import type { OutageCache } from './outage-cache';
-import { acceptsStored, storedCopy } from './stored-copy';
+import { StoredCopy } from './stored-copy';
 
 export interface ForwarderCollaborators {
   /** Connections to the servers of this datacenter, unless this is one. */
@@ -17,8 +16,6 @@ export interface ForwarderCollaborators {
   readonly agentFor: (datacenter: string) => Agent | undefined;
   /** Only a client agent has one. */
   readonly budget?: RequestBudget | undefined;
-  /** Only a client agent with ACLs has one. */
-  readonly outageCache?: OutageCache | undefined;
   /** Only a client agent has them. */
   readonly stored?: StoredAnswers | undefined;
 }
@@ -43,19 +40,23 @@ export class Forwarder {
 
   forward(call: Call, destination: Forward, listener: ForwardListener): void {
     const { budget, stored } = this.collaborators;
-    const decided = stored?.outage.isSuspected && acceptsStored(call) ? stored.areNeeded() : undefined;
-    const allowed = decided ?? (isCachedByConsul(call) ? undefined : budget?.take());
-    if (!allowed) return this.send(call, destination, listener);
-    allowed.then(() => call.isOver || this.send(call, destination, listener)).catch(listener.failed);
+    const copy = stored && StoredCopy.of(stored, call);
+    const allowed = copy?.untilDecided() ?? (isCachedByConsul(call) ? undefined : budget?.take());
+    if (!allowed) return this.send(call, destination, listener, copy);
+    allowed.then(() => call.isOver || this.send(call, destination, listener, copy)).catch(listener.failed);
   }
 
-  private send(call: Call, destination: Forward, { answered, failed }: ForwardListener): void {
+  private send(
+    call: Call,
+    destination: Forward,
+    { answered, failed }: ForwardListener,
+    copy: StoredCopy | undefined,
+  ): void {
     const { servers, agentFor, budget } = this.collaborators;
     const { request, response, caller, reach, layout, keyLimits } = call;
     const { to, datacenter } = destination;
     const translates = datacenter !== '' && reach.hasAddresses && this.options.translatesWanAddresses;
     const target = withStaleLimit(targetAfterWait(call.url, destination), call, this.options.discoveryMaxStaleMs);
-    const copy = this.copyFor(call);
     this.relayOver(to === 'server' ? servers! : agentFor(datacenter)!).pass({
       request,
       response,
@@ -75,16 +76,6 @@ export class Forwarder {
       copy,
       rewrite: translates ? (body) => encodeJson(withWanAddresses(JSON.parse(body)), layout) : undefined,
     });
-  }
-
-  /** Throws if the request could only wait for servers that are known to be away. */
-  private copyFor(call: Call): OutageCopy | undefined {
-    const { outageCache, stored } = this.collaborators;
-    const inMemory = outageCache?.copyFor(call);
-    if (!stored || !acceptsStored(call)) return inMemory;
-    const copy = storedCopy(stored, call, inMemory);
-    if (stored.outage.isCertain && !copy.recall()) throw noServer();
-    return copy;
   }
 
   private relayOver(agent: Agent): RequestRelay {

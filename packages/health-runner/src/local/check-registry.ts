@@ -6,7 +6,15 @@ import { localName, NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { AliasWatcher } from '../checks/alias/alias-watcher';
 import type { CheckRunners } from '../checks/check-runners';
 import { kindOf } from '../checks/probe-of';
-import { initialState, NO_THRESHOLDS, observe, publish, resumed, type CheckState, type Observation } from '../core/check-state';
+import {
+  initialState,
+  NO_THRESHOLDS,
+  observe,
+  publish,
+  resumed,
+  type CheckState,
+  type Observation,
+} from '../core/check-state';
 import type { AgentStore, StoredTtl } from '../persistence/agent-store';
 import type { PortRange } from '../options';
 import { ExposedChecks } from './exposed-checks';

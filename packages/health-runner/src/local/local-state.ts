@@ -10,7 +10,13 @@ export type LocalChange =
   | { readonly kind: 'service'; readonly id: StoredName; readonly removed?: Registrant }
   /** What servers have set for this node or its services. */
   | { readonly kind: 'overrides' }
-  | { readonly kind: 'check'; readonly id: StoredName; readonly serviceId: string; readonly what: 'row' | 'output'; readonly removed?: Registrant };
+  | {
+      readonly kind: 'check';
+      readonly id: StoredName;
+      readonly serviceId: string;
+      readonly what: 'row' | 'output';
+      readonly removed?: Registrant;
+    };
 
 /** The services and checks of this agent, which anti-entropy writes to the catalog. */
 export class LocalState {

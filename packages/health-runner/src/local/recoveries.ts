@@ -82,7 +82,8 @@ export class Recoveries {
     const severity = checks.reduce((worst, { state }) => Math.max(worst, severityOf(state.status)), 0);
     const course = this.courses.get(id) ?? { severity, hasStarted: false, recoveredMs: -Infinity };
     if (severity > course.severity) course.recoveredMs = -Infinity;
-    else if (severity < course.severity && (course.hasStarted || course.removal)) course.recoveredMs = clock.monotonicMs();
+    else if (severity < course.severity && (course.hasStarted || course.removal))
+      course.recoveredMs = clock.monotonicMs();
     course.hasStarted ||= severity < severityOf('critical') && local.checksOf(id).length > 0;
     course.severity = severity;
     this.courses.set(id, course);

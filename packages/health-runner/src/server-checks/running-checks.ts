@@ -6,7 +6,15 @@ import { encodeCommand, type TxnOperation, type View } from '@tribune/state-stor
 import type { StoredName } from '@tribune/tenancy';
 import type { CheckRunners, Report } from '../checks/check-runners';
 import type { Probe } from '../checks/probe';
-import { initialState, isOverdue, isStarting, observe, resumed, type CheckState, type Observation } from '../core/check-state';
+import {
+  initialState,
+  isOverdue,
+  isStarting,
+  observe,
+  resumed,
+  type CheckState,
+  type Observation,
+} from '../core/check-state';
 import { isRefusal, withoutResponse } from './refusal';
 
 /** Results that are being written. The others are written with the next run of their check. */

@@ -177,7 +177,8 @@ export class CatalogLink {
       case 'applied': {
         this.requiredRevision = Math.max(this.requiredRevision, result.revision);
         const outcome = decodeOutcome(result.outcome);
-        if (outcome.kind === 'error' && command.type === 'deregister' && ALREADY_GONE.test(outcome.message)) return DONE;
+        if (outcome.kind === 'error' && command.type === 'deregister' && ALREADY_GONE.test(outcome.message))
+          return DONE;
         if (outcome.kind === 'error')
           return isOfTenant ? this.postpone(command, outcome.message) : failed(outcome.message);
         this.collaborators.log.synced(command);

@@ -81,7 +81,12 @@ export class Syncer {
   }
 
   private newLink(): CatalogLink {
-    return new CatalogLink({ ...this.collaborators, log: this.log, removed: this.removed, postponed: () => void (this.hasPostponed = true) });
+    return new CatalogLink({
+      ...this.collaborators,
+      log: this.log,
+      removed: this.removed,
+      postponed: () => void (this.hasPostponed = true),
+    });
   }
 
   start(): void {

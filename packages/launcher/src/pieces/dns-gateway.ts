@@ -46,7 +46,7 @@ export function dnsGatewayPiece(
     () =>
       (gateway = createDnsGateway(config.pieces.program?.options['dns-gateway'] ?? dnsOptionsOf(current), {
         ...ports,
-        tenancy: tenancy ?? probed,
+        tenancy: tenancy && stored ? withFormerTenants(tenancy, stored) : (tenancy ?? probed),
         countQueries: (sender, token, requests) =>
           charge({
             token,
@@ -55,12 +55,17 @@ export function dnsGatewayPiece(
             route: 'query',
             requests,
           }),
-        catalog: catalogForDns((token) => storedCatalog(catalogFor(token), token, stored), tokens, followAnswers),
+        catalog: catalogForDns(
+          (token) => storedCatalog(catalogFor(token), token, stored, ports.clock),
+          tokens,
+          followAnswers,
+        ),
         catalogFor: (token) =>
           storedCatalog(
             api().catalogFor(() => token),
             () => token,
             stored,
+            ports.clock,
           ),
       })),
     (one) => one.readiness(),
@@ -82,6 +87,26 @@ export function dnsGatewayPiece(
     reload(next) {
       current = next;
       gateway?.reload(dnsSettingsOf(next));
+    },
+  };
+}
+
+/** Names with a namespace stay valid while a new cluster awaits the restore that turns tenants on. */
+function withFormerTenants(
+  tenancy: TenancySwitch,
+  stored: StoredAnswers,
+): Pick<TenancySwitch, 'hasTenants' | 'isUndecided' | 'follow'> {
+  return {
+    get hasTenants() {
+      return tenancy.hasTenants || tenancy.hadTenants;
+    },
+    get isUndecided() {
+      return tenancy.isUndecided && !tenancy.hadTenants;
+    },
+    follow(listener) {
+      // The store learns of a restore just before the switch does.
+      const ends = [tenancy.follow(listener), stored.follow(() => queueMicrotask(listener))];
+      return () => ends.forEach((end) => end());
     },
   };
 }

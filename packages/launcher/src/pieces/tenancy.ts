@@ -17,7 +17,7 @@ export function withTenancy({ config, identity, ports }: CompositionInput, piece
     // Unlike that of the agent's own work, this state does not wait while no server is known.
     state: piece.clients.state,
     clock: ports.clock,
-    outage: piece.clients.stored?.outage,
+    stored: piece.clients.stored,
     memory: dataPath === '' || config.isDev ? undefined : tenancyFile(dataPath, ports.logger),
     isAlwaysOn: config.partition !== DEFAULT_NAME,
     isExpected: config.enablesTenancy && config.mode === 'server',

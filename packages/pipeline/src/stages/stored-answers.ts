@@ -1,8 +1,8 @@
-import { noServer, type Recalled, type StoredAnswers } from '@tribune/replica';
-import type { ReadTables } from '@tribune/state-store';
+import { sleep } from '@tribune/platform';
+import { noServer, type Question, type Recalled, type StoredAnswers } from '@tribune/replica';
 import { chain } from '../chain';
 import type { Operation } from '../operation';
-import { Forward, TO_SERVER, Waiting } from '../outcome';
+import { Forward, TO_SERVER, Waiting, type Outcome } from '../outcome';
 import type { CachedQuery } from '../query';
 import type { Read } from '../read';
 import type { Parts, Stage, Step } from '../stage';
@@ -13,71 +13,96 @@ const WAIT_STEP_MS = 1_000;
 
 const isDiscovery = ({ reach, isRead }: Operation): boolean => reach.isDiscovery && isRead;
 
+const mayBeNeeded = (stored: StoredAnswers): boolean => stored.outage.isSuspected || stored.former !== undefined;
+
 /** Takes the tenant of a token from the stored answers while no server can tell it. */
 export const storedToken: Stage<Operation> = ({ stored }, next) => {
-  if (!stored) return next;
+  if (!stored?.hasDiscovery) return next;
   return (operation) => {
-    if (!stored.outage.isSuspected || !operation.hasTenants || !isDiscovery(operation)) return next(operation);
+    if (!operation.hasTenants || !isDiscovery(operation) || !mayBeNeeded(stored)) return next(operation);
     const { caller } = operation;
-    return stored.loaded.then(() => {
-      caller.assumeTenant(stored.tenantOf(caller.token));
+    return stored.tenantOf(caller.token).then((tenant) => {
+      caller.assumeTenant(tenant);
       return next(operation);
     });
   };
 };
 
-/** Serves a stale or cached discovery read from the stored answers if no server responds, and the replica cannot serve it. */
+/** Serves a stale or cached discovery read from the stored answers while no server responds, or a new cluster lacks its answer. */
 export const storedRows: Stage<Read> = (parts, next) => {
-  const { stored, permits } = parts;
-  if (!stored) return next;
+  const { stored } = parts;
+  if (!stored?.hasDiscovery) return next;
   return (read) => {
-    if (!stored.outage.isSuspected || !isDiscovery(read.operation)) return next(read);
+    if (!isDiscovery(read.operation) || !mayBeNeeded(stored)) return next(read);
     const { query, options } = read;
-    const isStale = options.consistency === 'stale';
-    if ('evaluate' in query || !(isStale || options.cached)) return next(read);
-    // The first cached read of a response would wait for a fence.
-    const mayBeInView = (isStale || options.isLocal) && (permits !== undefined || stored.areInView(query.topics));
-    return chain(mayBeInView ? next(read) : TO_SERVER, (outcome) =>
-      outcome instanceof Forward ? recall({ read, query, stored, next }, parts) : outcome,
-    );
+    if ('evaluate' in query || !(options.consistency === 'stale' || options.cached)) return next(read);
+    return serve({ read, query, question: questionOf(read, query), stored, next, parts });
   };
 };
 
 interface Recall {
   readonly read: Read;
   readonly query: CachedQuery<unknown>;
+  readonly question: Question;
   readonly stored: StoredAnswers;
   readonly next: Step<Read>;
+  readonly parts: Parts;
 }
 
-async function recall(asked: Recall, parts: Parts): Promise<unknown> {
-  const { read, query, stored, next } = asked;
-  if (!(await stored.areNeeded())) return next(read);
-  const { access, topics } = query;
-  // The rows can be those that another token has read.
-  const found = access.isFiltered || access.requires ? stored.rows(read.operation.caller.token, topics) : undefined;
-  if (found && found.ageMs <= query.storedAgeMsMax) return respond(asked, found, parts);
-  // A server's response may be stored instead.
-  if (parts.permits) return TO_SERVER;
+function questionOf({ operation, options }: Read, { access, topics, storedRequest }: CachedQuery<unknown>): Question {
+  // The rows can be those that another token has read. A stored response cannot block.
+  const takesRows = access.isFiltered || access.requires !== undefined;
+  const request = options.index > 0 ? undefined : storedRequest;
+  return { secret: operation.caller.token, request, topics, list: operation.path, takesRows };
+}
+
+function serve(asked: Recall): Outcome<unknown> {
+  const { read, query, question, stored, next } = asked;
+  return chain(stored.former?.find(question), (former) => {
+    if (former && former.ageMs <= query.storedAgeMsMax) return respond(asked, former);
+    if (!stored.outage.isSuspected) return next(read);
+    return chain(mayBeInView(asked) ? next(read) : TO_SERVER, (outcome) =>
+      outcome instanceof Forward ? recall(asked) : outcome,
+    );
+  });
+}
+
+/** The replica's rows are never older than stored ones. The first cached read of a response would wait for a fence, though. */
+const mayBeInView = ({ read: { options }, query, stored, parts }: Recall): boolean =>
+  (options.consistency === 'stale' || options.isLocal) &&
+  stored.isLiveUsable &&
+  (parts.permits !== undefined || stored.areInView(query.topics));
+
+async function recall(asked: Recall): Promise<unknown> {
+  const { query, question, stored, parts } = asked;
+  if (!(await stored.areNeeded(question))) return serve(asked);
+  const found = stored.recall(question);
+  if (found && found.ageMs <= query.storedAgeMsMax) return respond(asked, found);
+  if (parts.permits && !found) return TO_SERVER;
   throw noServer();
 }
 
-async function respond(asked: Recall, found: Recalled<ReadTables>, { clock }: Parts): Promise<unknown> {
+async function respond(asked: Recall, { value, grant, ageMs }: Recalled): Promise<unknown> {
+  // The interface gives a stored response where it would forward the request.
+  if (typeof value === 'string') return TO_SERVER;
   const { read, query } = asked;
   const { options } = read;
-  const { value: tables, grant, ageMs } = found;
   read.freshness = { knownLeader: false, lastContactMs: Math.round(ageMs) };
-  const { index, response } = await query.evaluateStored(tables, granted(read, grant, tables));
+  const { index, response } = await query.evaluateStored(value, granted(read, grant, value));
   if (options.index === 0 || index > options.index) return response;
-  return new Waiting((send, fail) => void readAfterOutage(asked, clock).then(send, fail));
+  return new Waiting((send, fail) => void readAfterOutage(asked).then(send, fail));
 }
 
-/** Stored rows do not change, so a blocking query waits for a server or for its own end. */
-async function readAfterOutage({ read, query, stored }: Recall, clock: Parts['clock']): Promise<unknown> {
+/** Stored rows do not change, so a blocking query waits for a server that has the answer, or for its own end. */
+async function readAfterOutage({ read, query, question, stored, parts: { clock } }: Recall): Promise<unknown> {
   const { operation, options, reader } = read;
   const endMs = clock.monotonicMs() + query.waitMs;
-  while (stored.outage.isSuspected && !query.isAbandoned && clock.monotonicMs() < endMs)
-    await stored.outage.over(Math.min(WAIT_STEP_MS, endMs - clock.monotonicMs()));
+  while (!query.isAbandoned && clock.monotonicMs() < endMs) {
+    const stepMs = Math.min(WAIT_STEP_MS, endMs - clock.monotonicMs());
+    if (stored.outage.isSuspected) await stored.outage.over(stepMs);
+    else if (await stored.former?.find(question)) await sleep(clock, stepMs);
+    else break;
+  }
   const outcome = await reader(operation, query, { ...options, index: 0 });
   return outcome instanceof Forward ? new Forward('server', '', 0) : outcome;
 }

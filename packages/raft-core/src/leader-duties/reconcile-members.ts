@@ -1,7 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Metrics, sleep, type Timer } from '@tribune/platform';
 import { CONSUL_SERVICE_NAME, SERF_HEALTH_CHECK_ID, servingTags, type Node } from '@tribune/model';
-import { overrideFrom, overrideOf, overrideRows, type Command, type Delta, type RegisterCommand } from '@tribune/state-store';
+import {
+  overrideFrom,
+  overrideOf,
+  overrideRows,
+  type Command,
+  type Delta,
+  type RegisterCommand,
+} from '@tribune/state-store';
 import { displayName, readable, type StoredName } from '@tribune/tenancy';
 import type { LanMembers, MemberChange, NodeMember } from '../server/lan-members';
 import { serverMetrics, type ServerMetrics } from '../server/metrics';
@@ -79,7 +86,10 @@ export class ReconcileMembers implements Duty {
       if (table !== 'nodes' || view.tables.checks.get(row.node, SERF_HEALTH_CHECK_ID)) continue;
       const member = this.members.get(row.node);
       if (member?.status !== 'alive' || this.graces.has(member.name)) continue;
-      this.graces.set(member.name, clock.setTimer(RETURN_MS, () => this.enqueue({ kind: 'known', member })));
+      this.graces.set(
+        member.name,
+        clock.setTimer(RETURN_MS, () => this.enqueue({ kind: 'known', member })),
+      );
     }
   }
 

@@ -1,15 +1,8 @@
-import { open, rename, writeFile } from 'node:fs/promises';
+import { rename, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { syncDirectory } from '@tribune/platform';
 
-/** Makes created, renamed and removed files in a folder durable: syncing a file does not sync its name. */
-export async function syncDirectory(path: string): Promise<void> {
-  const directory = await open(path, 'r');
-  try {
-    await directory.sync();
-  } finally {
-    await directory.close();
-  }
-}
+export { syncDirectory };
 
 /** Replaces a small file atomically. Durable when it resolves. */
 export async function replaceFile(path: string, text: string): Promise<void> {

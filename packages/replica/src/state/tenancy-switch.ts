@@ -3,6 +3,7 @@ import { sleep, type Clock, type Startable } from '@tribune/platform';
 import type { StateApi } from '@tribune/protocol';
 import { hasTenants, isTenancySwitch, type View } from '@tribune/state-store';
 import type { Tenancy } from '@tribune/tenancy';
+import type { StoredAnswers } from '../stored/stored-answers';
 
 /** Keeps the switch across restarts, for an agent that starts while no server answers. */
 export interface SwitchMemory {
@@ -16,8 +17,8 @@ export interface TenancySwitchCollaborators {
   readonly clock: Clock;
   /** @default nothing is kept */
   readonly memory?: SwitchMemory | undefined;
-  /** Only a client agent has one. */
-  readonly outage?: { readonly isCertain: boolean } | undefined;
+  /** Only a client agent has them. */
+  readonly stored?: Pick<StoredAnswers, 'outage' | 'hadTenants'> | undefined;
   /** An agent in an admin partition cannot work without tenants, so it need not ask. @default false */
   readonly isAlwaysOn?: boolean;
   /** The configuration asks for tenants, so the first leader is about to turn the switch on. @default false */
@@ -47,6 +48,11 @@ export class TenancySwitch implements Tenancy, Startable {
     return !this.hasTenants && (!this.isKnown || this.collaborators.view.revision === 0);
   }
 
+  /** The cluster before this one had tenants, so requests that its stored answers can serve are parsed with them. */
+  get hadTenants(): boolean {
+    return this.collaborators.stored?.hadTenants === true;
+  }
+
   async start(): Promise<void> {
     const { view, memory } = this.collaborators;
     const { signal } = (this.running = new AbortController());
@@ -73,7 +79,7 @@ export class TenancySwitch implements Tenancy, Startable {
   async confirm(): Promise<void> {
     const { clock, isExpected } = this.collaborators;
     // Stale reads would each wait during an outage.
-    if (this.collaborators.outage?.isCertain) return;
+    if (this.collaborators.stored?.outage.isCertain) return;
     const waiting = new AbortController();
     const confirmed = isExpected ? this.enabled(waiting.signal) : this.catchUp();
     await Promise.race([confirmed, sleep(clock, CONFIRM_MS, waiting.signal)]);

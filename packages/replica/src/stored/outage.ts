@@ -40,10 +40,15 @@ export class Outage {
     return joinedMsAgo === undefined || (disconnectedMs > UNREACHED_MS && joinedMsAgo > JOINING_MS);
   }
 
-  /** Resolves with true as soon as the outage is certain, or with false when the agent has a feed. */
-  async confirm(): Promise<boolean> {
+  /** Stored answers are given now. They do not wait for a server that has just joined, which may have no state. */
+  get hasBegun(): boolean {
+    return this.view.disconnectedMs > UNREACHED_MS || this.isCertain;
+  }
+
+  /** Resolves with false when the agent has a feed, and with true as soon as the caller should give its stored answer, or fail. */
+  async confirm(hasAnswer: () => boolean): Promise<boolean> {
     if (this.isSuspected) this.hurry();
-    while (this.isSuspected && !this.isCertain)
+    while (this.isSuspected && !this.isCertain && !(this.hasBegun && hasAnswer()))
       await (this.pause ??= sleep(this.clock, POLL_MS).then(() => (this.pause = undefined)));
     return this.isSuspected;
   }

@@ -1,13 +1,16 @@
-import { BoundedMap, type Clock, type Logger, type Timer } from '@tribune/platform';
+import type { Clock, Logger, Timer } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
-import { topicKey, type Replica } from '@tribune/state-store';
+import { hasTenants, topicKey, type Replica } from '@tribune/state-store';
 import { displayName, type StoredName } from '@tribune/tenancy';
 import { isOfToken, type Applicant, type TokenTopics } from '../tokens/token-topics';
-import { responseKey, tokenKey, type StoredEntries } from './stored-entries';
+import { markKey, type Question } from './question';
+import { Recordings } from './recordings';
+import { FORMER, tokenKey, type EntryOptions, type StoredEntries } from './stored-entries';
 import { encodeTopic, isDiscoveryTopic, isVacant } from './stored-rows';
+import type { Succession } from './succession';
 import { TokenReview } from './token-review';
 
-export interface RecorderOptions {
+export interface RecorderOptions extends Pick<EntryOptions, 'file'> {
   /** These services are stored even if nobody asks for them. */
   readonly services: readonly StoredName[];
   readonly node: string;
@@ -23,48 +26,27 @@ export interface RecorderParts {
   readonly permits: TokenTopics | undefined;
   /** Subscribes to a topic without ACLs, or marks it as used. */
   readonly use: (topic: Topic) => void;
+  readonly succession: Succession;
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
-/** A response that is being stored. */
-export interface Recording {
-  changed(): void;
-  end(): void;
-}
-
-interface Response {
-  readonly secret: string;
-  readonly request: string;
-  readonly encode: () => string;
-  /** The permissions with which the token has got it. */
-  terms: string | undefined;
-  key?: string;
-  hasChanged: boolean;
-  hasEnded: boolean;
-}
-
 const INTERVAL_MS = 5_000;
 const TURN_BUDGET_MS = 5;
-const RECORDINGS_MAX = 8_192;
-const RECORDED_BYTES_MAX = 16 << 20;
 
 /** Copies what a client agent knows about discovery into its stored entries: every few seconds, when it loses its feed, and at its stop. */
 export class AnswerRecorder {
   loaded: Promise<void> = Promise.resolve();
   private work: Promise<void> = Promise.resolve();
   private timer: Timer | undefined;
-  /** When the feed last made progress, on the wall clock. Undefined if everything until then has been copied. */
+  /** When the feed last made progress, on the wall clock. */
   private heardMs: number | undefined;
   private isConnected = false;
   /** The named services were requested from the current server a whole interval ago. */
   private hasAsked = false;
   /** For each topic, the subscription and the version of it that were copied. */
-  private copied = new Map<string, string>();
-  private readonly responses = new BoundedMap<string, Response>({
-    sizeMax: RECORDINGS_MAX,
-    weightMax: RECORDED_BYTES_MAX,
-  });
+  private readonly copied = new Map<string, string>();
+  readonly responses: Recordings;
   private readonly review: TokenReview | undefined;
   private readonly problems = new Map<StoredName, string | undefined>();
 
@@ -73,6 +55,9 @@ export class AnswerRecorder {
     private readonly options: RecorderOptions,
     private readonly parts: RecorderParts,
   ) {
+    const follow = (secret: string): void =>
+      void (this.isConnected && parts.permits?.get(this.applicant(secret), undefined, 'held'));
+    this.responses = new Recordings(entries, { ...parts, follow });
     this.review = parts.permits && new TokenReview(entries, parts.permits, parts.clock);
   }
 
@@ -96,31 +81,51 @@ export class AnswerRecorder {
     this.keepNamed(false);
   }
 
+  /** The entries are complete when this returns, because they may be needed at once. */
   lost(): void {
-    if (this.isConnected) void this.flush(true);
+    if (!this.isConnected) return;
     this.isConnected = false;
+    Array.from(this.copyEach());
+    void this.flush(true);
   }
 
-  /** The server has refused a token, because it was changed or deleted. */
+  /** What the replica shows now is from before a change of the cluster, and must not be stored for the new one. */
+  reset(): void {
+    this.heardMs = undefined;
+    this.copied.clear();
+    this.responses.clear();
+  }
+
+  /** Stores the last rows of a subscription that ends. */
+  dropping(id: number, topic: Topic): void {
+    if (!this.isStored(id, topic)) return;
+    this.copyTopic(id, topic);
+    this.copied.delete(topicKey(topic));
+  }
+
+  /** The server has refused a token, because it was changed or deleted. If this cluster knew it, that ends its former answers, too. */
   forget(secret: string): void {
-    this.work = this.work.then(() => this.entries.delete(tokenKey(secret)));
+    const key = tokenKey(secret);
+    const isKnown = this.entries.get(key) !== undefined || this.parts.permits?.termsOf(secret) !== undefined;
+    // The terms of the anonymous token also change when an operator only prepares the cluster.
+    if (isKnown && secret !== '') this.entries.delete(FORMER + key);
+    this.entries.delete(key);
+  }
+
+  /** Brings the entries for one question up to date, apart from its rows. */
+  settle({ secret, request }: Question): void {
+    const terms = this.parts.permits?.termsOf(secret);
+    if (terms !== undefined && this.heardMs !== undefined) this.entries.put(tokenKey(secret), terms, this.heardMs);
+    if (request !== undefined) this.responses.settle(secret, request);
+  }
+
+  /** Returns whether the stored rows of a topic follow the replica. */
+  follows(topic: Topic): boolean {
+    return this.copied.has(topicKey(topic));
   }
 
   refused(id: number): void {
     this.review?.refused(id);
-  }
-
-  isShown(topic: Topic): boolean {
-    return this.parts.replica.shows(topic);
-  }
-
-  record(secret: string, request: string, encode: () => string, bytes: number): Recording {
-    const { permits } = this.parts;
-    const terms = permits ? permits.termsOf(secret) : '';
-    const response: Response = { secret, request, encode, terms, hasChanged: true, hasEnded: false };
-    if (this.isConnected) void permits?.get(this.applicant(secret), undefined, 'held');
-    this.responses.set(`${secret}\n${request}`, response, bytes);
-    return { changed: () => void (response.hasChanged = true), end: () => void (response.hasEnded = true) };
   }
 
   private schedule(): void {
@@ -134,18 +139,15 @@ export class AnswerRecorder {
 
   private flush(isUrgent: boolean): Promise<void> {
     return (this.work = this.work.then(async () => {
-      const { heardMs } = this;
-      this.heardMs = undefined;
-      if (heardMs !== undefined && !this.options.isUnchecked()) await this.copy(heardMs);
+      if (this.isConnected) await this.copy();
       await this.entries.save(isUrgent);
     }));
   }
 
-  private async copy(heardMs: number): Promise<void> {
-    const { clock, permits } = this.parts;
-    for (const [secret, terms] of permits?.granted() ?? []) this.entries.put(tokenKey(secret), terms, heardMs);
+  private async copy(): Promise<void> {
+    const { clock } = this.parts;
     let turnEndsMs = clock.monotonicMs() + TURN_BUDGET_MS;
-    for (const _ of this.copyEach(heardMs)) {
+    for (const _ of this.copyEach()) {
       if (clock.monotonicMs() < turnEndsMs) continue;
       await new Promise(setImmediate);
       turnEndsMs = clock.monotonicMs() + TURN_BUDGET_MS;
@@ -153,42 +155,51 @@ export class AnswerRecorder {
   }
 
   /** Yields after each topic and each response. */
-  private *copyEach(heardMs: number): Generator<void> {
+  private *copyEach(): Generator<void> {
+    const { replica, permits, succession } = this.parts;
+    const { heardMs } = this;
+    if (heardMs === undefined || this.options.isUnchecked()) return;
+    succession.confirm(heardMs, hasTenants(replica.view.tables));
+    for (const [secret, terms] of permits?.granted() ?? []) this.entries.put(tokenKey(secret), terms, heardMs);
+    const seen = new Set<string>();
+    for (const { id, topic } of replica.shownTopics()) {
+      if (!this.isStored(id, topic) || seen.has(topicKey(topic))) continue;
+      seen.add(topicKey(topic));
+      yield this.copyTopic(id, topic);
+    }
+    yield* this.responses.copyEach(heardMs, replica.revision);
+  }
+
+  /** With ACLs, the agent's own subscriptions lack the rows that its own token may not read. */
+  private isStored(id: number, topic: Topic): boolean {
     const { replica, permits } = this.parts;
-    const before = this.copied;
-    this.copied = new Map();
-    for (const { id, topic, version } of replica.shownTopics()) {
-      const key = topicKey(topic);
-      // With ACLs, the agent's own subscriptions lack the rows that its own token may not read.
-      if (!isDiscoveryTopic(topic) || (permits && !isOfToken(id)) || this.copied.has(key)) continue;
-      this.copied.set(key, `${id}.${version}`);
-      const isSame = before.get(key) === this.copied.get(key);
-      yield this.entries.put(key, isSame ? this.entries.get(key)?.text : this.encode(topic), heardMs);
-    }
-    for (const [id, response] of this.responses) {
-      if (response.hasEnded) this.responses.delete(id);
-      yield this.copyResponse(response, heardMs);
-    }
+    return (
+      this.options.file !== undefined && isDiscoveryTopic(topic) && (!permits || isOfToken(id)) && replica.isReady(id)
+    );
   }
 
-  /** Clients choose the names that do not exist, so such a topic only replaces one that was stored. */
+  private copyTopic(id: number, topic: Topic): void {
+    const { entries, heardMs } = this;
+    if (heardMs === undefined || this.options.isUnchecked()) return;
+    const { replica } = this.parts;
+    const [key, version] = [topicKey(topic), `${id}.${replica.versionOf(id)}`];
+    const isSame = this.copied.get(key) === version;
+    const text = isSame ? entries.get(key)?.text : this.encode(topic);
+    this.copied.set(key, version);
+    entries.put(key, text, heardMs, replica.revision);
+    // Rows that are too many to store still outdate the stored responses.
+    if (!isSame && text === undefined && entries.get(markKey(topic)))
+      entries.put(markKey(topic), String(replica.revision), heardMs);
+  }
+
+  /** Clients choose the names that do not exist, so such a topic only replaces an answer that was stored. */
   private encode(topic: Topic): string | undefined {
-    const { tables } = this.parts.replica.view;
-    const isNamed = topic.kind === 'service' && this.options.services.includes(topic.service);
-    const isWanted = isNamed || this.entries.get(topicKey(topic)) !== undefined || !isVacant(tables, topic);
-    return isWanted ? encodeTopic(tables, topic) : undefined;
-  }
-
-  private copyResponse(response: Response, heardMs: number): void {
-    const { secret, request, encode, hasChanged } = response;
-    const { permits } = this.parts;
-    // An open watch keeps its token, whose permissions would otherwise grow old.
-    if (this.isConnected && !response.hasEnded) void permits?.get(this.applicant(secret), undefined, 'held');
-    response.terms ??= permits?.termsOf(secret);
-    if (response.terms === undefined) return;
-    const key = (response.key ??= responseKey(secret, response.terms, request));
-    response.hasChanged = false;
-    this.entries.put(key, hasChanged ? encode() : this.entries.get(key)?.text, heardMs);
+    const { replica, succession } = this.parts;
+    const { tables } = replica.view;
+    const isNamed =
+      topic.kind === 'service' && this.options.services.includes(topic.service) && !succession.awaitsRestore;
+    const replaces = [topicKey(topic), markKey(topic)].some((key) => this.entries.get(key));
+    return isNamed || replaces || !isVacant(tables, topic) ? encodeTopic(tables, topic) : undefined;
   }
 
   private keepNamed(reports: boolean): void {
@@ -218,7 +229,7 @@ export class AnswerRecorder {
     this.problems.set(service, reason);
   }
 
-  private applicant(token: string): Applicant {
+  applicant(token: string): Applicant {
     return { token, origin: { node: this.options.node, address: '' } };
   }
 }

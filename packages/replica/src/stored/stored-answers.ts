@@ -1,150 +1,189 @@
-import { canReadTopicName, decodeTerms, forbidden, unknownToken, UNLIMITED_GRANT, type Grant } from '@tribune/acl';
-import { BoundedMap, type Clock } from '@tribune/platform';
+import type { Timer } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
-import { topicKey, type ReadTables } from '@tribune/state-store';
-import { isDefaultTenant, type Tenant } from '@tribune/tenancy';
-import type { Outage } from './outage';
-import type { AnswerRecorder, Recording } from './recorder';
-import { responseKey, tokenKey, type StoredEntries, type StoredEntry } from './stored-entries';
-import { decodeTopics } from './stored-rows';
+import { topicKey, type View } from '@tribune/state-store';
+import type { Tenant } from '@tribune/tenancy';
+import type { StoredAnswersOptions } from '../feed-view';
+import type { Applicant } from '../tokens/token-topics';
+import type { AgeRule } from './age-rule';
+import { FormerAnswers } from './former-answers';
+import { Outage } from './outage';
+import { markKey, type Question } from './question';
+import { Recall, unlessRefused, type Recalled } from './recall';
+import { AnswerRecorder, type RecorderParts } from './recorder';
+import type { RecordedResponse, Recording } from './recordings';
+import { StoredEntries } from './stored-entries';
+import { Succession } from './succession';
 
-/** What applies to tokens while no server can confirm them. */
-export interface DownPolicy {
-  /** A known token keeps its permissions for this long. */
-  readonly offlineMs: number;
-  /** A token that is not known may read everything. */
-  readonly allowsUnknown: boolean;
+export interface StoredAnswersParts extends Omit<RecorderParts, 'succession'> {
+  readonly view: View;
+  readonly rule: AgeRule;
+  /** Makes the feed reconnect before those of idle agents. */
+  readonly hurry: () => void;
 }
 
-/** Something that was stored, and that a token may get now. */
-export interface Recalled<T> {
-  readonly value: T;
-  readonly grant: Grant;
-  /** The time since a server last confirmed it. */
-  readonly ageMs: number;
-  /** It may be used for this much longer. */
-  readonly validMs: number;
-}
+/** A question that a server responds to. */
+export type Forwarded = Question & { readonly request: string };
 
-export interface StoredAnswersParts {
-  readonly entries: StoredEntries;
-  readonly recorder: AnswerRecorder;
-  readonly outage: Outage;
-  readonly clock: Clock;
-  readonly ageMsMax: number;
-  /** Undefined without ACLs. */
-  readonly downPolicy: DownPolicy | undefined;
-}
-
-interface Reader extends Pick<StoredEntry, 'text' | 'sinceMs'> {
-  readonly grant: Grant;
-  readonly untilMs: number;
-}
-
-const DECODED_MAX = 256;
-const DECODED_BYTES_MAX = 8 << 20;
-
-const ANYBODY: Reader = { grant: UNLIMITED_GRANT, text: '', sinceMs: -Infinity, untilMs: Infinity };
+/** The longest delay of a timer. */
+const TIMER_MS_MAX = 2 ** 31 - 1;
 
 /**
- * What a client agent has stored for the time when no server responds: the rows of the discovery topics that it has had, the
- * servers' responses to other discovery requests, and the permissions of the tokens that asked.
+ * What a client agent has for the time when no server responds: the rows of the discovery topics that it has had, the servers'
+ * responses to other requests, and the permissions of the tokens that asked.
  */
 export class StoredAnswers {
   readonly outage: Outage;
-  private readonly decoded = new BoundedMap<string, { readonly texts: readonly string[]; readonly tables: ReadTables }>(
-    {
-      sizeMax: DECODED_MAX,
-      weightMax: DECODED_BYTES_MAX,
-    },
-  );
+  readonly recorder: AnswerRecorder;
+  /** If false, only the responses to `?cached` requests are kept. */
+  readonly hasDiscovery: boolean;
+  private readonly entries: StoredEntries;
+  private readonly succession: Succession;
+  private readonly current: Recall;
+  private readonly formerAnswers: FormerAnswers;
+  private readonly listeners = new Set<() => void>();
+  private expiry: Timer | undefined;
 
-  constructor(private readonly parts: StoredAnswersParts) {
-    this.outage = parts.outage;
+  constructor(
+    private readonly options: StoredAnswersOptions,
+    private readonly parts: StoredAnswersParts,
+  ) {
+    const entries = (this.entries = new StoredEntries(options, parts));
+    const succession = (this.succession = new Succession(entries, parts));
+    const outage = (this.outage = new Outage(parts.view, options.servers, parts.clock, parts.hurry));
+    const allowsUnknown = (): boolean => options.allowsUnknown && outage.isSuspected;
+    const reading = { ...parts, entries, hasAcls: this.hasAcls, allowsUnknown };
+    const applicant = (secret: string): Applicant => this.recorder.applicant(secret);
+    this.hasDiscovery = options.file !== undefined;
+    this.recorder = new AnswerRecorder(entries, options, { ...parts, succession });
+    this.current = new Recall(reading);
+    this.formerAnswers = new FormerAnswers({ ...reading, outage, current: this.current, applicant });
   }
 
-  /** Resolves when the file has been read. */
-  get loaded(): Promise<void> {
-    return this.parts.recorder.loaded;
+  /** The answers of the cluster before this one, while this one awaits its restore. */
+  get former(): FormerAnswers | undefined {
+    return this.hasDiscovery && this.succession.awaitsRestore ? this.formerAnswers : undefined;
   }
 
-  /** Resolves with true if no server responds, and with false if one does. */
-  async areNeeded(): Promise<boolean> {
-    await this.loaded;
-    return this.outage.confirm();
+  get hasAcls(): boolean {
+    return this.parts.permits !== undefined;
+  }
+
+  get hadTenants(): boolean {
+    return this.hasDiscovery && this.succession.hadTenants;
+  }
+
+  /** The agent has had a server with a state, in this run or an earlier one. */
+  get hasHadState(): boolean {
+    return this.revision > 0 || this.entries.size > 0;
+  }
+
+  /** A response that a server gives from now on includes this revision. */
+  get revision(): number {
+    return this.parts.view.revision;
+  }
+
+  /** What the replica and open watches have is still young enough for discovery. */
+  get isLiveUsable(): boolean {
+    return !this.outage.isSuspected || this.parts.rule.remainingMs(this.parts.view.disconnectedMs) > 0;
   }
 
   /** Returns whether the replica has the rows of these topics. */
   areInView(topics: readonly Topic[]): boolean {
-    return topics.every((topic) => this.parts.recorder.isShown(topic));
+    return topics.every((topic) => this.parts.replica.shows(topic));
   }
 
-  /**
-   * Stores a server's response to a token. `encode` is called later, and again after each change, until the recording ends.
-   * `bytes` is the memory that only it keeps alive until then.
-   */
-  record(secret: string, request: string, encode: () => string, bytes = 0): Recording {
-    return this.parts.recorder.record(secret, request, encode, bytes);
+  /** Calls the listener when open watches must begin again: in another cluster, and when they have grown too old. */
+  follow(listener: () => void): () => void {
+    this.listeners.add(listener);
+    return () => void this.listeners.delete(listener);
   }
 
-  /** Returns whether a response to this request is stored, which an empty one must then replace. */
-  hasResponse(secret: string, request: string): boolean {
-    const { entries } = this.parts;
-    return entries.get(responseKey(secret, entries.get(tokenKey(secret))?.text ?? '', request)) !== undefined;
+  /** Resolves with true if no server responds, and with false if one does. */
+  async areNeeded(question: Question): Promise<boolean> {
+    await this.recorder.loaded;
+    return this.outage.confirm(() => this.peek(question) !== undefined);
   }
 
-  /** Returns the tenant of a stored token, whether it may still read or not. */
-  tenantOf(secret: string): Tenant | undefined {
-    const entry = this.parts.entries.get(tokenKey(secret));
-    return entry && decodeTerms(entry.text).tenant;
+  /** Returns the newest answer. Throws an `AccessError` if the token has expired, or `down_policy` refuses it. */
+  recall(question: Question): Recalled | undefined {
+    this.recorder.settle(question);
+    return this.former?.peek(question) ?? this.current.newest(question);
   }
 
-  /** The caller must filter the rows by the grant. Throws an `AccessError` if the token has expired, or `down_policy` refuses it. */
-  rows(secret: string, topics: readonly Topic[]): Recalled<ReadTables> | undefined {
-    const reader = this.readerOf(secret);
-    const keys = topics.map(topicKey);
-    const found = keys.flatMap((key) => this.parts.entries.get(key) ?? []);
-    if (!reader || found.length === 0 || found.length < keys.length) return undefined;
-    if (!topics.every((topic) => canReadTopicName(reader.grant.authorizer, topic))) return undefined;
-    const confirmedMs = Math.min(...found.map((entry) => entry.confirmedMs));
-    // Rows from before the token can be those of a deleted tenant that had the name of its own.
-    const { tenant } = reader.grant;
-    if (tenant && !isDefaultTenant(tenant) && confirmedMs < reader.sinceMs) return undefined;
-    const texts = found.map(({ text }) => text);
-    return this.recalled(this.tablesOf(JSON.stringify(keys), texts), confirmedMs, reader);
+  /** The same without throwing. */
+  peek(question: Question): Recalled | undefined {
+    return unlessRefused(() => this.recall(question));
   }
 
-  /** Returns what {@link record} has stored. Throws like {@link rows}. */
-  response(secret: string, request: string): Recalled<string> | undefined {
-    const reader = this.readerOf(secret);
-    const entry = reader && this.parts.entries.get(responseKey(secret, reader.text, request));
-    return entry && this.recalled(entry.text, entry.confirmedMs, reader);
+  /** Returns the tenant of a token that no server can tell. */
+  async tenantOf(secret: string): Promise<Tenant | undefined> {
+    await this.recorder.loaded;
+    return (this.outage.isSuspected ? this.current.tenantOf(secret) : undefined) ?? this.former?.tenantOf(secret);
   }
 
-  private recalled<T>(value: T, confirmedMs: number, { grant, untilMs }: Reader): Recalled<T> {
-    const nowMs = this.parts.clock.wallMs();
-    const validMs = Math.min(untilMs, confirmedMs + this.parts.ageMsMax) - nowMs;
-    return { value, grant, ageMs: Math.max(0, nowMs - confirmedMs), validMs };
+  /** Keeps the permissions of a client current that relies on `?cached`. Returns false without ACLs, and throws like {@link recall}. */
+  keepToken(client: Applicant): boolean {
+    void this.parts.permits?.get(client, undefined, 'cached');
+    return this.hasAcls;
   }
 
-  private readerOf(secret: string): Reader | undefined {
-    const { entries, downPolicy, clock, ageMsMax } = this.parts;
-    if (!downPolicy) return ANYBODY;
-    const entry = entries.get(tokenKey(secret));
-    if (!entry) return downPolicy.allowsUnknown ? ANYBODY : undefined;
-    const { expiresMs, ...terms } = decodeTerms(entry.text);
-    const knownUntilMs = entry.confirmedMs + Math.min(downPolicy.offlineMs, ageMsMax);
-    if (clock.wallMs() >= expiresMs) throw unknownToken();
-    if (clock.wallMs() >= knownUntilMs) throw forbidden('no server can confirm the token, and down_policy is deny');
-    return { ...entry, grant: { ...terms, isCurrent: true }, untilMs: Math.min(expiresMs, knownUntilMs) };
+  record({ secret, request }: Forwarded, response: RecordedResponse): Recording | undefined {
+    return this.options.isUnchecked() ? undefined : this.recorder.responses.add(secret, request, response);
   }
 
-  private tablesOf(key: string, texts: readonly string[]): ReadTables {
-    const known = this.decoded.use(key);
-    if (known?.texts.every((text, at) => text === texts[at])) return known.tables;
-    const tables = decodeTopics(texts);
-    const bytes = texts.reduce((sum, { length }) => sum + length, 0);
-    this.decoded.set(key, { texts, tables }, bytes);
-    return tables;
+  hasResponse({ secret, request }: Forwarded): boolean {
+    return this.recorder.responses.has(secret, request);
+  }
+
+  /** A server has given a response that cannot be stored. */
+  dropResponse({ secret, request }: Forwarded): void {
+    this.recorder.responses.delete(secret, request);
+  }
+
+  /** The agent passes on a server's answer with this index, and will give no older one afterwards. */
+  noteGiven({ topics, list }: Question, index: number, isStored: boolean): void {
+    const { entries, parts } = this;
+    for (const topic of topics) {
+      const key = markKey(topic, list);
+      const mark = entries.get(key);
+      if (!mark && !isStored && !entries.get(topicKey(topic))) continue;
+      // Rows that follow the replica get the same change.
+      const given = this.recorder.follows(topic) ? Math.min(index, this.revision) : index;
+      entries.put(key, String(Math.max(given, Number(mark?.text ?? 0))), parts.clock.wallMs());
+    }
+  }
+
+  /** Takes the history of a feed, before its rows become visible. */
+  meet(history: string): void {
+    if (!this.succession.meet(history)) return;
+    this.recorder.reset();
+    this.interrupt();
+    this.parts.permits?.reset();
+  }
+
+  progressed(): void {
+    this.endExpiry();
+    if (this.parts.replica.isComplete) this.recorder.progressed();
+    this.outage.end();
+  }
+
+  lost(): void {
+    const { clock, rule } = this.parts;
+    this.recorder.lost();
+    this.expiry ??= clock.setTimer(Math.min(rule.remainingMs(0) + 1, TIMER_MS_MAX), () => this.interrupt());
+  }
+
+  async stop(): Promise<void> {
+    this.endExpiry();
+    await this.recorder.stop();
+  }
+
+  private endExpiry(): void {
+    this.expiry?.cancel();
+    this.expiry = undefined;
+  }
+
+  private interrupt(): void {
+    for (const listener of Array.from(this.listeners)) listener();
   }
 }

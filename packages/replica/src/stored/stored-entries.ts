@@ -16,10 +16,13 @@ export interface StoredEntry {
   readonly sinceMs: number;
   /** When a server last confirmed the text, on the wall clock. */
   readonly confirmedMs: number;
+  /** The text includes all changes up to this revision. Version 0.3.0 has stored none. */
+  readonly revision?: number | undefined;
 }
 
 export interface EntryOptions {
-  readonly file: EntryFile;
+  /** Without one, the agent keeps only the servers' responses to `?cached` requests, in memory. */
+  readonly file?: EntryFile | undefined;
   /** It names the settings under which the entries are valid. A file that was written under others is ignored. */
   readonly scope: string;
   readonly ageMsMax: number;
@@ -27,6 +30,7 @@ export interface EntryOptions {
 
 const VERSION = 1;
 const ENTRIES_MAX = 16_384;
+const VOLATILE_MAX = 1_024;
 const BYTES_MAX = 16 << 20;
 const ENTRY_BYTES_MAX = 4 << 20;
 /** Changes cost the disk at most this many bytes per millisecond on average. */
@@ -39,6 +43,8 @@ const SKEW_MS = 60_000;
 const digest = (text: string): string => createHash('sha256').update(text).digest('base64url');
 
 const TOKEN_PREFIX = 'token/';
+/** The keys of a cluster that was replaced begin with this. */
+export const FORMER = 'former/';
 
 /** Tokens are stored under the hashes of their secrets. */
 export const tokenKey = (secret: string): string => `${TOKEN_PREFIX}${digest(secret)}`;
@@ -49,6 +55,8 @@ export const responseKey = (secret: string, terms: string, request: string): str
 /** Texts with an age limit, in memory and in a file. The file's first line is the checksum of the rest. */
 export class StoredEntries {
   private readonly entries = new BoundedMap<string, StoredEntry>({ sizeMax: ENTRIES_MAX, weightMax: BYTES_MAX });
+  /** These are never written, and cannot displace the others. */
+  private readonly volatile = new BoundedMap<string, StoredEntry>({ sizeMax: VOLATILE_MAX, weightMax: BYTES_MAX });
   private unwritten: 'nothing' | 'times' | 'texts' = 'nothing';
   private writtenMs = -Infinity;
   private hasFailed = false;
@@ -58,22 +66,56 @@ export class StoredEntries {
     private readonly ports: { readonly clock: Clock; readonly logger: Logger },
   ) {}
 
+  get size(): number {
+    return this.entries.size;
+  }
+
   /** Returns undefined for an entry above the age limit. */
   get(key: string): StoredEntry | undefined {
-    const entry = this.entries.get(key);
+    const entry = this.entries.get(key) ?? this.volatile.get(key);
     return entry && this.isValid(entry) ? entry : undefined;
   }
 
   /** Without a text, or with one that is too long, the key is removed. */
-  put(key: string, text: string | undefined, confirmedMs: number): void {
+  put(key: string, text: string | undefined, confirmedMs: number, revision?: number): void {
     if (text === undefined || text.length > ENTRY_BYTES_MAX) return this.delete(key);
+    this.volatile.delete(key);
     const before = this.entries.get(key);
-    this.entries.set(key, { text, sinceMs: before?.sinceMs ?? confirmedMs, confirmedMs }, key.length + text.length);
+    this.entries.set(
+      key,
+      { text, sinceMs: before?.sinceMs ?? confirmedMs, confirmedMs, revision },
+      key.length + text.length,
+    );
     if (before?.text !== text) this.unwritten = 'texts';
     else if (this.unwritten === 'nothing' && before.confirmedMs !== confirmedMs) this.unwritten = 'times';
   }
 
+  /** Keeps a text in memory only, unless it replaces one of the file. */
+  putVolatile(key: string, text: string, confirmedMs: number, revision: number): void {
+    if (this.entries.has(key)) return this.put(key, text, confirmedMs, revision);
+    this.volatile.set(key, { text, sinceMs: confirmedMs, confirmedMs, revision }, text.length);
+  }
+
+  /** Moves all entries below {@link FORMER}. Those of an earlier cluster that are there already stay. */
+  setAside(): void {
+    for (const map of [this.entries, this.volatile])
+      for (const [key, entry] of Array.from(map).filter(([one]) => !one.startsWith(FORMER))) {
+        map.delete(key);
+        // The anonymous token of a cluster that was never filled has no permissions.
+        if (!key.startsWith(TOKEN_PREFIX) || !map.has(FORMER + key))
+          map.set(FORMER + key, entry, key.length + entry.text.length);
+      }
+    this.unwritten = 'texts';
+  }
+
+  clear(): void {
+    this.entries.clear();
+    this.volatile.clear();
+    this.unwritten = 'texts';
+  }
+
   delete(key: string): void {
+    this.volatile.delete(key);
     if (this.entries.delete(key)) this.unwritten = 'texts';
   }
 
@@ -94,6 +136,7 @@ export class StoredEntries {
   /** Never rejects. */
   async load(): Promise<void> {
     const { file } = this.options;
+    if (!file) return;
     try {
       const text = await file.read();
       for (const [key, entry] of text === undefined ? [] : this.decode(text))
@@ -110,7 +153,7 @@ export class StoredEntries {
     const { clock, logger } = this.ports;
     for (const [key, entry] of this.entries) if (!this.isValid(entry)) this.delete(key);
     const pauseMs = this.unwritten === 'texts' ? this.entries.weight / WRITE_RATE : Math.min(REFRESH_MS, ageMsMax / 4);
-    if (this.unwritten === 'nothing' || (!isUrgent && clock.monotonicMs() < this.writtenMs + pauseMs)) return;
+    if (!file || this.unwritten === 'nothing' || (!isUrgent && clock.monotonicMs() < this.writtenMs + pauseMs)) return;
     this.unwritten = 'nothing';
     this.writtenMs = clock.monotonicMs();
     // The order of the file is that of eviction.

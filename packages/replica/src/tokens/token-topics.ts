@@ -1,7 +1,8 @@
-import { canReadTopicName, decodeTerms, forbidden } from '@tribune/acl';
+import { canReadTopicName, decodeTerms } from '@tribune/acl';
 import { BoundedMap, type Clock } from '@tribune/platform';
 import type { FeedEvent, FeedRequest, IntentionPolicy, Sender, Topic } from '@tribune/protocol';
 import { topicKey, type Replica } from '@tribune/state-store';
+import type { AgeRule } from '../stored/age-rule';
 import { BorrowedPermit, TokenLease, TopicLease, type Permit } from './permit';
 
 export interface TokenOptions {
@@ -51,7 +52,12 @@ export interface TokenFeed {
   send(request: FeedRequest): void;
   /** The request for a topic, with the position from which it can be resumed. */
   subscription(id: number, topic: Topic): FeedRequest & { kind: 'subscribe' };
+  readonly rule: AgeRule;
   disconnectedMs(): number;
+  /** The cluster is new, and its tokens may still be created or restored. */
+  isRebuilt(): boolean;
+  /** The rows of this subscription are about to disappear. */
+  dropping(id: number, topic: Topic): void;
   /** The server does not know this token, or gives it other permissions than before. */
   revoked?(secret: string): void;
 }
@@ -67,6 +73,7 @@ const KEEP_MS = 60_000;
 const CACHED_KEEP_MS = 3_600_000;
 /** A refusal is not questioned for this long. */
 const REFUSED_MS = 30_000;
+const REBUILT_REFUSED_MS = 1_000;
 /** The agent's own subscriptions have the lower ids. */
 const FIRST_ID = 2 ** 31;
 
@@ -108,7 +115,7 @@ export class TokenTopics implements Permits {
     const token = this.tokens.get(who.token) ?? (this.hasRoom(use) ? this.askForToken(who) : undefined);
     const lease = token && topic ? (token.topics.get(topicKey(topic)) ?? this.newTopic(token, topic, use)) : token;
     if (!lease) return undefined;
-    if (this.isOffline) throw forbidden('no server can confirm the token, and down_policy is deny');
+    this.feed.rule.requireToken(this.feed.disconnectedMs());
     if (lease instanceof BorrowedPermit) return lease.isCurrent ? lease : undefined;
     lease.keepMs = Math.max(lease.keepMs, use === 'cached' ? CACHED_KEEP_MS : KEEP_MS);
     const current = (): Permit | undefined => (lease.isCurrent ? lease : undefined);
@@ -164,6 +171,17 @@ export class TokenTopics implements Permits {
     for (const lease of this.leases.values()) if (lease.stage === 'asked') this.end(lease);
   }
 
+  /** The servers are those of another cluster, in which no decision so far counts. */
+  reset(): void {
+    for (const lease of this.leases.values()) this.end(lease);
+    this.refused.clear();
+  }
+
+  /** Returns whether the server has just refused this token. */
+  isRefused(secret: string): boolean {
+    return this.refused.has(refusalKey(secret));
+  }
+
   /** Nothing is dropped during an outage, when it could not be fetched again. */
   dropIdle(passedMs: number): void {
     if (!this.areServed) return;
@@ -180,12 +198,9 @@ export class TokenTopics implements Permits {
     for (const lease of idle.slice(0, this.size - LEASES_AFTER_EVICTION)) this.end(lease);
   }
 
-  private get isOffline(): boolean {
-    return this.feed.disconnectedMs() > this.options.offlineMs;
-  }
-
   private readonly isUsable = (expiresMs: number): boolean =>
-    !this.isOffline && (expiresMs === Infinity || this.feed.clock.wallMs() <= expiresMs);
+    this.feed.rule.trustsToken(this.feed.disconnectedMs()) &&
+    (expiresMs === Infinity || this.feed.clock.wallMs() <= expiresMs);
 
   private meet({ defaultPolicy, intentionPolicy }: FeedEvent & { kind: 'progress' }): void {
     this.intentionPolicy = intentionPolicy;
@@ -267,7 +282,7 @@ export class TokenTopics implements Permits {
     if (!isTopic) this.feed.revoked?.(lease.secret);
     if (isTopic || lease.stage === 'asked') {
       const key = isTopic ? refusalKey(lease.token.secret, lease.topic) : refusalKey(lease.secret);
-      this.refused.set(key, this.feed.clock.monotonicMs() + REFUSED_MS);
+      this.refused.set(key, this.feed.clock.monotonicMs() + (this.feed.isRebuilt() ? REBUILT_REFUSED_MS : REFUSED_MS));
     }
     this.end(lease);
   }
@@ -286,6 +301,7 @@ export class TokenTopics implements Permits {
     if (key && this.lenders.get(key) === lease) this.lenders.delete(key);
     this.filling.delete(lease);
     lease.settle('ended');
+    this.feed.dropping(lease.id, lease.topic);
     this.feed.replica.unsubscribe(lease.id);
   }
 }

@@ -117,7 +117,14 @@ const catalogVerb = oneOf('get', 'set', 'cas', 'delete', 'delete-cas');
 const operation = tagged('kind', {
   kv: record({ operation: tagged('verb', { ...kvWrites, ...kvReads }) }),
   node: record({ verb: catalogVerb, node, index, lasts: optional(flag), heals: optional(flag) }),
-  service: record({ verb: catalogVerb, node: text, service: record(serviceFields), index, lasts: optional(flag), heals: optional(flag) }),
+  service: record({
+    verb: catalogVerb,
+    node: text,
+    service: record(serviceFields),
+    index,
+    lasts: optional(flag),
+    heals: optional(flag),
+  }),
   check: record({ verb: catalogVerb, check, index }),
   session: record({ verb: oneOf('delete'), id: text }),
 });
@@ -142,7 +149,13 @@ const COMMANDS: { readonly [T in Command['type']]: Shape } = {
     heldBy: optional(text),
     checks: listOf(check),
   }),
-  deregister: record({ node: text, serviceId: optional(text), checkId: optional(text), lasts: optional(flag), heals: optional(flag) }),
+  deregister: record({
+    node: text,
+    serviceId: optional(text),
+    checkId: optional(text),
+    lasts: optional(flag),
+    heals: optional(flag),
+  }),
   'lease-end': record({
     leases: listOf(record({ instance: text, lease: text })),
     drainMs: optional(index),

@@ -52,7 +52,7 @@ export function applyLeaseEnd(txn: Transaction, { leases, drainMs, isExpired = f
     if (!row) continue;
     if (row.lease?.id !== lease) ok = false;
     else if (drainMs !== undefined) drain(txn, row, drainMs);
-    else if (!isExpired || !staysAfterExpiry(txn, row)) removeInstance(txn, row.node, row.id, false);
+    else if (!isExpired || !staysAfterExpiry(txn, row)) removeInstance(txn, row.node, row.id, { lasts: false });
   }
   return { kind: 'done', ok };
 }

@@ -1,4 +1,11 @@
-import { aggregatedStatus, CONSUL_SERVICE_NAME, isOverrideCheck, RECOVERY_LEVEL, SERF_HEALTH_CHECK_ID, type Override } from '@tribune/model';
+import {
+  aggregatedStatus,
+  CONSUL_SERVICE_NAME,
+  isOverrideCheck,
+  RECOVERY_LEVEL,
+  SERF_HEALTH_CHECK_ID,
+  type Override,
+} from '@tribune/model';
 import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import { overrideOf } from '../queries/overrides';
 import type { Transaction } from '../transaction/transaction';
@@ -32,7 +39,8 @@ export function removeInstance(txn: Transaction, node: StoredName, id: StoredNam
   if (lasts && hasAgent && instance && instance.service !== CONSUL_SERVICE_NAME)
     storeOverride(txn, id, { node: instance.node, removed: true, removedAs, service: instance.service });
   else if (!lasts || !before?.removed) forgetOverride(txn, node, id);
-  else if (before.removedAs && !removedAs && txn.level >= RECOVERY_LEVEL) storeOverride(txn, id, { ...before, removedAs });
+  else if (before.removedAs && !removedAs && txn.level >= RECOVERY_LEVEL)
+    storeOverride(txn, id, { ...before, removedAs });
 }
 
 /**
@@ -51,5 +59,6 @@ export function removeNode(txn: Transaction, name: StoredName, removal: Removal)
   // Removed twice: the first removal still holds.
   if (!node && overrideOf(txn.read, name)?.removed) return;
   forgetOverridesOn(txn, name);
-  if (node && isAlive && !isServer && !heals(txn, removal)) storeOverride(txn, NO_NAME, { node: node.node, removed: true });
+  if (node && isAlive && !isServer && !heals(txn, removal))
+    storeOverride(txn, NO_NAME, { node: node.node, removed: true });
 }

@@ -93,6 +93,11 @@ export class Replica {
     return this.subscriptions.get(id)?.isShown === true;
   }
 
+  /** Returns a number that rises with each change of a subscription's visible rows, or 0 if it has none. */
+  versionOf(id: number): number {
+    return this.subscriptions.get(id)?.version ?? 0;
+  }
+
   /** Lists the subscriptions whose rows are in the tables. */
   *shownTopics(): Generator<{ readonly id: number; readonly topic: Topic; readonly version: number }> {
     for (const [id, { topic, isShown, version }] of this.subscriptions) if (isShown) yield { id, topic, version };

@@ -52,7 +52,13 @@ export class CatalogController {
     const tenant = call.tenantWith(request);
     const stored = (id: string): StoredName => (id ? call.qualify(id, tenant) : NO_NAME);
     return json(
-      await this.catalog.deregister(call.qualifyNode(node, tenant), stored(serviceId), stored(checkId), !call.query.has('lasting'), call.caller),
+      await this.catalog.deregister(
+        call.qualifyNode(node, tenant),
+        stored(serviceId),
+        stored(checkId),
+        !call.query.has('lasting'),
+        call.caller,
+      ),
     );
   }
 

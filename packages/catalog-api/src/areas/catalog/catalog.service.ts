@@ -79,7 +79,13 @@ export class CatalogService {
     return this.writes.ask(command, by);
   }
 
-  async deregister(node: StoredName, serviceId: StoredName, checkId: StoredName, heals: boolean, by: Requester): Promise<boolean> {
+  async deregister(
+    node: StoredName,
+    serviceId: StoredName,
+    checkId: StoredName,
+    heals: boolean,
+    by: Requester,
+  ): Promise<boolean> {
     const command = {
       type: 'deregister',
       node,

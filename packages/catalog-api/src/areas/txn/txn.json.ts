@@ -173,7 +173,14 @@ function nodeOperationOf(
   const problem = peerProblem([given]) ?? nodeProblem(given.node, isValidated ? given.id : '');
   if (problem !== undefined) return problem;
   if (!isCatalogVerb(verb)) return `unknown Node verb ${JSON.stringify(verb)}`;
-  return { kind: 'node', verb, node: nodeOf(given, datacenter), index: given.modifyIndex, lasts: isDeletion(verb), heals: isDeletion(verb) };
+  return {
+    kind: 'node',
+    verb,
+    node: nodeOf(given, datacenter),
+    index: given.modifyIndex,
+    lasts: isDeletion(verb),
+    heals: isDeletion(verb),
+  };
 }
 
 function serviceOperationOf(
@@ -192,7 +199,8 @@ function serviceOperationOf(
     node: op.Node,
     service: { ...completeInstance(instance), node: op.Node },
     index: given.modifyIndex,
-    lasts: isDeletion(verb), heals: isDeletion(verb),
+    lasts: isDeletion(verb),
+    heals: isDeletion(verb),
   };
 }
 

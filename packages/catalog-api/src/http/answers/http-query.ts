@@ -22,6 +22,7 @@ import { indexHeaders } from '../index-headers';
 import type { CatalogApiOptions } from '../options';
 import { QueryRun, type QueryResources } from '../queries/query-run';
 import type { Reply } from '../reply';
+import { storedRequestOf } from '../stored-copy';
 import type { CachedResponse } from './cached-response';
 import { encodeContent, type Evaluated } from './content';
 import type { Parking } from './parking';
@@ -89,6 +90,10 @@ export class HttpQuery implements CachedQuery<Reply, CachedResponse> {
 
   get storedAgeMsMax(): number {
     return Math.min(this.options.maxStaleMs, acceptedAgeS(this.call) * 1000);
+  }
+
+  get storedRequest(): string {
+    return storedRequestOf(this.call);
   }
 
   get isAbandoned(): boolean {

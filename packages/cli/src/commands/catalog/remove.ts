@@ -33,7 +33,9 @@ export const catalogRemove = command({
     else {
       const api = client();
       const body = JSON.stringify({ Datacenter: api.datacenter, Node: node, ServiceID: service });
-      await withContext(`Error removing ${nameOf(flags)}`, () => api.tell('PUT /v1/catalog/deregister', { lasting: true }, { body }));
+      await withContext(`Error removing ${nameOf(flags)}`, () =>
+        api.tell('PUT /v1/catalog/deregister', { lasting: true }, { body }),
+      );
     }
     terminal.print(
       `Success! ${flags.undo ? 'The agent can register' : 'Removed'} ${nameOf(flags)}${flags.undo ? ' again' : ''}`,

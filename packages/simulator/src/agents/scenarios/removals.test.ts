@@ -9,7 +9,9 @@ function queueAt(cluster: Cluster) {
   const put = async (path: string, body?: object): Promise<number> =>
     (await cluster.clients.http(agent, { method: 'PUT', path, token: TOKENS.application, body })).status;
   const subject = { Node: agent.name, ServiceID: 'queue', Namespace: NAMESPACE };
-  const operation = { Service: { Verb: 'delete', Node: agent.name, Service: { ID: 'queue', Namespace: NAMESPACE } } };
+  const operation = {
+    Service: { Verb: 'delete', Node: agent.name, Service: { ID: 'queue', Service: 'queue', Namespace: NAMESPACE } },
+  };
   return {
     server,
     agent,
@@ -19,7 +21,8 @@ function queueAt(cluster: Cluster) {
     remove: {
       deregister: () => cluster.json(server, 'PUT /catalog/deregister', subject),
       txn: () => cluster.json(server, 'PUT /txn', [operation]),
-      command: () => cluster.command(server, `catalog remove -node=${agent.name} -service=queue -namespace=${NAMESPACE}`),
+      command: () =>
+        cluster.command(server, `catalog remove -node=${agent.name} -service=queue -namespace=${NAMESPACE}`),
     },
     async countAfter(waitMs: number): Promise<number> {
       await cluster.timeline.sleep(waitMs);
@@ -92,7 +95,8 @@ test.each([true, false])('an agent corrects a restored catalog at once (it has a
   withCluster({ seed: 1, clientAgents: 1 }, async (cluster) => {
     const { server, agent, register, put, countAfter } = queueAt(cluster);
     const request = { path: '/snapshot', token: TOKENS.operator };
-    const save = async () => Buffer.from((await cluster.clients.http(server, { ...request, encoding: 'latin1' })).text, 'latin1');
+    const save = async () =>
+      Buffer.from((await cluster.clients.http(server, { ...request, encoding: 'latin1' })).text, 'latin1');
     const restore = (body: Buffer) => cluster.insist({ ...request, method: 'PUT', body }, server);
     if (!hasToken) await cluster.json(agent, 'PUT /agent/token/agent', { Token: '' });
     const withoutQueue = await save();

@@ -1,0 +1,138 @@
+import { AccessError, canReadTopicName, decodeTerms, unknownToken, UNLIMITED_GRANT, type Grant } from '@tribune/acl';
+import { BoundedMap, type Clock } from '@tribune/platform';
+import { topicKey, type ReadTables } from '@tribune/state-store';
+import { isDefaultTenant, type Tenant } from '@tribune/tenancy';
+import type { AgeRule } from './age-rule';
+import { markKey, type Question } from './question';
+import { responseKey, tokenKey, type StoredEntries, type StoredEntry } from './stored-entries';
+import { decodeTopics } from './stored-rows';
+
+/** Something that was stored, and that a token may get now. */
+export interface Recalled {
+  /** A server's response, or rows that the caller must filter by the grant. */
+  readonly value: string | ReadTables;
+  readonly grant: Grant;
+  /** The time since a server last confirmed it. */
+  readonly ageMs: number;
+  /** It may be used for this much longer. */
+  readonly validMs: number;
+}
+
+export interface RecallParts {
+  readonly entries: StoredEntries;
+  readonly rule: AgeRule;
+  readonly clock: Clock;
+  readonly hasAcls: boolean;
+  /** Returns whether a token that is not known may read everything. */
+  readonly allowsUnknown: () => boolean;
+}
+
+interface Reader extends Pick<StoredEntry, 'text' | 'sinceMs'> {
+  readonly grant: Grant;
+  readonly ageMs: number;
+  readonly expiresMs: number;
+}
+
+interface Candidate {
+  readonly revision: number;
+  readonly confirmedMs: number;
+  readonly read: () => Recalled['value'];
+}
+
+interface Decoded {
+  readonly texts: readonly string[];
+  readonly tables: ReadTables;
+}
+
+const DECODED_MAX = 256;
+const DECODED_BYTES_MAX = 8 << 20;
+
+const ANYBODY: Reader = { grant: UNLIMITED_GRANT, text: '', sinceMs: -Infinity, ageMs: 0, expiresMs: Infinity };
+
+/** Finds the answer to a question among the entries of one cluster. */
+export class Recall {
+  private readonly decoded = new BoundedMap<string, Decoded>({ sizeMax: DECODED_MAX, weightMax: DECODED_BYTES_MAX });
+
+  /** @param prefix what the keys of that cluster begin with */
+  constructor(
+    private readonly parts: RecallParts,
+    private readonly prefix = '',
+  ) {}
+
+  /**
+   * Returns the newer of the rows and the response, unless the agent has given a still newer answer. Throws an `AccessError` if the
+   * token has expired, or `down_policy` refuses it.
+   */
+  newest(question: Question): Recalled | undefined {
+    const reader = this.readerOf(question.secret);
+    if (!reader) return undefined;
+    const [found] = [this.rows(question, reader), this.response(question, reader)]
+      .filter((one) => one !== undefined)
+      .sort((a, b) => b.revision - a.revision || b.confirmedMs - a.confirmedMs);
+    const given = question.topics.map((topic) => Number(this.get(markKey(topic, question.list))?.text ?? 0));
+    if (!found || given.some((index) => index > found.revision)) return undefined;
+    const nowMs = this.parts.clock.wallMs();
+    const ageMs = Math.max(0, nowMs - found.confirmedMs);
+    const validMs = Math.min(this.parts.rule.remainingMs(ageMs, reader.ageMs), reader.expiresMs - nowMs);
+    return { value: found.read(), grant: reader.grant, ageMs, validMs };
+  }
+
+  /** Returns the tenant of a stored token, whether it may still read or not. */
+  tenantOf(secret: string): Tenant | undefined {
+    const entry = this.get(tokenKey(secret));
+    return entry && decodeTerms(entry.text).tenant;
+  }
+
+  private get(key: string): StoredEntry | undefined {
+    return this.parts.entries.get(this.prefix + key);
+  }
+
+  private rows({ topics, takesRows }: Question, { grant, sinceMs }: Reader): Candidate | undefined {
+    const keys = takesRows ? topics.map(topicKey) : [];
+    const found = keys.flatMap((key) => this.get(key) ?? []);
+    if (found.length === 0 || found.length < keys.length) return undefined;
+    if (!topics.every((topic) => canReadTopicName(grant.authorizer, topic))) return undefined;
+    const confirmedMs = Math.min(...found.map((entry) => entry.confirmedMs));
+    // Rows from before the token can be those of a deleted tenant that had the name of its own.
+    if (grant.tenant && !isDefaultTenant(grant.tenant) && confirmedMs < sinceMs) return undefined;
+    const revision = Math.min(...found.map((entry) => entry.revision ?? 0));
+    const texts = found.map(({ text }) => text);
+    return { revision, confirmedMs, read: () => this.tablesOf(JSON.stringify(keys), texts) };
+  }
+
+  private response({ secret, request }: Question, reader: Reader): Candidate | undefined {
+    const entry = request === undefined ? undefined : this.get(responseKey(secret, reader.text, request));
+    return entry && { revision: entry.revision ?? 0, confirmedMs: entry.confirmedMs, read: () => entry.text };
+  }
+
+  private readerOf(secret: string): Reader | undefined {
+    const { hasAcls, allowsUnknown, rule, clock } = this.parts;
+    if (!hasAcls) return ANYBODY;
+    const entry = this.get(tokenKey(secret));
+    if (!entry) return allowsUnknown() ? ANYBODY : undefined;
+    const { expiresMs, ...terms } = decodeTerms(entry.text);
+    if (clock.wallMs() >= expiresMs) throw unknownToken();
+    const ageMs = clock.wallMs() - entry.confirmedMs;
+    rule.requireToken(ageMs);
+    return { ...entry, grant: { ...terms, isCurrent: true }, ageMs, expiresMs };
+  }
+
+  private tablesOf(key: string, texts: readonly string[]): ReadTables {
+    const known = this.decoded.use(key);
+    if (known?.texts.every((text, at) => text === texts[at])) return known.tables;
+    const tables = decodeTopics(texts);
+    const bytes = texts.reduce((sum, { length }) => sum + length, 0);
+    this.decoded.set(key, { texts, tables }, bytes);
+    return tables;
+  }
+}
+
+/** Returns undefined instead of throwing for a token that may read nothing any more. */
+export function unlessRefused(recall: () => Recalled | undefined): Recalled | undefined {
+  try {
+    return recall();
+  } catch (error) {
+    if (error instanceof AccessError) return undefined;
+    throw error;
+  }
+}

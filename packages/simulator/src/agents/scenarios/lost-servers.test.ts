@@ -1,0 +1,174 @@
+import type { Cluster } from '../cluster';
+import { NAMESPACE, TOKENS, withCluster } from '../outside-jest';
+
+const [OLD, NEW] = ['10.1.0.1', '10.1.0.2'];
+
+/** The service `db` of an external node, as the clients of one agent see it. */
+async function databaseIn(cluster: Cluster, isBare = false) {
+  const { clients, timeline } = cluster;
+  const [server, agent] = [cluster.servers[0], cluster.clientAgents[0]];
+  const Namespace = isBare ? undefined : NAMESPACE;
+  const place = (Address: string, Service: object = { Service: 'db' }) =>
+    cluster.json(server, 'PUT /catalog/register', { Node: 'ext', Address, Service: { ...Service, Namespace } });
+  async function http(token: string, path: string): Promise<string | number> {
+    const { status, text } = await clients.http(agent, { path, token });
+    return status === 200 ? (/10\.1\.0\.\d+/.exec(text)?.[0] ?? 'none') : status;
+  }
+  async function dns(name: string): Promise<string> {
+    const { code, addresses } = await clients.resolve(agent, `${name}.consul`);
+    return addresses.join() || code;
+  }
+  /** This token may not read the sidecar, so servers respond to it. */
+  async function narrowToken(): Promise<string> {
+    const Rules = 'service "db" { policy = "read" } node_prefix "" { policy = "read" }';
+    await cluster.json(server, 'PUT /acl/policy', { Name: 'narrow', Namespace, Rules });
+    const body = { Namespace, Policies: [{ Name: 'narrow' }] };
+    return (await cluster.json<{ SecretID: string }>(server, 'PUT /acl/token', body)).SecretID;
+  }
+  await place(OLD);
+  await place(OLD, { Service: 'db-proxy', Kind: 'connect-proxy', Port: 2, Proxy: { DestinationServiceName: 'db' } });
+  await cluster.json(server, 'POST /query', { Name: 'nearest', Service: { Service: 'db', Namespace } });
+  const narrow = isBare ? '' : await narrowToken();
+  const readers = [
+    () => dns(isBare ? 'db.service' : `db.service.${NAMESPACE}.ns`),
+    () => http(TOKENS.application, '/health/service/db?stale'),
+    () => http(TOKENS.application, '/catalog/service/db?cached'),
+    () => http(narrow, '/health/service/db?stale'),
+    () => http(narrow, '/health/service/db?cached&passing'),
+  ];
+  const all = () => Promise.all(readers.map((read) => read()));
+  return {
+    server,
+    agent,
+    narrow,
+    readers,
+    place,
+    http,
+    dns,
+    all,
+    async expectFor(spanMs: number, address: string): Promise<void> {
+      for (const endMs = timeline.nowMs + spanMs; timeline.nowMs < endMs; await timeline.sleep(900))
+        expect(await all()).toEqual(readers.map(() => address));
+    },
+    async restartAgent(): Promise<void> {
+      await agent.stop('SIGQUIT');
+      agent.start();
+      await timeline.sleep(2_500);
+    },
+  };
+}
+
+async function loseServers({ agents, servers, timeline }: Cluster): Promise<void> {
+  for (const { process } of servers) process.kill();
+  await timeline.sleep(3_000);
+  for (const server of servers) {
+    server.machine.replaceDisk();
+    server.settings = { ...server.settings, retry_join: agents.map(({ address }) => address) };
+  }
+  await timeline.sleep(10);
+}
+
+const SHAPES = [
+  { isBare: false, hasTls: true },
+  { isBare: false, hasTls: false },
+  { isBare: true, hasTls: false },
+];
+
+test.each(SHAPES)('discovery lasts from the loss of all servers until the restore: %j', ({ isBare, hasTls }) =>
+  withCluster({ seed: 1, clientAgents: 1, hasTls, isBare }, async (cluster) => {
+    const db = await databaseIn(cluster, isBare);
+    const [first, ...others] = cluster.servers;
+    const snapshot = { path: '/snapshot', token: TOKENS.operator };
+    const { text } = await cluster.clients.http(first, { ...snapshot, encoding: 'latin1' });
+    const expectServed = async (spanMs: number): Promise<void> => {
+      await db.expectFor(spanMs, OLD);
+      expect(await db.dns('nearest.query')).toBe(OLD);
+    };
+    await expectServed(1_000);
+    await loseServers(cluster);
+    first.start();
+    await expectServed(25_000);
+    for (const server of others) server.start();
+    await expectServed(20_000);
+    // With TLS, the new servers do not even accept the agent's certificate.
+    expect(db.agent.hasPrinted(/WARN.*new cluster/)).toBe(!hasTls);
+    await db.restartAgent();
+    await expectServed(5_000);
+    expect(await db.http(TOKENS.application, '/health/service/db')).toBe(isBare ? 'none' : hasTls ? 500 : 403);
+
+    const restore = cluster.insist(
+      { ...snapshot, method: 'PUT', body: Buffer.from(text, 'latin1') },
+      hasTls ? first : db.agent,
+    );
+    await Promise.all([restore, expectServed(hasTls ? 30_000 : 3_000)]);
+    await db.place(NEW);
+    await cluster.timeline.sleep(500);
+    await db.expectFor(1_000, NEW);
+  }),
+);
+
+test('a cluster that is filled without a restore takes over each name for good', () =>
+  withCluster({ seed: 1, servers: 1, clientAgents: 1, isBare: true }, async (cluster) => {
+    const db = await databaseIn(cluster, true);
+    await db.expectFor(1_000, OLD);
+    await loseServers(cluster);
+    db.server.start();
+    await db.expectFor(10_000, OLD);
+    await db.place(NEW);
+    await cluster.timeline.sleep(1_500);
+    await db.expectFor(1_000, NEW);
+    await cluster.json(db.server, 'PUT /catalog/deregister', { Node: 'ext' });
+    await cluster.timeline.sleep(500);
+    expect(await db.all()).toEqual(['NXDOMAIN', 'none', 'none', 'none', 'none']);
+  }));
+
+test.each([false, true])('all answers end at the age limit (the server is replaced: %s)', (isReplaced) =>
+  withCluster(
+    { seed: 1, servers: 1, clientAgents: 1, settings: { stored_answers: { max_age: '60s' } } },
+    async (cluster) => {
+      const db = await databaseIn(cluster);
+      await db.expectFor(1_000, OLD);
+      await loseServers(cluster);
+      if (isReplaced) db.server.start();
+      await db.expectFor(45_000, OLD);
+      await cluster.timeline.sleep(15_000);
+      expect(await db.all()).not.toContain(OLD);
+    },
+  ),
+);
+
+test('during an outage, no reader gets an older answer than any has got', () =>
+  withCluster({ seed: 1, servers: 1, clientAgents: 1 }, async (cluster) => {
+    const { timeline } = cluster;
+    const db = await databaseIn(cluster);
+    const defaultRead = () => db.http(db.narrow, '/health/service/db');
+    await db.expectFor(1_000, OLD);
+    for (let round = 2; round < 10; round++) {
+      const address = `10.1.0.${round}`;
+      if (timeline.random.integer(3) > 0) await db.restartAgent();
+      await db.place(address);
+      await timeline.sleep(100);
+      const last = timeline.pick([...db.readers, defaultRead]);
+      expect(await last()).toBe(address);
+      await timeline.sleep(timeline.pick([50, 8_000]));
+      db.server.process.kill();
+      await timeline.sleep(3_000);
+      if (timeline.random.integer(2) > 0) await db.restartAgent();
+      for (const answer of await db.all()) expect([address, 500, 'SERVFAIL']).toContain(answer);
+      expect(await (last === defaultRead ? db.readers[3] : last)()).toBe(address);
+      db.server.start();
+      await timeline.sleep(40_000);
+    }
+  }));
+
+test('with stored answers off, cached responses still outlast the servers', () =>
+  withCluster(
+    { seed: 1, servers: 1, clientAgents: 1, settings: { stored_answers: { enabled: false } } },
+    async (cluster) => {
+      const db = await databaseIn(cluster);
+      const read = () => db.http(db.narrow, '/health/service/db?cached');
+      expect(await read()).toBe(OLD);
+      await loseServers(cluster);
+      expect(await read()).toBe(OLD);
+    },
+  ));
