@@ -34,6 +34,8 @@ test.each([
     origins: { of: () => undefined },
     log: { refused: () => undefined },
     tokens: { agent: 't' },
+    removed: { registrantOf: () => undefined },
+    clock: { monotonicMs: () => 0 },
     postponed,
   });
   await link.send([{ command: { type: 'deregister', node: 'a', serviceId: 'web' }, token: 't' }]);
