@@ -1,5 +1,5 @@
 import { CodedError, joinHostPort, messageOf, type Logger, type Startable } from '@tribune/platform';
-import type { Member } from '@tribune/model';
+import { isConsulAgent, type Member } from '@tribune/model';
 import type { Coordinate } from '@tribune/protocol';
 import type { Endpoint } from '../core/messages';
 import type { Ready, StreamPing } from '../core/ready';
@@ -317,7 +317,9 @@ export class PoolNode implements Startable {
 
   private async streamPing({ to, ping, deadlineMs }: StreamPing): Promise<void> {
     const outcome = await this.transport.ping(to, ping, Math.max(1, deadlineMs - this.now()));
-    this.swim?.streamPingDone(ping.seqNo, outcome, this.now());
+    // A client agent of Consul cannot announce a restart, or that Tribune replaces it. It keeps the time that Consul would give it.
+    const refusing = outcome === 'refused' ? this.member(ping.node) : undefined;
+    this.swim?.streamPingDone(ping.seqNo, refusing && isConsulAgent(refusing) ? 'silent' : outcome, this.now());
     this.pump();
   }
 
