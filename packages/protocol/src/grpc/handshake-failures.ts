@@ -36,7 +36,7 @@ export function reportFailures(socket: TLSSocket, peer: string, security: Transp
 
 function refusalOf(own: string | undefined, alert: string | undefined): string {
   if (own === undefined) return 'the server has refused this agent, which has no certificate';
-  const why = alert ?? likelyReason(new X509Certificate(own));
+  const why = alert ?? likelyReason(new X509Certificate(own), 'the issuer, unless it was just starting or stopping');
   return `the server has refused this agent's certificate: ${why} (${certificateText(own)})`;
 }
 
