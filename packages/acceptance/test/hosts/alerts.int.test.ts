@@ -5,7 +5,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ROOT } from '@tribune/testkit';
 import { rewriteLog } from '../../src/faults/rewrite-log';
 import { ARTIFACTS, bootWithReleases, installation } from '../../src/lab/hosts/artifacts';
-import { configureServer, MANAGEMENT_TOKEN, startInProductionShape } from '../../src/lab/hosts/production-shape';
+import {
+  configureServer,
+  delayFailures,
+  MANAGEMENT_TOKEN,
+  startInProductionShape,
+} from '../../src/lab/hosts/production-shape';
 import { Prometheus } from '../../src/lab/hosts/prometheus';
 import { prints } from '../../src/lab/shell';
 
@@ -134,6 +139,7 @@ situation(
       `for _ in $(seq 150); do ${dropping(8301)}; sleep 6; nft delete table ip fault; sleep 2; done`,
     );
   },
+  delayFailures,
 );
 
 const IN_THE_PAST =

@@ -1,12 +1,11 @@
 // Each artifact is upgraded from each release and rolled back, by the guide, with an edited configuration file and without a terminal.
 import { unexpected } from '../../src/lab/hosts/application';
 import { ARTIFACTS, bootWithReleases, download, EARLIER_RELEASES, installation } from '../../src/lab/hosts/artifacts';
-import { startInProductionShape } from '../../src/lab/hosts/production-shape';
+import { delayFailures, startInProductionShape } from '../../src/lab/hosts/production-shape';
 import { ManualBlocks } from '../../src/manual-blocks';
 
 const blocks = new ManualBlocks();
 const step = (text) => blocks.claim('upgrade', text);
-const NAMES = Object.keys(ARTIFACTS);
 const ROLES = ['a server', 'a server', 'a server', 'a client agent', 'a client agent'];
 
 const buildOf = async (host) => (await host.request('GET', '/agent/version')).SHA;
@@ -18,8 +17,10 @@ const besidesRefusals = (failures) =>
 // Each host of a cluster has another artifact, and the roles change from one release to the next. The tests run in this order.
 describe.each(EARLIER_RELEASES)('%s', (release) => {
   const isFirst = release === '0.2.0';
+  // The npm package of 0.2.0 cannot start an agent, so nobody upgrades from it.
+  const names = Object.keys(ARTIFACTS).filter((name) => !(isFirst && name === 'the npm package'));
   const members = ROLES.map((role, place) => {
-    const name = NAMES[(place + 2 * EARLIER_RELEASES.indexOf(release)) % NAMES.length];
+    const name = names[(place + 2 * EARLIER_RELEASES.indexOf(release)) % names.length];
     const cannotNotify = /RPM|executable/.test(name) && ['0.2.0', '0.3.0'].includes(release);
     return { name, role, place, cannotNotify, isServer: role === 'a server' };
   });
@@ -33,6 +34,8 @@ describe.each(EARLIER_RELEASES)('%s', (release) => {
       await cluster.hosts[place].run(
         installation(ARTIFACTS[name], release) + (cannotNotify ? step('Type=simple') : ''),
       );
+    // 0.2.0 cannot announce a restart, and on shared cores an agent needs more than two seconds to start.
+    if (isFirst) await delayFailures(cluster);
     await startInProductionShape(cluster);
     await cluster.onAll('sha256sum /etc/tribune.d/tribune.hcl > edited');
     for (const client of cluster.clients) applications.set(client, await cluster.applicationOn(client));

@@ -20,7 +20,7 @@ const RELEASES = JSON.parse(process.env.TRIBUNE_HOSTS!) as Readonly<Record<strin
 export const EARLIER_RELEASES: readonly string[] = Object.keys(RELEASES).filter((name) => name !== 'current');
 
 export const WITH_NODE =
-  'ln -s /mnt/node/node /usr/local/bin/; ln -s /mnt/npm/bin/npm-cli.js /usr/local/bin/npm; export npm_config_offline=true';
+  'ln -s /mnt/node/node /usr/local/bin/; ln -s /mnt/npm/bin/npm-cli.js /usr/local/bin/npm; export npm_config_offline=true npm_config_prefix=/usr/local';
 const WITH_DNF = `rpmbuild --quiet -bb /mnt/lab/base-system.spec; rpm --install rpmbuild/RPMS/noarch/*
   printf '[main]\\nassumeyes=True\\n' > /etc/dnf/dnf.conf`;
 

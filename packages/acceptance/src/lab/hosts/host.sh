@@ -47,6 +47,7 @@ init() {
   echo "$outer_pid" > "$own/pid"
   echo 1 > "$cgroup/cgroup.procs"
   mount --rbind shared "$own/root/mnt"
+  mount -o remount,bind,ro "$own/root/mnt"
   mount --bind -o ro names "$own/root/etc/hosts"
   cd "$own/root"
   mount -t proc none proc

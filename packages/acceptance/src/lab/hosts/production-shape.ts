@@ -19,8 +19,6 @@ const sharedSettings = (host: Host, directory: string): string => `
 bind_addr = "${host.address}"
 retry_interval = "2s"
 encrypt = "${GOSSIP_KEY}"
-# All hosts share the cores of one machine, so an agent can take several times longer to start than on its own.
-gossip_lan { suspicion_mult = 12 }
 tls {
   defaults { ca_file = "${directory}/consul-agent-ca.pem", verify_outgoing = true }
   internal_rpc { verify_server_hostname = true }
@@ -58,7 +56,10 @@ const webService = (host: Host): object => ({
 /** Edits the program's main configuration file, as its package suggests, and adds the settings of the host's role. */
 async function configure(host: Host, program: Program, role: object): Promise<void> {
   const directory = `/etc/${program}.d`;
-  await host.write(`${directory}/role.json`, role);
+  await host.write(`${directory}/role.json`, {
+    ...role,
+    ...(program === 'tribune' && { data_dir: '/var/lib/tribune' }),
+  });
   await host.run(
     `echo "$1" >> ${directory}/${program}.hcl
     scp 'server-1:certificates/*' ${directory}
@@ -84,6 +85,11 @@ async function createTokens({ first, hosts, web }: HostCluster): Promise<void> {
       NodeIdentities: [{ NodeName: host.name, Datacenter: 'dc1' }],
       ServiceIdentities: host === web ? [{ ServiceName: 'web' }] : [],
     });
+}
+
+/** Makes gossip wait three times longer before a node fails. */
+export async function delayFailures({ hosts }: HostCluster): Promise<void> {
+  for (const host of hosts) await host.write('/etc/tribune.d/gossip.json', { gossip_lan: { suspicion_mult: 12 } });
 }
 
 /** Starts the installed program with TLS, gossip encryption, default-deny ACLs and restricted tokens. */
