@@ -132,8 +132,9 @@ groups:
           summary: "{{ $labels.instance }} needs {{ $value | humanizeDuration }} to write to its log (99th percentile)"
           description: Every write waits for the disks of a majority. Use a faster disk, or one that is not shared.
 
+      # The counter rises when a leader is lost and again when one is known. A rolling restart can change it once for each server.
       - alert: TribuneLeaderChanges
-        expr: increase(tribune_raft_leader_changes_total[15m]) > 6
+        expr: increase(tribune_raft_leader_changes_total[15m]) / 2 > 6
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has seen {{ $value | humanize }} changes of the leader in 15 minutes"

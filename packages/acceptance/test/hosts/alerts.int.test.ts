@@ -86,7 +86,7 @@ situation(
     'TribuneDiskFull',
   ],
   async (cluster, prometheus) => {
-    for (let i = 0; i < 8; i++)
+    for (let i = 0; i < 10; i++)
       await cluster.first.run('tribune operator raft transfer-leader').then(() => cluster.healthy());
     await cluster.first.run('tribune operator autopilot set-config -server-stabilization-time=10h');
     const added = await addServer(cluster, 4, JOIN);
@@ -157,13 +157,13 @@ situation(
     for (const server of cluster.servers)
       await server.run('install -d -o root -m 700 /var/lib/tribune/saved-snapshots');
     await cluster.web.write('/etc/tribune.d/zz.json', { acl: { tokens: { agent: 'revoked' } } });
-    await cluster.onAll('rm /etc/default/tribune; systemctl restart tribune');
+    await cluster.onAll('rm /usr/local/bin/tribune; systemctl restart tribune');
   },
   async (cluster) => {
     await scheduleSnapshots(cluster);
-    await cluster.onAll(`printf '%s\\n' ${IN_THE_PAST} > /etc/default/tribune`);
-    // The certificates are created in this terminal.
-    await cluster.first.run(`export ${IN_THE_PAST}`);
+    // Both systemd and the operator find this script before the package's command.
+    await cluster.onAll(`printf '#!/bin/sh\\n${IN_THE_PAST} exec /usr/bin/tribune "$@"' > /usr/local/bin/tribune
+      chmod +x /usr/local/bin/tribune`);
   },
 );
 

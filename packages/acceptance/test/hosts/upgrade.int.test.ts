@@ -73,7 +73,7 @@ describe.each(EARLIER_RELEASES)('%s', (release) => {
   test.each(members.toReversed())('$name is rolled back on $role', async (member) => {
     const { isServer, cannotNotify } = member;
     const failures = await replace(member, release, [
-      isServer ? step('rm /etc/tribune.d') : isFirst && step('leave_on_terminate'),
+      isServer ? step('rm /etc/tribune.d') : isFirst && step('RestartKillSignal'),
       cannotNotify && step('Type=simple'),
     ]);
     expect(isServer ? unexpected(failures) : besidesRefusals(failures)).toEqual([]);

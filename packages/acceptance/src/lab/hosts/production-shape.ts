@@ -87,9 +87,9 @@ async function createTokens({ first, hosts, web }: HostCluster): Promise<void> {
     });
 }
 
-/** Makes gossip wait three times longer before a node fails. */
+/** Makes gossip wait ten times longer before a node fails. */
 export async function delayFailures({ hosts }: HostCluster): Promise<void> {
-  for (const host of hosts) await host.write('/etc/tribune.d/gossip.json', { gossip_lan: { suspicion_mult: 12 } });
+  for (const host of hosts) await host.write('/etc/tribune.d/gossip.json', { gossip_lan: { suspicion_mult: 40 } });
 }
 
 /** Starts the installed program with TLS, gossip encryption, default-deny ACLs and restricted tokens. */
