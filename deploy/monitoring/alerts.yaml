@@ -83,6 +83,19 @@ groups:
           summary: "{{ $labels.instance }} does not vote: log entries are missing"
           description: A leader restores them within seconds. If there is none, see "Corrupt log" in docs/guides/troubleshoot.md.
 
+      # With ACLs, such a server cannot check the token of a scrape. The others show it: a majority runs, but elects no leader.
+      - alert: TribuneLogIncomplete
+        expr: >
+          max by (job) (tribune_raft_core_members{role="server"})
+          > count by (job) (tribune_raft_core_voters)
+          > max by (job) (tribune_raft_core_peers - tribune_raft_core_voters / 2)
+          and sum by (job) (tribune_raft_is_leader) == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "A running server of {{ $labels.job }} neither votes nor answers Prometheus: log entries are probably missing"
+          description: Its /readyz and its log have the reason. See "Corrupt log" in docs/guides/troubleshoot.md.
+
       # A counter that appears with its first value has no increase yet: hence the first part.
       - alert: TribuneStateDivergence
         expr: >
