@@ -7,6 +7,9 @@ import http.client, itertools, json, signal, socket, struct, sys, threading, tim
 PAUSE_SECONDS = 0.5
 TIMEOUT_SECONDS = 60
 LIFETIME_SECONDS = 3600
+# The agent gives up on a DNS query after this time, which a start can exceed on shared cores. A resolver then asks again.
+DNS_WAIT_SECONDS = 3
+SERVFAIL = 2
 
 options = json.loads(sys.argv[1])
 report = {"requests": 0, "failures": [], "written": [], "longestSeconds": 0}
@@ -51,7 +54,8 @@ def renew(session):
     stopping.wait(2)
 
 
-def dns(port=8600, attempts=1):
+def dns(port=8600, attempts=1, may_repeat=True):
+    began = time.monotonic()
     with socket.socket(type=socket.SOCK_DGRAM) as connection:
         connection.connect(("127.0.0.1", port))
         connection.settimeout(TIMEOUT_SECONDS / attempts)
@@ -61,6 +65,8 @@ def dns(port=8600, attempts=1):
                 _, flags, _, records = struct.unpack_from("!4H", connection.recv(4096))
             except TimeoutError:
                 continue
+            if may_repeat and flags & 15 == SERVFAIL and time.monotonic() - began >= DNS_WAIT_SECONDS:
+                return dns(port, attempts, False)
             assert records > 0, f"no record, response code {flags & 15}"
             return
     raise TimeoutError()
