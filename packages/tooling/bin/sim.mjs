@@ -1,14 +1,21 @@
 #!/usr/bin/env node
 // `npm run sim -- --seed N --profile P` replays one history of the simulator; `--seeds N` searches for violations. `npm
 // run sim -- gossip [experiment…]`: gossip pools of up to 10,000 members. `npm run sim -- agents`: whole agents.
-// `npm run sim -- drills`: scripted situations with whole agents.
+// `npm run sim -- drills`: scripted situations with whole agents. `npm run sim -- discovery`: whole agents against a model of
+// the world.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { root, setUp } from './setup.mjs';
 
 setUp();
 const [first, ...rest] = process.argv.slice(2);
-const directory = { gossip: 'gossip', agents: 'agents', drills: 'agents/drills' }[first];
+const directory = {
+  gossip: 'gossip',
+  agents: 'agents',
+  discovery: 'agents',
+  drills: 'agents/drills',
+}[first];
+if (first === 'discovery') rest.push('--discovery');
 const hasOwnMain = directory !== undefined;
 const script = join(root, 'packages/simulator/dist', hasOwnMain ? `${directory}/main.js` : 'main.js');
 const argv = ['--max-old-space-size=12000', script, ...(hasOwnMain ? rest : process.argv.slice(2))];

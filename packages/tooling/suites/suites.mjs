@@ -27,6 +27,7 @@ export const SUITES = {
   'ui-chromium': ui('chromium'),
   'ui-firefox': ui('firefox'),
   sim: { command: script('sim', '--seeds', '100'), needs: [] },
+  discovery: { command: script('sim', 'discovery', '--seeds', '20'), needs: [] },
   drills: { command: script('sim', 'drills', '--seeds', '10'), needs: [] },
   agents: { command: script('sim', 'agents', '--seeds', '20'), needs: [] },
   clients: { command: script('test:clients'), needs: [] },

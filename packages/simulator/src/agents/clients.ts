@@ -118,7 +118,18 @@ export class Clients {
   }
 
   /** Asks for A records over UDP. The code is `TIMEOUT` if no response comes. */
-  resolve(agent: Agent, name: string): Promise<{ readonly code: string; readonly addresses: readonly string[] }> {
+  async resolve(agent: Agent, name: string): Promise<{ readonly code: string; readonly addresses: readonly string[] }> {
+    const { code, records } = await this.lookUp(agent, { type: 'A', name });
+    return { code, addresses: records.flatMap((record) => (record.type === 'A' ? [record.data] : [])) };
+  }
+
+  /** The same for any question. Only with EDNS does a response have more than three instances. */
+  lookUp(
+    agent: Agent,
+    question: dns.Question,
+    hasEdns = false,
+  ): Promise<{ readonly code: string; readonly records: readonly dns.Answer[] }> {
+    const additionals = hasEdns ? [{ type: 'OPT', name: '.', udpPayloadSize: 4_096 } as dns.Answer] : [];
     const socket = this.own.require<typeof Dgram>('node:dgram').createSocket('udp4');
     return this.guarded(
       agent,
@@ -126,13 +137,13 @@ export class Clients {
       DNS_TIMEOUT_MS,
       undefined,
       (resolve) => {
-        socket.on('close', () => resolve({ code: 'TIMEOUT', addresses: [] }));
+        socket.on('close', () => resolve({ code: 'TIMEOUT', records: [] }));
         socket.on('message', (packet) => {
           const { rcode = '', answers = [] }: dns.Packet & { readonly rcode?: string } = dns.decode(packet);
-          resolve({ code: rcode, addresses: answers.flatMap((answer) => (answer.type === 'A' ? [answer.data] : [])) });
+          resolve({ code: rcode, records: answers });
           socket.close();
         });
-        socket.send(dns.encode({ id: 1, questions: [{ type: 'A', name }] }), agent.ports.dns, agent.address);
+        socket.send(dns.encode({ id: 1, questions: [question], additionals }), agent.ports.dns, agent.address);
       },
     );
   }

@@ -8,7 +8,7 @@ import { Timeline } from '../machine/timeline';
 import { SimAgent } from './agent';
 import { tlsFilesOf, tlsSettingsOf } from './certificates';
 import { Clients } from './clients';
-import { Deployment } from './deployment';
+import { Deployment, type Agent } from './deployment';
 import { provision } from './provision';
 import { APPLICATIONS_ADDRESS, PORTS, settingsOf, TOKENS, type AgentPlace } from './settings';
 
@@ -126,7 +126,7 @@ export class Cluster extends Deployment<SimAgent> {
   }
 
   /** Runs `tribune` with these words against an agent, with the operator's token. */
-  async command(agent: SimAgent, line: string): Promise<{ readonly code: number; readonly printed: string }> {
+  async command(agent: Agent, line: string): Promise<{ readonly code: number; readonly printed: string }> {
     let printed = '';
     const write = (text: string): void => void (printed += text);
     const print = (text: string): void => write(`${text}\n`);

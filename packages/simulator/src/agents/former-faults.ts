@@ -1,16 +1,9 @@
 import { resolve } from 'node:path';
 import { editModule } from '../machine/module-registry';
-import type { AgentsRun } from './simulate-agents';
+import { DISCOVERY_FAULTS } from './discovery/former-faults';
+import type { FormerFault } from './run';
 
 const PACKAGES = resolve(__dirname, '../../..');
-
-/** A fault that Tribune has had, and how to put it back. */
-export interface FormerFault extends Required<Pick<AgentsRun, 'faults' | 'seconds'>> {
-  /** Each is the path of a compiled module below `packages`, a text in it, and what replaces that. */
-  readonly edits: readonly (readonly [path: string, text: string, replacement: string])[];
-  /** Only such a finding counts. */
-  readonly shows: RegExp;
-}
 
 const RENEWAL = 'launcher/dist/enrolment/certificate-renewal.js';
 const DUTIES = 'raft-core/dist/leader-duties';
@@ -107,6 +100,7 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
     ...{ faults: ['demoted-server'], seconds: 0, shows: /^convergence: .* the servers/ },
     edits: [[`${DUTIES}/reconcile-members.js`, 'this.isFormerServer(change)', 'false']],
   },
+  ...DISCOVERY_FAULTS,
 };
 
 /** Runs `work` while simulated agents have the fault again. No file is changed. */

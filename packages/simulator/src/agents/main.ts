@@ -1,10 +1,12 @@
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
+import { integer, oneOf, say } from './arguments';
 import { DISASTER_NAMES } from './disasters';
+import { INCIDENT_NAMES } from './discovery/simulate-discovery';
 import { FAULT_NAMES } from './faults';
 import { FORMER_FAULTS, withFormerFault } from './former-faults';
 import { SearchJournal, type Searched } from './journal';
-import { simulateAgents, withReplay, type AgentsRun } from './simulate-agents';
+import { replayOf, simulate, type Run } from './run';
 
 const NAMES = [...FAULT_NAMES, ...DISASTER_NAMES];
 
@@ -13,6 +15,9 @@ sim agents --seed 42 [--log]         replays one; --log prints the faults and th
     --journal file                   notes each seed with its commit, and skips those that it has: an interrupted search continues
     --seconds 120                    how long faults are injected
     --faults crash,pause             only these, of: ${NAMES.join(', ')}
+sim discovery --seeds 100            holds discovery against a model of the world; --first, --seed, --log and --journal as above
+    --seconds 30                     how long the cluster is left alone at first
+    --incidents outage,restore       these in this order, of: ${INCIDENT_NAMES.join(', ')}
 sim agents --calibrate all           puts former faults back, and searches each in --seeds 10, of: ${Object.keys(FORMER_FAULTS).join(', ')}
 `;
 
@@ -23,6 +28,8 @@ const OPTIONS = {
   first: text,
   seconds: text,
   faults: text,
+  discovery: { type: 'boolean' },
+  incidents: text,
   calibrate: text,
   journal: text,
   log: { type: 'boolean' },
@@ -34,8 +41,6 @@ const SEEDS_PER_PROCESS = 10;
 const BATCH_MS_MAX = 3_600_000;
 const INTERRUPTS = new Set(['SIGINT', 'SIGTERM', 'SIGHUP']);
 
-const say = (line: string): void => void process.stdout.write(`${line}\n`);
-
 async function main(): Promise<void> {
   const { values } = parseArgs({ options: OPTIONS });
   if (values.calibrate)
@@ -43,8 +48,18 @@ async function main(): Promise<void> {
   const count = values.seed === undefined ? integer('seeds', values.seeds) : 1;
   if (count === undefined) return void process.stdout.write(USAGE);
   const first = integer('seed', values.seed ?? values.first) ?? 1;
-  const faults = values.faults?.split(',').map(faultName);
-  const shared = { seconds: integer('seconds', values.seconds), faults, print: values.log ? say : undefined };
+  const faults = values.faults?.split(',').map((name) => oneOf(NAMES, 'fault', name));
+  const incidents = values.incidents
+    ?.split(',')
+    .filter(Boolean)
+    .map((name) => oneOf(INCIDENT_NAMES, 'incident', name));
+  const shared = {
+    seconds: integer('seconds', values.seconds),
+    faults,
+    incidents,
+    isDiscovery: values.discovery,
+    print: values.log ? say : undefined,
+  };
   if (count > SEEDS_PER_PROCESS) return searchInBatches(first, first + count, shared, values.journal);
   const journal = new SearchJournal(values.journal);
   let bad = 0;
@@ -58,7 +73,7 @@ async function main(): Promise<void> {
 }
 
 /** With a journal, a seed that crashes its process or never ends is noted as a failure, and the search goes on after it. */
-function searchInBatches(first: number, end: number, run: Omit<AgentsRun, 'seed'>, path: string | undefined): void {
+function searchInBatches(first: number, end: number, run: Omit<Run, 'seed'>, path: string | undefined): void {
   for (let seed = first; seed < end;) {
     const seeds = Array.from({ length: Math.min(SEEDS_PER_PROCESS, end - seed) }, (_, at) => seed + at);
     // Of repeated options, the last one counts.
@@ -72,7 +87,7 @@ function searchInBatches(first: number, end: number, run: Omit<AgentsRun, 'seed'
     seed = (lost ?? seeds.at(-1)!) + 1;
     if (lost === undefined) continue;
     const problem = `the simulator has ended with ${error?.message ?? signal ?? `status ${status}`}`;
-    journal.add({ seed: lost, problems: withReplay([problem], { ...run, seed: lost }) });
+    journal.add({ seed: lost, problems: [problem, replayOf({ ...run, seed: lost })] });
     say(`seed ${lost} FAILED: ${problem}`);
   }
 }
@@ -83,7 +98,7 @@ async function calibrate(chosen: string, first: number, count: number): Promise<
     if (!fault) throw new Error(`former fault ${name} must be one of ${Object.keys(FORMER_FAULTS).join(', ')}`);
     let finding: string | undefined;
     for (let seed = first; seed < first + count && !finding; seed++) {
-      const { problems } = await withFormerFault(fault, () => simulateAgents({ ...fault, seed }));
+      const { problems } = await withFormerFault(fault, () => simulate({ ...fault, seed }));
       finding = problems.find((problem) => fault.shows.test(problem));
       say(
         `${name}, seed ${seed}: ${finding ? `found, ${finding}` : `missed${problems[0] ? ` (${problems[0]})` : ''}`}`,
@@ -93,25 +108,14 @@ async function calibrate(chosen: string, first: number, count: number): Promise<
   }
 }
 
-async function search(run: AgentsRun, journal: SearchJournal): Promise<Searched> {
+async function search(run: Run, journal: SearchJournal): Promise<Searched> {
   const before = process.cpuUsage();
-  const { problems, trace } = await simulateAgents(run);
+  const { problems, trace } = await simulate(run);
   const { user, system } = process.cpuUsage(before);
   const searched = { seed: run.seed, problems, trace, cpuSeconds: Math.round((user + system) / 1e6) };
   journal.add(searched);
   say(`seed ${run.seed} ${problems.length === 0 ? 'passed' : 'FAILED'}${trace ? `, trace ${trace}` : ''}`);
   return searched;
-}
-
-function integer(what: string, given: string | undefined): number | undefined {
-  if (given !== undefined && !/^\d+$/.test(given)) throw new Error(`${what} ${given} must be a whole number`);
-  return given === undefined ? undefined : Number(given);
-}
-
-function faultName(given: string): (typeof NAMES)[number] {
-  const name = NAMES.find((known) => known === given);
-  if (!name) throw new Error(`fault ${given} must be one of ${NAMES.join(', ')}`);
-  return name;
 }
 
 // A run takes over uncaught errors, so it would go on without a reader.

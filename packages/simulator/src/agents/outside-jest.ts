@@ -12,6 +12,7 @@ const realRequire = realProcess.getBuiltinModule('node:module').createRequire(__
 export const {
   withCluster,
   simulateAgents,
+  simulateDiscovery,
   runDrill,
   resourcesOf,
   withFormerFault,

@@ -10,3 +10,6 @@ export { provision, registerLocalService } from './provision';
 export { settingsOf } from './settings';
 export type { Workload } from './workloads/workload';
 export { rollBack } from './backups';
+export { DISCOVERY_SETTINGS, inhabit } from './discovery/inhabit';
+export { AnswerChecker, BOUNDS, Disturbances, Fact, InstanceModel, ProbedCheck } from './discovery/model';
+export { World, type Host } from './discovery/world';

@@ -34,9 +34,12 @@ export async function simulateAgents(run: AgentsRun): Promise<AgentsResult> {
   }
 }
 
-export function withReplay(problems: readonly string[], { seed, seconds, faults }: AgentsRun): readonly string[] {
+const withReplay = (problems: readonly string[], run: AgentsRun): readonly string[] =>
+  problems.length === 0 ? [] : [...problems, replayOf(run)];
+
+export function replayOf({ seed, seconds, faults }: AgentsRun): string {
   const options = `${seconds === undefined ? '' : ` --seconds ${seconds}`}${faults ? ` --faults ${faults.join()}` : ''}`;
-  return problems.length === 0 ? [] : [...problems, `replay: npm run sim -- agents --seed ${seed}${options} --log`];
+  return `replay: npm run sim -- agents --seed ${seed}${options} --log`;
 }
 
 async function disturb(cluster: Cluster, workload: Workload, { seconds = 120, faults }: AgentsRun): Promise<void> {

@@ -1,0 +1,104 @@
+import type { Agent } from '../../deployment';
+import { NAMESPACE, TOKENS } from '../../settings';
+import { Tenure } from '../tenure';
+import type { World, Write } from '../world';
+import { Application, type Blueprint } from './application';
+
+const LEASE_MS = 8_000;
+const RENEWAL_MS = 3_000;
+/** Proxies get such instances as endpoints, without a sidecar for each. */
+const NATIVE = { Connect: { Native: true } };
+
+export const catalogRemoval = ({ node, id }: Application): Write => ({
+  ...{ line: 'PUT /catalog/deregister', token: TOKENS.operator },
+  body: { Node: node.name, ServiceID: id, Namespace: NAMESPACE },
+});
+
+/** It registers at the agent of its node. */
+export class LocalApplication extends Application {
+  constructor(world: World, blueprint: Blueprint, agent: Agent, node = world.node(agent.name)) {
+    super(world, blueprint, node, agent);
+  }
+
+  protected sendRegistration(service: object, Check: object): Promise<unknown> {
+    const body = { ...NATIVE, ...service, Namespace: NAMESPACE, Check };
+    return this.world.insist({ line: 'PUT /agent/service/register', body, agent: this.agent });
+  }
+
+  protected sendDeregistration(): Promise<unknown> {
+    return this.world.insist({ line: `PUT /agent/service/deregister/${this.id}?ns=${NAMESPACE}`, agent: this.agent });
+  }
+}
+
+/** An operator registers it in the catalog, and a server runs its check. */
+export class ExternalApplication extends Application {
+  private readonly nodeAddress = this.world.host.newAddress();
+
+  constructor(world: World, blueprint: Blueprint) {
+    super(world, blueprint, world.node(`appliance-${world.nextNumber()}`));
+  }
+
+  protected sendRegistration(
+    { Name, ...service }: { readonly Name: string },
+    { Status, ...Definition }: { readonly Status?: string },
+  ): Promise<unknown> {
+    const body = {
+      ...{ Node: this.node.name, Address: this.nodeAddress, NodeMeta: { 'external-node': 'true' } },
+      Service: { ...NATIVE, ...service, Service: Name, Namespace: NAMESPACE },
+      Check: { Name: 'up', ServiceID: this.id, Status, Definition },
+    };
+    return this.world.insist({ line: 'PUT /catalog/register', body, token: TOKENS.operator });
+  }
+
+  protected sendDeregistration(): Promise<unknown> {
+    return this.world.insist(catalogRemoval(this));
+  }
+}
+
+/** It holds a lease, and registers again when that has ended. */
+export class LeasedApplication extends Application {
+  private readonly tenure = new Tenure(this.world, this.model.isExpired, LEASE_MS);
+  private lease = '';
+
+  constructor(world: World, blueprint: Blueprint) {
+    super(world, blueprint, world.node('leased'));
+    this.every(RENEWAL_MS, () => this.inTurn(() => this.renew()));
+  }
+
+  /** Stops renewing, as a process does that is killed. */
+  async abandon(): Promise<void> {
+    await this.inTurn(() => Promise.resolve((this.isRunning = false)));
+    this.retire();
+  }
+
+  /** Releases the lease with a time in which the instance stays registered, but gets no requests. */
+  async drainAway(drainMs: number): Promise<void> {
+    const { world, model } = this;
+    await this.abandon();
+    await world.atServers(async () => {
+      const line = `PUT /lease/release/${this.id}?lease=${this.lease}&drain=${drainMs}ms`;
+      const sentMs = world.nowMs;
+      model.isExpired.add({ values: [true], fromMs: sentMs + drainMs });
+      const { text } = await world.change(model.isWithheld, true, () => world.insist({ line }));
+      if (text.trim() === 'true') new Tenure(world, model.isExpired, drainMs).started(sentMs);
+    });
+  }
+
+  protected async sendRegistration(service: object, Check: object): Promise<void> {
+    const sentMs = this.world.nowMs;
+    this.model.isExpired.add({ values: [false], fromMs: sentMs });
+    const body = { ...service, Check, TTL: `${LEASE_MS}ms` };
+    const { text } = await this.world.insist({ line: 'PUT /lease/register', body });
+    this.lease = (JSON.parse(text) as { Lease: string }).Lease;
+    this.tenure.started(sentMs);
+  }
+
+  protected sendDeregistration(): Promise<unknown> {
+    return this.world.insist({ line: `PUT /lease/release/${this.id}?lease=${this.lease}` });
+  }
+
+  private async renew(): Promise<void> {
+    if (this.isRunning && !(await this.tenure.renew(`/lease/renew/${this.id}?lease=${this.lease}`)))
+      await this.announce();
+  }
+}

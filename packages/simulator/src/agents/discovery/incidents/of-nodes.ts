@@ -1,0 +1,117 @@
+import type { SimAgent } from '../../agent';
+import type { Cluster } from '../../cluster';
+import { agentTokenOf, TOKENS } from '../../settings';
+import { linger } from '../applications/episodes';
+import { probed } from '../applications/population';
+import { LocalApplication } from '../applications/registrations';
+import { lockOnNode } from '../locks';
+import { BOUNDS, WEIGHTS } from '../model';
+import type { World } from '../world';
+import { disturbAgent, isolate, note, restart, type Incident } from './incident';
+
+type NodeIncident = (world: World, agent: SimAgent, cluster: Cluster) => Promise<void>;
+
+const token = TOKENS.operator;
+
+/** The node fails and loses its locks during `absence`, which must wait for its argument. Afterwards it returns. */
+async function fail(
+  world: World,
+  agent: SimAgent,
+  afterMs: number,
+  absence: (over: Promise<void>) => Promise<void>,
+): Promise<void> {
+  const { state } = world.node(agent.name);
+  const isEnded = await lockOnNode(world, agent);
+  await disturbAgent(world, agent, afterMs, async () => {
+    const times = { fromMs: world.nowMs, doneMs: world.nowMs, withinMs: BOUNDS.failureDetection };
+    state.add({ values: ['failed'], ...times });
+    isEnded.add({ values: [true], ...times });
+    await absence(world.pause(BOUNDS.failureDetection + 4_000));
+    state.add({ values: ['alive'], fromMs: world.nowMs, doneMs: world.nowMs, withinMs: afterMs });
+  });
+}
+
+const deadMachine: NodeIncident = (world, agent) =>
+  fail(world, agent, BOUNDS.resync, async (over) => {
+    agent.machine.losePower();
+    await over;
+    world.checker.forget(agent.name);
+    world.events.emit('crash', agent.name);
+    agent.start();
+  });
+
+const isolatedAgent: NodeIncident = (world, agent, cluster) =>
+  fail(world, agent, BOUNDS.recovery, (over) =>
+    isolate(cluster, agent, async () => {
+      // Its connections stay open until it notices the partition.
+      await world.pause(20_000);
+      await note(world, world.disturbances.outages, { agent }, () => over);
+    }),
+  );
+
+const agentRestart: NodeIncident = (world, agent) => disturbAgent(world, agent, BOUNDS.resync, () => restart(agent));
+
+const drainedNode: NodeIncident = async (world, { name }) => {
+  const { isDrained } = world.node(name);
+  const body = world.timeline.pick([{ Drain: true }, { Maintenance: true }]);
+  await world.write(isDrained, true, { line: `PUT /catalog/node/${name}`, body, token });
+  await world.pause(5_000);
+  await world.write(isDrained, false, { line: `DELETE /catalog/node/${name}`, token });
+};
+
+/** A job deregisters the node of a running agent. That ends its sessions and overrides, and the node returns. */
+const deregisteredNode: NodeIncident = async (world, agent) => {
+  const node = world.node(agent.name);
+  const isEnded = await lockOnNode(world, agent);
+  await world.freeze(async () => {
+    await disturbAgent(world, agent, BOUNDS.resync, async () => {
+      const fromMs = world.nowMs;
+      node.state.add({ values: ['absent'], fromMs });
+      for (const { isWithheld, isRemoved, weight } of world.instances.filter((one) => one.node === node)) {
+        for (const fact of [isWithheld, isRemoved]) fact.add({ values: [false], fromMs });
+        weight.add({ values: [WEIGHTS.Passing], fromMs });
+      }
+      const write = { line: 'PUT /catalog/deregister', body: { Node: node.name }, token };
+      await world.change(isEnded, true, () => world.insist(write));
+      node.state.add({ values: ['alive'], fromMs, doneMs: world.nowMs, withinMs: BOUNDS.resync });
+    });
+    await world.pause(BOUNDS.resync);
+  });
+  await world.insist({ line: 'PUT /session/create', body: { TTL: '10s' }, agent });
+};
+
+/** An agent without a token of its own cannot follow overrides, but registers and deregisters with the service's. */
+const tokenlessAgent: NodeIncident = (world, agent, { agents }) =>
+  world.freeze(() =>
+    disturbAgent(world, agent, BOUNDS.resync, async () => {
+      const setToken = (Token: string): Promise<unknown> =>
+        world.insist({ line: 'PUT /agent/token/agent', body: { Token }, token, agent });
+      // The agent's disturbance does not excuse this instance.
+      const node = { ...world.node(agent.name), agent: undefined };
+      const application = new LocalApplication(world, { ...probed('web'), role: 'tokenless' }, agent, node);
+      await setToken('');
+      await linger(application);
+      await application.start();
+      await linger(application);
+      await application.stop();
+      await linger(application);
+      await setToken(agentTokenOf(agents.indexOf(agent)));
+    }),
+  );
+
+const anywhere =
+  (incident: NodeIncident): Incident =>
+  (world, cluster) => {
+    const agent = world.timeline.pick(cluster.clientAgents);
+    world.timeline.log('fault', `it strikes ${agent.name}`);
+    return incident(world, agent, cluster);
+  };
+
+export const OF_NODES = {
+  'dead-machine': anywhere(deadMachine),
+  'isolated-agent': anywhere(isolatedAgent),
+  'agent-restart': anywhere(agentRestart),
+  'drained-node': anywhere(drainedNode),
+  'deregistered-node': anywhere(deregisteredNode),
+  'tokenless-agent': anywhere(tokenlessAgent),
+};

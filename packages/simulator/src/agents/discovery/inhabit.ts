@@ -1,0 +1,25 @@
+import { populate } from './applications/population';
+import { holdLock, prepareLocks } from './locks';
+import { Mesh } from './mesh';
+import { prepareReaders, startReaders } from './readers';
+import { letTokenExpire, revokeToken } from './tokens';
+import type { World } from './world';
+
+/** The agents need these settings beside those of `settingsOf`. */
+export const DISCOVERY_SETTINGS = { external_checks: { enabled: true } };
+
+/** Runs all applications, operators and readers until `disturb` has ended. Returns the first broken promise, if any. */
+export async function inhabit(world: World, disturb: () => Promise<void>): Promise<string | undefined> {
+  world.spawn(async () => {
+    await prepareReaders(world);
+    await prepareLocks(world);
+    await new Mesh(world).start(world.timeline.pick(world.cluster.clientAgents));
+    populate(world);
+    startReaders(world);
+    for (const activity of [holdLock, holdLock, letTokenExpire, revokeToken]) world.repeat(() => activity(world));
+    await disturb();
+    world.end();
+  });
+  await new Promise((resolve) => world.ended.addEventListener('abort', resolve));
+  return world.finding;
+}

@@ -1,0 +1,19 @@
+/** The manual's time bounds in milliseconds, from "How soon a change shows" in `docs/concepts/services.md`. */
+export const BOUNDS = {
+  /** From a check's result, or a change at an agent, to the catalog. */
+  sync: 1_000,
+  /** From the catalog to DNS, stale reads, watches and proxies. */
+  copy: 2_000,
+  /** From a check to its alias. */
+  alias: 2_000,
+  /** From the deadline of a session, lock delay, lease, drain or token to its end. */
+  expiry: 2_000,
+  /** From the end of `DeregisterCriticalServiceAfter` to the removal. */
+  reaping: 32_000,
+  /** From the death of a machine to its critical `serfHealth`, in a cluster of up to ten agents. */
+  failureDetection: 30_000,
+  /** From a restore, a removal's end, or the restart of one agent, until the other bounds apply again. */
+  resync: 10_000,
+  /** The same from the end of an outage or a partition. */
+  recovery: 45_000,
+} as const;
