@@ -63,6 +63,8 @@ export interface Quota {
   readonly Instances?: number;
   readonly Sessions?: number;
   readonly RequestsPerSecond?: number;
+  /** What `Bytes` counts: 1 is keys, as in 0.2.0, and 2 is everything. Neither 0.2.0 nor 0.3.0 has stored it, and no client sees it. */
+  readonly Version?: 1 | 2;
 }
 
 export interface Partition {

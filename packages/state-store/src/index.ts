@@ -164,7 +164,8 @@ export {
   RESOURCES,
   type Amounts,
 } from './tenancy/row-usage';
-export { usageIn } from './tenancy/tenant-usage';
+export { hasFirstQuota, keepQuotaVersions, keptQuota } from './tenancy/quota-version';
+export { totalBytesIn, usageIn } from './tenancy/tenant-usage';
 export { IndexReads } from './queries/index-reads';
 export { sharedIndexes } from './view/topics';
 export { extraMemoryOf, memoryOf } from './view/memory';

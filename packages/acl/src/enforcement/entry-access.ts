@@ -1,5 +1,5 @@
 import { CONFIG_ENTRY_KINDS, entryKind, NAMESPACE, namespaceOfEntry, PARTITION, type EntryKind } from '@tribune/model';
-import type { EntryRow, ReadTables } from '@tribune/state-store';
+import { keptQuota, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { ANY_NAMESPACE, localName, qualify, tenant, tenantOf, type StoredName } from '@tribune/tenancy';
 import { denied, forbidden } from '../access-error';
 import type { Authorizer, Requirement } from '../authorizer';
@@ -28,8 +28,9 @@ export function enforceEntry(grant: Grant, entry: GivenEntry, tables: ReadTables
   const members = (): object | undefined => (entry.value === undefined ? undefined : parsed(entry.value));
   if (history === 'acl') return enforceObject(grant, { ...entry, members: members() }, tables);
   if (entry.kind === NAMESPACE) {
-    const before = entries.get(NAMESPACE, entry.name);
-    return enforceNamespace(grant, namespaceOfEntry(entry.name), before && parsed(before.value), members());
+    const [row, namespace] = [entries.get(NAMESPACE, entry.name), namespaceOfEntry(entry.name)];
+    const Quota = keptQuota(tables, namespace);
+    return enforceNamespace(grant, namespace, row && { ...parsed(row.value), ...(Quota && { Quota }) }, members());
   }
   if (writers === 'query') return enforceQuery(grant, entry, entries.get(entry.kind, entry.name));
   for (const requirement of writeRequirements(writers, entry)) enforce(grant, requirement);

@@ -47,12 +47,15 @@ const namespaces = operations(
               Partition: string,
               Usage: object({
                 Keys: integer,
-                Bytes: described('Of everything that it stores', integer),
+                Bytes: described('Of everything that it stores, or of its keys if its quota is from 0.2.0', integer),
                 Instances: integer,
                 Sessions: integer,
               }),
             },
-            { Quota: quotaRecord.printedSchema() },
+            {
+              Quota: quotaRecord.printedSchema(),
+              TotalBytes: described('With a quota from 0.2.0, what `Bytes` will be once that is set again', integer),
+            },
           ),
         ),
       ),

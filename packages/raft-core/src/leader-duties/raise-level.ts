@@ -1,5 +1,5 @@
 import { ENFORCED_LEVEL, LEVEL, LEVEL_MARKS, LEVEL_SETTING, RELEASED_LEVEL, type LevelMark } from '@tribune/model';
-import type { Command, StateMachine } from '@tribune/state-store';
+import { keepQuotaVersions, type Command, type StateMachine } from '@tribune/state-store';
 import { unscoped } from '@tribune/tenancy';
 import { hasMark, storedLevel, type ClusterLevel } from '../server/cluster-level';
 import type { DutyCollaborators } from './duty';
@@ -46,7 +46,10 @@ const reachedLevel = ({ view, enforcedLevel }: Machine): number =>
 function commandsFor(level: number, machine: Machine): readonly Command[] {
   const marks = LEVEL_MARKS.filter((mark) => mark.level <= level && !hasMark(machine.view.tables, mark));
   const hasNumber = level > Math.max(RELEASED_LEVEL, reachedLevel(machine));
-  return [...marks.map(commandOf), ...(hasNumber ? [numberCommand(level)] : [])];
+  return [
+    ...marks.map(commandOf),
+    ...(hasNumber ? [...keepQuotaVersions(machine.view.tables), numberCommand(level)] : []),
+  ];
 }
 
 const numberCommand = (level: number): Command =>

@@ -19,7 +19,7 @@ import {
   type StateApi,
   type StateProto,
 } from '@tribune/protocol';
-import { hasTenants, type StateMachine, type View } from '@tribune/state-store';
+import { hasFirstQuota, hasTenants, type StateMachine, type View } from '@tribune/state-store';
 import type { NodeStatus } from '../node/outcomes';
 import { GrpcPeerTransport } from '../transport/grpc-peer-transport';
 import { hashesAnswer } from '../leader-duties/audit-state';
@@ -140,7 +140,8 @@ class Server implements RaftServer {
       ...{ collaborators, view: this.view, access: this.requestAccess },
       state: () => this.state,
       whenCurrent: (token) => this.whenCurrent(token),
-      refusalByRate: (tenant) => this.limits.refusalOfWriteIn(tenant),
+      refusalByRate: (tenant) =>
+        hasFirstQuota(this.view.tables, tenant) ? undefined : this.limits.refusalOfWriteIn(tenant),
     });
     this.changes = this.replicated.journal = serverJournal({
       ...{ options, collaborators, access: this.access, view: this.view },

@@ -3,22 +3,37 @@ import { qualify, type Tenant } from '@tribune/tenancy';
 import { TABLE_NAMES } from '../tables/tables';
 import { rowAfter, rowBefore, type Delta } from '../view/delta';
 import type { View } from '../view/view';
+import { hasFirstQuota } from './quota-version';
 import type { TableRow } from './row-tenant';
 import { bytesOfRow, COUNTED_AS, noAmounts, payerOfRow, RESOURCES, type Amounts } from './row-usage';
 
 const counters = new WeakMap<View, TenantUsage>();
 
-/** Returns what a namespace uses now. The view must have the whole state. */
-export function usageIn(view: View, tenant: Tenant): Readonly<Amounts> {
+interface Counted extends Amounts {
+  keyBytes: number;
+}
+
+function countedIn(view: View, tenant: Tenant): Readonly<Counted> {
   let usage = counters.get(view);
   if (!usage) counters.set(view, (usage = new TenantUsage(view)));
   return usage.of(tenant);
 }
 
+/** Returns what a namespace uses now, as its quota counts it. The view must have the whole state. */
+export function usageIn(view: View, tenant: Tenant): Readonly<Amounts> {
+  const { Keys, Bytes, Instances, Sessions, keyBytes } = countedIn(view, tenant);
+  return { Keys, Bytes: hasFirstQuota(view.tables, tenant) ? keyBytes : Bytes, Instances, Sessions };
+}
+
+/** Returns the bytes of all rows, whatever the quota counts. */
+export const totalBytesIn = (view: View, tenant: Tenant): number => countedIn(view, tenant).Bytes;
+
+const nothingCounted = (): Counted => ({ ...noAmounts(), keyBytes: 0 });
+
 /** Counts all rows once, and then follows the changes. It ends when the state is replaced, or the switch is turned off. */
 class TenantUsage {
   /** The keys are the qualifiers of the tenants that have any rows. */
-  private readonly amounts = new Map<string, Amounts>();
+  private readonly amounts = new Map<string, Counted>();
   /** An entry that ends with a session counts for the session's tenant, which the tables no longer tell at that end. */
   private readonly payersBySession = new WeakMap<object, string>();
   private readonly unfollow: () => void;
@@ -29,8 +44,8 @@ class TenantUsage {
     this.unfollow = view.follow((_, deltas, isReplaced) => (isReplaced ? this.end() : this.follow(deltas)), []);
   }
 
-  of(tenant: Tenant): Amounts {
-    return { ...(this.amounts.get(qualify(tenant, '')) ?? noAmounts()) };
+  of(tenant: Tenant): Counted {
+    return this.amounts.get(qualify(tenant, '')) ?? nothingCounted();
   }
 
   private follow(deltas: readonly Delta[]): void {
@@ -49,9 +64,10 @@ class TenantUsage {
     if (bytes === 0 && !resource) return;
     const payer = this.payerOf(of);
     let amounts = this.amounts.get(payer);
-    if (!amounts) this.amounts.set(payer, (amounts = noAmounts()));
+    if (!amounts) this.amounts.set(payer, (amounts = nothingCounted()));
     if (resource) amounts[resource] += sign;
     amounts.Bytes += sign * bytes;
+    if (of.table === 'kv') amounts.keyBytes += sign * bytes;
     if (sign < 0 && RESOURCES.every((one) => amounts[one] === 0)) this.amounts.delete(payer);
   }
 

@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { ACL_KINDS, CONFIG_ENTRY_KINDS, KEY_PROPOSAL, PREPARED_QUERY, STAGED_KEY } from '@tribune/model';
-import { latestEntryIndex, namespaceOf, usageIn, type View } from '@tribune/state-store';
+import { hasFirstQuota, latestEntryIndex, namespaceOf, totalBytesIn, usageIn, type View } from '@tribune/state-store';
 import { FILTERED } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
@@ -8,6 +8,7 @@ import type { Answering } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { VIEW } from '../../http/tokens';
 import { readableNamespaces, TENANT_TOPICS, tenantResponse } from './tenant-reads';
+import { limitsOf } from './tenant.json';
 
 const COUNTED = ['kv', 'nodes', 'services', 'checks', 'sessions'];
 /** Entries of other kinds count, too, but wake no blocking query. */
@@ -33,7 +34,8 @@ export class NamespaceUsageController {
           Name: one.namespace,
           Partition: partition,
           Usage: usageIn(this.view, one),
-          Quota: namespaceOf(tables, one)!.Quota,
+          Quota: limitsOf(namespaceOf(tables, one)!.Quota ?? {}),
+          TotalBytes: hasFirstQuota(this.view.tables, one) ? totalBytesIn(this.view, one) : undefined,
         }));
         const { index, watch, content } = tenantResponse(tables, rows);
         const indexes = COUNTED.map((table) => tables.indexes.get(table));

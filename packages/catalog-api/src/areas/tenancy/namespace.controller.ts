@@ -1,10 +1,11 @@
+import { isDeepStrictEqual } from 'node:util';
 import { Controller, Inject } from '@nestjs/common';
-import { canReadNamespace, defaultLinks, denied, toRead, type Grant } from '@tribune/acl';
+import { canReadNamespace, defaultLinks, denied, may, toRead, toWrite, type Grant } from '@tribune/acl';
 import { namespaceRecord, quoteGo, type GivenNamespace } from '@tribune/http-api';
-import { metadataProblem, type Namespace } from '@tribune/model';
+import { metadataProblem, type Namespace, type Quota } from '@tribune/model';
 import type { Random } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
-import { namespaceOf, type ReadTables } from '@tribune/state-store';
+import { keptQuota, namespaceOf, type ReadTables } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
 import { FILTERED } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
@@ -17,7 +18,7 @@ import { OPTIONS, RANDOM } from '../../http/tokens';
 import { requestedName } from './tenant-name';
 import { readableNamespaces, TENANT_TOPICS, tenantResponse } from './tenant-reads';
 import { TenantWrites } from './tenant-writes';
-import { namespaceJson, storedQuota } from './tenant.json';
+import { limitsOf, namespaceJson } from './tenant.json';
 
 @Controller()
 export class NamespaceController {
@@ -67,8 +68,13 @@ export class NamespaceController {
     const tenant = { partition, namespace: requestedName(call, 'Namespace', given.Name) };
     const problem = metadataProblem(given.Meta ?? {}, '');
     if (problem) throw badRequest(`Invalid namespace metadata: ${problem}`);
+    const isOperator =
+      Boolean(given.Quota) && may((await call.caller.grantOrAnonymous()).authorizer, toWrite.operator());
     const newId = this.random.uuid();
-    await this.writes.storeNamespace(call.caller, tenant, (tables) => changed(tables, tenant, given, newId));
+    await this.writes.storeNamespace(call.caller, tenant, (tables) => ({
+      ...changed(tables, tenant, given, newId),
+      Quota: quotaAfter(keptQuota(tables, tenant), given.Quota, isOperator),
+    }));
     return json(await this.writes.read((tables) => namespaceJson(tables, tenant)));
   }
 
@@ -84,7 +90,7 @@ function requireRead(grant: Grant, tenant: Tenant): void {
   if (!canReadNamespace(grant.authorizer, tenant)) throw denied(grant, toRead.operator());
 }
 
-/** A write replaces everything that a client can set, except a quota that it does not mention. */
+/** A write replaces everything that a client can set, except the quota. */
 function changed(tables: ReadTables, tenant: Tenant, given: GivenNamespace, newId: string): Namespace {
   const stored = namespaceOf(tables, tenant);
   return {
@@ -93,6 +99,13 @@ function changed(tables: ReadTables, tenant: Tenant, given: GivenNamespace, newI
     Description: given.Description || undefined,
     ACLs: given.ACLs ? defaultLinks(tables, tenant.partition, given.ACLs) : undefined,
     Meta: given.Meta ?? undefined,
-    Quota: given.Quota ? storedQuota(given.Quota) : stored?.Quota,
   };
+}
+
+/** A quota stays, with its meaning, if the write does not mention it, or if a team only sends it back as it has read it. */
+function quotaAfter(kept: Quota | undefined, given: Quota | null | undefined, isOperator: boolean): Quota | undefined {
+  if (!given) return kept;
+  const limits = limitsOf(given);
+  if (!isOperator && isDeepStrictEqual(limits, limitsOf(kept ?? {}))) return kept;
+  return limits && { ...limits, Version: 2 };
 }

@@ -38,8 +38,8 @@ export function partitionJson(tables: ReadTables, Name: string): object | undefi
 }
 
 /** Returns the limits that are set, or undefined if there are none. */
-export function storedQuota(given: Required<Quota>): Quota | undefined {
-  const limits = Object.entries(given).filter(([, limit]) => limit > 0);
+export function limitsOf(given: Quota): Quota | undefined {
+  const limits = Object.entries(given).filter(([name, limit]) => name !== 'Version' && limit > 0);
   return limits.length > 0 ? Object.fromEntries(limits) : undefined;
 }
 

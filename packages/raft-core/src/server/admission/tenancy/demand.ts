@@ -1,9 +1,10 @@
 /** Computes what a command would add to a namespace, judged by the applied tables. */
-import { entryKind, namespaceEntryName } from '@tribune/model';
+import { entryKind, namespaceEntryName, OVERRIDE_KINDS } from '@tribune/model';
 import {
   bytesOf,
   bytesOfRow,
   COUNTED_AS,
+  hasFirstQuota,
   isStatusChange,
   limitedBytesAfter,
   limitedBytesBefore,
@@ -67,20 +68,27 @@ export function demandOf(deltas: readonly Delta[], tenant: Tenant, tables: ReadT
   };
   const isOwn = (of: TableRow): boolean => isSameTenant(payerOfRow(tables, of), tenant);
   const own = deltas.filter(isOwn);
+  const countsAll = !hasFirstQuota(tables, tenant);
   for (const delta of own) {
     const [row, isPut, resource] = [rowBefore(delta), delta.op === 'put', COUNTED_AS[delta.table]];
     // A row can move between namespaces with its session, and makes no room in the new one.
     const wasOwn = row !== undefined && isOwn({ table: delta.table, row } as TableRow);
     if (resource) count(resource, wasOwn ? 1 : 0, isPut ? 1 : 0);
+    if (!countsAll && delta.table !== 'kv') continue;
     const before = wasOwn ? limitedBytesBefore(tables, delta) : 0;
     count('Bytes', before, limitedBytesAfter(tables, delta), isPut ? bytesOfRow(delta) : 0);
   }
   const shrinks = RESOURCES.some((one) => net[one] < 0) && RESOURCES.every((one) => net[one] <= 0);
   const requests = own.filter((delta) => isRequest(delta, tables));
   const isFirstCheck = requests.length === 1 && addsFirstCheck(requests[0]!, tables);
-  const countsForRate = requests.length > 0 && !shrinks && !isFirstCheck;
-  return { written, growth, net, countsForRate, isFirstCheck, isCopied: own.some(changesLongTags) };
+  const isRated = countsAll || RESOURCES.some((one) => net[one] > 0) || requests.some(isKeyOrEntry);
+  const countsForRate = isRated && requests.length > 0 && !shrinks && !isFirstCheck;
+  return { written, growth, net, countsForRate, isFirstCheck, isCopied: countsAll && own.some(changesLongTags) };
 }
+
+/** Overrides are entries, too, but a quota from 0.2.0 does not count them. */
+const isKeyOrEntry = ({ table, row }: Delta): boolean =>
+  table === 'kv' || (table === 'entries' && !row.kind.startsWith(OVERRIDE_KINDS));
 
 /** Agents repeat their registrations, so these count only if they change something. */
 function isRequest(delta: Delta, tables: ReadTables): boolean {

@@ -1,6 +1,14 @@
 import { quoteGo } from '@tribune/http-api';
 import { namespaceEntryName, QUOTA_EXCEEDED, type Quota } from '@tribune/model';
-import { noAmounts, RESOURCES, STATUS_BYTES, usageIn, type Amounts, type View } from '@tribune/state-store';
+import {
+  noAmounts,
+  RESOURCES,
+  STATUS_BYTES,
+  usageIn,
+  type Amounts,
+  type Command,
+  type View,
+} from '@tribune/state-store';
 import { DEFAULT_NAME, type Tenant } from '@tribune/tenancy';
 import type { Write } from '../write';
 import type { Demand } from './demand';
@@ -10,6 +18,30 @@ import { Unapplied } from './holds';
 export interface Claim extends Demand {
   readonly tenant: Tenant;
   readonly quota: Quota;
+  readonly isLock: boolean;
+}
+
+/** A full namespace must still elect its leaders, so this many sessions and lock keys of this size fit beyond its quota. */
+const LOCKS_MAX = 64;
+const LOCK_BYTES_MAX = 1_024;
+
+/** Returns whether a command only creates a session or acquires keys. */
+export function takesLock(command: Command): boolean {
+  if (command.type === 'kv') return command.operation.verb === 'lock';
+  if (command.type !== 'txn') return command.type === 'session-create';
+  return command.operations.every(
+    (one) => one.kind === 'kv' && (one.operation.verb === 'lock' || !('value' in one.operation)),
+  );
+}
+
+/** Returns by how much a write may exceed the quota. */
+function roomFor({ net, isFirstCheck, isLock }: Claim, usage: Amounts): Partial<Amounts> {
+  // A first check is a health update, for which each instance has some room.
+  if (isFirstCheck && net.Bytes <= STATUS_BYTES) return { Bytes: usage.Instances * STATUS_BYTES };
+  if (!isLock || net.Bytes > LOCK_BYTES_MAX) return {};
+  // A key stays after its release, but sessions are bounded by their number, however far the namespace is above its quota.
+  if (net.Sessions > 0 && usage.Sessions < LOCKS_MAX) return { Bytes: Infinity };
+  return { Keys: LOCKS_MAX, Bytes: 2 * LOCKS_MAX * LOCK_BYTES_MAX };
 }
 
 /** What the unapplied writes of one namespace can add at most. */
@@ -26,11 +58,13 @@ export class Quotas {
   constructor(private readonly view: View) {}
 
   /** Says which limit the write would exceed. A namespace that is above a limit can still be changed, as long as it does not grow. */
-  excessOf({ tenant, quota, net, isFirstCheck }: Claim): string | undefined {
+  excessOf(claim: Claim): string | undefined {
+    const { tenant, quota, net } = claim;
     const usage = usageIn(this.view, tenant);
-    // A first check is a health update, for which each instance has some room beyond the quota.
-    const room = isFirstCheck && net.Bytes <= STATUS_BYTES ? usage.Instances * STATUS_BYTES : 0;
-    const resource = RESOURCES.find((one) => net[one] > 0 && usage[one] + net[one] > (quota[one] || Infinity) + room);
+    const room = roomFor(claim, usage);
+    const resource = RESOURCES.find(
+      (one) => net[one] > 0 && usage[one] + net[one] > (quota[one] || Infinity) + (room[one] ?? 0),
+    );
     if (resource === undefined) return undefined;
     const partition = tenant.partition === DEFAULT_NAME ? '' : ` of partition ${quoteGo(tenant.partition)}`;
     const use = `${usage[resource]} of ${quota[resource]} ${resource.toLowerCase()}`;

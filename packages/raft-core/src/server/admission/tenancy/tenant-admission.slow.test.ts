@@ -15,7 +15,7 @@ import {
 } from '@tribune/model';
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
 import { seededRandom } from '@tribune/platform';
-import { encodeCommand, StateMachine, usageIn } from '@tribune/state-store';
+import { encodeCommand, keepQuotaVersions, keptQuota, StateMachine, usageIn } from '@tribune/state-store';
 import { aCheck, aNode, aService, COMMAND_TYPES } from '@tribune/state-store/testing';
 import { inPartition, qualify, tenant } from '@tribune/tenancy';
 import { SimClock } from '@tribune/testkit';
@@ -216,7 +216,7 @@ describe('a tenant that does not exist', () => {
 
 describe('a quota', () => {
   const limited = (Quota, ...stored) =>
-    leader(ON, namespace('a', { Quota }), namespace('b'), nodeCommand('n'), ...stored);
+    leader(ON, namespace('a', { Quota: { Version: 2, ...Quota } }), namespace('b'), nodeCommand('n'), ...stored);
   const kinds = (verdicts) => verdicts.map(({ kind }) => kind);
 
   test.each([
@@ -228,6 +228,42 @@ describe('a quota', () => {
     const verdicts = await limited(quota).together(...[0, 1, 2, 3].map(command), kv(set('k', 'x'.repeat(99), B)));
     const exceeded = refusal(`^quota exceeded: namespace "a" uses ${text}`);
     expect(verdicts).toMatchObject([APPLIED, APPLIED, exceeded, exceeded, APPLIED]);
+  });
+
+  test('leaves a full namespace room for a bounded number of sessions and locks', async () => {
+    const { together } = limited({ Keys: 1, Bytes: 1 }, kv(set('k', 'v')));
+    const admitted = async (command) =>
+      kinds(await together(...Array.from({ length: 200 }, (_, at) => command(at)))).filter((kind) => kind === 'applied')
+        .length;
+    const lock = (at, value) => kv({ ...set(`lock${at}`, value), verb: 'lock', session: 's0' });
+    expect(await together(sessionCommand('s0', { tenant: A }))).toMatchObject([APPLIED]);
+    expect(await admitted((at) => kv(set(`k${at}`)))).toBe(0);
+    expect(await admitted((at) => lock(at, 'x'.repeat(2_000)))).toBe(0);
+    expect(await admitted((at) => lock(at, 'holder'))).toBe(64);
+    const sessions = await admitted((at) => sessionCommand(`t${at}`, { tenant: A, name: 'x'.repeat(800) }));
+    expect(sessions).toBeGreaterThan(64);
+    expect(sessions).toBeLessThan(170);
+  });
+
+  describe.each([
+    ['0.2.0', ['quota'], 'applied'],
+    ['0.2.0, in a cluster that has run 0.3.0 since', ['quota', 6], 'applied'],
+    ['0.3.0', [6, 'quota'], 'refused'],
+  ])('that was set under %s', (_, steps, verdict) => {
+    test('keeps its meaning when the level rises, and when its namespace changes', async () => {
+      const commandOf = (step) =>
+        step === 'quota' ? namespace('a', { Quota: { Bytes: 10 } }) : { type: 'cluster-level', level: step };
+      const { together, machine, view } = leader(ON, nodeCommand('n'), ...steps.map(commandOf));
+      const changes = [
+        () => [],
+        () => [...keepQuotaVersions(view.tables), commandOf(7)],
+        () => [namespace('a', { Description: 'changed', Quota: keptQuota(view.tables, A) })],
+      ];
+      for (const [at, change] of changes.entries()) {
+        for (const command of change()) machine.apply(machine.revision + 1, encodeCommand(command));
+        expect(kinds(await together(instance(`web${at}`), kv(set('k', 'x'.repeat(10)))))).toEqual([verdict, 'refused']);
+      }
+    });
   });
 
   test('does not count a write that fails', async () => {
@@ -424,7 +460,9 @@ describe('every stored byte counts for a tenant', () => {
       // The rules for keys would refuse the made-up values of their kinds.
       { keyRules: { approvals: {}, refusalOfRule() {}, refusalOf() {} } },
       ...[ON, entry(PARTITION, 'shop'), registration, session],
-      ...['default', 'a'].map((name) => namespace(inPartition('shop', name), { Quota })),
+      ...['default', 'a'].map((name) =>
+        namespace(inPartition('shop', name), { Quota: Quota && { ...Quota, Version: 2 } }),
+      ),
     );
 
   /** Yields the value with one of its texts made long, for each of them. */

@@ -15,7 +15,7 @@ import { isOfServer, refused, type Finding, type Write } from '../write';
 import { demandOf } from './demand';
 import { Holds, Unapplied } from './holds';
 import { invalid, parseTenants, writesTenant, type ParsedTenants } from './parse-tenants';
-import { Quotas, type Claim } from './quotas';
+import { Quotas, takesLock, type Claim } from './quotas';
 import { obstacleToDisabling, obstacleToEnabling } from './switch-rules';
 import { absenceOf, conflictOf, malformation } from './tenant-rules';
 
@@ -126,7 +126,12 @@ export class TenantAdmission {
     for (const tenant of payers) {
       const quota = namespaceOf(tables, tenant)?.Quota;
       if (quota)
-        claims.push({ tenant, quota, ...demandOf((deltas ??= forecast(tables, write.command)), tenant, tables) });
+        claims.push({
+          tenant,
+          quota,
+          isLock: takesLock(write.command),
+          ...demandOf((deltas ??= forecast(tables, write.command)), tenant, tables),
+        });
     }
     if (claims.length === 0) return undefined;
     const isTooLarge = claims.some((claim) => this.quotas.excessOf(claim) !== undefined);
