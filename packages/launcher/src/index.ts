@@ -8,6 +8,7 @@ import type * as RehearsalModule from './rehearsal/rehearsal-server';
 
 export { runAgent } from './agent/agent-main';
 export { inspectConfig, type ConfigInspection } from './agent/inspect-config';
+export { inspectUpgrade, type UpgradeInspection } from './agent/inspect-upgrade';
 export { runValidate, validateManual } from './agent/run-validate';
 
 /** How Envoy logs what `AccessLogs` of `proxy-defaults` asks for. */

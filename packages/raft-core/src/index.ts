@@ -19,3 +19,4 @@ export { refuseStranger, type Predecessor, type PredecessorState } from './serve
 export { SchemaThread } from './server/key-rules/schema-thread';
 export { readSnapshotFile } from './storage/file-snapshot-store';
 export { planRecovery, recoverDataDir } from './server/recover-offline';
+export { storedAddress } from './server/stored-address';

@@ -11,6 +11,7 @@ import { services } from './services/group';
 import { namespace, partition } from './tenancy/group';
 import { tls } from './tls/group';
 import { troubleshoot } from './troubleshoot/group';
+import { upgrade } from './upgrade/group';
 
 export { manualOf, type Group, type Leaf } from './node';
 
@@ -330,6 +331,7 @@ export const commands: Group['commands'] = {
   tls,
   top: leaf('Lists the clients that cost the servers most', () => (require('./top') as typeof import('./top')).top),
   troubleshoot,
+  upgrade,
   validate: {
     kind: 'delegated',
     synopsis: 'Validate config files/directories',

@@ -27,6 +27,8 @@ import { openDataFolder } from '../host/data-folder';
 import type { ReceivedConfig } from '../enrolment/auto-config';
 import { hostWarnings } from '../host/host-warnings';
 import type { HeapOptions } from '../host/heap-size';
+import { hasRunIn, withFormerAddresses } from '../host/former-address';
+import { recordStart } from '../host/last-start';
 import { LastSeen } from '../host/last-seen';
 import { logDestination, logTo, openLog } from '../host/log-output';
 import { markRestart, takeRestartMark } from '../host/restart-mark';
@@ -59,12 +61,12 @@ export async function runAgent(argv: readonly string[], startedUp: StartedUp = (
   const given = parseFlags(argv);
   try {
     const first = loadConfig(given);
-    const flags = withPeeringPort(given, first);
+    const { flags, warnings } = await withFormerAddresses(withPeeringPort(given, first), first);
     const config = flags === given ? first : loadConfig(flags);
     const received = config.autoConfig.isEnabled ? await fromServers(config) : undefined;
     const complete = received ? loadConfig(flags, undefined, received.settings) : config;
     for (let onStart = startedUp; ;) {
-      const run = new Run(flags, complete, received);
+      const run = new Run(flags, { ...complete, warnings: [...complete.warnings, ...warnings] }, received);
       const code = await run.untilStopped(sockets, onStart);
       if (run.serverWithoutTenancy === undefined) return code;
       if (run.hasStarted) onStart = () => undefined;
@@ -147,6 +149,7 @@ class Run {
 
   async untilStopped(sockets: SystemdSockets, startedUp: StartedUp, startTimeoutMs?: number): Promise<number> {
     const { config, logger } = this;
+    const hasRunBefore = hasRunIn(config.keys.data_dir);
     const folder = openDataFolder(config, systemRandom);
     // Components in processes of their own can share the data directory.
     const markPath = config.pieces.here.includes('health-runner') ? folder.path : '';
@@ -205,6 +208,7 @@ class Run {
       if (await Promise.race([start.then(() => true), this.ended.then(() => false)])) {
         this.hasStarted = true;
         sockets.closeUnused(logger);
+        recordStart(config, hasRunBefore, logger);
         startedUp({ mayPause: !config.pieces.here.includes('raft-core') });
         notifyStarted(process.env, logger);
         logger.info('Consul agent running!');

@@ -43,7 +43,7 @@ export async function recoverDataDir(
   return { ...(await recoverUpTo(last, parts)), copy };
 }
 
-async function stoppedServer(path: string) {
+export async function stoppedServer(path: string) {
   const dataDir = [join(path, 'raft'), path].find((one) => existsSync(join(one, 'log')));
   const idFile = join(path, 'node-id');
   if (dataDir === undefined || !existsSync(idFile)) throw new RecoveryError(`${path} is not the data_dir of a server`);
@@ -54,8 +54,8 @@ async function stoppedServer(path: string) {
   const logger = silentLogger;
   const stores = storesOf({ options: { id, identityDir: path }, dataDir, collaborators: { logger } });
   // The log's lock tells whether the server runs, before anything touches its snapshots.
-  await stores.logStore.open().finally(() => stores.logStore.close());
-  return { id, dataDir, logger, ...stores };
+  const log = await stores.logStore.open().finally(() => stores.logStore.close());
+  return { id, dataDir, logger, log, ...stores };
 }
 
 /** Copies what a recovery replaces. The copy gets its name only when it is complete and durable, and never replaces an earlier one. */

@@ -1,0 +1,43 @@
+import { NAMESPACE, namespaceOfEntry } from '@tribune/model';
+import { hasFirstQuota, namespaceOf, totalBytesIn, type ReadTables, type View } from '@tribune/state-store';
+import { displayName } from '@tribune/tenancy';
+
+/** Finds `Meta.KEY matches`, `Meta["KEY"] matches` and `"/Service/Meta/KEY" matches`. */
+const MATCHES_META = /Meta(?:[./]|\[\s*["`])([\w-]+)["`\]\s]*\smatches\b/g;
+
+interface Resolver {
+  readonly Subsets?: Readonly<Record<string, { readonly Filter?: string }>> | null;
+}
+
+/** Lists the subsets that will also select the instances that lack a key of their filter. */
+export function matchingSubsets({ entries }: ReadTables): readonly string[] {
+  return entries.ofKind('service-resolver').flatMap(({ name, value }) =>
+    Object.entries((JSON.parse(value) as Resolver).Subsets ?? {}).flatMap(([subset, { Filter = '' }]) =>
+      Array.from(Filter.matchAll(MATCHES_META), ([, key]) => key!)
+        .filter((key) => !Filter.includes(`"${key}" in `))
+        .map(
+          (key) =>
+            `The subset ${subset} of ${displayName(name)} will also select instances without the metadata "${key}": ${Filter}`,
+        ),
+    ),
+  );
+}
+
+export function firstQuotas(view: View): readonly string[] {
+  const { tables } = view;
+  return tables.entries.ofKind(NAMESPACE).flatMap(({ name }) => {
+    const tenant = namespaceOfEntry(name);
+    const limit = namespaceOf(tables, tenant)?.Quota?.Bytes;
+    if (!limit || !hasFirstQuota(tables, tenant)) return [];
+    return `The quota of ${displayName(name)} is from 0.2.0, and will count only keys until you set it again. Then it counts everything: now ${totalBytesIn(view, tenant)} of ${limit} bytes.`;
+  });
+}
+
+export function zeroWeights({ services }: ReadTables): readonly string[] {
+  const names = new Set(
+    [...services.rows()].filter(({ weights }) => weights.warning === 0).map(({ service }) => service),
+  );
+  return [...names].map(
+    (name) => `Instances of ${displayName(name)} with a warning will have their weight of 0 in DNS, instead of 1.`,
+  );
+}

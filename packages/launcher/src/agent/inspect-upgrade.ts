@@ -1,0 +1,24 @@
+import { ConfigError, loadConfig, parseFlags, problemLine, type AgentConfig } from '@tribune/config';
+import { formerAddresses, type FormerAddress } from '../host/former-address';
+import { dualStackListeners } from '../host/last-start';
+
+/** What `tribune upgrade check` needs to know about the configuration of one agent. */
+export interface UpgradeInspection {
+  /** With any of these, the agent would not start, and the other members are empty. */
+  readonly problems: readonly string[];
+  readonly config?: AgentConfig;
+  readonly addresses: readonly FormerAddress[];
+  readonly dualStack: readonly string[];
+}
+
+/** @param words files and directories, and flags of the agent in the form `-name=value` */
+export function inspectUpgrade(words: readonly string[]): UpgradeInspection {
+  try {
+    const flags = parseFlags(words.filter((word) => word.startsWith('-')));
+    const config = loadConfig({ ...flags, paths: [...words.filter((word) => !word.startsWith('-')), ...flags.paths] });
+    return { problems: [], config, addresses: formerAddresses(config), dualStack: dualStackListeners(config) };
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    return { problems: error.detail.problems.map(problemLine), addresses: [], dualStack: [] };
+  }
+}
