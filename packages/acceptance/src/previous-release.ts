@@ -22,6 +22,9 @@ function levelOfBuild(program: string): string | undefined {
 /** An upgrade from a release with the level of this build does not raise the cluster level. */
 export const hasCurrentLevel = levelOfBuild(PREVIOUS) === levelOfBuild(TRIBUNE);
 
+/** Namespaces and their quotas came with 0.2.0. */
+export const hasQuotas = existsSync(resolve(PREVIOUS, '../../src/commands/tenancy/quota.ts'));
+
 let asked = 0;
 
 /**

@@ -24,6 +24,8 @@ const RELEASES = [
   'c39b361d5ec483f168df6255c039ede19ea80c00',
   // From here on, the log and the journal store large values compressed.
   '10b55a86730e430c701cb53d1b4c2ca5acc4e1d1',
+  // This is 0.3.0.
+  '3016b85e2de0ab9417b1917792b95876e142cad3',
   // From here on, servers and client agents keep the ID of their cluster in a file, and the record of a directory has an ID.
   'a0ce14f91c174cee335173936dc7c80303302406',
 ];

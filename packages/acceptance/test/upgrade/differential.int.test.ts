@@ -1,0 +1,133 @@
+import { spawnSync } from 'node:child_process';
+import { cpSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { seededRandom, type Random } from '@tribune/platform';
+import { AgentProcess, binaryOf, eventually, ROOT, TRIBUNE } from '@tribune/testkit';
+import {
+  MANAGEMENT_TOKEN,
+  objectsFrom,
+  readsFrom,
+  settingsFrom,
+  writesFrom,
+  type Description,
+  type Request,
+} from '../../src/differential/generated';
+import { differences, observe, send, type Observations } from '../../src/differential/observations';
+import { hasQuotas, PREVIOUS } from '../../src/previous-release';
+
+/** `TRIBUNE_NEXT`: the checkout to which the previous release is upgraded. */
+const NEXT = binaryOf(process.env.TRIBUNE_NEXT ?? ROOT);
+const SEEDS = (process.env.TRIBUNE_UPGRADE_SEEDS ?? '1,2,3,4').split(',').map(Number);
+
+/** The only accepted differences, each provided that `tribune upgrade check` has reported it under this name. */
+const CORRECTIONS: readonly (readonly [name: string, difference: RegExp])[] = [
+  ['ipv6', /^IPv6: false => true/],
+  ['matches', /^GET .*filter=.*matches/],
+  ['weights', /^SRV .*weight: 1 => 0/],
+  ['responses', /^GET \/v1\/(health|catalog)\/connect\/.*tag=/],
+  ['responses', /^GET \/v1\/namespace-usage.*body\.[01]\.Usage\.Bytes/],
+  ['locks', /^PUT \/v1\/session\/create.*400 => 200/],
+];
+
+const agents: AgentProcess[] = [];
+afterEach(() => Promise.all(agents.splice(0).map((agent) => agent.dispose())));
+
+/** Returns the agent that is observed: a single server for odd seeds, and otherwise its client agent. */
+async function createAgents(seed: number, random: Random): Promise<AgentProcess> {
+  const tokens = { initial_management: MANAGEMENT_TOKEN, default: MANAGEMENT_TOKEN };
+  const shared = { acl: { enabled: true, default_policy: 'deny', tokens }, connect: { enabled: true } };
+  const generated = settingsFrom(random);
+  const observed = {
+    ...generated,
+    // Without it, a response over UDP has a random choice of the instances.
+    dns_config: { ...(generated.dns_config as object), enable_truncate: true },
+    ...(seed % 3 > 0 && { serf_lan: '0.0.0.0', advertise_addr_ipv4: '127.0.0.2', addresses: { http: '0.0.0.0' } }),
+  };
+  const hasClient = seed % 2 === 0;
+  const server = await AgentProcess.create('server', {
+    ...shared,
+    ...(!hasClient && observed),
+    server: true,
+    bootstrap_expect: 1,
+  });
+  agents.push(server);
+  if (hasClient)
+    agents.push(
+      await AgentProcess.create('client', {
+        ...shared,
+        ...observed,
+        retry_join: [`127.0.0.1:${server.ports.serf_lan}`],
+      }),
+    );
+  return agents.at(-1);
+}
+
+async function startAll(program: string): Promise<void> {
+  for (const agent of agents) await agent.run(program).start().ready();
+  for (const agent of agents) await (await agent.accepts(MANAGEMENT_TOKEN)).registered();
+}
+
+/** Neither release leaves the cluster at this signal. */
+const stopAll = () => Promise.all(agents.map((agent) => agent.process.stop('SIGQUIT')));
+
+async function fill(agent: AgentProcess, random: Random): Promise<void> {
+  await eventually('tenancy is on', () => agent.http.put('/v1/operator/tenancy', { Enabled: true }));
+  for (const request of objectsFrom(random))
+    expect([request, await send(agent, request)]).toMatchObject([request, { status: 200 }]);
+  for (const request of writesFrom(random, 'old', 15)) await send(agent, request);
+}
+
+function checkUpgrade({ ports, folder }: AgentProcess): string {
+  const words = [
+    'upgrade',
+    'check',
+    `-http-addr=127.0.0.1:${ports.http}`,
+    `-token=${MANAGEMENT_TOKEN}`,
+    join(folder, 'agent.json'),
+  ];
+  const { status, stdout, stderr } = spawnSync(process.execPath, [TRIBUNE, ...words], { encoding: 'utf8' });
+  expect([status, stderr]).toEqual([stdout.includes('Changes:') ? 2 : 0, '']);
+  return stdout;
+}
+
+/** Starts a version on the data that the previous release has left. */
+async function observeWith(program: string, requests: readonly Request[]): Promise<Observations> {
+  for (const { dataFolder } of agents) {
+    rmSync(dataFolder, { recursive: true });
+    cpSync(`${dataFolder}.saved`, dataFolder, { recursive: true });
+  }
+  await startAll(program);
+  const seen = await observe(agents.at(-1), requests);
+  await stopAll();
+  return seen;
+}
+
+(hasQuotas ? test : test.skip).each(SEEDS)(
+  'an upgrade changes only what its check has reported (seed %i)',
+  async (seed) => {
+    const random = seededRandom(seed);
+    const agent = await createAgents(seed, random);
+    await startAll(PREVIOUS);
+    await fill(agent, random);
+    const reads = readsFrom(random, await agent.http.json<Description>('/v1/openapi.json'));
+    const requests = [...reads, ...writesFrom(random, 'new', 4)];
+    const report = checkUpgrade(agent);
+    await stopAll();
+    for (const { dataFolder } of agents) cpSync(dataFolder, `${dataFolder}.saved`, { recursive: true });
+
+    const before = await observeWith(PREVIOUS, requests);
+    const found = differences(before, await observeWith(NEXT, requests));
+    const isReported = (line: string): boolean =>
+      CORRECTIONS.some(([name, difference]) => difference.test(line) && report.includes(`[${name}]`));
+    expect(found.filter((line) => !isReported(line))).toEqual([]);
+    expect(reads.length).toBeGreaterThan(100);
+
+    const { output } = agent.process;
+    expect(/WARN.*keeps its former address/.test(output)).toBe(before['member address'] === '127.0.0.2');
+    if (found.some((line) => line.startsWith('IPv6'))) expect(output).toMatch(/WARN.*accepts IPv6 clients.*http:/);
+    if (!report.includes('[matches]')) return;
+    for (const finding of [/subset canary of web/, /proxy of edge .*mesh:read/, /proxy of web .*service:read on db/])
+      expect(report).toMatch(finding);
+  },
+  600_000,
+);
