@@ -59,7 +59,7 @@ async function createAgents(seed: number, random: Random): Promise<AgentProcess>
         retry_join: [`127.0.0.1:${server.ports.serf_lan}`],
       }),
     );
-  return agents.at(-1);
+  return agents.at(-1)!;
 }
 
 async function startAll(program: string): Promise<void> {
@@ -97,7 +97,7 @@ async function observeWith(program: string, requests: readonly Request[]): Promi
     cpSync(`${dataFolder}.saved`, dataFolder, { recursive: true });
   }
   await startAll(program);
-  const seen = await observe(agents.at(-1), requests);
+  const seen = await observe(agents.at(-1)!, requests);
   await stopAll();
   return seen;
 }
