@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { ConnectionOptions } from 'node:tls';
 import { variable, type Environment } from './environment';
 import { TribuneError } from './errors';
-import { fetchWithTls } from './transport/fetch-with-tls';
+import { nodeFetch } from './transport/node-fetch';
 
 export type Fetch = (url: string, init: RequestInit) => Promise<Response>;
 
@@ -35,6 +35,7 @@ export interface Settings extends Pick<TribuneOptions, 'token' | 'datacenter' | 
   readonly addresses: readonly string[];
   readonly timeoutMs: number;
   readonly fetch: Fetch;
+  readonly fetchOnNewConnection?: Fetch;
   readonly onWarning: (error: Error) => void;
 }
 
@@ -56,7 +57,8 @@ export function settingsFrom(options: TribuneOptions, environment: Environment =
     namespace: (options.namespace ?? from('NAMESPACE')) || undefined,
     partition: (options.partition ?? from('PARTITION')) || undefined,
     timeoutMs,
-    fetch: options.fetch ?? (tls ? fetchWithTls(tls) : (url, init) => fetch(url, init)),
+    fetch: options.fetch ?? (tls ? nodeFetch(tls, { keepAlive: true }) : (url, init) => fetch(url, init)),
+    fetchOnNewConnection: options.fetch ?? nodeFetch(tls, { keepAlive: false }),
     onWarning: options.onWarning ?? (() => undefined),
   };
 }

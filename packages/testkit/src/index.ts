@@ -16,3 +16,4 @@ export { GossipProcess, type GossipPorts } from './agents/gossip-process';
 export { HttpClient, textOf, type Answer } from './agents/http-client';
 export { TestAgent } from './agents/test-agent';
 export { onLinux, skipUnless } from './skipping';
+export { VanishingRelay } from './vanishing-relay';

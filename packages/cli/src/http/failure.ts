@@ -18,6 +18,9 @@ export class HttpFailure extends Error {
   }
 }
 
+/** Whether the agent could not be reached, or did not respond. */
+export const isUnanswered = (error: unknown): boolean => error instanceof HttpFailure && error.status === undefined;
+
 export function unexpectedStatus(status: number, body: string): HttpFailure {
   return new HttpFailure(`Unexpected response code: ${status} (${body.trim()})`, status);
 }

@@ -2,6 +2,7 @@ import type { Address } from '@tribune/http-api';
 import { parseJson, printJson, type Json } from '../json/exact-json';
 import type { HttpClient } from './http-client';
 import { repeated, type RepeatOptions } from './repeated';
+import { longPoll } from './time-limits';
 
 /** A request that is repeated as a blocking query. */
 export interface WatchQuery {
@@ -60,8 +61,9 @@ function nextIndex(watched: WatchQuery, before: bigint | undefined, now: bigint)
 }
 
 async function read({ request }: WatchQuery, since: bigint | undefined, { client, signal }: FollowOptions) {
-  const query = { ...request.query, index: since === undefined ? undefined : String(since) };
-  const answer = await client.request({ ...request, query, signal, accepts: [404] });
+  const { wait, silenceMsMax } = longPoll();
+  const query = { ...request.query, ...(since !== undefined && { index: String(since), wait }) };
+  const answer = await client.request({ ...request, query, signal, silenceMsMax, accepts: [404] });
   const index = answer.headers['x-consul-index'];
   if (typeof index !== 'string' || !/^\d+$/.test(index)) throw new Error('the answer has no X-Consul-Index');
   return { index: BigInt(index), value: answer.status === 404 ? null : parseJson(answer.body.toString()) };

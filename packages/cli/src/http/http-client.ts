@@ -23,6 +23,8 @@ export interface Sent {
   /** A stream for large bodies. */
   readonly body?: string | Uint8Array | Readable;
   readonly signal?: AbortSignal;
+  /** The request fails when nothing has arrived for this long. It does not apply to `stream`. @default no limit */
+  readonly silenceMsMax?: number;
   /** Accepted status codes besides 200. */
   readonly accepts?: readonly number[];
   /** It is called with the size of each part of the response. */
@@ -113,6 +115,33 @@ export class HttpClient {
   }
 
   async request(request: HttpRequest): Promise<HttpResponse> {
+    const { silenceMsMax, signal: outer } = request;
+    if (silenceMsMax === undefined) return this.exchange(request);
+    outer?.throwIfAborted();
+    const limit = new AbortController();
+    const abort = (): void => limit.abort(outer?.reason);
+    const timer = setTimeout(() => {
+      this.closeIdleConnections();
+      limit.abort(this.failureOf(request, new Error('i/o timeout')));
+    }, silenceMsMax);
+    const onReceived = (bytes: number): void => {
+      timer.refresh();
+      request.onReceived?.(bytes);
+    };
+    outer?.addEventListener('abort', abort);
+    return this.exchange({ ...request, signal: limit.signal, onReceived }).finally(() => {
+      clearTimeout(timer);
+      outer?.removeEventListener('abort', abort);
+    });
+  }
+
+  /** They lead to the same agent as one that has fallen silent. */
+  private closeIdleConnections(): void {
+    const { agent: pool } = this.agent;
+    if (pool instanceof Agent) for (const socket of Object.values(pool.freeSockets).flat()) socket?.destroy();
+  }
+
+  private async exchange(request: HttpRequest): Promise<HttpResponse> {
     const message = await this.stream(request);
     const body = await this.withConnectionError(request, wholeBody(message, request.onReceived));
     const status = message.statusCode ?? 0;
@@ -167,17 +196,16 @@ export class HttpClient {
       return await work;
     } catch (error) {
       request.signal?.throwIfAborted();
-      const { address } = this.settings;
-      const proxy = proxyOf({ ...address, protocol: address.isTls ? 'https:' : 'http:' });
-      const host = proxy?.host ?? `${address.host}:${address.port}`;
-      const dialled = address.socketPath === undefined ? `tcp ${host}` : `unix ${address.socketPath}`;
-      throw connectionError(
-        request.method,
-        address.label + address.path + this.pathOf(request),
-        dialled,
-        error as NodeJS.ErrnoException,
-      );
+      throw this.failureOf(request, error as Error);
     }
+  }
+
+  private failureOf(request: HttpRequest, error: Error): Error {
+    const { address } = this.settings;
+    const proxy = proxyOf({ ...address, protocol: address.isTls ? 'https:' : 'http:' });
+    const host = proxy?.host ?? `${address.host}:${address.port}`;
+    const dialled = address.socketPath === undefined ? `tcp ${host}` : `unix ${address.socketPath}`;
+    return connectionError(request.method, address.label + address.path + this.pathOf(request), dialled, error);
   }
 
   private pathOf({ method, path, query }: HttpRequest): string {

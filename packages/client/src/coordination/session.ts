@@ -1,6 +1,7 @@
 import { TribuneError } from '../errors';
 import { pause } from '../transport/backoff';
 import { withDeadline } from '../transport/deadline';
+import { sendRenewal } from '../transport/renewal';
 import type { Transport } from '../transport/transport';
 
 export interface SessionOptions {
@@ -68,8 +69,7 @@ export class Session {
   private async renew(signal: AbortSignal): Promise<void> {
     for (;;)
       try {
-        const request = { method: 'PUT', isRepeatable: true, isUrgent: true, signal } as const;
-        await this.transport.send(`/v1/session/renew/${this.id}`, request);
+        await sendRenewal(this.transport, `/v1/session/renew/${this.id}`, { signal });
         return;
       } catch (error) {
         signal.throwIfAborted();

@@ -1,6 +1,7 @@
 import type { ApiPath } from '../api/types';
 import { pause } from '../transport/backoff';
 import { pathOf, type Request } from '../transport/request';
+import { sendRenewal } from '../transport/renewal';
 import type { Transport } from '../transport/transport';
 import { bodyOf, type ServiceDefinition } from './definition';
 import type { Registrar } from './registrar';
@@ -31,7 +32,7 @@ export class AgentRegistration implements Registrar {
   }
 
   renew(signal: AbortSignal): Promise<unknown> {
-    return this.put(`/v1/agent/check/pass/${pathOf(this.checkId)}`, { signal, isUrgent: true });
+    return sendRenewal(this.transport, `/v1/agent/check/pass/${pathOf(this.checkId)}`, { signal });
   }
 
   suspend(reason: string | undefined): Promise<unknown> {

@@ -2,6 +2,7 @@ import type { LeasedInstance } from '../api/types';
 import { TribuneError } from '../errors';
 import { pause } from '../transport/backoff';
 import { pathOf } from '../transport/request';
+import { sendRenewal } from '../transport/renewal';
 import type { Transport } from '../transport/transport';
 import { bodyOf, type ServiceDefinition } from './definition';
 import type { Registrar } from './registrar';
@@ -42,9 +43,8 @@ export class Lease implements Registrar {
 
   async renew(signal: AbortSignal): Promise<void> {
     const query = { lease: this.lease };
-    const request = { method: 'PUT', query, isRepeatable: true, isUrgent: true, signal } as const;
     try {
-      const answer = await this.transport.send(`/v1/lease/renew/${pathOf(this.id)}`, request);
+      const answer = await sendRenewal(this.transport, `/v1/lease/renew/${pathOf(this.id)}`, { query, signal });
       this.address = answer.json<LeasedInstance>().Address;
     } catch (error) {
       if ((error as TribuneError).code !== 'CONFLICT' || !(await this.isHere(signal))) throw error;

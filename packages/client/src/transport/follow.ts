@@ -27,18 +27,26 @@ export async function* follow<T>(
   const backoff = new Backoff(LONGEST_PAUSE_MS);
   let known: { readonly value: T } | undefined;
   let index: string | undefined;
+  let needsNewConnection = false;
   while (!signal?.aborted) {
     const startMs = performance.now();
     let value: T;
     try {
       const waiting = index && { waitMs: WAIT_MS };
-      const answer = await transport.attempt(path, { ...request, ...waiting, query: { ...query, index } });
+      const answer = await transport.attempt(path, {
+        ...request,
+        ...waiting,
+        needsNewConnection,
+        query: { ...query, index },
+      });
       value = read(answer);
       index = answer.index;
     } catch (error) {
       if (signal?.aborted) return;
       if (!known && isRefused(error as TribuneError)) throw error;
       transport.settings.onWarning(error as Error);
+      // The other connections of the pool may be as silent.
+      needsNewConnection = !needsNewConnection && (error as TribuneError).code === 'TIMEOUT';
       // The next server may have been set up anew, and would wait for an index that is far away.
       index = undefined;
       await backoff.pause(signal);

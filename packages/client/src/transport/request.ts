@@ -16,7 +16,12 @@ export interface Request {
   readonly isRepeatable?: boolean;
   /** It renews something, and must not wait for the application's calls. */
   readonly isUrgent?: boolean;
+  /** It avoids the pool, whose connections may lead to an agent that has vanished. */
+  readonly needsNewConnection?: boolean;
 }
+
+/** A request that is aborted for this reason is no longer needed, which says nothing about its address. */
+export const SUPERSEDED = new Error('Another copy of the request has ended');
 
 /** The text as one or several segments of a path. A URL cannot contain `.` and `..` as segments: they would be resolved. */
 export function pathOf(text: string): string {

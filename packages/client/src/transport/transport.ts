@@ -5,7 +5,7 @@ import { Answer } from './answer';
 import { Backoff } from './backoff';
 import { withDeadline } from './deadline';
 import { canRepeat, disconnection, refusal } from './failure';
-import { queryOf, type Request } from './request';
+import { queryOf, type Request, SUPERSEDED } from './request';
 import { Slots } from './slots';
 
 const LONGEST_PAUSE_MS = 1_000;
@@ -65,7 +65,7 @@ export class Transport {
       return await this.exchange(this.settings.addresses[tried]!, path, request);
     } catch (error) {
       const { status = 0 } = error as TribuneError;
-      const isFault = status === 0 || status >= 500;
+      const isFault = error !== SUPERSEDED && (status === 0 || status >= 500);
       // Other requests may have found out before.
       if (isFault && tried === this.current) this.current = (tried + 1) % this.settings.addresses.length;
       throw error;
@@ -73,7 +73,8 @@ export class Transport {
   }
 
   private async exchange(address: string, path: ApiPath, request: Request): Promise<Answer> {
-    const { addresses, datacenter: dc, namespace: ns, partition, token, fetch, timeoutMs } = this.settings;
+    const { addresses, datacenter: dc, namespace: ns, partition, token, timeoutMs } = this.settings;
+    const fetch = (request.needsNewConnection && this.settings.fetchOnNewConnection) || this.settings.fetch;
     const { method = 'GET', query, waitMs, body, signal: outer, accepts = [] } = request;
     const url = `${address}${path}${queryOf({ dc, ns, partition, ...query, wait: waitMs && `${waitMs}ms` })}`;
     const headers: Record<string, string> = token ? { 'X-Consul-Token': token } : {};

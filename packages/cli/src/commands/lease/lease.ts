@@ -6,6 +6,7 @@ import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
+import { RESPONSE_MS } from '../../http/time-limits';
 import { command } from '../command';
 
 type LeasedInstance = AnswerOf<HttpApi['PUT /v1/lease/register']>;
@@ -66,7 +67,7 @@ export const leaseRenew = command({
   async run({ flags, args, terminal, client }) {
     const { id, lease } = keyOf(args, flags);
     const instance = await withContext(`Error renewing the lease of "${id}"`, () =>
-      client().ask('PUT /v1/lease/renew/{id}', { id, lease }),
+      client().ask('PUT /v1/lease/renew/{id}', { id, lease }, { silenceMsMax: RESPONSE_MS }),
     );
     terminal.print(isJson(flags.format) ? printJson(instance, '    ') : described(instance));
     return 0;

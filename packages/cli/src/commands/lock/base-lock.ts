@@ -1,8 +1,10 @@
+import { sleep } from '@tribune/platform';
+import { isUnanswered } from '../../http/failure';
 import type { HttpClient } from '../../http/http-client';
 import { RenewedSession } from '../../http/session';
 import type { Json } from '../../json/exact-json';
 import type { LockStore, Snapshot } from './lock-store';
-import { lockTiming, type LockTiming } from './lock-timing';
+import { lockTiming, MONITOR_RETRY_MS, WAIT_MS, type LockTiming } from './lock-timing';
 
 /** A lock or a semaphore. */
 export interface DistributedLock {
@@ -27,9 +29,6 @@ export interface LockOptions {
   readonly timeoutMs: number | undefined;
   readonly monitorRetries: number;
 }
-
-/** Duration of one blocking read while another client holds the lock, as in Consul. */
-const WAIT_MS = 15_000;
 
 /** Duration of the next blocking read; undefined after the timeout. The first read always takes place. */
 function nextWaitMs(timeoutMs: number | undefined, passedMs: number, isFirst: boolean): number | undefined {
@@ -117,6 +116,13 @@ export abstract class BaseLock implements DistributedLock {
     }
   }
 
+  /** The wait for a lock outlasts a restart of the agent, as long as the session does. */
+  private async awaitAgent(error: Error, signal: AbortSignal): Promise<'again'> {
+    if (!isUnanswered(error.cause) || this.session!.unconfirmedMs > this.timing.ttlMs) throw error;
+    await sleep(this.store.clock, MONITOR_RETRY_MS, signal);
+    return 'again';
+  }
+
   private async tryUntilHeld(session: string, signal: AbortSignal): Promise<boolean> {
     const { clock } = this.store;
     const startMs = clock.monotonicMs();
@@ -124,7 +130,8 @@ export abstract class BaseLock implements DistributedLock {
     for (let attempt = 0; !signal.aborted; attempt++) {
       const waitMs = nextWaitMs(this.options.timeoutMs, clock.monotonicMs() - startMs, attempt === 0);
       if (waitMs === undefined) return false;
-      const seen = await this.tryRead(index, waitMs, signal);
+      const seen = await this.tryRead(index, waitMs, signal).catch((error: Error) => this.awaitAgent(error, signal));
+      if (seen === 'again') continue;
       if (seen === undefined) return false;
       const outcome = await this.attempt(session, seen, waitMs, signal);
       if (outcome === 'held') return true;

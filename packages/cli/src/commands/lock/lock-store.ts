@@ -1,11 +1,12 @@
 import { sleep, type Clock } from '@tribune/platform';
-import { HttpFailure } from '../../http/failure';
+import { HttpFailure, isUnanswered } from '../../http/failure';
 import type { ParametersOf } from '@tribune/http-api';
 import { addressOf } from '@tribune/http-api/address';
 import type { HttpClient } from '../../http/http-client';
+import { longPoll, RESPONSE_MS } from '../../http/time-limits';
 import { parseJson } from '../../json/exact-json';
 import type { KvPair } from '../kv/key';
-import { MONITOR_RETRY_MS } from './lock-timing';
+import { MONITOR_RETRY_MS, WAIT_MS } from './lock-timing';
 
 export interface Snapshot {
   readonly pairs: readonly KvPair[];
@@ -30,29 +31,31 @@ export class LockStore {
   ) {}
 
   async read(key: string, { recurse, consistent, index, waitMs, signal }: ReadOptions): Promise<Snapshot> {
+    const { wait, silenceMsMax } = longPoll(Math.min(waitMs ?? WAIT_MS, WAIT_MS));
     const asked = addressOf('GET /v1/kv/{key}', {
       key,
       recurse: recurse ? true : undefined,
       consistent: consistent ? true : undefined,
       index,
-      wait: waitMs === undefined ? undefined : `${Math.max(1, Math.round(waitMs))}ms`,
+      wait: index === undefined ? undefined : wait,
     });
-    const { status, headers, body } = await this.client.request({ ...asked, signal, accepts: [404] });
+    const { status, headers, body } = await this.client.request({ ...asked, signal, silenceMsMax, accepts: [404] });
     const pairs = status === 404 ? [] : (parseJson(body.toString()) as readonly KvPair[]);
     return { pairs, index: String(headers['x-consul-index'] ?? '0') };
   }
 
   put(key: string, conditions: Conditions, body = ''): Promise<boolean> {
-    return this.client.ask('PUT /v1/kv/{key}', { key, ...conditions }, { body });
+    return this.client.ask('PUT /v1/kv/{key}', { key, ...conditions }, { body, silenceMsMax: RESPONSE_MS });
   }
 
   delete(key: string, conditions: Pick<Conditions, 'cas'> = {}): Promise<boolean> {
-    return this.client.ask('DELETE /v1/kv/{key}', { key, ...conditions });
+    return this.client.ask('DELETE /v1/kv/{key}', { key, ...conditions }, { silenceMsMax: RESPONSE_MS });
   }
 
   /**
    * Resolves when `isHeld` is false for the key, or after `retries` failed reads in a row: the lock must then be
-   * considered lost.
+   * considered lost. Unless retries are disabled, reads without a response do not count: the agent may be restarting, and the
+   * renewals of the session decide how long that may take.
    */
   async untilLost(
     key: string,
@@ -69,7 +72,8 @@ export class LockStore {
         left = retries;
       } catch (error) {
         const mayPass = error instanceof HttpFailure && error.isTransient;
-        if (!mayPass || left-- <= 0) return;
+        if (!mayPass || retries === 0) return;
+        if (!isUnanswered(error) && left-- <= 0) return;
         index = undefined;
         await sleep(this.clock, MONITOR_RETRY_MS, signal);
       }

@@ -4,6 +4,8 @@ import { SESSION_TTL_MS, type SessionTiming } from '../../http/session';
 export const KILL_GRACE_MS = 5_000;
 export const MONITOR_RETRIES = 3;
 export const MONITOR_RETRY_MS = 1_000;
+/** Duration of one blocking read, as in Consul. */
+export const WAIT_MS = 15_000;
 /** The work has ended this long before the servers can give the lock to another. */
 const MARGIN_MS = 1_000;
 /** Servers cut longer lock delays to this. */

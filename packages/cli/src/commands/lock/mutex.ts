@@ -27,7 +27,7 @@ export class Mutex extends BaseLock {
 
   protected async read(index: string | undefined, waitMs: number, signal: AbortSignal): Promise<Snapshot> {
     return this.store.read(this.key, { index, waitMs, signal }).catch((error: Error) => {
-      throw new Error(`failed to read lock: ${error.message}`);
+      throw new Error(`failed to read lock: ${error.message}`, { cause: error });
     });
   }
 

@@ -41,7 +41,7 @@ export class Semaphore extends BaseLock {
 
   protected async read(index: string | undefined, waitMs: number, signal: AbortSignal): Promise<Snapshot> {
     return this.store.read(this.prefix(), { recurse: true, index, waitMs, signal }).catch((error: Error) => {
-      throw new Error(`failed to read prefix: ${error.message}`);
+      throw new Error(`failed to read prefix: ${error.message}`, { cause: error });
     });
   }
 

@@ -3,6 +3,7 @@ import { addressOf } from '@tribune/http-api/address';
 import type { HttpClient } from '../../../http/http-client';
 import type { JsonObject } from '../../../json/exact-json';
 import { repeated, type RepeatOptions } from '../../../http/repeated';
+import { longPoll } from '../../../http/time-limits';
 import {
   inboundDefaults,
   UPSTREAM_CONNECT_MS,
@@ -30,12 +31,13 @@ export async function* registeredConfigurations(
   options: FollowedProxy,
 ): AsyncGenerator<ProxyConfiguration> {
   const { client, signal, loopback, onProblem } = options;
+  const { wait, silenceMsMax } = longPoll();
   let hash: string | undefined;
   const read = async (): Promise<RegisteredProxy> => {
     const since = hash;
     hash = undefined;
-    const address = addressOf('GET /v1/agent/service/{id}', { id, hash: since });
-    const { headers, body } = await client.request({ ...address, signal });
+    const address = addressOf('GET /v1/agent/service/{id}', { id, hash: since, wait });
+    const { headers, body } = await client.request({ ...address, signal, silenceMsMax });
     hash = headers['x-consul-contenthash'] as string | undefined;
     return JSON.parse(body.toString()) as RegisteredProxy;
   };

@@ -1,14 +1,17 @@
-import { Agent, request } from 'node:https';
+import { request as plainRequest } from 'node:http';
+import { Agent, request as tlsRequest } from 'node:https';
 import { isIP } from 'node:net';
 import { Readable } from 'node:stream';
 import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
 import type { Fetch, TribuneOptions } from '../settings';
 
-/** Node's own `fetch` takes no certificates. */
-export function fetchWithTls({ servername = '', ...tls }: NonNullable<TribuneOptions['tls']>): Fetch {
-  const agent = new Agent({ keepAlive: true, ...tls, ...expectedServer(servername) });
+/** Node's own `fetch` takes no certificates, and cannot be asked for a new connection. */
+export function nodeFetch(given: TribuneOptions['tls'], { keepAlive }: { readonly keepAlive: boolean }): Fetch {
+  const { servername = '', ...tls } = given ?? {};
+  const tlsAgent = new Agent({ keepAlive, ...tls, ...expectedServer(servername) });
   return (url, { method, headers, body, signal }) =>
     new Promise((resolve, reject) => {
+      const [request, agent] = given || url.startsWith('https:') ? [tlsRequest, tlsAgent] : [plainRequest, false];
       const options = { agent, method, headers: Object.fromEntries(new Headers(headers)), signal: signal ?? undefined };
       const outgoing = request(url, options, (incoming) => {
         const { statusCode: status, rawHeaders } = incoming;

@@ -1,0 +1,38 @@
+import { eventually, VanishingRelay } from '@tribune/testkit';
+import { Tribune } from '../src';
+import { TRIBUNE, useServer } from './servers';
+
+const server = useServer(TRIBUNE);
+const TTL_MS = 10_000;
+
+let relay: VanishingRelay;
+beforeEach(async () => void (relay = await VanishingRelay.to(server.address)));
+afterEach(() => relay.stop());
+
+async function silencePool(): Promise<void> {
+  const ask = async (): Promise<string> => (await fetch(`http://${relay.address}/v1/status/leader`)).text();
+  await Promise.all(Array.from({ length: 40 }, ask));
+  relay.silenceConnections();
+}
+
+test.each<[string, (tribune: Tribune) => Promise<{ release(): Promise<void> }>]>([
+  ['lock', (tribune) => tribune.lock('replaced', { ttlMs: TTL_MS })],
+  ['lease', (tribune) => tribune.services.register({ name: 'web', port: 80, lease: { ttlMs: TTL_MS } })],
+  ['check', (tribune) => tribune.services.register({ name: 'web', port: 80, lease: false })],
+])('a %s is renewed on a new connection when those of the pool have fallen silent', async (_, hold) => {
+  const held = await hold(new Tribune({ address: relay.address, timeoutMs: 3_600_000 }));
+  await silencePool();
+  relay.state = 'silent';
+  await eventually('a second attempt', () => relay.met.silent >= 2);
+  relay.state = 'relaying';
+  relay.closeConnections();
+  await eventually('a pool without closed connections', () => fetch(`http://${relay.address}/v1/status/leader`));
+  await expect(held.release()).resolves.toBeUndefined();
+});
+
+test('a watch avoids the pool after a time limit', async () => {
+  await server.tribune.kv.set('color', 'blue');
+  const pool = jest.spyOn(globalThis, 'fetch').mockRejectedValue(new DOMException('', 'TimeoutError'));
+  const watch = new Tribune({ address: relay.address }).kv.watch('color')[Symbol.asyncIterator]();
+  expect((await watch.next().finally(() => pool.mockRestore())).value).toHaveLength(1);
+});
