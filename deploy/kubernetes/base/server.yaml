@@ -30,7 +30,8 @@ data:
         "serf_wan": -1
       },
       "retry_interval": "5s",
-      "server": true
+      "server": true,
+      "skip_leave_on_interrupt": false
     }
 ---
 # The servers' own names. They must exist before a server is ready, because servers find each other through them.
@@ -95,7 +96,7 @@ spec:
         app.kubernetes.io/instance: tribune
         app.kubernetes.io/component: server
       annotations:
-        checksum/config: 82aee810466a5aa72315afb15b252cbfac7545291e5b05f363aa075b73eca5ae
+        checksum/config: ed6e56e29a6e9c88f32556c2f783f402d50d22c930ba053a2056543ac24051c3
         prometheus.io/scrape: "true"
         prometheus.io/port: "8500"
     spec:
@@ -151,20 +152,11 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
-          # A server may have to read a large log first.
-          startupProbe:
-            httpGet: { path: /healthz, port: http }
-            periodSeconds: 1
-            failureThreshold: 600
           livenessProbe:
             httpGet: { path: /healthz, port: http }
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          readinessProbe:
-            httpGet: { path: /readyz, port: http }
-            periodSeconds: 5
-            timeoutSeconds: 3
           volumeMounts:
             - name: config
               mountPath: /tribune/config
@@ -172,11 +164,28 @@ spec:
               mountPath: /tribune/data
             - name: tmp
               mountPath: /tmp
-          # The pod returns, so the server's node keeps its health and its sessions meanwhile.
+            - { name: pod, mountPath: /tribune/pod, readOnly: true }
+          # A server may have to read a large log first.
+          startupProbe:
+            httpGet: { path: /healthz, port: http }
+            periodSeconds: 1
+            failureThreshold: 600
+          readinessProbe:
+            httpGet: { path: /readyz, port: http }
+            periodSeconds: 5
+            timeoutSeconds: 3
           lifecycle:
             preStop:
               exec:
-                command: [sh, -c, kill -QUIT 1]
+                command:
+                  - sh
+                  - -c
+                  - |
+                    sleep 5
+                    # The server leaves. The SIGTERM that follows this hook would interrupt that.
+                    if grep -qx true /tribune/pod/leave; then kill -INT 1; sleep 20; fi
+                    # The pod returns, so the server's node keeps its health and its sessions meanwhile.
+                    kill -QUIT 1
           ports:
             - { name: http, containerPort: 8500 }
             - { name: grpc, containerPort: 8502 }
@@ -199,6 +208,9 @@ spec:
                   name: tribune-server
         - name: tmp
           emptyDir: {}
+        - name: pod
+          downwardAPI:
+            items: [{ path: leave, fieldRef: { fieldPath: "metadata.annotations['tribune/leave']" } }]
   volumeClaimTemplates:
     - metadata:
         name: data

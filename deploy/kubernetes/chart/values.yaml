@@ -12,12 +12,14 @@ configSecret: ""
 tls:
   # Encrypts and authenticates everything between agents, and adds HTTPS (8501) and gRPC with TLS (8503). HTTP on 8500 stays, for the probes.
   enabled: false
+  # A running cluster passes these stages one upgrade at a time. 1: servers accept TLS. 2: all agents use it. 3: servers demand it.
+  stage: 3
   # Name of a Secret with the servers' certificate for `server.DATACENTER.consul`, as cert-manager writes it: ca.crt, tls.crt, tls.key.
   # Client agents get only ca.crt, and their certificates from the servers.
   secret: tribune-tls
 
 server:
-  # 1, 3 or 5.
+  # 1, 3 or 5. The README has the steps for lowering it.
   replicas: 3
   # Further options of the configuration file, for example `log_level: debug`, or for more processors than two
   # `pieces: { catalog-api: { instances: auto } }`.
@@ -35,9 +37,13 @@ server:
 # An agent on each node, for applications that register services and checks. They reach the one on their node as `tribune-client`.
 client:
   enabled: false
-  # true: an upgrade does not keep the node's registrations and sessions, and the pods get no access to the Kubernetes API.
-  # Whoever installs the chart then needs no permission to create a Role. If empty, it is false for new client agents, and an upgrade
-  # keeps what the existing ones do.
+  # How a node's registrations and sessions get to its next pod in an upgrade:
+  #   node    directly from the old pod, which runs beside the new one for some seconds
+  #   none    not at all, so applications must register again
+  #   secret  through a Secret in which every client pod can read and write the data of all nodes, as in chart 0.3.0
+  # If empty, it is `node` for new client agents, and an upgrade keeps what the existing ones do.
+  handover: ""
+  # The earlier form of `handover`, which overrides it: true is `none`, and false is `secret`.
   ephemeral:
   config: {}
   tolerations: []

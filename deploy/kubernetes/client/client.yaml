@@ -94,20 +94,11 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
-          # A server may have to read a large log first.
-          startupProbe:
-            httpGet: { path: /healthz, port: http }
-            periodSeconds: 1
-            failureThreshold: 600
           livenessProbe:
             httpGet: { path: /healthz, port: http }
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          readinessProbe:
-            httpGet: { path: /readyz, port: http }
-            periodSeconds: 5
-            timeoutSeconds: 3
           volumeMounts:
             - name: config
               mountPath: /tribune/config
@@ -115,6 +106,27 @@ spec:
               mountPath: /tribune/data
             - name: tmp
               mountPath: /tmp
+          # The agent must reach a server once. After that it stays in the Services without one, and serves its stored answers.
+          startupProbe:
+            exec:
+              # An image may lack curl, and starting Node each second would slow the agent's start.
+              command:
+                - bash
+                - -ec
+                - |
+                  test -e /tribune/data/has-connected && exit
+                  exec 3<> "/dev/tcp/$POD_IP/8500"
+                  printf 'GET /readyz HTTP/1.0\r\n\r\n' >&3
+                  tail -n 1 <&3 | { read -r state; echo "$state"; test "$state" = ready; }
+                  touch /tribune/data/has-connected
+            periodSeconds: 1
+            timeoutSeconds: 10
+            failureThreshold: 600
+          readinessProbe:
+            httpGet: { path: /healthz, port: http }
+            periodSeconds: 1
+            timeoutSeconds: 3
+            failureThreshold: 10
           ports:
             - { name: http, containerPort: 8500 }
             - { name: grpc, containerPort: 8502 }

@@ -1,107 +1,139 @@
-import { spawn } from 'node:child_process';
+// `npm run test:kubernetes` runs the chart's scripts in pods. These tests bring about what is rare there.
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { createServer, type Server } from 'node:https';
-import type { AddressInfo } from 'node:net';
-import { dirname, join } from 'node:path';
-import { text } from 'node:stream/consumers';
+import { copyFileSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer as createHttpServer } from 'node:http';
+import { createServer as createHttpsServer } from 'node:https';
+import { type AddressInfo, connect, createServer, type Server } from 'node:net';
+import { join } from 'node:path';
+import { pipeline } from 'node:stream';
+import { json } from 'node:stream/consumers';
 import { TestAuthority } from '@tribune/platform/testing';
-import { onLinux } from '@tribune/testkit';
+import { freePort, onLinux } from '@tribune/testkit';
 
-// `npm run test:kubernetes` runs these scripts with real agents and a real API server.
-const fileOf = (name: string): string =>
-  readFileSync(join(__dirname, '../../../deploy/kubernetes/chart/files', name), 'utf8');
+interface Handover {
+  listen(port: number): Promise<Server>;
+  receive(): Promise<string | undefined>;
+  offer(owner: (send: () => Promise<void>) => void): void;
+}
 
-/** It reports its data directory at its start, and at a signal writes that signal's name there and ends. */
-const AGENT = `#!/bin/sh
-for name in QUIT TERM; do trap "printf $name > $DATA/checks/signal; exit" $name; done
-mkdir -p "$DATA/checks"
-echo "$(cat "$DATA/node-id") $(cat "$DATA/checks/signal" 2> /dev/null)"
-[ "$1" = agent ] || exit 1
-while true; do sleep 0.02; done
-`;
+const FILES = join(__dirname, '../../../deploy/kubernetes/chart/files');
+const { NodeHandover } = require(`${FILES}/node-handover.js`) as { NodeHandover: new (options: object) => Handover };
+const { relayTo } = require(`${FILES}/relay.js`) as { relayTo(successor: object): Server };
+const { secretHandover } = require(`${FILES}/secret-handover.js`) as {
+  secretHandover(
+    credentials: string,
+    directory: string,
+    environment: object,
+  ): { send(): Promise<void>; receive(isNew: boolean): Promise<void> };
+};
 
 let ca: TestAuthority;
-let api: Server;
-let daemonSet: object | undefined;
-let entries: Record<string, string>;
-
-beforeAll(async () => {
-  ca = await TestAuthority.create();
-  copyFileSync(ca.caFile, join(ca.folder, 'ca.crt'));
-  writeFileSync(join(ca.folder, 'token'), 'of-the-pod');
-  writeFileSync(join(ca.folder, 'docker-entrypoint.sh'), AGENT, { mode: 0o755 });
-  const { certFile, keyFile } = await ca.settings('localhost');
-  api = createServer({ cert: readFileSync(certFile), key: readFileSync(keyFile) }, (request, response) => {
-    void text(request).then((body) => {
-      const found = request.headers.authorization === 'Bearer of-the-pod' && objectAt(request.url!, body);
-      response.writeHead(found ? 200 : 404).end(JSON.stringify(found));
-    });
-  });
-  await once(api.listen(0, '127.0.0.1'), 'listening');
-});
-beforeEach(() => void (entries = {}));
+const servers: Server[] = [];
+beforeAll(async () => void (ca = await TestAuthority.create()));
 afterAll(() => {
-  api.close();
+  for (const server of servers) server.close();
   ca.remove();
 });
 
-function objectAt(path: string, patch: string): object | undefined {
-  if (path === '/apis/apps/v1/namespaces/apps/daemonsets/client') return daemonSet && { metadata: daemonSet };
-  if (path !== '/api/v1/namespaces/apps/secrets/client-handover') return undefined;
-  const data = { ...entries, ...(patch && (JSON.parse(patch) as { data: object }).data) };
-  return { data: (entries = Object.fromEntries(Object.entries(data).filter(([, entry]) => entry !== null))) };
+const newDirectory = (): string => mkdtempSync(join(ca.folder, 'data-'));
+
+async function portOf(server: Server): Promise<number> {
+  servers.push(server);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return (server.address() as AddressInfo).port;
 }
 
-/** Runs a pod until its agent has started, and ends it. Returns the node ID, and the signal that the previous agent has noted. */
-async function runPod(command = 'agent'): Promise<{ id: string; received: string; signal: string }> {
-  const DATA = join(mkdtempSync(join(ca.folder, 'pod-')), 'data');
-  mkdirSync(DATA);
-  const script = fileOf('run-client.sh').replace('/tribune/api /tribune/data', `${ca.folder} ${DATA}`);
-  const env = {
-    ...{ PATH: `${ca.folder}:${dirname(process.execPath)}:${process.env.PATH}`, DATA, HANDOVER: fileOf('handover.js') },
-    ...{ KUBERNETES_SERVICE_HOST: '127.0.0.1', KUBERNETES_SERVICE_PORT: `${(api.address() as AddressInfo).port}` },
-    ...{ POD_NAMESPACE: 'apps', NODE_NAME: 'node1', DAEMON_SET: 'client', TEMPLATE_GENERATION: '9' },
-  };
-  const pod = spawn('sh', ['-c', script, 'run-client.sh', command], { env, stdio: ['ignore', 'pipe', 'ignore'] });
-  const ended = once(pod, 'exit');
-  const [id = '', received = ''] = String(await once(pod.stdout, 'data'))
-    .trim()
-    .split(' ');
-  if (command === 'agent') pod.kill('SIGTERM');
-  await ended;
-  const note = join(DATA, 'checks/signal');
-  return { id, received, signal: existsSync(note) ? readFileSync(note, 'utf8') : '' };
+/** Starts a pod whose Service leads to these ports in turn. */
+async function startPod(
+  port: number,
+  endpoints: readonly number[],
+): Promise<{ handover: Handover; directory: string }> {
+  let count = 0;
+  const relay = createServer((socket) =>
+    pipeline(socket, connect(endpoints[count++ % endpoints.length]!, '127.0.0.1'), socket, () => undefined),
+  );
+  const directory = newDirectory();
+  const handover = new NodeHandover({
+    service: { host: '127.0.0.1', port: await portOf(relay) },
+    node: 'node1',
+    directory,
+  });
+  servers.push(await handover.listen(port));
+  return { handover, directory };
 }
 
-const template = (generation: string) => ({ annotations: { 'deprecated.daemonset.template.generation': generation } });
-
-onLinux('the env of GNU').test(
-  'a pod whose DaemonSet has a newer template restarts its agent, and the data outlasts a pod whose agent fails',
-  async () => {
-    daemonSet = template('10');
-    entries.abandoned = Buffer.alloc(8).toString('base64');
-    const { id, signal } = await runPod();
-    expect([id, signal]).toEqual([expect.stringMatching(/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/), 'QUIT']);
-    await runPod('typo');
-    daemonSet = template('9');
-    expect(await runPod()).toEqual({ id, received: 'QUIT', signal: 'TERM' });
-    expect(entries).toEqual({});
-  },
-);
-
-onLinux('the env of GNU').test.each([
-  ['is being deleted', { ...template('10'), deletionTimestamp: '2030-01-01T00:00:00Z' }],
-  ['is gone', undefined],
-])('the agent of a pod whose DaemonSet %s leaves', async (_case, metadata) => {
-  daemonSet = metadata;
-  expect(await runPod()).toMatchObject({ signal: 'TERM' });
-  expect(entries).toEqual({});
+onLinux('the tar of GNU').test('a successor gets a directory that no Secret could hold', async () => {
+  const ports = [await freePort(), await freePort()] as const;
+  const [old, next] = [await startPod(ports[0], ports), await startPod(ports[1], ports)];
+  const content = randomBytes(4 << 20);
+  writeFileSync(join(old.directory, 'stored-answers'), content);
+  const sent = new Promise((resolve) => old.handover.offer((send) => resolve(send())));
+  expect(await next.handover.receive()).toContain('127.0.0.1');
+  await sent;
+  expect(readFileSync(join(next.directory, 'stored-answers')).equals(content)).toBe(true);
 });
 
-onLinux('the env of GNU').test.each(['run-client.sh', 'handover.js'])(
-  '%s has nothing that Kubernetes would expand',
-  (name) => {
-    expect(fileOf(name)).not.toMatch(/\$[($]/);
-  },
-);
+test('a caller to which the Service does not lead gets no data, and stops no agent', async () => {
+  const port = await freePort();
+  const owner = jest.fn();
+  (await startPod(port, [port])).handover.offer(owner);
+  const response = await fetch(`http://127.0.0.1:${port}`, { method: 'POST', headers: { ticket: 'a', node: 'node1' } });
+  expect([response.status, await response.text()]).toEqual([202, '']);
+  expect(owner).not.toHaveBeenCalled();
+});
+
+test('a pod takes no data for which it has not asked', async () => {
+  const ports = [await freePort(), await freePort()] as const;
+  const [foreign, next] = [await startPod(ports[0], [ports[1]]), await startPod(ports[1], [ports[1]])];
+  const owner = jest.fn();
+  foreign.handover.offer(owner);
+  const received = next.handover.receive();
+  await fetch(`http://127.0.0.1:${ports[0]}`, { method: 'POST', headers: { ticket: 'a', node: 'node1' } });
+  expect(await received).toBeUndefined();
+  expect(owner).not.toHaveBeenCalled();
+});
+
+test('a replaced pod holds a renewal until its successor listens, and refuses other writes', async () => {
+  const port = await freePort();
+  const relay = relayTo({ host: '127.0.0.1', port });
+  const api = `http://127.0.0.1:${await portOf(relay)}/v1`;
+  const renewal = fetch(`${api}/session/renew/a-1`, { method: 'PUT', headers: { 'X-Consul-Token': 'secret' } });
+  await once(relay, 'request');
+  expect((await fetch(`${api}/lease/register`, { method: 'PUT' })).status).toBe(429);
+  servers.push(
+    createHttpServer(({ headers }, response) => response.end(headers['x-consul-token'])).listen(port, '127.0.0.1'),
+  );
+  expect(await (await renewal).text()).toBe('secret');
+});
+
+test('a Secret that is nearly full still takes the registrations, and loses its abandoned entries', async () => {
+  let data: object = { abandoned: Buffer.alloc(8).toString('base64') };
+  const { certFile, keyFile } = await ca.settings('localhost');
+  const api = createHttpsServer({ cert: readFileSync(certFile), key: readFileSync(keyFile) }, (request, response) => {
+    void json(request)
+      .catch(() => ({}))
+      .then((patch) => {
+        const fits = JSON.stringify(patch).length < 1_000;
+        const merged = Object.entries({ ...data, ...(patch as { data?: object }).data });
+        if (fits) data = Object.fromEntries(merged.filter(([, entry]) => entry !== null));
+        response.writeHead(fits ? 200 : 422).end(JSON.stringify({ data }));
+      });
+  });
+  copyFileSync(ca.caFile, join(ca.folder, 'ca.crt'));
+  writeFileSync(join(ca.folder, 'token'), 'of-the-pod');
+  const environment = {
+    KUBERNETES_SERVICE_HOST: '127.0.0.1',
+    KUBERNETES_SERVICE_PORT: await portOf(api),
+    NODE_NAME: 'node1',
+  };
+  const [old, next] = [newDirectory(), newDirectory()];
+  writeFileSync(join(old, 'services'), 'web');
+  writeFileSync(join(old, 'stored-answers'), randomBytes(2_000));
+  const log = jest.spyOn(console, 'error').mockReturnValue();
+  await secretHandover(ca.folder, old, environment)
+    .send()
+    .finally(() => log.mockRestore());
+  await secretHandover(ca.folder, next, environment).receive(true);
+  expect([readdirSync(next), data]).toEqual([['services'], {}]);
+});

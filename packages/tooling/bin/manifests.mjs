@@ -18,7 +18,12 @@ const RENDERED = [
   { file: 'base/server.yaml', template: 'server.yaml', values: [] },
   { file: 'base/dns.yaml', template: 'dns.yaml', values: [] },
   { file: 'client/client.yaml', template: 'client.yaml', values: ['client.enabled=true', 'client.ephemeral=true'] },
-  { file: 'client-handover/client.yaml', template: 'client.yaml', values: ['client.enabled=true'] },
+  {
+    file: 'client-handover/client.yaml',
+    template: 'client.yaml',
+    values: ['client.enabled=true', 'client.ephemeral=false'],
+  },
+  { file: 'client-node-handover/client.yaml', template: 'client.yaml', values: ['client.enabled=true'] },
   { file: 'coredns.yaml', template: 'coredns.yaml', values: ['dns.coredns=true', 'dns.clusterIP=10.96.0.53'] },
 ];
 const OVERLAYS = ['base', 'overlays/development', 'overlays/production'];

@@ -37,20 +37,11 @@ securityContext:
   readOnlyRootFilesystem: true
   capabilities:
     drop: [ALL]
-# A server may have to read a large log first.
-startupProbe:
-  httpGet: { path: /healthz, port: http }
-  periodSeconds: 1
-  failureThreshold: 600
 livenessProbe:
   httpGet: { path: /healthz, port: http }
   periodSeconds: 10
   timeoutSeconds: 5
   failureThreshold: 6
-readinessProbe:
-  httpGet: { path: /readyz, port: http }
-  periodSeconds: 5
-  timeoutSeconds: 3
 volumeMounts:
   - name: config
     mountPath: /tribune/config
@@ -65,8 +56,33 @@ volumeMounts:
   {{- end }}
 {{- end }}
 
+{{- define "tribune.readiness" -}}
+# A server may have to read a large log first.
+startupProbe:
+  httpGet: { path: /healthz, port: http }
+  periodSeconds: 1
+  failureThreshold: 600
+readinessProbe:
+  httpGet: { path: /readyz, port: http }
+  periodSeconds: 5
+  timeoutSeconds: 3
+{{- end }}
+
+{{/* A pod that is being deleted serves until kube-proxy has taken it out of the Services on all nodes. */}}
+{{- define "tribune.drain" -}}
+sleep 5
+{{- end }}
+
+{{/* 0 without TLS. */}}
+{{- define "tribune.tlsStage" -}}
+{{- $stage := toString (ternary 3 .Values.tls.stage (kindIs "invalid" .Values.tls.stage)) }}
+{{- if not (has $stage (list "1" "2" "3")) }}{{ fail (printf "tls.stage is %s, but must be 1, 2 or 3" $stage) }}{{ end }}
+{{- if .Values.tls.enabled }}{{ $stage }}{{ else }}0{{ end }}
+{{- end }}
+
 {{/* Only agents with certificates connect, and only servers act as servers. Applications need none. */}}
 {{- define "tribune.serverTls" -}}
+{{- $stage := int (include "tribune.tlsStage" .) -}}
 ports: { https: 8501, grpc_tls: 8503 }
 auto_encrypt: { allow_tls: true }
 auto_reload_config: true
@@ -75,8 +91,8 @@ tls:
     ca_file: /tribune/tls/ca.crt
     cert_file: /tribune/tls/tls.crt
     key_file: /tribune/tls/tls.key
-    verify_outgoing: true
-  internal_rpc: { verify_incoming: true, verify_server_hostname: true }
+    verify_outgoing: {{ ge $stage 2 }}
+  internal_rpc: { verify_incoming: {{ ge $stage 3 }}, verify_server_hostname: {{ ge $stage 2 }} }
 {{- end }}
 
 {{- define "tribune.clientTls" -}}

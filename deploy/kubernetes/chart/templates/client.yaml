@@ -2,17 +2,43 @@
 {{- $name := printf "%s-client" .Release.Name }}
 {{- $ports := dict "grpc" 8502 }}
 {{- $config := dict "server" false "datacenter" .Values.datacenter "client_addr" "0.0.0.0" "ports" $ports "retry_interval" "5s" }}
-{{- if .Values.tls.enabled }}{{ $config = mergeOverwrite $config (include "tribune.clientTls" . | fromYaml) }}{{ end }}
+{{- $usesTls := ge (int (include "tribune.tlsStage" .)) 2 }}
+{{- if $usesTls }}{{ $config = mergeOverwrite $config (include "tribune.clientTls" . | fromYaml) }}{{ end }}
 {{- $config = mergeOverwrite $config (deepCopy .Values.client.config) }}
-{{- $keepsData := not .Values.client.ephemeral }}
-{{- /* Without a choice, an upgrade adds no Role to a release that has none: its installer may not be allowed to create one. */}}
-{{- if and .Release.IsUpgrade (kindIs "invalid" .Values.client.ephemeral) }}
-{{- with lookup "apps/v1" "DaemonSet" .Release.Namespace $name }}
-{{- $keepsData = eq (dig "spec" "template" "spec" "serviceAccountName" "" .) $name }}
-{{- end }}
-{{- end }}
+{{- $handover := include "tribune.handover" . }}
+{{- $keepsData := ne $handover "none" }}
+{{- $usesSecret := eq $handover "secret" }}
+{{- $scripts := .Files.Glob (ternary "files/*.js" "files/{run-client,node-handover,relay}.js" $usesSecret) }}
 {{- if $keepsData }}
-# A pod that is replaced leaves its data directory here for a few seconds. The pods can use no other Secret.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}-handover
+  labels:
+    {{- include "tribune.selector" . | nindent 4 }}
+data:
+  {{- $scripts.AsConfig | nindent 2 }}
+---
+{{- end }}
+{{- if eq $handover "node" }}
+# A client pod and its successor find each other here. It never leads to another node.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-handover
+  labels:
+    {{- include "tribune.selector" . | nindent 4 }}
+spec:
+  internalTrafficPolicy: Local
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "tribune.selector" . | nindent 4 }}
+    app.kubernetes.io/component: client
+  ports:
+    - { name: handover, port: 8309, targetPort: handover }
+---
+{{- else if $usesSecret }}
+# WARNING: every client pod can read and write what the others leave here: their tokens, keys and registrations.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -73,6 +99,12 @@ metadata:
   labels:
     {{- include "tribune.selector" . | nindent 4 }}
 spec:
+  {{- if eq $handover "node" }}
+  # The new pod starts beside the old one, and takes its data.
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
+  {{- end }}
   selector:
     matchLabels:
       {{- include "tribune.selector" . | nindent 6 }}
@@ -92,18 +124,13 @@ spec:
       tolerations:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-      {{- if $keepsData }}
+      {{- if $usesSecret }}
       serviceAccountName: {{ $name }}
       {{- end }}
       containers:
         - name: agent
           {{- if $keepsData }}
-          command:
-            - sh
-            - -c
-            - |
-              {{- .Files.Get "files/run-client.sh" | trim | nindent 14 }}
-            - run-client.sh
+          command: [init.sh, node, /tribune/handover/run-client.js]
           {{- end }}
           args:
             - agent
@@ -127,15 +154,41 @@ spec:
             - name: DAEMON_SET
               value: {{ $name }}
             - name: HANDOVER
-              value: |
-                {{- .Files.Get "files/handover.js" | trim | nindent 16 }}
+              value: {{ $handover }}
             {{- end }}
           {{- include "tribune.container" . | nindent 10 }}
-          {{- if $keepsData }}
+          {{- if $usesSecret }}
             - { name: api, mountPath: /tribune/api, readOnly: true }
           {{- end }}
+          {{- if $keepsData }}
+            - { name: handover, mountPath: /tribune/handover, readOnly: true }
+          {{- end }}
+          # The agent must reach a server once. After that it stays in the Services without one, and serves its stored answers.
+          startupProbe:
+            exec:
+              # An image may lack curl, and starting Node each second would slow the agent's start.
+              command:
+                - bash
+                - -ec
+                - |
+                  test -e /tribune/data/has-connected && exit
+                  exec 3<> "/dev/tcp/$POD_IP/8500"
+                  printf 'GET /readyz HTTP/1.0\r\n\r\n' >&3
+                  tail -n 1 <&3 | { read -r state; echo "$state"; test "$state" = ready; }
+                  touch /tribune/data/has-connected
+            periodSeconds: 1
+            timeoutSeconds: 10
+            failureThreshold: 600
+          readinessProbe:
+            httpGet: { path: /healthz, port: http }
+            periodSeconds: 1
+            timeoutSeconds: 3
+            failureThreshold: 10
           ports:
             {{- include "tribune.ports" . | nindent 12 }}
+            {{- if $keepsData }}
+            - { name: handover, containerPort: 8309 }
+            {{- end }}
           resources:
             {{- toYaml .Values.client.resources | nindent 12 }}
       volumes:
@@ -144,7 +197,7 @@ spec:
         - name: tls
           secret: { secretName: {{ .Values.tls.secret }}, items: [{ key: ca.crt, path: ca.crt }] }
         {{- end }}
-        {{- if $keepsData }}
+        {{- if $usesSecret }}
         - name: api
           projected:
             sources:
@@ -153,4 +206,8 @@ spec:
         {{- end }}
         - name: data
           emptyDir: {}
+        {{- if $keepsData }}
+        - name: handover
+          configMap: { name: {{ $name }}-handover }
+        {{- end }}
 {{- end }}

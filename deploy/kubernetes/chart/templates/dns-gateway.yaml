@@ -1,9 +1,10 @@
 {{- if gt (int .Values.dns.gateways) 0 }}
 {{- $name := printf "%s-dns-gateway" .Release.Name }}
-{{- $address := printf "%s:%d" .Release.Name (ternary 8503 8502 .Values.tls.enabled) }}
+{{- $usesTls := ge (int (include "tribune.tlsStage" .)) 2 }}
+{{- $address := printf "%s:%d" .Release.Name (ternary 8503 8502 $usesTls) }}
 {{- $pieces := dict "run" (list "dns-gateway") "catalog-api" (dict "address" $address) }}
 {{- $config := dict "server" true "datacenter" .Values.datacenter "client_addr" "0.0.0.0" "pieces" $pieces }}
-{{- if .Values.tls.enabled }}{{ $config = mergeOverwrite $config (omit (include "tribune.clientTls" . | fromYaml) "auto_encrypt") }}{{ end }}
+{{- if $usesTls }}{{ $config = mergeOverwrite $config (omit (include "tribune.clientTls" . | fromYaml) "auto_encrypt") }}{{ end }}
 # `tribune agent` with one piece. It asks the servers through their public gRPC API, and keeps all names in memory.
 apiVersion: v1
 kind: ConfigMap
@@ -44,6 +45,11 @@ spec:
           env:
             - { name: TRIBUNE_ADMIN_ADDRESS, value: "0.0.0.0:8601" }
           {{- include "tribune.container" . | nindent 10 }}
+          {{- include "tribune.readiness" . | nindent 10 }}
+          lifecycle:
+            preStop:
+              exec:
+                command: [sh, -c, {{ include "tribune.drain" . }}]
           ports:
             # Of /healthz and /readyz.
             - { name: http, containerPort: 8601 }

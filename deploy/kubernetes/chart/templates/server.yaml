@@ -1,8 +1,9 @@
 {{- $name := printf "%s-server" .Release.Name }}
 {{- $ports := dict "grpc" 8502 "serf_wan" -1 }}
-{{- $config := dict "server" true "datacenter" .Values.datacenter "client_addr" "0.0.0.0" "ports" $ports "retry_interval" "5s" }}
+{{- $config := dict "server" true "datacenter" .Values.datacenter "client_addr" "0.0.0.0" "ports" $ports "retry_interval" "5s" "skip_leave_on_interrupt" false }}
 {{- if .Values.tls.enabled }}{{ $config = mergeOverwrite $config (include "tribune.serverTls" . | fromYaml) }}{{ end }}
 {{- $config = mergeOverwrite $config (deepCopy .Values.server.config) }}
+{{- include "tribune.checkTlsChange" (dict "root" . "config" $config) }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -75,6 +76,13 @@ spec:
   # No server is ready before a majority runs.
   podManagementPolicy: Parallel
   minReadySeconds: 10
+  {{- if include "tribune.isShrinking" . }}
+  {{- include "tribune.checkShrinking" . }}
+  # No server restarts while another one leaves.
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate: { partition: {{ .Values.server.replicas }} }
+  {{- end }}
   selector:
     matchLabels:
       {{- include "tribune.selector" . | nindent 6 }}
@@ -131,13 +139,22 @@ spec:
               valueFrom:
                 fieldRef: { fieldPath: status.podIP }
           {{- include "tribune.container" . | nindent 10 }}
-          {{- if not $config.leave_on_terminate }}
-          # The pod returns, so the server's node keeps its health and its sessions meanwhile.
+            - { name: pod, mountPath: /tribune/pod, readOnly: true }
+          {{- include "tribune.readiness" . | nindent 10 }}
           lifecycle:
             preStop:
               exec:
-                command: [sh, -c, kill -QUIT 1]
-          {{- end }}
+                command:
+                  - sh
+                  - -c
+                  - |
+                    {{ include "tribune.drain" . }}
+                    # The server leaves. The SIGTERM that follows this hook would interrupt that.
+                    if grep -qx true /tribune/pod/leave; then kill -INT 1; sleep 20; fi
+                    {{- if not $config.leave_on_terminate }}
+                    # The pod returns, so the server's node keeps its health and its sessions meanwhile.
+                    kill -QUIT 1
+                    {{- end }}
           ports:
             {{- include "tribune.ports" . | nindent 12 }}
             - { name: rpc, containerPort: 8300 }
@@ -153,6 +170,9 @@ spec:
         - name: tls
           secret: { secretName: {{ .Values.tls.secret }}, defaultMode: 0440 }
         {{- end }}
+        - name: pod
+          downwardAPI:
+            items: [{ path: leave, fieldRef: { fieldPath: "metadata.annotations['tribune/leave']" } }]
   volumeClaimTemplates:
     - metadata:
         name: data
