@@ -3,7 +3,7 @@ const preset = require('../tooling/jest-preset.cjs')(__dirname);
 /**
  * Not part of `npm run test:full`: tests that take minutes and need root and a compiler (`bin/soak.mjs`), a container engine
  * (`npm run test:containers`), other programs (`npm run test:clients`), Envoy (`npm run test:mesh`), a build of the previous release (`npm run test:upgrade`), or
- * root and a slow network (`npm run test:datacenters`), or root and HashiCorp's Helm chart (`npm run test:kubernetes`), or Consul (`npm run test:migration`).
+ * root and a slow network (`npm run test:datacenters`), or root and Kubernetes (`npm run test:kubernetes`), or Consul (`npm run test:migration`).
  */
 const notHere = [
   ...(process.env.TRIBUNE_ROUNDS === undefined ? ['<rootDir>/test/soak/'] : []),

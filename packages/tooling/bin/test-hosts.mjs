@@ -3,15 +3,9 @@
 // `--` choose files, and options go to jest, as in `upgrade -t=RPM`. `TRIBUNE_PACKAGES` names packages that are already made.
 import { spawnSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
-import { makePackages, packagesOf } from '../suites/release-checkout.mjs';
+import { makePackages, packagesOf, RELEASES } from '../suites/release-checkout.mjs';
 import { demand } from '../suites/suites.mjs';
 import { root, setUp } from './setup.mjs';
-
-/** The packages are upgraded from these releases, and rolled back to them. */
-const RELEASES = {
-  '0.2.0': 'aaa7f7a89d39b982876314d2a020f30df672be96',
-  '0.3.0': '3016b85e2de0ab9417b1917792b95876e142cad3',
-};
 
 demand('hosts');
 setUp();

@@ -25,6 +25,7 @@ export async function makeArtefacts(version, { skipsImages }) {
     if (!skipsImages) {
       run('npm', 'run', 'images');
       await tryImages(engine(), version);
+      run('npm', 'run', 'test:kubernetes', '--', 'checklist', 'upgrade');
     }
     const target = join(root, 'release', tag);
     rmSync(target, { recursive: true, force: true });

@@ -1,5 +1,6 @@
-import { eventually } from '@tribune/testkit';
-import type { Kubernetes } from './kubernetes';
+import { eventually, ROOT } from '@tribune/testkit';
+import { type Kubernetes, PATIENTLY } from '../lab/kubernetes/cluster';
+import { versionOf } from '../lab/kubernetes/images';
 
 const UPSTREAM_PORT = 1234;
 const OBJECTS = '/api/v1/namespaces/default';
@@ -60,16 +61,12 @@ export class MeshServices {
   }
 
   async expectAnswer(pod: string, answer: string): Promise<void> {
-    await eventually(`an answer to ${pod}`, async () => (await this.answerTo(pod)) === answer, this.kubernetes.waiting);
+    await eventually(`an answer to ${pod}`, async () => (await this.answerTo(pod)) === answer, PATIENTLY);
   }
 
   /** Its sidecar listens, and the upstream closes the connection without an answer. */
   async expectRefusal(pod: string): Promise<void> {
-    await eventually(
-      `the sidecar of ${pod}`,
-      async () => (await this.answerTo(pod)) !== NOBODY_LISTENS,
-      this.kubernetes.waiting,
-    );
+    await eventually(`the sidecar of ${pod}`, async () => (await this.answerTo(pod)) !== NOBODY_LISTENS, PATIENTLY);
     expect(await this.answerTo(pod)).toMatch(CLOSED);
   }
 
@@ -79,7 +76,7 @@ export class MeshServices {
   ): Promise<void> {
     const { api } = this.kubernetes;
     const answer = `require('http').createServer((_, response) => response.end('${name}')).listen(8080)`;
-    const container = { name, image: 'tribune/agent', command: [process.execPath, '-e', answer] };
+    const container = { name, image: `tribune/agent:${versionOf(ROOT)}`, command: ['node', '-e', answer] };
     await api.create(`${OBJECTS}/serviceaccounts`, { metadata: { name } });
     await api.create(`${OBJECTS}/services`, {
       metadata: { name, annotations: annotations.service },
@@ -94,8 +91,7 @@ export class MeshServices {
   /** What its upstream answers a pod, or how curl ends. */
   private answerTo(pod: string): Promise<string> {
     return this.kubernetes
-      .pod(pod)
-      .curl(`http://127.0.0.1:${UPSTREAM_PORT}/`)
-      .catch(({ cause }: { readonly cause: { readonly code: number } }) => `curl ${cause.code}`);
+      .shell('default', `${pod} -c ${pod}`)
+      .run(`curl -s -m 10 http://127.0.0.1:${UPSTREAM_PORT}/ || printf 'curl %s' $?`);
   }
 }

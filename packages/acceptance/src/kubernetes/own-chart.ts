@@ -1,24 +1,41 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { ROOT, TRIBUNE } from '@tribune/testkit';
-import { run } from '../client-program';
+import type { Kubernetes } from '../lab/kubernetes/cluster';
+import type { Shell } from '../lab/shell';
+import { APPLICATION_RULES } from './application';
+import { readme } from './pages';
 
-export const OWN_CHART = join(ROOT, 'deploy/kubernetes/chart');
+export const UPGRADE = 'helm upgrade tribune deploy/kubernetes/chart -n tribune --reuse-values';
+export const CLIENTS = 'app.kubernetes.io/component=client';
 
-/** What the Secret of its `tls.secret` holds, made by the commands of the documentation. */
-export async function serverCertificate(): Promise<Readonly<Record<string, string>>> {
-  const cwd = mkdtempSync(join(tmpdir(), 'certificates-'));
-  const read = (name: string): string => readFileSync(join(cwd, name), 'utf8');
-  try {
-    await run(process.execPath, [TRIBUNE, 'tls', 'ca', 'create'], { cwd });
-    await run(process.execPath, [TRIBUNE, 'tls', 'cert', 'create', '-server'], { cwd });
-    return {
-      'ca.crt': read('consul-agent-ca.pem'),
-      'tls.crt': read('dc1-server-consul-0.pem'),
-      'tls.key': read('dc1-server-consul-0-key.pem'),
-    };
-  } finally {
-    rmSync(cwd, { recursive: true });
-  }
+/** All nodes share the machine's cores, so client agents get more of them, and gossip is more patient. */
+const LAB_VALUES = [
+  'client.resources.requests.cpu=400m',
+  ...['server', 'client'].map((role) => `${role}.config.gossip_lan.suspicion_mult=12`),
+];
+
+/** Adds values to the `helm install` of a block. */
+export const withValues = (block: string, ...values: readonly string[]): string =>
+  block.replace('helm install', `helm install --set ${[...LAB_VALUES, ...values].join()}`);
+
+/** Returns the commands that restart a workload of the release, and wait for the end. */
+export const restartOf = (workload: string): string =>
+  `kubectl -n tribune rollout restart ${workload}; kubectl -n tribune rollout status ${workload} --timeout=5m`;
+
+/** Follows the README to TLS and default-deny ACLs, under the Pod Security level `restricted`. `adapt` can change each block. */
+export async function installSecurely(kubernetes: Kubernetes, adapt = (block: string): string => block): Promise<void> {
+  await kubernetes.operate(readme('Create the certificate'));
+  await kubernetes.operate('kubectl label namespace tribune pod-security.kubernetes.io/enforce=restricted');
+  for (const step of ["Choose the agents' tokens", 'Start the servers', 'Create the tokens', 'Start the client agents'])
+    await kubernetes.operate(withValues(adapt(readme(step))));
+}
+
+/** Returns a shell in a server's pod that has the management token. */
+export async function managementShell(kubernetes: Kubernetes, pod = 'tribune-server-0'): Promise<Shell> {
+  const token = await kubernetes.run('cat management.token');
+  return { run: (script) => kubernetes.shell('tribune', pod).run(`export CONSUL_HTTP_TOKEN=${token}\n${script}`) };
+}
+
+export async function createApplicationToken(kubernetes: Kubernetes): Promise<string> {
+  const shell = await managementShell(kubernetes);
+  return shell.run(`tribune acl policy create -name application -rules '${APPLICATION_RULES}' > /dev/null
+    tribune acl token create -policy-name application -format json | jq -j .SecretID`);
 }

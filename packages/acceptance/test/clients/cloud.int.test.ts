@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { eventually, freePort, TRIBUNE } from '@tribune/testkit';
 import { describeClient, installed, pythonPackages, run, RunningClient } from '../../src/client-program';
-import { KubernetesCluster } from '../../src/kubernetes/cluster';
-import { Network } from '../../src/kubernetes/network';
+import { Kubernetes } from '../../src/lab/kubernetes/cluster';
 import { ServerCluster } from '../../src/server-cluster';
 
 /** The command gets none of this machine's credentials or proxies. */
@@ -46,15 +45,13 @@ describeClient('moto as EC2 and ECS', ['python3'], () => {
 
 describeClient('the API server of Kubernetes', process.getuid?.() === 0 ? ['micromamba'] : ['root'], () => {
   test('ready pods with the label are found', async () => {
-    const network = new Network();
-    const cluster = await KubernetesCluster.start(network.newPlace());
+    const cluster = await Kubernetes.start({ nodes: 0, images: [] });
     const pods = '/api/v1/namespaces/default/pods';
-    // A pod needs the service account, which a controller creates after the start.
-    await eventually('the service account', () =>
-      cluster.api.get('/api/v1/namespaces/default/serviceaccounts/default'),
-    );
     const addPod = async (name, app, podIP, status, annotations = {}) => {
-      const spec = { containers: [{ name: 'a', image: 'a', ports: [{ name: 'serf', containerPort: 9301 }] }] };
+      const spec = {
+        nodeName: 'node1',
+        containers: [{ name: 'a', image: 'a', ports: [{ name: 'serf', containerPort: 9301 }] }],
+      };
       await cluster.api.create(pods, { metadata: { name, labels: { app }, annotations }, spec });
       const conditions = [{ type: 'Ready', status }];
       await cluster.api.change(`${pods}/${name}/status`, {
@@ -66,11 +63,10 @@ describeClient('the API server of Kubernetes', process.getuid?.() === 0 ? ['micr
       await addPod('named', 'consul', '10.1.0.2', 'True', { 'consul.hashicorp.com/auto-join-port': 'serf' });
       await addPod('unready', 'consul', '10.1.0.3', 'False');
       await addPod('other', 'web', '10.1.0.4', 'True');
-      const query = `provider=k8s kubeconfig=${cluster.kubeconfig} label_selector="app in (consul)"`;
-      expect(await discovered(query)).toEqual(['10.1.0.1', '10.1.0.2:9301']);
+      const query = 'provider=k8s kubeconfig=kubeconfig label_selector="app in (consul)"';
+      expect(await cluster.run('tribune discover "$1" | sort', query)).toBe('10.1.0.1\n10.1.0.2:9301\n');
     } finally {
-      await cluster.stop();
-      await network.close();
+      await cluster.dispose();
     }
   });
 });

@@ -1,124 +1,134 @@
-import { eventually, HttpClient } from '@tribune/testkit';
-import { Kubernetes } from '../../src/kubernetes/kubernetes';
-import { Network } from '../../src/kubernetes/network';
-import { OWN_CHART, serverCertificate } from '../../src/kubernetes/own-chart';
+import { eventually } from '@tribune/testkit';
+import { Application } from '../../src/kubernetes/application';
+import {
+  CLIENTS,
+  createApplicationToken,
+  installSecurely,
+  managementShell,
+  restartOf,
+  UPGRADE,
+} from '../../src/kubernetes/own-chart';
+import { readme } from '../../src/kubernetes/pages';
+import { Kubernetes, PATIENTLY } from '../../src/lab/kubernetes/cluster';
+import { agentImage } from '../../src/lab/kubernetes/images';
+import { prints, type Shell } from '../../src/lab/shell';
 
-const SERVERS = ['tribune-server-0', 'tribune-server-1', 'tribune-server-2'];
+const SERVERS_READY = 'kubectl -n tribune rollout status statefulset/tribune-server --timeout=5m';
 
-let network: Network;
 let kubernetes: Kubernetes;
+let server: Shell;
+let token: string;
+let application: Application;
+beforeAll(async () => {
+  kubernetes = await Kubernetes.start({ nodes: 3, images: [await agentImage()] });
+  await installSecurely(kubernetes);
+  await kubernetes.operate(`${UPGRADE} --wait --set dns.gateways=1,client.config.stored_answers.services={web}`);
+  server = await managementShell(kubernetes);
+  token = await createApplicationToken(kubernetes);
+  application = await Application.start(kubernetes, token);
+});
 beforeEach(async () => {
-  network = new Network();
-  kubernetes = await Kubernetes.start(network);
+  if ((await application.lockLog()).includes('Lock lost')) application = await Application.start(kubernetes, token);
+  else await application.recovers();
 });
-afterEach(() => kubernetes.stop().finally(() => network.close()));
+afterAll(() => kubernetes.dispose());
 
-const addresses = (): readonly string[] => SERVERS.map((name) => kubernetes.pod(name).place.advertise);
-const http = (): HttpClient => new HttpClient(8500, undefined, addresses()[0]!);
+async function clientOn(node: string): Promise<string> {
+  return (await kubernetes.pods('tribune', CLIENTS)).find(({ spec }) => spec.nodeName === node)!.metadata.name;
+}
 
-test('three servers keep their data when all of them come back with new addresses', async () => {
-  await kubernetes.helm('install', 'tribune', { chart: OWN_CHART, values: [] });
-  await http().serves();
-  await http().put('/v1/kv/color', 'blue');
-  const before = addresses();
-  await Promise.all(SERVERS.map((name) => kubernetes.api.delete(`/api/v1/namespaces/tribune/pods/${name}`)));
-  const isBack = async (): Promise<boolean> => {
-    const peers = await http().json<string[]>('/v1/status/peers');
-    return peers.length === 3 && !before.some((address) => peers.includes(`${address}:8300`));
-  };
-  await eventually('the new servers', isBack, kubernetes.waiting);
-  expect((await http().send('GET', '/v1/kv/color?raw')).text).toBe('blue');
+test('the README leads to TLS, default-deny ACLs and names in the whole cluster, and gives no pod access to the API', async () => {
+  const ca = await kubernetes.run('cat consul-agent-ca.pem');
+  const write = `echo '${ca}' > /tmp/ca.pem; curl -sS --cacert /tmp/ca.pem -X PUT https://tribune.tribune.svc:8501/v1/kv/app/a`;
+  expect(await application.shell.run(write)).toContain('Permission denied');
+  expect(await application.shell.run('curl -sS -X PUT tribune-client.tribune:8500/v1/agent/reload')).toContain(
+    'Permission denied',
+  );
+  expect(await kubernetes.run('kubectl -n tribune get roles,rolebindings -o name')).toBe('');
+  expect(JSON.stringify(await kubernetes.pods('tribune', CLIENTS))).not.toContain('serviceAccountToken');
+  await kubernetes.operate(readme('Names in the whole cluster'));
+  await prints(application.shell, 'getent hosts web.service.consul', /^10\.100\.1\./);
 });
 
-describe('with client agents, TLS and ACLs, in a namespace that enforces the restricted Pod Security level', () => {
-  const TOKEN = '00000000-0000-4000-8000-000000000001';
-  const ACL = ['enabled=true', 'default_policy=deny', `tokens.initial_management=${TOKEN}`, `tokens.agent=${TOKEN}`];
-  const VALUES = [
-    ...['server.replicas=1', 'client.enabled=true', 'tls.enabled=true'],
-    ...['server', 'client'].flatMap((role) => ACL.map((value) => `${role}.config.acl.${value}`)),
-  ];
-  const SEEN = ['/session/list', '/kv/lock', '/health/checks/web', '/health/node/node1'];
+test('a rollout of the servers and the DNS gateways fails no request', async () => {
+  await kubernetes.operate(
+    `${restartOf('statefulset/tribune-server')}; ${restartOf('deployment/tribune-dns-gateway')}`,
+  );
+  expect(await application.failures()).toEqual([]);
+  await application.expectLockAndInstance();
+});
 
-  /** Waits for the pod of this role that is ready, and has another address than `former`. */
-  async function addressOf(role: 'server' | 'client', former?: string): Promise<string> {
-    let address: string | undefined;
-    await eventually(
-      `the ${role}`,
-      async () => {
-        address = (await kubernetes.readyPod('tribune', `app.kubernetes.io/component=${role}`))?.place.advertise;
-        return address !== undefined && address !== former;
-      },
-      kubernetes.waiting,
-    );
-    return address!;
+test('a rollout of the client pods keeps the lock, the instance and its check', async () => {
+  const seen = (): Promise<string> => application.shell.run('tribune kv get -detailed app/leader/.lock');
+  const before = await seen();
+  await kubernetes.operate(restartOf('daemonset/tribune-client'));
+  await application.expectUndisturbed();
+  expect(await seen()).toBe(before);
+});
+
+test('a typo in the settings of the client agents stops none of them', async () => {
+  await kubernetes.operate(`${UPGRADE} --set client.config.log_levl=debug`);
+  await prints(kubernetes, `kubectl -n tribune logs -l ${CLIENTS} --ignore-errors`, /log_levl/);
+  await kubernetes.operate('helm rollback tribune -n tribune --wait');
+  expect(await application.failures()).toEqual([]);
+  await application.expectLockAndInstance();
+});
+
+test('an agent that cannot start stops the rollout at one node, where the previous pod continues', async () => {
+  const names = async (): Promise<string[]> =>
+    (await kubernetes.pods('tribune', CLIENTS)).map(({ metadata }) => metadata.name);
+  const before = await names();
+  await kubernetes.operate(`${UPGRADE} --set client.config.pid_file=/missing/pid`);
+  await prints(
+    kubernetes,
+    `kubectl -n tribune logs -l ${CLIENTS} --tail=-1 --ignore-errors`,
+    /(this pod continues[^]*){3}/,
+  );
+  expect(await names()).toHaveLength(before.length + 1);
+  await kubernetes.operate('helm rollback tribune -n tribune --wait');
+  await eventually('the previous pods', async () => (await names()).join() === before.join(), PATIENTLY);
+  await application.expectUndisturbed();
+});
+
+test('the agent of a deleted client pod leaves', async () => {
+  await kubernetes.operate(`kubectl -n tribune delete pod ${await clientOn('node1')}`);
+  await prints(
+    application.shell,
+    'curl -sf -m 2 -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" $CONSUL_HTTP_ADDR/v1/agent/services',
+    /^{}/,
+  );
+  expect(await server.run('tribune catalog services')).toBe('consul\n');
+  await eventually(
+    'the end of the command',
+    async () => (await application.lockLog()).includes('Lock lost'),
+    PATIENTLY,
+  );
+});
+
+test('without servers, the Services serve stored answers, also after a rollout; the servers return with their data', async () => {
+  await server.run('tribune kv put color blue');
+  await kubernetes.operate(`kubectl -n tribune scale statefulset tribune-server --replicas=0
+    kubectl -n tribune wait --for=delete pod/tribune-server-{0,1,2} --timeout=2m`);
+  try {
+    await application.recovers(/^write/);
+    // A failing probe would have taken effect by then.
+    await kubernetes.run('sleep 30');
+    expect((await application.failures()).filter((failure) => !failure.startsWith('write'))).toEqual([]);
+    await kubernetes.operate(restartOf('daemonset/tribune-client'));
+    await application.recovers(/^write/);
+  } finally {
+    await kubernetes.operate(`kubectl -n tribune scale statefulset tribune-server --replicas=3; ${SERVERS_READY}`);
   }
+  await application.recovers();
+  await prints(application.shell, 'tribune kv get app/time', /\d/);
+  expect(await server.run('tribune kv get color')).toBe('blue\n');
+});
 
-  async function ask(host: string, path: string, body?: object): Promise<string> {
-    const init = body && { method: 'PUT', body: JSON.stringify(body) };
-    const response = await fetch(`http://${host}:8500/v1${path}`, { ...init, headers: { 'X-Consul-Token': TOKEN } });
-    return response.ok ? response.text() : Promise.reject(new Error(await response.text()));
-  }
-
-  const upgrade = (...values: string[]): Promise<void> =>
-    kubernetes.helm('upgrade', 'tribune', { chart: OWN_CHART, values: [...VALUES, ...values] });
-
-  test('an upgrade keeps locks, instances and checks, and the deletion of a pod makes its agent leave', async () => {
-    const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
-    await kubernetes.api.create('/api/v1/namespaces', { metadata: { name: 'tribune', labels } });
-    await kubernetes.addSecret('tribune', 'tribune-tls', await serverCertificate());
-    await kubernetes.helm('install', 'tribune', { chart: OWN_CHART, values: [...VALUES, 'client.ephemeral=true'] });
-    const first = await addressOf('client');
-    const roles = (): Promise<unknown> =>
-      kubernetes.api.get('/apis/rbac.authorization.k8s.io/v1/namespaces/tribune/roles');
-    await upgrade();
-    expect(await roles()).toMatchObject({ items: [] });
-    await upgrade('client.ephemeral=false');
-    let [server, client] = [await addressOf('server'), await addressOf('client', first)];
-    const Check = { TTL: '1h', Status: 'passing' };
-    await ask(client, '/agent/service/register', { Name: 'web', Address: '10.1.0.1', Check });
-    await eventually(
-      'the instance',
-      async () => (await ask(server, '/health/service/web?passing')).includes('serfHealth'),
-      kubernetes.waiting,
-    );
-    for (const [host, key] of [
-      [client, 'lock'],
-      [server, 'lock/server'],
-    ] as const) {
-      const { ID } = JSON.parse(await ask(host, '/session/create', {})) as { ID: string };
-      await ask(host, `/kv/${key}?acquire=${ID}`, {});
-    }
-    const seen = (): Promise<string[]> => Promise.all(SEEN.map((path) => ask(server, path)));
-    const before = await seen();
-
-    await upgrade('client.config.log_level=debug');
-    client = await addressOf('client', client);
-    await eventually(
-      'the new address',
-      async () => (await ask(server, '/catalog/node/node1')).includes(`"${client}"`),
-      kubernetes.waiting,
-    );
-    expect(await ask(client, '/agent/services')).toContain('10.1.0.1');
-    expect(await seen()).toEqual(before);
-    expect(await kubernetes.api.get('/api/v1/namespaces/tribune/secrets/tribune-client-handover')).not.toHaveProperty(
-      'data',
-    );
-    await upgrade('client.config.log_level=debug', 'server.config.log_level=debug');
-    server = await addressOf('server', server);
-    await eventually(
-      'the return of the client',
-      async () => (await ask(client, '/kv/lock')) !== '',
-      kubernetes.waiting,
-    );
-    expect(await seen()).toEqual(before);
-
-    const { pod } = (await kubernetes.readyPod('tribune', 'app.kubernetes.io/component=client'))!;
-    await kubernetes.api.delete(`/api/v1/namespaces/tribune/pods/${pod.metadata.name}`, 30);
-    await eventually(
-      'the leave',
-      async () => !(await ask(server, '/session/list')).includes('node1'),
-      kubernetes.waiting,
-    );
-    expect((await ask(await addressOf('client', client), '/agent/services')).trim()).toBe('{}');
-  });
+test('draining a node fails no request, and a second server is not evicted meanwhile', async () => {
+  const drain = 'kubectl drain --ignore-daemonsets --delete-emptydir-data';
+  await kubernetes.operate(`${drain} node3`);
+  await expect(kubernetes.run(`${drain} node2 --timeout=10s`)).rejects.toThrow('disruption budget');
+  await kubernetes.operate(`kubectl uncordon node2 node3; ${SERVERS_READY}`);
+  expect(await application.failures()).toEqual([]);
+  await application.expectLockAndInstance();
 });

@@ -1,38 +1,42 @@
 import { join } from 'node:path';
 import { eventually } from '@tribune/testkit';
-import { SECURE_VALUES } from '../../src/kubernetes/chart';
-import { consulChart } from '../../src/kubernetes/hashicorp-files';
-import { ConsulRelease } from '../../src/kubernetes/consul-release';
-import { Kubernetes } from '../../src/kubernetes/kubernetes';
-import type { Service } from '../../src/kubernetes/manifests';
-import { MeshServices } from '../../src/kubernetes/mesh-services';
-import { Network } from '../../src/kubernetes/network';
+import { ConsulRelease, SECURE_VALUES } from '../../../src/kubernetes/consul-release';
+import { controlPlaneImage, dataPlaneImage } from '../../../src/kubernetes/hashicorp-images';
+import { MeshServices } from '../../../src/kubernetes/mesh-services';
+import { guide } from '../../../src/kubernetes/pages';
+import { Kubernetes, PATIENTLY } from '../../../src/lab/kubernetes/cluster';
+import { agentImage } from '../../../src/lab/kubernetes/images';
+import type { Service } from '../../../src/lab/kubernetes/objects';
 
 const VALUES = [
-  ...[...SECURE_VALUES, 'global.image=tribune/agent', 'syncCatalog.enabled=true', 'syncCatalog.default=false'],
+  ...[...SECURE_VALUES, 'syncCatalog.enabled=true', 'syncCatalog.default=false'],
   ...['ingressGateways.enabled=true', 'ingressGateways.defaults.service.type=LoadBalancer'],
   ...['terminatingGateways.enabled=true', 'server.snapshotAgent.enabled=true'],
   'server.snapshotAgent.configSecret.secretName=snapshots,server.snapshotAgent.configSecret.secretKey=config',
 ];
 
-let network: Network;
 let kubernetes: Kubernetes;
 let mesh: MeshServices;
 let release: ConsulRelease;
 beforeAll(async () => {
-  network = new Network();
-  kubernetes = await Kubernetes.start(network);
+  kubernetes = await Kubernetes.start({
+    nodes: 1,
+    images: [await agentImage(), await controlPlaneImage(), await dataPlaneImage()],
+  });
   mesh = new MeshServices(kubernetes);
   release = new ConsulRelease(kubernetes);
   const config = JSON.stringify({ snapshot_agent: { local_storage: { path: '/tmp' } } });
-  await kubernetes.addSecret('consul', 'snapshots', { config });
-  await kubernetes.helm('install', 'consul', { chart: consulChart(), values: VALUES });
+  await kubernetes.run(
+    'kubectl create namespace consul; kubectl -n consul create secret generic snapshots --from-literal=config="$1"',
+    config,
+  );
+  await release.install(guide("HashiCorp's chart"), VALUES);
   await mesh.add('api');
   await mesh.add('web', { service: 'legacy-default' });
   await mesh.addOutside('legacy');
-  await kubernetes.helm('install', 'default', { chart: join(__dirname, 'resources'), values: [] });
+  await kubernetes.operate('helm install resources "$1"', join(__dirname, 'resources'));
 });
-afterAll(() => kubernetes.stop().finally(() => network.close()));
+afterAll(() => kubernetes.dispose());
 
 /** `api` answers at the load balancer of a gateway. */
 async function expectApiBehind(namespace: string, gateway: string): Promise<void> {
@@ -43,9 +47,9 @@ async function expectApiBehind(namespace: string, gateway: string): Promise<void
       const ip = status?.loadBalancer?.ingress?.[0]?.ip;
       if (ip === undefined) return false;
       const url = `http://${ip}:8080/`;
-      return (await kubernetes.pod('legacy').curl('--header', 'Host: api.example', url)) === 'api';
+      return (await kubernetes.run(`curl -sS -m 5 --header 'Host: api.example' ${url}`)) === 'api';
     },
-    kubernetes.waiting,
+    PATIENTLY,
   );
 }
 
@@ -56,7 +60,7 @@ test('each custom resource becomes a configuration entry', async () => {
       expect(await mesh.notSynced()).toEqual([]);
       return true;
     },
-    kubernetes.waiting,
+    PATIENTLY,
   );
   const entry = await release.read('/v1/config/service-resolver/api', await release.firstToken());
   expect(entry).toMatchObject({ ConnectTimeout: '15s', LoadBalancer: { Policy: 'maglev' } });
@@ -79,6 +83,6 @@ test('the snapshot agent logs in and saves a snapshot', async () => {
       );
       return true;
     },
-    kubernetes.waiting,
+    PATIENTLY,
   );
 });

@@ -1,16 +1,9 @@
-import { Agent, request } from 'node:https';
+import { request } from 'node:http';
 
 /** Requests to the API server of a cluster, as its administrator. */
 export class KubernetesApi {
-  private readonly pool: Agent;
-
-  constructor(
-    private readonly host: string,
-    ca: string,
-    private readonly token: string,
-  ) {
-    this.pool = new Agent({ keepAlive: true, ca });
-  }
+  /** `kubectl proxy` listens on the socket. */
+  constructor(private readonly socketPath: string) {}
 
   get<T>(path: string): Promise<T> {
     return this.ask('GET', path);
@@ -26,19 +19,10 @@ export class KubernetesApi {
     return this.ask('PATCH', path, fields, 'application/merge-patch+json');
   }
 
-  /** By default it does not wait for what runs. */
-  delete(path: string, graceSeconds = 0): Promise<unknown> {
-    return this.ask('DELETE', `${path}?gracePeriodSeconds=${graceSeconds}`);
-  }
-
-  close(): void {
-    this.pool.destroy();
-  }
-
   private ask<T>(method: string, path: string, body?: object, type = 'application/json'): Promise<T> {
-    const headers = { authorization: `Bearer ${this.token}`, 'content-type': type };
+    const headers = { 'content-type': type };
     return new Promise((resolve, reject) => {
-      const sent = request({ host: this.host, path, method, headers, agent: this.pool }, (response) => {
+      const sent = request({ socketPath: this.socketPath, path, method, headers, agent: false }, (response) => {
         let text = '';
         response.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));
         response.on('error', reject).on('end', () => {
