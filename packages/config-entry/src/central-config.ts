@@ -1,4 +1,4 @@
-import type { Type } from '@tribune/http-api';
+import { settingIn, type Type } from '@tribune/http-api';
 import { namedPort, partitionOfName, portNameOf, referredName } from '@tribune/model';
 import { DEFAULT_TENANT, localName, qualify, qualifyLike, tenantOf, type StoredName } from '@tribune/tenancy';
 import type { Entries } from './entries';
@@ -51,11 +51,13 @@ export function withCentralConfig(service: StoredName, proxy: Proxy, entries: En
   const mode = proxy.Mode || firstText(both.map(({ Mode }) => Mode));
   const gatewayMode = proxy.MeshGateway?.Mode || firstText(both.map(({ MeshGateway }) => MeshGateway.Mode));
   const extensions = [...(globals?.EnvoyExtensions ?? []), ...(defaults?.EnvoyExtensions ?? [])];
+  const ofService = configOf(defaults);
+  const central = { ...withoutRespelled(globals?.Config ?? {}, ofService), ...ofService };
   return {
     ...proxy,
     EnvoyExtensions: extensions.length > 0 ? extensions.map((one) => envoyExtension.print(one, false)) : undefined,
     Mode: mode,
-    Config: given(filled(proxy.Config, { ...globals?.Config, ...configOf(defaults) })),
+    Config: given(filled(proxy.Config, withoutRespelled(central, proxy.Config))),
     Upstreams: given(new Upstreams(entries, service, proxy, mode === 'transparent').all()),
     MeshGateway: gatewayMode === '' ? {} : { Mode: gatewayMode },
     Expose: filled(chosen(proxy.Expose), ...both.map(({ Expose }) => printed(expose, Expose))),
@@ -113,6 +115,10 @@ function filled(own: Json | undefined, ...others: readonly Json[]): Json {
   return out;
 }
 
+/** A setting also overrides a default whose name has other letter case. */
+const withoutRespelled = (defaults: Json, own: Json | undefined): Json =>
+  Object.fromEntries(Object.entries(defaults).filter(([name]) => settingIn(own, name) === own?.[name]));
+
 /** What `service-defaults` say to the proxy of the service. */
 function configOf(defaults: ServiceDefaults | undefined): Json {
   if (!defaults) return {};
@@ -166,7 +172,7 @@ class Upstreams {
     const upstream = Defaults && { ...Defaults, MeshGateway: { Mode: Defaults.MeshGateway.Mode || mode } };
     this.defaults = { ...this.gateway, ...(upstream && upstreamSettings(upstream)) };
     this.overrides = new Map((Overrides ?? []).map((one) => [idOf(one.Name, one.Peer), one]));
-    this.protocol = globals?.Config?.protocol;
+    this.protocol = settingIn(globals?.Config, 'protocol');
   }
 
   all(): readonly ProxyUpstream[] {
@@ -185,7 +191,7 @@ class Upstreams {
     if (DestinationPeer !== '') delete central.protocol;
     return {
       ...upstream,
-      Config: given(filled(upstream.Config, central)),
+      Config: given(filled(upstream.Config, withoutRespelled(central, upstream.Config))),
       MeshGateway: upstream.MeshGateway?.Mode ? upstream.MeshGateway : ((gateway as Json | undefined) ?? {}),
     };
   }

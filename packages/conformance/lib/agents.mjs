@@ -28,6 +28,15 @@ export const profiles = {
   },
   // as dev, with the port that peers would use
   peering: { dev: true, grpcTls: true, config: { disable_update_check: true } },
+  // a server with settings that programs with unusual keys and values need
+  tuned: {
+    dev: true,
+    config: {
+      disable_update_check: true,
+      disable_kv_key_validation: true,
+      limits: { kv_max_value_size: 3 << 20, txn_max_req_len: 5 << 20 },
+    },
+  },
   // DNS with default settings
   dns: { dev: true, config: { disable_update_check: true, node_meta: { rack: 'r1' } } },
   // DNS with everything adjustable adjusted

@@ -143,7 +143,7 @@ export function describe(query, reply, opts = {}) {
     if (opts.someTxt) out = out.map((l) => l.replace(/ TXT (\d+) \[.*\]$/, ' TXT $1 [some]'));
     // when the agent picks some of many, only the form of the records is fixed
     if (opts.pick) out = out.map((l) => l.replace(/[0-9a-f]+(?=\.node\.|$)/g, '#'));
-    out.sort();
+    if (!opts.ordered || rrs !== m.answers) out.sort();
     if (opts.count) return [...new Set(out)].map((l) => `${out.filter((x) => x === l).length} x ${l}`);
     return out;
   };

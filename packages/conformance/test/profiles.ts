@@ -2,7 +2,7 @@ import { casesOf, intended, resultOf, type Result } from './checker';
 
 /** These profiles are asked in the quick tier. */
 export const SAMPLE = ['acl', 'dns'];
-export const OTHERS = ['dev', 'peering', 'dns-tuned', 'dns-recursor'];
+export const OTHERS = ['dev', 'peering', 'tuned', 'dns-tuned', 'dns-recursor'];
 
 /** Declares a test for each recorded case of these profiles. */
 export function testProfiles(profiles: readonly string[]): void {

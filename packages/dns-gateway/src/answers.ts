@@ -3,7 +3,7 @@ import type { Clock, Logger, Random, Startable } from '@tribune/platform';
 import type { CheckServiceNode } from '@tribune/model';
 import { ApiError, type CatalogApi } from '@tribune/protocol';
 import { decodedName, isDefaultTenant, tenant, type Tenancy, type Tenant } from '@tribune/tenancy';
-import { outcomeOf, type QueryOutcome } from './resolvers/query/outcome';
+import { PreparedQueries } from './resolvers/query/prepared-queries';
 import { AnswerCache } from './cache/answer-cache';
 import { CatalogFetch } from './cache/catalog-fetch';
 import { WHOLE_CATALOG } from './catalog/catalog-reader';
@@ -48,7 +48,7 @@ export class Answers implements Startable {
   private readonly elsewhere: RemoteDatacenters;
   private readonly external: ExternalNames;
   private readonly serviceAddresses: ResolverContext['serviceWithAddress'];
-  private readonly preparedQueries: CatalogFetch<QueryOutcome>;
+  private readonly preparedQueries: PreparedQueries;
   private readonly gatewayInstances: CatalogFetch<readonly CheckServiceNode[]>;
   private readonly virtualAddresses: CatalogFetch<string>;
   private readonly importedInstances: CatalogFetch<readonly CheckServiceNode[]>;
@@ -85,10 +85,10 @@ export class Answers implements Startable {
       logger,
     });
     const consistency = 'stale';
-    this.preparedQueries = new CatalogFetch((query) => catalog.executeQuery({ query, consistency }).then(outcomeOf), {
-      clock,
-      logger,
-    });
+    this.preparedQueries = new PreparedQueries(
+      (asked) => catalog.executeQuery({ ...asked, consistency }),
+      collaborators,
+    );
     const gateways = (key: string) => catalog.instances({ ...behindGateway(key), consistency });
     this.gatewayInstances = new CatalogFetch(gateways, { clock, logger });
     const virtual = async (key: string) => {
@@ -148,6 +148,7 @@ export class Answers implements Startable {
     const { options, settings, mirror } = this;
     return {
       catalog: mirror,
+      client: undefined,
       elsewhere: this.elsewhere.lookup,
       hasDatacenter: this.elsewhere.has,
       serviceWithAddress: this.serviceAddresses,

@@ -126,7 +126,7 @@ class Gateway implements DnsGateway {
     const own = this.tenantOf(sender);
     const isPlain = token === '' && isSameTenant(own, this.tenantOf(undefined));
     const { handler } = isPlain ? this.answers : await this.others.for(token, own);
-    return handler.handle(packet, transport);
+    return handler.handle(packet, transport, sender?.address);
   }
 
   /** The metadata of a call gives the tenant of names that say none. While tenants are off it is ignored, as in Consul. */
@@ -156,7 +156,7 @@ class Gateway implements DnsGateway {
         if (packets === 0) countQueries?.(senderAt(address), '', PACKETS_PER_COUNT);
         return queryLimit?.isOn() && queryLimit.refuses(senderAt(address), '')
           ? handler.refuseAboveLimit(packet)
-          : handler.handle(packet, transport);
+          : handler.handle(packet, transport, address);
       },
     };
   }

@@ -29,6 +29,14 @@ describe.each(['full', 'on-demand'] as const)('a gateway with the %s catalog', (
     expect(tokenLines()).toEqual(['warn', 'info']);
   });
 
+  it('answers the first query for a name after its token was created', async () => {
+    catalog.cut(unknownToken());
+    await reaches(NAMES.map(() => 'SERVFAIL'));
+    catalog.restore();
+    await catalog.register(registration('api'));
+    expect((await ask(test.gateway.port, { name: 'api.service.consul', type: 'A' })).rcode).toBe('NOERROR');
+  });
+
   it('ignores a server that learns of the token a moment late', async () => {
     const before = catalog.opened.length;
     jest.spyOn(catalog, 'watch').mockImplementationOnce(() => {

@@ -106,7 +106,7 @@ export { newSession, sessionRecord, sessionRequest, type SessionRequest } from '
 export { formatGoDuration, goDurationProblem, parseGoDuration } from './text/go-duration';
 export { quoteGo } from './text/quote-go';
 export { formatTime, parseTime } from './text/rfc3339';
-export { isObject, type JsonObject, type JsonValue } from './json/json-value';
+export { isObject, settingIn, type JsonObject, type JsonValue } from './json/json-value';
 export {
   compareUtf8,
   encodeJson,

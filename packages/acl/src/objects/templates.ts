@@ -94,7 +94,7 @@ export function syntheticPolicy(templated: TemplatedPolicy, tenant?: Tenant): Po
   const policy = {
     ID,
     Name: `synthetic-policy-${ID}`,
-    Description: `Made from the template ${TemplateName}`,
+    Description: `synthetic policy generated from templated policy: ${TemplateName}`,
     Rules,
     ...(Datacenters?.length && { Datacenters }),
     ...ownedBy(tenant),

@@ -32,6 +32,8 @@ export const rtt = command({
   },
 });
 
+const isSameName = (one: string, other: string): boolean => one.toLowerCase() === other.toLowerCase();
+
 type Find = (node: string) => Coordinate | undefined;
 
 function coordinateOf(find: Find, node: string): Coordinate {
@@ -50,7 +52,7 @@ type Coordinate = Entry['Coord'];
 
 async function lanCoordinates(client: HttpClient, names: readonly string[]): Promise<Find> {
   const entries = await withContext('Error getting coordinates', () => client.ask('GET /v1/coordinate/nodes'));
-  const entriesOf = (node: string): readonly Entry[] => entries.filter((one) => one.Node === node);
+  const entriesOf = (node: string): readonly Entry[] => entries.filter((one) => isSameName(one.Node, node));
   // Client agents are in one network segment. Who is in several is a server, and in all.
   const only = names.map(entriesOf).filter(({ length }) => length === 1);
   const { Segment: segment = '' } = only[only.length - 1]?.[0] ?? {};
@@ -65,7 +67,8 @@ async function wanCoordinates(client: HttpClient, names: readonly string[]): Pro
     // The datacenter is what follows the last period; node names may have periods too.
     const at = name.lastIndexOf('.');
     const area = areas.find((one) => one.Datacenter === name.slice(at + 1));
-    return area?.Coordinates.find((one) => one.Node === name.slice(0, at) || one.Node === name)?.Coord;
+    return area?.Coordinates.find((one) => isSameName(one.Node, name.slice(0, at)) || isSameName(one.Node, name))
+      ?.Coord;
   };
 }
 

@@ -1,4 +1,4 @@
-import { anything, list, map, omitEmpty, optional, record, text, type ValueOf } from '@tribune/http-api';
+import { anything, list, map, omitEmpty, optional, record, settingIn, text, type ValueOf } from '@tribune/http-api';
 import { inPartitionOf } from '@tribune/model';
 import { localName, unscoped, type StoredName } from '@tribune/tenancy';
 import type { Entries } from '../entries';
@@ -70,8 +70,10 @@ function socketFolderProblem(folder: unknown): string | undefined {
 }
 
 /** The protocol of services that set none of their own. */
-export const defaultProtocol = ({ Config }: ProxyDefaults): string =>
-  typeof Config?.protocol === 'string' ? Config.protocol : '';
+export function defaultProtocol({ Config }: ProxyDefaults): string {
+  const protocol = settingIn(Config, 'protocol');
+  return typeof protocol === 'string' ? protocol : '';
+}
 
 /** Returns the entry of the service's partition. */
 export const proxyDefaultsFor = (entries: Entries, service: StoredName): ProxyDefaults | undefined =>

@@ -1,5 +1,5 @@
 // The queries, in groups: group(name, profile, [[title, question, type, options], ...]).
-// Options: tcp, twice, edns {size, subnet}, rd:false, cls, raw (hex), opcode, pick (agent chooses among many),
+// Options: ordered, tcp, twice, edns {size, subnet}, rd:false, cls, raw (hex), opcode, pick (agent chooses among many),
 // someTxt (random TXT records), maxSize, noreply (short wait).
 import { group, reused } from '../../lib/dns-cases.mjs';
 
@@ -154,6 +154,15 @@ export const modern = group('dns-modern', 'dns', [
   ['node of a peer', 'foo.node.east.peer.consul', 'A'],
   ['connect with a named datacenter', 'db.connect.dc1.dc.consul', 'SRV'],
   ['ingress with a named datacenter', 'db.ingress.dc1.dc.consul', 'A'],
+  ...[1, 2].flatMap((host) =>
+    ['A', 'SRV'].map((type) => [
+      `query near the subnet of node ${host} ${type}`,
+      'q-near.query.consul',
+      type,
+      { ordered: true, edns: { size: 4096, subnet: `10.77.0.${host}/32` } },
+    ]),
+  ),
+  ['unknown query with a subnet', 'q-unknown.query.consul', 'A', { edns: { size: 4096, subnet: '10.77.0.0/24' } }],
   ['query with a named datacenter', 'q-db.query.dc1.dc.consul', 'A'],
   ['several ports', 'ports.service.consul', 'SRV'],
   ['several ports A', 'ports.service.consul', 'A'],

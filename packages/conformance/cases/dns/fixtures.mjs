@@ -114,6 +114,11 @@ const common = [
     { SkipNodeUpdate: true },
   ),
   // prepared queries
+  ...[1, 2].map((host) => [
+    'PUT /v1/catalog/register',
+    { Node: `near${host}`, Address: `10.77.0.${host}`, Service: { Service: 'nearby', Port: 80 } },
+  ]),
+  query({ Name: 'q-near', Service: { Service: 'nearby', Near: '_ip' } }),
   query({ Name: 'q-db', Service: { Service: 'db' } }),
   query({ Name: 'q.with.dots', Service: { Service: 'addr4' } }),
   query({ Name: 'q-ttl', Service: { Service: 'addr4' }, DNS: { TTL: '7s' } }),

@@ -13,7 +13,8 @@ export async function* gunzipped(bytes: AsyncIterable<Uint8Array>): AsyncGenerat
     yield* through(bytes, createGunzip());
   } catch (error) {
     if (error instanceof ArchiveError) throw error;
-    throw new ArchiveError(`failed to decompress snapshot: gzip: ${messageOf(error)}`, error);
+    const reason = messageOf(error).replace('end of file', 'EOF');
+    throw new ArchiveError(`failed to decompress snapshot: gzip: ${reason}`, error);
   }
 }
 

@@ -38,5 +38,5 @@ export async function* unsealed(file: AsyncIterable<Uint8Array>): AsyncGenerator
     yield ready;
   }
   if (!held.equals(sealOf(hash.digest())))
-    throw new ArchiveError('the file is damaged or cut off: its checksum is not that of its bytes');
+    throw new ArchiveError('the file is damaged or cut off: unexpected EOF, or its checksum is not that of its bytes');
 }

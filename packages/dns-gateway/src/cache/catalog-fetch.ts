@@ -34,6 +34,10 @@ export class CatalogFetch<T> {
     return 'failed' in fetch.value ? { kind: 'failed', reason: fetch.value.failed } : { kind: 'known', ...fetch.value };
   };
 
+  forget(name: string): void {
+    this.fetched.forget(name);
+  }
+
   private async load(name: string): Promise<Answer<T>> {
     try {
       return { value: (await this.ask(name)).value };

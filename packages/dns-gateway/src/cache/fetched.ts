@@ -33,6 +33,12 @@ export class Fetched<T> {
     return { kind: 'awaited', until: pending };
   }
 
+  /** Discards a result. A pending request is still shared. */
+  forget(key: string): void {
+    const entry = this.entries.get(key);
+    if (entry && 'value' in entry) this.entries.delete(key);
+  }
+
   private dropOld(): void {
     const now = this.clock.monotonicMs();
     for (const [key, entry] of this.entries)

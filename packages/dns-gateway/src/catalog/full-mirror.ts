@@ -28,7 +28,7 @@ export class FullMirror implements CatalogMirror {
   private readonly namesFirst = new FirstSnapshot();
   private readonly pool: WatchPool;
   private readonly token: TokenStatus;
-  /** The lists that have had no snapshot since the token was rejected. */
+  /** The lists that have had no snapshot since the token was rejected. Until their next attempt, names are watched on demand. */
   private readonly denied = new Set<FirstSnapshot>();
   private aborter: AbortController | undefined;
   private watching: Promise<unknown> | undefined;
@@ -73,7 +73,7 @@ export class FullMirror implements CatalogMirror {
   }
 
   node(name: StoredName): Lookup<Node | undefined> {
-    if (isQualified(name)) {
+    if (isQualified(name) || this.denied.has(this.nodesFirst)) {
       const found = this.pool.lookup(nodeItems(this.collaborators.catalog, name));
       return found.kind === 'known' ? { ...found, value: found.value[0] } : found;
     }
@@ -93,6 +93,7 @@ export class FullMirror implements CatalogMirror {
   }
 
   instances(name: StoredName): Lookup<readonly CheckServiceNode[] | undefined> {
+    if (this.denied.has(this.namesFirst)) return this.lookup(name, false);
     if (!this.has(this.namesFirst)) return this.await(this.namesFirst);
     if (isQualified(name) || this.names.has(name)) return this.lookup(name, false);
     return { kind: 'known', value: undefined, sources: [{ dependency: `service/${name.toLowerCase()}` }] };

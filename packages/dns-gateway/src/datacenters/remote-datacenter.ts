@@ -8,7 +8,7 @@ import {
   type WatchCollaborators,
 } from '@tribune/protocol';
 import { decodedName } from '@tribune/tenancy';
-import { outcomeOf, type QueryOutcome } from '../resolvers/query/outcome';
+import { PreparedQueries, type QueryLookup } from '../resolvers/query/prepared-queries';
 import { CatalogFetch, type FetchLookup } from '../cache/catalog-fetch';
 import type { CatalogReader, Lookup } from '../catalog/catalog-reader';
 import { OnDemandMirror } from '../catalog/on-demand-mirror';
@@ -19,7 +19,7 @@ import { Contact } from './contact';
 export interface DatacenterData {
   readonly catalog: CatalogReader;
   /** The result of a prepared query; undefined if there is none with this name. */
-  readonly preparedQuery: FetchLookup<QueryOutcome>;
+  readonly preparedQuery: QueryLookup;
   /** Instances of the gateways that lead to a service, by `<kind>/<service>`. */
   readonly gatewayInstances: FetchLookup<readonly CheckServiceNode[]>;
 }
@@ -61,12 +61,17 @@ export class RemoteDatacenter implements DatacenterData {
     this.mirror = new OnDemandMirror(options, watched, (dependency) => changed(`${name}/${dependency}`));
     void this.mirror.start();
     const at = { datacenter: name, consistency: 'stale' } as const;
-    const fetched = <T>(ask: (key: string) => Promise<{ readonly value: T }>): FetchLookup<T> => {
-      const fetch = new CatalogFetch((key) => this.heardIn(() => ask(key)), collaborators);
-      return (key) => this.find(() => fetch.lookup(key), { kind: 'failed', reason: 'the datacenter does not answer' });
-    };
-    this.preparedQuery = fetched((query) => catalog.executeQuery({ ...at, query }).then(outcomeOf));
-    this.gatewayInstances = fetched((key) => catalog.instances({ ...at, ...behindGateway(key) }));
+    const silent = { kind: 'failed', reason: 'the datacenter does not answer' } as const;
+    const queries = new PreparedQueries(
+      (asked) => this.heardIn(() => catalog.executeQuery({ ...at, ...asked })),
+      collaborators,
+    );
+    const gateways = new CatalogFetch(
+      (key) => this.heardIn(() => catalog.instances({ ...at, ...behindGateway(key) })),
+      collaborators,
+    );
+    this.preparedQuery = (query, client) => this.find(() => queries.lookup(query, client), silent);
+    this.gatewayInstances = (key) => this.find(() => gateways.lookup(key), silent);
     this.catalog = this.reader();
   }
 

@@ -9,10 +9,12 @@ import type { CheckServiceNode, Node } from '@tribune/model';
 import type { InstancesQuery } from '@tribune/protocol';
 import { DEFAULT_NAME, localName, tenantOf, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { FetchLookup } from '../cache/catalog-fetch';
+import type { QueryClient } from './query/client';
 import type { Resolution } from './resolution';
 
 /** Data for resolvers. They only read memory; missing data is requested, and the query is resolved again when it has arrived. */
 export interface ResolverContext extends DatacenterData {
+  readonly client?: QueryClient | undefined;
   /** Another datacenter. */
   readonly elsewhere: DatacenterLookup;
   /** Whether another datacenter has this name, by the last known list. */

@@ -12,6 +12,8 @@ import { assemble, assembleRefusal, type ResponseLimits } from '../wire/assemble
 import { HEADER_BYTES, RCODE, rcodeName, TYPE, typeName } from '../wire/codes';
 import { textOf, type Name } from '../wire/name';
 import { parseQuery, questionName, type BadQuery, type Query } from '../wire/query';
+import { QueryClient } from '../resolvers/query/client';
+import { compressed } from '../wire/compress';
 
 export interface HandlerOptions {
   readonly snapshotWaitMs: number;
@@ -47,8 +49,8 @@ export class QueryHandler {
   ) {}
 
   /** Never throws and never rejects; undefined means that nothing is sent. */
-  handle(packet: Buffer, transport: Transport): Buffer | undefined | Promise<Buffer | undefined> {
-    return this.collaborators.metrics.timed(() => this.handleNow(packet, transport));
+  handle(packet: Buffer, transport: Transport, sender = ''): Buffer | undefined | Promise<Buffer | undefined> {
+    return this.collaborators.metrics.timed(() => this.handleNow(packet, transport, sender));
   }
 
   /** The answer for a client that has sent more queries than it may. */
@@ -60,7 +62,11 @@ export class QueryHandler {
     );
   }
 
-  private handleNow(packet: Buffer, transport: Transport): Buffer | undefined | Promise<Buffer | undefined> {
+  private handleNow(
+    packet: Buffer,
+    transport: Transport,
+    sender: string,
+  ): Buffer | undefined | Promise<Buffer | undefined> {
     let query: Query | undefined;
     try {
       const parsed = parseQuery(packet);
@@ -71,26 +77,27 @@ export class QueryHandler {
         return this.empty(query, transport, RCODE.NOTIMP, 'zone transfer');
       const cached = this.collaborators.cache.get(query.key, query.type);
       if (cached) return this.send(query, transport, cached.set, cached.reason);
-      return this.answer(query, transport);
+      return this.answer(query, transport, new QueryClient(sender, query.edns?.clientSubnet));
     } catch (thrown) {
       return this.fail(packet, thrown, query);
     }
   }
 
-  private answer(query: Query, transport: Transport): Buffer | Promise<Buffer | undefined> {
-    const resolution = this.resolve(query);
+  private answer(query: Query, transport: Transport, client: QueryClient): Buffer | Promise<Buffer | undefined> {
+    const resolution = this.resolve(query, client);
     if (resolution.kind === 'awaited' || resolution.kind === 'foreign')
-      return this.answerLater(query, transport, resolution);
-    return this.finish(query, transport, resolution);
+      return this.answerLater(query, transport, client, resolution);
+    return this.finish(query, transport, client, resolution);
   }
 
-  private resolve(query: Query): Resolution {
-    return resolve({ name: lowerCaseName(query), type: query.type }, this.collaborators.context());
+  private resolve(query: Query, client: QueryClient): Resolution {
+    return resolve({ name: lowerCaseName(query), type: query.type }, { ...this.collaborators.context(), client });
   }
 
   private finish(
     query: Query,
     transport: Transport,
+    client: QueryClient,
     resolution: Exclude<Resolution, { kind: 'awaited' | 'foreign' }>,
   ): Buffer {
     if (resolution.kind === 'failed') return this.empty(query, transport, RCODE.SERVFAIL, resolution.reason);
@@ -100,12 +107,13 @@ export class QueryHandler {
       const { sources, reason } = resolution;
       this.collaborators.cache.put(query.key, query.type, { set, sources, reason });
     }
-    return this.send(query, transport, set, resolution.reason);
+    return this.send(set.rcode === RCODE.NOERROR ? client.scoped(query) : query, transport, set, resolution.reason);
   }
 
   private async answerLater(
     query: Query,
     transport: Transport,
+    client: QueryClient,
     resolution: Extract<Resolution, { kind: 'awaited' | 'foreign' }>,
   ): Promise<Buffer | undefined> {
     const isRefused = resolution.kind === 'foreign' && this.collaborators.context().settings.recursors.length === 0;
@@ -125,7 +133,7 @@ export class QueryHandler {
     // The socket reuses the packet's memory, so a query that waits needs a copy.
     const kept = { ...query, packet: Buffer.from(query.packet) };
     try {
-      return await this.awaitAnswer(kept, transport, resolution);
+      return await this.awaitAnswer(kept, transport, client, resolution);
     } catch (thrown) {
       return this.fail(kept.packet, thrown, kept);
     } finally {
@@ -135,16 +143,23 @@ export class QueryHandler {
   }
 
   /** Resolves again whenever data has arrived; a chain of aliases may need this several times. */
-  private async awaitAnswer(query: Query, transport: Transport, first: Resolution): Promise<Buffer | undefined> {
+  private async awaitAnswer(
+    query: Query,
+    transport: Transport,
+    client: QueryClient,
+    first: Resolution,
+  ): Promise<Buffer | undefined> {
     const deadlineMs = this.collaborators.clock.monotonicMs() + this.options.snapshotWaitMs;
     let resolution = first;
     while (resolution.kind === 'awaited') {
       const arrived = await this.before(deadlineMs, resolution.until);
       if (!arrived || this.collaborators.signal.aborted)
         return this.empty(query, transport, RCODE.SERVFAIL, 'timeout while waiting for the catalog');
-      resolution = this.resolve(query);
+      resolution = this.resolve(query, client);
     }
-    return resolution.kind === 'foreign' ? this.forward(query, transport) : this.finish(query, transport, resolution);
+    return resolution.kind === 'foreign'
+      ? this.forward(query, transport)
+      : this.finish(query, transport, client, resolution);
   }
 
   private before(deadlineMs: number, until: Promise<unknown>): Promise<boolean> {
@@ -167,7 +182,7 @@ export class QueryHandler {
     const answer = await forwarder.forward(query.packet, transport, signal);
     if (!answer) return this.empty(query, transport, RCODE.SERVFAIL, 'no recursor answered', false);
     metrics.answered(answer[3]! & 0xf, query.type);
-    return answer;
+    return this.collaborators.context().settings.disableCompression ? answer : compressed(answer, query.nameEnd);
   }
 
   /** An answer without records. */

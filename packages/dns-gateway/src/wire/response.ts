@@ -35,7 +35,7 @@ function readData(packet: Buffer, type: number, at: number, end: number): Resour
 }
 
 /** A name with compression. Each pointer must refer to an earlier position, so that loops are impossible. */
-function readName(packet: Buffer, start: number): { readonly name: Name; readonly end: number } | undefined {
+export function readName(packet: Buffer, start: number): { readonly name: Name; readonly end: number } | undefined {
   const labels: Buffer[] = [];
   let size = 1;
   let at = start;

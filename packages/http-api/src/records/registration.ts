@@ -36,6 +36,7 @@ export const deregisterRequest = record(
     Node: as('node', text),
     ServiceID: as('serviceId', text),
     CheckID: as('checkId', named('types.CheckID')),
+    ...peerName,
     ...tenantFields('serviceId'),
     Token: as('', text),
   },

@@ -38,7 +38,9 @@ export function storedCatalog(
         idOfKey: (name) => name.toLowerCase(),
       });
     },
-    executeQuery: (query) => source.ask(['executeQuery', query], () => catalog.executeQuery(query)),
+    // One stored answer serves all clients.
+    executeQuery: (query) =>
+      source.ask(['executeQuery', { ...query, clientAddress: undefined }], () => catalog.executeQuery(query)),
     instances: (query) => source.ask(['instances', query], () => catalog.instances(query)),
     listNodes: (options) => source.ask(['listNodes', options], () => catalog.listNodes(options)),
     listDatacenters: () => source.ask(['listDatacenters'], () => catalog.listDatacenters()),

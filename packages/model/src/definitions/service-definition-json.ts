@@ -74,8 +74,12 @@ function checksOf({ check, checks }: GivenService, source: DefinitionSource): re
   );
 }
 
+/** Some clients write out every field, and then give `false` also where the default is `true`. */
 const isEmpty = (check: GivenCheck): boolean =>
-  Object.entries(serviceCheckRecord.http.zero).every(([field, zero]) => check[field as keyof GivenCheck] === zero);
+  Object.entries(serviceCheckRecord.http.zero).every(([field, preset]) => {
+    const value = check[field as keyof GivenCheck];
+    return value === preset || !value;
+  });
 
 const TENANT_PARTS = ['partition', 'namespace'] as const;
 const sidecarIn = ({ connect }: GivenService) => connect?.sidecar as GivenService | null | undefined;

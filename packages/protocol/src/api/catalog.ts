@@ -85,6 +85,8 @@ export interface QueryExecution extends ReadOptions, InDatacenter, InTenant {
   readonly connect?: boolean;
   /** Instead of `query`: JSON of the `Service` object of a query that is not stored there. It is executed without failover. */
   readonly serviceJson?: string;
+  /** A query whose `Near` is `_ip` sorts by the distance from the node with this IP address. */
+  readonly clientAddress?: string;
 }
 
 /** The result of a prepared query. */
@@ -93,6 +95,8 @@ export interface QueryResult {
   readonly instances: readonly CheckServiceNode[];
   /** By network distance; otherwise they are in random order. */
   readonly isSorted: boolean;
+  /** The order depends on {@link QueryExecution.clientAddress}. */
+  readonly isNearClient?: true;
   /** A Go duration; '' for the service's own. */
   readonly dnsTtl: string;
   /** Where the instances are; '' for those of a peer. */

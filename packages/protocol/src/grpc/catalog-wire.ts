@@ -217,6 +217,7 @@ export const executionToWire = (execution: QueryExecution): Sent<CatalogProto['E
   limit: execution.limit ?? 0,
   connect: execution.connect ?? false,
   serviceJson: execution.serviceJson ?? '',
+  clientAddress: execution.clientAddress ?? '',
   ...listOptionsToWire(execution),
 });
 
@@ -225,6 +226,7 @@ export const executionFromWire = (wire: Received<CatalogProto['ExecuteQueryReque
   limit: wire.limit,
   connect: wire.connect,
   ...(wire.serviceJson === '' ? {} : { serviceJson: wire.serviceJson }),
+  ...(wire.clientAddress === '' ? {} : { clientAddress: wire.clientAddress }),
   ...listOptionsFromWire(wire),
 });
 
@@ -235,6 +237,7 @@ export const queryResultToWire = (
   service: result?.service ?? '',
   instances: (result?.instances ?? []).map(instanceToWire),
   sorted: result?.isSorted ?? false,
+  nearClient: result?.isNearClient,
   dnsTtl: result?.dnsTtl ?? '',
   datacenter: result?.datacenter ?? '',
   failovers: result?.failovers ?? 0,
@@ -246,6 +249,7 @@ export const queryResultFromWire = (wire: Received<CatalogProto['ExecuteQueryRes
         service: wire.service,
         instances: wire.instances.map(instanceFromWire),
         isSorted: wire.sorted,
+        ...(wire.nearClient && { isNearClient: true }),
         dnsTtl: wire.dnsTtl,
         datacenter: wire.datacenter,
         failovers: wire.failovers,

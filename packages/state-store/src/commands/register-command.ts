@@ -158,7 +158,10 @@ function typeOf({ Interval, GRPC, HTTP, TTL, TCP, AliasNode, AliasService, Scrip
   if (HTTP && isTimed) return 'http';
   if (Number(TTL) > 0) return 'ttl';
   if (TCP && isTimed) return 'tcp';
+  if (rest['UDP'] && isTimed) return 'udp';
   if (AliasNode || AliasService) return 'alias';
   if (ScriptArgs && rest['DockerContainerID'] && isTimed) return 'docker';
-  return ScriptArgs ? 'script' : '';
+  if (ScriptArgs) return 'script';
+  if (rest['H2PING'] && isTimed) return 'h2ping';
+  return rest['OSService'] && isTimed ? 'os_service' : '';
 }

@@ -42,13 +42,15 @@ export class BootstrapService {
 
   /** Returns the JSON of the token. `secret` is '' for a random one. */
   async bootstrap(secret: string, caller: Caller, hasTenants: boolean): Promise<object> {
+    const index = await this.read(bootstrapIndex);
+    // Tools that repeat the request take this error to mean that it is done, so it comes first.
+    if (index > 0) await this.checkReset(index);
     if (secret !== '' && !isUuid(secret)) throw serverError('BootstrapSecret: not a valid UUID');
-    const { index, server } = await this.read((tables) => {
+    const server = await this.read((tables) => {
       if (secret !== '' && tokenWithSecret(tables, secret))
         throw serverError('Provided token cannot be used because a token with that secret already exists.');
-      return { index: bootstrapIndex(tables), server: requiredServerSecret(tables) };
+      return requiredServerSecret(tables);
     });
-    if (index > 0) await this.checkReset(index);
     await this.resetFile.remove();
     const accessor = this.random.uuid();
     const by = caller.as(server);

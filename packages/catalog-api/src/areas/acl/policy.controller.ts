@@ -16,6 +16,7 @@ import type { Random } from '@tribune/platform';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { entries, malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
+import { percentDecode } from '@tribune/platform/http';
 import type { Call } from '../../http/call';
 import { json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -60,7 +61,9 @@ export class PolicyController {
   @Serves('GET /v1/acl/policy/name/{name}')
   readNamed(call: Call): Promise<Answering> {
     this.reads.requireEnabled();
-    const name = call.requiredTail('Missing policy Name');
+    const given = call.requiredTail('Missing policy Name');
+    // Consul's Go client escapes the name twice. No valid name has a percent sign.
+    const name = percentDecode(given)?.text ?? given;
     return this.answer(call, (tables) => policyNamed(tables, name, call.tenant));
   }
 

@@ -3,7 +3,7 @@ import { toRead } from '@tribune/acl';
 import { type RemoteCatalogs, RemoteWrites } from '@tribune/federation';
 import { deregisterRequest, instanceRecord, nodeRecord, registerRequest, serviceNodeRecord } from '@tribune/http-api';
 import { registerCommand } from '@tribune/state-store';
-import { serverError } from '@tribune/platform/http-error';
+import { badRequest, serverError } from '@tribune/platform/http-error';
 import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import { serveDiscovery } from '../../http/answers/discovery';
 import { needs } from '../../http/answers/read-access';
@@ -49,6 +49,7 @@ export class CatalogController {
     if (elsewhere) return elsewhere;
     const { node, serviceId, checkId } = request;
     if (node === '') throw serverError('Must provide node');
+    if (request.peerName !== '') throw badRequest('PeerName: only the peer can remove what it exports');
     const tenant = call.tenantWith(request);
     const stored = (id: string): StoredName => (id ? call.qualify(id, tenant) : NO_NAME);
     return json(

@@ -55,7 +55,7 @@ export class DiscoveryChainController {
       access: needs(toRead.service(service)),
       family: 'discovery',
       cacheable: true,
-      variant: JSON.stringify(overrides),
+      variant: Object.values(overrides).some(Boolean) ? JSON.stringify(overrides) : '',
       evaluate: (tables) => this.evaluate(tables, { service, datacenter, overrides }, call.hasTenants),
     });
   }

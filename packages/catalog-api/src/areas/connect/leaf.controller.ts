@@ -20,6 +20,8 @@ import { byAuthority } from './authority-error';
 @Controller()
 export class LeafController {
   private readonly room = new FairRoom();
+  /** The number of blocking queries for each service. As in Consul, other reads count as cache hits meanwhile. */
+  private readonly waiting = new Map<StoredName, number>();
 
   constructor(
     private readonly leaves: LeafCertificates,
@@ -34,10 +36,11 @@ export class LeafController {
     if (call.tail === '') throw serverError('URI must be either service, agent, server, or kind');
     const service = storedTail(call, this.options);
     await call.caller.require(toWrite.service(service));
+    const cache = options.index === 0 && this.waiting.has(service) ? ['HIT', 'Age', '0'] : ['MISS'];
     const leaf = await byAuthority(() =>
       options.index > 0 ? this.next(call, service, options) : this.leaves.current({ service }, call.caller.token),
     );
-    return json(leafJson(leaf), ['X-Consul-Index', String(leaf.index), 'X-Cache', 'MISS']);
+    return json(leafJson(leaf), ['X-Consul-Index', String(leaf.index), 'X-Cache', ...cache]);
   }
 
   private async next(call: Call, service: StoredName, { index, waitMs }: ReadOptions): Promise<Leaf> {
@@ -49,12 +52,20 @@ export class LeafController {
     call.onClose(end);
     const timer = this.clock.setTimer(Math.min(waitMs || defaultQueryTimeMs, maxQueryTimeMs), end);
     const leave = this.room.enter(grant);
+    this.countWaiting(service, 1);
     try {
       return await this.leaves.next({ service }, { token: call.caller.token, index, signal: over.signal });
     } finally {
       leave();
+      this.countWaiting(service, -1);
       timer.cancel();
     }
+  }
+
+  private countWaiting(service: StoredName, change: number): void {
+    const count = (this.waiting.get(service) ?? 0) + change;
+    if (count > 0) this.waiting.set(service, count);
+    else this.waiting.delete(service);
   }
 }
 

@@ -68,7 +68,7 @@ export class HealthController {
       this.health.ingress(tables, name, instances, selection()),
     );
     const access = { ...needs(toRead.service(name)), isFiltered: true };
-    return this.reads.serve(call, { topics: GATEWAY_TOPICS, access, family: 'discovery', evaluate });
+    return this.reads.serve(call, { topics: GATEWAY_TOPICS, access, family: 'discovery', cacheable: true, evaluate });
   }
 
   private instances(call: Call, connect: boolean): Answering | Promise<Answering> {

@@ -16,6 +16,12 @@ export function kvKey(pathTail: string, isValidated: boolean): string {
   return key;
 }
 
+/** Returns the text of `X-Consul-KV-Warning` for a key that only `disable_kv_key_validation` allows. */
+export function keyWarning(key: string): string | undefined {
+  const problem = problemOf(key);
+  return problem && `KV key validation bypassed: ${problem}. Consider enabling key validation for security.`;
+}
+
 /**
  * What is wrong with a key that a transaction stores. Reads and deletions still reach the keys that were stored without this check.
  */

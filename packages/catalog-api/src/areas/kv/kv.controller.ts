@@ -1,7 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toRead, toList } from '@tribune/acl';
 import { asksForPast, asksForRestore, indexFrom } from '@tribune/http-api';
-import { chain, Waiting } from '@tribune/pipeline';
+import { chain, Waiting, type Forward } from '@tribune/pipeline';
 import type { Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
@@ -18,7 +18,7 @@ import { noWildcard } from '../../http/request-tenant';
 import { OPTIONS } from '../../http/tokens';
 import { checkConflicts } from './conflicts';
 import { PastReads, type KeyRead } from './history/past-reads';
-import { kvKey } from './kv-key';
+import { keyWarning, kvKey } from './kv-key';
 import { asEntry, asRaw, KvService } from './kv.service';
 import { keyTopics, stagedTopics } from '../../watch/projections/keys';
 import { Watches } from '../../watch/watches';
@@ -58,7 +58,9 @@ export class KvController {
     if (asksForPast(query)) {
       return this.past.answer(call, { name: key, isPrefix: read.isPrefix }, read);
     }
-    return this.serve(call, key, read);
+    const answering = this.serve(call, key, read);
+    const warning = warningOf(call, key);
+    return warning ? chain(answering, (settled) => withHeaders(settled, warning)) : answering;
   }
 
   @Serves('PUT /v1/kv/{key}')
@@ -77,7 +79,7 @@ export class KvController {
       kvMaxValueSize,
       (size) => `Request body(${size} bytes) too large, max size: ${kvMaxValueSize} bytes. ${VALUE_HELP}`,
     );
-    return json(await this.kv.write(withValue(value), call.caller));
+    return json(await this.kv.write(withValue(value), call.caller), warningOf(call, key));
   }
 
   @Serves('DELETE /v1/kv/{key}')
@@ -87,7 +89,7 @@ export class KvController {
     checkConflicts(query, ['recurse', 'cas']);
     if (!query.has('recurse')) requireKey(key);
     const operation = deletionOf(key, query);
-    return json(await this.kv.write(operation, call.caller));
+    return json(await this.kv.write(operation, call.caller), warningOf(call, key));
   }
 
   private serve(call: Call, key: StoredName, read: KeyRead): Answering | Promise<Answering> {
@@ -117,6 +119,19 @@ export class KvController {
   private keyOf(call: Call): StoredName {
     return call.qualify(kvKey(call.tail, !call.keyLimits.allowsAnyKey));
   }
+}
+
+function warningOf({ keyLimits }: Call, key: StoredName): readonly string[] | undefined {
+  const warning = keyLimits.allowsAnyKey ? keyWarning(localName(key)) : undefined;
+  return warning === undefined ? undefined : ['X-Consul-Kv-Warning', warning];
+}
+
+function withHeaders(answering: Answering, headers: readonly string[]): Answering {
+  const extended = (reply: Reply | Forward): Reply | Forward =>
+    'status' in reply ? { ...reply, headers: [...reply.headers, ...headers] } : reply;
+  if (answering instanceof Waiting)
+    return new Waiting((send, fail) => answering.subscribe((reply) => send(extended(reply)), fail));
+  return extended(answering);
 }
 
 const formOf = (query: Query, hasTenants: boolean): typeof asRaw =>

@@ -276,6 +276,7 @@ export class PreparedQueryService {
   ): StoredName {
     const named = near === '_agent' ? (agentNode ?? this.local.nodeName) : near;
     if (near !== '_ip') return named ? inPartition(partition, named) : NO_NAME;
+    if (clientAddress === '') return NO_NAME;
     for (const node of tables.nodes.rows()) if (node.address === clientAddress) return node.node;
     return NO_NAME;
   }

@@ -154,12 +154,12 @@ export class PublicCatalog implements CatalogApi {
   }
 
   async executeQuery(given: QueryExecution): Promise<QueryResponse> {
-    const { query, serviceJson, limit = 0, connect = false } = given;
+    const { query, serviceJson, limit = 0, connect = false, clientAddress = '' } = given;
     const isStale = given.consistency === 'stale';
     const { queries, state, view } = this.collaborators;
     // Who names the datacenter is elsewhere, so that its own agent has no distance to the instances.
     const elsewhere = given.datacenter === undefined ? {} : { agentNode: '' };
-    const execution = { limit, connect, near: '', clientAddress: '', ...elsewhere };
+    const execution = { limit, connect, near: '', clientAddress, ...elsewhere };
     if (serviceJson !== undefined) {
       const service = serviceFrom(serviceJson, hasTenants(this.collaborators.view.tables), given.tenant);
       const { instances } = await withApiErrors(() =>
@@ -174,7 +174,8 @@ export class PublicCatalog implements CatalogApi {
     if (!executed) return { ...response, value: undefined };
     const { instances, isSorted, datacenter, failovers } = executed;
     const { Service, DNS } = executed.query;
-    const found = { isSorted, dnsTtl: DNS.TTL, datacenter, failovers };
+    const order = { isSorted, ...(Service.Near === '_ip' && { isNearClient: true as const }) };
+    const found = { ...order, dnsTtl: DNS.TTL, datacenter, failovers };
     return { ...response, value: { ...this.result(Service.Service, instances), ...found } };
   }
 

@@ -77,8 +77,10 @@ function withService(
     throw new CommandError(
       `Listener on port ${port} already configured with conflicting protocol ${JSON.stringify(existing.Protocol)}`,
     );
-  const others = (existing?.Services ?? []).filter(({ Name }) => Name !== service.Name);
-  const listener = { ...existing, Port: port, Protocol: protocol, Services: [...others, service] };
+  const before = existing?.Services ?? [];
+  const at = before.findIndex(({ Name }) => Name === service.Name);
+  const Services = at < 0 ? [...before, service] : before.with(at, service);
+  const listener = { ...existing, Port: port, Protocol: protocol, Services };
   const Listeners = existing ? listeners.map((one) => (one === existing ? listener : one)) : [...listeners, listener];
   return { ...gateway, Listeners };
 }

@@ -30,7 +30,7 @@ export const kvGet = command({
 
       $ tribune kv get -recurse foo
 
-  To just list the keys which start with the prefix:
+  To just list the keys which start with the prefix, with -recurse of all levels:
 
       $ tribune kv get -keys foo
 
@@ -63,8 +63,8 @@ export const kvGet = command({
     if (key === '' && !flags.keys && !flags.recurse) throw new CommandError('Error! Missing KEY argument');
     const wantsJson = isJson(flags.format);
     const past = pastOf(flags);
-    if (flags.keys) {
-      const separator = flags.separator === '' ? undefined : flags.separator;
+    if (flags.keys && (wantsJson || !flags.recurse || !flags.detailed)) {
+      const separator = flags.recurse || flags.separator === '' ? undefined : flags.separator;
       const names = (await queryKv(client(), { key, keys: true, separator, ...past }, terminal)) ?? [];
       if (wantsJson) terminal.print(printJson(names, '    '));
       else if (names.length > 0) terminal.print(linesOf(names));
@@ -79,7 +79,7 @@ export const kvGet = command({
     }
     const show = (pair: KvPair): Buffer => (flags.base64 ? Buffer.from(pair.Value ?? '') : valueOf(pair));
     const named = (pair: KvPair): KvPair => ({ ...pair, Key: listedName(client().tenancy, pair, pair.Key) });
-    if (flags.detailed) printDetails(pairs, show, terminal);
+    if (flags.detailed) printDetails(pairs, flags.keys ? undefined : show, terminal);
     else printValues(pairs.map(named), flags.recurse, show, terminal);
     return 0;
   },
@@ -121,7 +121,12 @@ const NEWLINE = Buffer.from('\n');
 /** The longest field name and six spaces. */
 const NAME_WIDTH = 17;
 
-function printDetails(pairs: readonly KvPair[], show: (pair: KvPair) => Buffer, terminal: Terminal): void {
+/** Without `show`, the line of the value is empty. */
+function printDetails(
+  pairs: readonly KvPair[],
+  show: ((pair: KvPair) => Buffer) | undefined,
+  terminal: Terminal,
+): void {
   pairs.forEach((pair, at) => {
     if (at > 0) terminal.print('');
     const row = (name: string, value: unknown): void => terminal.print(`${name.padEnd(NAME_WIDTH)}${String(value)}`);
@@ -133,6 +138,6 @@ function printDetails(pairs: readonly KvPair[], show: (pair: KvPair) => Buffer, 
     row('Session', pair.Session || '-');
     if (pair.Partition) row('Partition', pair.Partition);
     if (pair.Namespace) row('Namespace', pair.Namespace);
-    terminal.write(Buffer.concat([Buffer.from('Value'.padEnd(NAME_WIDTH)), show(pair), NEWLINE]));
+    terminal.write(show ? Buffer.concat([Buffer.from('Value'.padEnd(NAME_WIDTH)), show(pair), NEWLINE]) : NEWLINE);
   });
 }

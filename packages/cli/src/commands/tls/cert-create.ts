@@ -75,7 +75,7 @@ export const certCreate = command({
         : {
             dnsNames: [...more, ...ofNode, name, 'localhost'],
             ipAddresses: [...addresses, '127.0.0.1'],
-            usages: ['serverAuth', 'clientAuth'] as const,
+            usages: USAGES[role],
           };
     const content = { ...validFor(flags.days), commonName: name, ...identity };
     const certificate = await issue(content, privateKey, issuer);
@@ -84,6 +84,8 @@ export const certCreate = command({
     return 0;
   },
 });
+
+const USAGES = { server: ['serverAuth', 'clientAuth'], client: ['clientAuth', 'serverAuth'] } as const;
 
 type Role = 'server' | 'client' | 'cli';
 

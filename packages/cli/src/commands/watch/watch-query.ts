@@ -76,8 +76,12 @@ const KINDS: Readonly<Record<string, Kind>> = {
   },
 };
 
+/** Consul's client library has these types, but its command does not. */
+const LIBRARY_TYPES: ReadonlySet<string> = new Set(['connect_roots', 'connect_leaf', 'agent_service']);
+
 /** Consul's `watch.Parse`. */
 export function watchQueryOf(flags: WatchFlags): WatchQuery {
+  if (LIBRARY_TYPES.has(flags.type)) throw new CommandError(`Type ${flags.type} is not supported in the CLI tool`);
   const kind = Object.hasOwn(KINDS, flags.type) ? KINDS[flags.type]! : undefined;
   if (!kind) throw new CommandError(`Unsupported watch type: ${flags.type}`);
   const watched = kind.make(flags);

@@ -227,6 +227,8 @@ export interface ExecuteQueryRequest {
   readonly connect: boolean;
   /** Instead of `query`: JSON of the `Service` object of a query that is not stored there. It is executed without failover. */
   readonly serviceJson: string;
+  /** A query whose `Near` is `_ip` sorts by the distance from the node with this IP address. */
+  readonly clientAddress: string;
 }
 
 export interface ExecuteQueryResponse {
@@ -246,6 +248,8 @@ export interface ExecuteQueryResponse {
   readonly failovers: number;
   /** There is no instance, but the name of another query ends with a dot and this name. */
   readonly hasNamesBelow: boolean;
+  /** The query's `Near` is `_ip`, so the order depends on `client_address`. */
+  readonly nearClient?: boolean;
 }
 
 export interface VirtualAddressRequest {

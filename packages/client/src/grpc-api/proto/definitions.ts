@@ -177,9 +177,11 @@ export const DEFINITIONS: object = {
                     datacenter: { type: 'string', id: 4 },
                     connect: { type: 'bool', id: 5 },
                     serviceJson: { type: 'string', id: 6 },
+                    clientAddress: { type: 'string', id: 7 },
                   },
                 },
                 ExecuteQueryResponse: {
+                  oneofs: { _nearClient: { oneof: ['nearClient'] } },
                   fields: {
                     revision: { type: 'uint64', id: 1 },
                     found: { type: 'bool', id: 2 },
@@ -190,6 +192,7 @@ export const DEFINITIONS: object = {
                     datacenter: { type: 'string', id: 7 },
                     failovers: { type: 'uint32', id: 8 },
                     hasNamesBelow: { type: 'bool', id: 9 },
+                    nearClient: { type: 'bool', id: 10, options: { proto3_optional: true } },
                   },
                 },
                 VirtualAddressRequest: {

@@ -20,7 +20,7 @@ export function resolveQuery(
   resolveName: ResolveName,
   depth: number,
 ): Resolution {
-  const lookup = context.preparedQuery(name);
+  const lookup = context.preparedQuery(name, context.client);
   if (lookup.kind !== 'known') return lookup;
   const soa = soaRecord(context, question.domain);
   const result = lookup.value;

@@ -10,7 +10,7 @@ import { datacenterOf, nameInDomain, nodeName, soaRecord, type ResolveName, type
 import { metaRecords } from '../node/node';
 import type { DomainQuestion } from '../question';
 import { found, noData, type Resolution } from '../resolution';
-import { reachedInstance } from '../wan-addresses';
+import { reachedInstance, type ReachedInstance } from '../wan-addresses';
 import { weightOf } from './health';
 
 /** The records of a service's instances, and what they were made of. */
@@ -62,7 +62,8 @@ export function answerOf(
   const { groups, fixedCount } = records;
   const all = sources && records.isFixed ? [...sources, ...records.sources] : undefined;
   if (groups.length === 0) return noData(soaRecord(context, question.domain), 'no record of this type', all);
-  return found(groups, all, {
+  // Fixed SRV records would lose their targets' addresses in a trimmed response, so ranks keep their order instead.
+  return found(keepsOrder && isSrv ? groups.map((group, rank) => ({ ...group, rank })) : groups, all, {
     fixedCount: keepsOrder && !isSrv ? groups.length : fixedCount,
     answersMax: isSrv || fixedCount > 0 ? 0 : context.settings.aRecordLimit,
   });
@@ -185,7 +186,7 @@ function memoized({ question, ttl, context, resolveName, depth }: InstanceQuesti
 }
 
 /** A service that is registered at the very name asked for would be an alias of itself: its node's address counts. */
-function placeOf({ node, service }: CheckServiceNode, { name, type }: DomainQuestion): Place {
+function placeOf({ node, service, lanAddress = node.address }: ReachedInstance, { name, type }: DomainQuestion): Place {
   const own = serviceHost(service, type);
   const ownAddress = addressBytes(own);
   if (ownAddress) return { kind: 'address', address: ownAddress, isNodeAddress: false };
@@ -194,6 +195,6 @@ function placeOf({ node, service }: CheckServiceNode, { name, type }: DomainQues
   const host = nameFromText(own || nodeText);
   const isItself = own !== '' && host !== undefined && nameKey(host) === nameKey(name);
   if (nodeAddress && (own === '' || isItself))
-    return { kind: 'address', address: nodeAddress, isNodeAddress: isItself || nodeText === node.address };
+    return { kind: 'address', address: nodeAddress, isNodeAddress: isItself || nodeText === lanAddress };
   return host && host.length > 1 ? { kind: 'host', host } : { kind: 'none' };
 }

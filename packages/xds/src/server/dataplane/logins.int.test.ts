@@ -60,6 +60,7 @@ describe('logins by gRPC', () => {
 
   it.each([
     [401, 'ACL support disabled', status.FAILED_PRECONDITION, 'ACL support disabled'],
+    [403, 'ACL not found: auth method "x" not found', status.INVALID_ARGUMENT, 'auth method "x" not found'],
     [403, 'auth method "x" not found: ACL not found', status.INVALID_ARGUMENT, 'auth method "x" not found'],
     [403, 'Permission denied', status.PERMISSION_DENIED, 'Permission denied'],
     [500, 'error parsing token', status.UNAUTHENTICATED, 'error parsing token'],

@@ -17,7 +17,7 @@ interface Answer {
 }
 
 const TIMEOUT_MS = 30_000;
-const UNKNOWN = /:? ?ACL not found$/;
+const UNKNOWN = /^ACL not found: |:? ?ACL not found$/;
 /** Servers without a leader, and datacenters without servers. */
 const UNREACHABLE = /^(?:No cluster leader|No path to datacenter|rpc error)/;
 

@@ -208,7 +208,7 @@ export class LoginService {
 
   private async method(name: StoredName): Promise<Method> {
     const row = await this.methodRow(name);
-    if (!row) throw new AccessError({ code: 'UNKNOWN_TOKEN' }, `auth method "${name}" not found: ACL not found`);
+    if (!row) throw new AccessError({ code: 'UNKNOWN_TOKEN' }, `ACL not found: auth method "${name}" not found`);
     return { row, method: methodOf(row), verifier: await this.verifiers.of(row) };
   }
 

@@ -1,4 +1,4 @@
-import type { AnswerOf, HttpApi } from '@tribune/http-api';
+import { settingIn, type AnswerOf, type HttpApi } from '@tribune/http-api';
 import { addressOf } from '@tribune/http-api/address';
 import type { HttpClient } from '../../../http/http-client';
 import type { JsonObject } from '../../../json/exact-json';
@@ -92,6 +92,6 @@ const upstream = (given: RegisteredUpstream, loopback: string, hasTenants: boole
 
 /** 0 where there is no usable one. */
 function number(settings: JsonObject | null | undefined, name: string): number {
-  const value = settings?.[name];
+  const value = settingIn(settings, name);
   return typeof value === 'number' && value > 0 ? value : 0;
 }

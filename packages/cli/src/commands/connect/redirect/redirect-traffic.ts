@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { isIP } from 'node:net';
+import { settingIn } from '@tribune/http-api';
 import { CommandError, withContext } from '../../../errors/command-error';
 import { int, text, texts, toggle, type FlagValues } from '../../../flags/flag';
 import { tenancyFlags } from '../../../flags/http-flags';
@@ -119,7 +120,7 @@ async function registeredPorts(flags: Flags, client: HttpClient): Promise<Regist
   const { Port = 0, Proxy } = await readProxy(client, flags['proxy-id'], flags['node-name']);
   const config = Proxy?.Config ?? {};
   const bound = ['envoy_prometheus_bind_addr', 'envoy_stats_bind_addr'].flatMap((name) => {
-    const given = config[name];
+    const given = settingIn(config, name);
     if (typeof given !== 'string' || given === '') return [];
     const address = splitAddress(given);
     if (!address) throw new CommandError(`failed parsing host and port from ${name}: ${given}`);
@@ -129,7 +130,7 @@ async function registeredPorts(flags: Flags, client: HttpClient): Promise<Regist
   const hasChecks = Proxy?.Expose?.Checks === true && flags['node-name'] === '';
   const checks = hasChecks ? await exposedChecks(client, Proxy.DestinationServiceName ?? '') : [];
   return {
-    inboundPort: Number(config['bind_port'] ?? 0) || Port,
+    inboundPort: Number(settingIn(config, 'bind_port') ?? 0) || Port,
     outboundPort: Proxy?.TransparentProxy?.OutboundListenerPort || OUTBOUND_PORT,
     ownPorts: [...bound, ...paths, ...checks],
   };

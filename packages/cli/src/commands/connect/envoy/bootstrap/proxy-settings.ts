@@ -1,3 +1,4 @@
+import { settingIn } from '@tribune/http-api';
 import { CommandError } from '../../../../errors/command-error';
 import { parseJson, type Json, type JsonObject } from '../../../../json/exact-json';
 
@@ -6,12 +7,12 @@ export class ProxySettings {
   constructor(private readonly config: JsonObject) {}
 
   text(name: string): string {
-    const value = this.config[name] ?? '';
+    const value = settingIn(this.config, name) ?? '';
     return typeof value === 'object' ? this.invalid(name, 'must be a text') : String(value);
   }
 
   texts(name: string): readonly string[] {
-    const value = this.config[name] ?? [];
+    const value = settingIn(this.config, name) ?? [];
     return Array.isArray(value) ? (value as readonly Json[]).map(String) : [this.text(name)];
   }
 
