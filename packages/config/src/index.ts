@@ -34,3 +34,4 @@ export { systemInterfaces } from './sockaddr/interfaces';
 export { telemetryOptionsOf } from './telemetry-settings';
 export { readWatchPlan, type WatchHandler, type WatchPlan } from './watch-plan';
 export { storedServiceOf } from './schema/discovery';
+export { sizeLimitProblems, sizeLimitsOf } from './size-limits';

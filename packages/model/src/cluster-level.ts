@@ -9,7 +9,7 @@
  *   5  namespaces, admin partitions and quotas
  *   6  the level in the log and in snapshots, where older servers stop at it; restores and reaped tombstones that keep their indexes;
  *      expectations and start periods in the checks of leased instances; batches; compressed values in the log and the journal
- *   7  removals that end when their instance recovers
+ *   7  removals that end when their instance recovers; commands above 1.5 MiB, for large values
  *
  * A release that stores something new adds a line here, and names its level as `since` in `entry-kinds.ts`.
  */
@@ -25,6 +25,8 @@ export const BATCH_LEVEL = 6;
 export const COMPRESSION_LEVEL = 6;
 /** Servers below this level make every removal last, so all of them do until the cluster has reached it. */
 export const RECOVERY_LEVEL = 7;
+/** Servers below this level cannot receive the largest commands, and would fall behind for good. */
+export const LARGE_VALUES_LEVEL = 7;
 /** Servers below this level stop at an entry or a stamp in the log. */
 export const ENTRIES_LEVEL = 2;
 

@@ -145,6 +145,7 @@ export {
   COMPRESSION_LEVEL,
   ENFORCED_LEVEL,
   ENTRIES_LEVEL,
+  LARGE_VALUES_LEVEL,
   LEVEL,
   RECOVERY_LEVEL,
   LEVEL_SETTING,
@@ -317,3 +318,4 @@ export {
   type DirectoryRecord,
   type ObjectId,
 } from './directory-record';
+export { LARGEST_SIZES } from './largest-sizes';

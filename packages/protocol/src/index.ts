@@ -12,7 +12,14 @@ export {
   type WatchCollaborators,
   type WatchHandler,
 } from './client/watched-items';
-export { COMMAND_BYTES_MAX, LEASES_PER_RENEWAL_MAX, renewAndRead } from './api/state';
+export {
+  COMMAND_BYTES_MAX,
+  COMMAND_MESSAGE_BYTES_MAX,
+  COMMAND_TOO_LARGE,
+  LARGE_COMMAND_BYTES_MAX,
+  LEASES_PER_RENEWAL_MAX,
+  renewAndRead,
+} from './api/state';
 export {
   type FeedEvent,
   type FeedRequest,
@@ -184,7 +191,6 @@ export {
   forwardedKeyLimits,
   KEY_LIMITS_HEADER,
   keyLimitHeaders,
-  LARGEST_SIZES,
   valueLimitOf,
   type KeyLimits,
 } from './client/key-limits';

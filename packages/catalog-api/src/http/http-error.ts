@@ -1,7 +1,7 @@
 import { AccessError, ObjectError, RulesError } from '@tribune/acl';
 import { QUOTA_RATE_EXCEEDED } from '@tribune/model';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
-import { ABOVE_SHARE, httpErrorOfRpc, RETRY_ELSEWHERE } from '@tribune/protocol';
+import { ABOVE_SHARE, COMMAND_TOO_LARGE, httpErrorOfRpc, RETRY_ELSEWHERE } from '@tribune/protocol';
 import { ReplicaError, StateError } from '@tribune/replica';
 import { HistoryError } from './history-error';
 
@@ -26,6 +26,7 @@ export function httpErrorOf(thrown: unknown): HttpError | undefined {
   if (thrown.code === 'NO_LEADER') return noClusterLeader();
   if (thrown.code === 'INVALID') return badRequest(thrown.message);
   if (thrown.code === 'DENIED') return new HttpError(403, thrown.message);
+  if (thrown.message.startsWith(COMMAND_TOO_LARGE)) return new HttpError(413, thrown.message);
   if (thrown.code === 'OVERLOADED')
     return new HttpError(isAboveRate(thrown.message) ? 429 : 503, thrown.message, {
       retryAfterS: 1,

@@ -2,6 +2,7 @@
 import { asksForPast, asksForPeer, type KnownReach } from '@tribune/http-api';
 import type { Operation } from '@tribune/pipeline';
 import type { Query } from '@tribune/platform/http';
+import { COMMAND_BYTES_MAX } from '@tribune/protocol';
 import type { Call } from './call';
 
 /** The handlers of these routes read nothing but the topics that they name in their query. */
@@ -50,8 +51,8 @@ export function atAgent(call: Call): Operation['atAgent'] {
 /** Such a request can be forwarded after its body has been read, which is too late for `Expect`. */
 const mayForwardLate = ({ headers }: Call): boolean => headers.expect === undefined;
 
-/** A server decides about other bodies, because its limit can be higher. */
+/** A server decides about other bodies, because its limit can be higher. A large one would also delay the agent's other writes. */
 function isWithinOwnLimit({ headers, keyLimits }: Call): boolean {
   const { 'content-length': length = 0, 'transfer-encoding': encoding } = headers;
-  return encoding === undefined && Number(length) <= keyLimits.kvMaxValueSize;
+  return encoding === undefined && Number(length) <= Math.min(keyLimits.kvMaxValueSize, COMMAND_BYTES_MAX);
 }

@@ -1,5 +1,6 @@
 import type { AgentConfig } from '../agent-config';
 import type { DecodedAgent } from '../schema/agent-fields';
+import { sizeLimitProblems } from '../size-limits';
 
 const DNS_LABEL_MAX = 63;
 
@@ -9,6 +10,7 @@ export function warningsOf(given: DecodedAgent, { nodeName, clientHosts, datacen
   if (given.enable_script_checks && !given.acl.enabled && given.http_config.allow_write_http_from.length === 0)
     warnings.push(SCRIPT_WARNING);
   warnings.push(...serverCheckWarnings(given));
+  warnings.push(...sizeLimitProblems(given.limits).map(({ key, message }) => `${key}: ${message}`));
   if (clientHosts.length === 0)
     warnings.push('client_addr is empty, client services (DNS, HTTP, gRPC) will not be listening for connections');
   if (!/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(datacenter))

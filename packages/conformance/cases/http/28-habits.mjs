@@ -106,4 +106,17 @@ const keys = scenario('unvalidated-keys', 'tuned', (t) => {
   t('read of a valid key', 'GET /v1/kv/spaced');
 });
 
-export default [access, protocol, fields, external, maintenance, caches, keys];
+const sizes = scenario('raised-limits', 'tuned', (t) => {
+  const value = Buffer.alloc(3 << 20, 'state');
+  const set = (bytes) => [{ KV: { Verb: 'set', Key: 'state', Value: bytes.toString('base64') } }];
+  t('largest value', 'PUT /v1/kv/state', { body: value });
+  t(
+    'read',
+    'GET /v1/kv/state?raw',
+    only(({ body }) => body.equals(value)),
+  );
+  t('transaction', 'PUT /v1/txn', { body: set(Buffer.alloc(value.length)) });
+  t('one byte more', 'PUT /v1/txn', { body: set(Buffer.alloc(value.length + 1)) });
+});
+
+export default [access, sizes, protocol, fields, external, maintenance, caches, keys];

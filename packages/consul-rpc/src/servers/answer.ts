@@ -2,6 +2,7 @@ import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
 import { quoteGo } from '@tribune/http-api';
 import { percentDecode, Query } from '@tribune/platform/http';
 import type { Tenancy } from '@tribune/tenancy';
+import { forwardedKeyLimits } from '@tribune/protocol';
 import type { Meta } from '../structures/read-options';
 import { accessOperations } from './access-operations';
 import { catalogOperations } from './catalog-operations';
@@ -44,7 +45,8 @@ interface Answer {
   readonly body: string | Buffer;
 }
 
-const BODY_BYTES_MAX = 1 << 20;
+/** The agent that was asked can have higher limits. */
+const LIMITS = { kvMaxValueSize: 1 << 20, txnMaxReqLen: 1 << 20, allowsAnyKey: false, allowsUnprintable: false };
 
 /** Rejects when the connection to the server is lost. */
 export async function answerTo(request: IncomingMessage, at: RemoteDatacenter): Promise<Answer> {
@@ -121,13 +123,14 @@ const typeOf = (body: string | Buffer): OutgoingHttpHeaders => ({
 const tokenOf = ({ headers }: IncomingMessage): string => String(headers['x-consul-token'] ?? '');
 
 async function bodyOf(request: IncomingMessage): Promise<Buffer> {
+  const { kvMaxValueSize, txnMaxReqLen } = forwardedKeyLimits(request.headers, LIMITS);
+  const bytesMax = Math.max(kvMaxValueSize, txnMaxReqLen, LIMITS.txnMaxReqLen);
   const pieces: Buffer[] = [];
   let length = 0;
   for await (const piece of request as AsyncIterable<Buffer>) {
     length += piece.length;
-    if (length <= BODY_BYTES_MAX) pieces.push(piece);
+    if (length <= bytesMax) pieces.push(piece);
   }
-  if (length > BODY_BYTES_MAX)
-    throw new Refusal(413, `Request body(${length} bytes) too large, max size: ${BODY_BYTES_MAX} bytes`);
+  if (length > bytesMax) throw new Refusal(413, `Request body(${length} bytes) too large, max size: ${bytesMax} bytes`);
   return Buffer.concat(pieces);
 }

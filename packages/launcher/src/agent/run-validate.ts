@@ -4,6 +4,7 @@ import {
   loadConfig,
   parseFlags,
   problemLine,
+  sizeLimitProblems,
   snapshotAgentProblems,
   type Flags,
   type Manual,
@@ -37,6 +38,7 @@ export async function runValidate(argv: readonly string[]): Promise<number> {
     // An agent starts in spite of these, because it does its other work without snapshots, and may have other addresses to join.
     const problems = [
       ...snapshotAgentProblems(config.keys.snapshot_agent),
+      ...sizeLimitProblems(config.keys.limits),
       ...findings.filter(({ isProblem }) => isProblem),
     ];
     if (problems.length > 0)

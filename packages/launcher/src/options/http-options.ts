@@ -1,5 +1,5 @@
 import { catalogApiDefaults, type CatalogApiSettings } from '@tribune/catalog-api';
-import { grpcPortsOf, telemetryOptionsOf, type AgentConfig } from '@tribune/config';
+import { grpcPortsOf, sizeLimitsOf, telemetryOptionsOf, type AgentConfig } from '@tribune/config';
 import type { AgentIdentity } from './identity';
 import { CONSUL_VERSION } from '@tribune/platform';
 import { checkNetworksOf } from './check-networks';
@@ -38,8 +38,7 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
     version: CONSUL_VERSION,
     limits: {
       httpMaxConnsPerClient: limits.http_max_conns_per_client,
-      kvMaxValueSize: limits.kv_max_value_size,
-      txnMaxReqLen: limits.txn_max_req_len,
+      ...sizeLimitsOf(limits),
       bodyBytesMax: limits.http_max_request_body_size,
       ...(rpcRate && { rpcRate }),
       ...given({

@@ -1,6 +1,6 @@
 import type { ListenAddress } from '@tribune/config';
 import { joinHostPort, type Logger, type Security, type Startable } from '@tribune/platform';
-import { GrpcServer, PEER_MESSAGE_BYTES_MAX, type GrpcServerOptions } from '@tribune/protocol';
+import { COMMAND_BYTES_MAX, GrpcServer, PEER_MESSAGE_BYTES_MAX, type GrpcServerOptions } from '@tribune/protocol';
 
 export interface PublicGrpc extends Startable {
   /** Of the first address. */
@@ -17,12 +17,13 @@ export interface PublicGrpcOptions extends Pick<
   'keepalive' | 'interceptors' | 'connectionsPerClientMax' | 'otherConnections' | 'peers' | 'isStarting'
 > {
   readonly logger: Logger;
+  readonly valueBytesMax: number;
 }
 
 /** One gRPC listener per address, all serving what `add` puts on them; `ending` ends what would hold up their end. */
 export function publicGrpcListeners(
   listeners: readonly PublicGrpcListener[],
-  { logger, ...options }: PublicGrpcOptions,
+  { logger, valueBytesMax, ...options }: PublicGrpcOptions,
   add: (server: GrpcServer, address: ListenAddress) => void,
   ending: () => void,
 ): PublicGrpc {
@@ -30,7 +31,7 @@ export function publicGrpcListeners(
     const server = new GrpcServer(
       {
         ...{ ...options, address: grpcTarget(address), security, acceptsEmptyAuthority: true },
-        messageBytesMax: PEER_MESSAGE_BYTES_MAX,
+        messageBytesMax: Math.max(PEER_MESSAGE_BYTES_MAX, valueBytesMax + COMMAND_BYTES_MAX),
       },
       logger,
     );

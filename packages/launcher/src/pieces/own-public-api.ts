@@ -1,6 +1,7 @@
 import { createPublicApi, publicApiDefaults, type PublicApi, type Watches } from '@tribune/catalog-api';
 import type { Peers, RemoteCatalogs } from '@tribune/federation';
 import type { MembershipApi } from '@tribune/protocol';
+import { sizeLimitsOf } from '@tribune/config';
 import type { CompositionInput } from '../composition/composition';
 import { checkNetworksOf } from '../options/check-networks';
 import type { StatePiece } from './piece';
@@ -27,7 +28,7 @@ export function ownPublicApi(
     {
       ...publicApiDefaults,
       ...options,
-      valueBytesMax: limits.kv_max_value_size,
+      valueBytesMax: sizeLimitsOf(limits).kvMaxValueSize,
       checkNetworks: checkNetworksOf(config),
     },
     {

@@ -1,14 +1,12 @@
 import { isLocal, type PieceName } from '@tribune/config';
 import { joinHostPort, splitHostPort } from '@tribune/platform';
-import { controlService, FOR_SERVERS, GrpcServer, refused } from '@tribune/protocol';
+import { COMMAND_MESSAGE_BYTES_MAX, controlService, FOR_SERVERS, GrpcServer, refused } from '@tribune/protocol';
 import type { CompositionInput } from '../composition/composition';
 import { InlineComponent, type Component } from '../components/component';
 import type { Piece } from './piece';
 import { securityAt } from './piece-channel';
 
 const CONTROL = 'tribune.control.v1.Control';
-/** Above that of server RPC, which takes the same commands. */
-const MESSAGE_BYTES_MAX = 8 << 20;
 
 export interface PieceListener {
   readonly component: Component;
@@ -28,7 +26,7 @@ export function pieceListener(
     address:
       program?.listensAt ?? (isLocal(address) ? address : joinHostPort(config.bindHost, splitHostPort(address)!.port)),
     security: securityAt(config, security, address),
-    messageBytesMax: MESSAGE_BYTES_MAX,
+    messageBytesMax: COMMAND_MESSAGE_BYTES_MAX,
     reflection: program !== undefined,
   };
   let running: GrpcServer | undefined;

@@ -1,6 +1,6 @@
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
 import { auditInterceptor, AuditLog, servePublicGrpc, type AuditSink, type CatalogApi } from '@tribune/catalog-api';
-import type { ListenAddress } from '@tribune/config';
+import { sizeLimitsOf, type ListenAddress } from '@tribune/config';
 import {
   DNS_SERVICE,
   dnsService,
@@ -69,6 +69,7 @@ export function publicGrpc({ config, ports, security, owner }: CompositionInput,
     {
       ...{ logger, keepalive: config.grpcKeepalive, interceptors, peers: security.peering },
       connectionsPerClientMax: connectionsMax,
+      valueBytesMax: sizeLimitsOf(config.keys.limits).kvMaxValueSize,
       isStarting: state.clients.isStarting,
       otherConnections: owner?.connections('grpc'),
     },

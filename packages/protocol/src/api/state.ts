@@ -7,8 +7,14 @@ import type { LeaseKey, LeaseRenewal } from '@tribune/model';
 import { type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Origin, Sender } from './origin';
 
-/** Bytes of one command. */
+/** This limits a command apart from the values of its keys, which need neither parsing nor room on the heap. */
 export const COMMAND_BYTES_MAX = 1.5 * 1024 * 1024;
+/** This limits a command with those values. The values of the largest transaction have 24 MiB. */
+export const LARGE_COMMAND_BYTES_MAX = 26 << 20;
+/** A gRPC message of this size has room for any command. */
+export const COMMAND_MESSAGE_BYTES_MAX = LARGE_COMMAND_BYTES_MAX + (2 << 20);
+/** The refusal of a command for its size begins with these words. Terraform splits its state when it reads "too large". */
+export const COMMAND_TOO_LARGE = 'the write is too large';
 
 /** Leases in one call of `renewLeases`. */
 export const LEASES_PER_RENEWAL_MAX = 4_096;

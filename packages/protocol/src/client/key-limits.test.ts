@@ -1,10 +1,5 @@
-import {
-  areDefaultKeyLimits,
-  forwardedKeyLimits,
-  KEY_LIMITS_HEADER,
-  keyLimitHeaders,
-  LARGEST_SIZES,
-} from './key-limits';
+import { LARGEST_SIZES } from '@tribune/model';
+import { areDefaultKeyLimits, forwardedKeyLimits, KEY_LIMITS_HEADER, keyLimitHeaders } from './key-limits';
 
 const limits = (size, isLax = false) => ({
   kvMaxValueSize: size,

@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
+import { LARGEST_SIZES } from '@tribune/model';
 import { KV_VALUE_BYTES_MAX } from '../api/kv';
-import { COMMAND_BYTES_MAX } from '../api/state';
 
 /** As in Consul, these are settings of the agent that a client asks, so they travel with a forwarded request. */
 export interface KeyLimits {
@@ -11,9 +11,6 @@ export interface KeyLimits {
 }
 
 export const KEY_LIMITS_HEADER = 'x-tribune-key-limits';
-
-/** No agent can raise the sizes further. A transaction's JSON is longer than its command, because values are in base64. */
-export const LARGEST_SIZES = { kvMaxValueSize: COMMAND_BYTES_MAX, txnMaxReqLen: 2 * COMMAND_BYTES_MAX } as const;
 
 /** `Connection` marks the header as hop-by-hop. An older agent drops that mark, so its clients cannot choose their own limits. */
 export function keyLimitHeaders(limits: KeyLimits): Readonly<Record<string, string>> {

@@ -13,6 +13,8 @@ import type { RaftState } from './state';
 export class Persistence {
   /** Since the current batch was returned in a `Ready`. */
   ticks = 0;
+  /** One entry can be larger than a batch may be. It then gets the time of this many batches. */
+  weight = 1;
   private currentBatch: Persist | undefined;
 
   constructor(
@@ -41,6 +43,7 @@ export class Persistence {
     const thenSend = isAll ? state.durableMessages.splice(0) : [];
     state.pendingReset = undefined;
     this.ticks = 0;
+    this.weight = Math.max(1, Math.ceil((entries[0]?.data.byteLength ?? 0) / this.batchBytesMax));
     this.currentBatch = { hardState, reset, entries, isRecovering, thenSend };
     return this.currentBatch;
   }

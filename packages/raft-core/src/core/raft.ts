@@ -136,8 +136,9 @@ export class Raft {
 
   /** One unit of time. */
   tick(): void {
-    const { state } = this;
-    if (this.persistence.isBusy && ++this.persistence.ticks === this.config.diskStallTicks) this.diskStalled();
+    const { state, persistence } = this;
+    if (persistence.isBusy && ++persistence.ticks === this.config.diskStallTicks * persistence.weight)
+      this.diskStalled();
     state.tickElection();
     if (state.leadership) return tickLeader(state);
     tickReadRequests(state);

@@ -9,6 +9,8 @@ import type { RaftState } from './state';
 
 /** From either on, appends are sent without waiting for answers. */
 const GATHERED = { entries: 256, bytes: 128 << 10 };
+/** A probe is repeated with every heartbeat, so a larger entry waits until the probe has been answered. */
+const PROBE_BYTES_MAX = 2 << 20;
 
 /**
  * Sends every follower what it can receive now. Called once per turn, so that all proposals of the turn are sent
@@ -38,7 +40,8 @@ function sendAppend(state: RaftState, id: ServerId, follower: Progress): boolean
     requestLoad(state, id, follower);
     return false;
   }
-  send(state, id, follower, entries ?? [], !isProbe && !hasMore);
+  const isWithheld = isProbe && (entries?.[0]?.data.byteLength ?? 0) > PROBE_BYTES_MAX;
+  send(state, id, follower, isWithheld ? [] : (entries ?? []), !isProbe && !hasMore);
   return !isProbe && follower.nextIndex <= log.lastIndex && !follower.windowIsFull;
 }
 

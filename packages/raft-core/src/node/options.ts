@@ -1,5 +1,5 @@
 import { CodedError } from '@tribune/platform';
-import { COMMAND_BYTES_MAX } from '@tribune/protocol';
+import { LARGE_COMMAND_BYTES_MAX } from '@tribune/protocol';
 import type { ServerId } from '../core/message';
 
 /** Options of a {@link RaftNode}. Times are in ticks. */
@@ -38,7 +38,7 @@ export interface RaftNodeOptions {
    * for a snapshot. It grows by as much as {@link snapshotThresholdBytes}. Default 96 MiB.
    */
   readonly logBytesMax: number;
-  /** Largest command in bytes. Default 1.5 MiB. */
+  /** Largest command in bytes. Default 26 MiB. */
   readonly commandBytesMax: number;
   /** Bytes of one append message (a single entry may be larger). Default 1 MiB. */
   readonly appendBytesMax: number;
@@ -72,7 +72,7 @@ const raftNodeDefaults: Omit<RaftNodeOptions, 'id' | 'address'> = {
   snapshotThresholdBytes: 32 * 1024 * 1024,
   trailingBytes: 16 * 1024 * 1024,
   logBytesMax: 96 * 1024 * 1024,
-  commandBytesMax: COMMAND_BYTES_MAX,
+  commandBytesMax: LARGE_COMMAND_BYTES_MAX,
   appendBytesMax: 1024 * 1024,
   inflightAppendsMax: 8,
   uncommittedBytesMax: 64 * 1024 * 1024,

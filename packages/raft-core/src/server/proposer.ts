@@ -38,7 +38,7 @@ export class Proposer {
   /** One promise and one closure per write, as the garbage collector copies everything that a waiting write references. */
   propose(write: Write): Promise<ProposeResult> {
     const size = write.bytes.length;
-    if (this.count >= WRITES_MAX || this.bytes + size > BYTES_MAX)
+    if (this.count >= WRITES_MAX || (this.count > 0 && this.bytes + size > BYTES_MAX))
       return Promise.resolve(this.counted(TOO_MANY, write, 0));
     let resolve!: (result: ProposeResult | Promise<ProposeResult>) => void;
     const promise = new Promise<ProposeResult>((settle) => (resolve = settle));

@@ -1,15 +1,13 @@
-import { FOR_SERVERS, GrpcServer, refused } from '@tribune/protocol';
+import { COMMAND_MESSAGE_BYTES_MAX, FOR_SERVERS, GrpcServer, refused } from '@tribune/protocol';
 import type { GrpcPeerTransport } from '../transport/grpc-peer-transport';
 import type { ServerMetrics } from './metrics';
 import type { RaftServerCollaborators, RaftServerOptions } from './options';
 
-/** Servers send each other appends of 1 MiB, which one entry of the largest size may exceed. */
-const MESSAGE_BYTES_MAX = 8 << 20;
 /** A server whose turns take 300 ms then still accepts a hundred agents per second. */
 const ACCEPTS_PER_TURN = 32;
 /** An agent cancels a call for each watch and tunnelled request that ends, and its other calls share the connection. */
 const CANCELLATIONS_PER_SECOND = 10_000;
-/** Several of the largest values can be on their way, so that a write takes one round trip whatever its size. */
+/** Several values of the default limit can be on their way, so that such a write takes one round trip. */
 const WINDOW_BYTES = 4 << 20;
 
 const RAFT = 'tribune.raft.v1.RaftTransport';
@@ -32,7 +30,7 @@ export function rpcPort(
       furtherHosts: options().furtherRpcHosts,
       security: collaborators.security,
       acceptsPlain: true,
-      messageBytesMax: MESSAGE_BYTES_MAX,
+      messageBytesMax: COMMAND_MESSAGE_BYTES_MAX,
       connectionsPerClientMax: () => options().rpcConnectionsPerClientMax ?? 0,
       accepted: metrics.connections,
       acceptsPerTurn: ACCEPTS_PER_TURN,

@@ -13,10 +13,11 @@ export function refuseLeadingSlash(key: string): void {
     throw new CommandError(`Error! Failed writing data: Invalid key. Key must not begin with a '/': ${key}`);
 }
 
-const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
+/** A pattern with a repeated group would overflow the stack on a large value. */
+const isBase64 = (text: string): boolean => text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text);
 
 /** Strict, as Go's decoder; line breaks are allowed. Undefined when it is none. */
 export function decodeBase64(text: string): Buffer | undefined {
   const plain = text.replace(/[\r\n]/g, '');
-  return BASE64.test(plain) ? Buffer.from(plain, 'base64') : undefined;
+  return isBase64(plain) ? Buffer.from(plain, 'base64') : undefined;
 }

@@ -1,6 +1,6 @@
 import type * as CatalogApiModule from '@tribune/catalog-api';
 import type { ConfigInspection } from '@tribune/launcher';
-import { PEERING } from '@tribune/model';
+import { LARGEST_SIZES, PEERING } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import type { DatacenterState } from './datacenter-state';
 import type { RunningCluster } from './running-cluster';
@@ -20,6 +20,7 @@ export function blockersOf({ state, cluster, config }: Inspected): readonly stri
       ([what, count]) => `${what}: ${count} would not be imported (import_partial = true accepts that)`,
     ),
     ...(require('@tribune/catalog-api') as typeof CatalogApiModule).unusableObjects(state.tables),
+    ...oversizedValues(state.tables),
     ...(cluster?.unhealthyServers ?? []).map((name) => `server ${name} is in the Raft configuration, but not alive`),
   ];
 }
@@ -31,6 +32,13 @@ export function warningsOf({ state, config }: Inspected): readonly string[] {
     ...config.warnings,
     ...peers.map((peer) => `peer ${peer} connects to port 8503, which Tribune opens only with ports.grpc_tls = 8503`),
   ];
+}
+
+function oversizedValues({ kv }: ReadTables): readonly string[] {
+  const { kvMaxValueSize } = LARGEST_SIZES;
+  return [...kv.rows()]
+    .filter(({ value }) => value.length > kvMaxValueSize)
+    .map(({ key, value }) => `key ${key} has ${value.length} bytes, and a value can have at most ${kvMaxValueSize}`);
 }
 
 const dialingPeers = ({ entries }: ReadTables): readonly string[] =>

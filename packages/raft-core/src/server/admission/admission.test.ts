@@ -248,6 +248,18 @@ describe('during an upgrade', () => {
     expect(decodeCommand(log[0]!.bytes)).toEqual(plain);
   });
 
+  test('only values may make a command large, and only from level 7 on', async () => {
+    const large = 'x'.repeat(2 << 20);
+    const set = (key: string, value: string) =>
+      ({ type: 'kv', operation: { verb: 'set', key, value: Buffer.from(value), flags: 0n } }) as Command;
+    const tooLarge = { kind: 'refused', reason: expect.stringContaining('too large') };
+    expect(await at(6).admit(set('k', large))).toMatchObject(tooLarge);
+    const { admit, log } = at(7);
+    expect(await admit(set(large, 'v'))).toMatchObject(tooLarge);
+    void admit(set('k', large));
+    expect(log).toHaveLength(1);
+  });
+
   test("an expectation in a leased instance's check needs level 6", async () => {
     const registration = (definition: Record<string, string>): Command => ({
       ...(nodeCommand('leased') as Extract<Command, { type: 'register' }>),

@@ -21,11 +21,13 @@ import {
   type RegisterCommand,
   type View,
 } from '@tribune/state-store';
+import { COMMAND_BYTES_MAX } from '@tribune/protocol';
 import type { ClusterLevel } from '../cluster-level';
 import type { KeyRulesCheck } from '../key-rules/key-rules';
 import type { LeaderGate } from '../leader-gate';
 import type { RequestAccess } from '../request-access';
 import type { ServerLimits } from '../server-limits';
+import { largeCommandRefusal } from './command-size';
 import { recordRefusal } from './directory-records';
 import type { FairShare } from './fair-share';
 import { loopbackCheckRefusal } from './loopback-checks';
@@ -60,6 +62,7 @@ export const CHECKS: readonly Check[] = [
   rate,
   foreignToken,
   knownKind,
+  size,
   memory,
   level,
   leader,
@@ -114,6 +117,12 @@ function knownKind(write: Write): Finding {
 function foreignKindIn({ batchEntries }: Write): Finding {
   const foreign = batchEntries.find(({ kind }) => !BATCH_KINDS.includes(kind));
   return foreign && refused(`invalid command: a batch cannot write ${quoteGo(foreign.kind)} entries`, false);
+}
+
+function size(write: Write, parts: CheckParts): Finding {
+  if (write.bytes.length <= COMMAND_BYTES_MAX) return undefined;
+  const refusal = largeCommandRefusal(write, parts.level.current);
+  return refusal && !parts.level.isCertain && !parts.hasCaughtUp() ? 'later' : refusal;
 }
 
 function memory(write: Write, { view: { tables }, memory: guard }: CheckParts): Finding {

@@ -10,7 +10,8 @@ export interface Transferred {
   readonly value: string;
 }
 
-const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
+/** A pattern with a repeated group would overflow the stack on a large value. */
+const isBase64 = (text: string): boolean => text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text);
 
 export function exportOf(entries: readonly Entry[]): string {
   const objects = entries.map(
@@ -28,7 +29,7 @@ export function importOf(text: string): readonly Transferred[] {
     const { key, flags = 0, value = '' } = (entry ?? {}) as Readonly<Record<string, unknown>>;
     if (typeof key !== 'string' || key === '') throw new Error(`[${at}].key must be a name`);
     if (!/^\d{1,20}$/.test(String(flags))) throw new Error(`[${at}].flags must be a whole number of 64 bits`);
-    if (typeof value !== 'string' || !BASE64.test(value)) throw new Error(`[${at}].value must be base64`);
+    if (typeof value !== 'string' || !isBase64(value)) throw new Error(`[${at}].value must be base64`);
     return { key, flags: String(flags), value };
   });
 }
