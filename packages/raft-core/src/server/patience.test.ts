@@ -1,4 +1,5 @@
 import type { ReadTables } from '@tribune/state-store';
+import { harness } from '@tribune/state-store/testing';
 import { patienceFor } from './patience';
 
 it.each([
@@ -11,4 +12,11 @@ it.each([
   const services = { size: given.instances, meshSize: given.proxies };
   const tables = { nodes: { size: given.nodes }, services, kv: { size: given.keys } };
   expect(patienceFor(tables as ReadTables)).toBe(given.factor);
+});
+
+it('grows with the limit of values, and with a stored value above that', () => {
+  const state = harness();
+  expect([512 << 10, 16 << 20].map((limit) => patienceFor(state.tables, limit))).toEqual([1, 9]);
+  state.apply({ type: 'kv', operation: { verb: 'set', key: 'k', value: Buffer.alloc(4 << 20), flags: 0n } });
+  expect(patienceFor(state.tables, 512 << 10)).toBe(3);
 });

@@ -272,7 +272,7 @@ function raftNode(parts: ServerParts, gate: MessageGate): RaftNode {
       transport,
       gate,
       stateMachine: replicated,
-      patience: () => patienceFor(replicated.machine.view.tables),
+      patience: () => patienceFor(replicated.machine.view.tables, options.valueBytesMax),
       clock,
       random,
       logger,

@@ -14,6 +14,8 @@ import { tenantRanges } from './tenant-ranges';
  * A row is in `bySession` exactly while its `session` is not empty.
  */
 export interface ReadKv extends ReadTable<KvEntry> {
+  /** The size of the largest value since the table was loaded. Wrappers of the table lack it. */
+  readonly largestValueBytes?: number;
   get(key: StoredName): KvEntry | undefined;
   /** Entries whose key starts with `prefix`, in byte order of their keys. */
   withPrefix(prefix: StoredName): KvEntry[];
@@ -28,6 +30,7 @@ export class KvTable implements ReadKv, Table<KvEntry> {
   constructor(
     private readonly byKey = new RowTree<KvEntry>(),
     private readonly bySession = new RowTree<KvEntry>(),
+    public largestValueBytes = 0,
   ) {}
 
   get size(): number {
@@ -68,6 +71,7 @@ export class KvTable implements ReadKv, Table<KvEntry> {
     if (before && before.session !== '' && before.session !== row.session)
       this.bySession.delete(lockKey(before.session, key));
     this.byKey.set(key, row);
+    if (row.value.length > this.largestValueBytes) this.largestValueBytes = row.value.length;
     if (row.session !== '') this.bySession.set(lockKey(row.session, key), row);
     return before;
   }
@@ -92,7 +96,7 @@ export class KvTable implements ReadKv, Table<KvEntry> {
   }
 
   clone(): KvTable {
-    return new KvTable(this.byKey.clone(), this.bySession.clone());
+    return new KvTable(this.byKey.clone(), this.bySession.clone(), this.largestValueBytes);
   }
 
   private released(removed: KvEntry[]): KvEntry[] {
