@@ -46,12 +46,9 @@ const shortDuration = (ms: number): string =>
     .replace(/(?<=h)0m$/, '');
 
 function withoutEffect(others: KeyReference['others']): readonly (readonly string[])[] {
-  const unused = others.flatMap(({ key, leaf: { support } }) => {
-    if (support.kind === 'served') return [];
-    return [
-      { key, why: support.kind === 'ignored' ? support.why : 'they tune internals of Consul, and get no warning' },
-    ];
-  });
+  const unused = others.flatMap(({ key, leaf: { support } }) =>
+    support.kind === 'served' ? [] : [{ key, why: support.why }],
+  );
   return groupBy(unused, ({ why }) => why).map(([why, keys]) => [
     keys.map(({ key }) => code(key)).join(', '),
     sentence(prose(why)),

@@ -5,14 +5,12 @@ export type Reading<T> = { readonly value: T } | { readonly problem: string };
 /**
  * What Tribune does with a key that Consul knows.
  * - `served`: it works as in Consul.
- * - `inert`: accepted silently; it tunes an implementation detail that does not exist here.
  * - `ignored`: accepted with a warning, because a feature is missing that the operator may expect.
  *
  * `isOff` tells values that do not ask for the feature; they are always accepted silently.
  */
 export type Support<T> =
   | { readonly kind: 'served' }
-  | { readonly kind: 'inert' }
   | { readonly kind: 'ignored'; readonly why: string; readonly isOff: (value: T) => boolean };
 
 /** One key with a value. `T` is what the rest of the agent sees: durations are milliseconds. */
@@ -55,8 +53,7 @@ export type Given<F extends Fields> = {
 
 export const group = <F extends Fields>(fields: F): Group<F> => ({ kind: 'group', fields });
 
-/** Accepted without effect. */
-export const inert = <T>(leaf: Leaf<T>): Leaf<T> => ({ ...leaf, support: { kind: 'inert' } });
+export const inert = <T>(leaf: Leaf<T>): Leaf<T> => ignored(leaf, 'this tunes an internal detail of Consul');
 
 /** An older name, which gives a warning. */
 export const retired = <T>(leaf: Leaf<T>, replacedBy: string): Leaf<T> => ({ ...leaf, replacedBy });

@@ -2,6 +2,8 @@ import { bool, choice, duration, int, objects, opaque, optionalBool, positive, t
 import { group, ignored, inert } from './field';
 import { GONE } from './unsupported-fields';
 
+const noUpdateCheck = ignored(bool(false), 'an agent never checks for updates', true);
+
 const ALWAYS_CURRENT = 'local data is always current, so there is nothing to refresh';
 const NO_CIRCONUS = 'metrics are not sent to Circonus; use statsd, or scrape GET /metrics';
 /** Go's names. */
@@ -106,8 +108,8 @@ export const identityFields = {
     dogstatsd_addr: text(''),
     ...circonus(),
   }),
-  disable_update_check: inert(bool(false)),
-  disable_anonymous_signature: inert(bool(false)),
+  disable_update_check: noUpdateCheck,
+  disable_anonymous_signature: noUpdateCheck,
   enable_debug: bool(false),
   experiments: ignored(texts(), 'there are no experiments'),
   snapshot_agent: opaque(),

@@ -1,4 +1,4 @@
-import { group, inert, retired } from './field';
+import { group, ignored, retired } from './field';
 import { bool, opaque, optionalBool, optionalText, secret, text, texts } from './kinds';
 
 const files = () => ({
@@ -41,7 +41,6 @@ export const tlsFields = {
     ip_sans: texts(),
     authorization: group({ enabled: bool(false), static: opaque() }),
   }),
-  /** Without effect in Consul, too. */
-  server_name: inert(text('')),
+  server_name: ignored(text(''), 'servers are verified as server.DATACENTER.DOMAIN'),
   tls_prefer_server_cipher_suites: opaque(),
 };
