@@ -30,7 +30,7 @@ export { AccessError, denied, forbidden, unknownToken, type AccessErrorDetail } 
 export { vetCommand } from './enforcement/command-access';
 export { canReadEntry, enforceEntry, enforceEntryRead } from './enforcement/entry-access';
 export { visibleChange, visiblePerson } from './enforcement/history-access';
-export { enforceEnvoyCode } from './enforcement/envoy-code';
+export { enforceEnvoyCode, envoyCodeIn } from './enforcement/envoy-code';
 export { enforceKeyWrite } from './enforcement/key-writes';
 export {
   canReadCatalog,

@@ -27,7 +27,7 @@ export function enforceEnvoyCode(grant: Grant, settings: unknown, service: Store
 }
 
 /** What puts code or configuration into Envoy; undefined for nothing. Keys count in all spellings that Envoy's settings are read in. */
-function envoyCodeIn(value: unknown, depth = 0): string | undefined {
+export function envoyCodeIn(value: unknown, depth = 0): string | undefined {
   if (typeof value !== 'object' || value === null || depth > DEPTH_MAX) return undefined;
   for (const [key, member] of Object.entries(value)) {
     if (key === 'Name' && EXTENSIONS.has(member)) return String(member);

@@ -7,6 +7,7 @@ import { blockersOf, locksOf, warningsOf, type Inspected } from './findings';
 import { inspectCluster } from './running-cluster';
 import { section } from './section';
 import { datacenterOrder, stepsFor } from './steps';
+import { habitsIn } from './habits';
 
 const BLOCKED = 2;
 
@@ -58,7 +59,7 @@ function reportOf(inspected: Inspected, blockers: readonly string[]): readonly s
     `State at index ${state.index}: keys: ${kv.size}, sessions: ${sessions.size}, nodes: ${nodes.size}, service instances: ${services.size}`,
     '',
     ...section('Blockers', blockers),
-    ...section('Warnings', warningsOf(inspected)),
+    ...section('Warnings', [...warningsOf(inspected), ...habitsIn(state.tables)]),
     ...section('Locks', locksOf(state.tables)),
     ...section('Order of datacenters', order.length > 1 ? numbered(order) : []),
     ...section('Steps', cluster ? numbered(stepsFor(cluster)) : []),

@@ -1,0 +1,89 @@
+import { ACL_KINDS, envoyCodeIn, policyOf } from '@tribune/acl';
+import { entryOf, serviceDefaults, serviceRouter } from '@tribune/config-entry';
+import type { HealthCheck } from '@tribune/model';
+import type { ReadTables } from '@tribune/state-store';
+import { readable } from '@tribune/tenancy';
+
+/** Something that works with Consul, and that a deliberate difference can turn into an outage. */
+interface Habit {
+  readonly effect: string;
+  /** Returns the names of the objects that show the habit. */
+  readonly find: (tables: ReadTables) => readonly string[];
+}
+
+type ServiceRouter = typeof serviceRouter.type.zero;
+
+const NAMED_MAX = 5;
+/** This is the default of `limits.grpc_max_conns_per_client`. */
+const PROXIES_PER_NODE_MAX = 100;
+
+const HABITS: readonly Habit[] = [
+  {
+    effect: 'Lua, Wasm and raw Envoy JSON need a token with mesh:write, or acl.enable_service_envoy_overrides',
+    find: envoyOverrides,
+  },
+  {
+    effect: `more than ${PROXIES_PER_NODE_MAX} proxies on one address need a higher limits.grpc_max_conns_per_client`,
+    find: ({ nodes, services }) =>
+      [...nodes.rows()]
+        .map(({ node }) => node)
+        .filter((node) => services.onNode(node).filter(({ kind }) => kind).length > PROXIES_PER_NODE_MAX),
+  },
+  {
+    effect: '"Deny" with capitals denies, also where Consul ignores it',
+    find: ({ entries }) =>
+      entries
+        .ofKind(ACL_KINDS.policy)
+        .map(policyOf)
+        .filter(({ Rules }) => Rules.match(/"deny"/gi)?.some((word) => word !== '"deny"'))
+        .map(({ Name }) => Name),
+  },
+  {
+    effect: 'a rewrite to "/" after an exact path takes effect, whereas Consul leaves the path',
+    find: ({ entries }) =>
+      entries
+        .ofKind(serviceRouter.kind)
+        .filter((row) => rewritesExactPath(entryOf(row) as ServiceRouter))
+        .map(({ name }) => name),
+  },
+  {
+    effect: 'an alias check turns critical if its node does not exist',
+    find: checksWhere(({ type, output }) => type === 'alias' && output === 'No checks found.'),
+  },
+  {
+    effect: 'registering again with replace-existing-checks does not end maintenance',
+    find: checksWhere(({ type, serviceId }) => type === 'maintenance' && serviceId !== ''),
+  },
+  {
+    effect: "OS service checks need Consul's client agent",
+    find: checksWhere(({ type }) => type === 'os_service'),
+  },
+];
+
+/** Returns one warning for each habit that the state shows. */
+export const habitsIn = (tables: ReadTables): readonly string[] =>
+  HABITS.flatMap(({ effect, find }) => {
+    const names = [...new Set(find(tables))].map(readable);
+    const more = names.length > NAMED_MAX ? ` and ${names.length - NAMED_MAX} more` : '';
+    return names.length === 0 ? [] : [`${effect}: ${names.slice(0, NAMED_MAX).join(', ')}${more}`];
+  });
+
+function checksWhere(holds: (check: HealthCheck) => boolean): Habit['find'] {
+  return ({ checks }) => [...checks.rows()].filter(holds).map(({ checkId }) => checkId);
+}
+
+function envoyOverrides({ entries, services }: ReadTables): readonly string[] {
+  if (entries.ofKind(ACL_KINDS.policy).length === 0) return [];
+  return [
+    ...[...services.rows()].filter(({ proxy }) => envoyCodeIn(proxy)).map(({ service }) => service),
+    ...entries
+      .ofKind(serviceDefaults.kind)
+      .filter((row) => envoyCodeIn(entryOf(row)))
+      .map(({ name }) => name),
+  ];
+}
+
+const rewritesExactPath = ({ Routes }: ServiceRouter): boolean =>
+  (Routes ?? []).some(
+    ({ Match, Destination }) => Destination?.PrefixRewrite === '/' && Boolean(Match?.HTTP?.PathExact),
+  );
