@@ -346,7 +346,10 @@ describe('loading the configuration', () => {
       provider: 'consul',
       config: {},
     });
-    expect(config.warnings.slice(1)).toEqual(['ports.https: ignored, tls.https has no certificate']);
+    expect(config.warnings.slice(1)).toEqual([
+      'ports.https: ignored, tls.https has no certificate',
+      'version: ignored, this tunes an internal detail of Consul',
+    ]);
   });
 
   test('the service mesh is on unless it is switched off, or cannot work and nobody has asked for it', () => {

@@ -97,6 +97,10 @@ describe('configuration that Consul accepts', () => {
       'client_addr = ""',
       ['client_addr is empty, client services (DNS, HTTP, gRPC) will not be listening for connections'],
     ],
+    [
+      'version = "1.9" consul { raft { election_timeout = "1s" } } segment_limit = 3',
+      ['consul, segment_limit, version: ignored, this tunes an internal detail of Consul'],
+    ],
   ])('gives a warning where a feature is missing: %s', (hcl, warnings) => {
     expect(warningsOf('-hcl', hcl)).toEqual(warnings);
   });
@@ -107,7 +111,6 @@ describe('configuration that Consul accepts', () => {
     'auto_encrypt { tls = false } tls { defaults { verify_outgoing = false } }',
     'ports { https = -1 grpc_tls = 0 dns = -5 }',
     'disable_update_check = true enable_syslog = false disable_remote_exec = true encrypt = "" raft_protocol = 3',
-    'version = "1.9" consul { raft { election_timeout = "1s" } } segment_limit = 3',
     'http_config { read_timeout = "1m" idle_timeout = "2m" } log_level = "ERR"',
   ])('gives no warning where nothing is missing: %s', (hcl) => {
     expect(warningsOf('-hcl', hcl)).toEqual([]);
