@@ -96,7 +96,7 @@ function latestMs({ ms: [, expectedMs], path: url }) {
 }
 
 /** @param {{ timing?: string }} [recorded] Consul's response, which tells whether the awaited condition ever holds */
-async function runStep(given, side, recorded) {
+export async function runStep(given, side, recorded) {
   const step = side.isInNamespace
     ? {
         ...given,
@@ -195,7 +195,7 @@ async function runStep(given, side, recorded) {
 
 // A leader is needed. The rest is awaited for a while so that both agents start from the same
 // state, but an agent that never gets there is compared all the same.
-async function waitReady(side, profile) {
+export async function waitReady(side, profile) {
   const end = Date.now() + 40000;
   for (;;) {
     const r = await exchange(side.base, { path: '/v1/status/leader', timeout: 3000 });

@@ -80,7 +80,7 @@ export function portsFrom(base) {
   };
 }
 
-export function startAgent({ bin, profile, base, label, upstream, keep }) {
+export function startAgent({ bin, profile, base, label, upstream, keep, settings }) {
   const p = profiles[profile];
   if (!p) throw new Error(`unknown profile ${profile}`);
   const dir = fs.mkdtempSync(path.join(os.tmpdir(), `conf-${profile}-${label}-`));
@@ -93,6 +93,7 @@ export function startAgent({ bin, profile, base, label, upstream, keep }) {
       bind_addr: '127.0.0.1',
       ports: { ...ports, ...(p.grpcTls ? {} : { grpc_tls: -1 }) },
       ...p.config,
+      ...settings,
     }).replaceAll('{UPSTREAM}', upstream || ''),
   );
   if (!p.dev) config.data_dir = path.join(dir, 'data');

@@ -41,6 +41,10 @@ export const SUITES = {
     command: script('test:migration'),
     needs: [program(env.CONSUL_BINARY ?? 'consul', 'Consul 1.22 or later, as `consul` or in $CONSUL_BINARY')],
   },
+  differences: {
+    command: script('test:differences'),
+    needs: [program(env.CONSUL_BINARY ?? 'consul', 'Consul 1.22, as `consul` or in $CONSUL_BINARY')],
+  },
   datacenters: { command: script('test:datacenters'), needs: [...namespaces, packetDelay] },
   containers: {
     command: script('test:containers'),
