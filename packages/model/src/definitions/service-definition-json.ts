@@ -78,7 +78,7 @@ function checksOf({ check, checks }: GivenService, source: DefinitionSource): re
 const isEmpty = (check: GivenCheck): boolean =>
   Object.entries(serviceCheckRecord.http.zero).every(([field, preset]) => {
     const value = check[field as keyof GivenCheck];
-    return value === preset || !value;
+    return value === preset || !value || (typeof value === 'object' && Object.keys(value).length === 0);
   });
 
 const TENANT_PARTS = ['partition', 'namespace'] as const;
