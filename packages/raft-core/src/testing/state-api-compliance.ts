@@ -95,7 +95,7 @@ export function stateApiCompliance(
       });
 
       it('refuses invalid commands permanently', async () => {
-        const huge = encodeCommand(setKey('a', 'x'.repeat(3 << 20)));
+        const huge = encodeCommand(setKey('x'.repeat(3 << 20), 'a'));
         expect(await state.propose(huge, '', ORIGIN)).toMatchObject({ kind: 'refused', retryable: false });
         expect((await proposeKey(state, 'a', '1')).kind).toBe('applied');
       });
