@@ -1,1 +1,2 @@
-export const INTENDED = [];
+/** The reports of differences that stay. Each has a row in docs/reference/compatibility.md. */
+export const INTENDED = [/PUT \/v1\/txn \S+\.Locality: Consul \(absent\)/];

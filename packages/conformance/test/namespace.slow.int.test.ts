@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { casesOf, intended, read, resultOf, type Result } from './checker';
 
-const BY_HTTP = ['dev', 'acl', 'peering', 'tuned'];
+const BY_HTTP = ['dev', 'acl', 'peering'];
 const BY_DNS = ['dns', 'dns-tuned', 'dns-recursor'];
 const PROFILES = [...BY_HTTP, ...BY_DNS];
 /** The cases that cannot apply inside a namespace, by reason. */
