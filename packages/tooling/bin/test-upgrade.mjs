@@ -28,6 +28,8 @@ const RELEASES = [
   '3016b85e2de0ab9417b1917792b95876e142cad3',
   // From here on, servers and client agents keep the ID of their cluster in a file, and the record of a directory has an ID.
   'a0ce14f91c174cee335173936dc7c80303302406',
+  // From here on, the cluster level is 7: removals can heal, and log entries can have 26 MiB. Quotas have a version.
+  '6ab445840245814ecd3cea559faef0bafc941e02',
 ];
 
 /** The tests mostly wait for timeouts, so several releases are tested at the same time. */

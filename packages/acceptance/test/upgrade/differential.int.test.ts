@@ -26,6 +26,7 @@ const CORRECTIONS: readonly (readonly [name: string, difference: RegExp])[] = [
   ['weights', /^SRV .*weight: 1 => 0/],
   ['responses', /^GET \/v1\/(health|catalog)\/connect\/.*tag=/],
   ['responses', /^GET \/v1\/namespace-usage.*body\.[01]\.Usage\.Bytes/],
+  ['client-limits', /^PUT \/v1\/(kv\/|txn).* => 413/],
   ['locks', /^PUT \/v1\/session\/create.*400 => 200/],
 ];
 

@@ -63,6 +63,12 @@ const AFTER_0_2: readonly Change[] = [
       'A ?filter with "matches" on a key of Meta will also select rows without that key. Add "KEY" in Service.Meta to leave them out.',
     ],
   },
+  {
+    name: 'client-limits',
+    note: () => [
+      "A client agent's own kv_max_value_size, txn_max_req_len, rpc_rate and discovery_max_stale will also apply to the requests that it forwards.",
+    ],
+  },
   { name: 'proxy-tokens', find: ({ view, running }) => narrowProxyTokens(view, running) },
   {
     name: 'responses',
@@ -85,6 +91,12 @@ const AFTER_0_3: readonly Change[] = [
     name: 'locks',
     note: ({ view }) =>
       when(hasTenants(view.tables), 'A full namespace will have some room beyond its quota for sessions and locks.'),
+  },
+  {
+    name: 'proxy-config',
+    note: () => [
+      'Keys with capital letters in the Config of proxies and of proxy-defaults, such as Protocol, will take effect.',
+    ],
   },
   { name: 'weights', find: ({ view }) => zeroWeights(view.tables) },
   {
