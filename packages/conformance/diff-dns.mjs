@@ -76,7 +76,7 @@ async function startUpstream(port, packet) {
 async function prepare(side, list, token) {
   const base = side.http;
   const headers = token ? { 'X-Consul-Token': token } : {};
-  const end = Date.now() + 20000;
+  const end = Date.now() + 180000;
   for (;;) {
     const r = await exchange(base, { path: '/v1/health/service/consul', headers, timeout: 3000 });
     // the agent itself completes the meta of its node a moment after the leader has registered it

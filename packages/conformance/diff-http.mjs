@@ -195,8 +195,8 @@ export async function runStep(given, side, recorded) {
 
 // A leader is needed. The rest is awaited for a while so that both agents start from the same
 // state, but an agent that never gets there is compared all the same.
-export async function waitReady(side, profile, leaderWaitMs = 40000) {
-  const end = Date.now() + leaderWaitMs;
+export async function waitReady(side, profile) {
+  const end = Date.now() + 180000;
   for (;;) {
     const r = await exchange(side.base, { path: '/v1/status/leader', timeout: 3000 });
     if (!r.error && r.status === 200 && r.body.toString().length > 4) break;

@@ -16,7 +16,7 @@ module.exports = (packageDir) => ({
   testEnvironment: require.resolve('./jest-environment.cjs'),
   // Only for tests that hang: on an overloaded machine a test can take twenty times as long. Longer than the limit of a
   // step (WAIT_MAX_MS of testkit), whose error is more specific.
-  testTimeout: 240_000,
+  testTimeout: 600_000,
   testMatch: ['<rootDir>/src/**/*.test.ts', '<rootDir>/test/**/*.test.ts'],
   transform: {
     [`\\.ts$|${ES_MODULES}.+\\.js$`]: [

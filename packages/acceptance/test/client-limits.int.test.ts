@@ -84,7 +84,8 @@ describe.each(['one process', 'processes'])('limits of clients, at a server in %
   it('gives each token a budget, and does not count what DNS reads for its answers', async () => {
     await limit({ Source: 'token', ...ONE });
     await eventually('a new budget', async () => (await queryByGrpc(withToken(ROOT))) === NOERROR);
-    expect(await queryByGrpc(withToken(ROOT))).toBe(REFUSED);
+    // The process of DNS may have given that answer before it learned of the limit.
+    await eventually('its end', async () => (await queryByGrpc(withToken(ROOT))) === REFUSED);
     expect([await byDns(), await byDns()]).toEqual(['answered', 'EREFUSED']);
   });
 

@@ -6,7 +6,6 @@ import { exchange } from '../lib/http.mjs';
 import { Side } from '../lib/normalize.mjs';
 
 const MANAGEMENT = '0e9f3c1a-7b52-4d68-a1c4-5f2e8d7b9a30';
-const START_MS_MAX = 300_000;
 const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: MANAGEMENT, agent: MANAGEMENT } };
 /** A write that changes nothing keeps its index in Tribune, and the other member is from Consul 2. */
 const UNCOMPARED = /\.(ModifyIndex|AutoPortVirtualIPs)$/;
@@ -36,7 +35,7 @@ export class Pair {
   }
 
   async start() {
-    await Promise.all(this.sides.map((side) => waitReady(side, 'acl', START_MS_MAX)));
+    await Promise.all(this.sides.map((side) => waitReady(side, 'acl')));
     this.description = JSON.parse((await exchange(this.sides[1].base, { path: '/v1/openapi.json' })).body);
   }
 
