@@ -1,17 +1,9 @@
 import type { Clock, Logger, Metrics, Random, Readiness, Startable } from '@tribune/platform';
 import type { StateApi, Topic } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
-import type { ServerPresence } from './stored/outage';
-import type { RecorderOptions } from './stored/recorder';
+import type { StoredAnswersOptions } from './stored/options';
 import type { StoredAnswers } from './stored/stored-answers';
-import type { EntryOptions } from './stored/stored-entries';
 import type { Permits, TokenOptions } from './tokens/token-topics';
-
-export interface StoredAnswersOptions extends EntryOptions, RecorderOptions {
-  /** While no server responds, a token that is not known may read everything. */
-  readonly allowsUnknown: boolean;
-  readonly servers: ServerPresence;
-}
 
 export interface ReplicaOptions {
   /** `all`: everything (servers and separate processes). `on-demand`: topics that are read (client agents). */

@@ -5,7 +5,8 @@
  * @packageDocumentation
  */
 export { createReplica } from './create-replica';
-export type { FeedView, StoredAnswersOptions } from './feed-view';
+export type { FeedView } from './feed-view';
+export type { StoredAnswersOptions } from './stored/options';
 export { leafMetrics } from './leaf-certificates/leaf-metrics';
 export { LeafCertificates } from './leaf-certificates/leaf-certificates';
 export type { Leaf, LeafOwner } from './leaf-certificates/leaf';

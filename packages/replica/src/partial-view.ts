@@ -4,7 +4,7 @@ import { Replica, type DeferredFence, type WatchKey } from '@tribune/state-store
 import { BaseView } from './base-view';
 import { FeedFences } from './feed-fences';
 import type { ReplicaCollaborators, ReplicaOptions } from './feed-view';
-import { AgeRule } from './stored/age-rule';
+import { AgeRule } from './age-rule';
 import { StoredAnswers } from './stored/stored-answers';
 import { TokenTopics } from './tokens/token-topics';
 import { TopicLeases, type Lease } from './topic-leases';

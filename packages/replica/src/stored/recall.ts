@@ -2,7 +2,7 @@ import { AccessError, canReadTopicName, decodeTerms, unknownToken, UNLIMITED_GRA
 import { BoundedMap, type Clock } from '@tribune/platform';
 import { topicKey, type ReadTables } from '@tribune/state-store';
 import { isDefaultTenant, type Tenant } from '@tribune/tenancy';
-import type { AgeRule } from './age-rule';
+import type { AgeRule } from '../age-rule';
 import { markKey, type Question } from './question';
 import { responseKey, tokenKey, type StoredEntries, type StoredEntry } from './stored-entries';
 import { decodeTopics } from './stored-rows';

@@ -2,7 +2,7 @@ import { canReadTopicName, decodeTerms } from '@tribune/acl';
 import { BoundedMap, type Clock } from '@tribune/platform';
 import type { FeedEvent, FeedRequest, IntentionPolicy, Sender, Topic } from '@tribune/protocol';
 import { topicKey, type Replica } from '@tribune/state-store';
-import type { AgeRule } from '../stored/age-rule';
+import type { AgeRule } from '../age-rule';
 import { BorrowedPermit, TokenLease, TopicLease, type Permit } from './permit';
 
 export interface TokenOptions {
