@@ -55,7 +55,7 @@ export async function* letterCase(pair) {
           yield lifeOf(
             pair,
             sample,
-            `${[...path, name].join('.')} ${title}`,
+            `${[...path, name].join('.')} ${String(title)}`,
             changed(sample.write.body, path, members),
           );
 }

@@ -66,4 +66,6 @@ export class Application {
 
 /** A write that is in flight when its server stops has an unknown outcome. 0.2.0 and Consul have other words for that. */
 export const unexpected = (failures: readonly string[]): readonly string[] =>
-  failures.filter((failure) => !/ write: .*(may or may not|UNAVAILABLE: read ECONNRESET|leadership (lost|transfer))/.test(failure));
+  failures.filter(
+    (failure) => !/ write: .*(may or may not|UNAVAILABLE: read ECONNRESET|leadership (lost|transfer))/.test(failure),
+  );
