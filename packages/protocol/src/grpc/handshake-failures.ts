@@ -36,8 +36,9 @@ export function reportFailures(socket: TLSSocket, peer: string, security: Transp
 
 function refusalOf(own: string | undefined, alert: string | undefined): string {
   if (own === undefined) return 'the server has refused this agent, which has no certificate';
-  const why = alert ?? likelyReason(new X509Certificate(own), 'the issuer, unless it was just starting or stopping');
-  return `the server has refused this agent's certificate: ${why} (${certificateText(own)})`;
+  const why = alert ?? likelyReason(new X509Certificate(own));
+  const doubt = alert ? '' : '; a server that is starting or stopping can also cause this';
+  return `the server has refused this agent's certificate: ${why} (${certificateText(own)})${doubt}`;
 }
 
 export function likelyReason({ validFrom, validTo }: X509Certificate, distrusted = 'the issuer'): string {
