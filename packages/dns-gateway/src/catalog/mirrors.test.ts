@@ -210,6 +210,9 @@ test('a full mirror reports a lost connection only when it had one', async () =>
   const mirror = new FullMirror({ watchesMax: 10, watchIdleMs: IDLE_MS }, collaborators, () => undefined);
   await mirror.start();
   await settle();
+  expect(mirror.node('n1').kind).toBe('awaited');
+  clock.advance(15_000);
+  await settle();
   expect(mirror.node('n1').kind).toBe('unreachable');
   expect(logger.messages('warn')).toEqual([]);
   catalog.restore();
