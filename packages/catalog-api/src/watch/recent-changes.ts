@@ -80,7 +80,7 @@ export class RecentChanges {
   private take(revision: number, deltas: readonly Delta[], isReplaced = false): void {
     const after = this.last;
     this.last = revision;
-    if (isReplaced) return this.restart(revision);
+    if (isReplaced || revision < after) return this.restart(revision);
     if (deltas.length === 0) return;
     this.kept.push(after < revision - 1 ? { revision, after, deltas } : { revision, deltas });
     this.bytes += bytesOf(deltas);

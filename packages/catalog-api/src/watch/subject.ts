@@ -76,6 +76,8 @@ export class RowSubject<Item, Key> implements Subject<Item, Key> {
   private readonly log: ChangeLog<Item, Key>;
   /** The first revision whose changes are not in the log yet. */
   private changedFrom: number | undefined;
+  /** The view had this revision when the log was last brought up to date. */
+  private settledAt: number;
   private cancel: () => void = () => undefined;
   private readonly recalled: Recalled<Item, Key>;
   /** Shared by all who need a snapshot before the next change. */
@@ -87,6 +89,7 @@ export class RowSubject<Item, Key> implements Subject<Item, Key> {
     limits: SubjectLimits,
   ) {
     this.log = new ChangeLog(limits, (item) => projection.bytesOf(item), sources.view.revision);
+    this.settledAt = sources.view.revision;
     this.recalled = new Recalled(this.log);
     this.listen();
   }
@@ -136,11 +139,16 @@ export class RowSubject<Item, Key> implements Subject<Item, Key> {
 
   private settle(): void {
     const { changedFrom } = this;
+    const { view, recent } = this.sources;
+    // A partial view goes back when its servers were rebuilt, even if these rows stay. The log would then follow no snapshot.
+    const hasGoneBack = view.revision < this.settledAt;
+    this.settledAt = view.revision;
+    if (hasGoneBack) this.log.restart(view.revision);
     if (changedFrom === undefined) return;
     this.changedFrom = undefined;
     this.items = undefined;
     this.listen();
-    const { view, recent } = this.sources;
+    if (hasGoneBack) return;
     const changes = recent.reaches(changedFrom - 1) ? this.changes(recent.after(changedFrom - 1)) : undefined;
     if (!changes) return this.log.restart(view.revision);
     for (const change of changes) this.log.append(change);
