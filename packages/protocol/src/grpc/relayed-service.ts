@@ -12,6 +12,7 @@ import {
   type ServiceError,
   type UntypedServiceImplementation,
 } from '@grpc/grpc-js';
+import { unknownOutcome } from '../api/api-error';
 import type { Sender } from '../api/origin';
 import { apiErrorToStatus } from './api-status';
 import { senderOf, withSender, withTenant, type CallSender } from './call-sender';
@@ -58,11 +59,17 @@ export function addRelay(server: GrpcServer, name: ServiceName, options: RelayOp
   server.add(name, Object.fromEntries(methods) as UntypedServiceImplementation, { isRaw: true });
 }
 
+/** A login or logout is a write, which a server may have executed before its connection broke. */
+const detailsOf = (path: string, { details }: ServiceError): string =>
+  /\/Log(in|out)$/.test(path) && /^(Connection dropped|read ECONNRESET)/.test(details)
+    ? unknownOutcome(details)
+    : details;
+
 const unaryRelay =
   ({ path, requestSerialize: asIs }: Method, options: RelayOptions) =>
   (call: ServerUnaryCall<Buffer, Buffer>, answer: sendUnaryData<Buffer>): void => {
     const finished = (error: ServiceError | null, value?: Buffer): void =>
-      error ? answer({ code: error.code, details: error.details }) : answer(null, value);
+      error ? answer({ code: error.code, details: detailsOf(path, error) }) : answer(null, value);
     try {
       const asked = options
         .client()
