@@ -8,6 +8,7 @@ import { creations } from './creations';
 import { isEntitled } from './permissions';
 import type { Report } from './report';
 
+const SESSION = 'PUT /v1/session/create';
 const LONG = 'x'.repeat(100);
 
 /** A namespace above its byte quota stores no new object and no larger one on any path, and its team cannot shed the quota. */
@@ -25,7 +26,8 @@ export async function checkQuota(world: World, report: Report, tenant: Tenant): 
   };
   await web.manage(`PUT ${line}`, { Quota: { Bytes: 1 } });
   await inClients(
-    all.filter((one) => isEntitled({ ...one, caller: team })),
+    // A full namespace can still take its locks, so small sessions have some room beyond the quota.
+    all.filter((one) => isEntitled({ ...one, caller: team }) && one.operation !== SESSION),
     async ({ operation, send, isDone }) => expectRefusal(operation, await send(team), await isDone()),
   );
   const larger = {
@@ -34,6 +36,8 @@ export async function checkQuota(world: World, report: Report, tenant: Tenant): 
   };
   for (const [operation, body] of Object.entries(larger))
     expectRefusal(operation, await cluster.send('PUT /v1/catalog/register', body, cluster.client, team.token));
+  const session = { Node: name, NodeChecks: [], Checks: [], Name: LONG.repeat(20) };
+  expectRefusal('a large session', await cluster.send(SESSION, session, cluster.client, team.token));
   const deletion = await cluster.send(`DELETE ${line}`, undefined, cluster.client, owner.SecretID);
   if (deletion.status === 403) await web.manage(`PUT ${line}`, { Quota: {} });
   else report.add('DELETE /v1/namespace/{name}', 'a team can shed its quota', team.name, deletion);
