@@ -54,6 +54,9 @@ test('a client agent stays with its cluster beside a larger one, through a resta
   withCluster({ ...BARE, servers: 1 }, async (cluster) => {
     const [server, client] = cluster.agents as [SimAgent, SimAgent];
     await cluster.json(client, 'PUT /kv/owner', 'own');
+    // An agent that has not settled on a cluster yet takes the largest.
+    await cluster.timeline.sleep(3_000);
+    expect(client.hasPrinted(/this agent belongs to a cluster/)).toBe(true);
     const others = await foundOtherCluster(cluster, 3, 0);
     await cluster.json(others[0]!, `PUT /agent/join/${client.address}`);
     await untilApart(cluster, [server], others);
