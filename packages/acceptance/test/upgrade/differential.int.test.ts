@@ -27,6 +27,8 @@ const CORRECTIONS: readonly (readonly [name: string, difference: RegExp])[] = [
   ['responses', /^GET \/v1\/(health|catalog)\/connect\/.*tag=/],
   ['responses', /^GET \/v1\/namespace-usage.*body\.[01]\.Usage\.Bytes/],
   ['client-limits', /^PUT \/v1\/(kv\/|txn).* => 413/],
+  // The settings of the new level count for the default namespace.
+  ['level', /^GET \/v1\/namespace-usage.*body\.0\.Usage\.Bytes/],
   ['locks', /^PUT \/v1\/session\/create.*400 => 200/],
 ];
 
