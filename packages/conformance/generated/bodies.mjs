@@ -42,8 +42,8 @@ function spellingsOf(name, value) {
   ]);
   const isKeyword = typeof value === 'string' && /^[a-z/-]+$/.test(value) && !value.startsWith('sample');
   return [
-    ...[...names].map((other) => [`as ${other}`, { [name]: undefined, [other]: value }]),
-    ...(isKeyword ? [[`= ${value.toUpperCase()}`, { [name]: value.toUpperCase() }]] : []),
+    ...[...names].map((other) => ({ title: `as ${other}`, members: { [name]: undefined, [other]: value } })),
+    ...(isKeyword ? [{ title: `= ${value.toUpperCase()}`, members: { [name]: value.toUpperCase() } }] : []),
   ];
 }
 
@@ -51,11 +51,11 @@ export async function* letterCase(pair) {
   for (const sample of SAMPLES)
     for (const { path, object } of objectsIn(sample.write.body))
       for (const [name, value] of Object.entries(object))
-        for (const [title, members] of spellingsOf(name, value))
+        for (const { title, members } of spellingsOf(name, value))
           yield lifeOf(
             pair,
             sample,
-            `${[...path, name].join('.')} ${String(title)}`,
+            `${[...path, name].join('.')} ${title}`,
             changed(sample.write.body, path, members),
           );
 }
