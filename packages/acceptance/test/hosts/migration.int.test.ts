@@ -1,7 +1,7 @@
 // A cluster of real Consul is migrated to the Debian package and back, by the guide. The tests run in this order.
 import { realpathSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { skipUnless } from '@tribune/testkit';
+import { eventually, skipUnless } from '@tribune/testkit';
 import { READS, unexpected } from '../../src/lab/hosts/application';
 import { ARTIFACTS, bootWithReleases, installation } from '../../src/lab/hosts/artifacts';
 import { agentToken, startInProductionShape } from '../../src/lab/hosts/production-shape';
@@ -106,6 +106,7 @@ skipUnless(Boolean(consul), 'Consul 1.22 or later in $CONSUL_BINARY').describe('
     await application.during(async () => {
       await web.run(step('KillSignal') + step('enable --now tribune'));
       await expectOnly('tribune');
+      await eventually('its first run', async () => (await web.request('GET', '/agent/checks')).ping.Output !== '');
       const { ping } = await web.request('GET', '/agent/checks');
       expect(ping).toMatchObject({ Status: 'passing', Output: expect.stringContaining('1 received') });
     });
