@@ -2,7 +2,7 @@
 // `npm run sim -- --seed N --profile P` replays one history of the simulator; `--seeds N` searches for violations. `npm
 // run sim -- gossip [experiment…]`: gossip pools of up to 10,000 members. `npm run sim -- agents`: whole agents.
 // `npm run sim -- drills`: scripted situations with whole agents. `npm run sim -- discovery`: whole agents against a model of
-// the world.
+// the world. `npm run sim -- mutants`: random faults in the code, which measure the checkers.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { root, setUp } from './setup.mjs';
@@ -14,6 +14,7 @@ const directory = {
   agents: 'agents',
   discovery: 'agents',
   drills: 'agents/drills',
+  mutants: 'mutants',
 }[first];
 if (first === 'discovery') rest.push('--discovery');
 const hasOwnMain = directory !== undefined;
