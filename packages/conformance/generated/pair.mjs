@@ -5,7 +5,7 @@ import { compareValues, brief } from '../lib/compare.mjs';
 import { exchange } from '../lib/http.mjs';
 import { Side } from '../lib/normalize.mjs';
 
-const MANAGEMENT = '0e9f3c1a-7b52-4d68-a1c4-5f2e8d7b9a30';
+export const MANAGEMENT = '0e9f3c1a-7b52-4d68-a1c4-5f2e8d7b9a30';
 const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: MANAGEMENT, agent: MANAGEMENT } };
 /** A write that changes nothing keeps its index in Tribune, and the other member is from Consul 2. */
 const UNCOMPARED = /\.(ModifyIndex|AutoPortVirtualIPs)$/;
@@ -60,7 +60,7 @@ export class Pair {
 
 const shown = ({ status, error, text, json }) => `${status ?? error} ${brief(text ?? json ?? '').replace(/\s+/g, ' ')}`;
 
-const statusDifferences = ({ line }, [consul, tribune]) =>
+export const statusDifferences = ({ line }, [consul, tribune]) =>
   consul.status === tribune.status ? [] : [`${line}: Consul ${shown(consul)}; Tribune ${shown(tribune)}`];
 
 /** Compares the statuses, and the JSON of a success. */
@@ -70,3 +70,6 @@ export function differencesOf(request, [consul, tribune]) {
     .filter(({ at }) => !UNCOMPARED.test(at))
     .map(({ at, a, b }) => `${request.line} ${at}: Consul ${a}; Tribune ${b}`);
 }
+
+/** @type {<T>(items: readonly T[]) => [T, T][]} */
+export const pairsOf = (items) => items.flatMap((first, at) => items.slice(at + 1).map((second) => [first, second]));

@@ -1,23 +1,31 @@
 #!/usr/bin/env node
-// Compares generated cases with real Consul: node run.mjs [KIND...]
+// Compares generated cases with real Consul: node run.mjs [--commands PATTERN] [KIND...]
 import { parseArgs } from 'node:util';
 import { TRIBUNE } from '@tribune/testkit';
 import { letterCase, repetitions, zeroValues } from './bodies.mjs';
+import { flagPairs } from './commands.mjs';
 import { INTENDED } from './intended.mjs';
 import { Pair } from './pair.mjs';
+import { competingErrors, namesInPaths } from './routes.mjs';
 
 const KINDS = {
   case: letterCase,
+  paths: namesInPaths,
   zeros: zeroValues,
+  errors: competingErrors,
   repeats: repetitions,
+  flags: flagPairs,
 };
 
-const { positionals } = parseArgs({ allowPositionals: true });
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { commands: { type: 'string', default: '' } },
+});
 const consul = process.env.CONSUL_BINARY ?? 'consul';
 
 async function compare(kind, pair) {
   const counts = { same: 0, intended: 0, failed: 0 };
-  for await (const { name, differences } of KINDS[kind](pair)) {
+  for await (const { name, differences } of KINDS[kind](pair, { consul, only: new RegExp(values.commands) })) {
     const lines = differences.map((difference) => `${kind}: ${name}: ${difference}`);
     const unexpected = lines.filter((line) => !INTENDED.some((pattern) => pattern.test(line)));
     for (const line of unexpected) console.log(line);

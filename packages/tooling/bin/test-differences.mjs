@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// `npm run test:differences`: compares generated requests with real Consul (packages/conformance/generated).
+// `npm run test:differences`: compares generated requests and command lines with real Consul (packages/conformance/generated).
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { demand } from '../suites/suites.mjs';

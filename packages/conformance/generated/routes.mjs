@@ -1,0 +1,98 @@
+// Cases for every route of the API's description that Consul has: odd names in its path, and two mistakes at once.
+import { UUID } from '../lib/from-schema.mjs';
+import { samplesNamed } from './objects.mjs';
+import { pairsOf, statusDifferences } from './pair.mjs';
+
+/** These routes end or reconfigure the agent, connect to others, or never finish. */
+const LEFT_OUT =
+  /^\/(?!v1)|agent\/(leave|monitor|metrics\/stream|join|force-leave|reload|host|token)|snapshot|metrics-proxy|raft\/transfer|logout|peering\/establish/;
+/** Consul takes these routes of Tribune for shorter ones. */
+const OWN = new Set(['PUT /v1/config/{kind}/{name}']);
+
+const lineOf = (route, name) => route.replace('{kind}', 'service-defaults').replace(/\{\w+\}/, name);
+
+/** Returns routes such as `GET /v1/kv/{key}`, with the reads first and the removals last. */
+async function sharedRoutes(pair) {
+  const routes = [];
+  for (const [path, methods] of Object.entries(pair.description.paths).filter(([one]) => !LEFT_OUT.test(one))) {
+    const [{ headers }] = await pair.ask({ line: lineOf(`OPTIONS ${path}`, 'x') });
+    const shared = Object.keys(methods)
+      .map((method) => method.toUpperCase())
+      .filter((method) => method !== 'OPTIONS' && headers.allow?.includes(method));
+    routes.push(...shared.map((method) => `${method} ${path}`));
+  }
+  const rank = (route) => (route.startsWith('GET') ? 0 : /^DELETE|deregister/.test(route) ? 2 : 1);
+  return routes.filter((route) => !OWN.has(route)).sort((a, b) => rank(a) - rank(b));
+}
+
+/** An object's name, and how clients write it in a path. */
+const SPELLINGS = {
+  plain: ['plain', 'PLAIN', '%70lain', '%2570lain', 'plain/', '/plain'],
+  'a/b': ['a/b', 'a%2Fb', 'a%252Fb', 'a//b'],
+  'a b': ['a%20b', 'a+b'],
+  'a+b': ['a+b', 'a%2Bb'],
+  'a%b': ['a%25b'],
+  'a?b:ü': ['a%3Fb:%C3%BC'],
+};
+
+/** The recorded cases compare whole responses. Here it matters whether the object is found. */
+const findsSomething = ({ json }) => Object.keys(json ?? {}).length > 0;
+
+export async function* namesInPaths(pair) {
+  const routes = (await sharedRoutes(pair)).filter((route) => /\{(?!kind)/.test(route));
+  for (const [name, spellings] of Object.entries(SPELLINGS))
+    for (const spelling of spellings) {
+      const samples = samplesNamed(name);
+      for (const { write } of samples)
+        yield { name: `${name} is created`, differences: statusDifferences(write, await pair.ask(write)) };
+      for (const route of routes) {
+        const request = { line: lineOf(route, spelling) };
+        const responses = await pair.ask(request);
+        const differences = statusDifferences(request, responses);
+        const [consul, tribune] = responses.map(findsSomething);
+        if (differences.length === 0 && consul !== tribune)
+          differences.push(`${request.line}: only ${consul ? 'Consul' : 'Tribune'} finds it`);
+        yield { name, differences };
+      }
+    }
+}
+
+const MISTAKES = [
+  { title: 'no token', token: '' },
+  { title: 'unknown token', token: UUID },
+  { title: 'unknown datacenter', query: 'dc=nowhere' },
+  { title: 'invalid wait', query: 'wait=soon', routes: /^GET/ },
+  { title: 'two consistency modes', query: 'stale&consistent', routes: /^GET/ },
+  { title: 'invalid filter', query: 'filter=(', routes: /^GET/ },
+  { title: 'invalid index', query: 'cas=x', routes: /^(PUT|DELETE)/ },
+  { title: 'invalid JSON', body: '{', routes: /^(PUT|POST)/ },
+  { title: 'empty object', body: {}, routes: /^(PUT|POST)/ },
+  { title: 'no name', name: '', routes: /\{(?!kind)/ },
+];
+
+function requestWith(route, mistakes) {
+  const valid = samplesNamed('sample').find(({ write }) => write.line === route)?.write.body;
+  const { name = UUID, token, body = valid } = Object.assign({}, ...mistakes);
+  const query = mistakes.flatMap((one) => one.query ?? []).join('&');
+  return { line: `${lineOf(route, name)}${query && `?${query}`}`, token, body };
+}
+
+/** Each mistake is made alone, and then with each other one. Names in paths are of objects that do not exist. */
+export async function* competingErrors(pair) {
+  for (const route of await sharedRoutes(pair)) {
+    const resultOf = async (...mistakes) => {
+      const request = requestWith(route, mistakes);
+      return {
+        name: mistakes.map(({ title }) => title).join(' and '),
+        differences: statusDifferences(request, await pair.ask(request)),
+      };
+    };
+    const agreed = [];
+    for (const mistake of MISTAKES.filter(({ routes = /^/ }) => routes.test(route))) {
+      const result = await resultOf(mistake);
+      if (result.differences.length === 0) agreed.push(mistake);
+      yield result;
+    }
+    for (const both of pairsOf(agreed)) yield resultOf(...both);
+  }
+}
