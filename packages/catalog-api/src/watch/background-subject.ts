@@ -48,6 +48,7 @@ export abstract class BackgroundSubject<Item, Key> implements Subject<Item, Key>
   }
 
   get isReady(): boolean {
+    if (this.sources.view.revision < this.through) this.beginAgain();
     return this.log.floor !== Infinity;
   }
 
@@ -79,6 +80,14 @@ export abstract class BackgroundSubject<Item, Key> implements Subject<Item, Key>
 
   /** The changes after a revision before the log, up to {@link through}. */
   protected abstract earlier(revision: number): readonly Change<Item, Key>[] | undefined;
+
+  /** A partial view goes back when its servers were rebuilt. No change could follow a snapshot from before that. */
+  private beginAgain(): void {
+    this.through = 0;
+    this.log.restart(Infinity);
+    this.isDue = true;
+    setImmediate(() => void this.run());
+  }
 
   private listen(): void {
     if (this.isListening) return;
