@@ -7,7 +7,7 @@ import type { Machine } from '../machine/machine';
 import type { SimProcess } from '../machine/process';
 import type { Agent } from './deployment';
 import type { Resources } from './history';
-import { DATA_DIR, PORTS } from './settings';
+import { APPLICATIONS_ADDRESS, DATA_DIR, PORTS } from './settings';
 
 /** This is `tribune agent` without the tuning of V8 and of the host's resolver. */
 const PROGRAM = join(dirname(require.resolve('@tribune/launcher')), 'agent/run-agent.js');
@@ -28,7 +28,9 @@ export class SimAgent implements Agent {
     readonly isServer: boolean,
     /** The configuration of its next start. */
     public settings: object,
-  ) {}
+  ) {
+    machine.env.DOCKER_HOST = `tcp://${APPLICATIONS_ADDRESS}:${PORTS.docker}`;
+  }
 
   get name(): string {
     return this.machine.name;
@@ -70,6 +72,12 @@ export class SimAgent implements Agent {
     started.after(0, () => void this.run(started));
   }
 
+  /** Changes these settings for its next reload or start. */
+  configure(settings: object): void {
+    this.settings = { ...this.settings, ...settings };
+    if (this.process.isAlive) this.writeFiles(this.process);
+  }
+
   /** Whether the current process has lately printed such a line. */
   hasPrinted(pattern: RegExp): boolean {
     return this.process.lastLines.some((line) => pattern.test(line));
@@ -82,9 +90,13 @@ export class SimAgent implements Agent {
     if (this.process.isAlive) await new Promise((resolve) => this.exited.addEventListener('abort', resolve));
   }
 
-  private async run(started: SimProcess): Promise<void> {
+  private writeFiles(started: SimProcess): void {
     for (const [path, text] of Object.entries({ ...this.files, [CONFIG_FILE]: JSON.stringify(this.settings) }))
       started.require<typeof Files>('node:fs').writeFileSync(path, text);
+  }
+
+  private async run(started: SimProcess): Promise<void> {
+    this.writeFiles(started);
     const code = await started.require<typeof Launcher>(PROGRAM).runAgent([`-config-file=${CONFIG_FILE}`]);
     if (code === 0 && this.isStopping) started.kill();
     else

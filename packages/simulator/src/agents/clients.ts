@@ -60,7 +60,10 @@ type Stub = Grpc.Client & Record<string, (...args: unknown[]) => Stream<unknown>
 export class Clients {
   private readonly stubs = new WeakMap<AbortSignal, Map<string, Stub>>();
 
-  constructor(private readonly own: Pick<SimProcess, 'require' | 'after'>) {}
+  constructor(
+    private readonly own: Pick<SimProcess, 'require' | 'after'>,
+    private readonly namespace = NAMESPACE,
+  ) {}
 
   http(agent: Agent, request: Request): Promise<Response> {
     const { method = 'GET', path, token, body, received, signal } = request;
@@ -189,7 +192,7 @@ export class Clients {
     const { Metadata } = this.own.require<typeof Grpc>(require.resolve('@grpc/grpc-js'));
     const metadata = new Metadata();
     metadata.set('x-consul-token', token);
-    metadata.set('x-consul-namespace', NAMESPACE);
+    metadata.set('x-consul-namespace', this.namespace);
     return metadata;
   }
 }

@@ -46,7 +46,7 @@ export class Cluster extends Deployment<SimAgent> {
     timeline: Timeline,
     private readonly options: ClusterOptions,
   ) {
-    super(timeline);
+    super(timeline, !options.isBare);
     this.network = new Network(timeline);
     const { servers = 3, clientAgents = 2, isIpv6 = false } = options;
     const places = [...placesOf(servers, true, isIpv6), ...placesOf(clientAgents, false, isIpv6)];
@@ -54,7 +54,7 @@ export class Cluster extends Deployment<SimAgent> {
     this.applications = new Machine('apps', APPLICATIONS_ADDRESS, timeline, this.network).spawn();
     // The applications count as running beside their agents, which the checkers blame for every delay.
     this.network.lossless = this.applications.machine;
-    this.clients = new Clients(this.applications);
+    this.clients = new Clients(this.applications, this.namespace);
   }
 
   get wallMs(): number {
@@ -87,7 +87,7 @@ export class Cluster extends Deployment<SimAgent> {
 
   /** Starts applications on the machine of an agent, so that their requests come from its address. */
   clientsOn({ machine }: SimAgent): Clients {
-    return new Clients(machine.spawn());
+    return new Clients(machine.spawn(), this.namespace);
   }
 
   /** Starts the servers of another cluster, which know only each other unless `settings` say otherwise. */

@@ -2,7 +2,7 @@ import { eventually, PermanentError } from '@tribune/testkit';
 import type { Timeline } from '../machine/timeline';
 import type { Clients, Request, Response } from './clients';
 import type { Resources } from './history';
-import { TOKENS } from './settings';
+import { NAMESPACE, TOKENS } from './settings';
 
 const RETRY_MS = 500;
 const PATIENCE_MS = 600_000;
@@ -31,7 +31,15 @@ export abstract class Deployment<A extends Agent = Agent> {
   /** The true time of day. */
   abstract readonly wallMs: number;
 
-  constructor(readonly timeline: Timeline) {}
+  constructor(
+    readonly timeline: Timeline,
+    readonly hasAcls = true,
+  ) {}
+
+  /** The namespace of the applications. A cluster without ACLs has no tenants either. */
+  get namespace(): string {
+    return this.hasAcls ? NAMESPACE : '';
+  }
 
   get servers(): readonly A[] {
     return this.agents.filter(({ isServer }) => isServer);

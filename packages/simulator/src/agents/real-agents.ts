@@ -12,4 +12,5 @@ export type { Workload } from './workloads/workload';
 export { rollBack } from './backups';
 export { DISCOVERY_SETTINGS, inhabit } from './discovery/inhabit';
 export { AnswerChecker, BOUNDS, Disturbances, Fact, InstanceModel, ProbedCheck } from './discovery/model';
-export { World, type Host } from './discovery/world';
+export type { Host } from './discovery/host';
+export { World } from './discovery/world';

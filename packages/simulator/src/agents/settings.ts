@@ -1,6 +1,6 @@
 /** The namespace of the applications. */
 export const NAMESPACE = 'shop';
-export const PORTS = { http: 8500, grpc: 8502, dns: 8600, application: 8080 } as const;
+export const PORTS = { http: 8500, grpc: 8502, dns: 8600, application: 8080, docker: 2375 } as const;
 export const APPLICATIONS_ADDRESS = '10.0.9.1';
 export const DATA_DIR = '/var/lib/tribune';
 

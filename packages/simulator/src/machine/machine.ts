@@ -1,6 +1,7 @@
 import { Disk } from './disk';
 import type { Network } from './network';
 import { SimProcess } from './process';
+import type { Program } from './programs';
 import type { Timeline } from './timeline';
 
 /** The wall time at the start of every simulation. */
@@ -8,6 +9,10 @@ const EPOCH_MS = Date.UTC(2030, 0, 1);
 
 /** A computer with one address, one disk and two clocks. */
 export class Machine {
+  /** The programs that its processes can start, by name. */
+  readonly programs = new Map<string, Program>();
+  /** The environment of its processes. */
+  readonly env: Record<string, string> = { TRIBUNE_CLOUD_METADATA: 'off' };
   disk: Disk;
   isOn = true;
   /** When it last got power, on the timeline. */

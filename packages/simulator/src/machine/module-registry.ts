@@ -13,7 +13,7 @@ const GLOBALS = [
 
 export interface NodeApi {
   readonly globals: Record<(typeof GLOBALS)[number], unknown>;
-  /** Replaces one of Node's modules, or `level`. */
+  /** Replaces one of Node's modules, or a native library. */
   module(name: string): unknown;
 }
 
@@ -30,6 +30,9 @@ interface Source {
   readonly require: NodeJS.Require;
   readonly resolved: Map<string, string>;
 }
+
+/** These libraries would reach the real disk and the real kernel. */
+const NATIVE = new Set(['level', 'koffi']);
 
 const sources = new Map<string, Source>();
 /** The code that processes run instead of the files at these paths. */
@@ -67,7 +70,7 @@ export class ModuleRegistry {
     const module: Module = { exports: {} };
     this.modules.set(path, module);
     const load = (name: string): unknown =>
-      name === 'level' ? this.api.module(name) : this.load(resolve(source, name));
+      NATIVE.has(name) ? this.api.module(name) : this.load(resolve(source, name));
     const ownRequire = Object.assign(load, { resolve: source.require.resolve });
     const bodyWith = source.script.runInThisContext() as BodyWith;
     bodyWith(this.api.globals).call(module.exports, module.exports, ownRequire, module, path, dirname(path));

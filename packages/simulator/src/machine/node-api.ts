@@ -10,6 +10,7 @@ import { levelOf } from './level';
 import type { NodeApi } from './module-registry';
 import { http2Of, httpOf, netOf } from './net';
 import type { SimProcess } from './process';
+import { Children } from './programs';
 import { clocksOf, timerPromisesOf, timersOf, TURN_MS } from './timers';
 import { tlsOf } from './tls';
 import { UdpSocket } from './udp';
@@ -23,12 +24,14 @@ const USED_BYTES = 64 * 2 ** 20;
 /** What a simulated process gets instead of Node's globals and modules. Whatever is not listed here throws when called. */
 export function nodeApiOf(owner: SimProcess): NodeApi {
   const [timers, clocks, files] = [timersOf(owner), clocksOf(owner), fileModulesOf(owner)];
-  const ownProcess = processOf(owner, clocks.performance.now);
+  const { spawn, kill } = new Children(owner);
+  const ownProcess = Object.assign(processOf(owner, clocks.performance.now), { kill });
   const modules: Record<string, object> = {
     ...{ fs: files.fs, 'fs/promises': files.promises, level: levelOf(owner) },
     ...{ net: netOf(owner), http: httpOf(owner), http2: http2Of(owner), tls: tlsOf(owner) },
     ...{ timers, 'timers/promises': timerPromisesOf(owner), process: ownProcess, os: osOf(owner) },
     ...{ crypto: cryptoOf(owner), zlib: zlibOf(owner), ...resolversOf(owner) },
+    child_process: only('child_process', { spawn }),
     dgram: only('dgram', { createSocket: ({ reusePort }: { reusePort?: boolean }) => new UdpSocket(owner, reusePort) }),
     perf_hooks: only('perf_hooks', { performance: clocks.performance, PerformanceObserver: IdleObserver }),
     v8: only('v8', {
@@ -69,7 +72,7 @@ function processOf(owner: SimProcess, uptimeMs: () => number): object {
     ...{
       argv: ['node', 'tribune'],
       execArgv: [],
-      env: { TRIBUNE_CLOUD_METADATA: 'off' },
+      env: { ...owner.machine.env },
       stdout: output,
       stderr: output,
     },
@@ -113,7 +116,9 @@ function resolversOf(owner: SimProcess): Record<string, object> {
       return options?.all ? [found] : found;
     });
   const promises = only('dns/promises', { lookup });
-  return { 'dns/promises': promises, dns: only('dns', { promises, getServers: () => [] }) };
+  const withCallback = (host: string, done: (error: unknown, address?: string, family?: number) => void): void =>
+    void lookup(host).then(() => done(null, host, isIP(host)), done);
+  return { 'dns/promises': promises, dns: only('dns', { promises, lookup: withCallback, getServers: () => [] }) };
 }
 
 /** Node compresses in real threads, which end at any time. */

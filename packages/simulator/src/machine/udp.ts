@@ -1,10 +1,12 @@
 import { EventEmitter } from 'node:events';
 import type { AddressInfo } from 'node:net';
+import { systemError } from './errors';
 import type { SimProcess } from './process';
 
 /** A socket of `node:dgram` on the simulated network. Packets can be lost and can overtake each other. */
 export class UdpSocket extends EventEmitter {
   private port = 0;
+  private peer: { readonly port: number; readonly host: string } | undefined;
   private unbind: (() => void) | undefined;
 
   constructor(
@@ -28,7 +30,13 @@ export class UdpSocket extends EventEmitter {
     return { address: this.owner.machine.address, port: this.port, family: 'IPv4' };
   }
 
-  send(packet: Uint8Array, port: number, host: string, sent?: (error: null) => void): void {
+  /** Only a connected socket learns that the port of its peer is closed. */
+  connect(port: number, host: string, connected: () => void): void {
+    this.peer = { port, host };
+    process.nextTick(connected);
+  }
+
+  send(packet: Uint8Array, port = this.peer!.port, host = this.peer!.host, sent?: (error: null) => void): void {
     const { machine, timeline, isAlive } = this.owner;
     const { network } = machine;
     if (!isAlive) return;
@@ -41,6 +49,8 @@ export class UdpSocket extends EventEmitter {
     timeline.after(network.latencyMs(), () => {
       const receiver = network.udp.at({ address: target.address, port, host }) as UdpSocket | undefined;
       receiver?.owner.enter(() => receiver.unbind && receiver.emit('message', copy, from));
+      if (!receiver && this.peer)
+        this.owner.enter(() => this.unbind && this.emit('error', systemError('ECONNREFUSED', 'recvmsg', host)));
     });
   }
 

@@ -7,12 +7,14 @@ import { TrialRunner } from './trial-runner';
 import { TRIALS } from './trials';
 
 const NAMES = Object.keys(TRIALS);
+/** Mutants that have survived a trial rarely fail the next one, so this many of them share a run. */
+const SURVIVORS_PER_RUN = 24;
 
 const USAGE = `sim mutants --count 100 [--seed 1]   plants random faults in the compiled code, and reports those that survive
 sim mutants --only ID,ID             plants these
     --list                           only prints them
     --trials everyday,rebuild        only these runs, of: ${NAMES.join(', ')}
-    --group 4                        how many share a run until it fails; by default 3 in the first trial, and then 16
+    --group 3                        how many share the first run that reaches them
     --skip-tests                     does not run the packages' tests on the survivors
     --journal file                   notes each run, and repeats none that it has; use a new file after a build
 `;
@@ -42,8 +44,7 @@ async function main(): Promise<void> {
       .map((name) => oneOf(NAMES, 'trial', name)) ?? NAMES;
   const runner = new TrialRunner(all, values.journal);
   const survivors = new Map(sample.map((mutant) => [mutant, { isReached: false }]));
-  for (const trial of trials)
-    await eliminate(runner, trial, survivors, integer('group', values.group) || (trial === trials[0] ? 3 : 16));
+  for (const trial of trials) await eliminate(runner, trial, survivors, integer('group', values.group) || 3);
   for (const [mutant, { isReached }] of survivors) {
     const tests = values['skip-tests']
       ? ''
@@ -64,15 +65,21 @@ async function eliminate(
   if (survivors.size === 0) return;
   const reached = new Set((await runner.baseline(trial)).reached);
   const suspects = [...survivors.keys()].filter(({ id }) => reached.has(id));
-  for (const suspect of suspects) survivors.set(suspect, { isReached: true });
-  while (suspects.length > 0) {
-    const culprits = culpritsAmong(suspects.splice(0, groupSize), (group) => runner.findingWith(trial, group));
+  const isTried = (mutant: Mutant): boolean => survivors.get(mutant)!.isReached;
+  const untried = suspects.filter((mutant) => !isTried(mutant));
+  const groups = [...groupsOf(untried, groupSize), ...groupsOf(suspects.filter(isTried), SURVIVORS_PER_RUN)];
+  for (const mutant of untried) survivors.set(mutant, { isReached: true });
+  for (const group of groups) {
+    const culprits = culpritsAmong(group, (part) => runner.findingWith(trial, part));
     for await (const [mutant, finding] of culprits) {
       survivors.delete(mutant);
       say(`${mutant.id} ${mutant.description}\n  is found by ${trial}: ${finding.split('\n')[0]}`);
     }
   }
 }
+
+const groupsOf = <T>(items: readonly T[], size: number): T[][] =>
+  Array.from({ length: Math.ceil(items.length / size) }, (_, at) => items.slice(at * size, (at + 1) * size));
 
 function named(all: readonly Mutant[], id: string): Mutant {
   const mutant = all.find((one) => one.id === id);

@@ -7,7 +7,7 @@ import type { TrialRequest, TrialResult } from './trial-process';
 
 const DRY_CPU_SECONDS_MAX = 1_200;
 /** A mutant that makes a run this many times as costly counts as found. */
-const COST_FACTOR_MAX = 4;
+const COST_FACTOR_MAX = 3;
 /** The watchdog's signal, and that of a full heap. */
 const EXHAUSTED = new Set(['SIGALRM', 'SIGABRT']);
 

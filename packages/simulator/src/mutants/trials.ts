@@ -1,6 +1,6 @@
 import { messageOf } from '@tribune/platform';
 import type { IncidentName } from '../agents/discovery/simulate-discovery';
-import { DRILL_NAMES, runDrill } from '../agents/drills';
+import { runDrill, type DrillName } from '../agents/drills';
 import { simulate, type Run } from '../agents/run';
 
 /** One run of the simulator. Returns the first promise that it finds broken. */
@@ -14,20 +14,17 @@ const running =
 const discovery = (seed: number, seconds: number, ...incidents: IncidentName[]): Trial =>
   running({ isDiscovery: true, seed, seconds, incidents });
 
-const drills = DRILL_NAMES.map((name): [string, Trial] => [
-  name,
-  () => runDrill(name, { seed: 1 }).then(() => undefined, messageOf),
-]);
+const drills = (...names: DrillName[]): Record<string, Trial> =>
+  Object.fromEntries(names.map((name) => [name, () => runDrill(name, { seed: 1 }).then(() => undefined, messageOf)]));
 
-/** What a mutant has to survive, the most deadly first. */
+/** A mutant has to survive all of these. Those that find the most for their CPU time come first. */
 export const TRIALS: Readonly<Record<string, Trial>> = {
-  everyday: discovery(8, 35),
-  restarts: discovery(2, 12, 'agent-restart', 'restore', 'rolling-restart'),
-  operators: discovery(3, 8, 'deregistered-node', 'tokenless-agent', 'drained-node'),
-  deaths: discovery(4, 8, 'dead-machine', 'dead-leader'),
-  partitions: discovery(5, 15, 'isolated-agent', 'isolated-leader'),
+  everyday: discovery(7, 50),
+  ...drills('refusals', 'leaderDuties', 'autopilot', 'forgottenNode', 'invisibleRestart', 'visibleShutdown'),
+  ...drills('storedAnswers', 'revokedAnswers', 'deniedAnswers', 'agedAnswers', 'tokenFiles', 'oldGossip'),
+  restarts: discovery(2, 8, 'sick-node', 'restore', 'tokenless-agent', 'rolling-restart'),
   rebuild: discovery(6, 15, 'rebuild'),
-  outage: discovery(1, 110, 'outage'),
+  bare: discovery(4, 12, 'deregistered-node', 'outage'),
+  deaths: discovery(1, 8, 'dead-machine', 'dead-leader'),
   agents: running({ seed: 1, seconds: 30, faults: ['minority', 'crash', 'lost-disk', 'pause'] }),
-  ...Object.fromEntries(drills),
 };

@@ -1,4 +1,6 @@
+import { replaceAppliance } from './appliances';
 import { populate } from './applications/population';
+import { populateTools } from './applications/tools';
 import { holdLock, prepareLocks } from './locks';
 import { Mesh } from './mesh';
 import { prepareReaders, startReaders } from './readers';
@@ -6,7 +8,7 @@ import { letTokenExpire, revokeToken } from './tokens';
 import type { World } from './world';
 
 /** The agents need these settings beside those of `settingsOf`. */
-export const DISCOVERY_SETTINGS = { external_checks: { enabled: true } };
+export const DISCOVERY_SETTINGS = { external_checks: { enabled: true }, enable_script_checks: true };
 
 /** Runs all applications, operators and readers until `disturb` has ended. Returns the first broken promise, if any. */
 export async function inhabit(world: World, disturb: () => Promise<void>): Promise<string | undefined> {
@@ -15,8 +17,10 @@ export async function inhabit(world: World, disturb: () => Promise<void>): Promi
     await prepareLocks(world);
     await new Mesh(world).start(world.timeline.pick(world.cluster.clientAgents));
     populate(world);
+    populateTools(world);
     startReaders(world);
-    for (const activity of [holdLock, holdLock, letTokenExpire, revokeToken]) world.repeat(() => activity(world));
+    const ofTokens = world.cluster.hasAcls ? [letTokenExpire, revokeToken] : [];
+    for (const activity of [holdLock, holdLock, replaceAppliance, ...ofTokens]) world.repeat(() => activity(world));
     await disturb();
     world.end();
   });

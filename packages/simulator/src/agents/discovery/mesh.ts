@@ -1,5 +1,4 @@
 import type { Agent } from '../deployment';
-import { NAMESPACE } from '../settings';
 import { Fact, type Reader } from './model';
 import { admits, clusterOf } from './readers/envoy-resources';
 import { Sidecar } from './readers/sidecar';
@@ -20,7 +19,7 @@ export class Mesh {
   private trustDomain = '';
 
   constructor(private readonly world: World) {
-    this.admitted = new Fact(world.disturbances, '');
+    this.admitted = new Fact(world.disturbances, this.admittedBy(new Map()));
     this.target = new Fact(world.disturbances, UPSTREAM);
   }
 
@@ -31,19 +30,24 @@ export class Mesh {
     await world.insist({ line: 'PUT /agent/service/register', body, agent });
     const { text } = await world.insist({ line: 'GET /connect/ca/roots' });
     this.trustDomain = (JSON.parse(text) as { TrustDomain: string }).TrustDomain;
-    const sidecar = new Sidecar(SERVICE);
+    const sidecar = new Sidecar(SERVICE, world.cluster.namespace);
     keepWatching(world, agent, sidecar.endpointsOf('web'));
     world.spawn(() => this.review(sidecar, { via: 'xDS listener', agent: agent.name, consistency: 'stale' }));
     world.repeat(() => world.pause(4_000, 12_000).then(() => this.changeIntentions()));
     world.repeat(() => world.pause(4_000, 16_000).then(() => this.changeRoute()));
   }
 
-  /** An exact name wins over `*`, and without an intention the default policy denies. */
+  /** An exact name wins over `*`, and without an intention the default policy decides. */
+  private admittedBy(actions: ReadonlyMap<string, string>): string {
+    const otherwise = actions.get('*') ?? (this.world.cluster.hasAcls ? 'deny' : 'allow');
+    return CALLERS.filter((name) => (actions.get(name) ?? otherwise) === 'allow').join();
+  }
+
   private changeIntentions(): Promise<unknown> {
     const { timeline } = this.world;
     const names = [...CALLERS, '*'].filter(() => timeline.random.next() < 0.5);
     const actions = new Map(names.map((name) => [name, timeline.pick(['allow', 'deny'])]));
-    const admitted = CALLERS.filter((name) => (actions.get(name) ?? actions.get('*')) === 'allow').join();
+    const admitted = this.admittedBy(actions);
     const Sources = [...actions].map(([Name, Action]) => ({ Name, Action }));
     return this.writeEntry(this.admitted, admitted, 'service-intentions', SERVICE, names.length > 0 && { Sources });
   }
@@ -75,7 +79,8 @@ export class Mesh {
 
   private async review({ listeners }: Sidecar, reader: Reader): Promise<void> {
     const { world } = this;
-    const identityOf = (name: string): string => `spiffe://${this.trustDomain}/ns/${NAMESPACE}/dc/dc1/svc/${name}`;
+    const identityOf = (name: string): string =>
+      `spiffe://${this.trustDomain}/ns/${world.cluster.namespace || 'default'}/dc/dc1/svc/${name}`;
     for (await world.pause(2_000); ; await world.pause(500)) {
       const [inbound, outbound] = [listeners.get('public_listener'), listeners.get(UPSTREAM)];
       if (!inbound || !outbound) return world.report([`trueProxies: the proxy at ${reader.agent} lacks a listener`]);

@@ -4,7 +4,8 @@ import { OF_NODES } from './incidents/of-nodes';
 import { OF_SERVERS } from './incidents/of-servers';
 import { DISCOVERY_SETTINGS, inhabit } from './inhabit';
 import type { AnswerChecker } from './model';
-import { World, type Host } from './world';
+import { hostOf } from './simulated-host';
+import { World } from './world';
 
 const INCIDENTS = { ...OF_NODES, ...OF_SERVERS };
 export type IncidentName = keyof typeof INCIDENTS;
@@ -36,8 +37,9 @@ export interface DiscoveryResult {
 export async function simulateDiscovery(run: DiscoveryRun): Promise<DiscoveryResult> {
   // With `auto_encrypt`, rebuilt servers refuse the agents until the restore. Without TLS they respond, and know nothing.
   const hasTls = run.seed % 2 === 1;
+  const isBare = run.seed % 4 === 0;
   try {
-    return await withCluster({ ...run, hasTls, settings: DISCOVERY_SETTINGS }, async (cluster) => {
+    return await withCluster({ ...run, hasTls, isBare, settings: DISCOVERY_SETTINGS }, async (cluster) => {
       await cluster.timeline.sleep(SETTLING_MS);
       const world = new World(cluster, hostOf(cluster), run.shows);
       const finding = await inhabit(world, () => disturb(world, cluster, run));
@@ -52,20 +54,6 @@ export async function simulateDiscovery(run: DiscoveryRun): Promise<DiscoveryRes
 export function replayOf({ seed, seconds, incidents }: DiscoveryRun): string {
   const options = `${seconds === undefined ? '' : ` --seconds ${seconds}`}${incidents ? ` --incidents=${incidents.join()}` : ''}`;
   return `replay: npm run sim -- discovery --seed ${seed}${options} --log`;
-}
-
-function hostOf(cluster: Cluster): Host {
-  const { applications, network } = cluster;
-  let count = 0;
-  return {
-    require: (name) => applications.require(name),
-    command: (agent, line) => cluster.command(agent, line),
-    newAddress() {
-      const address = `10.200.${++count >> 8}.${count & 255}`;
-      network.attach(applications.machine, address);
-      return address;
-    },
-  };
 }
 
 async function disturb(world: World, cluster: Cluster, { seconds, incidents }: DiscoveryRun): Promise<void> {

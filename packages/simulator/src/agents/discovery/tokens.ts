@@ -12,7 +12,7 @@ const REVOCATIONS = ['DELETE', 'PUT'];
 
 /** A token works until it expires, and not afterwards, even at an agent that reaches no server. */
 export async function letTokenExpire(world: World): Promise<void> {
-  const { secret, sentMs } = await create(world, { ExpirationTTL: `${TTL_MS}ms` });
+  const { secret, sentMs } = await createToken(world, { ExpirationTTL: `${TTL_MS}ms` });
   const works = new Fact(world.disturbances, true);
   works.add({ values: [false], fromMs: sentMs + TTL_MS - 1, doneMs: world.nowMs + TTL_MS + BOUNDS.expiry });
   await use(world, secret, works, 'default', 8_000);
@@ -20,7 +20,7 @@ export async function letTokenExpire(world: World): Promise<void> {
 
 /** A token works until it is deleted or loses its policy. */
 export async function revokeToken(world: World): Promise<void> {
-  const { secret } = await create(world, {});
+  const { secret } = await createToken(world, {});
   const works = new Fact(world.disturbances, true);
   const using = use(world, secret, works, 'stale', 4_000);
   await world.pause(5_000, 15_000);
@@ -34,7 +34,10 @@ export async function revokeToken(world: World): Promise<void> {
   await using;
 }
 
-function create(world: World, fields: object): Promise<{ readonly secret: string; readonly sentMs: number }> {
+export function createToken(
+  world: World,
+  fields: object,
+): Promise<{ readonly secret: string; readonly sentMs: number }> {
   return world.atServers(async () => {
     // The outcome of a failed request is unknown, so each attempt is for another token.
     for (; ; await world.pause(1_000)) {

@@ -3,20 +3,11 @@ import type { Timeline } from '../../machine/timeline';
 import type { Request, Response } from '../clients';
 import type { Agent, Deployment } from '../deployment';
 import { TOKENS } from '../settings';
+import type { Host } from './host';
 import { AnswerChecker, Disturbances, Fact, type InstanceModel, type NodeModel, type Span } from './model';
 
 const RETRY_MS = 1_000;
 const POLL_MS = 250;
-
-/** What the applications need of their machine, be it simulated or real. */
-export interface Host {
-  /** Loads one of Node's modules. */
-  require<T>(name: string): T;
-  /** Gives the machine a further IPv4 address, which all agents reach. */
-  newAddress(): string;
-  /** Runs `tribune` with these words and the operator's token. */
-  command(agent: Agent, line: string): Promise<{ readonly code: number; readonly printed: string }>;
-}
 
 export interface Write {
   /** Such as `PUT /kv/a`. */

@@ -1,7 +1,9 @@
 import { withCluster, type ClusterOptions } from '../cluster';
 import { certificateAlerts, certificateExpiry, certificateRenewal, tokenFiles } from './certificates';
+import { autopilot, forgottenNode, leaderDuties } from './duties';
 import { dualStack, loneServer, oldGossip, onlyIpv6, taggedAddress } from './hosts';
 import { agedAnswers, deniedAnswers, revokedAnswers, storedAnswers } from './outages';
+import { refusals } from './refusals';
 import { invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog } from './restarts';
 
 /** The manual refers to the drills by these names. */
@@ -10,6 +12,7 @@ const DRILLS = {
   ...{ storedAnswers, revokedAnswers, deniedAnswers, agedAnswers },
   ...{ certificateRenewal, certificateExpiry, certificateAlerts, tokenFiles },
   ...{ taggedAddress, dualStack, onlyIpv6, loneServer, oldGossip },
+  ...{ leaderDuties, autopilot, forgottenNode, refusals },
 };
 
 export type DrillName = keyof typeof DRILLS;

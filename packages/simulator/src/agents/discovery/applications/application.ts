@@ -14,6 +14,8 @@ export interface Blueprint {
   readonly check?: object;
   /** Further fields of its service. */
   readonly fields?: object;
+  /** It registers at its agent with this token. @default the applications' token */
+  readonly token?: string;
 }
 
 /** One running instance. It tells the model whatever it does. Subclasses are the ways to register. */
@@ -31,7 +33,7 @@ export abstract class Application {
   /** @param agent the agent that owns it, unless the servers do */
   constructor(
     readonly world: World,
-    private readonly blueprint: Blueprint,
+    protected readonly blueprint: Blueprint,
     readonly node: NodeModel,
     readonly agent?: Agent,
   ) {

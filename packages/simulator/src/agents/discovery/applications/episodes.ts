@@ -1,4 +1,4 @@
-import { NAMESPACE, TOKENS } from '../../settings';
+import { TOKENS } from '../../settings';
 import { BOUNDS, isCertain, WEIGHTS, type Status } from '../model';
 import type { Application } from './application';
 import type { Condition } from './health';
@@ -18,7 +18,8 @@ export const linger = ({ world }: Application): Promise<void> => world.pause(3_5
 export const reaches = ({ world, model }: Application, status: Status, limitMs = PATIENCE_MS): Promise<boolean> =>
   world.until(() => isCertain(model.status, status, world.since()), limitMs);
 
-const overrideOf = ({ node, id }: Application): string => `/catalog/instance/${node.name}/${id}?ns=${NAMESPACE}`;
+const overrideOf = ({ node, id, world }: Application): string =>
+  `/catalog/instance/${node.name}/${id}?ns=${world.cluster.namespace}`;
 
 export const ail: Episode = async (application) => {
   const condition = application.world.rotate(AILMENTS);
@@ -68,10 +69,22 @@ export const drainBriefly: Episode = async (application) => {
 export const maintainAtAgent: Episode = async (application) => {
   const { world, model, agent, id } = application;
   for (const isOn of [true, false]) {
-    const line = `PUT /agent/service/maintenance/${id}?enable=${isOn}&ns=${NAMESPACE}`;
+    const line = `PUT /agent/service/maintenance/${id}?enable=${isOn}&ns=${world.cluster.namespace}`;
     await world.change(model.isWithheld, isOn, () => world.insist({ line, agent }), BOUNDS.sync);
     if (isOn) await linger(application);
   }
+};
+
+/** An instance is as healthy as its worst check, and a new TTL check is critical. */
+export const failSecondCheck: Episode = async (application) => {
+  const { world, model, agent, id } = application;
+  const change = (isWithheld: boolean, path: string, body?: object): Promise<unknown> => {
+    const line = `PUT /agent/check/${path}?ns=${world.cluster.namespace}`;
+    return world.change(model.isWithheld, isWithheld, () => world.insist({ line, body, agent }), BOUNDS.sync);
+  };
+  await change(true, 'register', { Name: `second-${id}`, ServiceID: id, TTL: '1h' });
+  await linger(application);
+  await change(false, `deregister/second-${id}`);
 };
 
 export const weigh: Episode = async (application) => {
@@ -89,7 +102,11 @@ export const cleanUp: Episode = async (application) => {
   application.become(world.rotate(FAILURES));
   if (!(await reaches(application, 'critical'))) return application.become('works');
   const operation = {
-    Service: { Verb: 'delete', Node: node.name, Service: { ID: id, Service: model.service, Namespace: NAMESPACE } },
+    Service: {
+      Verb: 'delete',
+      Node: node.name,
+      Service: { ID: id, Service: model.service, Namespace: world.cluster.namespace || undefined },
+    },
   };
   const transaction = { line: 'PUT /txn', body: [operation], token: TOKENS.operator };
   await world.write(model.isRemoved, true, world.timeline.pick([catalogRemoval(application), transaction]));
@@ -103,7 +120,7 @@ export const cleanUp: Episode = async (application) => {
 export const remove: Episode = async (application) => {
   const { world, model, node, id } = application;
   const run = async (flags: string): Promise<void> => {
-    const line = `catalog remove ${flags}-namespace=${NAMESPACE} -node=${node.name} -service=${id}`;
+    const line = `catalog remove ${flags}-namespace=${world.cluster.namespace} -node=${node.name} -service=${id}`;
     world.timeline.log('world', line);
     while ((await world.host.command(world.anyAgent(), line)).code !== 0) await world.pause(1_000);
   };

@@ -8,6 +8,7 @@ import {
   cleanUp,
   drain,
   drainBriefly,
+  failSecondCheck,
   flap,
   linger,
   maintain,
@@ -18,9 +19,9 @@ import {
   weigh,
   type Episode,
 } from './episodes';
-import { HttpHealth } from './http-health';
+import { PortHealth } from './port-health';
+import { ProbedHealth } from './probed-health';
 import { ExternalApplication, LeasedApplication, LocalApplication } from './registrations';
-import { TcpHealth } from './tcp-health';
 import { TtlHealth } from './ttl-health';
 
 /** Proxies call `web`. `job` has the leases. `mail` has a sidecar, which not all of its callers may read. */
@@ -37,7 +38,19 @@ const RULES: readonly Partial<CheckRules>[] = [
 
 /** These need no write to the servers, so they go on during every fault. */
 const OWN = [ail, move, flap];
-const OF_LOCAL = [cleanUp, ail, drain, remove, flap, drainBriefly, move, maintainAtAgent, weigh, ail, maintain];
+const OF_LOCAL = [
+  cleanUp,
+  ail,
+  drain,
+  remove,
+  flap,
+  drainBriefly,
+  move,
+  maintainAtAgent,
+  weigh,
+  failSecondCheck,
+  maintain,
+];
 const OF_HEARTBEATS = [cleanUp, ail, move, ail];
 const OF_EXTERNAL = [ail, flap, drainBriefly, move, ail, drain];
 const OF_LEASED = [ail, move, flap];
@@ -49,7 +62,7 @@ const LEASE_ENDS: readonly ((application: LeasedApplication) => Promise<void>)[]
 
 export const probed = (service: string, rules?: Partial<CheckRules>): Blueprint => ({
   service,
-  health: (application) => new HttpHealth(application, rules),
+  health: (application) => new ProbedHealth(application, rules),
 });
 
 /** Starts all applications. Each that ends has a successor. */
@@ -63,7 +76,7 @@ export function populate(world: World): void {
     world.repeat(() => live(local({ service: 'web', health: (one) => new TtlHealth(one) }), OF_HEARTBEATS));
   }
   world.repeat(() => live(local(probed('web')), OF_LOCAL));
-  world.repeat(() => live(local({ service: 'job', health: (one) => new TcpHealth(one) }), OWN));
+  world.repeat(() => live(local({ service: 'job', health: (one) => new PortHealth(one) }), OWN));
   world.repeat(() => live(external(web()), OF_EXTERNAL));
   world.repeat(() => liveOnLease(new LeasedApplication(world, probed('job', world.rotate(RULES)))));
   world.repeat(() => liveWithAliases(local(probed('job')), agents));

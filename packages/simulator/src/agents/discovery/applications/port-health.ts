@@ -1,16 +1,50 @@
+import type * as Dgram from 'node:dgram';
+import type * as Http2 from 'node:http2';
 import type * as Net from 'node:net';
+import type { Host } from '../host';
 import { BOUNDS, Fact, type Status } from '../model';
 import type { Application } from './application';
 import { statusOf, type Condition, type Health } from './health';
-import { INTERVAL_MS } from './http-health';
+import { INTERVAL_MS } from './probed-health';
+
+/** One kind of check that only needs an open port. */
+export interface Port {
+  definition(target: string): object;
+  open(host: Host, port: number): { close(): unknown };
+}
+
+const TCP: Port = {
+  definition: (target) => ({ TCP: target }),
+  open: (host, port) =>
+    host
+      .require<typeof Net>('node:net')
+      .createServer((socket) => socket.on('error', () => undefined).resume())
+      .listen({ port }),
+};
+
+export const UDP: Port = {
+  definition: (target) => ({ UDP: target }),
+  open(host, port) {
+    const socket = host.require<typeof Dgram>('node:dgram').createSocket('udp4');
+    return socket.on('message', (packet, from) => socket.send(packet, from.port, from.address)).bind({ port });
+  },
+};
+
+export const H2PING: Port = {
+  definition: (target) => ({ H2PING: target, H2PingUseTLS: false }),
+  open: (host, port) => host.require<typeof Http2>('node:http2').createServer({}).listen({ port }),
+};
 
 /** A port that is open while the application works. A closed one sees no probes, so the model goes by the interval. */
-export class TcpHealth implements Health {
+export class PortHealth implements Health {
   readonly status: Fact<Status>;
-  private server: Net.Server | undefined;
+  private server: ReturnType<Port['open']> | undefined;
   private isRegistered = false;
 
-  constructor(private readonly application: Application) {
+  constructor(
+    private readonly application: Application,
+    private readonly kind = TCP,
+  ) {
     const { world, node } = application;
     this.status = new Fact<Status>(world.disturbances, 'critical', node.agent);
     this.become('works');
@@ -24,16 +58,15 @@ export class TcpHealth implements Health {
     const { world, port } = this.application;
     this.isRegistered = false;
     this.status.add({ values: ['critical'], fromMs: world.nowMs });
-    await send({ TCP: `${address}:${port}`, Interval: `${INTERVAL_MS}ms` });
+    await send({ ...this.kind.definition(`${address}:${port}`), Interval: `${INTERVAL_MS}ms` });
     this.isRegistered = true;
     this.expect();
   }
 
   become(condition: Condition): void {
     const { world, port } = this.application;
-    const { createServer } = world.host.require<typeof Net>('node:net');
     if (statusOf(condition) === 'critical') this.close();
-    else this.server ??= createServer((socket) => socket.on('error', () => undefined).resume()).listen({ port });
+    else this.server ??= this.kind.open(world.host, port);
     this.expect();
   }
 

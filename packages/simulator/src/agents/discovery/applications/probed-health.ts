@@ -1,25 +1,24 @@
-import type * as Http from 'node:http';
 import { BOUNDS, ProbedCheck, STATUSES, type CheckRules, type Knowledge, type Status } from '../model';
 import type { Application } from './application';
 import { statusOf, type Condition, type Health } from './health';
+import { HTTP } from './protocols';
 
 export const INTERVAL_MS = 2_000;
 const TIMEOUT_MS = 1_000;
 /** A probe reaches its target within this time. */
 const LATENCY_MS = 200;
-const CODES = { works: 200, lies: 200, struggles: 429, fails: 503 } as const;
 
 const PLAIN: CheckRules = {
   ...{ initial: 'critical', startPeriodMs: 0 },
   ...{ successBeforePassing: 1, failuresBeforeWarning: 1, failuresBeforeCritical: 1 },
 };
 
-/** An HTTP server that tells the model how it has answered each probe, and checks that the probes come on time. */
-export class HttpHealth implements Health {
+/** A check's target, which tells the model how it has answered each probe, and checks that the probes come on time. */
+export class ProbedHealth implements Health {
   readonly status: Knowledge<Status>;
   private readonly rules: CheckRules;
   private readonly check: ProbedCheck;
-  private readonly server: Http.Server;
+  private readonly server: { close(): unknown };
   private condition: Condition = 'works';
   private registeredMs = Infinity;
   private probedMs = 0;
@@ -27,13 +26,13 @@ export class HttpHealth implements Health {
   constructor(
     private readonly application: Application,
     rules: Partial<CheckRules> = {},
+    private readonly protocol = HTTP,
   ) {
     const { world, port, node } = application;
     this.rules = { ...PLAIN, ...rules };
     this.check = new ProbedCheck(world.disturbances, this.rules, node.agent);
     this.status = this.check.status;
-    this.server = world.host.require<typeof Http>('node:http').createServer({});
-    this.server.on('request', (request, response) => this.answer(request, response)).listen({ port });
+    this.server = protocol.serve(world.host, port, (prober) => this.answer(prober));
     application.onCrash(() => {
       this.check.mayBeginAgain(world.nowMs);
       this.check.status.add({ values: STATUSES, fromMs: world.nowMs });
@@ -46,7 +45,7 @@ export class HttpHealth implements Health {
     this.registeredMs = Infinity;
     this.check.registering(application.world.nowMs);
     await send({
-      ...{ HTTP: `http://${address}:${application.port}/`, ExpectedBody: 'UP' },
+      ...this.protocol.definition(address, application.port),
       ...{ Interval: `${INTERVAL_MS}ms`, Timeout: `${TIMEOUT_MS}ms` },
       ...(rules.initial !== 'critical' && { Status: rules.initial }),
       ...(rules.startPeriodMs > 0 && { StartPeriod: `${rules.startPeriodMs}ms` }),
@@ -61,25 +60,23 @@ export class HttpHealth implements Health {
   }
 
   become(condition: Condition): void {
-    this.condition = condition;
+    this.condition = condition === 'struggles' && this.protocol.lacksWarning ? 'works' : condition;
   }
 
   close(): void {
     this.server.close();
   }
 
-  private answer({ socket }: Http.IncomingMessage, response: Http.ServerResponse): void {
+  private answer(prober = 'its agent'): Condition {
     const { condition } = this;
     const { world, id } = this.application;
-    const prober = socket.remoteAddress ?? '';
     world.timeline.log('world', `${prober} probes ${id}: ${condition}`);
     this.checkProbe();
     const doneMs = world.nowMs + (condition === 'hangs' ? TIMEOUT_MS : 0);
     this.check.see({ prober, result: statusOf(condition), fromMs: Math.max(world.nowMs, doneMs - LATENCY_MS), doneMs });
     // The probe may be the last one of the check that a registration has just replaced.
     if (world.nowMs < this.registeredMs + LATENCY_MS) this.check.mayBeginAgain(world.nowMs);
-    if (condition === 'dead') socket.destroy();
-    else if (condition !== 'hangs') response.writeHead(CODES[condition]).end(condition === 'lies' ? 'DOWN' : 'UP');
+    return condition;
   }
 
   private checkProbe(): void {

@@ -1,5 +1,5 @@
 import type { Agent } from '../../deployment';
-import { NAMESPACE, TOKENS } from '../../settings';
+import { TOKENS } from '../../settings';
 import { Tenure } from '../tenure';
 import type { World, Write } from '../world';
 import { Application, type Blueprint } from './application';
@@ -9,9 +9,9 @@ const RENEWAL_MS = 3_000;
 /** Proxies get such instances as endpoints, without a sidecar for each. */
 const NATIVE = { Connect: { Native: true } };
 
-export const catalogRemoval = ({ node, id }: Application): Write => ({
+export const catalogRemoval = ({ node, id, world }: Application): Write => ({
   ...{ line: 'PUT /catalog/deregister', token: TOKENS.operator },
-  body: { Node: node.name, ServiceID: id, Namespace: NAMESPACE },
+  body: { Node: node.name, ServiceID: id, Namespace: world.cluster.namespace || undefined },
 });
 
 /** It registers at the agent of its node. */
@@ -21,12 +21,44 @@ export class LocalApplication extends Application {
   }
 
   protected sendRegistration(service: object, Check: object): Promise<unknown> {
-    const body = { ...NATIVE, ...service, Namespace: NAMESPACE, Check };
-    return this.world.insist({ line: 'PUT /agent/service/register', body, agent: this.agent });
+    const body = { ...NATIVE, ...service, Namespace: this.world.cluster.namespace || undefined, Check };
+    return this.world.insist({
+      line: 'PUT /agent/service/register',
+      body,
+      agent: this.agent,
+      token: this.blueprint.token,
+    });
   }
 
   protected sendDeregistration(): Promise<unknown> {
-    return this.world.insist({ line: `PUT /agent/service/deregister/${this.id}?ns=${NAMESPACE}`, agent: this.agent });
+    return this.world.insist({
+      line: `PUT /agent/service/deregister/${this.id}?ns=${this.world.cluster.namespace}`,
+      agent: this.agent,
+    });
+  }
+}
+
+/** It is the only service in the configuration file of its agent, which an operator reloads. */
+export class ConfiguredApplication extends LocalApplication {
+  protected override sendRegistration(service: object, Check: object): Promise<unknown> {
+    const definition = {
+      ...service,
+      Check,
+      Namespace: this.world.cluster.namespace || undefined,
+      Token: TOKENS.application,
+    };
+    const inSnakeCase = (key: string): string => key.replace(/(?<=[a-z])(?=[A-Z])/g, '_').toLowerCase();
+    return this.reloadWith([JSON.parse(JSON.stringify(definition).replace(/"\w+":/g, inSnakeCase)) as object]);
+  }
+
+  protected override sendDeregistration(): Promise<unknown> {
+    return this.reloadWith([]);
+  }
+
+  private reloadWith(services: readonly object[]): Promise<unknown> {
+    const { world, agent } = this;
+    world.host.agentMachines!.define(agent!, services);
+    return world.insist({ line: 'PUT /agent/reload', token: TOKENS.operator, agent });
   }
 }
 
@@ -44,7 +76,7 @@ export class ExternalApplication extends Application {
   ): Promise<unknown> {
     const body = {
       ...{ Node: this.node.name, Address: this.nodeAddress, NodeMeta: { 'external-node': 'true' } },
-      Service: { ...NATIVE, ...service, Service: Name, Namespace: NAMESPACE },
+      Service: { ...NATIVE, ...service, Service: Name, Namespace: this.world.cluster.namespace || undefined },
       Check: { Name: 'up', ServiceID: this.id, Status, Definition },
     };
     return this.world.insist({ line: 'PUT /catalog/register', body, token: TOKENS.operator });

@@ -59,6 +59,21 @@ const drainedNode: NodeIncident = async (world, { name }) => {
   await world.write(isDrained, false, { line: `DELETE /catalog/node/${name}`, token });
 };
 
+/** A check of the node, or its agent's maintenance mode, counts for all its instances, also across a restart. */
+const sickNode: NodeIncident = async (world, agent, cluster) => {
+  const { isDrained } = world.node(agent.name);
+  const change = (value: boolean, path: string, body?: object): Promise<unknown> =>
+    world.change(isDrained, value, () => world.insist({ line: `PUT /agent/${path}`, body, token, agent }), BOUNDS.sync);
+  const isCheck = world.timeline.random.next() < 0.5;
+  await (isCheck
+    ? change(true, 'check/register', { Name: 'disk', TTL: '1h' })
+    : change(true, 'maintenance?enable=true'));
+  await world.pause(4_000);
+  await agentRestart(world, agent, cluster);
+  await world.pause(BOUNDS.resync);
+  await change(false, isCheck ? 'check/deregister/disk' : 'maintenance?enable=false');
+};
+
 /** A job deregisters the node of a running agent. That ends its sessions and overrides, and the node returns. */
 const deregisteredNode: NodeIncident = async (world, agent) => {
   const node = world.node(agent.name);
@@ -84,8 +99,8 @@ const deregisteredNode: NodeIncident = async (world, agent) => {
 const tokenlessAgent: NodeIncident = (world, agent, { agents }) =>
   world.freeze(() =>
     disturbAgent(world, agent, BOUNDS.resync, async () => {
-      const setToken = (Token: string): Promise<unknown> =>
-        world.insist({ line: 'PUT /agent/token/agent', body: { Token }, token, agent });
+      const setToken = async (Token: string): Promise<unknown> =>
+        world.cluster.hasAcls && world.insist({ line: 'PUT /agent/token/agent', body: { Token }, token, agent });
       // The agent's disturbance does not excuse this instance.
       const node = { ...world.node(agent.name), agent: undefined };
       const application = new LocalApplication(world, { ...probed('web'), role: 'tokenless' }, agent, node);
@@ -112,6 +127,7 @@ export const OF_NODES = {
   'isolated-agent': anywhere(isolatedAgent),
   'agent-restart': anywhere(agentRestart),
   'drained-node': anywhere(drainedNode),
+  'sick-node': anywhere(sickNode),
   'deregistered-node': anywhere(deregisteredNode),
   'tokenless-agent': anywhere(tokenlessAgent),
 };

@@ -14,6 +14,8 @@ export interface Reader {
 export interface InstanceReader extends Reader {
   readonly services: readonly string[];
   readonly selection: Selection;
+  /** Its request names the service itself. All such readers of an agent share the promise that answers do not go back. */
+  readonly namesService?: boolean;
 }
 
 export interface Found {
@@ -24,19 +26,19 @@ export interface Found {
 /** The instances of a response, whatever its interface, or the text of its error. */
 export type Answer = readonly Found[] | string;
 
-/** What a reader has been told. */
-interface Told {
-  /** Its answers have included all that was due by this time. */
-  currentMs: number;
-  /** How often each instance had moved in the last answer that had it. */
-  readonly moves: Map<InstanceModel, number>;
+/** The newest address that an agent has given for an instance, by its number, and when it first did. */
+interface Given {
+  readonly moves: number;
+  readonly atMs: number;
 }
 
 /** Holds answers against the model as they arrive. Each method yields a sentence for each broken promise. */
 export class AnswerChecker {
   /** How often each verdict was given. A model that mostly says "may" checks little. */
   readonly verdicts = { must: 0, may: 0, 'must not': 0 };
-  private readonly told = new Map<Reader, Told>();
+  /** The answers to each reader have included all that was due by this time. */
+  private readonly currentMs = new Map<Reader, number>();
+  private readonly given = new Map<string, Given>();
 
   constructor(
     private readonly disturbances: Disturbances,
@@ -54,7 +56,7 @@ export class AnswerChecker {
       if (!asked.some(({ addresses }) => addresses.includes(address))) yield `${prefix} returns the unknown ${address}`;
     for (const instance of asked) {
       const found = answer.filter(({ address }) => instance.addresses.includes(address));
-      const hasGoneBack = found.some(({ address }) => this.goesBack(reader, instance, address));
+      const hasGoneBack = found.some(({ address }) => this.goesBack(reader, request, instance, address));
       const fault = isOutage && hasGoneBack ? 'goes back to an older' : this.faultOf(reader, instance, found, span);
       if (fault) yield `${prefix} ${fault} ${instance.describe(span)}`;
     }
@@ -69,7 +71,7 @@ export class AnswerChecker {
 
   *checkFailure(reader: Reader, request: Span, error: string): Iterable<string> {
     const { agent, consistency } = reader;
-    const isStored = consistency === 'stored' && (this.told.get(reader)?.currentMs ?? 0) > 0;
+    const isStored = consistency === 'stored' && (this.currentMs.get(reader) ?? 0) > 0;
     // An agent begins to use its stored answers after two seconds.
     const span = { ...request, fromMs: request.fromMs - BOUNDS.copy };
     if (this.disturbances.isCalm(span, agent)) yield `trueAnswers: ${nameOf(reader)} fails: ${error}`;
@@ -79,24 +81,23 @@ export class AnswerChecker {
 
   /** An agent that crashes loses the answers that it has not saved yet. */
   forget(agent: string): void {
-    for (const reader of this.told.keys()) if (reader.agent === agent) this.told.delete(reader);
+    for (const reader of this.currentMs.keys()) if (reader.agent === agent) this.currentMs.delete(reader);
+    for (const key of this.given.keys()) if (key.startsWith(`${agent} `)) this.given.delete(key);
   }
 
   /** The moments whose state an answer may show. A disturbed copy can lag, but not behind the reader's earlier answers. */
   private spanOf(reader: Reader, request: Span): Span {
-    const told = this.told.get(reader) ?? { currentMs: 0, moves: new Map() };
-    this.told.set(reader, told);
     if (reader.consistency === 'default') return request;
     const span = { ...request, fromMs: request.fromMs - BOUNDS.copy };
-    if (this.disturbances.isCalm(span, reader.agent)) told.currentMs = span.fromMs;
-    return { ...request, fromMs: told.currentMs };
+    if (this.disturbances.isCalm(span, reader.agent)) this.currentMs.set(reader, span.fromMs);
+    return { ...request, fromMs: this.currentMs.get(reader) ?? 0 };
   }
 
-  private goesBack(reader: Reader, instance: InstanceModel, address: string): boolean {
-    const { moves } = this.told.get(reader)!;
-    const before = moves.get(instance) ?? 0;
-    moves.set(instance, instance.addresses.indexOf(address));
-    return moves.get(instance)! < before;
+  private goesBack(reader: InstanceReader, request: Span, instance: InstanceModel, address: string): boolean {
+    const key = `${reader.agent} ${instance.id} ${reader.namesService ? '' : reader.via}`;
+    const [before, moves] = [this.given.get(key), instance.addresses.indexOf(address)];
+    if (!before || moves > before.moves) this.given.set(key, { moves, atMs: request.toMs });
+    return before !== undefined && moves < before.moves && before.atMs <= request.fromMs;
   }
 
   private faultOf(

@@ -10,6 +10,8 @@ export const BOUNDS = {
   expiry: 2_000,
   /** From the end of `DeregisterCriticalServiceAfter` to the removal. */
   reaping: 32_000,
+  /** From a write to the catalog that an agent does not know, to its removal. */
+  antiEntropy: 125_000,
   /** From the death of a machine to its critical `serfHealth`, in a cluster of up to ten agents. */
   failureDetection: 30_000,
   /** From a restore, a removal's end, or the restart of one agent, until the other bounds apply again. */

@@ -28,7 +28,7 @@ export class InstanceModel {
   /** By its lease, or by `DeregisterCriticalServiceAfter`. */
   readonly isExpired: Fact<boolean>;
   readonly isRemoved: Fact<boolean>;
-  /** By a drain or by maintenance. */
+  /** A drain, maintenance or a second check keeps requests away from it. */
   readonly isWithheld: Fact<boolean>;
   readonly weight: Fact<number>;
 

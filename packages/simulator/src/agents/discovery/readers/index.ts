@@ -1,7 +1,8 @@
 import type { Agent } from '../../deployment';
 import { accessorOf } from '../../provision';
-import { NAMESPACE, secretOf, TOKENS } from '../../settings';
+import { secretOf, TOKENS } from '../../settings';
 import { SERVICES } from '../applications/population';
+import { TOOL } from '../applications/tools';
 import type { World } from '../world';
 import { dnsQueries, grpcQueries, httpQueries, type Query } from './queries';
 import { blockingQuery, bulkHealth, grpcWatch, keepWatching } from './watches';
@@ -13,8 +14,9 @@ const MODES = ['', '&stale', '&cached'];
 /** Creates the prepared queries and the token that the readers use. */
 export async function prepareReaders(world: World): Promise<void> {
   const create = (line: string, body: object): Promise<unknown> => world.insist({ line, body, token: TOKENS.operator });
-  const Namespace = NAMESPACE;
+  const Namespace = world.cluster.namespace || undefined;
   for (const Name of SERVICES) await create('POST /query', { Name, Service: { Service: Name, Namespace } });
+  if (!world.cluster.hasAcls) return;
   const objects = [...SERVICES.map((name) => `service "${name}"`), 'node_prefix ""'];
   const Rules = objects.map((object) => `${object} { policy = "read" }`).join('\n');
   await create('PUT /acl/policy', { Name: 'narrow', Namespace, Rules });
@@ -26,21 +28,25 @@ export async function prepareReaders(world: World): Promise<void> {
 export function startReaders(world: World): void {
   const { timeline, cluster } = world;
   for (const service of ['web', 'job']) {
-    for (const query of [...httpQueries(service), ...grpcQueries(service)])
+    for (const query of [...httpQueries(service, cluster.namespace), ...grpcQueries(service)])
       poll(world, world.anyAgent(), query, timeline.pick([TOKENS.application, NARROW_TOKEN]), 14_000);
     for (const agent of [...cluster.clientAgents, timeline.pick(cluster.servers)])
-      for (const query of dnsQueries(service)) poll(world, agent, query, '', 6_000);
+      for (const query of dnsQueries(service, cluster.namespace)) poll(world, agent, query, '', 6_000);
     keepWatching(world, world.anyAgent(), blockingQuery(service, world.rotate(MODES)));
     keepWatching(world, world.anyAgent(), grpcWatch(service));
   }
-  keepWatching(world, world.anyAgent(), bulkHealth(SERVICES));
+  keepWatching(world, world.anyAgent(), bulkHealth([...SERVICES, TOOL]));
+  for (const watch of [blockingQuery(TOOL, ''), grpcWatch(TOOL)])
+    keepWatching(world, timeline.pick(cluster.servers), watch);
   world.spawn(() => readUnevenly(world, timeline.pick(cluster.clientAgents), 'mail'));
 }
 
 /** One token looks a service up once, and another keeps asking, so the agent has answers of different ages. */
 async function readUnevenly(world: World, agent: Agent, service: string): Promise<void> {
   await world.pause(3_000);
-  for (const query of httpQueries(service).filter(({ via }) => /\/service\/.*stale/.test(via))) {
+  for (const query of httpQueries(service, world.cluster.namespace).filter(({ via }) =>
+    /\/service\/.*stale/.test(via),
+  )) {
     await query.ask(world.cluster.clients, agent, TOKENS.application);
     poll(world, agent, query, NARROW_TOKEN, 5_000);
   }
@@ -51,7 +57,7 @@ function poll(world: World, agent: Agent, query: Query, token: string, meanPause
   const mayFail = agent.isServer || token === NARROW_TOKEN || query.via.includes('/services?');
   const consistency = mayFail && query.consistency === 'stored' ? 'stale' : query.consistency;
   const via = token === NARROW_TOKEN ? `${query.via} with the narrow token` : query.via;
-  const reader = { ...query, via, consistency, agent: agent.name };
+  const reader = { ...query, via, consistency, agent: agent.name, namesService: /[./]service[./]/.test(via) };
   world.repeat(async () => {
     await world.pause(0, meanPauseMs);
     const sentMs = world.nowMs;

@@ -1,7 +1,6 @@
 import type { Answer as DnsRecord } from 'dns-packet';
 import type { Clients } from '../../clients';
 import type { Agent } from '../../deployment';
-import { NAMESPACE } from '../../settings';
 import { CATALOG } from '../../workloads/subjects';
 import type { Answer, Found, InstanceReader, Selection } from '../model';
 
@@ -36,8 +35,8 @@ function overHttp<T>(service: string, selection: Selection, path: string, read: 
   }));
 }
 
-export function httpQueries(service: string): Query[] {
-  const ns = `ns=${NAMESPACE}`;
+export function httpQueries(service: string, namespace: string): Query[] {
+  const ns = `ns=${namespace}`;
   return [
     ...overHttp(service, 'passing', `/health/service/${service}?passing`, foundIn),
     ...overHttp(service, 'usable', `/health/service/${service}?${ns}`, usableIn),
@@ -91,8 +90,10 @@ const overDns = (service: string, type: 'A' | 'SRV', name: string): Query => ({
   },
 });
 
-export const dnsQueries = (service: string): Query[] => [
-  overDns(service, 'A', `${service}.service.${NAMESPACE}.ns.consul`),
-  overDns(service, 'SRV', `${service}.service.${NAMESPACE}.ns.consul`),
+export const serviceDomainOf = (namespace: string): string => `service${namespace && `.${namespace}.ns`}.consul`;
+
+export const dnsQueries = (service: string, namespace: string): Query[] => [
+  overDns(service, 'A', `${service}.${serviceDomainOf(namespace)}`),
+  overDns(service, 'SRV', `${service}.${serviceDomainOf(namespace)}`),
   overDns(service, 'A', `${service}.query.consul`),
 ];

@@ -1,5 +1,5 @@
 import type { Stream } from '../../clients';
-import { NAMESPACE, TOKENS } from '../../settings';
+import { TOKENS } from '../../settings';
 import type { Found } from '../model';
 import { healthyEndpoints } from './envoy-resources';
 import type { Watch } from './watches';
@@ -19,7 +19,10 @@ export class Sidecar {
   /** By the first part of their names: `public_listener`, or an upstream. */
   readonly listeners = new Map<string, Buffer>();
 
-  constructor(private readonly service: string) {}
+  constructor(
+    private readonly service: string,
+    private readonly namespace: string,
+  ) {}
 
   endpointsOf(upstream: string): Watch {
     return {
@@ -34,7 +37,7 @@ export class Sidecar {
   }
 
   private subscribe(stream: Stream<DiscoveryResponse>, upstream: string, see: (copy: Found[]) => void): void {
-    const metadata = { fields: { namespace: { stringValue: NAMESPACE } } };
+    const metadata = { fields: { namespace: { stringValue: this.namespace } } };
     stream.write({ node: { id: `${this.service}-sidecar-proxy`, metadata }, typeUrl: CLUSTERS });
     stream.write({ typeUrl: LISTENERS });
     stream.on('data', ({ typeUrl, nonce, resources }: DiscoveryResponse) => {
