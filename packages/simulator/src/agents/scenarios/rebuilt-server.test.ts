@@ -27,3 +27,28 @@ test('a client agent serves the state and the indexes of a rebuilt server at onc
       expect(own.index).toBe(servers.index);
     }
   }));
+
+test('an event stream of summaries follows a rebuilt server', () =>
+  withCluster({ seed: 1, isBare: true, servers: 1, clientAgents: 1 }, async (cluster) => {
+    const [server, client] = cluster.agents;
+    const register = (Service: string) =>
+      cluster.insist({
+        method: 'PUT',
+        path: '/catalog/register',
+        token: '',
+        body: { Node: 'box', Address: '10.0.8.1', Service: { Service } },
+      });
+    for (let round = 0; round < 100; round++) await cluster.json(server, 'PUT /kv/color', `${round}`);
+    await register('former');
+    let events = '';
+    const received = (text: string) => void (events += text);
+    const watch = () => cluster.clients.http(client, { path: '/watch?topic=services', token: '', received });
+    void watch().then(watch);
+    await cluster.until('the snapshot', () => events.includes('former'));
+    server.machine.replaceDisk();
+    await cluster.timeline.sleep(1);
+    server.start();
+    await register('later');
+    await cluster.until('the change', () => events.includes('later'));
+    expect(events.length).toBeLessThan(20_000);
+  }));

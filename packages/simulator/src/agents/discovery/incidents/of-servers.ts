@@ -97,18 +97,27 @@ const rebuild: Incident = (world, cluster) =>
   disturbServers(world, BOUNDS.recovery, async () => {
     const { servers } = cluster;
     const backup = await backUp(world, cluster);
+    // Without ACLs, the new cluster accepts every request, and its answers replace the stored ones.
+    const blanks = (cluster.hasAcls ? servers : cluster.agents).map(({ name }) => ({
+      agent: name,
+      fromMs: Infinity,
+      toMs: Infinity,
+    }));
+    world.disturbances.blanks.push(...blanks);
     await note(world, world.disturbances.outages, {}, async () => {
       for (const { process } of servers) process.kill();
       await world.pause(1_000, 5_000);
       for (const server of servers) {
         server.machine.replaceDisk();
         server.start();
+        for (const blank of blanks) if (server === servers.at(-1)) blank.fromMs = world.nowMs;
         await world.pause(server === servers[0] ? 20_000 : 1_000);
       }
       await cluster.leader();
       await world.pause(5_000, 15_000);
     });
     await cluster.insist(restoreOf(backup), servers[0]);
+    for (const blank of blanks) blank.toMs = world.nowMs + BOUNDS.resync;
   });
 
 export const OF_SERVERS = {

@@ -48,6 +48,7 @@ export class AnswerChecker {
   /** @param request from when the request was sent until its response arrived */
   *check(reader: InstanceReader, request: Span, answer: Answer): Iterable<string> {
     if (typeof answer === 'string') return yield* this.checkFailure(reader, request, answer);
+    if (this.disturbances.isBlank(request, reader.agent)) return;
     const span = this.spanOf(reader, request);
     const asked = this.instances.filter(({ service }) => reader.services.includes(service));
     const isOutage = this.disturbances.isInOutage(request, reader.agent);
@@ -64,6 +65,7 @@ export class AnswerChecker {
 
   /** The same for an answer about anything else, such as a session or an intention. */
   *checkValue<T>(promise: string, reader: Reader, request: Span, fact: Knowledge<T>, seen: T): Iterable<string> {
+    if (this.disturbances.isBlank(request, reader.agent)) return;
     const possible = fact.during(this.spanOf(reader, request));
     if (!possible.has(seen))
       yield `${promise}: ${nameOf(reader)} says "${String(seen)}" instead of "${[...possible].join('" or "')}"`;

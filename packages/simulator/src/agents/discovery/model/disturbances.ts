@@ -23,6 +23,8 @@ export class Disturbances {
   readonly outages: Disturbance[] = [];
   /** While an agent restarts during an outage, and so cannot respond. */
   readonly absences: Disturbance[] = [];
+  /** While an agent responds for a rebuilt cluster that has not got the backup yet. */
+  readonly blanks: Disturbance[] = [];
 
   /** Whether the servers, and this agent, were undisturbed during the whole span. */
   isCalm(span: Span, agent?: string): boolean {
@@ -31,6 +33,10 @@ export class Disturbances {
 
   isAbsent(span: Span, agent: string): boolean {
     return this.absences.some((one) => concerns(one, agent) && overlap(one, span));
+  }
+
+  isBlank(span: Span, agent: string): boolean {
+    return this.blanks.some((one) => concerns(one, agent) && overlap(one, span));
   }
 
   isInOutage({ fromMs, toMs }: Span, agent: string): boolean {
