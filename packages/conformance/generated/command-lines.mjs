@@ -92,13 +92,16 @@ async function prepareAccess(kind, Name, put) {
   const policy = await put('acl/policy', { ...described, Rules: 'mesh = "read"', Datacenters: ['dc1'] });
   const links = {
     Description: 'before',
-    Policies: [{ Name }],
+    Policies: [{ Name: 'builtin/global-read-only' }],
     ServiceIdentities: [{ ServiceName: 'db' }],
     NodeIdentities: [{ NodeName: 'old', Datacenter: 'dc1' }],
     TemplatedPolicies: [{ TemplateName: 'builtin/nomad-client' }],
   };
   const role = await put('acl/role', { Name, ...links });
-  const token = await put('acl/token', { ...links, Roles: [{ Name }] });
+  const token = await put('acl/token', {
+    ...links,
+    Roles: [{ ID: (await put('acl/role', { Name: `${Name}-old` })).ID }],
+  });
   await put('acl/auth-method', { ...described, Type: 'jwt', Config: JWT_CONFIG });
   const rule = await put('acl/binding-rule', {
     Description: 'before',

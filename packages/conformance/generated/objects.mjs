@@ -82,7 +82,7 @@ const entries = (Name, name) => [
   ),
   entry('service-resolver', Name, { Subsets: { one: { OnlyPassing: true } }, LoadBalancer: { Policy: 'random' } }),
   entry('service-intentions', Name, { Sources: [{ Name: 'web', Action: 'allow' }] }),
-  entry('ingress-gateway', Name, { Listeners: [{ Port: 81, Protocol: 'tcp', Services: [{ Name: 'db' }] }] }),
+  entry('ingress-gateway', Name, { Listeners: [{ Port: 81, Protocol: 'http', Services: [{ Name: 'db' }] }] }),
   entry('terminating-gateway', `${Name}-out`, { Services: [{ Name: 'bank' }] }),
   entry('exported-services', 'default', { Services: [{ Name: 'db', Consumers: [{ Peer: 'east' }] }] }),
 ];

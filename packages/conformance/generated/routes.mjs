@@ -70,8 +70,11 @@ const MISTAKES = [
   { title: 'no name', name: '', routes: /\{(?!kind)/ },
 ];
 
+/** Each request has a name of its own, so that a write which only one side accepts affects no other case. */
+let requestCount = 0;
+
 function requestWith(route, mistakes) {
-  const valid = samplesNamed('sample').find(({ write }) => write.line === route)?.write.body;
+  const valid = samplesNamed(`sample-${++requestCount}`).find(({ write }) => write.line === route)?.write.body;
   const { name = UUID, token, body = valid } = Object.assign({}, ...mistakes);
   const query = mistakes.flatMap((one) => one.query ?? []).join('&');
   return { line: `${lineOf(route, name)}${query && `?${query}`}`, token, body };

@@ -2,6 +2,7 @@ import { NO_PATH } from '@tribune/pipeline';
 import { messageOf, type Logger } from '@tribune/platform';
 import { unknownOutcome } from '@tribune/protocol';
 import { readable, withLocalNames } from '@tribune/tenancy';
+import { readOptions } from './answers/read-options';
 import type { Call } from './call';
 import { httpErrorOf } from './http-error';
 import { readError } from './index-headers';
@@ -12,7 +13,7 @@ const NOT_EXECUTED = /^No (?:cluster leader|known Consul servers)$/;
 
 /** Returns the response to a failed request, and logs an error that was not expected. */
 export function errorReply(error: unknown, call: Call, logger: Logger): Reply {
-  const known = httpErrorOf(isQueryWithoutPath(error, call) ? readError(error, call.reach) : error);
+  const known = httpErrorOf(call.isRead && messageOf(error) === NO_PATH ? withoutPath(error, call) : error);
   if (known && call.caller.hasWritten && NOT_EXECUTED.test(known.message))
     return text(500, unknownOutcome('the servers were lost before the response was complete'));
   if (known) {
@@ -33,6 +34,12 @@ export function errorReply(error: unknown, call: Call, logger: Logger): Reply {
   return text(500, message);
 }
 
-/** The pipeline refuses such a query before its handler, which adds the index headers to all other errors. */
-const isQueryWithoutPath = (error: unknown, { isRead, reach }: Call): boolean =>
-  isRead && messageOf(error) === NO_PATH && reach.parameters.includes('consistent');
+/** The pipeline refuses an unknown datacenter before the handler, which checks a query's options and adds the index headers. */
+function withoutPath(error: unknown, call: Call): unknown {
+  try {
+    if (call.reach.parameters.includes('stale')) readOptions(call, 0);
+  } catch (invalid) {
+    return invalid;
+  }
+  return call.reach.parameters.includes('consistent') ? readError(error, call.reach) : error;
+}

@@ -24,7 +24,7 @@ export const catalog = operations(COMMON, {
     dc: false,
     summary: 'Removes a node, or one service instance or check of it',
     needs: ['node:write'],
-    query: [parameter('lasting', 'A live node, or an instance that recovers, does not return by itself', flag)],
+    query: [parameter('lasting', 'A live node, or an instance that recovers, does not return automatically', flag)],
     body: json(schema.record('CatalogDeregistration')),
     answer: json(schema.boolean),
   },

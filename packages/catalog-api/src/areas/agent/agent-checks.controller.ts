@@ -30,7 +30,6 @@ export class AgentChecksController {
 
   @Serves('GET /v1/agent/checks')
   async list(call: Call): Promise<Reply> {
-    const filter = RowFilter.of(call.query.get('filter'), checkRecord, call.hasTenants);
     const tenant = localTenant(call, this.options);
     const all = await this.agent.checks();
     // A check of the namespace comes last, so it hides a check of the node that has the same ID.
@@ -40,6 +39,7 @@ export class AgentChecksController {
     ];
     const { rows, headers } = await this.access.visibleChecks(call.caller, own);
     const entries = rows.map((check) => [localName(check.checkId), checkEntryJson(check, call.hasTenants)] as const);
+    const filter = RowFilter.of(call.query.get('filter'), checkRecord, call.hasTenants);
     const run = QueryRun.of(this.resources, call);
     const wanted = filter ? await filter.select(entries, ([, entry]) => entry, run) : entries;
     return json(sortedMap(Object.fromEntries(wanted)), headers);

@@ -30,10 +30,10 @@ export class AgentMembersController {
 
   @Serves('GET /v1/agent/members')
   async members(call: Call): Promise<Reply> {
-    const filter = RowFilter.of(call.query.get('filter'), memberRecord, call.hasTenants);
     const all = await this.findIn(this.namedPartition(call), poolOf(call), call.query.get('segment'));
     const { rows, headers } = await visible(call.caller, all, (member) => toRead.node(nodeOfMember(member)));
     const members = rows.map((member) => memberRecord.print(member, call.hasTenants));
+    const filter = RowFilter.of(call.query.get('filter'), memberRecord, call.hasTenants);
     const run = QueryRun.of(this.resources, call);
     const filterForm = (member: (typeof members)[number]): object => ({ ...member, Addr: member.Addr.split('.') });
     return json(filter ? await filter.select(members, filterForm, run) : members, headers);

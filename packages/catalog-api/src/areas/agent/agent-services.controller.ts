@@ -33,7 +33,6 @@ export class AgentServicesController {
 
   @Serves('GET /v1/agent/services')
   async list(call: Call): Promise<Reply> {
-    const filter = RowFilter.of(call.query.get('filter'), instanceRecord, call.hasTenants);
     const tenant = localTenant(call, this.options);
     const own = (await this.services.listed()).filter(({ service }) => isInTenant(tenant, service.id));
     const { rows, headers } = await visible(call.caller, own, ({ service }) => toRead.instance(service));
@@ -41,6 +40,7 @@ export class AgentServicesController {
       ({ service }) =>
         [localName(service.id), serviceEntryJson(service, this.options.datacenter, call.hasTenants)] as const,
     );
+    const filter = RowFilter.of(call.query.get('filter'), instanceRecord, call.hasTenants);
     const run = QueryRun.of(this.resources, call);
     const wanted = filter ? await filter.select(entries, ([, entry]) => entry, run) : entries;
     return json(sortedMap(Object.fromEntries(wanted)), headers);

@@ -37,7 +37,11 @@ export class CatalogController {
     const elsewhere = await this.remote.send(call, request.datacenter, body);
     if (elsewhere) return elsewhere;
     const command = registerCommand(request, this.options.datacenter, call.hasTenants);
-    if (typeof command === 'string') throw serverError(command);
+    if (typeof command === 'string') {
+      // As in Consul, an unknown token is reported first.
+      await call.caller.grant();
+      throw serverError(command);
+    }
     return json(await this.catalog.register(qualifiedRegistration(call, request, command), call.caller));
   }
 

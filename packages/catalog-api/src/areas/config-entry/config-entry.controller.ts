@@ -17,7 +17,7 @@ import { decodeObject } from '../../http/decode-body';
 import { parseUint64 } from '../../http/exact-number';
 import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS } from '../../http/tokens';
-import { ConfigEntryService, requireKind, type ConfigEntryCondition } from './config-entry.service';
+import { ConfigEntryService, entryIn, requireKind, type ConfigEntryCondition } from './config-entry.service';
 import { PastEntries } from './past-entries';
 
 @Controller()
@@ -34,9 +34,10 @@ export class ConfigEntryController {
     const body = await call.body(this.options.limits.bodyBytesMax);
     const given = decodeObject(body, 'Request decoding failed: ');
     if ((given as { readonly Kind?: unknown }).Kind === 'exported-services') this.checkExporter(call);
-    return json(
-      await this.entries.set(given, conditionOf(call), call.caller, call.hasTenants ? call.tenant : undefined),
-    );
+    const tenant = call.hasTenants ? call.tenant : undefined;
+    // As in Consul, an invalid entry is reported before an invalid index.
+    if (/\D/.test(call.query.get('cas'))) entryIn(given, tenant);
+    return json(await this.entries.set(given, conditionOf(call), call.caller, tenant));
   }
 
   /** This is the primary datacenter. A secondary one exports nothing, so whoever asks it must mean this one. */
@@ -68,13 +69,12 @@ export class ConfigEntryController {
         family: 'session',
         evaluate: (tables, grant) => this.entries.get(tables, kind, name, grant, call.hasTenants),
       });
-    const filter = filterOf(call, kind);
     return this.reads.serve(call, {
       topics: ENTRY_TOPICS,
       access: FILTERED,
       family: 'session',
       evaluate: (tables, grant) =>
-        this.entries.list(tables, { kind, tenant: call.tenant }, filter, grant, call.hasTenants),
+        this.entries.list(tables, { kind, tenant: call.tenant }, filterOf(call, kind), grant, call.hasTenants),
     });
   }
 

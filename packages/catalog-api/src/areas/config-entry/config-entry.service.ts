@@ -143,7 +143,7 @@ export const entryNotFound = (
 /** Consul's prefix for all problems of the text itself. Rules that it breaks are errors of the server. */
 const DECODING = 'Request decoding failed: ';
 
-function entryIn(given: object, tenant: Tenant | undefined): { readonly kind: Kind; readonly entry: Entry } {
+export function entryIn(given: object, tenant: Tenant | undefined): { readonly kind: Kind; readonly entry: Entry } {
   const read = readEntry(given, filterProblem, tenant);
   if ('problem' in read) throw read.isMalformed ? badRequest(DECODING + read.problem) : serverError(read.problem);
   refuseManaged(read.kind);

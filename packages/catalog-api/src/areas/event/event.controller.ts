@@ -5,7 +5,7 @@ import { messageOf, type Clock, type Random } from '@tribune/platform';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import type { MembershipApi, UserEvent } from '@tribune/protocol';
 import { visible, type Visible } from '../agent/local-access';
-import { readOptions } from '../../http/answers/read-options';
+import { blockingOptions } from '../../http/answers/read-options';
 import { waitLimitMs } from '../../http/answers/wait-limit';
 import { searchTexts } from '../../http/queries/filter/client-pattern';
 import type { Call } from '../../http/call';
@@ -56,7 +56,7 @@ export class EventController {
 
   @Serves('GET /v1/event/list')
   async list(call: Call): Promise<Reply> {
-    const { index, waitMs } = readOptions(call, 0);
+    const { index, waitMs } = blockingOptions(call);
     const given = call.query.get('index') === '' ? 0n : BigInt(call.query.get('index'));
     const name = call.query.get('name');
     let events = await this.events(call.caller, name);

@@ -61,13 +61,13 @@ export class OperatorController {
 
   @Serves('DELETE /v1/operator/raft/peer')
   async removePeer(call: Call): Promise<Reply> {
-    await call.caller.require(toWrite.operator());
     const id = call.query.get('id');
     const address = call.query.get('address');
     if (id === '' && address === '') {
       throw badRequest("Must specify either ?id with the server's ID or ?address with IP:port of peer to remove");
     }
     if (id !== '' && address !== '') throw badRequest('Must specify only one of ?id or ?address');
+    await call.caller.require(toWrite.operator());
     await this.operator.removePeer(id === '' ? { address } : { id }, call.caller.token);
     return empty(200);
   }

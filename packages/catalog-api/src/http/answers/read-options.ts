@@ -24,6 +24,12 @@ export function readOptions(call: Call, discoveryMaxStaleMs: number): ReadOption
   return { consistency, maxStaleMs: bound, isLocal: false, cached, waitMs, index: indexOf(query.get('index')) };
 }
 
+/** Reads only `wait` and `index`, for a route that has no consistency modes. */
+export const blockingOptions = ({ query }: Call): Pick<ReadOptions, 'waitMs' | 'index'> => ({
+  waitMs: waitOf(query.get('wait')),
+  index: indexOf(query.get('index')),
+});
+
 function discoveryDefault(call: Call, maxStaleMs: number): ReadOptions {
   return call.reach.isDiscovery ? { ...LINEARIZABLE, consistency: 'stale', maxStaleMs } : LINEARIZABLE;
 }
