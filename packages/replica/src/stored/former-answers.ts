@@ -71,11 +71,12 @@ export class FormerAnswers {
     const hasRows = (): boolean => topics.some((topic) => !isVacant(view.tables, topic));
     if (!permits) return view.withTopics(topics, hasRows);
     const grant = await this.grantOf(secret);
-    if (!grant) return !permits.isRefused(secret);
+    if (!grant) return permits.areUnavailable;
     if (!topics.every((topic) => mayAskFor(grant, topic))) return false;
     const granted = await Promise.all(topics.map(async (topic) => permits.get(applicant(secret), topic, 'held')));
+    if (!granted.includes(undefined)) return hasRows();
     // A server refuses a topic for the rows in it that the token may not read.
-    return granted.includes(undefined) || hasRows();
+    return permits.areUnavailable || topics.some((topic) => permits.isRefused(secret, topic));
   }
 }
 

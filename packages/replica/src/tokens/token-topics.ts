@@ -177,9 +177,14 @@ export class TokenTopics implements Permits {
     this.refused.clear();
   }
 
-  /** Returns whether the server has just refused this token. */
-  isRefused(secret: string): boolean {
-    return this.refused.has(refusalKey(secret));
+  /** No further token gets a permit, whatever its rules. A request that was lost with its feed is no sign of that. */
+  get areUnavailable(): boolean {
+    return this.server === 'declines' || !this.hasRoom('held');
+  }
+
+  /** Returns whether the server has just refused this topic to the token. */
+  isRefused(secret: string, topic: Topic): boolean {
+    return this.refused.has(refusalKey(secret, topic));
   }
 
   /** Nothing is dropped during an outage, when it could not be fetched again. */
