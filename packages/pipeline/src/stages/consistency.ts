@@ -11,7 +11,9 @@ export const consistency: Stage<Read> = (parts, next) => {
   const wait = (read: Read): void | Promise<void> => {
     if (read.permit && read.query.needsServerSettings) return briefFence.pass();
     if (isLinearizable(read)) return parts.fence.pass(read.fence);
-    return read.options.isLocal ? undefined : checkAge(read, parts);
+    const { isLocal, cached } = read.options;
+    // A repeated `?cached` read counts as a hit even if the first one has failed, but an empty view has nothing to give.
+    return isLocal && !(cached && parts.view.revision === 0) ? undefined : checkAge(read, parts);
   };
   return (read) => {
     const current = wait(read);

@@ -82,7 +82,7 @@ test('of the services that a cut-off agent has accepted, a new namespace keeps t
     expect(await namesAt(agent, '/agent/checks')).toContain('service:kept');
   }));
 
-test('a server without any state does not say that a prepared query is missing', () =>
+test('a server without any state does not say that a service or a prepared query is missing', () =>
   withCluster({ seed: 1, isBare: true, servers: 1, clientAgents: 0 }, async (cluster) => {
     const server = cluster.servers[0]!;
     server.machine.replaceDisk();
@@ -90,6 +90,8 @@ test('a server without any state does not say that a prepared query is missing',
     server.settings = { ...server.settings, bootstrap_expect: 3 };
     server.start();
     await cluster.timeline.sleep(1_000);
+    for (const mode of ['stale', 'cached', 'cached'])
+      expect((await cluster.ask(server, `GET /catalog/service/web?${mode}`)).status).toBe(500);
     expect((await cluster.ask(server, 'GET /query/web/execute?stale')).status).toBe(500);
     expect((await cluster.clients.resolve(server, 'web.query.consul')).code).toBe('SERVFAIL');
   }));
