@@ -30,6 +30,8 @@ describe.each(['full', 'on-demand'] as const)('a gateway with the %s catalog', (
   });
 
   it('answers the first query for a name after its token was created', async () => {
+    catalog.cut();
+    await codes();
     catalog.cut(unknownToken());
     await reaches(NAMES.map(() => 'SERVFAIL'));
     catalog.restore();

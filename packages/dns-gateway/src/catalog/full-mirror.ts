@@ -155,6 +155,8 @@ export class FullMirror implements CatalogMirror {
   }
 
   private deny(list: FirstSnapshot, reason: string): void {
+    // Only a catalog that is reachable can reject a token.
+    this.setReachable(true);
     this.token.rejected(reason);
     this.denied.add(list);
     this.changed(WHOLE_CATALOG);
