@@ -29,6 +29,11 @@ test('an exported tree can be imported with its flags', async () => {
   expect(copied.stdout.replaceAll('copy/tree/', 'tree/')).toBe(stdout);
 });
 
+test('-keys -recurse lists all levels', async () => {
+  for (const key of ['deep/a', 'deep/b/c']) await agent.run('kv', 'put', key);
+  expect((await agent.run('kv', 'get', '-keys', '-recurse', 'deep/')).stdout).toBe('deep/a\ndeep/b/c\n');
+});
+
 test('nothing is imported when an entry is invalid', async () => {
   const entries = '[{"key":"half/1","flags":0,"value":""},{"key":"half/2","flags":-1,"value":""}]';
   expect(await agent.run('kv', 'import', entries)).toMatchObject({

@@ -28,6 +28,8 @@ const withoutHelp = (text: string): string => text.replace(/\n+Usage: .*/s, '\n'
 const withoutFalseAdvice = (text: string): string =>
   text.replace(/(^Error writing config entry [^]*) — The target config entry .*/, '$1');
 
+const namesIn = (entry: string): unknown => JSON.parse(entry).Listeners[0].Services.map(({ Name }) => Name);
+
 describe.each(groups)('%s: as Consul does', (_, recordings) => {
   test.each(recordings.map((one) => [one.argv.join(' '), one] as const))('%s', async (_, recording) => {
     const agent = await RecordedAgent.start(recording.exchanges);
@@ -45,6 +47,8 @@ describe.each(groups)('%s: as Consul does', (_, recordings) => {
     // Some mistakes in the arguments are found earlier than by Consul, before any request.
     if (code === 0 || agent.seen.length > 0) expect(agent.seen).toEqual(agent.expected);
     recording.exchanges.slice(0, agent.seen.length).forEach(({ url, body }, at) => {
+      if (recording.argv[1] === 'expose' && url === '/v1/config')
+        expect(namesIn(agent.bodyOf(at))).toEqual(namesIn(body!));
       if (/^.v1.(kv|operator.keyring|acl|peering)/.test(url))
         expect(agent.bodyOf(at).trimEnd()).toBe((body ?? '').trimEnd());
     });

@@ -50,7 +50,10 @@ export const connectExpose = command({
     if (port === 0) throw new CommandError('A port must be provided via the -port flag.');
     const before = await readGateway(client(), gateway);
     const exposed = { Name: service, ...(host.length > 0 && { Hosts: host }) };
-    await write(client(), withService(before, { port, protocol }, exposed));
+    const after = withService(before, { port, protocol }, exposed);
+    if (before.Listeners?.some(({ Port, Services }) => Port === port && Services?.some(({ Name }) => Name === service)))
+      terminal.print(`Updating service definition for ${JSON.stringify(service)} on listener with port ${port}`);
+    await write(client(), after);
     terminal.print(`Successfully updated config entry for ingress service ${JSON.stringify(gateway)}`);
     const names = `${JSON.stringify(gateway)} -> ${JSON.stringify(service)}`;
     const isNew = await allow(client(), gateway, service);
