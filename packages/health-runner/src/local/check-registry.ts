@@ -54,7 +54,7 @@ export interface CheckOrigin {
 /** Adds and removes checks, with their runners and files. */
 export class CheckRegistry {
   /** The last updates of TTL checks before this agent started. */
-  private storedTtls: ReadonlyMap<string, StoredTtl> = new Map();
+  private storedTtls = new Map<string, StoredTtl>();
 
   private readonly exposed: ExposedChecks;
 
@@ -128,7 +128,10 @@ export class CheckRegistry {
   }
 
   async remove(checkId: StoredName): Promise<void> {
-    const { local, runners, aliases, store } = this.collaborators;
+    const { local, runners, aliases, store, results } = this.collaborators;
+    // A later check with this ID is a new one, and must not begin with a status from before the agent's start.
+    this.storedTtls.delete(checkId);
+    results.forget(checkId);
     runners.stop(checkId);
     aliases.remove(checkId);
     local.removeCheck(checkId);

@@ -28,7 +28,7 @@ export interface KnownResult {
  * its check has run again, which is soon. After a restart of the machine nothing is known, as the services were restarted, too.
  */
 export class LastResults {
-  private known: ReadonlyMap<string, StoredResult> = new Map();
+  private known = new Map<string, StoredResult>();
   private isRecent = false;
   private loadedMs = 0;
   private timer: Timer | undefined;
@@ -59,6 +59,10 @@ export class LastResults {
     const { status, output } = stored;
     const withinMs = Math.max(1_000, (this.known.size / BEGIN_PER_SECOND) * 1_000);
     return { result: this.isRecent ? { status, output } : undefined, withinMs };
+  }
+
+  forget(checkId: string): void {
+    this.known.delete(checkId);
   }
 
   /** Saves from now on. */
