@@ -93,6 +93,17 @@ const maintenance = scenario('replaced-checks', 'tuned', (t, f) => {
   t('maintenance afterwards', 'GET /v1/agent/health/service/id/oven?format=text');
 });
 
+const kept = scenario('kept-checks', 'tuned', (t, f) => {
+  f('register', 'PUT /v1/agent/service/register', { body: { Name: 'kiln', Check: { TTL: '1h' } } });
+  f('register again', 'PUT /v1/agent/service/register?replace-existing-checks=false', { body: { Name: 'kiln' } });
+  t('health afterwards', 'GET /v1/agent/health/service/id/kiln?format=text');
+});
+
+const mistakes = scenario('two-mistakes', 'tuned', (t) => {
+  t('unknown datacenter and invalid wait', 'GET /v1/catalog/nodes?dc=nowhere&wait=soon');
+  t('unknown datacenter and two modes', 'GET /v1/kv/a?dc=nowhere&stale&consistent');
+});
+
 const caches = scenario('cache-headers', 'tuned', (t) => {
   t('ingress health', 'GET /v1/health/ingress/till?cached');
   t('chain', 'GET /v1/discovery-chain/till?cached', { compare: 'none' });
@@ -119,4 +130,4 @@ const sizes = scenario('raised-limits', 'tuned', (t) => {
   t('one byte more', 'PUT /v1/txn', { body: set(Buffer.alloc(value.length + 1)) });
 });
 
-export default [access, sizes, protocol, fields, external, maintenance, caches, keys];
+export default [access, sizes, protocol, fields, external, maintenance, kept, mistakes, caches, keys];

@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toRead } from '@tribune/acl';
-import { instanceRecord, sortedMap } from '@tribune/http-api';
+import { instanceRecord, parseGoBool, sortedMap } from '@tribune/http-api';
 import { badRequest, notFound } from '@tribune/platform/http-error';
 import type { AgentApi } from '@tribune/protocol';
 import { isInTenant, localName } from '@tribune/tenancy';
@@ -18,6 +18,8 @@ import { LocalServices } from './local-services';
 import { enableFlag, outcomeReply, readServiceDefinition } from './agent-request';
 import { serviceEntryJson } from './service-entry.json';
 import { localTenant, storedTail } from '../../http/local-tenant';
+
+const REPLACE = 'replace-existing-checks';
 
 /** `/v1/agent/services` and `/v1/agent/service/…`: this agent's own services. */
 @Controller()
@@ -66,7 +68,7 @@ export class AgentServicesController {
   @Serves('PUT /v1/agent/service/register')
   async register(call: Call): Promise<Reply> {
     const definition = await readServiceDefinition(call, this.options);
-    const replaceExistingChecks = call.query.has('replace-existing-checks');
+    const replaceExistingChecks = call.query.has(REPLACE) && parseGoBool(call.query.get(REPLACE)) !== false;
     await this.access.registration(call.caller, definition);
     const token = definition.token || call.caller.token;
     const { origin } = call.caller;
