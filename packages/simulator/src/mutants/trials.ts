@@ -19,6 +19,7 @@ const drills = (...names: DrillName[]): Record<string, Trial> =>
 
 /** A mutant has to survive all of these. Those that find the most for their CPU time come first. */
 export const TRIALS: Readonly<Record<string, Trial>> = {
+  ...drills('localRegistry', 'dnsNames'),
   everyday: discovery(7, 50),
   ...drills('refusals', 'leaderDuties', 'autopilot', 'forgottenNode', 'invisibleRestart', 'visibleShutdown'),
   ...drills('storedAnswers', 'revokedAnswers', 'deniedAnswers', 'agedAnswers', 'tokenFiles', 'oldGossip'),

@@ -8,4 +8,6 @@ test.each([
   'revokedAnswers',
   'deniedAnswers',
   'agedAnswers',
+  'localRegistry',
+  'dnsNames',
 ] as const)('the drill %s passes', (name) => runDrill(name, { seed: 1 }));

@@ -2,8 +2,10 @@ import { withCluster, type ClusterOptions } from '../cluster';
 import { certificateAlerts, certificateExpiry, certificateRenewal, tokenFiles } from './certificates';
 import { autopilot, forgottenNode, leaderDuties } from './duties';
 import { dualStack, loneServer, oldGossip, onlyIpv6, taggedAddress } from './hosts';
+import { dnsNames } from './names';
 import { agedAnswers, deniedAnswers, revokedAnswers, storedAnswers } from './outages';
 import { refusals } from './refusals';
+import { localRegistry } from './registry';
 import { invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog } from './restarts';
 
 /** The manual refers to the drills by these names. */
@@ -12,7 +14,7 @@ const DRILLS = {
   ...{ storedAnswers, revokedAnswers, deniedAnswers, agedAnswers },
   ...{ certificateRenewal, certificateExpiry, certificateAlerts, tokenFiles },
   ...{ taggedAddress, dualStack, onlyIpv6, loneServer, oldGossip },
-  ...{ leaderDuties, autopilot, forgottenNode, refusals },
+  ...{ leaderDuties, autopilot, forgottenNode, refusals, localRegistry, dnsNames },
 };
 
 export type DrillName = keyof typeof DRILLS;
