@@ -23,6 +23,8 @@ export interface Asked extends Tenancy {
   readonly parameters: readonly string[];
   /** The agent at which the client has asked. */
   readonly agent: string;
+  /** That agent's `kv_max_value_size`. */
+  readonly valueBytesMax: number;
   readonly bytes: Buffer;
   /** The same as text. */
   readonly body: string;
@@ -46,7 +48,7 @@ interface Answer {
 }
 
 /** The agent that was asked can have higher limits. */
-const LIMITS = { kvMaxValueSize: 1 << 20, txnMaxReqLen: 1 << 20, allowsAnyKey: false, allowsUnprintable: false };
+const LIMITS = { kvMaxValueSize: 512 << 10, txnMaxReqLen: 1 << 20, allowsAnyKey: false, allowsUnprintable: false };
 
 /** Rejects when the connection to the server is lost. */
 export async function answerTo(request: IncomingMessage, at: RemoteDatacenter): Promise<Answer> {
@@ -54,7 +56,8 @@ export async function answerTo(request: IncomingMessage, at: RemoteDatacenter): 
   const found = readFor(request.method ?? 'GET', path);
   if (!found) return refused(501, notOffered(at.datacenter));
   try {
-    const bytes = await bodyOf(request);
+    const { kvMaxValueSize, txnMaxReqLen } = forwardedKeyLimits(request.headers, LIMITS);
+    const bytes = await bodyOf(request, Math.max(kvMaxValueSize, txnMaxReqLen, LIMITS.txnMaxReqLen));
     const asked = {
       ...found,
       query: Query.parse(parameters) ?? Query.EMPTY,
@@ -62,6 +65,7 @@ export async function answerTo(request: IncomingMessage, at: RemoteDatacenter): 
       token: tokenOf(request),
       agent: String(request.headers['x-tribune-agent'] ?? ''),
       hasTenants: at.hasTenants,
+      valueBytesMax: kvMaxValueSize,
       bytes,
       body: bytes.toString(),
     };
@@ -122,9 +126,7 @@ const typeOf = (body: string | Buffer): OutgoingHttpHeaders => ({
 
 const tokenOf = ({ headers }: IncomingMessage): string => String(headers['x-consul-token'] ?? '');
 
-async function bodyOf(request: IncomingMessage): Promise<Buffer> {
-  const { kvMaxValueSize, txnMaxReqLen } = forwardedKeyLimits(request.headers, LIMITS);
-  const bytesMax = Math.max(kvMaxValueSize, txnMaxReqLen, LIMITS.txnMaxReqLen);
+async function bodyOf(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
   const pieces: Buffer[] = [];
   let length = 0;
   for await (const piece of request as AsyncIterable<Buffer>) {

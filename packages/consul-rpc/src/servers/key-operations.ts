@@ -14,13 +14,12 @@ import type { Asked, Read } from './answer';
 import { bodyAs, printed, Refusal, unsigned, write, type Json } from './operation';
 import { read } from './reads';
 
-/** Consul's default. Its agents enforce the limit, and its servers do not. */
-const VALUE_BYTES_MAX = 512 << 10;
 const OPERATIONS_MAX = 128;
 
-function valueOf(bytes: Buffer): Buffer {
-  if (bytes.length <= VALUE_BYTES_MAX) return bytes;
-  throw new Refusal(413, `Request body(${bytes.length} bytes) too large, max size: ${VALUE_BYTES_MAX} bytes`);
+/** Consul's agents enforce the limit, and its servers do not. */
+function valueOf(bytes: Buffer, { valueBytesMax }: Asked): Buffer {
+  if (bytes.length <= valueBytesMax) return bytes;
+  throw new Refusal(413, `Request body(${bytes.length} bytes) too large, max size: ${valueBytesMax} bytes`);
 }
 
 /** The operation that one of these parameters asks for; undefined if none is given. */
@@ -44,7 +43,7 @@ const keys: Readonly<Record<string, Read>> = {
       Op: chosen(asked, { cas: 'cas', acquire: 'lock', release: 'unlock' }) ?? 'set',
       DirEnt: {
         Key: keyOf(asked),
-        Value: valueOf(asked.bytes),
+        Value: valueOf(asked.bytes, asked),
         Flags: unsigned(asked, 'flags'),
         ModifyIndex: unsigned(asked, 'cas'),
         Session: asked.query.get('acquire') || asked.query.get('release'),
@@ -131,7 +130,7 @@ function operationsOf(asked: Asked): readonly object[] {
     throw new Refusal(413, `Transaction contains too many operations (${given.length} > ${OPERATIONS_MAX})`);
   return given.flatMap(({ KV }) => {
     if (!KV) return [];
-    const Value = valueOf(Buffer.from(String(KV['Value']), 'base64'));
+    const Value = valueOf(Buffer.from(String(KV['Value']), 'base64'), asked);
     return { KV: { Verb: KV['Verb'], DirEnt: { ...KV, Value, ModifyIndex: KV['Index'] } } };
   });
 }

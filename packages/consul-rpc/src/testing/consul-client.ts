@@ -15,10 +15,13 @@ export interface Answer {
 interface PendingCall {
   readonly end: MessageEnd;
   bytes: Buffer;
+  /** This part of the request waits for the server's window. */
+  unsent: Buffer;
   done(answer: Answer): void;
 }
 
 const PING_ID = 7;
+const FIRST_WINDOW_BYTES = 256 << 10;
 
 /** Speaks as Consul's client agents do: calls over yamux, one after the other, each on a stream of its own. */
 export class ConsulClient {
@@ -34,6 +37,7 @@ export class ConsulClient {
       for (const part of this.frames.read(bytes)) {
         if (Buffer.isBuffer(part)) this.take(part);
         else if (part.type === TYPE.data) this.receiving = part.stream;
+        else if (part.type === TYPE.window) this.sendMore(part.stream, part.length);
         else if (part.type === TYPE.ping && part.length === PING_ID) this.pinged();
       }
     });
@@ -50,9 +54,9 @@ export class ConsulClient {
     pack(request, body);
     const bytes = body.finish();
     return new Promise((done) => {
-      this.received.set(stream, { end: new MessageEnd(2), bytes: Buffer.alloc(0), done });
+      this.received.set(stream, { end: new MessageEnd(2), bytes: Buffer.alloc(0), unsent: bytes, done });
       this.send({ type: TYPE.window, flags: FLAG.syn, stream, length: 0 });
-      this.send({ type: TYPE.data, flags: 0, stream, length: bytes.length }, bytes);
+      this.sendMore(stream, FIRST_WINDOW_BYTES);
     });
   }
 
@@ -67,6 +71,14 @@ export class ConsulClient {
 
   close(): void {
     this.socket.destroy();
+  }
+
+  private sendMore(stream: number, windowBytes: number): void {
+    const call = this.received.get(stream);
+    const part = call?.unsent.subarray(0, windowBytes);
+    if (!call || !part?.length) return;
+    call.unsent = call.unsent.subarray(part.length);
+    this.send({ type: TYPE.data, flags: 0, stream, length: part.length }, part);
   }
 
   private take(piece: Buffer): void {
