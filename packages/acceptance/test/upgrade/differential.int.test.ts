@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { seededRandom, type Random } from '@tribune/platform';
-import { AgentProcess, binaryOf, eventually, ROOT, TRIBUNE } from '@tribune/testkit';
+import { AgentProcess, binaryOf, eventually, ROOT, skipUnless, TRIBUNE } from '@tribune/testkit';
 import {
   MANAGEMENT_TOKEN,
   objectsFrom,
@@ -19,16 +19,21 @@ import { hasQuotas, PREVIOUS } from '../../src/previous-release';
 const NEXT = binaryOf(process.env.TRIBUNE_NEXT ?? ROOT);
 const SEEDS = (process.env.TRIBUNE_UPGRADE_SEEDS ?? '1,2,3,4').split(',').map(Number);
 
+/** The default namespace's usage grows by the name and the value of the setting that level 7 stores. */
+function isSettingOfLevel(line: string): boolean {
+  const [, before, after] = /^GET \/v1\/namespace-usage.*body\.0\.Usage\.Bytes: (\d+) => (\d+)/.exec(line) ?? [];
+  return [1, 2, 3].includes(Number(after) - Number(before) - 'level-6-index'.length);
+}
+
 /** The only accepted differences, each provided that `tribune upgrade check` has reported it under this name. */
-const CORRECTIONS: readonly (readonly [name: string, difference: RegExp])[] = [
+const CORRECTIONS: readonly (readonly [name: string, difference: Pick<RegExp, 'test'>])[] = [
   ['ipv6', /^IPv6: false => true/],
   ['matches', /^GET .*filter=.*matches/],
   ['weights', /^SRV .*weight: 1 => 0/],
   ['responses', /^GET \/v1\/(health|catalog)\/connect\/.*tag=/],
   ['responses', /^GET \/v1\/namespace-usage.*body\.[01]\.Usage\.Bytes/],
   ['client-limits', /^PUT \/v1\/(kv\/|txn).* => 413/],
-  // The settings of the new level count for the default namespace.
-  ['level', /^GET \/v1\/namespace-usage.*body\.0\.Usage\.Bytes/],
+  ['level', { test: isSettingOfLevel }],
   ['locks', /^PUT \/v1\/session\/create.*400 => 200/],
 ];
 
@@ -105,7 +110,7 @@ async function observeWith(program: string, requests: readonly Request[]): Promi
   return seen;
 }
 
-(hasQuotas ? test : test.skip).each(SEEDS)(
+skipUnless(hasQuotas, 'a release with quotas').test.each(SEEDS)(
   'an upgrade changes only what its check has reported (seed %i)',
   async (seed) => {
     const random = seededRandom(seed);
