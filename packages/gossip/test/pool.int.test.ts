@@ -1,11 +1,12 @@
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { createSocket } from 'node:dgram';
 import { connect } from 'node:net';
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Metrics, seededRandom } from '@tribune/platform';
-import { eventually, freePort, onLinux, skipUnless } from '@tribune/testkit';
+import { eventually, freePort, onLinux, RecordingLogger, skipUnless } from '@tribune/testkit';
+import { loadKeyring } from '../src/node/keyring-file';
 import { DatagramSocket } from '../src/transport/datagram-socket';
 import { addressOf, FAST, membersAre, nextEvent, startAgent, startPool, stopAgents } from './pool-of-agents';
 
@@ -236,6 +237,20 @@ describe('a pool of agents over real sockets', () => {
     expect(JSON.parse(await readFile(join(folder, 'serf/local.keyring'), 'utf8'))).toEqual([KEY_B, KEY_A]);
     const again = await startAgent('a', { dataDir: folder, encryptKey: KEY_A });
     expect((await again.keyring('list', ''))[0]).toMatchObject({ primaryKeys: { [KEY_B]: 1 } });
+  });
+
+  it('warns if its keyring file lacks the configured key', () => {
+    const logger = new RecordingLogger();
+    for (const key of [KEY_A, KEY_A, undefined, KEY_B]) loadKeyring(join(folder, 'local.keyring'), key, logger);
+    expect(logger.messages('warn')).toEqual([expect.stringContaining('encrypt is ignored')]);
+  });
+
+  it('keeps its snapshot when a second agent is started with the same settings', async () => {
+    const options = { dataDir: folder, lan: { port: await freePort(), profile: 'lan', overrides: FAST } } as const;
+    await startAgent('a', options);
+    const before = statSync(join(folder, 'serf/local.snapshot')).ino;
+    await expect(startAgent('a', options)).rejects.toThrow(/in use/);
+    expect(statSync(join(folder, 'serf/local.snapshot')).ino).toBe(before);
   });
 
   it('joins in the background until a member answers', async () => {

@@ -288,7 +288,7 @@ export class Gossip implements MembershipApi, Startable {
     if (known) return known;
     const { keyringFile = true, encryptKey } = this.options;
     const path = keyringFile ? this.pathOf(KEYRING_FILES[pool]) : undefined;
-    const keyring = loadKeyring(path, encryptKey);
+    const keyring = loadKeyring(path, encryptKey, this.collaborators.logger);
     const keys = { keyring, keys: keyring && keyStore(keyring, path) };
     this.keys.set(pool, keys);
     return keys;

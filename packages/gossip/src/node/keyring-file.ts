@@ -1,17 +1,29 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { CodedError, replacePrivateFile } from '@tribune/platform';
+import { CodedError, replacePrivateFile, type Logger } from '@tribune/platform';
 import type { KeyStore } from '../serf/key-operations';
 import { Keyring, keyProblem } from '../transport/keyring/keyring';
 
 class KeyringFileError extends CodedError<{ code: 'GOSSIP_KEYRING_INVALID'; path: string }> {}
 
+const IGNORED_KEY =
+  'encrypt is ignored, because the keyring file has other keys: after a rotation, update the setting; to use its key, delete the file';
+
 /**
  * The keyring of a pool: from its file (a JSON list of base64 keys, the primary first, as in serf and Consul), or from
  * the configured key. Undefined: the pool is not encrypted.
  */
-export function loadKeyring(path: string | undefined, encryptKey: string | undefined): Keyring | undefined {
-  if (path !== undefined && existsSync(path)) return new Keyring(readKeys(path));
+export function loadKeyring(
+  path: string | undefined,
+  encryptKey: string | undefined,
+  logger: Logger,
+): Keyring | undefined {
+  if (path !== undefined && existsSync(path)) {
+    const keys = readKeys(path);
+    if (encryptKey !== undefined && !keys.some((key) => key.equals(Buffer.from(encryptKey, 'base64'))))
+      logger.warn(IGNORED_KEY, { file: path });
+    return new Keyring(keys);
+  }
   if (encryptKey === undefined) return undefined;
   const keyring = new Keyring([Buffer.from(encryptKey, 'base64')]);
   if (path !== undefined) writeKeys(path, keyring);

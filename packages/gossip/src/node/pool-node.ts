@@ -73,7 +73,7 @@ export class PoolNode implements Startable {
   async start(): Promise<void> {
     if (this.state !== 'new') return;
     this.state = 'running';
-    const previous = await this.snapshot?.open(this.options.rejoinAfterLeave);
+    const previous = await this.snapshot?.read(this.options.rejoinAfterLeave);
     await this.transport.open();
     if (previous) this.serf.restore(previous);
     const { knobs, name } = this.options;
@@ -86,6 +86,7 @@ export class PoolNode implements Startable {
     this.swim.start(encodeTags(this.tags), this.now());
     this.serf.start(this.now());
     this.pump();
+    await this.snapshot?.open();
     if (previous && previous.alive.size > 0) void rejoin(previous.alive, this, this.stopping.signal, this.logger);
   }
 

@@ -29,14 +29,20 @@ export class SnapshotFile {
   ) {}
 
   /** The snapshot of the previous run. */
-  async open(rejoinAfterLeave: boolean): Promise<Snapshot> {
-    await mkdir(dirname(this.path), { recursive: true });
+  async read(rejoinAfterLeave: boolean): Promise<Snapshot> {
     const text = await readFile(this.path, 'utf8').catch(() => '');
     const snapshot = text === '' ? emptySnapshot : replaySnapshot(text, rejoinAfterLeave);
     for (const [name, address] of snapshot.alive) this.alive.set(name, address);
     this.written = snapshot;
-    await this.compact();
     return snapshot;
+  }
+
+  /** This replaces the file, so call it only once the pool's port is bound: until then, the file may be that of a running agent. */
+  async open(): Promise<void> {
+    const opened = mkdir(dirname(this.path), { recursive: true }).then(() => this.compact());
+    this.work = opened.catch(() => undefined);
+    await opened;
+    this.changed();
   }
 
   memberAlive(name: string, address: string): void {
