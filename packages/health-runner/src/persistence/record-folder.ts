@@ -94,7 +94,11 @@ export class RecordFolder<T> {
         records.set(decodedName(id), value as T);
         if (this.foreign) updates.push(() => this.update(path, text, id, value as T));
       } catch (thrown) {
-        this.logger.error('skipped a damaged file', { path, error: messageOf(thrown) });
+        const isUnreadable = (thrown as NodeJS.ErrnoException).syscall !== undefined;
+        this.logger.error(isUnreadable ? 'skipped a file that cannot be read' : 'skipped a damaged file', {
+          path,
+          error: messageOf(thrown),
+        });
       }
     }
     for (let at = 0; at < updates.length; at += UPDATES_AT_ONCE)

@@ -25,7 +25,7 @@ import { clientSockets } from '../host/client-sockets';
 import { ConfigWatcher } from '../host/config-watcher';
 import { openDataFolder } from '../host/data-folder';
 import type { ReceivedConfig } from '../enrolment/auto-config';
-import { hostWarnings } from '../host/host-warnings';
+import { hostWarnings, ownerWarnings } from '../host/host-warnings';
 import type { HeapOptions } from '../host/heap-size';
 import { hasRunIn, withFormerAddresses } from '../host/former-address';
 import { recordStart } from '../host/last-start';
@@ -171,7 +171,7 @@ class Run {
     };
     if (config.keys.pid_file !== '') writeFileSync(config.keys.pid_file, `${process.pid}`);
     if (!config.log.json) process.stdout.write(banner(config, folder.nodeId));
-    for (const warning of [...config.warnings, ...hostWarnings()]) logger.warn(warning);
+    for (const warning of [...config.warnings, ...hostWarnings(), ...ownerWarnings(folder.path)]) logger.warn(warning);
     // Other agents should turn to another server at once, not wait for this one.
     sockets.keep(clientSockets(config, config.pieces.here));
     const agent = new Agent(

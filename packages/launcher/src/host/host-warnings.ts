@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs';
 import { systemAuthorityWarnings, V8_TUNING_VARIABLE, v8WarningsOf } from '@tribune/platform';
 
 const JITLESS =
@@ -12,5 +13,14 @@ export function hostWarnings(): readonly string[] {
     ...systemAuthorityWarnings(),
     ...v8WarningsOf(process.env[V8_TUNING_VARIABLE], process.versions.node),
     ...(isJitless ? [JITLESS] : []),
+  ];
+}
+
+/** Operators start the agent by hand to see why its service fails, and so give it a further reason to fail. */
+export function ownerWarnings(dataPath: string, userId = process.getuid?.()): readonly string[] {
+  const owner = userId === 0 ? statSync(dataPath, { throwIfNoEntry: false })?.uid : undefined;
+  if (!owner) return [];
+  return [
+    `this agent runs as root, so the owner of its data_dir cannot read new files until you run: chown -R ${owner} ${dataPath}`,
   ];
 }
