@@ -38,6 +38,8 @@ export type FromKey<Response> = (
 
 /** A query that is evaluated for each caller. */
 export interface DirectQuery<Response> extends QueryScope<Response> {
+  /** Its caller also needs it during an outage. Stored rows cannot serve it, so a client agent stores a server's response. */
+  readonly isStoredAsResponse?: boolean;
   /** `tables` has the rows of the tenant, and with `access.isFiltered` only those that the token may read. */
   evaluate(tables: ReadTables, read: GrantedRead): Response | Promise<Response>;
 }

@@ -37,7 +37,7 @@ export function errorReply(error: unknown, call: Call, logger: Logger): Reply {
 /** The pipeline refuses an unknown datacenter before the handler, which checks a query's options and adds the index headers. */
 function withoutPath(error: unknown, call: Call): unknown {
   try {
-    if (call.reach.parameters.includes('stale')) readOptions(call, 0);
+    if (call.reach.parameters.some((name) => name === 'stale' || name === 'wait')) readOptions(call, 0);
   } catch (invalid) {
     return invalid;
   }

@@ -33,9 +33,10 @@ export const storedRows: Stage<Read> = (parts, next) => {
   const { stored } = parts;
   if (!stored?.hasDiscovery) return next;
   return (read) => {
-    if (!isDiscovery(read.operation) || !mayBeNeeded(stored)) return next(read);
     const { query, options } = read;
-    if ('evaluate' in query || !(options.consistency === 'stale' || options.cached)) return next(read);
+    if ('evaluate' in query) return query.isStoredAsResponse ? TO_SERVER : next(read);
+    if (!isDiscovery(read.operation) || !mayBeNeeded(stored)) return next(read);
+    if (!(options.consistency === 'stale' || options.cached)) return next(read);
     return serve({ read, query, question: questionOf(read, query), stored, next, parts });
   };
 };

@@ -10,6 +10,7 @@ import { indexHeaders, readError } from '../index-headers';
 import type { CatalogApiOptions } from '../options';
 import type { QueryResources } from '../queries/query-run';
 import { json, type Answering, type Reply } from '../reply';
+import { acceptsStored } from '../stored-copy';
 import { OPTIONS, QUERY_RESOURCES, RANDOM, VIEW } from '../tokens';
 import { HttpQuery, type HttpQueryParts, type ReadSpec } from './http-query';
 import { specOfPeer } from './imported-answers';
@@ -75,6 +76,7 @@ export class Reads {
       access: PUBLIC,
       acceptsAnyToken: true,
       crossesTenants: true,
+      isStoredAsResponse: acceptsStored(call),
       evaluate: async (_tables, { freshness }) => {
         const { index, value, headers: own = [], isFiltered = false } = await evaluate(isStale);
         const headers = [...own, ...indexHeaders(index, freshness), 'X-Consul-Effective-Consistency', consistency];

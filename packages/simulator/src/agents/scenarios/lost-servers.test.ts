@@ -83,6 +83,8 @@ test.each(SHAPES)('discovery lasts from the loss of all servers until the restor
     const expectServed = async (spanMs: number): Promise<void> => {
       await db.expectFor(spanMs, OLD);
       expect(await db.dns('nearest.query')).toBe(OLD);
+      for (const mode of ['stale', 'cached'])
+        expect(await db.http(TOKENS.application, `/query/nearest/execute?${mode}`)).toBe(OLD);
     };
     await expectServed(1_000);
     await loseServers(cluster);

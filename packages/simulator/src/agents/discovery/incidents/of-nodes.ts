@@ -104,6 +104,8 @@ const tokenlessAgent: NodeIncident = (world, agent, { agents }) =>
       // The agent's disturbance does not excuse this instance.
       const node = { ...world.node(agent.name), agent: undefined };
       const application = new LocalApplication(world, { ...probed('web'), role: 'tokenless' }, agent, node);
+      for (const { isRemoved } of world.instances.filter((one) => one.node.name === agent.name))
+        isRemoved.add({ values: [false], fromMs: world.nowMs });
       await setToken('');
       await linger(application);
       await application.start();
