@@ -54,8 +54,12 @@ export interface Assignment {
 
 interface Running {
   readonly row: HealthCheck;
+  /** The row had this index at the last result. */
+  seenIndex: number;
   readonly definition: CheckDefinition;
   state: CheckState;
+  /** The last result that this server has found in the catalog or written to it. */
+  knownStatus?: string;
   writtenAtMs: number;
   isWriting: boolean;
 }
@@ -87,9 +91,14 @@ export class RunningChecks {
       return;
     }
     const { row, probe } = assignment;
-    const first = initialState(row, definition, this.collaborators.clock.monotonicMs());
-    const state = this.hasResult(row) ? resumed(first) : first;
-    this.running.set(key, { row, definition, state, writtenAtMs: -Infinity, isWriting: false });
+    this.running.set(key, {
+      row,
+      seenIndex: row.modifyIndex,
+      definition,
+      ...this.continuing(row, definition),
+      writtenAtMs: -Infinity,
+      isWriting: false,
+    });
     if (probe) this.runners.startProbe(definition, probe.create(), probe.type);
     else this.runners.start(definition);
   }
@@ -97,6 +106,18 @@ export class RunningChecks {
   stop(): void {
     this.runners.stopAll();
     this.running.clear();
+  }
+
+  private continuing(row: HealthCheck, definition: CheckDefinition): Pick<Running, 'state' | 'knownStatus'> {
+    const state = initialState(row, definition, this.collaborators.clock.monotonicMs());
+    return this.hasResult(row) ? { state: resumed(state), knownStatus: row.status } : { state };
+  }
+
+  /** A server that replays its log starts a check from an old row, and learns only later of the results that have followed. */
+  private catchUp(running: Running, row: HealthCheck): void {
+    const isNews = row.modifyIndex !== running.seenIndex && row.status !== running.knownStatus;
+    if (isNews && this.hasResult(row)) Object.assign(running, this.continuing(row, running.definition));
+    running.seenIndex = row.modifyIndex;
   }
 
   /** Without outputs, only a critical check that was never written is certain to have none. */
@@ -112,6 +133,7 @@ export class RunningChecks {
     const first = running.row;
     const row = view.tables.checks.get(first.node, first.checkId) ?? (first.modifyIndex === 0 ? first : undefined);
     if (!row) return;
+    this.catchUp(running, row);
     const nowMs = clock.monotonicMs();
     const observation = discardsOutput() ? { ...seen, output: withoutResponse(seen.output) } : seen;
     running.state = observe(running.state, running.definition, observation, nowMs);
@@ -123,6 +145,7 @@ export class RunningChecks {
     // If somebody has changed the check meanwhile, the next result is written.
     const update = { kind: 'check', verb: 'cas', check: { ...check, status, output }, index } as const;
     running.writtenAtMs = nowMs;
+    running.knownStatus = status;
     void this.write(running, removal ? [update, removal] : [update]);
   }
 

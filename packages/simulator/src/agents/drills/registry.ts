@@ -142,7 +142,8 @@ export const localRegistry: Drill = {
 
 /** Anti-entropy undoes a change in the catalog, except that of tags with `EnableTagOverride`. */
 async function expectCatalogTags(cluster: Cluster, agent: SimAgent): Promise<void> {
-  const SidecarService = { Address: APPLICATIONS_ADDRESS, Port: PORTS.application };
+  cluster.network.attach(cluster.applications.machine, 'fd00::9');
+  const SidecarService = { Address: 'fd00::9', Port: PORTS.application };
   for (const EnableTagOverride of [true, false]) {
     const Name = `tagged-${EnableTagOverride}`;
     const own = { Name, Port: 80, Tags: ['own'], EnableTagOverride, Connect: { SidecarService } };
