@@ -22,7 +22,7 @@ export const TRIALS: Readonly<Record<string, Trial>> = {
   ...drills('localRegistry', 'dnsNames'),
   everyday: discovery(7, 50),
   ...drills('refusals', 'leaderDuties', 'autopilot', 'forgottenNode', 'invisibleRestart', 'visibleShutdown'),
-  ...drills('storedAnswers', 'revokedAnswers', 'deniedAnswers', 'agedAnswers', 'tokenFiles', 'oldGossip'),
+  ...drills('storedAnswers', 'revokedAnswers', 'deniedAnswers', 'agedAnswers', 'formerAnswers'),
   restarts: discovery(2, 8, 'sick-node', 'restore', 'tokenless-agent', 'rolling-restart'),
   rebuild: discovery(6, 15, 'rebuild'),
   bare: discovery(4, 12, 'deregistered-node', 'outage'),

@@ -123,11 +123,30 @@ const rotatedRoot: Task = async (operator, name) => {
   ok(signs(false, chain[1]), 'the old root is gone, or has not signed the new one');
 };
 
-const TASKS = [expiredCanary, failedCanary, ruledLock, expiredToken, deletedNamespace, boundRoute, rotatedRoot];
+/** The servers check only the nodes that `external_checks.node_meta` selects. */
+const selectedNode: Task = async (operator, name) => {
+  const Check = { Name: 'up', Definition: { HTTP: operator.cluster.checkUrl, Interval: '5s' } };
+  for (const probed of ['yes', 'no']) {
+    const Node = `${name}-${probed}`;
+    await operator.send('PUT /catalog/register', { Node, Address: '10.0.8.1', NodeMeta: { probed }, Check });
+    await operator.expect(`/health/node/${Node}`, probed === 'yes' ? /"passing"/ : /"critical"/, 7_000);
+  }
+};
+
+const TASKS = [
+  selectedNode,
+  expiredCanary,
+  failedCanary,
+  ruledLock,
+  expiredToken,
+  deletedNamespace,
+  boundRoute,
+  rotatedRoot,
+];
 
 /** The leader finishes each task neither early nor late, also one that began under another leader. */
 export const leaderDuties: Drill = {
-  cluster: { clientAgents: 1 },
+  cluster: { clientAgents: 1, settings: { external_checks: { enabled: true, node_meta: { probed: 'yes' } } } },
   async run(cluster) {
     const operator = new Operator(cluster);
     const start = (round: number): Promise<void>[] =>

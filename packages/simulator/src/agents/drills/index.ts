@@ -3,7 +3,7 @@ import { certificateAlerts, certificateExpiry, certificateRenewal, tokenFiles } 
 import { autopilot, forgottenNode, leaderDuties } from './duties';
 import { dualStack, loneServer, oldGossip, onlyIpv6, taggedAddress } from './hosts';
 import { dnsNames } from './names';
-import { agedAnswers, deniedAnswers, revokedAnswers, storedAnswers } from './outages';
+import { agedAnswers, deniedAnswers, formerAnswers, revokedAnswers, storedAnswers } from './outages';
 import { refusals } from './refusals';
 import { localRegistry } from './registry';
 import { invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog } from './restarts';
@@ -11,7 +11,7 @@ import { invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog }
 /** The manual refers to the drills by these names. */
 const DRILLS = {
   ...{ invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog },
-  ...{ storedAnswers, revokedAnswers, deniedAnswers, agedAnswers },
+  ...{ storedAnswers, revokedAnswers, deniedAnswers, agedAnswers, formerAnswers },
   ...{ certificateRenewal, certificateExpiry, certificateAlerts, tokenFiles },
   ...{ taggedAddress, dualStack, onlyIpv6, loneServer, oldGossip },
   ...{ leaderDuties, autopilot, forgottenNode, refusals, localRegistry, dnsNames },

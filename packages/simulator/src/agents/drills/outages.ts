@@ -1,5 +1,6 @@
 import { deepStrictEqual, equal, match, ok } from 'node:assert';
 import type { SimAgent } from '../agent';
+import { restoreOf } from '../backups';
 import type { Cluster } from '../cluster';
 import { applicationToken, accessorOf } from '../provision';
 import { agentTokenOf, DATA_DIR, NAMESPACE, secretOf, TOKENS } from '../settings';
@@ -211,5 +212,36 @@ export const agedAnswers: Drill = {
     await expect(true);
     await cluster.timeline.sleep(40_000);
     await expect(false);
+  },
+};
+
+/** The answers of a lost cluster last until the restore, and no longer. A token that the new cluster deletes loses them sooner. */
+export const formerAnswers: Drill = {
+  cluster: { servers: 1, clientAgents: 1 },
+  async run(cluster) {
+    const [server, agent] = cluster.agents as [SimAgent, SimAgent];
+    const createToken = (): Promise<void> =>
+      cluster.json(server, 'PUT /acl/token', {
+        SecretID: DELETED,
+        AccessorID: accessorOf(DELETED),
+        TemplatedPolicies: [{ TemplateName: 'builtin/dns' }],
+      });
+    const expectSoon = async (token: string, expected: string | number): Promise<void> => {
+      await cluster.timeline.sleep(12_000);
+      await expectHttp(cluster, agent, token, '/health/service/db?stale', expected);
+    };
+    const backup = await cluster.insist({ path: '/snapshot', token: TOKENS.operator, encoding: 'latin1' });
+    await Promise.all([register(cluster, ['db']), createToken()]);
+    for (const token of [DELETED, TOKENS.operator]) await expectSoon(token, ADDRESS);
+    server.machine.replaceDisk();
+    await restartWith(cluster, server, { retry_join: [agent.address] });
+    for (const token of [DELETED, TOKENS.operator]) await expectSoon(token, ADDRESS);
+    await createToken();
+    await expectSoon(DELETED, ADDRESS);
+    await cluster.json(server, `DELETE /acl/token/${accessorOf(DELETED)}`);
+    await expectSoon(DELETED, 403);
+    await cluster.insist(restoreOf(Buffer.from(backup.text, 'latin1')), server);
+    await cluster.timeline.sleep(10_000);
+    deepStrictEqual(await cluster.json(agent, 'GET /health/service/db?stale'), []);
   },
 };

@@ -1,6 +1,7 @@
 import { deepStrictEqual, doesNotMatch, equal, match } from 'node:assert';
 import type { Request } from '../clients';
-import { NAMESPACE, TOKENS } from '../settings';
+import type { Cluster } from '../cluster';
+import { APPLICATIONS_ADDRESS, NAMESPACE, PORTS, TOKENS } from '../settings';
 import type { Drill } from './drill';
 
 const READS = [
@@ -22,7 +23,10 @@ const WRITES: readonly (readonly [path: string, body: Request['body'], status: n
 export const refusals: Drill = {
   cluster: {
     ...{ servers: 1, clientAgents: 1 },
-    settings: { http_config: { block_endpoints: ['/v1/event'], allow_write_http_from: ['10.0.9.0/24'] } },
+    settings: {
+      ui_config: { enabled: true, metrics_proxy: { base_url: `http://${APPLICATIONS_ADDRESS}:${PORTS.application}` } },
+      http_config: { block_endpoints: ['/v1/event'], allow_write_http_from: ['10.0.9.0/24'] },
+    },
   },
   async run(cluster) {
     const { application, stranger, operator } = TOKENS;
@@ -43,10 +47,12 @@ export const refusals: Drill = {
           );
         }
       equal((await ask({ path: '/event/list', token: operator })).status, 403);
+      equal((await ask({ path: '/internal/ui/metrics-proxy/', token: stranger })).status, 403);
       const outsider = cluster.clientsOn(agent);
       equal((await outsider.http(agent, { method: 'PUT', path: '/kv/a', token: operator })).status, 403);
       equal((await outsider.http(agent, { path: '/kv/a', token: operator })).status, 404);
     }
+    await expectBlindAlias(cluster);
     const limit = { Kind: 'control-plane-request-limit', Name: 'clients', Mode: 'enforcing', KV: { ReadRate: 1 } };
     await cluster.json(cluster.servers[0]!, 'PUT /config', limit);
     for (const agent of cluster.agents) {
@@ -58,3 +64,20 @@ export const refusals: Drill = {
     }
   },
 };
+
+/** An alias reads with the token that has registered it, not with the agent's. */
+async function expectBlindAlias(cluster: Cluster): Promise<void> {
+  const [server, agent] = [cluster.servers[0]!, cluster.clientAgents[0]!];
+  await cluster.timeline.sleep(31_000);
+  await cluster.json(server, 'PUT /catalog/register', { Node: 'far', Address: '10.0.8.1', Service: { Service: 'db' } });
+  await cluster.json(server, 'PUT /acl/policy', { Name: 'blind', Rules: 'service "blind" { policy = "write" }' });
+  const { SecretID } = await cluster.json<{ SecretID: string }>(server, 'PUT /acl/token', {
+    Policies: [{ Name: 'blind' }],
+  });
+  for (const [Name, token] of Object.entries({ blind: SecretID, seeing: TOKENS.operator })) {
+    const body = { Name, Check: { AliasNode: 'far', AliasService: 'db' } };
+    await cluster.insist({ method: 'PUT', path: '/agent/service/register', token, body }, agent);
+    await cluster.timeline.sleep(3_000);
+    match((await cluster.ask(agent, `GET /health/checks/${Name}`)).text, Name === 'blind' ? /"critical"/ : /"passing"/);
+  }
+}

@@ -1,4 +1,4 @@
-import { deepStrictEqual, equal, match } from 'node:assert';
+import { deepStrictEqual, doesNotMatch, equal, match } from 'node:assert';
 import type { SimAgent } from '../agent';
 import type { Cluster } from '../cluster';
 import { APPLICATIONS_ADDRESS, NAMESPACE, PORTS, TOKENS } from '../settings';
@@ -13,6 +13,7 @@ interface Expected {
   tag: string;
   hasSidecar: boolean;
   isInMaintenance: boolean;
+  isDrained: boolean;
   /** The statuses of its TTL checks, by their IDs. */
   readonly checks: Map<string, string>;
 }
@@ -39,7 +40,7 @@ class Registry {
     const id = timeline.pick(IDS);
     const known = this.expected.get(id);
     if (!known) return this.register(id);
-    const changes = [this.register, this.deregister, this.maintain, this.changeCheck, this.changeCheck, this.report];
+    const changes = [this.register, this.deregister, this.maintain, this.drain, this.changeCheck, this.report];
     await timeline.pick(changes).call(this, id, known);
   }
 
@@ -66,16 +67,43 @@ class Registry {
       `${id}-own`,
       known?.checks.get(`${id}-own`) ?? 'critical',
     );
-    this.expected.set(id, { isInMaintenance: false, ...known, tag, hasSidecar, checks });
+    this.expected.set(id, { isInMaintenance: false, isDrained: false, ...known, tag, hasSidecar, checks });
     const SidecarService = { Address: APPLICATIONS_ADDRESS, Port: PORTS.application };
     const service = { Name: id, Port: 80, Tags: [tag], Check: { CheckID: `${id}-own`, TTL: '1h' } };
     const body = { ...service, ...(hasSidecar && { Connect: { SidecarService } }) };
     await this.write(`service/register?replace-existing-checks=${replaces}`, body);
   }
 
+  /** That ends the instance's overrides and wakes its blocking queries, also if an operator has removed it before. */
   private async deregister(id: string): Promise<void> {
+    const { cluster, agent } = this;
+    const read = `GET /agent/service/${id}?ns=${NAMESPACE}`;
+    const { ContentHash } = await cluster.json<{ ContentHash: string }>(agent, read);
+    const blocking = cluster.ask(agent, `${read}&hash=${ContentHash}`);
+    const isRemoved = this.writes % 2 === 0;
+    if (isRemoved)
+      await cluster.json(agent, 'PUT /catalog/deregister?lasting', {
+        Node: agent.name,
+        ServiceID: id,
+        Namespace: NAMESPACE,
+      });
+    await cluster.timeline.sleep(2_000);
     this.expected.delete(id);
-    await this.write(`service/deregister/${id}?`);
+    await this.write(`service/deregister/${id}?`, undefined, !isRemoved);
+    equal((await blocking).status, 404);
+    doesNotMatch(
+      (await cluster.ask(agent, `GET /catalog/overrides/${agent.name}?ns=${NAMESPACE}`)).text,
+      new RegExp(id),
+    );
+  }
+
+  private async drain(id: string, known: Expected): Promise<void> {
+    const { cluster, agent } = this;
+    known.isDrained = !known.isDrained;
+    await cluster.json(agent, `PUT /catalog/instance/${agent.name}/${id}?ns=${NAMESPACE}`, {
+      Drain: known.isDrained || null,
+    });
+    await cluster.timeline.sleep(1_000);
   }
 
   private async maintain(id: string, known: Expected): Promise<void> {
@@ -95,11 +123,11 @@ class Registry {
     const [check, before] = timeline.pick([...checks]);
     const Status = timeline.pick(STATUSES.filter((status) => status !== before));
     checks.set(check, Status);
-    await this.write(`check/update/${check}?`, { Status });
+    await this.write(`check/update/${check}?`, { Status }, false);
   }
 
   /** The history must have the reason of each change that somebody has asked for. */
-  private async write(route: string, body?: object): Promise<void> {
+  private async write(route: string, body?: object, isInHistory = true): Promise<void> {
     const { cluster, agent } = this;
     const reason = `step-${++this.writes}.`;
     const path = `/agent/${route}&ns=${NAMESPACE}&message=${reason}`;
@@ -113,13 +141,14 @@ class Registry {
     equal(status, 200, `${path}: ${text}`);
     await cluster.timeline.sleep(1_000);
     const { text: history } = await cluster.ask(agent, `GET /events?ns=${NAMESPACE}`);
-    equal(history.includes(reason) || route.includes('update'), true, `the history lacks ${path}`);
+    equal(history.includes(reason) || !isInHistory, true, `the history lacks ${path}`);
   }
 }
 
-function linesOf(id: string, { tag, hasSidecar, isInMaintenance, checks }: Expected): string[] {
+function linesOf(id: string, { tag, hasSidecar, isInMaintenance, isDrained, checks }: Expected): string[] {
   const all = new Map(checks);
   if (isInMaintenance) all.set(`_service_maintenance:${id}`, 'critical');
+  if (isDrained) all.set(`_service_drain:${id}`, 'critical');
   const worst = STATUSES.findLast((status) => [...all.values()].includes(status));
   const ofSidecar = hasSidecar ? [`${id}-sidecar-proxy ${tag}`, `service:${id}-sidecar-proxy:2 ${worst}`] : [];
   return [`${id} ${tag}`, ...[...all].map((check) => check.join(' ')), ...ofSidecar];
