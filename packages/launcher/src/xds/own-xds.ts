@@ -50,7 +50,7 @@ export class OwnXds {
       view: data.view,
     });
     this.large = this.workers.servers[0]!;
-    this.small = this.inAgent(new SmallMesh(input, { state, secret, data }));
+    this.small = this.inAgent(new SmallMesh(input, { state, secret, data, hasCaughtUp: canCheckTokens }));
     this.components = [this.small.server, ...this.workers.servers].map(({ component }) => component);
     this.stopFollowing = data.view.follow(() => expectsProxies(data.view.tables) && this.large.component.use(), []);
   }

@@ -16,6 +16,8 @@ export interface SmallMeshOptions {
   readonly state: () => string;
   /** With access control: a token with all permissions. */
   readonly secret: () => string;
+  /** Until this returns true, the tables can be older than the configuration that the proxies have. */
+  readonly hasCaughtUp: () => boolean;
   readonly data: OwnData;
 }
 
@@ -53,6 +55,7 @@ export class SmallMesh {
     };
     const connected = (change: 1 | -1): void => void (this.proxies += change);
     const admit = (): void => {
+      if (!this.options.hasCaughtUp()) throw unavailable('this server has not caught up with a leader yet');
       if (isSmallMesh(data.view.tables)) return;
       outgrown();
       throw unavailable('another process takes over the configuration of proxies');

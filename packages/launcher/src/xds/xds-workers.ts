@@ -103,8 +103,8 @@ function workerAt(
     },
     ports.clock,
   );
-  // The worker's token is in the state, which a restarted server may not have restored yet.
-  const isMet = (): boolean => !config.accessControl.isEnabled || (canCheckTokens() && secret() !== '');
+  // A restarted server has only an old state at first, which may also lack the worker's token.
+  const isMet = (): boolean => canCheckTokens() && (!config.accessControl.isEnabled || secret() !== '');
   const deferred = new DeferredComponent(
     process,
     { description: 'this server has caught up with a leader', isMet },

@@ -119,7 +119,7 @@ class Server implements RaftServer {
       options.feedHistory,
       () => this.core?.stateReplaced(),
       () => this.voters(),
-      options.valueBytesMax,
+      { valueBytesMax: options.valueBytesMax, isCurrent: () => this.canCheckTokens },
     );
     this.members = new LanMembers(
       options.datacenter,

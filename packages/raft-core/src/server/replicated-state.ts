@@ -2,7 +2,7 @@ import { sleep, SLICE_MS, type Clock } from '@tribune/platform';
 import type { Journal } from '@tribune/journal';
 import { differences, frozenTables, StateMachine, stampTimeMs, type Applied, type Outcome } from '@tribune/state-store';
 import type { StateMachine as RaftStateMachine } from '../node/state-machine';
-import { FeedHub, feedHubDefaults } from './feed/feed-hub';
+import { FeedHub, feedHubDefaults, type FeedHubOptions } from './feed/feed-hub';
 import { historyDefaults, type HistoryLimits } from './feed/history';
 import { StateAudit } from './state-audit';
 import { feedSourceOf } from './feed/feed-source';
@@ -26,10 +26,10 @@ export class ReplicatedState implements RaftStateMachine {
     /** A snapshot or a restored backup replaced the state. */
     private readonly onReplaced: () => void = () => undefined,
     voters: () => readonly string[] = () => [],
-    valueBytesMax?: number,
+    feedOptions: Pick<FeedHubOptions, 'valueBytesMax' | 'isCurrent'> = {},
   ) {
     this.audit = new StateAudit(this.machine, clock, voters);
-    this.feed = new FeedHub(feedSourceOf(this.machine), clock, { ...feedHubDefaults, history, valueBytesMax });
+    this.feed = new FeedHub(feedSourceOf(this.machine), clock, { ...feedHubDefaults, history, ...feedOptions });
   }
 
   /** The time of the newest entry, by its leader's clock. Milliseconds since the Unix epoch; 0 if it is not known. */

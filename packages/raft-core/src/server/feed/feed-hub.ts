@@ -32,6 +32,8 @@ export interface FeedHubOptions {
   readonly heartbeatMs: number;
   /** `kv_max_value_size` @default 512 KiB */
   readonly valueBytesMax?: number | undefined;
+  /** Returns false from a restart until the server has caught up with a leader. @default true */
+  readonly isCurrent?: () => boolean;
 }
 
 export const feedHubDefaults: FeedHubOptions = { history: historyDefaults, heartbeatMs: 5_000 };
@@ -94,6 +96,10 @@ export class FeedHub {
   get loweredValueLimit(): number | undefined {
     const { valueBytesMax = KV_VALUE_BYTES_MAX } = this.options;
     return valueBytesMax < KV_VALUE_BYTES_MAX ? valueBytesMax : undefined;
+  }
+
+  get isCurrent(): boolean {
+    return this.options.isCurrent?.() ?? true;
   }
 
   get subscriberCount(): number {

@@ -18,6 +18,7 @@ export interface SharedFeed {
   /** Everything up to here can be sent. */
   readonly revision: number;
   readonly lineage: string | undefined;
+  readonly isCurrent: boolean;
   readonly hasTenants: boolean;
   readonly loweredValueLimit: number | undefined;
   readonly history: History;
@@ -188,6 +189,8 @@ export class FeedSubscriber implements FeedStream {
     lacksTenants = false,
   }: FeedRequest & { kind: 'subscribe' }): AsyncGenerator<FeedEvent> {
     const key = topicKey(topic);
+    // A restarted server has only its last snapshot, which is older than a client agent's rows and stored answers.
+    if (key !== ALL && !this.hub.isCurrent) return this.fail();
     if (tokenId !== undefined && key === ALL) return yield { kind: 'refused', id };
     if (!this.hasFormerRows && this.isOfOtherCluster(resumes)) {
       this.hasFormerRows = true;

@@ -174,3 +174,17 @@ test('with stored answers off, cached responses still outlast the servers', () =
       expect(await read()).toBe(OLD);
     },
   ));
+
+test('without ACLs, a server that returns alone does not take its agents back to its last snapshot', () =>
+  withCluster({ seed: 1, clientAgents: 1, isBare: true }, async (cluster) => {
+    const db = await databaseIn(cluster, true);
+    for (let round = 0; round < 100; round++) await cluster.json(db.server, 'PUT /kv/filler', `${round}`);
+    await cluster.timeline.sleep(65_000);
+    await db.place(NEW);
+    await db.expectFor(1_000, NEW);
+    for (const { process } of cluster.servers) process.kill();
+    await cluster.timeline.sleep(1_000);
+    db.server.start();
+    await db.expectFor(30_000, NEW);
+    expect((await cluster.ask(db.server, 'GET /catalog/service/db?stale')).text).toContain(OLD);
+  }));

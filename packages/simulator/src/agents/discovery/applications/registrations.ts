@@ -1,5 +1,6 @@
 import type { Agent } from '../../deployment';
 import { TOKENS } from '../../settings';
+import { BOUNDS, isCertain } from '../model';
 import { Tenure } from '../tenure';
 import type { World, Write } from '../world';
 import { Application, type Blueprint } from './application';
@@ -110,6 +111,8 @@ export class LeasedApplication extends Application {
     await world.atServers(async () => {
       const line = `PUT /lease/release/${this.id}?lease=${this.lease}&drain=${drainMs}ms`;
       const sentMs = world.nowMs;
+      // A fault can delay the release until the lease may have ended, and the response does not tell.
+      if (!isCertain(model.isExpired, false, { fromMs: sentMs, toMs: sentMs + BOUNDS.sync })) return;
       model.isExpired.add({ values: [true], fromMs: sentMs + drainMs });
       const { text } = await world.change(model.isWithheld, true, () => world.insist({ line }));
       if (text.trim() === 'true') new Tenure(world, model.isExpired, drainMs).started(sentMs);

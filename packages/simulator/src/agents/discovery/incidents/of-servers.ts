@@ -64,7 +64,7 @@ function mayFailAll(world: World, { clientAgents }: Cluster): void {
   }
 }
 
-/** All servers stop, and a client agent restarts without them. */
+/** All servers stop, and a client agent restarts without them. One server returns before the others. */
 const outage: Incident = (world, { servers, clientAgents }) =>
   disturbServers(world, BOUNDS.recovery, async () => {
     const agent = world.timeline.pick(clientAgents);
@@ -72,9 +72,13 @@ const outage: Incident = (world, { servers, clientAgents }) =>
       for (const { process } of servers) process.kill();
       await world.pause(8_000, 15_000);
       await note(world, world.disturbances.absences, { agent, afterMs: 1_000 }, () => restart(agent));
-      await world.pause(12_000, 20_000);
+      await world.pause(3_000, 8_000);
+      // Without ACLs, a restarted server serves its own stale reads from its last snapshot.
+      for (const { name } of servers) world.checker.forget(name);
+      servers[0]!.start();
+      await world.pause(15_000, 22_000);
     });
-    for (const server of servers) server.start();
+    for (const server of servers.slice(1)) server.start();
   });
 
 /** Saves a snapshot, and lets the applications move on from it. Some change only then, so nothing later repairs them. */
