@@ -82,11 +82,17 @@ export class PublicState {
   }
 
   /** Returns the token's grant if it meets the requirement. */
-  authorize(requires?: Requirement): Promise<Grant> {
+  authorize(requires?: Requirement, options = LOCAL): Promise<Grant> {
     const access = { requires, isFiltered: false };
     return withApiErrors(() =>
-      this.call.read({ topics: [], crossesTenants: true, access, evaluate: (_tables, { grant }) => grant }, LOCAL),
+      this.call.read({ topics: [], crossesTenants: true, access, evaluate: (_tables, { grant }) => grant }, options),
     );
+  }
+
+  /** A server without any state would say that nothing exists, so even its stale reads wait for a leader. */
+  private get stale(): typeof LOCAL {
+    const { revision, isPartial } = this.collaborators.watches.view;
+    return revision === 0 && !isPartial ? LINEARIZABLE : LOCAL;
   }
 
   private evaluate<T>(
@@ -99,7 +105,7 @@ export class PublicState {
       revision: view.revision,
       value: query(tables, grant),
     });
-    return withApiErrors(() => this.call.read({ ...scope, evaluate }, isStale ? LOCAL : LINEARIZABLE));
+    return withApiErrors(() => this.call.read({ ...scope, evaluate }, isStale ? this.stale : LINEARIZABLE));
   }
 
   /** `reason` is the message that the client gives for the history. */
@@ -145,7 +151,7 @@ export class PublicState {
     signal: AbortSignal,
   ): AsyncGenerator<WatchEvent<Item, Key>> {
     const { watches, waits, leader } = this.collaborators;
-    const grant = await this.authorize(requires);
+    const grant = await this.authorize(requires, this.stale);
     const leave = watches.admit(grant);
     const changed = new AbortController();
     const forget = waits.add(grant, () => changed.abort(), keys === undefined ? [] : [keys]);

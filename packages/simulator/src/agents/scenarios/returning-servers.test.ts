@@ -1,6 +1,7 @@
 import type { SimAgent } from '../agent';
 import type { Cluster } from '../cluster';
 import { NAMESPACE, TOKENS, withCluster } from '../outside-jest';
+import { CATALOG } from '../workloads/subjects';
 
 const SIDECAR = { Name: 'web', Port: 80, Connect: { SidecarService: {} } };
 
@@ -93,5 +94,13 @@ test('a server without any state does not say that a service or a prepared query
     for (const mode of ['stale', 'cached', 'cached'])
       expect((await cluster.ask(server, `GET /catalog/service/web?${mode}`)).status).toBe(500);
     expect((await cluster.ask(server, 'GET /query/web/execute?stale')).status).toBe(500);
-    expect((await cluster.clients.resolve(server, 'web.query.consul')).code).toBe('SERVFAIL');
+    for (const name of ['web.query.consul', 'web.service.consul'])
+      expect((await cluster.clients.resolve(server, name)).code).toBe('SERVFAIL');
+    const call = {
+      service: CATALOG,
+      method: 'Instances',
+      token: '',
+      request: { service: 'web', consistency: 'STALE' },
+    };
+    expect((await cluster.clients.call(server, call)).text).toBe('no cluster leader');
   }));
