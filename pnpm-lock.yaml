@@ -206,6 +206,9 @@ importers:
       '@tribune/health-runner':
         specifier: workspace:*
         version: link:../health-runner
+      '@tribune/http-api':
+        specifier: workspace:*
+        version: link:../http-api
       '@tribune/model':
         specifier: workspace:*
         version: link:../model

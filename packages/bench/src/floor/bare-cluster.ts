@@ -1,6 +1,5 @@
 /** What bare servers send each other. */
 import { createSocket } from 'node:dgram';
-import { readFileSync } from 'node:fs';
 import { Client, credentials, Metadata, Server, ServerCredentials, type ServerDuplexStream } from '@grpc/grpc-js';
 
 /** Sends bytes, and resolves when they have been dealt with. No bytes are a read, or a heartbeat. */
@@ -13,26 +12,10 @@ const NUMBER_BYTES = 4;
 export const NOTHING = Buffer.alloc(0);
 const asItIs = (bytes: Buffer): Buffer => bytes;
 
-export type TlsFiles = Readonly<Record<'ca_file' | 'cert_file' | 'key_file', string>>;
-
-const SERVER_NAME = { 'grpc.ssl_target_name_override': 'server.dc1.consul' };
-const pemsOf = ({ ca_file, key_file, cert_file }: TlsFiles): [Buffer, Buffer, Buffer] => [
-  readFileSync(ca_file),
-  readFileSync(key_file),
-  readFileSync(cert_file),
-];
-
-function serverCredentials(tls: TlsFiles | undefined): ServerCredentials {
-  if (!tls) return ServerCredentials.createInsecure();
-  const [ca, private_key, cert_chain] = pemsOf(tls);
-  return ServerCredentials.createSsl(ca, [{ private_key, cert_chain }], true);
-}
-
 /** One gRPC stream. Each message begins with a number, which is also its answer. */
-export function ask(port: number, tls: TlsFiles | undefined): Ask {
+export function ask(port: number): Ask {
   const waiting = new Map<number, (value: unknown) => void>();
-  const security = tls ? credentials.createSsl(...pemsOf(tls)) : credentials.createInsecure();
-  const client = new Client(`127.0.0.1:${port}`, security, SERVER_NAME);
+  const client = new Client(`127.0.0.1:${port}`, credentials.createInsecure());
   const stream = client.makeBidiStreamRequest(PATH, asItIs, asItIs, new Metadata({ waitForReady: true }));
   stream.on('error', () => undefined);
   stream.on('data', (answer: Buffer) => {
@@ -48,7 +31,7 @@ export function ask(port: number, tls: TlsFiles | undefined): Ask {
   };
 }
 
-export function answer(port: number, tls: TlsFiles | undefined, dealWith: Ask): void {
+export function answer(port: number, dealWith: Ask): void {
   const exchange = (call: ServerDuplexStream<Buffer, Buffer>): void => {
     call.on('data', (message: Buffer) => {
       void dealWith(message.subarray(NUMBER_BYTES)).then(() => call.write(message.subarray(0, NUMBER_BYTES)));
@@ -56,13 +39,13 @@ export function answer(port: number, tls: TlsFiles | undefined, dealWith: Ask): 
   };
   const server = new Server();
   server.register(PATH, exchange, asItIs, asItIs, 'bidi');
-  server.bindAsync(`127.0.0.1:${port}`, serverCredentials(tls), () => undefined);
+  server.bindAsync(`127.0.0.1:${port}`, ServerCredentials.createInsecure(), () => undefined);
 }
 
 /** Asks all followers, and resolves when so many have answered that they and the leader are a majority. */
-export function askMajority(ports: readonly number[], tls: TlsFiles | undefined): Ask {
+export function askMajority(ports: readonly number[]): Ask {
   if (ports.length === 0) return () => Promise.resolve();
-  const followers = ports.map((port) => ask(port, tls));
+  const followers = ports.map((port) => ask(port));
   const askAll: Ask = (bytes) =>
     new Promise((resolve) => {
       let missing = Math.ceil(followers.length / 2);

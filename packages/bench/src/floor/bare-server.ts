@@ -6,19 +6,17 @@
 import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { Level } from 'level';
-import { answer, ask, askMajority, inBatches, NOTHING, probe, type Ask, type TlsFiles } from './bare-cluster';
+import { answer, ask, askMajority, inBatches, NOTHING, probe, type Ask } from './bare-cluster';
 
 interface Settings {
   readonly server: boolean;
   readonly data_dir: string;
   readonly retry_join?: readonly string[];
-  readonly tls?: { readonly defaults: TlsFiles };
   readonly ports: Readonly<Record<'http' | 'serf_lan' | 'serf_wan' | 'server', number>>;
 }
 
 const settings = JSON.parse(readFileSync(process.argv.at(-1)!.replace('-config-file=', ''), 'utf8')) as Settings;
 const { ports } = settings;
-const tls = settings.tls?.defaults;
 /** The ports of the servers for gossip. The first one leads. */
 const [first = ports.serf_lan, ...others] = (settings.retry_join ?? []).map((one) => Number(one.split(':')[1]));
 const rpcPortOf = (gossipPort: number): number => gossipPort + ports.server - ports.serf_lan;
@@ -28,16 +26,16 @@ let index = 1;
 const store = (batch: Buffer): Promise<void> => log.put(String(index++).padStart(16, '0'), batch, { sync: true });
 
 const isLeader = first === ports.serf_lan;
-const request = isLeader ? lead() : ask(rpcPortOf(first), tls);
-if (isLeader) answer(ports.server, tls, request);
-else if (settings.server) answer(ports.server, tls, (batch) => (batch.length > 0 ? store(batch) : Promise.resolve()));
+const request = isLeader ? lead() : ask(rpcPortOf(first));
+if (isLeader) answer(ports.server, request);
+else if (settings.server) answer(ports.server, (batch) => (batch.length > 0 ? store(batch) : Promise.resolve()));
 if (others.length > 0) {
   probe(ports.serf_lan, isLeader ? others[0]! : first);
   if (settings.server) probe(ports.serf_wan, (isLeader ? others[0]! : first) + ports.serf_wan - ports.serf_lan);
 }
 
 function lead(): Ask {
-  const majority = askMajority(others.map(rpcPortOf), tls);
+  const majority = askMajority(others.map(rpcPortOf));
   const [commit, confirm] = [inBatches((batch) => Promise.all([store(batch), majority(batch)])), inBatches(majority)];
   return (bytes) => (bytes.length > 0 ? commit(bytes) : confirm(bytes));
 }
@@ -57,11 +55,8 @@ function write(incoming: IncomingMessage, response: ServerResponse): void {
 
 createServer((incoming, response) => {
   const url = incoming.url!;
-  if (url.startsWith('/v1/agent/check/')) response.end();
-  else if (incoming.method === 'PUT' && !url.startsWith('/v1/session/renew/')) write(incoming, response);
-  else if (url.startsWith('/v1/health/node/')) response.end('[{}]');
+  if (incoming.method === 'PUT') write(incoming, response);
   else if (url.includes('index=')) parked.push(response);
-  // In production shape every read is linearizable, as Tribune's are.
-  else if (tls || url.includes('consistent')) void request(NOTHING).then(() => response.end('[]'));
+  else if (url.includes('consistent')) void request(NOTHING).then(() => response.end('[]'));
   else response.end(url === '/v1/status/leader' ? `"127.0.0.1:${rpcPortOf(first)}"` : '[]');
 }).listen(ports.http, '127.0.0.1');

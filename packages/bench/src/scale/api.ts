@@ -12,14 +12,17 @@ const WAITING = { pauseMs: 200, timeoutMs: 90_000 };
 
 /** A client of the HTTP API. After a failure it uses the next of its hosts. */
 export class Api {
-  private readonly connections = new Agent({ keepAlive: true });
+  private readonly connections: Agent;
   private failures = 0;
 
   constructor(
     private readonly hosts: readonly string[],
     private readonly port: number,
     private readonly token: string,
-  ) {}
+    keepAlive = true,
+  ) {
+    this.connections = new Agent({ keepAlive });
+  }
 
   send(method: string, path: string, body?: object): Promise<Reply> {
     const { hosts, port, token, connections: agent, failures } = this;
@@ -37,7 +40,7 @@ export class Api {
           resolve({ status: response.statusCode!, body: Buffer.concat(chunks).toString(), index }),
         );
       });
-      sent.on('error', failed).end(body && JSON.stringify(body));
+      sent.on('error', failed).end(Buffer.isBuffer(body) ? body : body && JSON.stringify(body));
     });
   }
 

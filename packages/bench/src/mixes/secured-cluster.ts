@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { AgentUnderTest } from '../agents/agent';
+import type { ClusterPlace } from '../agents/cluster';
 import { TRIBUNE, wordsOf } from '../agents/comparison';
 
 export interface SecuredCluster {
@@ -10,20 +11,16 @@ export interface SecuredCluster {
 }
 
 export const DNS_TOKEN = randomUUID();
-const SERVER_PORTS = [25_700, 25_710, 25_720];
-const CLIENT_PORTS = [25_730, 25_740, 25_750];
 
 /**
  * Starts three servers and three client agents with default-deny ACLs, TLS and encrypted gossip. Requests without a token use
  * the management token, which is for the setup alone.
- *
- * @param started gets each agent that runs, also if another one fails to start
  */
 export async function startSecuredCluster(
   program: string,
-  directory: string,
-  started: AgentUnderTest[],
+  { folder: directory, port: first, started }: ClusterPlace,
 ): Promise<SecuredCluster> {
+  const serverPorts = [first, first + 10, first + 20];
   const [node = '', ...words] = wordsOf(TRIBUNE);
   for (const command of ['tls ca create', 'tls cert create -server', 'tls cert create -client'])
     execFileSync(node, [...words, ...command.split(' ')], { cwd: directory, stdio: 'ignore' });
@@ -31,26 +28,38 @@ export async function startSecuredCluster(
   const start = (ports: readonly number[], role: Role): Promise<AgentUnderTest[]> =>
     Promise.all(
       ports.map(async (port) => {
-        const settings = settingsOf(role, directory, secrets);
+        const settings = settingsOf(role, directory, secrets, serverPorts);
         const agent = await AgentUnderTest.start(`${role}-${port}`, program, directory, port, settings);
         started.push(agent);
         return agent;
       }),
     );
-  return { servers: await start(SERVER_PORTS, 'server'), clients: await start(CLIENT_PORTS, 'client') };
+  return {
+    servers: await start(serverPorts, 'server'),
+    clients: await start(
+      serverPorts.map((port) => port + 30),
+      'client',
+    ),
+  };
 }
 
 type Role = 'server' | 'client';
 
-function settingsOf(role: Role, directory: string, secrets: Record<'management' | 'gossip', string>): object {
+function settingsOf(
+  role: Role,
+  directory: string,
+  secrets: Record<'management' | 'gossip', string>,
+  serverPorts: readonly number[],
+): object {
   const { management, gossip } = secrets;
   const isServer = role === 'server';
   const tokens = { default: management, agent: management, dns: DNS_TOKEN };
   return {
     server: isServer,
-    bootstrap_expect: isServer ? SERVER_PORTS.length : 0,
-    retry_join: SERVER_PORTS.map((port) => `127.0.0.1:${port + 2}`),
+    bootstrap_expect: isServer ? serverPorts.length : 0,
+    retry_join: serverPorts.map((port) => `127.0.0.1:${port + 2}`),
     retry_interval: '1s',
+    disable_update_check: true,
     encrypt: gossip,
     acl: {
       enabled: true,

@@ -1,0 +1,60 @@
+import { Resolver } from 'node:dns/promises';
+import { EventEmitter, on } from 'node:events';
+import { eventually } from '@tribune/testkit';
+import type { AgentUnderTest } from '../agents/agent';
+import { Api } from '../scale/api';
+import { WATCHED } from './kinds';
+import { teamOf } from './population';
+
+const WAKE_UP_MS_MAX = 10_000;
+
+/** The applications on one client agent. */
+export class Site {
+  readonly resolver = new Resolver({ tries: 1 });
+  /** Each team has a client that keeps its connections, and one that does not. */
+  readonly clients: readonly { readonly lasting: Api; readonly brief: Api }[];
+  session = '';
+  /** Emits the body of each response to a blocking query, under its path. */
+  private readonly changes = new EventEmitter().setMaxListeners(0);
+
+  constructor(
+    private readonly agent: AgentUnderTest,
+    tokens: readonly string[],
+  ) {
+    const apiOf = (token: string, keepAlive: boolean): Api => new Api(['127.0.0.1'], agent.httpPort, token, keepAlive);
+    this.clients = tokens.map((token) => ({ lasting: apiOf(token, true), brief: apiOf(token, false) }));
+    this.resolver.setServers([`127.0.0.1:${agent.dnsPort}`]);
+  }
+
+  async start(): Promise<void> {
+    const Check = { TTL: '24h', Status: 'passing' };
+    for (const [number, { lasting: api }] of this.clients.entries()) {
+      await api.read('/acl/token/self');
+      await api.write('PUT', '/agent/service/register', { Name: `${teamOf(number)}-local`, Port: 80, Check });
+      for (const path of Object.values(WATCHED)) void this.follow(api, path.replace('{team}', teamOf(number)));
+    }
+    const { lasting: api } = this.clients[0]!;
+    void this.follow(api, '/catalog/services?stale');
+    // A session needs the node and its check.
+    const create = (): Promise<{ ID: string }> => api.write('PUT', '/session/create', { TTL: '24h' });
+    this.session = (await eventually(`a session on ${this.agent.name}`, create)).ID;
+  }
+
+  /** Resolves when a response has this numbered mark, or a later one that has replaced it. */
+  async sees(path: string, number: number): Promise<void> {
+    for await (const [body] of on(this.changes, path, { signal: AbortSignal.timeout(WAKE_UP_MS_MAX) }))
+      if (
+        String(body)
+          .match(/(?<=mark-)\d+/g)
+          ?.some((seen) => Number(seen) >= number)
+      )
+        return;
+  }
+
+  /** Ends with the agent. */
+  private async follow(api: Api, path: string): Promise<void> {
+    let reply = await api.send('GET', path);
+    for (; reply.status === 200; reply = await api.send('GET', `${path}&index=${reply.index}`))
+      this.changes.emit(path, reply.body);
+  }
+}
