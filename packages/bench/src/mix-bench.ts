@@ -2,12 +2,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { AgentUnderTest } from './agents/agent';
 import { figure, printCells, printHead, TRIBUNE } from './agents/comparison';
 import { Contender } from './mixes/contender';
 import { drawMix, type Mix } from './mixes/mix';
-import { startSecuredCluster } from './mixes/secured-cluster';
+import { startSecuredCluster, type SecuredCluster } from './mixes/secured-cluster';
 
 const USAGE = `Three servers and three client agents, with ACLs and TLS, get the load that a seed draws. Prints Markdown tables.
   --seeds 1,2,3       one mix for each
@@ -20,6 +21,7 @@ const USAGE = `Three servers and three client agents, with ACLs and TLS, get the
 
 /** The programs take turns, so that a noisy machine affects both. After ten seconds without requests, Tribune would go idle. */
 const TURN_SECONDS = 5;
+const IDLE_MS = 15_000;
 const FIRST_PORT = 25_700;
 
 type Run = Readonly<Record<'scale' | 'warmUpSeconds' | 'seconds', number>>;
@@ -56,12 +58,15 @@ export async function main(argv: readonly string[]): Promise<void> {
 async function compare(programs: readonly string[], mix: Mix, run: Run): Promise<readonly Contender[]> {
   const directory = mkdtempSync(join(tmpdir(), 'tribune-mixes-'));
   const started: AgentUnderTest[] = [];
-  const contenders: Contender[] = [];
+  const clusters: SecuredCluster[] = [];
   try {
     for (const [at, program] of programs.entries()) {
       const place = { folder: mkdtempSync(join(directory, 'cluster-')), port: FIRST_PORT + 100 * at, started };
-      contenders.push(await Contender.on(await startSecuredCluster(program, place), mix, run.scale));
+      clusters.push(await startSecuredCluster(program, place));
     }
+    // An idle Tribune drops its compiled code, so both must begin as idle, and neither may wait for the other's data.
+    await pause(IDLE_MS);
+    const contenders = await Promise.all(clusters.map((cluster) => Contender.on(cluster, mix, run.scale)));
     for (let second = -run.warmUpSeconds; second < run.seconds; second += TURN_SECONDS)
       for (const one of contenders) await (second < 0 ? one.warmUp(TURN_SECONDS) : one.measure(TURN_SECONDS));
     return contenders;
