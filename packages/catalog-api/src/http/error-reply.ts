@@ -2,7 +2,7 @@ import { NO_PATH } from '@tribune/pipeline';
 import { messageOf, type Logger } from '@tribune/platform';
 import { unknownOutcome } from '@tribune/protocol';
 import { readable, withLocalNames } from '@tribune/tenancy';
-import { readOptions } from './answers/read-options';
+import { readOptions } from './read-options';
 import type { Call } from './call';
 import { httpErrorOf } from './http-error';
 import { readError } from './index-headers';

@@ -7,7 +7,7 @@ import { Query } from '@tribune/platform/http';
 import { badRequest, HttpError, notFound, serverError } from '@tribune/platform/http-error';
 import { inDefaultTenant, type StoredName } from '@tribune/tenancy';
 import { FILTERED } from '../../http/answers/read-access';
-import { readOptions } from '../../http/answers/read-options';
+import { readOptions } from '../../http/read-options';
 import { Reads } from '../../http/answers/reads';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';

@@ -26,7 +26,7 @@ import { localName, type Local, type StoredName } from '@tribune/tenancy';
 import { RequestTokens } from '../../http/request-tokens';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { FILTERED, needs, type ReadAccess } from '../../http/answers/read-access';
-import { readOptions } from '../../http/answers/read-options';
+import { readOptions } from '../../http/read-options';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
 import { connectDisabled } from '../connect/connect-disabled';
 import { isAllowedByDefault } from '../connect/default-intention';

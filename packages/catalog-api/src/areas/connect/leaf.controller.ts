@@ -6,7 +6,7 @@ import type { Clock } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import { LeafCertificates, type Leaf } from '@tribune/replica';
 import { localName, type StoredName } from '@tribune/tenancy';
-import { readOptions } from '../../http/answers/read-options';
+import { readOptions } from '../../http/read-options';
 import type { Call } from '../../http/call';
 import { tooManyQueries } from '../../http/http-error';
 import { json, type Reply } from '../../http/reply';

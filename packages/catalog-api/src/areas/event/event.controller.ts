@@ -5,7 +5,7 @@ import { messageOf, type Clock, type Random } from '@tribune/platform';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import type { MembershipApi, UserEvent } from '@tribune/protocol';
 import { visible, type Visible } from '../agent/local-access';
-import { blockingOptions } from '../../http/answers/read-options';
+import { blockingOptions } from '../../http/read-options';
 import { waitLimitMs } from '../../http/answers/wait-limit';
 import { searchTexts } from '../../http/queries/filter/client-pattern';
 import type { Call } from '../../http/call';

@@ -5,7 +5,7 @@ import { Fence } from '@tribune/replica';
 import { decodeChange, type ReadTables, type View } from '@tribune/state-store';
 import type { Local } from '@tribune/tenancy';
 import { encodeContent, type Encoded } from '../../http/answers/content';
-import { readOptions } from '../../http/answers/read-options';
+import { readOptions } from '../../http/read-options';
 import { FRESH, indexHeaders } from '../../http/answers/reads';
 import { waitLimitMs } from '../../http/answers/wait-limit';
 import type { Call } from '../../http/call';

@@ -3,7 +3,7 @@ import { toRead, toWrite } from '@tribune/acl';
 import { autopilotRequest } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { StateApi, TermInfo } from '@tribune/protocol';
-import { readOptions } from '../../http/answers/read-options';
+import { readOptions } from '../../http/read-options';
 import type { Call } from '../../http/call';
 import { empty, json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';

@@ -2,7 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { toRead } from '@tribune/acl';
 import { segmentsOf } from '@tribune/model';
 import type { MembershipApi } from '@tribune/protocol';
-import { readOptions } from '../../http/answers/read-options';
+import { readOptions } from '../../http/read-options';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';

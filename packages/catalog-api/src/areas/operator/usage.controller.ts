@@ -5,7 +5,7 @@ import { notFound } from '@tribune/platform/http-error';
 import { hasTenants, usageOf, usageOfInstances, type ReadTables, type Usage } from '@tribune/state-store';
 import { tenantOf } from '@tribune/tenancy';
 import { CATALOG } from '../../http/answers/discovery';
-import { readOptions } from '../../http/answers/read-options';
+import { readOptions } from '../../http/read-options';
 import { needs } from '../../http/answers/read-access';
 import { FRESH, queryMetaJson, Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';

@@ -2,7 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { toWrite } from '@tribune/acl';
 import { badRequest } from '@tribune/platform/http-error';
 import type { StateApi } from '@tribune/protocol';
-import { readOptions } from '../../http/answers/read-options';
+import { readOptions } from '../../http/read-options';
 import { indexHeaders } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { empty, stream, type Reply } from '../../http/reply';

@@ -5,7 +5,7 @@ import { badRequest, HttpError } from '@tribune/platform/http-error';
 import { Fence, type Permits } from '@tribune/replica';
 import type { Outcome, TxnError, TxnOperation, TxnResult } from '@tribune/state-store';
 import { encodeRows, type Frame } from '../../http/answers/content';
-import { readOptions } from '../../http/answers/read-options';
+import { readOptions } from '../../http/read-options';
 import { FRESH, queryMetaJson } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { bytes, json, type Answering, type Reply } from '../../http/reply';

@@ -16,7 +16,7 @@ import { HttpQuery, type HttpQueryParts, type ReadSpec } from './http-query';
 import { specOfPeer } from './imported-answers';
 import { Parking } from './parking';
 import { HIDDEN_ROWS, PUBLIC } from './read-access';
-import { readOptions } from './read-options';
+import { readOptions } from '../read-options';
 import { queryMetaJson, type Family } from './read-replies';
 
 export { FRESH, indexHeaders, queryMetaJson, type ReadSpec };

@@ -9,7 +9,7 @@ import { QueryRun, type QueryResources } from '../queries/query-run';
 import { QUERY_RESOURCES, VIEW } from '../tokens';
 import { encodeContent } from './content';
 import { HIDDEN_ROWS, isToldOfHidden, PUBLIC } from './read-access';
-import { readOptions } from './read-options';
+import { readOptions } from '../read-options';
 
 export interface SingleResult {
   /** Of the JSON object; long lists are encoded row by row. */

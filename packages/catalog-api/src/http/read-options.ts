@@ -1,7 +1,7 @@
 import { parseGoDuration } from '@tribune/http-api';
 import { LINEARIZABLE, type ReadOptions } from '@tribune/pipeline';
 import { badRequest } from '@tribune/platform/http-error';
-import type { Call } from '../call';
+import type { Call } from './call';
 
 /** Reads `stale consistent leader cached max_stale wait index`. Errors are found in the same order as in Consul. */
 export function readOptions(call: Call, discoveryMaxStaleMs: number): ReadOptions {
