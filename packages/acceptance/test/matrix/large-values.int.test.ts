@@ -8,9 +8,9 @@ import { WRITE_SAMPLES } from './operations/http-writes';
 import { ROUTES } from './operations/routes';
 import { HttpConnections } from './transports/http';
 
-const LARGEST = 16 << 20;
-/** An agent starts with a limit above the largest one, and applies the largest. */
-const SETTINGS = { limits: { kv_max_value_size: 2 * LARGEST, txn_max_req_len: 2 * LARGEST } };
+/** The default is above the size of an ordinary log entry. `TRIBUNE_VALUE_MIB=16` tests the maximum, which takes minutes. */
+const LARGEST = Number(process.env.TRIBUNE_VALUE_MIB ?? 2) << 20;
+const SETTINGS = { limits: { kv_max_value_size: LARGEST, txn_max_req_len: 2 * LARGEST } };
 
 const world = new World();
 const { cluster } = world;
@@ -77,9 +77,11 @@ test('a blocking query and an event stream see it, the history keeps it, and an 
   const index = await write('state', 'small');
   const headers = { 'X-Consul-Token': MANAGEMENT };
   const events = await fetch(`http://127.0.0.1:${cluster.client.ports.http}/v1/watch?topic=kv:state`, { headers });
+  // An agent ends a stream that nobody reads.
+  const isSeen = mentions(events, 'state-done');
   const [revision] = await Promise.all([write('state', value), expectValue('state', value, `&index=${index}`)]);
   await write('state-done', 'yes');
-  expect(await mentions(events, 'state-done')).toBe(true);
+  expect(await isSeen).toBe(true);
   const overwritten = await write('state', newValue());
   await expectValue('state', value, `&revision=${revision}`);
   await manage(`PUT /v1/kv/state?undo=${overwritten}`);

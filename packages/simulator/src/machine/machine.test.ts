@@ -80,6 +80,6 @@ test('signatures are valid, and the same in every run', async () => {
 
 test('what is not simulated throws instead of reaching the real machine', () =>
   simulate(async (a) => {
-    const { spawn } = a.spawn().require<{ spawn(): void }>('node:child_process');
-    expect(spawn).toThrow('child_process.spawn is not simulated');
+    const { fork } = a.spawn().require<{ fork(): void }>('node:child_process');
+    expect(fork).toThrow('child_process.fork is not simulated');
   }));
