@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { request, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { ConsulTunnel } from '@tribune/consul-rpc';
-import { TunnelAgent } from '@tribune/protocol';
+import { keyLimitHeaders, TunnelAgent } from '@tribune/protocol';
 import { WAIT_MAX_MS } from '@tribune/testkit';
 import { ComposedAgent } from '../testing/composed-agent';
 
@@ -12,8 +12,8 @@ describe('a datacenter that is run by Consul', () => {
   let tunnel: ConsulTunnel;
   let connections: TunnelAgent;
   const refused: string[] = [];
-  const ask = async (path: string, method = 'GET', body = '') => {
-    const sent = request({ agent: connections, path: `/v1/${path}`, method });
+  const ask = async (path: string, method = 'GET', body = '', headers = {}) => {
+    const sent = request({ agent: connections, path: `/v1/${path}`, method, headers });
     sent.end(body);
     const [answer] = (await once(sent, 'response')) as [IncomingMessage];
     return { status: answer.statusCode, headers: answer.headers, body: await text(answer) };
@@ -56,6 +56,14 @@ describe('a datacenter that is run by Consul', () => {
     const refusal = await ask('coordinate/nodes');
     expect([refusal.status, refusal.body]).toEqual([501, expect.stringContaining('"dc1" is run by Consul')]);
     expect(refused).toEqual(['127.0.0.1:1']);
+  });
+
+  it('applies the value limit of the agent that received the write', async () => {
+    const value = 'x'.repeat(600 << 10);
+    const limits = { kvMaxValueSize: 1 << 20, txnMaxReqLen: 1 << 20, allowsAnyKey: false, allowsUnprintable: false };
+    expect((await ask('kv/large', 'PUT', value)).status).toBe(413);
+    expect((await ask('kv/large', 'PUT', value, keyLimitHeaders(limits))).body).toBe('true');
+    expect((await ask('kv/large?raw')).body).toHaveLength(value.length);
   });
 
   it('writes keys with their conditions, and refuses parameters that ask for something else', async () => {
