@@ -8,8 +8,9 @@ const TOOLING = join(ROOT, 'packages/tooling');
 
 /** Runs a package with these test files, and returns what the runner has reported. */
 function runTests(tests: Readonly<Record<string, string>>) {
-  // Jest finds its modules only inside of the repository.
-  const parent = join(ROOT, 'packages/acceptance/dist');
+  // Jest finds its modules only inside of the repository. It reads each package.json below a package with tests, and
+  // fails if one disappears meanwhile, so the project is in a package that has none.
+  const parent = join(TOOLING, 'dist');
   mkdirSync(parent, { recursive: true });
   const project = mkdtempSync(join(parent, 'durations-'));
   const files = {
