@@ -16,7 +16,7 @@ import type { CatalogWrite } from './plan';
 import type { RemovedRows } from './removed-rows';
 import { NO_TOKENS, type SyncLog } from './sync-log';
 import type { SyncTokens } from './sync-tokens';
-import { changedHealth, worseChecks } from './worse-checks';
+import { changedHealth, hiddenWorseChecks, worseChecks } from './worse-checks';
 
 export interface CatalogLinkCollaborators {
   readonly node: () => LocalNode;
@@ -28,6 +28,7 @@ export interface CatalogLinkCollaborators {
   readonly tokens: SyncTokens;
   readonly removed: Pick<RemovedRows, 'registrantOf'>;
   readonly tenancy: Tenancy;
+  readonly isViewPartial?: () => boolean;
   /** Is called for a write that has to be tried again later, and that must not delay the others. */
   readonly postponed: () => void;
 }
@@ -130,14 +131,17 @@ export class CatalogLink {
 
   /** After a refusal. The token of a service can be gone before the service is. */
   private async writeWorse(refused: Command, token: string): Promise<AgentOutcome> {
-    const { state, node, tokens, log } = this.collaborators;
-    const command = token === tokens.agent ? undefined : worseChecks(refused, this.tables);
+    const { state, node, tokens, log, isViewPartial } = this.collaborators;
+    if (token === tokens.agent) return DONE;
+    const hidden = isViewPartial?.() ? hiddenWorseChecks(refused, this.tables) : undefined;
+    const command = worseChecks(refused, this.tables) ?? hidden;
     if (!command) return DONE;
     const result = await state.propose(encodeCommand(command), tokens.agent, ownChange(localName(node().node)));
-    if (result.kind !== 'applied')
-      return result.kind === 'refused' && result.denied ? DONE : failed('No cluster leader');
+    // A hidden service, or its namespace, may not exist. That must not fail the sync of the others.
+    if (result.kind === 'refused' && (result.denied || command === hidden)) return DONE;
+    if (result.kind !== 'applied') return failed('No cluster leader');
     this.requiredRevision = Math.max(this.requiredRevision, result.revision);
-    log.worsened(command);
+    if (decodeOutcome(result.outcome).kind !== 'error') log.worsened(command);
     return DONE;
   }
 

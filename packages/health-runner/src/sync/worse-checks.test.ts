@@ -1,5 +1,6 @@
 import { decodeCommand } from '@tribune/state-store';
 import { RunnerFixture } from '../testing/runner-fixture';
+import { hiddenWorseChecks } from './worse-checks';
 
 test('a service whose token was deleted still turns critical, and does not come back by itself', async () => {
   const agent = await new RunnerFixture({ tokens: { agent: 'of-the-agent' } }).start();
@@ -24,4 +25,16 @@ test('a service whose token was deleted still turns critical, and does not come 
   await agent.clock.elapse(1_000);
   expect(agent.catalogChecks()).toEqual([expect.stringContaining('service:web critical')]);
   await agent.stop();
+});
+
+test('of the checks that the agent cannot read, only failing ones of services are offered to the servers', () => {
+  const tables = { nodes: new Map([['n1', {}]]), services: { get: (_node: string, id: string) => id === 'visible' } };
+  const check = (serviceId: string, status: string) => ({ node: 'n1', serviceId, status });
+  const dead = check('shop/web', 'critical');
+  const checks = [dead, check('shop/web', 'passing'), check('', 'critical'), check('visible', 'critical')];
+  const header = { type: 'register', node: { node: 'n1' }, skipNodeUpdate: true };
+  const refused = { ...header, service: { id: 'shop/web' }, checks };
+  expect(hiddenWorseChecks(refused as never, tables as never)).toEqual({ ...header, checks: [dead] });
+  tables.nodes.clear();
+  expect(hiddenWorseChecks(refused as never, tables as never)).toBeUndefined();
 });

@@ -8,6 +8,18 @@ import { registeredCheck, type Command, type ReadTables, type RegisterCommand } 
 export const worseChecks = (command: Command, tables: ReadTables): RegisterCommand | undefined =>
   onlyStates(command, tables, ({ status }) => status !== 'passing');
 
+/**
+ * Returns the same for a service that the agent's token may not read, such as one in another namespace.
+ * The servers accept these checks only if they have them, and if nothing but their status and output changes.
+ */
+export function hiddenWorseChecks(command: Command, tables: ReadTables): RegisterCommand | undefined {
+  if (command.type !== 'register' || !tables.nodes.get(command.node.node)) return undefined;
+  const checks = command.checks.filter(
+    ({ node, serviceId, status }) => status !== 'passing' && serviceId !== '' && !tables.services.get(node, serviceId),
+  );
+  return checks.length === 0 ? undefined : { type: 'register', node: command.node, skipNodeUpdate: true, checks };
+}
+
 /** What a quota still accepts of a registration that it has refused: the new status of checks in the catalog, and maintenance. */
 export function changedHealth(command: Command, tables: ReadTables): RegisterCommand | undefined {
   if (command.type !== 'register') return undefined;

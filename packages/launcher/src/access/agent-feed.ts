@@ -3,8 +3,8 @@ import { ownTokenOf, type FeedStream, type StateApi } from '@tribune/protocol';
 import type { AgentTokenStore } from '../composition/agent-token-store';
 import { tokenFeed } from './token-feed';
 
-/** An unknown token is tried again after this time: it may have been created meanwhile. Milliseconds. */
-const RETRY_MS = 30_000;
+/** An unknown token is tried again with backoff. In a new cluster it is often created seconds later. */
+const RETRY_MS = { min: 1_000, max: 30_000 };
 
 /**
  * The feed of a client agent for its own work: the rows that its own token may read. It begins anew when that token changes.
@@ -14,6 +14,8 @@ export class AgentFeed implements Pick<StateApi, 'feed'> {
   private changed = new AbortController();
   private unknown: string | undefined;
   private retry: Timer | undefined;
+  private refusedMs = -Infinity;
+  private pauseMs = 0;
 
   constructor(
     private readonly state: Pick<StateApi, 'feed'>,
@@ -40,9 +42,14 @@ export class AgentFeed implements Pick<StateApi, 'feed'> {
 
   private refuse(token: string, reason: string): void {
     const { clock, logger } = this.ports;
-    logger.warn("the agent's own token is refused", { reason });
+    const isRepeated = clock.monotonicMs() - this.refusedMs < 2 * RETRY_MS.max;
+    this.refusedMs = clock.monotonicMs();
+    this.pauseMs = isRepeated ? Math.min(2 * this.pauseMs, RETRY_MS.max) : RETRY_MS.min;
+    logger[isRepeated && this.pauseMs < RETRY_MS.max ? 'debug' : 'warn']("the agent's own token is refused", {
+      reason,
+    });
     this.unknown = token;
-    this.retry = clock.setTimer(RETRY_MS, () => this.beginAnew());
+    this.retry = clock.setTimer(this.pauseMs, () => this.beginAnew());
   }
 
   private beginAnew(): void {

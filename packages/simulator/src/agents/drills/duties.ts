@@ -152,7 +152,7 @@ export const leaderDuties: Drill = {
     const start = (round: number): Promise<void>[] =>
       TASKS.map((task) => task(operator, `${task.name.toLowerCase()}-${round}`, round));
     // The agent's token was unknown at its start, so it reads namespaces only after its next attempt.
-    await cluster.timeline.sleep(31_000);
+    await cluster.timeline.sleep(4_000);
     const afterTransfer = async (): Promise<void> => {
       await cluster.timeline.sleep(cluster.timeline.between(38_000, 50_000));
       await operator.send('POST /operator/raft/transfer-leader');

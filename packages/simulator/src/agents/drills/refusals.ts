@@ -68,7 +68,7 @@ export const refusals: Drill = {
 /** An alias reads with the token that has registered it, not with the agent's. */
 async function expectBlindAlias(cluster: Cluster): Promise<void> {
   const [server, agent] = [cluster.servers[0]!, cluster.clientAgents[0]!];
-  await cluster.timeline.sleep(31_000);
+  await cluster.timeline.sleep(4_000);
   await cluster.json(server, 'PUT /catalog/register', { Node: 'far', Address: '10.0.8.1', Service: { Service: 'db' } });
   await cluster.json(server, 'PUT /acl/policy', { Name: 'blind', Rules: 'service "blind" { policy = "write" }' });
   const { SecretID } = await cluster.json<{ SecretID: string }>(server, 'PUT /acl/token', {
