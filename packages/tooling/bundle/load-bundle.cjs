@@ -16,7 +16,7 @@ const UNLEARNED_BYTES = 33 << 20;
 
 const NODE_24_FLAGS =
   '--memory-reducer-gc-count=2 --scavenger-max-new-space-capacity-mb=32 --no-external-memory-accounted-in-global-limit';
-const DEFAULT_FLAGS = `--semi-space-growth-factor=2 --heap-growing-percent=0 --allocation-site-pretenuring ${Number.parseInt(process.versions.node) >= 24 ? NODE_24_FLAGS : ''}`;
+const DEFAULT_FLAGS = `--semi-space-growth-factor=2 --heap-growing-percent=0 --no-optimize-for-size --allocation-site-pretenuring ${Number.parseInt(process.versions.node) >= 24 ? NODE_24_FLAGS : ''}`;
 
 const loaded = new Map();
 let writeTimer;

@@ -6,9 +6,9 @@ function during(meter, checks, load = {}) {
   return [...new Set(Array.from({ length: checks }, () => meter.next({ ...IDLE, ...load })))];
 }
 
-it('an agent is busy at its start, until it has had no load for ten checks, and again with the next load', () => {
+it('an agent is idle after ten checks without load, and busy for ten after a heavy one', () => {
   const meter = new ActivityMeter();
-  expect(during(meter, 9)).toEqual(['busy']);
+  expect(during(meter, 9)).toEqual(['serving']);
   expect(during(meter, 2)).toEqual(['idle']);
   expect([...during(meter, 1, { utilization: 0.9 }), ...during(meter, 9)]).toEqual(['busy', 'busy']);
 });

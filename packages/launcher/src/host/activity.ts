@@ -11,8 +11,8 @@ export interface Load {
 /** An agent is `serving` under any load whose clients would notice a pause. */
 export type Activity = 'idle' | 'serving' | 'busy';
 
-/** A single writer reaches this utilization, a mesh with ten changes a second does not. */
-const BUSY = 0.25;
+/** From this utilization on, throughput matters more than memory. */
+const BUSY = 0.6;
 /** The leader of three idle servers has half of each. */
 const SERVING_CPU = 0.04;
 const SERVING_EVENTS = 30;
@@ -21,7 +21,7 @@ const LASTS_CHECKS = 10;
 
 /** Classifies the load of a process. It is asked once per second. */
 export class ActivityMeter {
-  private sinceBusy = 0;
+  private sinceBusy = LASTS_CHECKS;
   private sinceServing = 0;
 
   next({ utilization, cpuShare, ioEvents }: Load): Activity {

@@ -20,9 +20,16 @@ it('only an idle agent collects, when its heap has grown by a quarter', () => {
   expect([collects('idle', 29), collects('idle', 31), collects('serving', 31)]).toEqual([false, true, false]);
 });
 
-it('only a small heap under a light load may double', () => {
-  const doubles = (activity, mib) => new HeapPolicy().next(activity, mib * MIB, MIB).doubles;
-  expect([doubles('serving', 60), doubles('serving', 200), doubles('idle', 60)]).toEqual([true, false, false]);
+it('the garbage in a small heap is bounded by the load', () => {
+  const percent = (activity, mib) => new HeapPolicy().next(activity, mib * MIB, MIB).growthPercent;
+  expect([percent('serving', 60), percent('busy', 60), percent('serving', 200), percent('idle', 60)]).toEqual([
+    25, 100, 0, 0,
+  ]);
+});
+
+it('the young generation of a burst is returned under a light load', () => {
+  const saves = (activity, young) => new HeapPolicy().next(activity, 90 * MIB, young * MIB).savesMemory;
+  expect([saves('serving', 16), saves('serving', 8), saves('busy', 32)]).toEqual([true, false, false]);
 });
 
 it('a heap that V8 has just shrunk is not collected again, unless it is small', () => {

@@ -4,7 +4,9 @@ import type { Activity } from './activity';
 const GROWTH = 1.25;
 /** A collection stops the agent for about a millisecond per MiB. V8 collects larger heaps in small steps. */
 export const COLLECTED_BYTES_MAX = 96 << 20;
-const DOUBLED_BYTES_MAX = 128 << 20;
+/** The collections of a larger heap take too long to make them more frequent. */
+const BOUNDED_BYTES_MAX = 192 << 20;
+const GROWTH_PERCENT: Readonly<Record<Activity, number>> = { idle: 0, serving: 25, busy: 100 };
 /** In a larger heap, the code that ran only at the start is too small a part to be worth a collection. */
 const SMALL_BYTES = 32 << 20;
 /** A compacting collection stops the agent for about three milliseconds per MiB. */
@@ -17,11 +19,10 @@ const SERVING_YOUNG_BYTES = 8 << 20;
 
 export interface HeapDecision {
   readonly growsYoungGeneration: boolean;
-  /**
-   * The heap may double before it is collected. Under a light load V8 would collect a small one every 8 MiB, which is every few
-   * seconds, and each collection delays more requests than the 99th percentile allows.
-   */
-  readonly doubles: boolean;
+  /** V8 never shrinks the young generation of a process that works, unless it is told to save memory. */
+  readonly savesMemory: boolean;
+  /** The old generation may grow by this much before it is collected. With 0, V8 chooses up to 300. */
+  readonly growthPercent: number;
   readonly collects: boolean;
 }
 
@@ -34,11 +35,13 @@ export class HeapPolicy {
     // V8 has shrunk the heap by itself, so another collection would gain little.
     if (heapBytes > SMALL_BYTES && GROWTH * heapBytes < this.lastBytes) this.collected(heapBytes);
     this.lastBytes = heapBytes;
+    const isBounded = heapBytes <= BOUNDED_BYTES_MAX;
     const isIdle = activity === 'idle';
     const youngBytesMax = activity === 'busy' ? Math.max(YOUNG_BYTES, YOUNG_SHARE * heapBytes) : SERVING_YOUNG_BYTES;
     return {
-      growsYoungGeneration: !isIdle && youngBytes < youngBytesMax,
-      doubles: activity === 'serving' && heapBytes <= DOUBLED_BYTES_MAX,
+      growsYoungGeneration: !isIdle && youngBytes < 0.75 * youngBytesMax,
+      savesMemory: isBounded && activity === 'serving' && youngBytes > 1.5 * youngBytesMax,
+      growthPercent: isBounded ? GROWTH_PERCENT[activity] : 0,
       collects: isIdle && heapBytes > GROWTH * this.collectedBytes && heapBytes <= COLLECTED_BYTES_MAX,
     };
   }

@@ -18,6 +18,8 @@ import { COLLECTED_BYTES_MAX, HeapPolicy } from './heap-policy';
 import { ReducerPolicy } from './reducer-policy';
 
 const CHECK_MS = 1_000;
+/** The threads of the compilers leave free memory in their arenas, which is returned this often under a light load. */
+const TRIM_CHECKS = 20;
 const IS_NODE_24 = Number.parseInt(process.versions.node) >= 24;
 /** These flags switch V8's optimising compilers on and off. Before Node 24, Maglev is off by default and stays so. */
 const OPTIMISERS: readonly [on: string, off: string] = IS_NODE_24
@@ -56,22 +58,26 @@ export function keepHeapSmall(): (options?: HeapOptions) => void {
 function tuneRegularly(growYoungGeneration: (isOn: boolean) => void, { mayPause = false }: HeapOptions): void {
   const optimise = flag(...OPTIMISERS);
   const reduceMemory = flag('--memory-reducer-gc-count=2', '--memory-reducer-gc-count=0');
+  const favourSpeed = flag('--no-optimize-for-size', '--optimize-for-size');
   const growBy = numberFlag('--heap-growing-percent');
   const treatBuffersAsUsual = flag(...BUFFERS);
   const buffers = new BufferPolicy(BUFFER_ROOM_BYTES);
   const [heap, meter, reducer] = [new HeapPolicy(), new ActivityMeter(), new ReducerPolicy()];
   const load = loadMeter();
+  let servingChecks = 0;
   const check = (): void => {
     systemClock.setTimer(untilBeat(systemClock, CHECK_MS), check);
     const activity = meter.next(load());
     // An idle agent would optimise heartbeats and probes, and keep some MiB of code and threads for little gain.
     optimise(activity !== 'idle');
     const bytes = heapBytes();
-    const { growsYoungGeneration, doubles, collects } = heap.next(activity, bytes, youngBytes());
+    const { growsYoungGeneration, savesMemory, growthPercent, collects } = heap.next(activity, bytes, youngBytes());
     growYoungGeneration(growsYoungGeneration);
     const forBuffers = IS_NODE_24 ? buffers.growth(largeBufferBytes(), ...usedBytes()) : undefined;
     treatBuffersAsUsual(forBuffers === undefined);
-    growBy(forBuffers ?? (doubles ? 100 : 0));
+    growBy(forBuffers ?? growthPercent);
+    favourSpeed(!savesMemory || forBuffers !== undefined);
+    if (activity === 'serving' && ++servingChecks % TRIM_CHECKS === 0) trimAllocator();
     if (buffers.releases) {
       if (activity !== 'busy' && bytes <= COLLECTED_BYTES_MAX) collectGarbage();
       // Another thread frees the collected buffers.

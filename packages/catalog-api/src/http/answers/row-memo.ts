@@ -42,6 +42,8 @@ export class RowMemo<T> {
     const text = isIndented ? writeIndented(json, '\n    ') : encodeJson(json);
     // The text and the other parts stay as long as the first, so reads alone could use up the memory that the last write has left.
     if (text.length > TEXT_LENGTH_MAX || processMemory.isFull) return text;
+    // V8 keeps a concatenated string as a tree of five times its size, until something reads its characters.
+    Buffer.byteLength(text);
     memo[form] = text;
     this.memos.set(parts[0], memo);
     return text;
