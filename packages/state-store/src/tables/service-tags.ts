@@ -26,6 +26,8 @@ const stemOf = (service: StoredName): StoredName => truncated(service, service.s
 export class TagCache {
   /** The keys are {@link nameKey}s, so a value has all spellings of a name. */
   private readonly byName = new Map<string, TagsByService>();
+  /** The names of all services, as long as none comes or goes. */
+  private names: readonly StoredName[] | undefined;
   private whole: TagsByService | undefined;
 
   constructor(private readonly services: Pick<ReadServices, 'byName' | 'named'>) {}
@@ -34,17 +36,23 @@ export class TagCache {
     return (this.whole ??= new Map(this.entries()));
   }
 
-  forget(service: StoredName): void {
+  /** @param isUpdate an instance has changed, and kept its name */
+  forget(service: StoredName, isUpdate = false): void {
+    if (!isUpdate) this.names = undefined;
     this.whole = undefined;
     if (this.byName.size > 0) this.byName.delete(nameKey(stemOf(service)));
   }
 
   private *entries(): Generator<readonly [StoredName, readonly string[]]> {
-    for (let name = this.nameAfter(undefined); name !== undefined; name = this.nameAfter(name)) {
+    for (const name of (this.names ??= [...this.findNames()])) {
       const key = nameKey(name);
       if (!this.byName.has(key)) this.byName.set(key, tagsByService(this.services.named(name)));
       yield* this.byName.get(key)!;
     }
+  }
+
+  private *findNames(): Generator<StoredName> {
+    for (let name = this.nameAfter(undefined); name !== undefined; name = this.nameAfter(name)) yield name;
   }
 
   private nameAfter(name: StoredName | undefined): StoredName | undefined {

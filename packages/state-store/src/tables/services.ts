@@ -140,7 +140,7 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     const before = this.byNode.get(key);
     // Most updates do not move the instance in any tree, and setting a key is cheaper than moving it.
     if (before && hasMoved(before, row)) this.remove(before);
-    this.tagCache.forget(row.service);
+    this.tagCache.forget(row.service, before?.service === row.service);
     this.byTenant.set(qualifierOf(row), key, row);
     this.byNode.set(key, row);
     this.byService.set(nameKey(row.service) + SEPARATOR + key, row);
