@@ -263,9 +263,6 @@ importers:
       '@tribune/federation':
         specifier: workspace:*
         version: link:../federation
-      '@tribune/forwarding':
-        specifier: workspace:*
-        version: link:../forwarding
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -642,9 +639,6 @@ importers:
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
-      '@tribune/forwarding':
-        specifier: workspace:*
-        version: link:../forwarding
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -654,6 +648,9 @@ importers:
       '@tribune/model':
         specifier: workspace:*
         version: link:../model
+      '@tribune/pipeline':
+        specifier: workspace:*
+        version: link:../pipeline
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform
@@ -673,30 +670,6 @@ importers:
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
-
-  packages/forwarding:
-    dependencies:
-      '@tribune/acl':
-        specifier: workspace:*
-        version: link:../acl
-      '@tribune/http-api':
-        specifier: workspace:*
-        version: link:../http-api
-      '@tribune/model':
-        specifier: workspace:*
-        version: link:../model
-      '@tribune/platform':
-        specifier: workspace:*
-        version: link:../platform
-      '@tribune/protocol':
-        specifier: workspace:*
-        version: link:../protocol
-      '@tribune/replica':
-        specifier: workspace:*
-        version: link:../replica
-      '@tribune/state-store':
-        specifier: workspace:*
-        version: link:../state-store
 
   packages/gossip:
     dependencies:
@@ -817,9 +790,6 @@ importers:
       '@tribune/federation':
         specifier: workspace:*
         version: link:../federation
-      '@tribune/forwarding':
-        specifier: workspace:*
-        version: link:../forwarding
       '@tribune/gossip':
         specifier: workspace:*
         version: link:../gossip
@@ -984,9 +954,6 @@ importers:
       '@tribune/client-limits':
         specifier: workspace:*
         version: link:../client-limits
-      '@tribune/forwarding':
-        specifier: workspace:*
-        version: link:../forwarding
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -1316,9 +1283,6 @@ importers:
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
-      '@tribune/forwarding':
-        specifier: workspace:*
-        version: link:../forwarding
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api

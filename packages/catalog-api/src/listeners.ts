@@ -4,7 +4,7 @@ import { DiscoveryService } from '@nestjs/core';
 import { tokenDirectory } from '@tribune/acl';
 import { fairnessOf } from '@tribune/client-limits';
 import { Datacenters, PrimaryDatacenter, TokenLookup } from '@tribune/federation';
-import { clientAddress, relayedSender } from '@tribune/forwarding';
+import { clientAddress, relayedSender } from '@tribune/pipeline/forwarding';
 import { createPipeline, ReadDeadlines, type PipelineSettings } from '@tribune/pipeline';
 import { TenancySwitch, type RequestBudget } from '@tribune/replica';
 import { PeerTokens } from './areas/peering/peer-tokens';

@@ -3,10 +3,13 @@ import type { LeaderStatus, StateApi } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import type { Freshness } from './read';
 
-type Contact = Pick<LeaderStatus, 'leaderAddress' | 'lastContactMs'>;
+/** The feed does not name the leader. */
+type Contact = Pick<LeaderStatus, 'lastContactMs'> & { readonly leaderAddress?: string };
 
 /** A status from another process serves this long, so that stale reads do not wait for a round trip each. */
 const REUSE_MS = 100;
+/** If the feed reports a more recent contact than this, its server has a leader, and need not be asked. */
+const IN_CONTACT_MS = 500;
 /** A stale read waits this long for the status. It has its rows already, and a silent server is given up only after many seconds. */
 const WAIT_MS = 1_000;
 
@@ -20,13 +23,15 @@ export class SharedStatus {
 
   constructor(
     private readonly state: Pick<StateApi, 'status'>,
-    private readonly view: Pick<View, 'disconnectedMs'>,
+    private readonly view: Pick<View, 'disconnectedMs' | 'lastProgress'>,
     private readonly clock: Pick<Clock, 'monotonicMs'>,
   ) {}
 
   /** Returns a status that arrived at most {@link REUSE_MS} ago. Without one, it soon reports that no leader is known. */
   recent(): Contact | Promise<Contact> {
     const { received } = this;
+    const { lastProgress: last } = this.view;
+    if (last && last.lastContactMs < IN_CONTACT_MS && this.clock.monotonicMs() - last.atMs < REUSE_MS) return last;
     const isUsable = received && this.view.disconnectedMs === 0 && this.clock.monotonicMs() < received.untilMs;
     if (isUsable) return received.contact;
     const status = this.get();

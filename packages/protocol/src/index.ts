@@ -213,10 +213,10 @@ export {
 } from './grpc/peer-service';
 export { connectPeer, type PeerConnection } from './client/peer-client';
 export { status as RpcStatus } from '@grpc/grpc-js';
-export type { ResponseListener } from './client/short-connection';
-export { encodeShortRequest, type ShortResponse } from './client/short-message';
-export { TunnelAgent } from './client/tunnel-agent';
-export { connectTunnel, type Tunnel, type TunnelOptions } from './client/tunnel-client';
+export type { ResponseListener } from './link/tunnel-connection';
+export { encodeShortRequest, type ShortResponse } from './link/short-message';
+export { TunnelAgent } from './link/tunnel-agent';
+export { connectTunnel, type Tunnel, type TunnelOptions } from './link/tunnel-client';
 export { connectAnsweringServers, type AnsweringServers } from './client/answering-servers';
 export { journalService } from './grpc/journal-service';
 export { invalidQuery } from './grpc/journal-wire';

@@ -1,6 +1,6 @@
 import type { Metrics, Readiness, Timer } from '@tribune/platform';
 import type { FeedEvent, FeedRequest, Topic } from '@tribune/protocol';
-import type { ChangeListener, ReadTables, Replica, TableName, WatchKey } from '@tribune/state-store';
+import type { ChangeListener, ReadTables, Replica, TableName, View, WatchKey } from '@tribune/state-store';
 import { FeedReader } from './feed-reader';
 import type { FeedView, ReplicaCollaborators, ReplicaOptions } from './feed-view';
 import { ReplicaError } from './topic-leases';
@@ -21,12 +21,11 @@ const GAP_MS = 10_000;
 /** Common parts of full and partial views: a replica and its feed. */
 export abstract class BaseView implements FeedView {
   serverValueBytesMax: number | undefined;
+  lastProgress: View['lastProgress'];
   protected readonly reader: FeedReader;
   protected readonly metrics: ReplicaMetrics;
   /** On the monotonic clock; undefined while connected. */
   private disconnectedSinceMs: number | undefined;
-  /** When the server last heard from a leader, on the monotonic clock of this process. */
-  private confirmedMs = -Infinity;
   /** The history of the visible rows, within which another server can resume them. */
   private shownHistory: string | undefined;
   private streamHistory: string | undefined;
@@ -71,7 +70,8 @@ export abstract class BaseView implements FeedView {
   }
 
   get isUnconfirmed(): boolean {
-    return this.collaborators.clock.monotonicMs() - this.confirmedMs > CONFIRMED_MS;
+    const { lastProgress: last } = this;
+    return !last || this.collaborators.clock.monotonicMs() - last.atMs + last.lastContactMs > CONFIRMED_MS;
   }
 
   abstract require(topics: readonly Topic[]): Promise<void> | undefined;
@@ -145,7 +145,8 @@ export abstract class BaseView implements FeedView {
     this.serverValueBytesMax = event.valueBytesMax;
     this.streamHistory = event.history ?? this.streamHistory;
     if (this.revision === event.revision && this.replica.isComplete) {
-      this.confirmedMs = this.collaborators.clock.monotonicMs() - (event.lastContactMs ?? Infinity);
+      const [atMs, { lastContactMs = Infinity }] = [this.collaborators.clock.monotonicMs(), event];
+      this.lastProgress = { atMs, lastContactMs };
       this.showHistory();
       this.doubt?.end();
       this.doubt = undefined;
@@ -162,7 +163,7 @@ export abstract class BaseView implements FeedView {
 
   protected lose(): void {
     this.disconnectedSinceMs ??= this.collaborators.clock.monotonicMs();
-    this.confirmedMs = -Infinity;
+    this.lastProgress = undefined;
     this.doubt ??= newDoubt();
     this.streamHistory = undefined;
     this.metrics.connected.set(0);

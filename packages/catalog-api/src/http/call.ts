@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { type JsonLayout, type KnownReach } from '@tribune/http-api';
-import { passedBy } from '@tribune/forwarding';
+import { passedBy } from '@tribune/pipeline/forwarding';
 import {
   answeredHere,
   type Caller,

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { isRepeatable, passedBy } from '@tribune/forwarding';
+import { isRepeatable, passedBy } from '@tribune/pipeline/forwarding';
 import { Forward, Waiting, type Pipeline, type ReadDeadlines } from '@tribune/pipeline';
 import { systemClock, type Logger } from '@tribune/platform';
 import { percentDecode, Query } from '@tribune/platform/http';

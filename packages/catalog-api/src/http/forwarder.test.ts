@@ -1,4 +1,4 @@
-import { RequestRelay } from '@tribune/forwarding';
+import { RequestRelay } from '@tribune/pipeline/forwarding';
 import { TO_SERVER } from '@tribune/pipeline';
 import { httpCall } from '../../test/http-call';
 import { Forwarder } from './forwarder';

@@ -1,5 +1,5 @@
 import type { Agent } from 'node:http';
-import { RequestRelay, tokenAbroad, withWanAddresses } from '@tribune/forwarding';
+import { RequestRelay, tokenAbroad, withWanAddresses } from '@tribune/pipeline/forwarding';
 import { encodeJson } from '@tribune/http-api';
 import { keyOf, type Forward } from '@tribune/pipeline';
 import { STALLED_READER_MS } from '@tribune/platform/http';

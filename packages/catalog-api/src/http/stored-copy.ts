@@ -1,4 +1,4 @@
-import type { KeptAnswer, OutageCopy } from '@tribune/forwarding';
+import type { KeptAnswer, OutageCopy } from '@tribune/pipeline/forwarding';
 import { parseGoDuration } from '@tribune/http-api';
 import { keyOf } from '@tribune/pipeline';
 import { ownedBuffer } from '@tribune/platform';

@@ -1,5 +1,5 @@
 import type { Agent } from 'node:http';
-import { askForWhole } from '@tribune/forwarding';
+import { askForWhole } from '@tribune/pipeline/forwarding';
 import { decodeJson, importedHealthRecord, list, parseJson, txnNode, type ApiPath } from '@tribune/http-api';
 import { withTimeLimit } from '@tribune/platform';
 import { indexedNode, nodeIn, type CheckServiceNode, type Node } from '@tribune/model';

@@ -1,4 +1,4 @@
-import { DATACENTERS_MAX, passedBy, type PassedAnswer, type PassedCall } from '@tribune/forwarding';
+import { DATACENTERS_MAX, passedBy, type PassedAnswer, type PassedCall } from '@tribune/pipeline/forwarding';
 import { serverError } from '@tribune/platform/http-error';
 import { RemoteWrites } from './remote-writes';
 

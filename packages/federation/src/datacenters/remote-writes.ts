@@ -9,7 +9,7 @@ import {
   tokenAbroad,
   type PassedAnswer,
   type PassedCall,
-} from '@tribune/forwarding';
+} from '@tribune/pipeline/forwarding';
 import { serverError } from '@tribune/platform/http-error';
 import { httpErrorOfRpc } from '@tribune/protocol';
 

@@ -1,5 +1,5 @@
 import { forbidden, type Authorizer } from '@tribune/acl';
-import { chosenHeaders, type Asker, type PassedAnswer, type PassedCall } from '@tribune/forwarding';
+import { chosenHeaders, type Asker, type PassedAnswer, type PassedCall } from '@tribune/pipeline/forwarding';
 import { asksForPeer, encodeJson, parseJson, type ApiPath, type JsonLayout, type KnownReach } from '@tribune/http-api';
 import { BoundedMap, timeoutSignal } from '@tribune/platform';
 import type { Query } from '@tribune/platform/http';

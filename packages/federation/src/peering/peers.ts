@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { askForWhole } from '@tribune/forwarding';
+import { askForWhole } from '@tribune/pipeline/forwarding';
 import type { ApiPath } from '@tribune/http-api';
 import {
   messageOf,

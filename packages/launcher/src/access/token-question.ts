@@ -1,6 +1,6 @@
 import type { Agent } from 'node:http';
 import { AccessError, ANONYMOUS_SECRET, ownerOf, type Owned, type PolicyText } from '@tribune/acl';
-import { askJson } from '@tribune/forwarding';
+import { askJson } from '@tribune/pipeline/forwarding';
 import { parseTime, type ApiPath } from '@tribune/http-api';
 import { NOT_CONTROLLED, type KnownToken } from './remote-access';
 

@@ -80,6 +80,7 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
     ],
     api,
     dnsCatalogFor: (token) => api().dnsCatalogFor(token),
+    readKey: (read) => api().readKey(read),
     serveAgents,
     serve: serveAgents,
     accept,

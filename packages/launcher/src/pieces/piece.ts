@@ -66,6 +66,8 @@ export interface CatalogPiece extends Piece {
   accept(connection: Duplex): void | Promise<void>;
   /** Asks the primary datacenter for a token that is unknown here. */
   findToken(secret: string): Promise<void> | undefined;
+  /** Only a catalog API in this process has it. */
+  readonly readKey?: DataPlane['state']['readKey'];
   listening(): Pick<Listening, 'http' | 'https' | 'grpc'>;
 }
 

@@ -1,5 +1,5 @@
 import { ask } from '@tribune/dns-gateway/testing';
-import { askJson } from '@tribune/forwarding';
+import { askJson } from '@tribune/pipeline/forwarding';
 import { silentLogger, systemClock, systemRandom, TransportSecurity, type Security } from '@tribune/platform';
 import { TestAuthority } from '@tribune/platform/testing';
 import { connectCatalog, connectKv, connectMembership, connectTunnel, TunnelAgent } from '@tribune/protocol';

@@ -1,4 +1,4 @@
-import { DATACENTERS_MAX } from '@tribune/forwarding';
+import { DATACENTERS_MAX } from '../forwarding';
 import { serverError } from '@tribune/platform/http-error';
 import type { Operation } from '../operation';
 import { Forward, TO_SERVER } from '../outcome';

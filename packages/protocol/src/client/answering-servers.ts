@@ -1,7 +1,7 @@
 import type { Agent } from 'node:http';
 import { connectPublicApi, type PublicClient } from './public-client';
-import { TunnelAgent } from './tunnel-agent';
-import { connectTunnel, type TunnelOptions } from './tunnel-client';
+import { TunnelAgent } from '../link/tunnel-agent';
+import { connectTunnel, type TunnelOptions } from '../link/tunnel-client';
 
 /** Servers that answer in the place of a client agent. */
 export interface AnsweringServers {
@@ -15,9 +15,8 @@ export function connectAnsweringServers(options: TunnelOptions): AnsweringServer
   const tunnel = connectTunnel(options);
   const agent = new TunnelAgent(tunnel);
   options.feedServer?.follow((_, wasLeaderless) => {
-    agent.closeOutdated();
     // A stale blocking query would miss all changes until its wait ends.
-    if (wasLeaderless) agent.short.repeatOutdated();
+    if (wasLeaderless) agent.repeatOutdated();
   });
   const publicApi = connectPublicApi(options);
   return {

@@ -1,18 +1,8 @@
-import type { Clock, Timer } from '@tribune/platform';
-
-/** Callers get `late` when the first of those that share their request has waited for `waitMs`. */
-export interface WaitLimit<T> {
-  readonly clock: Clock;
-  readonly waitMs: () => number;
-  readonly late: T;
-}
-
 /** These callers share one request. */
 class Group<T> {
   readonly answer: Promise<T>;
   resolve!: (value: T) => void;
   reject!: (error: unknown) => void;
-  timer: Timer | undefined;
 
   constructor() {
     this.answer = new Promise((resolve, reject) => {
@@ -30,27 +20,13 @@ export class Coalesced<T> {
   private waiting: Group<T> | undefined;
   private isBusy = false;
 
-  /** @param limit @default callers wait as long as it takes */
-  constructor(
-    private readonly ask: () => Promise<T> | T,
-    private readonly limit?: WaitLimit<T>,
-  ) {}
+  constructor(private readonly ask: () => Promise<T> | T) {}
 
   get(): Promise<T> {
     // The request begins at the end of the turn, so that all callers of this turn share it.
     if (!this.isBusy) setImmediate(() => void this.run());
     this.isBusy = true;
-    return (this.waiting ??= this.newGroup()).answer;
-  }
-
-  private newGroup(): Group<T> {
-    const group = new Group<T>();
-    const { limit } = this;
-    group.timer = limit?.clock.setTimer(limit.waitMs(), () => {
-      if (this.waiting === group) this.waiting = undefined;
-      group.resolve(limit.late);
-    });
-    return group;
+    return (this.waiting ??= new Group()).answer;
   }
 
   private async run(): Promise<void> {
@@ -61,7 +37,6 @@ export class Coalesced<T> {
       } catch (error) {
         group.reject(error);
       }
-      group.timer?.cancel();
     }
     this.isBusy = false;
   }

@@ -38,7 +38,7 @@ const FEED_ENDED = new Error('the feed has ended');
 
 type Service = Omit<Implementation<StateProto['State']>, 'stateHashes'>;
 type FeedCall = Parameters<Service['feed']>[0];
-type QuestionCall = Parameters<Service['readFences' | 'readKeys' | 'renewSessions']>[0];
+type QuestionCall = Parameters<Service['readFences' | 'statuses' | 'readKeys' | 'renewSessions']>[0];
 type AnyCall = { metadata: Pick<Metadata, 'get'> };
 type Handler = (call: AnyCall, callback: unknown) => void;
 
@@ -74,6 +74,8 @@ export class StateService {
         this.serve(call, () => this.inTurn(call, ({ reads }) => readKeys(this.apiFor(call), decodedNames(reads)))),
       followLeader: (call) => this.followLeader(call),
       status: unary(async (_, call) => wire.statusToWire(await this.apiFor(call).status())),
+      statuses: (call) =>
+        this.serve(call, () => this.inTurn(call, async () => wire.statusToWire(await this.apiFor(call).status()))),
       raftConfiguration: unary(async (_, call) =>
         wire.configurationToWire(await this.apiFor(call).raftConfiguration()),
       ),

@@ -372,6 +372,7 @@ class Server implements RaftServer {
       requests: this.metrics.requests,
       limits: this.limits,
       charge: fairnessOf(this.collaborators).charge,
+      readKey: this.collaborators.readKey,
       intentionPolicy: this.options.intentionPolicy,
       get node() {
         return core().node;

@@ -28,8 +28,8 @@ import { Write } from './admission/write';
 import { DeferredFences } from './feed/deferred-fences';
 import { feedCharge } from './feed/feed-charge';
 import type { FeedHub } from './feed/feed-hub';
-import { readKey } from './key-reads';
 import type { LeaderRouter } from './leader-router';
+import type { RaftServerCollaborators } from './options';
 import type { Proposer } from './proposer';
 import type { ReadFence } from './read-fence';
 import type { ServerLimits } from './server-limits';
@@ -55,6 +55,7 @@ export interface StateBindingParts extends RenewalParts {
   readonly feed: FeedHub;
   readonly limits: ServerLimits;
   readonly charge: Charge;
+  readonly readKey: RaftServerCollaborators['readKey'];
   readonly intentionPolicy?: IntentionPolicy | undefined;
   /** Undefined: no quorum confirms that this server leads. */
   readonly renewLeases: (leases: readonly LeaseKey[]) => Promise<readonly LeaseRenewal[] | undefined>;
@@ -104,7 +105,7 @@ export class StateBinding implements StateApi {
   }
 
   readKey(read: KeyRead): Promise<KeyResult> {
-    return readKey(read, this.parts);
+    return this.parts.readKey?.(read) ?? Promise.resolve({ kind: 'declined' });
   }
 
   feed(signal: AbortSignal, token = '', address?: string): ReturnType<StateApi['feed']> {

@@ -56,7 +56,7 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
   'slow-failure': {
     ...{ faults: ['minority'], seconds: 0, shows: /^noHangs/ },
     edits: [
-      ['protocol/dist/client/state-client.js', "{ clock, waitMs, late: { kind: 'noLeader' } }", 'undefined'],
+      ['protocol/dist/link/batcher.js', 'enforceDeadline() {', 'enforceDeadline() { return;'],
       ['replica/dist/state/leader-hold.js', 'const deadlineMs =', 'await first; const deadlineMs ='],
       ['pipeline/dist/read-deadlines.js', 'begin(read, expire) {', 'begin(read, expire) { return;'],
     ],

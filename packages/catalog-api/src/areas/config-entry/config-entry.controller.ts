@@ -1,7 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { kindNamed, scopeProblem, serviceDefaults, type Kind } from '@tribune/config-entry';
 import { ENTRY_TOPICS } from '@tribune/config-entry/stored-entries';
-import { passedBy } from '@tribune/forwarding';
+import { passedBy } from '@tribune/pipeline/forwarding';
 import { asksForPast, asksForRestore } from '@tribune/http-api';
 import { Query } from '@tribune/platform/http';
 import { badRequest, HttpError, notFound, serverError } from '@tribune/platform/http-error';

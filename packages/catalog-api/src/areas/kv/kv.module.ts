@@ -1,5 +1,5 @@
 import type { ModuleMetadata } from '@nestjs/common';
-import { OtherServers } from '@tribune/forwarding';
+import { OtherServers } from '@tribune/pipeline/forwarding';
 import { KeyHistory } from './history/key-history';
 import { PastReads } from './history/past-reads';
 import { constructed } from '../../http/constructed';

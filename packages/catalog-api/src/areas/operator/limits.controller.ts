@@ -1,7 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { may, tenantOfEntry, tokenOf, tokenWithAccessor, toRead } from '@tribune/acl';
 import { COST_METRICS, LIMITED_CLIENT_METRIC, LIMITED_METRIC } from '@tribune/client-limits';
-import { OtherServers } from '@tribune/forwarding';
+import { OtherServers } from '@tribune/pipeline/forwarding';
 import type { Metrics } from '@tribune/platform';
 import type { View } from '@tribune/state-store';
 import type { Call } from '../../http/call';

@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforceEntry, may, toRead, toWrite, VisibleTables, type Grant } from '@tribune/acl';
 import { PeerReads, type RemoteCatalogs } from '@tribune/federation';
-import { tokenAbroad, withWanAddresses } from '@tribune/forwarding';
+import { tokenAbroad, withWanAddresses } from '@tribune/pipeline/forwarding';
 import type { PreparedQuery, ServiceQuery } from '@tribune/http-api';
 import type { Caller } from '@tribune/pipeline';
 import type { Clock, Logger, Random } from '@tribune/platform';

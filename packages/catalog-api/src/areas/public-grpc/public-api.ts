@@ -8,7 +8,7 @@ import {
   SharedWatches,
   type RemoteCatalogs,
 } from '@tribune/federation';
-import { tokenAbroad } from '@tribune/forwarding';
+import { tokenAbroad } from '@tribune/pipeline/forwarding';
 import { createPipeline, GrantedWaits, keyOf, ReadDeadlines } from '@tribune/pipeline';
 import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
 import {
@@ -35,6 +35,7 @@ import { Leases } from '../lease/leases';
 import { Renewals } from '../lease/renewals';
 import { Watches } from '../../watch/watches';
 import { PublicCatalog } from './catalog';
+import { readKey } from './key-reads';
 import { PublicKv } from './kv';
 import { publicLeases } from './leases';
 import { CATALOG_METHODS, KV_METHODS, LEASE_METHODS } from './methods';
@@ -82,6 +83,7 @@ export interface PublicApiCollaborators {
 export interface PublicApi extends PublicClient {
   /** The catalog for the DNS gateway of this process. */
   dnsCatalogFor(token: () => string): CatalogApi;
+  readonly readKey: NonNullable<StateApi['readKey']>;
 }
 
 /** `catalog.v1`, `kv.v1` and `lease.v1`, for applications and the DNS gateway. */
@@ -124,7 +126,8 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
     reaches: () => !asksServers(),
   });
   const deadlines = new ReadDeadlines(clock, options.leaderHoldMs);
-  const parts = { pipeline, deadlines, access, tenancy: collaborators.tenancy ?? tenancyOf(view) };
+  const { tenancy = tenancyOf(view), clientLimits: limits } = collaborators;
+  const parts = { pipeline, deadlines, access, tenancy, view, limits };
   const own: Sender = { node: options.nodeName, address: '' };
   const stateOf = (call: GrpcCall): PublicState => new PublicState({ leader, writes, watches, waits }, call);
   const catalogSources = (
@@ -163,6 +166,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
         permits && ((name, args) => replicatedWatch(view, name, args));
       return pipedApi(CATALOG_METHODS, { ...catalogSources(token), replica }, clientOf(token), parts);
     },
+    readKey: (read) => readKey(read, parts),
     kvFor(token, sender, named) {
       const ofAgent = sender?.valueBytesMax;
       const own = Math.min(valueBytesMax, view.serverValueBytesMax ?? Infinity);

@@ -1,4 +1,4 @@
-import { askJson } from '@tribune/forwarding';
+import { askJson } from '@tribune/pipeline/forwarding';
 import type { Datacenters } from '../../datacenters/datacenters';
 
 /** `read-prefix`: all keys that begin like this. */

@@ -1,5 +1,5 @@
 import { enforceKeyWrite } from '@tribune/acl';
-import { tokenAbroad, type Asker } from '@tribune/forwarding';
+import { tokenAbroad, type Asker } from '@tribune/pipeline/forwarding';
 import { eventLoopTurns } from '@tribune/platform';
 import { HttpError } from '@tribune/platform/http-error';
 import { Fence, Writes } from '@tribune/replica';

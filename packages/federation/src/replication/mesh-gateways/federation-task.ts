@@ -1,4 +1,4 @@
-import { askForWhole } from '@tribune/forwarding';
+import { askForWhole } from '@tribune/pipeline/forwarding';
 import { formatTime } from '@tribune/http-api';
 import { messageOf, sleep, withTimeLimit, type Clock, type Logger } from '@tribune/platform';
 import { connectsDatacenters, FEDERATION_STATE, type CheckServiceNode, type FederationState } from '@tribune/model';

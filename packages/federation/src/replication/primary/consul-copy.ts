@@ -1,6 +1,6 @@
 import type { Agent } from 'node:http';
 import { ACL_KINDS } from '@tribune/acl';
-import { askForWhole } from '@tribune/forwarding';
+import { askForWhole } from '@tribune/pipeline/forwarding';
 import { CERTIFICATE_ROOT, FEDERATION_STATE } from '@tribune/model';
 import { sleep, timeLimit, type Clock } from '@tribune/platform';
 import { encodeChunks, StateMachine, type EntryRow, type View } from '@tribune/state-store';

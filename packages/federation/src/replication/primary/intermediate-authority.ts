@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { askJson } from '@tribune/forwarding';
+import { askJson } from '@tribune/pipeline/forwarding';
 import { activeRoot } from '@tribune/mesh';
 import { leadsTo, messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import {

@@ -14,7 +14,7 @@ import {
   type Role,
   type Token,
 } from '@tribune/acl';
-import { askJson } from '@tribune/forwarding';
+import { askJson } from '@tribune/pipeline/forwarding';
 import { formatTime, parseTime } from '@tribune/http-api';
 import { BoundedMap, messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import { DEFAULT_NAME } from '@tribune/tenancy';

@@ -1,6 +1,6 @@
 import type { Agent } from 'node:http';
 import { status } from '@grpc/grpc-js';
-import { senderHeaders } from '@tribune/forwarding';
+import { senderHeaders } from '@tribune/pipeline/forwarding';
 import { headerValue, sendRequest } from '@tribune/platform/http';
 import { RpcError, type AclProto, type CallSender, type Implementation } from '@tribune/protocol';
 import { DEFAULT_NAME } from '@tribune/tenancy';

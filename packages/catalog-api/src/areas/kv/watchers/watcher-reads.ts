@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforce, may, tokenOf, tokenWithAccessor, toRead, visiblePerson, type Grant } from '@tribune/acl';
-import { OtherServers } from '@tribune/forwarding';
+import { OtherServers } from '@tribune/pipeline/forwarding';
 import { keyOf } from '@tribune/pipeline';
 import type { Query } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';

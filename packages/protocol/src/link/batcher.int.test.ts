@@ -3,7 +3,7 @@ import type { KeyRead, KeyResult, StateApi } from '../api/state';
 import { permissionDenied, permissionDeniedReason } from '../grpc/permission';
 import { GrpcServer } from '../grpc/server';
 import { StateService } from '../grpc/state-service';
-import { connectState } from './state-client';
+import { connectState } from '../client/state-client';
 
 const ends: (() => unknown)[] = [];
 afterEach(() => Promise.all(ends.splice(0).map((end) => end())));

@@ -4,7 +4,7 @@ import type { FenceResult, StateApi } from '../api/state';
 import { rateLimited, rateLimitReason, RETRY_ELSEWHERE } from '../grpc/rate-limit';
 import { GrpcServer } from '../grpc/server';
 import { StateService } from '../grpc/state-service';
-import { connectState } from './state-client';
+import { connectState } from '../client/state-client';
 
 const confirmed = (revision: number): FenceResult => ({ kind: 'confirmed', revision });
 const ends: (() => unknown)[] = [];
@@ -116,4 +116,19 @@ it('still gets the answer to a question when it is closed', async () => {
   answer!(confirmed(3));
   expect(await fence).toEqual(confirmed(3));
   await eventually(() => server.streams.closed === 1);
+});
+
+it('keeps nobody beyond the deadline, and gives a late response to no later caller', async () => {
+  const responses = [];
+  const { client, pass } = connect(await serve(() => new Promise((resolve) => responses.push(resolve))));
+  const sent = client.readFence();
+  await eventually(() => responses.length === 1);
+  const queued = client.readFence();
+  pass(63_000);
+  expect(await Promise.all([sent, queued])).toEqual([{ kind: 'noLeader' }, { kind: 'noLeader' }]);
+  const later = client.readFence();
+  responses[0](confirmed(1));
+  await eventually(() => responses.length === 2);
+  responses[1](confirmed(2));
+  expect(await later).toEqual(confirmed(2));
 });

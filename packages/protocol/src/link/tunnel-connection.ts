@@ -13,8 +13,11 @@ export interface ResponseListener {
   failed(error: Error, wasSent: boolean): void;
 }
 
-/** A connection that carries one short request at a time. */
-export class ShortConnection {
+/** `node:http` uses this instead of the connection, and destroys it after one response. */
+export type LentStream = Duplex & { isReusable?: boolean };
+
+/** A connection that carries one request at a time. */
+export class TunnelConnection {
   private listener: ResponseListener | undefined;
   /** While `node:http` parses a response, it reads from this stream. */
   private parser: Duplex | undefined;
@@ -48,35 +51,45 @@ export class ShortConnection {
     this.socket.destroy();
   }
 
+  /** Gives the connection to `node:http` for one request. With `isSent`, what that writes is discarded. */
+  lend(isSent = false): LentStream {
+    const { socket } = this;
+    const stream: LentStream = new Duplex({
+      read: () => this.parser === stream && socket.resume(),
+      writev: (parts, done) =>
+        isSent ? done() : socket.write(Buffer.concat(parts.map(({ chunk }) => chunk as Buffer)), done),
+      destroy: (error, done) => {
+        if (stream.isReusable && !socket.destroyed) this.finish();
+        else socket.destroy();
+        done(error);
+      },
+    });
+    stream.once('finish', () => stream.destroy());
+    return (this.parser = stream);
+  }
+
   private receive(bytes: Buffer): void {
     const { listener, socket } = this;
+    if (this.parser) return void (this.parser.push(bytes) || socket.pause());
     if (!listener) return void socket.destroy();
-    const response = this.parser ? undefined : decodeShortResponse(bytes);
-    if (response) {
-      this.finish();
-      return listener.whole(response);
-    }
-    this.parser ??= this.parserFor(listener);
-    if (!this.parser.push(bytes)) socket.pause();
+    const response = decodeShortResponse(bytes);
+    if (!response) return void (this.parserFor(listener).push(bytes) || socket.pause());
+    this.finish();
+    listener.whole(response);
   }
 
   /** `node:http` parses only responses to its own requests, so it sends one that is discarded. */
   private parserFor(listener: ResponseListener): Duplex {
-    const { socket } = this;
-    const parser = new Duplex({
-      read: () => this.parser === parser && socket.resume(),
-      write: (_bytes, _encoding, done) => done(),
-    });
-    let response: IncomingMessage | undefined;
+    const parser = this.lend(true);
+    let hasBegun = false;
     request({ createConnection: () => parser })
-      .once('response', (begun) => listener.streamed((response = begun)))
-      .on('error', (error) => !response && this.listener === listener && listener.failed(error, true))
+      .once('response', (response) => {
+        hasBegun = true;
+        response.prependOnceListener('end', () => (parser.isReusable = response.headers.connection !== 'close'));
+        listener.streamed(response);
+      })
+      .on('error', (error) => !hasBegun && this.listener === listener && listener.failed(error, true))
       .end();
-    parser.once('finish', () => parser.destroy());
-    parser.once('close', () => {
-      if (response?.complete && response.headers.connection !== 'close' && !socket.destroyed) this.finish();
-      else socket.destroy();
-    });
     return parser;
   }
 

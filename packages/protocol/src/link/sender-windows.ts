@@ -1,18 +1,22 @@
-import type { Proposal } from './propose-stream';
+import type { ProposeResult } from '../api/state';
+import type { Pending } from './method';
+import type { Proposal } from './methods';
+
+export type Write = Proposal & Pick<Pending<Proposal, ProposeResult>, 'resolve' | 'sinceMs'>;
 
 /** A sender's next command is held back while this many bytes of its large ones have no result. */
 export const WINDOW_BYTES = 2 << 20;
 /** Smaller commands are not counted, so that ordinary writes pay nothing for this. */
 const LARGE_BYTES = 4_096;
-const NONE: readonly Proposal[] = [];
+const NONE: readonly Write[] = [];
 
 interface Window {
   bytes: number;
-  readonly held: Proposal[];
+  readonly held: Write[];
 }
 
-const sizeOf = ({ command: { length } }: Proposal): number => (length < LARGE_BYTES ? 0 : length);
-const senderOf = ({ token, origin }: Proposal): string => `${origin.address} ${origin.node} ${token}`;
+const sizeOf = ({ command: { length } }: Write): number => (length < LARGE_BYTES ? 0 : length);
+const senderOf = ({ token, origin }: Write): string => `${origin.address} ${origin.node} ${token}`;
 
 /**
  * All writes of a process share one ordered stream. When that is slow, one client's large writes would pile up in it, ahead of
@@ -22,7 +26,7 @@ export class SenderWindows {
   private readonly windows = new Map<string, Window>();
 
   /** Returns false if the command is held back, until {@link leave} returns it. */
-  enter(proposal: Proposal): boolean {
+  enter(proposal: Write): boolean {
     const size = sizeOf(proposal);
     if (size === 0 && this.windows.size === 0) return true;
     const sender = senderOf(proposal);
@@ -37,12 +41,12 @@ export class SenderWindows {
   }
 
   /** Returns all commands that are held back. They must not {@link leave}. */
-  takeHeld(): readonly Proposal[] {
+  takeHeld(): readonly Write[] {
     return [...this.windows.values()].flatMap(({ held }) => held.splice(0));
   }
 
   /** Takes note of a command's result. Returns the commands that may be sent now. */
-  leave(proposal: Proposal): readonly Proposal[] {
+  leave(proposal: Write): readonly Write[] {
     const size = sizeOf(proposal);
     if (size === 0) return NONE;
     const sender = senderOf(proposal);

@@ -5,8 +5,8 @@ import type { Keepalive } from '../grpc/channel';
 import { callDirectly } from '../grpc/direct-stream';
 import type { TunnelProto } from '../grpc/messages';
 import { unavailable } from '../grpc/state-service';
-import type { FeedServer } from './feed-server';
-import { ServerChoice, type ChosenServer } from './server-choice';
+import type { FeedServer } from '../client/feed-server';
+import { ServerChoice, type ChosenServer } from '../client/server-choice';
 
 type TunnelStub = InstanceType<TunnelProto['Tunnel']>;
 

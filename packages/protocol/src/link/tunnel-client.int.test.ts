@@ -152,7 +152,7 @@ describe('a tunnel', () => {
     const http = open([address]);
     await text(await ask(http, '/'));
     servers.connections.at(-1)!.destroy();
-    await eventually(() => Object.keys(http.freeSockets).length === 0);
+    await eventually(() => http['connections'].size === 0);
     expect(await text(await ask(http, '/'))).toBe('here');
   });
 

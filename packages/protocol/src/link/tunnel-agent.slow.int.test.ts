@@ -5,9 +5,9 @@ import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promi
 import { silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { GrpcServer } from '../grpc/server';
 import { tunnelService } from '../grpc/tunnel-service';
-import { FeedServer } from './feed-server';
+import { FeedServer } from '../client/feed-server';
 import { encodeShortRequest } from './short-message';
-import { ShortRequests } from './short-requests';
+import { TunnelAgent } from './tunnel-agent';
 import { connectTunnel } from './tunnel-client';
 
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, security: 'plain' };
@@ -31,8 +31,8 @@ async function serve(handle) {
 
 function clientOf(servers, { idleMs = 60_000, feedServer } = {}) {
   const tunnel = connectTunnel({ ...ports, feedServer, servers: () => servers.map(({ address }) => address) });
-  const pool = new ShortRequests(tunnel, idleMs);
-  cleanups.push(() => (pool.close(), tunnel.close()));
+  const pool = new TunnelAgent(tunnel, idleMs);
+  cleanups.push(() => (pool.destroy(), tunnel.close()));
   const start = (path) => {
     let cancel;
     const response = new Promise((resolve, reject) => {

@@ -86,7 +86,7 @@ function send(agent: Agent, { method, path, headers, body }: Question, listener:
   const isComplete = !body || Buffer.isBuffer(body);
   if (isComplete && agent instanceof TunnelAgent) {
     const bytes = encodeShortRequest({ method, path, headers, body });
-    if (bytes) return agent.short.send(bytes, listener);
+    if (bytes) return agent.send(bytes, listener);
   }
   const sent = request({ agent, method, path, setHost: false, headers: headers as never });
   sent.once('response', (answer) => listener.streamed(answer));

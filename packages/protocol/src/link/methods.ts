@@ -1,0 +1,114 @@
+import type { Tenant } from '@tribune/tenancy';
+import type { Origin } from '../api/origin';
+import {
+  BATCH_ITEMS_MAX,
+  type FenceResult,
+  type KeyRead,
+  type KeyResult,
+  type LeaderStatus,
+  type ProposeResult,
+  type SessionRenewal,
+} from '../api/state';
+import type { Received, StateProto } from '../grpc/messages';
+import { RETRY_ELSEWHERE } from '../grpc/rate-limit';
+import * as wire from '../grpc/state-wire';
+import { isUnimplemented, type Method } from './method';
+import { refusalOf, RESPONSE_MS, type SingleCalls } from './single-calls';
+
+type StateMethod<Item, Result, Response extends keyof StateProto> = Method<
+  Item,
+  Result,
+  Received<StateProto[Response]>
+>;
+
+export interface Proposal {
+  readonly command: Uint8Array;
+  /** The access token of the request; '' if it has none. */
+  readonly token: string;
+  readonly origin: Origin;
+}
+
+export const sizeOf = ({ command, token, origin }: Proposal): number =>
+  command.length + token.length + origin.message.length;
+
+/** Only a single command may exceed this. */
+const MESSAGE_BYTES_MAX = 1 << 20;
+
+export const WRITES: StateMethod<Proposal, ProposeResult, 'ProposeResults'> = {
+  open: ({ stub, metadata }) => stub.propose(metadata),
+  batchSize(queue) {
+    let bytes = 0;
+    const count = queue.findIndex(({ item }) => (bytes += sizeOf(item)) > MESSAGE_BYTES_MAX);
+    return count < 0 ? queue.length : Math.max(1, count);
+  },
+  encode: (items, firstId) => ({
+    proposals: items.map(({ command, token, origin: { node, address, message } }, at) => {
+      return { id: firstId + at, command, token: token || undefined, node, address, message: message || undefined };
+    }),
+  }),
+  decode: ({ results }) => results.map((result) => [Number(result.id), wire.proposeResultFromWire(result)]),
+  isClosing: ({ closing }) => closing,
+  responseMs: 30_000,
+  unreachable: { kind: 'noLeader' },
+  unknown: (reason) => ({ kind: 'unknown', reason }),
+  // Each server has a rate limit of its own, so the agent's server may accept what the leader has refused.
+  isNotExecuted: (result) =>
+    result.kind === 'noLeader' || (result.kind === 'refused' && result.reason === RETRY_ELSEWHERE),
+};
+
+const REPEATABLE = { batchSize: (): number => BATCH_ITEMS_MAX, responseMs: RESPONSE_MS };
+
+const inOrder = <Result>(ids: Iterable<number>, resultAt: (place: number) => Result): [number, Result][] =>
+  [...ids].map((id, place) => [id, resultAt(place)]);
+
+/** A server that is too old for a stream gets a call instead. */
+const orCall =
+  <Result>(call: () => Promise<Result>) =>
+  (_item: void, error: unknown): Promise<Result> =>
+    isUnimplemented(error) ? call() : Promise.reject(refusalOf(error));
+
+export const fences = (calls: SingleCalls): StateMethod<void, FenceResult, 'ReadFenceResponse'> => ({
+  ...REPEATABLE,
+  open: ({ stub, metadata }) => stub.readFences(metadata),
+  encode: () => ({}),
+  decode: (response, ids) => inOrder(ids, () => wire.fenceFromWire(response)),
+  unreachable: { kind: 'noLeader' },
+  refused: orCall(() => calls.readFence()),
+});
+
+export const statuses = (calls: SingleCalls): StateMethod<void, LeaderStatus | undefined, 'StatusResponse'> => ({
+  ...REPEATABLE,
+  open: ({ stub, metadata }) => stub.statuses(metadata),
+  encode: () => ({}),
+  decode: (response, ids) => inOrder(ids, () => wire.statusFromWire(response)),
+  unreachable: undefined,
+  refused: orCall(() => calls.ask('status', {}, 'repeatable').then(wire.statusFromWire)),
+});
+
+export const DECLINED: KeyResult = { kind: 'declined' };
+
+export const KEY_READS: StateMethod<KeyRead, KeyResult, 'KeyResults'> = {
+  ...REPEATABLE,
+  open: ({ stub, metadata }) => stub.readKeys(metadata),
+  encode: (reads) => ({ reads }),
+  decode: ({ results }, ids) => inOrder(ids, (at) => (results[at] ? wire.keyResultFromWire(results[at]) : DECLINED)),
+  unreachable: { kind: 'noLeader' },
+  refused: () => DECLINED,
+};
+
+export interface Renewal extends Partial<Tenant> {
+  readonly id: string;
+  readonly token: string;
+}
+
+/** The result is undefined for a refusal, whose reason only a single call tells. */
+export const RENEWALS: StateMethod<Renewal, SessionRenewal | undefined, 'SessionRenewalResults'> = {
+  ...REPEATABLE,
+  open: ({ stub, metadata }) => stub.renewSessions(metadata),
+  encode: (renewals) => ({ renewals }),
+  decode: ({ results }, ids) =>
+    inOrder(ids, (at) => (results[at]?.response ? wire.renewalFromWire(results[at].response) : undefined)),
+  unreachable: { outcome: 'noLeader' },
+  refused: () => undefined,
+  isNotExecuted: (result) => result?.outcome === 'noLeader',
+};
