@@ -20,10 +20,10 @@ it('only an idle agent collects, when its heap has grown by a quarter', () => {
   expect([collects('idle', 29), collects('idle', 31), collects('serving', 31)]).toEqual([false, true, false]);
 });
 
-it('the garbage in a small heap is bounded by the load', () => {
+it('the garbage in a small heap is bounded', () => {
   const percent = (activity, mib) => new HeapPolicy().next(activity, mib * MIB, MIB).growthPercent;
   expect([percent('serving', 60), percent('busy', 60), percent('serving', 200), percent('idle', 60)]).toEqual([
-    25, 100, 0, 0,
+    40, 40, 0, 0,
   ]);
 });
 

@@ -5,8 +5,9 @@ const GROWTH = 1.25;
 /** A collection stops the agent for about a millisecond per MiB. V8 collects larger heaps in small steps. */
 export const COLLECTED_BYTES_MAX = 96 << 20;
 /** The collections of a larger heap take too long to make them more frequent. */
-const BOUNDED_BYTES_MAX = 192 << 20;
-const GROWTH_PERCENT: Readonly<Record<Activity, number>> = { idle: 0, serving: 25, busy: 100 };
+const BOUNDED_BYTES_MAX = 128 << 20;
+/** With less, an agent under an ordinary load spends over a tenth of its CPU time on collections. */
+const GROWTH_PERCENT = 40;
 /** In a larger heap, the code that ran only at the start is too small a part to be worth a collection. */
 const SMALL_BYTES = 32 << 20;
 /** A compacting collection stops the agent for about three milliseconds per MiB. */
@@ -41,7 +42,7 @@ export class HeapPolicy {
     return {
       growsYoungGeneration: !isIdle && youngBytes < 0.75 * youngBytesMax,
       savesMemory: isBounded && activity === 'serving' && youngBytes > 1.5 * youngBytesMax,
-      growthPercent: isBounded ? GROWTH_PERCENT[activity] : 0,
+      growthPercent: isBounded && !isIdle ? GROWTH_PERCENT : 0,
       collects: isIdle && heapBytes > GROWTH * this.collectedBytes && heapBytes <= COLLECTED_BYTES_MAX,
     };
   }

@@ -228,6 +228,22 @@ export interface SessionRenewal {
   readonly rows?: Uint8Array;
 }
 
+export interface RenewalRequest {
+  readonly id: string;
+  readonly token: string;
+  readonly tenant: Tenant | undefined;
+}
+
+/** A server's part of a quorum that an agent collects. `state.proto` describes the fields. */
+export interface TermConfirmation {
+  readonly term: string;
+  readonly serverId: string;
+  readonly voters: readonly string[];
+  readonly revision: number;
+  /** A refused renewal is undefined. */
+  readonly renewals: readonly (SessionRenewal | undefined)[];
+}
+
 /** Renews a session at any implementation, and reads it if that can. */
 export const renewAndRead = (api: StateApi, id: string, token?: string, tenant?: Tenant): Promise<SessionRenewal> =>
   api.renewAndRead?.(id, token, tenant) ?? api.renewSession(id, token).then((outcome) => ({ outcome }));
@@ -262,6 +278,8 @@ export interface StateApi {
   status(): LeaderStatus | Promise<LeaderStatus>;
   /** Reports `leaderAddress` now and after each change, until the returned function is called. Only servers have it. */
   followLeader?(changed: (address: string) => void): () => void;
+  /** Only servers have it. A leader also makes these renewals. */
+  confirmTerm?(renewals: readonly RenewalRequest[]): Promise<TermConfirmation | undefined>;
   raftConfiguration(): Promise<RaftConfigurationInfo>;
   /** The up to 100 newest terms that this server or the leader has seen since its start, oldest first. */
   terms(): Promise<readonly TermInfo[]>;

@@ -10,6 +10,7 @@ import { Batcher, type Link } from '../link/batcher';
 import { LeaderRoute } from '../link/leader-route';
 import { isUnreachable } from '../link/method';
 import { DECLINED, fences, KEY_READS, RENEWALS, statuses } from '../link/methods';
+import { QuorumRoute } from '../link/quorum-route';
 import { noServers, SingleCalls, unlessUnreachable } from '../link/single-calls';
 import { WriteQueue } from '../link/write-queue';
 import type { FeedServer } from './feed-server';
@@ -31,11 +32,11 @@ export interface StateClientOptions {
   readonly agentCount?: () => number;
   /** Is told which server serves the feed. @default nobody is */
   readonly feedServer?: FeedServer;
-  /** While the client keeps writing, it also connects to the leader. @default false */
+  /** While the client is busy, it also connects to the leader. @default false */
   readonly linksToLeader?: boolean;
 }
 
-export type StateClient = Required<Omit<StateApi, 'followLeader'>> & {
+export type StateClient = Required<Omit<StateApi, 'followLeader' | 'confirmTerm'>> & {
   /** Commands waiting or in flight. */
   readonly depth: number;
   close(): void;
@@ -69,6 +70,7 @@ function clientOf(link: Link, options: StateClientOptions): StateClient {
     // Stale reads must not wait for a batch that waits for a leader.
     staleKeys: new Batcher(KEY_READS, link),
   };
+  const quorum = link.route && new QuorumRoute(link, link.route, () => queues.statuses.share());
   const operator = async (answer: Promise<Received<StateProto['OperatorResponse']>>): Promise<OperatorResult> => {
     try {
       return wire.operatorResultFromWire(await answer);
@@ -81,8 +83,11 @@ function clientOf(link: Link, options: StateClientOptions): StateClient {
   };
   const renewAndRead = async (id: string, token = '', tenant?: Tenant): Promise<SessionRenewal> => {
     const fitsBatch = id.length + token.length <= RENEWAL_LENGTH_MAX && PRINTABLE.test(token);
+    const renewal = { id, token, tenant };
     const batched =
-      fitsBatch && queues.renewals.size < WAITING_MAX && (await queues.renewals.send({ id, token, ...tenant }));
+      fitsBatch &&
+      queues.renewals.size < WAITING_MAX &&
+      ((await quorum?.renew(renewal)) ?? (await queues.renewals.send(renewal)));
     if (batched) return batched;
     const request = { id, partition: tenant?.partition, namespace: tenant?.namespace };
     const response = await caller.ask('renewSession', request, 'repeatable', token).catch(unlessUnreachable);
@@ -91,7 +96,7 @@ function clientOf(link: Link, options: StateClientOptions): StateClient {
 
   return {
     propose: (command, token, origin) => queues.writes.propose(command, token, origin),
-    readFence: () => queues.fences.share(),
+    readFence: () => quorum?.readFence()?.then((fence) => fence ?? queues.fences.share()) ?? queues.fences.share(),
     readKey(read) {
       const keys = read.stale ? queues.staleKeys : queues.keys;
       return keys.size < WAITING_MAX ? keys.send(read) : Promise.resolve(DECLINED);

@@ -38,7 +38,7 @@ const FEED_ENDED = new Error('the feed has ended');
 
 type Service = Omit<Implementation<StateProto['State']>, 'stateHashes'>;
 type FeedCall = Parameters<Service['feed']>[0];
-type QuestionCall = Parameters<Service['readFences' | 'statuses' | 'readKeys' | 'renewSessions']>[0];
+type QuestionCall = Parameters<Service['readFences' | 'statuses' | 'confirmTerms' | 'readKeys' | 'renewSessions']>[0];
 type AnyCall = { metadata: Pick<Metadata, 'get'> };
 type Handler = (call: AnyCall, callback: unknown) => void;
 
@@ -91,6 +91,7 @@ export class StateService {
       ),
       renewSessions: (call) =>
         this.serve(call, () => this.inTurn(call, (batch) => renewSessions(this.apiFor(call), batch))),
+      confirmTerms: (call) => this.serve(call, () => this.confirmTerms(call)),
       renewLeases: unary(async ({ leases }, call) => {
         if (leases.length > LEASES_PER_RENEWAL_MAX)
           throw new RpcError(status.INVALID_ARGUMENT, `leases has more than ${LEASES_PER_RENEWAL_MAX} entries`);
@@ -185,6 +186,19 @@ export class StateService {
     });
   }
 
+  private confirmTerms(call: Parameters<Service['confirmTerms']>[0]): void {
+    const peer = call.getPeer();
+    this.inTurn(call, async (batch) => {
+      const requests = bounded(batch.renewals).map((one) => ({ id: one.id, token: one.token, tenant: tenantIn(one) }));
+      const confirmation = await this.apiFor(call).confirmTerm?.(requests);
+      if (!confirmation) return { term: '', serverId: '', voters: [], revision: 0, results: [] };
+      const { term, serverId, voters, revision, renewals } = confirmation;
+      this.partialFeeds.advance(peer, { kind: 'confirmed', revision });
+      const results = renewals.map((one) => ({ response: one && wire.renewalToWire(one) }));
+      return { term, serverId, voters: [...voters], revision, results };
+    });
+  }
+
   /** One request at a time, so a client that does not wait for its answers queues nothing here. */
   private inTurn<Request, Response>(
     call: ServerDuplexStream<Request, Response>,
@@ -276,8 +290,11 @@ async function renewSessions(
 const tenantIn = ({ partition, namespace }: Tenant): Tenant | undefined =>
   partition === '' ? undefined : { partition, namespace };
 
-function eachOf<Item, Result>(batch: readonly Item[], run: (item: Item) => Promise<Result>): Promise<Result[]> {
+const eachOf = <Item, Result>(batch: readonly Item[], run: (item: Item) => Promise<Result>): Promise<Result[]> =>
+  Promise.all(bounded(batch).map(run));
+
+function bounded<Item>(batch: readonly Item[]): readonly Item[] {
   if (batch.length > BATCH_ITEMS_MAX)
     throw new RpcError(status.INVALID_ARGUMENT, `the batch has more than ${BATCH_ITEMS_MAX} entries`);
-  return Promise.all(batch.map(run));
+  return batch;
 }

@@ -93,7 +93,7 @@ export class BatchStream<Item, Result> {
 
   private receive(response: unknown): void {
     const { method, inFlight, events } = this;
-    for (const [id, result] of method.decode(response, inFlight.keys())) {
+    for (const [id, result] of method.decode(response, inFlight)) {
       const pending = inFlight.get(id);
       if (pending && inFlight.delete(id)) events.settled(pending, result);
     }

@@ -12,6 +12,9 @@ export interface LeaderRoutePorts {
   readonly clock: Clock;
 }
 
+/** Is called when `leader` is no longer valid, with its connection unless that was the agent's own. */
+type Left = (connection: ServerChoice | undefined) => void;
+
 /** A period with this many requests is busy. */
 const PERIOD_MS = 1_000;
 const BUSY_REQUESTS = 2;
@@ -20,13 +23,13 @@ const OPENS_AFTER = 3;
 /** It closes after this many periods in a row that were not busy. */
 const CLOSES_AFTER = 10;
 
-/** Connects an agent that keeps writing to the leader, which saves the round trip between the agent's server and the leader. */
+/** Connects a busy agent to the leader, which saves the round trip between the agent's server and the leader. */
 export class LeaderRoute {
   /** This is undefined until the leader has responded, so no request waits for the connection. */
   leader: ServerChoice | undefined;
   private connection: ServerChoice | undefined;
   private reports: { cancel(): void } | undefined;
-  private readonly followers: ((connection: ServerChoice) => void)[] = [];
+  private readonly followers: Left[] = [];
   private timer: Timer | undefined;
   private requests = 0;
   private busyPeriods = 0;
@@ -34,15 +37,19 @@ export class LeaderRoute {
 
   constructor(private readonly ports: LeaderRoutePorts) {}
 
-  /** Counts a request that the leader executes. */
-  count(): void {
-    this.requests++;
+  /** Counts a request that needs the leader. */
+  count(weight = 1): void {
+    this.requests += weight;
     this.timer ??= this.ports.clock.setTimer(PERIOD_MS, () => this.endPeriod());
   }
 
-  /** Reports each connection that is no longer used. */
-  follow(left: (connection: ServerChoice) => void): void {
+  follow(left: Left): void {
     this.followers.push(left);
+  }
+
+  /** Returns new connections to those of the addresses that gossip lists as servers. */
+  connectTo(addresses: readonly string[]): readonly ServerChoice[] {
+    return addresses.filter((address) => this.ports.servers().includes(address)).map(this.ports.connect);
   }
 
   failed(choice: ServerChoice): void {
@@ -72,14 +79,15 @@ export class LeaderRoute {
     call.on('data', ({ address }: Received<StateProto['Leader']>) => {
       if (call !== this.reports) return;
       this.disconnect();
-      if (address !== server.address && this.ports.servers().includes(address)) this.connect(address);
+      if (address === server.address) this.leader = this.ports.own;
+      else for (const connection of this.connectTo([address])) this.probe(connection);
     });
     // Every end of the call has a status, also that of a server without this method.
     call.on('error', () => undefined).on('status', () => call === this.reports && this.reset());
   }
 
-  private connect(address: string): void {
-    const connection = (this.connection = this.ports.connect(address));
+  private probe(connection: ServerChoice): void {
+    this.connection = connection;
     callUnary(connection.get()!.stub, 'status', {}).then(
       () => connection === this.connection && (this.leader = connection),
       () => this.failed(connection),
@@ -99,8 +107,7 @@ export class LeaderRoute {
   private disconnect(): void {
     const { connection } = this;
     this.leader = this.connection = undefined;
-    if (!connection) return;
-    connection.close();
+    connection?.close();
     for (const left of this.followers) left(connection);
   }
 }

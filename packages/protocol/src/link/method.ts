@@ -8,8 +8,11 @@ export interface Method<Item, Result, Response = unknown> {
   /** Returns how many of the first items fit into one message. */
   batchSize(queue: readonly { readonly item: Item }[]): number;
   encode(items: Item[], firstId: number): object;
-  /** Returns results with the numbers of their items. `ids` are the numbers of all items in flight. */
-  decode(response: Response, ids: Iterable<number>): readonly (readonly [id: number, result: Result])[];
+  /** Returns results with the numbers of their items. `sent` has all items in flight. */
+  decode(
+    response: Response,
+    sent: ReadonlyMap<number, { readonly item: Item }>,
+  ): readonly (readonly [id: number, result: Result])[];
   /** Returns whether the server says that it is stopping. */
   isClosing?(response: Response): boolean;
   /** A server that needs longer for a result counts as failed. */

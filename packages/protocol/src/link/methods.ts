@@ -1,4 +1,3 @@
-import type { Tenant } from '@tribune/tenancy';
 import type { Origin } from '../api/origin';
 import {
   BATCH_ITEMS_MAX,
@@ -7,7 +6,9 @@ import {
   type KeyResult,
   type LeaderStatus,
   type ProposeResult,
+  type RenewalRequest,
   type SessionRenewal,
+  type TermConfirmation,
 } from '../api/state';
 import type { Received, StateProto } from '../grpc/messages';
 import { RETRY_ELSEWHERE } from '../grpc/rate-limit';
@@ -58,8 +59,8 @@ export const WRITES: StateMethod<Proposal, ProposeResult, 'ProposeResults'> = {
 
 const REPEATABLE = { batchSize: (): number => BATCH_ITEMS_MAX, responseMs: RESPONSE_MS };
 
-const inOrder = <Result>(ids: Iterable<number>, resultAt: (place: number) => Result): [number, Result][] =>
-  [...ids].map((id, place) => [id, resultAt(place)]);
+const inOrder = <Result>(sent: ReadonlyMap<number, unknown>, resultAt: (place: number) => Result): [number, Result][] =>
+  [...sent.keys()].map((id, place) => [id, resultAt(place)]);
 
 /** A server that is too old for a stream gets a call instead. */
 const orCall =
@@ -71,7 +72,7 @@ export const fences = (calls: SingleCalls): StateMethod<void, FenceResult, 'Read
   ...REPEATABLE,
   open: ({ stub, metadata }) => stub.readFences(metadata),
   encode: () => ({}),
-  decode: (response, ids) => inOrder(ids, () => wire.fenceFromWire(response)),
+  decode: (response, sent) => inOrder(sent, () => wire.fenceFromWire(response)),
   unreachable: { kind: 'noLeader' },
   refused: orCall(() => calls.readFence()),
 });
@@ -80,7 +81,7 @@ export const statuses = (calls: SingleCalls): StateMethod<void, LeaderStatus | u
   ...REPEATABLE,
   open: ({ stub, metadata }) => stub.statuses(metadata),
   encode: () => ({}),
-  decode: (response, ids) => inOrder(ids, () => wire.statusFromWire(response)),
+  decode: (response, sent) => inOrder(sent, () => wire.statusFromWire(response)),
   unreachable: undefined,
   refused: orCall(() => calls.ask('status', {}, 'repeatable').then(wire.statusFromWire)),
 });
@@ -91,24 +92,42 @@ export const KEY_READS: StateMethod<KeyRead, KeyResult, 'KeyResults'> = {
   ...REPEATABLE,
   open: ({ stub, metadata }) => stub.readKeys(metadata),
   encode: (reads) => ({ reads }),
-  decode: ({ results }, ids) => inOrder(ids, (at) => (results[at] ? wire.keyResultFromWire(results[at]) : DECLINED)),
+  decode: ({ results }, sent) => inOrder(sent, (at) => (results[at] ? wire.keyResultFromWire(results[at]) : DECLINED)),
   unreachable: { kind: 'noLeader' },
   refused: () => DECLINED,
 };
 
-export interface Renewal extends Partial<Tenant> {
-  readonly id: string;
-  readonly token: string;
-}
+const renewalsToWire = (requests: readonly RenewalRequest[]): object => ({
+  renewals: requests.map(({ id, token, tenant }) => ({ id, token, ...tenant })),
+});
 
 /** The result is undefined for a refusal, whose reason only a single call tells. */
-export const RENEWALS: StateMethod<Renewal, SessionRenewal | undefined, 'SessionRenewalResults'> = {
+const renewalIn = (result: Received<StateProto['SessionRenewalResult']> | undefined): SessionRenewal | undefined =>
+  result?.response ? wire.renewalFromWire(result.response) : undefined;
+
+export const RENEWALS: StateMethod<RenewalRequest, SessionRenewal | undefined, 'SessionRenewalResults'> = {
   ...REPEATABLE,
   open: ({ stub, metadata }) => stub.renewSessions(metadata),
-  encode: (renewals) => ({ renewals }),
-  decode: ({ results }, ids) =>
-    inOrder(ids, (at) => (results[at]?.response ? wire.renewalFromWire(results[at].response) : undefined)),
+  encode: renewalsToWire,
+  decode: ({ results }, sent) => inOrder(sent, (at) => renewalIn(results[at])),
   unreachable: { outcome: 'noLeader' },
   refused: () => undefined,
   isNotExecuted: (result) => result?.outcome === 'noLeader',
 };
+
+/** Each item gets the confirmation with only its own renewal. */
+export const CONFIRMATIONS: StateMethod<RenewalRequest | undefined, TermConfirmation | undefined, 'TermConfirmation'> =
+  {
+    ...REPEATABLE,
+    open: ({ stub, metadata }) => stub.confirmTerms(metadata),
+    encode: (items) => renewalsToWire(items.filter((item) => item !== undefined)),
+    decode({ term, serverId, voters, revision, results }, sent) {
+      let at = 0;
+      return [...sent].map(([id, { item }]) => {
+        const renewals = item ? [renewalIn(results[at++])] : [];
+        return [id, term ? { term, serverId, voters, revision: Number(revision), renewals } : undefined];
+      });
+    },
+    unreachable: undefined,
+    refused: () => undefined,
+  };

@@ -28,6 +28,7 @@ import type { LogLoad, Persist, Ready } from './ready';
 import { type ChangeStart, startChange } from './reconfiguration';
 import { isQuorumNear, onLoaded, replicate } from './replication';
 import { RaftState } from './state';
+import { claimTerm, type TermClaim } from './term-claim';
 import { type RaftStatus, statusOf } from './status';
 import { startTransfer, type TransferStart } from './transfer';
 import { answerVoteRequest, rejectVote } from './vote';
@@ -216,6 +217,10 @@ export class Raft {
     if (!mayAskLeader(this.state)) return this.readIndex(context);
     this.state.readRequests.add(context);
     return { kind: 'pending' };
+  }
+
+  claimTerm(): TermClaim | undefined {
+    return claimTerm(this.state);
   }
 
   proposeConfChange(changes: readonly MembershipChange[]): ChangeStart | NotLeader {

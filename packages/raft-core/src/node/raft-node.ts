@@ -244,6 +244,10 @@ export class RaftNode implements Startable {
     return reads.wait(context);
   }
 
+  claimTerm(): ReturnType<Raft['claimTerm']> {
+    return this.loop.isRunning ? this.loop.core.claimTerm() : undefined;
+  }
+
   /** False before the start and after the stop; then there is no status. */
   get isStarted(): boolean {
     return this.raft !== undefined;

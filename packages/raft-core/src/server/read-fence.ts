@@ -54,6 +54,12 @@ export class ReadFence {
     return (await this.here()) ?? NO_LEADER;
   }
 
+  /** Returns the revision of a committed index. */
+  async revisionAt(index: number): Promise<number> {
+    await this.applied(index);
+    return this.machine.revisionOf(index);
+  }
+
   private async fenceAfter(asked: ReadIndexOutcome | Promise<ReadIndexOutcome>): Promise<FenceResult> {
     const startedMs = this.clock.monotonicMs();
     const outcome = await asked;

@@ -13,18 +13,19 @@ export interface RenewalParts {
   readonly view: View;
   readonly renewalSeconds: { observe(seconds: number): void };
   /** Resolves with undefined if no quorum confirms that this server leads. */
-  readonly renew: (id: string) => Promise<'renewed' | 'unknown' | undefined>;
+  readonly renew: (id: string, revision?: number) => Promise<'renewed' | 'unknown' | undefined>;
 }
 
 /** A larger session is left out, which keeps batches small. */
 const ROW_BYTES_MAX = 4_096;
 
-/** Resolves with undefined if this server does not lead. */
+/** Resolves with undefined if this server does not lead. With the `revision` of its commit index, the caller confirms that. */
 export async function renewAtLeader(
   id: string,
   token: string,
   tenant: Tenant | undefined,
   parts: RenewalParts,
+  revision?: number,
 ): Promise<SessionRenewal | undefined> {
   const { gate, view, access, clock } = parts;
   const startedMs = clock.monotonicMs();
@@ -35,10 +36,10 @@ export async function renewAtLeader(
   if (row && tenant && !isOwn) return { outcome: 'unknown' };
   const denial = row && access.denialOf(token, toWrite.session(row));
   if (denial !== undefined) {
-    if (await gate.confirm()) throw permissionDenied(denial);
+    if (revision === undefined && (await gate.confirm())) throw permissionDenied(denial);
     return undefined;
   }
-  const outcome = await parts.renew(row?.id ?? id);
+  const outcome = await parts.renew(row?.id ?? id, revision);
   if (!outcome) return undefined;
   parts.renewalSeconds.observe((clock.monotonicMs() - startedMs) / 1000);
   // An agent that names no tenant may not know tenants, and would print the stored names.

@@ -15,8 +15,10 @@ import type {
   ProposeResult,
   RaftConfigurationInfo,
   RaftServerInfo,
+  RenewalRequest,
   SessionRenewal,
   StateApi,
+  TermConfirmation,
   TermInfo,
 } from '@tribune/protocol';
 import { type StoredName, type Tenant } from '@tribune/tenancy';
@@ -31,10 +33,9 @@ import type { FeedHub } from './feed/feed-hub';
 import type { LeaderRouter } from './leader-router';
 import type { RaftServerCollaborators } from './options';
 import type { Proposer } from './proposer';
-import type { ReadFence } from './read-fence';
-import type { ServerLimits } from './server-limits';
-import { renewAtLeader, type RenewalParts } from './session-renewals';
+import { renewAtLeader } from './session-renewals';
 import { serverStats } from './stats';
+import { confirmTerm, type ConfirmationParts } from './term-confirmations';
 
 /** What operator requests need from consensus. */
 export interface OperatorTarget {
@@ -45,15 +46,13 @@ export interface OperatorTarget {
   transferLeadership(target?: ServerId): Promise<TransferOutcome>;
 }
 
-export interface StateBindingParts extends RenewalParts {
+export interface StateBindingParts extends ConfirmationParts {
   /** Of other agents. */
   readonly requests: FastCounter;
   readonly node: OperatorTarget;
   readonly router: LeaderRouter;
   readonly proposer: Proposer;
-  readonly fence: ReadFence;
   readonly feed: FeedHub;
-  readonly limits: ServerLimits;
   readonly charge: Charge;
   readonly readKey: RaftServerCollaborators['readKey'];
   readonly intentionPolicy?: IntentionPolicy | undefined;
@@ -66,7 +65,6 @@ export interface StateBindingParts extends RenewalParts {
   readonly awaitedAddress: () => string | undefined;
   /** The time since this server has heard the leader of Consul, if it has followed one. */
   readonly followedContactMs: () => number;
-  readonly cluster: () => string | undefined;
   readonly foreignServers: () => RaftConfigurationInfo['foreignServers'];
   /** Health of a server; known to the leader only. */
   readonly healthOf: (id: string) => RaftServerInfo['health'];
@@ -326,6 +324,11 @@ export class RemoteStateBinding extends StateBinding {
   override readFence(): FenceResult | Promise<FenceResult> {
     this.parts.requests.count++;
     return super.readFence();
+  }
+
+  confirmTerm(renewals: readonly RenewalRequest[]): Promise<TermConfirmation | undefined> {
+    this.parts.requests.count++;
+    return confirmTerm(renewals, this.parts);
   }
 
   override readKey(read: KeyRead): Promise<KeyResult> {
