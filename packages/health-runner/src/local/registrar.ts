@@ -58,12 +58,13 @@ export class Registrar {
     const wanted = [...definition.checks, ...(sidecar?.definition.checks ?? [])];
     const refusal = wanted.map((check) => refusalOf(check, origin.fromFile, this.options)).find(Boolean);
     if (refusal) return refusal;
-    if (this.isNew(definition, origin)) {
-      local.noteRegistration(definition.service.id);
-      if (sidecar) local.noteRegistration(sidecar.definition.service.id);
-    }
+    const isNew = this.isNew(definition, origin);
+    if (isNew) local.noteRegistration(definition.service.id);
     await this.addService(definition, '', origin);
-    if (sidecar) await this.addService(sidecar.definition, definition.service.id, origin);
+    if (!sidecar) return DONE;
+    // A sync can run while the service is stored, and would have used up an earlier note.
+    if (isNew) local.noteRegistration(sidecar.definition.service.id);
+    await this.addService(sidecar.definition, definition.service.id, origin);
     return DONE;
   }
 

@@ -19,9 +19,17 @@ const drills = (...names: DrillName[]): Record<string, Trial> =>
 
 /** A mutant has to survive all of these. Those that find the most for their CPU time come first. */
 export const TRIALS: Readonly<Record<string, Trial>> = {
-  ...drills('localRegistry', 'dnsNames'),
+  ...drills('localRegistry', 'dnsNames', 'absences'),
   everyday: discovery(7, 50),
-  ...drills('refusals', 'leaderDuties', 'autopilot', 'forgottenNode', 'invisibleRestart', 'visibleShutdown'),
+  ...drills(
+    'refusals',
+    'leaderDuties',
+    'autopilot',
+    'forgottenNode',
+    'protectedLease',
+    'invisibleRestart',
+    'visibleShutdown',
+  ),
   ...drills('storedAnswers', 'revokedAnswers', 'deniedAnswers', 'agedAnswers', 'formerAnswers'),
   restarts: discovery(2, 8, 'sick-node', 'restore', 'tokenless-agent', 'rolling-restart'),
   rebuild: discovery(6, 15, 'rebuild'),

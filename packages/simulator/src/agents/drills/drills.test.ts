@@ -10,4 +10,5 @@ test.each([
   'agedAnswers',
   'localRegistry',
   'dnsNames',
+  'absences',
 ] as const)('the drill %s passes', (name) => runDrill(name, { seed: 1 }));

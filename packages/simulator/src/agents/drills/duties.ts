@@ -133,7 +133,19 @@ const selectedNode: Task = async (operator, name) => {
   }
 };
 
+/** Writes that depend on each other's entries all succeed, however many arrive at once. */
+const contendedEntries: Task = async (operator, name) => {
+  const sources = Array.from({ length: 8 }, (_, at) => `source-${at}`);
+  await Promise.all(
+    sources.map((source) =>
+      operator.send(`PUT /connect/intentions/exact?source=${source}&destination=${name}`, { Action: 'allow' }),
+    ),
+  );
+  await operator.expect(`/config/service-intentions/${name}`, /(source-\d.*){8}/s, 0);
+};
+
 const TASKS = [
+  contendedEntries,
   selectedNode,
   expiredCanary,
   failedCanary,
@@ -159,6 +171,7 @@ export const leaderDuties: Drill = {
       await Promise.all(start(2));
     };
     await Promise.all([...start(1), afterTransfer()]);
+    ok(!cluster.servers.some((one) => one.hasPrinted(/audit is postponed/)), 'a calm cluster has postponed its audit');
   },
 };
 
@@ -195,5 +208,24 @@ export const forgottenNode: Drill = {
       operator.expect('/catalog/node/forgotten', /null$/, 12.1 * MINUTE_MS, 10 * MINUTE_MS),
     ]);
     await operator.expect('/catalog/nodes', /client-1.*external.*server-1/s, 0);
+  },
+};
+
+/** With a threshold, an instance whose lease has expired turns critical, and is removed five minutes later. */
+export const protectedLease: Drill = {
+  cluster: { servers: 1, clientAgents: 1, isBare: true },
+  async run(cluster) {
+    const operator = new Operator(cluster);
+    await operator.send('PUT /config', { Kind: 'service-defaults', Name: 'web', ProtectionThreshold: 0.3 });
+    await operator.send('PUT /agent/service/register', { Name: 'web' });
+    await operator.send('PUT /lease/register', {
+      Name: 'web',
+      ID: 'leased',
+      Address: '10.0.8.1',
+      Port: 80,
+      TTL: '10s',
+    });
+    await operator.expect('/health/service/web', /critical/, 12_000, 9_000);
+    await operator.expect('/health/service/web', /^200(?!.*leased)/s, 5.1 * MINUTE_MS, 4.9 * MINUTE_MS);
   },
 };

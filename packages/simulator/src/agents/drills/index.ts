@@ -1,6 +1,7 @@
 import { withCluster, type ClusterOptions } from '../cluster';
+import { absences } from './absences';
 import { certificateAlerts, certificateExpiry, certificateRenewal, tokenFiles } from './certificates';
-import { autopilot, forgottenNode, leaderDuties } from './duties';
+import { autopilot, forgottenNode, leaderDuties, protectedLease } from './duties';
 import { dualStack, loneServer, oldGossip, onlyIpv6, taggedAddress } from './hosts';
 import { dnsNames } from './names';
 import { agedAnswers, deniedAnswers, formerAnswers, revokedAnswers, storedAnswers } from './outages';
@@ -14,7 +15,7 @@ const DRILLS = {
   ...{ storedAnswers, revokedAnswers, deniedAnswers, agedAnswers, formerAnswers },
   ...{ certificateRenewal, certificateExpiry, certificateAlerts, tokenFiles },
   ...{ taggedAddress, dualStack, onlyIpv6, loneServer, oldGossip },
-  ...{ leaderDuties, autopilot, forgottenNode, refusals, localRegistry, dnsNames },
+  ...{ leaderDuties, autopilot, forgottenNode, refusals, localRegistry, dnsNames, absences, protectedLease },
 };
 
 export type DrillName = keyof typeof DRILLS;

@@ -1,4 +1,4 @@
-import { deepStrictEqual, equal, match, ok } from 'node:assert';
+import { deepStrictEqual, doesNotMatch, equal, match, ok } from 'node:assert';
 import type { SimAgent } from '../agent';
 import { restoreOf } from '../backups';
 import type { Cluster } from '../cluster';
@@ -231,7 +231,8 @@ export const formerAnswers: Drill = {
       await expectHttp(cluster, agent, token, '/health/service/db?stale', expected);
     };
     const backup = await cluster.insist({ path: '/snapshot', token: TOKENS.operator, encoding: 'latin1' });
-    await Promise.all([register(cluster, ['db']), createToken()]);
+    await Promise.all([register(cluster, ['db', 'cache']), createToken()]);
+    await cluster.json(agent, 'GET /health/service/cache?stale');
     for (const token of [DELETED, TOKENS.operator]) await expectSoon(token, ADDRESS);
     server.machine.replaceDisk();
     await restartWith(cluster, server, { retry_join: [agent.address] });
@@ -243,5 +244,7 @@ export const formerAnswers: Drill = {
     await cluster.insist(restoreOf(Buffer.from(backup.text, 'latin1')), server);
     await cluster.timeline.sleep(10_000);
     deepStrictEqual(await cluster.json(agent, 'GET /health/service/db?stale'), []);
+    await blackOut(cluster, agent);
+    doesNotMatch((await cluster.ask(agent, 'GET /health/service/cache?stale')).text, new RegExp(ADDRESS));
   },
 };

@@ -77,6 +77,8 @@ async function expectBlindAlias(cluster: Cluster): Promise<void> {
   for (const [Name, token] of Object.entries({ blind: SecretID, seeing: TOKENS.operator })) {
     const body = { Name, Check: { AliasNode: 'far', AliasService: 'db' } };
     await cluster.insist({ method: 'PUT', path: '/agent/service/register', token, body }, agent);
+    // Now the agent has these rows for another token.
+    await cluster.json(agent, 'GET /health/node/far');
     await cluster.timeline.sleep(3_000);
     match((await cluster.ask(agent, `GET /health/checks/${Name}`)).text, Name === 'blind' ? /"critical"/ : /"passing"/);
   }

@@ -40,7 +40,16 @@ class Registry {
     const id = timeline.pick(IDS);
     const known = this.expected.get(id);
     if (!known) return this.register(id);
-    const changes = [this.register, this.deregister, this.maintain, this.drain, this.changeCheck, this.report];
+    const changes = [
+      this.register,
+      this.deregister,
+      this.maintain,
+      this.drain,
+      this.changeCheck,
+      this.report,
+      this.loseCheck,
+      this.remove,
+    ];
     await timeline.pick(changes).call(this, id, known);
   }
 
@@ -97,6 +106,34 @@ class Registry {
     );
   }
 
+  /** A registration ends the removals of an instance and of its sidecar. */
+  private async remove(id: string, known: Expected): Promise<void> {
+    const { cluster, agent } = this;
+    for (const ServiceID of [id, `${id}-sidecar-proxy`].slice(0, known.hasSidecar ? 2 : 1))
+      await cluster.json(agent, 'PUT /catalog/deregister?lasting', {
+        Node: agent.name,
+        ServiceID,
+        Namespace: NAMESPACE,
+      });
+    await cluster.timeline.sleep(2_000);
+    await this.register(id, { ...known, isDrained: false });
+  }
+
+  /** The agent restores a check that the catalog has lost, and nobody's earlier reason applies to that. */
+  private async loseCheck(id: string): Promise<void> {
+    const { cluster, agent } = this;
+    const reasons = async () =>
+      (await cluster.ask(agent, `GET /events?ns=${NAMESPACE}&limit=1000`)).text.match(/step-\d+/g);
+    const before = await reasons();
+    await cluster.json(agent, 'PUT /catalog/deregister', {
+      Node: agent.name,
+      CheckID: `${id}-own`,
+      Namespace: NAMESPACE,
+    });
+    await cluster.timeline.sleep(3_000);
+    deepStrictEqual(await reasons(), before);
+  }
+
   private async drain(id: string, known: Expected): Promise<void> {
     const { cluster, agent } = this;
     known.isDrained = !known.isDrained;
@@ -139,6 +176,12 @@ class Registry {
       token: TOKENS.application,
     });
     equal(status, 200, `${path}: ${text}`);
+    // As in Consul, the catalog has a registration when its request returns.
+    if (route.startsWith('service/register'))
+      match(
+        (await cluster.ask(cluster.servers[0]!, `GET /catalog/node/${agent.name}?ns=${NAMESPACE}`)).text,
+        new RegExp(`"v${this.writes - 1}"`),
+      );
     await cluster.timeline.sleep(1_000);
     const { text: history } = await cluster.ask(agent, `GET /events?ns=${NAMESPACE}`);
     equal(history.includes(reason) || !isInHistory, true, `the history lacks ${path}`);

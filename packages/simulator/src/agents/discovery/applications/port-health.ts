@@ -1,4 +1,5 @@
 import type * as Dgram from 'node:dgram';
+import type { EventEmitter } from 'node:events';
 import type * as Http2 from 'node:http2';
 import type * as Net from 'node:net';
 import type { Host } from '../host';
@@ -10,7 +11,7 @@ import { INTERVAL_MS } from './probed-health';
 /** One kind of check that only needs an open port. */
 export interface Port {
   definition(target: string): object;
-  open(host: Host, port: number): { close(): unknown };
+  open(host: Host, port: number): EventEmitter & { close(): unknown };
 }
 
 const TCP: Port = {
@@ -35,11 +36,15 @@ export const H2PING: Port = {
   open: (host, port) => host.require<typeof Http2>('node:http2').createServer({}).listen({ port }),
 };
 
+/** A probe whose machine has lost its power or its network leaves a connection, too. */
+const CONNECTIONS_MAX = 4;
+
 /** A port that is open while the application works. A closed one sees no probes, so the model goes by the interval. */
 export class PortHealth implements Health {
   readonly status: Fact<Status>;
   private server: ReturnType<Port['open']> | undefined;
   private isRegistered = false;
+  private connections = 0;
 
   constructor(
     private readonly application: Application,
@@ -66,13 +71,20 @@ export class PortHealth implements Health {
   become(condition: Condition): void {
     const { world, port } = this.application;
     if (statusOf(condition) === 'critical') this.close();
-    else this.server ??= this.kind.open(world.host, port);
+    else this.server ??= this.kind.open(world.host, port).on('connection', (socket: Net.Socket) => this.count(socket));
     this.expect();
   }
 
   close(): void {
     this.server?.close();
     this.server = undefined;
+  }
+
+  private count(socket: Net.Socket): void {
+    const { world, id } = this.application;
+    socket.once('close', () => this.connections--);
+    if (++this.connections > CONNECTIONS_MAX)
+      world.report([`regularProbes: the probes of ${id} leave connections open`]);
   }
 
   private expect(): void {
