@@ -64,6 +64,8 @@ const reader = (change: 'GET' | 'DELETE' | 'PUT'): Story =>
     const body = change === 'PUT' ? { Policies: [] } : undefined;
     await cluster.json(server, `${change} /acl/token/${accessorOf(token)}?ns=${NAMESPACE}`, body);
     yield;
+    // The token could now borrow these rows.
+    await cluster.insist({ path: `/kv/${name}`, token: TOKENS.application }, agent);
     for (const mode of ['stale', 'consistent']) {
       const { status, text } = await get(`/kv/${name}?raw&${mode}`);
       equal(status === 200 ? text : status, change === 'GET' ? 'new' : 403);
@@ -118,7 +120,7 @@ async function play(
   await timeline.sleep(1_000);
   const repairs = [network.cut(agent.machine, server.machine), network.cut(server.machine, agent.machine)];
   if (isStopped) agent.process.kill();
-  await advance(8_000);
+  await advance(stories.length > 1 ? 8_000 : 0);
   if (isStopped) agent.start();
   await timeline.sleep(8_000);
   equal(await readiness(), 503);

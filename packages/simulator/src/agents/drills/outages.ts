@@ -1,4 +1,4 @@
-import { deepStrictEqual, doesNotMatch, equal, match, ok } from 'node:assert';
+import { deepStrictEqual, equal, match, ok } from 'node:assert';
 import type { SimAgent } from '../agent';
 import { restoreOf } from '../backups';
 import type { Cluster } from '../cluster';
@@ -244,7 +244,6 @@ export const formerAnswers: Drill = {
     await cluster.insist(restoreOf(Buffer.from(backup.text, 'latin1')), server);
     await cluster.timeline.sleep(10_000);
     deepStrictEqual(await cluster.json(agent, 'GET /health/service/db?stale'), []);
-    await blackOut(cluster, agent);
-    doesNotMatch((await cluster.ask(agent, 'GET /health/service/cache?stale')).text, new RegExp(ADDRESS));
+    deepStrictEqual(await cluster.json(agent, 'GET /health/service/cache?stale'), []);
   },
 };

@@ -120,14 +120,14 @@ class Registry {
   }
 
   /** The agent restores a check that the catalog has lost, and nobody's earlier reason applies to that. */
-  private async loseCheck(id: string): Promise<void> {
+  private async loseCheck(id: string, { checks }: Expected): Promise<void> {
     const { cluster, agent } = this;
     const reasons = async () =>
       (await cluster.ask(agent, `GET /events?ns=${NAMESPACE}&limit=1000`)).text.match(/step-\d+/g);
     const before = await reasons();
     await cluster.json(agent, 'PUT /catalog/deregister', {
       Node: agent.name,
-      CheckID: `${id}-own`,
+      CheckID: checks.has(`${id}-added`) ? `${id}-added` : `${id}-own`,
       Namespace: NAMESPACE,
     });
     await cluster.timeline.sleep(3_000);
@@ -202,6 +202,8 @@ export const localRegistry: Drill = {
   cluster: { servers: 1, clientAgents: 1 },
   async run(cluster) {
     const [registry, agent] = [new Registry(cluster), cluster.clientAgents[0]!];
+    // A response that does not wait for the catalog would come before the commit.
+    cluster.servers[0]!.machine.disk.latencyMs = () => 40;
     for (let step = 1; step <= STEPS; step++) {
       await registry.change();
       if (step % 20 === 10) await restartWith(cluster, agent).then(() => cluster.timeline.sleep(3_000));
