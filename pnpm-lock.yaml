@@ -25,6 +25,9 @@ importers:
       '@types/node':
         specifier: ^20.19.0
         version: 20.19.43
+      fflate:
+        specifier: 0.8.4
+        version: 0.8.4
       jest:
         specifier: 30.5.2
         version: 30.5.2(@types/node@20.19.43)
@@ -40,6 +43,9 @@ importers:
       oxlint-tsgolint:
         specifier: 7.0.2009
         version: 7.0.2009
+      pe-library:
+        specifier: 2.0.1
+        version: 2.0.1
       pnpm:
         specifier: 10.34.8
         version: 10.34.8
@@ -985,6 +991,9 @@ importers:
       asn1js:
         specifier: 3.1.0
         version: 3.1.0
+      cross-spawn:
+        specifier: 7.0.6
+        version: 7.0.6
       prom-client:
         specifier: 15.1.3
         version: 15.1.3
@@ -4173,6 +4182,9 @@ packages:
       picomatch:
         optional: true
 
+  fflate@0.8.4:
+    resolution: {integrity: sha512-31zLjOeUJqsPvFbeH42HtJbWsD1yuoqmx8qkBr34rC7FbWbN8R8wdFydoXLcT2zM+LjOdXZxUQ6e7lcub5vuoQ==}
+
   file-type@21.3.4:
     resolution: {integrity: sha512-Ievi/yy8DS3ygGvT47PjSfdFoX+2isQueoYP1cntFW1JLYAuS4GD7NUPGg4zv2iZfV52uDyk5w5Z0TdpRS6Q1g==}
     engines: {node: '>=20'}
@@ -4987,6 +4999,10 @@ packages:
 
   path-to-regexp@8.4.2:
     resolution: {integrity: sha512-qRcuIdP69NPm4qbACK+aDogI5CBDMi1jKe0ry5rSQJz8JVLsC7jV8XpiJjGRLLol3N+R5ihGYcrPLTno6pAdBA==}
+
+  pe-library@2.0.1:
+    resolution: {integrity: sha512-/qjYFqNSlq59B5DI36am++5/3gMgh02QnzpYigrwrW6s+QpU0mHf09/iA4wjTu21UUxodyV7ZCetV5MiDhaN/A==}
+    engines: {node: '>=20'}
 
   perfect-debounce@1.0.0:
     resolution: {integrity: sha512-xCy9V055GLEqoFaHoC1SoLIaLmWctgCUaBaWxDZ7/Zx4CTyX7cJQLJOok/orfjZAh9kEYpjJa4d0KcJmCbctZA==}
@@ -8093,6 +8109,8 @@ snapshots:
     optionalDependencies:
       picomatch: 4.0.7
 
+  fflate@0.8.4: {}
+
   file-type@21.3.4:
     dependencies:
       '@tokenizer/inflate': 0.4.1
@@ -9110,6 +9128,8 @@ snapshots:
       minipass: 7.1.3
 
   path-to-regexp@8.4.2: {}
+
+  pe-library@2.0.1: {}
 
   perfect-debounce@1.0.0: {}
 

@@ -11,6 +11,7 @@ const notHere = [
   ...(process.env.TRIBUNE_EXECUTABLES === undefined ? ['<rootDir>/test/executable/'] : []),
   // `npm run test:hosts` needs root.
   ...(process.env.TRIBUNE_HOSTS === undefined ? ['<rootDir>/test/hosts/'] : []),
+  ...(process.env.TRIBUNE_WINDOWS === undefined ? ['<rootDir>/test/windows/'] : []),
   ...(process.env.TRIBUNE_ENGINE === undefined ? ['<rootDir>/test/containers/'] : []),
   ...(process.env.TRIBUNE_CLIENTS === undefined ? ['<rootDir>/test/clients/'] : []),
   ...(process.env.TRIBUNE_ENVOY === undefined ? ['<rootDir>/test/mesh/'] : []),
@@ -21,7 +22,7 @@ const notHere = [
 ];
 
 /** Other programs are compiled first, and their own tests take minutes. */
-const takesLong = ['CLIENTS', 'ENGINE', 'HOSTS', 'KUBERNETES', 'MIGRATION'].some(
+const takesLong = ['CLIENTS', 'ENGINE', 'HOSTS', 'KUBERNETES', 'MIGRATION', 'WINDOWS'].some(
   (suite) => process.env[`TRIBUNE_${suite}`] !== undefined,
 );
 const testTimeout = takesLong ? 3_600_000 : preset.testTimeout;

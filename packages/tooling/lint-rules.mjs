@@ -145,6 +145,15 @@ export default {
       'Consensus does not know the state store or the server around it.',
     ),
     layers,
+    'any-system': reportOn(
+      [
+        'MemberExpression[object.name=/^(process|os)$/][property.name="platform"]',
+        'VariableDeclarator[init.name="process"] Property[key.name="platform"]',
+        'ImportDeclaration[source.value=/^node:(os|process)$/] > ImportSpecifier[imported.name=/^(platform|type)$/]',
+        'BinaryExpression > Identifier[name="SYSTEM_NAME"]',
+      ],
+      'Put what differs between operating systems into @tribune/platform/system.',
+    ),
     'bounded-map': reportOn(
       ['CallExpression[callee.property.name="next"][callee.object.callee.property.name=/^(keys|entries)$/]'],
       'Evict with BoundedMap of @tribune/platform. Finding the first key of a Map is slow after many deletions.',

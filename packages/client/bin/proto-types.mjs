@@ -72,7 +72,11 @@ function filesOf(root) {
 
 function formatted(name, text) {
   const argv = ['-c', `${root}packages/tooling/oxfmt.json`, `--stdin-filepath=${output}${name}`];
-  return execFileSync(`${root}node_modules/.bin/oxfmt`, argv, { cwd: root, input: text, encoding: 'utf8' });
+  return execFileSync(process.execPath, [`${root}node_modules/oxfmt/bin/oxfmt`, ...argv], {
+    cwd: root,
+    input: text,
+    encoding: 'utf8',
+  });
 }
 
 const contracts = new protobuf.Root();

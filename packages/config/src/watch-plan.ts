@@ -1,5 +1,6 @@
 import { parseGoDuration, type ApiPath } from '@tribune/http-api';
 import type { PlainObject, PlainValue } from '@tribune/platform';
+import { shellCommand } from '@tribune/platform/system';
 
 /** One entry of `watches`: a query, and a handler for its changes. */
 export interface WatchPlan {
@@ -107,7 +108,10 @@ function readHandler(read: EntryReader, report: PlanReport): WatchHandler | unde
   if (kind === 'http' && http)
     return httpHandler(http, (key, message) => report(`http_handler_config.${key}`, message));
   if (kind === 'script' && args.length > 0) return { kind: 'script', command: args[0]!, args: args.slice(1) };
-  if (kind === 'script' && shell !== '') return { kind: 'script', command: '/bin/sh', args: ['-c', shell] };
+  if (kind === 'script' && shell !== '') {
+    const [command, ...args] = shellCommand(shell);
+    return { kind: 'script', command, args };
+  }
   if (kind === 'http' || kind === 'script')
     report(kind === 'http' ? 'http_handler_config' : 'args', 'a handler must be given');
   else report('handler_type', `must be script or http, got ${JSON.stringify(kind)}`);

@@ -12,6 +12,7 @@ import type { CheckDefinition, ServiceDefinition } from '@tribune/model';
 import type { AgentTokens, AgentTokenSecrets, LocalNode, StateApi } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import { DEFAULT_NAME, type Tenancy } from '@tribune/tenancy';
+import { SYSTEM } from '@tribune/platform/system';
 import type { ViewOfToken } from './checks/alias/token-views';
 
 export interface HealthRunnerOptions {
@@ -116,7 +117,7 @@ const DEFAULTS: Omit<HealthRunnerSettings, 'node' | 'dataDir'> = {
   tokens: {},
   checkNetworks: DEFAULT_ADDRESS_RULES,
   restartMs: 0,
-  dockerHost: 'unix:///var/run/docker.sock',
+  dockerHost: SYSTEM.dockerHost,
 };
 
 export function settingsOf(options: HealthRunnerOptions): HealthRunnerSettings {

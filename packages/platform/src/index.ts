@@ -66,7 +66,6 @@ export { useHostResolver } from './names/process-lookup';
 export { libc, type Libc } from './child/libc';
 export { makeFolder } from './files/make-folder';
 export { replacePrivateFile } from './files/replace-file';
-export { syncDirectory } from './files/sync-directory';
 export { scratchDirectory } from './files/scratch-directory';
 export { endProcess } from './lifecycle/process';
 export { runService, type OnShutdown } from './lifecycle/service-main';

@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { root, stop, TOOLS } from '../install/checkout.mjs';
+import { IS_WINDOWS, root, stop, TOOLS } from '../install/checkout.mjs';
 import { nodeProblem } from '../install/node-version.mjs';
 import { forgetFailedDownload } from '../install/shipped-node.mjs';
 
@@ -86,8 +86,9 @@ function isCurrent(wanted) {
 
 /** `node_modules/.bin/tribune`, the command of this checkout. */
 function linkCommand() {
+  mkdirSync(dirname(command), { recursive: true });
+  if (IS_WINDOWS) return writeFileSync(`${command}.cmd`, '@node "%~dp0..\\..\\dist\\tribune.js" %*\r\n');
   if (existsSync(command)) return;
   rmSync(command, { force: true });
-  mkdirSync(dirname(command), { recursive: true });
   symlinkSync('../../packages/cli/bin/tribune.cjs', command);
 }

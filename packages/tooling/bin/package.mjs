@@ -23,6 +23,7 @@ async function makers(build) {
   ]);
   const { executable } = await import('../executable/executable.mjs');
   const { consulRpm, rpmPackage } = await import('../package/rpm-package.mjs');
+  const { windowsArchive } = await import('../package/windows-archive.mjs');
   return [
     { words: ['npm'], make: () => npmPackage(build) },
     ...LIBRARIES.map((name) => ({ words: [name], make: () => libraryPackage(name, build) })),
@@ -34,6 +35,7 @@ async function makers(build) {
       { words: ['rpm', arch], needsLinux: true, make: () => rpmPackage(build, arch) },
     ]),
     { words: ['rpm', 'consul'], make: () => consulRpm(build) },
+    { words: ['windows'], needsLinux: true, make: () => windowsArchive(build) },
   ];
 }
 

@@ -5,6 +5,7 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { delimiter, dirname } from 'node:path';
+import { IS_WINDOWS } from '../install/checkout.mjs';
 import { shippedNode } from '../install/shipped-node.mjs';
 
 const NPM_POLL_MS = 250;
@@ -33,6 +34,7 @@ function whenNpmHasEnded(act) {
 const node = shippedNode();
 if (node) process.env.PATH = `${dirname(node)}${delimiter}${process.env.PATH}`;
 const script = spawn(node ?? process.execPath, process.argv.slice(2), { stdio: 'inherit' });
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => script.kill(signal));
+// A console of Windows tells all its processes, and a signal would kill the script at once.
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => IS_WINDOWS || script.kill(signal));
 if (process.env.npm_lifecycle_event) whenNpmHasEnded(() => script.kill('SIGTERM'));
 script.on('exit', (code, signal) => process.exit(code ?? 128 + constants.signals[signal]));

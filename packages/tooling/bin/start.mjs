@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // `npm start`: builds, then runs a development agent in this terminal. Arguments after `--` are passed to the agent.
 import { request } from 'node:http';
-import { spawnAgent, onStop } from './lifeline.mjs';
+import { interrupt, spawnAgent, onStop } from './lifeline.mjs';
 import { setUpAgent } from './setup.mjs';
 import { takenPorts } from './taken-ports.mjs';
 
@@ -56,6 +56,6 @@ const hasDefaults = process.argv.length === 2;
 if (hasDefaults) await requireFreePorts();
 await setUpAgent();
 const agent = spawnAgent(['-dev', ...process.argv.slice(2)], 'inherit');
-onStop(() => agent.kill('SIGINT'));
+onStop(() => interrupt(agent));
 agent.on('exit', (code, signal) => process.exit(signal ? 1 : (code ?? 0)));
 if (hasDefaults) void printNextSteps();

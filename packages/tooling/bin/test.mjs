@@ -4,6 +4,7 @@
 // tests one package, and `--force` ignores the kept results. turbo only selects the tasks and computes their hashes, since it
 // cannot divide a package into jobs.
 import { basename } from 'node:path';
+import { IS_WINDOWS } from '../install/checkout.mjs';
 import { filesOf } from '../test-runner/jobs.mjs';
 import { formatCounts, runTests, summaryOf, totalOf } from '../test-runner/run-tests.mjs';
 import { TIERS } from '../test-tiers.mjs';
@@ -57,6 +58,7 @@ await runTests(changed, [], built);
 printSlowest(tasks);
 const total = totalOf(tasks.map(summaryOf));
 for (const need of new Set(total.needs)) console.log(`Skipped: tests that need ${need}.`);
-if (!isFull) printFullTier(selected);
+if (IS_WINDOWS) console.log('These were the unit tests. The others need the signals, sockets and shell of POSIX.');
+else if (!isFull) printFullTier(selected);
 console.log(formatCounts(total));
 process.exit(total.failed > 0 ? 1 : 0);

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { install, root } from './installation.mjs';
 
 const programs = join(root, 'node_modules/.bin');
-const turbo = join(programs, 'turbo');
+const turbo = join(root, 'node_modules/turbo/bin/turbo');
 /** What a task printed is shown when it has run, not when it comes from the cache. */
 const QUIET = ['--output-logs=new-only', '--log-prefix=none'];
 
@@ -28,7 +28,7 @@ const processOptions = (stdout) => ({
 });
 
 function runTurbo(args, stdout) {
-  const result = spawnSync(turbo, ['run', ...args], processOptions(stdout));
+  const result = spawnSync(process.execPath, [turbo, 'run', ...args], processOptions(stdout));
   if (result.error) throw result.error;
   return result;
 }
@@ -45,7 +45,7 @@ export function runTasks(tasks, options = []) {
  * @returns {Promise<number>}
  */
 export async function startTasks(tasks) {
-  const child = spawn(turbo, ['run', ...tasks, ...QUIET], processOptions(2));
+  const child = spawn(process.execPath, [turbo, 'run', ...tasks, ...QUIET], processOptions(2));
   process.on('exit', () => child.kill());
   const [status] = await once(child, 'exit');
   return status ?? 1;

@@ -14,7 +14,6 @@ const { runCommandLine } = load('command');
 const TIMEOUT_MS = 120_000;
 const POLL_MS = 20;
 const folder = mkdtempSync(join(tmpdir(), 'tribune-code-cache-'));
-process.env.CONSUL_HTTP_ADDR = `unix://${join(folder, 'http')}`;
 
 /** Ports that were free a moment ago. All are held until the last is known, so that they differ. */
 async function freePorts(count) {
@@ -26,9 +25,11 @@ async function freePorts(count) {
 }
 
 async function configuration() {
-  const [dns, grpc, server, serf] = await freePorts(4);
-  return `addresses { http = "${process.env.CONSUL_HTTP_ADDR}" }
-    ports { dns = ${dns} grpc = ${grpc} server = ${server} serf_lan = ${serf} serf_wan = -1 }`;
+  const [dns, grpc, server, serf, http] = await freePorts(5);
+  const socket = process.platform === 'win32' ? undefined : `unix://${join(folder, 'http')}`;
+  process.env.CONSUL_HTTP_ADDR = socket ?? `127.0.0.1:${http}`;
+  return `addresses { http = "${socket ?? '127.0.0.1'}" }
+    ports { http = ${http} dns = ${dns} grpc = ${grpc} server = ${server} serf_lan = ${serf} serf_wan = -1 }`;
 }
 
 /** Runs a command as if it were the command line of this process. The result is its exit code. */

@@ -11,6 +11,8 @@ export const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf
 /** Node and pnpm are unpacked here, outside `node_modules`, which pnpm may empty. */
 export const TOOLS = join(root, '.node');
 
+export const IS_WINDOWS = process.platform === 'win32';
+
 /** @type {(message: string) => never} */
 export function stop(message) {
   console.error(message);

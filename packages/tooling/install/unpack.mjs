@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { TOOLS } from './checkout.mjs';
 
@@ -17,7 +17,9 @@ export function unpack(archive, member, take) {
   rmSync(unfinished, { recursive: true, force: true });
   mkdirSync(unfinished, { recursive: true });
   try {
-    execFileSync('tar', ['-xzf', archive, member], { cwd: unfinished, stdio: 'pipe' });
+    // The tar of Git for Windows would take a drive letter for a host.
+    copyFileSync(archive, join(unfinished, 'archive'));
+    execFileSync('tar', ['-xzf', 'archive', member], { cwd: unfinished, stdio: 'pipe' });
     take(join(unfinished, member));
   } finally {
     rmSync(unfinished, { recursive: true, force: true });

@@ -5,7 +5,7 @@ import { root } from '../bin/setup.mjs';
 import { tarball } from './archive.mjs';
 import { program, thirdPartyLicences } from './program.mjs';
 
-const PLATFORMS = ['linux-x64', 'linux-arm64', 'darwin-x64', 'darwin-arm64'];
+const PLATFORMS = ['linux-x64', 'linux-arm64', 'darwin-x64', 'darwin-arm64', 'win32-x64'];
 
 export function npmPackage({ version, epoch }, platforms = PLATFORMS) {
   const { name, description, license } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
@@ -18,7 +18,7 @@ export function npmPackage({ version, epoch }, platforms = PLATFORMS) {
     bin: { tribune: 'start.js' },
     // The program needs less than its build: `zlib.crc32`, which came with Node 22.2.
     engines: { node: '^20.19.0 || >=22.2.0' },
-    os: ['linux', 'darwin'],
+    os: ['linux', 'darwin', 'win32'],
     cpu: ['x64', 'arm64'],
   };
   const tree = program(platforms, { musl: true })

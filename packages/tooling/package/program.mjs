@@ -18,7 +18,7 @@ export function program(platforms, { musl }) {
   const isWanted = (path) => musl || !path.includes('musl');
   for (const folder of readdirSync(join(dist, LEVEL)).filter((name) => platforms.some((one) => covers(name, one))))
     tree.copy(join(dist, LEVEL, folder), `${LEVEL}/${folder}`, isWanted);
-  for (const platform of platforms.filter((name) => name.startsWith('linux-'))) {
+  for (const platform of platforms.filter((name) => !name.startsWith('darwin-'))) {
     const folders = {
       [`native/msgpackr-extract/prebuilds/${platform}`]: `@msgpackr-extract/msgpackr-extract-${platform}`,
       'native/koffi/build/koffi': `@koromix/koffi-${platform}`,

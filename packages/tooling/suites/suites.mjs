@@ -15,6 +15,7 @@ import {
 
 const { env } = process;
 const script = (name, ...args) => ['npm', 'run', '--silent', name, '--', ...args];
+const debian = requirement('Debian on x64', () => process.arch === 'x64' && isInstalled('apt-get'));
 const namespaces = [rootUser, program('ip', 'iproute2')];
 const kubernetesLab = [
   ...namespaces,
@@ -93,12 +94,11 @@ export const SUITES = {
   },
   hosts: {
     command: script('test:hosts'),
-    needs: [
-      ...namespaces,
-      gitHistory,
-      requirement('Debian on x64', () => process.arch === 'x64' && isInstalled('apt-get')),
-      program('wget'),
-    ],
+    needs: [...namespaces, gitHistory, debian, program('wget')],
+  },
+  windows: {
+    command: script('test:windows'),
+    needs: [...namespaces, debian, ...['wget', 'curl', 'micromamba'].map((name) => program(name))],
   },
   soak: { command: script('test:soak'), needs: [...namespaces, program('strace'), program('gcc')] },
 };

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../bin/installation.mjs';
+import { IS_WINDOWS, root } from '../install/checkout.mjs';
 import { durationsOf } from '../test-groups.mjs';
 import { replayCommands } from './replay.mjs';
 
@@ -20,7 +20,7 @@ const running = new Map();
 /** Each Jest has its own process group, so that the processes which its tests have started end with it. */
 function kill(jest) {
   try {
-    process.kill(-jest.pid, 'SIGKILL');
+    process.kill(IS_WINDOWS ? jest.pid : -jest.pid, 'SIGKILL');
   } catch {
     // The group has ended already.
   }
@@ -40,7 +40,7 @@ async function runJest(args, log) {
   const jest = spawn(process.execPath, [join(root, 'node_modules/jest/bin/jest.js'), ...args], {
     cwd: root,
     stdio: ['ignore', output, output],
-    detached: true,
+    detached: !IS_WINDOWS,
     timeout: RUN_MS,
     killSignal: 'SIGKILL',
   });

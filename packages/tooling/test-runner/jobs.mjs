@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
+import { IS_WINDOWS } from '../install/checkout.mjs';
 import { groupTests, testsOf } from '../test-groups.mjs';
 import { isUnitTest, tierOf } from '../test-tiers.mjs';
 
@@ -44,9 +45,10 @@ export function filesOf({ name, directory, tier }) {
   const ignored = testPathIgnorePatterns.map((pattern) => new RegExp(pattern.replace('<rootDir>', '')));
   const taskOf = (path) => ('test:cluster' in scripts && isIntegration(path) ? 'test:cluster' : 'test');
   const isInTier = (path) => !tier || tierOf(`${basename(directory)}/${path}`) === tier;
-  return testsOf(directory).filter(
-    (path) => taskOf(path) === name && isInTier(path) && !ignored.some((pattern) => pattern.test(`/${path}`)),
-  );
+  const canRun = (path) => !IS_WINDOWS || isUnitTest(`${basename(directory)}/${path}`);
+  return testsOf(directory)
+    .filter(canRun)
+    .filter((path) => taskOf(path) === name && isInTier(path) && !ignored.some((pattern) => pattern.test(`/${path}`)));
 }
 
 /**

@@ -18,12 +18,12 @@ export function unpackedPackages(names: readonly string[]): Promise<string> {
   });
 }
 
-/** Returns the root directory of a minimal Debian 12 with these packages. Callers must not change it. */
-export function debianRoot(names: readonly string[]): Promise<string> {
-  return installed(`debian-root-${digestOf(names)}`, async (root) => {
+/** Returns the root directory of a minimal Debian with these packages. Callers must not change it. */
+export function debianRoot(names: readonly string[], release = 'bookworm'): Promise<string> {
+  return installed(`debian-${release}-${digestOf(names)}`, async (root) => {
     const tools = await unpackedPackages(['debootstrap']);
     const debootstrap = [join(tools, 'usr/sbin/debootstrap'), '--variant=minbase', `--include=${names.join()}`];
-    await run('unshare', ['--mount', '--pid', '--kill-child', '--mount-proc', ...debootstrap, 'bookworm', root], {
+    await run('unshare', ['--mount', '--pid', '--kill-child', '--mount-proc', ...debootstrap, release, root], {
       environment: { DEBOOTSTRAP_DIR: join(tools, 'usr/share/debootstrap') },
     });
     await run('chroot', [root, 'apt-get', 'clean']);

@@ -1,4 +1,5 @@
 import { startChild, type StartedChild } from '@tribune/platform/child';
+import { shellCommand } from '@tribune/platform/system';
 
 export interface ChildOptions {
   /** Whether the words are one script for `$SHELL -c`. */
@@ -20,7 +21,7 @@ export class Child {
   private readonly process: StartedChild;
 
   constructor(words: readonly string[], { shell, env, input }: ChildOptions) {
-    const argv = shell ? [env['SHELL'] || '/bin/sh', '-c', words.join(' ')] : words;
+    const argv = shell ? shellCommand(words.join(' '), env['SHELL']) : words;
     const stdin = input === undefined || input === 'inherit' ? input : { text: input };
     this.process = startChild(argv, { env, input: stdin, inheritsOutput: true });
     this.ended = endOf(this.process);

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { createReadStream, createWriteStream } from 'node:fs';
-import { rename, rm, stat } from 'node:fs/promises';
+import { rm, stat } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { join, parse } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
@@ -8,6 +8,7 @@ import { pipeline } from 'node:stream/promises';
 import type { ArchiveMeta } from '@tribune/consul-data';
 import { addressOf } from '@tribune/http-api/address';
 import { fileErrorText } from '@tribune/platform/file-error';
+import { renameFile } from '@tribune/platform/system';
 import { CommandError, withContext } from '../errors/command-error';
 import { text } from '../flags/flag';
 import { messageFlag } from '../flags/message-flag';
@@ -56,7 +57,7 @@ export const snapshotSave = command({
       const { Index } = await withProgress(terminal, { title: 'Saving', unit: 'bytes' }, (advance) =>
         saveVerified(client(), unverified, { recipients, advance }),
       );
-      await withContext('Error renaming snapshot', () => rename(unverified, path));
+      await withContext('Error renaming snapshot', () => renameFile(unverified, path));
       terminal.print(`Saved and verified snapshot to index ${Index}`);
     } finally {
       await rm(unverified, { force: true });

@@ -1,5 +1,6 @@
 import type { Readable } from 'node:stream';
 import { withoutPrivateKeys } from '@tribune/platform/private-keys';
+import { openPage } from '@tribune/platform/system';
 import { StatusLine } from './status-line';
 
 /** The process around a command: its streams, environment and signals. */
@@ -52,7 +53,7 @@ export function processTerminal(): Terminal {
     hasColour: isCapable && process.stdout.isTTY && !process.env['NO_COLOR'],
     outliveReaders: () => void (endsWithReader = false),
     interrupted: () => (interrupt ??= followSignals()).signal,
-    openPage: (url) => (require('./open-page') as typeof import('./open-page')).openPage(url),
+    openPage,
   };
 }
 

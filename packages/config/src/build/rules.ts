@@ -4,6 +4,7 @@ import type { AgentConfig, HostPort, ListenAddress } from '../agent-config';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { SYSLOG_FACILITIES } from '../schema/identity';
 import type { Report } from './addresses';
+import { checkSystem } from './system-rules';
 
 /** Checks that involve several keys, or more than the type of a value. */
 export function checkRules(given: DecodedAgent, isDev: boolean, report: Report): void {
@@ -20,6 +21,7 @@ export function checkRules(given: DecodedAgent, isDev: boolean, report: Report):
   if (given.dns_config.prefer_locality && given.locality.region === '')
     report('dns_config.prefer_locality', 'needs locality');
   checkDomains(given, report);
+  checkSystem(given, report);
   const hasApi = given.ports.http > 0 || given.ports.https > 0;
   if (given.watches.length > 0 && !hasApi) report('watches', 'need the HTTP API, which ports.http = -1 switches off');
   if (!given.disable_remote_exec && !hasApi)

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { syncDirectory } from '@tribune/platform/system';
 import type { LogEntry } from '../folder/log-entry';
 import { RaftFolder } from '../folder/raft-folder';
 import { convertSnapshot } from './converted-snapshot';
 import { FollowerStore, type Position } from './follower-store';
-import { syncDirectory } from './record-file';
 
 /** Stands for a vote that Consul's server may have given. No candidate has this address. */
 const UNKNOWN_CANDIDATE = '?';

@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs';
 import { mkdir, open, readdir, rm, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { syncDirectory } from '@tribune/platform/system';
 import { peersIn, type LogEntry, type RaftPeer } from '../folder/log-entry';
 import type { ReplayNotes } from '../state/replay-notes';
 import type { RequestPart } from '../state/request-parts';
-import { framedRecord, readRecords, stageRecords, syncDirectory, writeRecords } from './record-file';
+import { framedRecord, readRecords, stageRecords, writeRecords } from './record-file';
 import type { Publish, Records } from './record-file';
 
 export interface Position {

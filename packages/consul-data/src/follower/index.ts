@@ -9,5 +9,5 @@ export { openFollowerStore } from './adopt-log';
 export { convertArchive, convertSnapshot, type PlacedSnapshot } from './converted-snapshot';
 export { ConvertedState } from './converted-state';
 export { isNewer, type FollowerStore, type Base, type Handover, type Position } from './follower-store';
-export { framedRecord, recordsIn, syncDirectory, type Publish } from './record-file';
+export { framedRecord, recordsIn, type Publish } from './record-file';
 export { compareWithSnapshot, type Reference } from './reference-state';

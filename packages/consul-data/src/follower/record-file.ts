@@ -1,7 +1,8 @@
 import { createReadStream } from 'node:fs';
-import { open, rename, stat } from 'node:fs/promises';
+import { open, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
+import { renameFile, syncDirectory } from '@tribune/platform/system';
 import { ByteReader } from '../archive/byte-reader';
 import { ConsulFolderError } from '../folder/consul-folder-error';
 
@@ -65,7 +66,7 @@ export async function stageRecords(path: string, records: Records, suffix = 'tmp
     await file.close();
   }
   return async () => {
-    await rename(staged, path);
+    await renameFile(staged, path);
     await syncDirectory(dirname(path));
   };
 }
@@ -73,13 +74,4 @@ export async function stageRecords(path: string, records: Records, suffix = 'tmp
 export async function writeRecords(path: string, records: Records): Promise<void> {
   const publish = await stageRecords(path, records);
   await publish();
-}
-
-export async function syncDirectory(path: string): Promise<void> {
-  const directory = await open(path, 'r');
-  try {
-    await directory.sync();
-  } finally {
-    await directory.close();
-  }
 }

@@ -1,9 +1,10 @@
-import { rename, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import type { Socket } from 'node:net';
 import { dirname } from 'node:path';
-import { listOfCounts, syncDirectory, type FollowerStore } from '@tribune/consul-data/follower';
+import { listOfCounts, type FollowerStore } from '@tribune/consul-data/follower';
 import { isOfConsul, PEERING } from '@tribune/model';
 import { messageOf, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
+import { renameFile, syncDirectory } from '@tribune/platform/system';
 import type { Detour } from '../detour';
 import { Applier } from './applier';
 import { CallRelay } from './call-relay';
@@ -223,7 +224,7 @@ export class ConsulFollower {
       await this.closeStore();
       await fence();
       await host.begin(state, async () => {
-        await rename(directory, removed);
+        await renameFile(directory, removed);
         await syncDirectory(dirname(directory));
       });
     } catch (error) {

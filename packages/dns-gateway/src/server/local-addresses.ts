@@ -1,4 +1,5 @@
 import { networkInterfaces } from 'node:os';
+import { SYSTEM } from '@tribune/platform/system';
 
 /** Told instead of one address: all of the machine. `::` stands for those of IPv4, too. */
 export const isWildcard = (host: string): boolean => host === '0.0.0.0' || /^[0:]*:[0:]*$/.test(host);
@@ -21,7 +22,6 @@ export function localAddresses(wildcard: string, interfaces = networkInterfaces(
 }
 
 /** Linux answers at all of 127.0.0.0/8, but lists only 127.0.0.1. These are the ones in use: Debian gives the host's name 127.0.1.1. */
-export const LOOPBACK_ALIASES: readonly string[] =
-  process.platform === 'linux'
-    ? [...Array.from({ length: 253 }, (_, index) => `127.0.0.${index + 2}`), '127.0.1.1']
-    : [];
+export const LOOPBACK_ALIASES: readonly string[] = SYSTEM.hasLoopbackNetwork
+  ? [...Array.from({ length: 253 }, (_, index) => `127.0.0.${index + 2}`), '127.0.1.1']
+  : [];

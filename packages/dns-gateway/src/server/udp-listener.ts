@@ -2,6 +2,7 @@ import { createSocket, type RemoteInfo, type Socket, type SocketOptions } from '
 import { once } from 'node:events';
 import { isIPv4 } from 'node:net';
 import { forbidAddressReuse, inheritedSockets, type Startable } from '@tribune/platform';
+import { SYSTEM } from '@tribune/platform/system';
 import type { Answering } from './answering';
 import { readTurn } from './turn-queue';
 
@@ -11,7 +12,7 @@ const RECEIVE_BUFFER_BYTES = 4 << 20;
 const SEND_QUEUE_MAX = 10_000;
 
 /** Only for sockets of one user, unlike `reuseAddr`: nobody else gets our queries. Node 20 overlooks it, and its types lack it. */
-const SHARED = { reusePort: process.platform === 'linux' };
+const SHARED = { reusePort: SYSTEM.sharesUdpPorts };
 
 /** One address. */
 export class UdpListener implements Startable {

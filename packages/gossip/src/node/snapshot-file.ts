@@ -1,6 +1,7 @@
-import { mkdir, open, readFile, rename, type FileHandle } from 'node:fs/promises';
+import { mkdir, open, readFile, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Clock, Logger, Timer } from '@tribune/platform';
+import { renameFile } from '@tribune/platform/system';
 import type { SerfClocks } from '../serf/serf';
 import { emptySnapshot, replaySnapshot, snapshotText, type Snapshot } from './snapshot-replay';
 
@@ -119,7 +120,7 @@ export class SnapshotFile {
     await next.sync();
     await next.close();
     await this.file?.close();
-    await rename(`${this.path}.compact`, this.path);
+    await renameFile(`${this.path}.compact`, this.path);
     this.file = await open(this.path, 'a', 0o644);
     this.bytes = Buffer.byteLength(text);
   }

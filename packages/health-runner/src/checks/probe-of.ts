@@ -6,6 +6,7 @@ import { grpcProbe } from './grpc/grpc-probe';
 import { guardedProbe } from './guarded-probe';
 import { h2pingProbe } from './h2ping/h2ping-probe';
 import { httpProbe } from './http/http-probe';
+import { osServiceProbe } from './os-service/os-service-probe';
 import { timeoutMsOf, type AgentTls, type Probe } from './probe';
 import { SCRIPT_TIMEOUT_MS, scriptProbe } from './script/script-probe';
 import { tcpProbe } from './tcp/tcp-probe';
@@ -95,6 +96,7 @@ function directProbeOf(check: CheckDefinition, limits: ProbeLimits, authority?: 
       });
     }
     case 'os_service':
+      return osServiceProbe(check.osService);
     case 'ttl':
     case 'alias':
       return undefined;

@@ -1,5 +1,6 @@
 import type { CheckDefinition } from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
+import { SYSTEM } from '@tribune/platform/system';
 import { kindOf } from '../checks/probe-of';
 import { failed, invalid } from './outcomes';
 
@@ -15,7 +16,8 @@ const REMOTE =
 
 /** Why this agent does not run the check, or undefined. Programs are run only when that is enabled. */
 export function refusalOf(check: CheckDefinition, fromFile: boolean, policy: ScriptPolicy): AgentOutcome | undefined {
-  if (check.osService !== '') return invalid('Invalid check: OSService is not supported by this agent');
+  if (check.osService !== '' && !SYSTEM.hasServiceChecks)
+    return invalid('Invalid check: OSService is not supported by this agent');
   const runsPrograms = check.args.length > 0 || ['script', 'docker'].includes(kindOf(check));
   if (!runsPrograms || policy.enableScriptChecks) return undefined;
   if (!fromFile) return failed(REMOTE);

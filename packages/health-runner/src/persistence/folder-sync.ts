@@ -1,4 +1,4 @@
-import { open } from 'node:fs/promises';
+import { syncDirectory } from '@tribune/platform/system';
 
 /** Syncs a folder's entries to disk. One sync serves all callers that waited when it began. */
 export class FolderSync {
@@ -19,19 +19,9 @@ export class FolderSync {
   }
 
   private begin(): Promise<void> {
-    this.running = this.sync().finally(() => {
+    this.running = syncDirectory(this.folder).finally(() => {
       this.running = undefined;
     });
     return this.running;
-  }
-
-  private async sync(): Promise<void> {
-    const handle = await open(this.folder, 'r');
-    try {
-      await handle.sync();
-    } finally {
-      // Nothing was written through it, so nobody needs to wait for this.
-      handle.close().catch(() => undefined);
-    }
   }
 }

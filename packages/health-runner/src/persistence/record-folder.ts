@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto';
-import { mkdir, open, readdir, readFile, rename, rm, unlink, type FileHandle } from 'node:fs/promises';
+import { mkdir, open, readdir, readFile, rm, unlink, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { encodeJson } from '@tribune/http-api';
 import { makeFolder, messageOf, type Logger } from '@tribune/platform';
 import { exactJson, parseExactJson, type JsonObject } from '@tribune/model';
 import { decodedName, type StoredName } from '@tribune/tenancy';
+import { renameFile } from '@tribune/platform/system';
 import { FolderSync } from './folder-sync';
 
 /** First field of each file; a file of another version is reported and stays unchanged. */
@@ -168,7 +169,7 @@ export class RecordFolder<T> {
     } finally {
       await file.close();
     }
-    await rename(`${path}.tmp`, path);
+    await renameFile(`${path}.tmp`, path);
     // A rename is durable after a sync of its folder.
     if (durable) await this.folderSync.after();
   }

@@ -15,6 +15,7 @@ import {
   type Startable,
   type Timer,
 } from '@tribune/platform';
+import { SYSTEM } from '@tribune/platform/system';
 import { withPeeringPort } from '../host/peering-port';
 import { Agent } from './agent';
 import { watchedFiles } from './auto-reload';
@@ -23,7 +24,7 @@ import { composeAgent } from './compose-agent';
 import { TenancyOffError } from '../composition/tenancy-off';
 import { clientSockets } from '../host/client-sockets';
 import { ConfigWatcher } from '../host/config-watcher';
-import { openDataFolder } from '../host/data-folder';
+import { openDataFolder, protectDataFolder } from '../host/data-folder';
 import type { ReceivedConfig } from '../enrolment/auto-config';
 import { hostWarnings, ownerWarnings } from '../host/host-warnings';
 import type { HeapOptions } from '../host/heap-size';
@@ -171,7 +172,9 @@ class Run {
     };
     if (config.keys.pid_file !== '') writeFileSync(config.keys.pid_file, `${process.pid}`);
     if (!config.log.json) process.stdout.write(banner(config, folder.nodeId));
-    for (const warning of [...config.warnings, ...hostWarnings(), ...ownerWarnings(folder.path)]) logger.warn(warning);
+    const ofFolder = [...ownerWarnings(folder.path), ...protectDataFolder(folder.path)];
+    for (const warning of [...config.warnings, ...hostWarnings(), ...ofFolder]) logger.warn(warning);
+    if (isLasting && SYSTEM.storageWarning) logger.warn(SYSTEM.storageWarning);
     // Other agents should turn to another server at once, not wait for this one.
     sockets.keep(clientSockets(config, config.pieces.here));
     const agent = new Agent(

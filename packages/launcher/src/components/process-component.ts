@@ -4,6 +4,7 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import type { ListenAddress } from '@tribune/config';
 import { sleep, type Clock, type Readiness } from '@tribune/platform';
+import { askToReload } from '@tribune/platform/system';
 import { endChild, exitError, processError, withoutDebugger } from './child-process';
 import type { Component } from './component';
 
@@ -87,7 +88,7 @@ export class ProcessComponent implements Component {
 
   /** Has the process read its certificates again. Without TLS the signal would end it. */
   reloadCertificates(): void {
-    this.child?.kill('SIGHUP');
+    if (this.child) askToReload(this.child);
   }
 
   readiness(): Readiness {

@@ -1,7 +1,7 @@
-import { readFile, rename, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { syncDirectory } from '@tribune/platform';
 import type { StoredAnswersOptions } from '@tribune/replica';
+import { renameFile, syncDirectory } from '@tribune/platform/system';
 
 /** Only the agent's user can read it. It is synced, since a power failure of the whole datacenter is one of its purposes. */
 export const answersFile = (path: string): StoredAnswersOptions['file'] => ({
@@ -13,7 +13,7 @@ export const answersFile = (path: string): StoredAnswersOptions['file'] => ({
     }),
   async write(text) {
     await writeFile(`${path}.tmp`, text, { mode: 0o600, flush: true });
-    await rename(`${path}.tmp`, path);
+    await renameFile(`${path}.tmp`, path);
     await syncDirectory(dirname(path));
   },
 });

@@ -1,9 +1,10 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { mkdir, rename, rm, symlink } from 'node:fs/promises';
+import { mkdir, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { AgentConfig } from '@tribune/config';
 import { CodedError } from '@tribune/platform';
 import type { Predecessor, PredecessorState } from '@tribune/raft-core';
+import { renameFile } from '@tribune/platform/system';
 
 class ConsulStateError extends CodedError<{ code: 'CONSUL_STATE_REFUSED' }> {}
 
@@ -77,15 +78,15 @@ export function consulPredecessor(dataPath: string, { keys }: AgentConfig): Omit
     async setAside() {
       if (consulDirOf(dataPath) !== undefined) {
         // Consul has run again since.
-        for (const older of [kept, aside]) if (existsSync(older)) await rename(older, firstFree(kept));
+        for (const older of [kept, aside]) if (existsSync(older)) await renameFile(older, firstFree(kept));
         // Of a server that was here before Consul returned: it would be missed as lost.
         await rm(join(dataPath, 'raft-head'), { force: true });
-        await rename(raft, aside);
+        await renameFile(raft, aside);
       }
       if (existsSync(aside) || existsSync(kept)) await barConsul(raft);
     },
     read: async () => (existsSync(aside) ? stateIn(aside, keys.import_partial) : undefined),
-    takenOver: async () => (existsSync(aside) ? rename(aside, kept) : undefined),
+    takenOver: async () => (existsSync(aside) ? renameFile(aside, kept) : undefined),
   };
 }
 

@@ -1,8 +1,9 @@
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatGoDuration } from '@tribune/http-api';
 import { CodedError, messageOf, type Clock, type Logger, type Startable } from '@tribune/platform';
 import type * as RaftModule from '@tribune/raft-core';
+import { renameFileSync } from '@tribune/platform/system';
 
 class ServerTooOldError extends CodedError<{ code: 'SERVER_OFFLINE_TOO_LONG' }> {}
 
@@ -66,7 +67,7 @@ export class LastSeen implements Startable {
     try {
       const text = JSON.stringify({ last_seen_unix: Math.floor(this.ports.clock.wallMs() / 1000) });
       writeFileSync(`${this.path}.tmp`, text, { mode: 0o600 });
-      renameSync(`${this.path}.tmp`, this.path);
+      renameFileSync(`${this.path}.tmp`, this.path);
     } catch (error) {
       this.ports.logger.error('failed to write server metadata', { reason: messageOf(error) });
     }

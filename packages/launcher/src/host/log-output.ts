@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { Writable } from 'node:stream';
 import type { AgentConfig } from '@tribune/config';
 import { createLogger, RotatingFile, type LogSource } from '@tribune/platform';
@@ -42,7 +42,7 @@ class Tee extends Writable {
 }
 
 export const logFilePath = ({ file }: AgentConfig['log']): string =>
-  file.endsWith('/') ? join(file, 'consul.log') : file;
+  file.endsWith('/') || file.endsWith(sep) ? join(file, 'consul.log') : file;
 
 /** `log_file`. A full disk must not end the agent: standard output still gets the log. */
 const logFile = (log: AgentConfig['log'], failed: (error: Error) => void): LogCopy =>

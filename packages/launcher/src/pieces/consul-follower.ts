@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
-import { openFollowerStore, syncDirectory } from '@tribune/consul-data/follower';
+import { openFollowerStore } from '@tribune/consul-data/follower';
 import { ConsulFollower } from '@tribune/consul-rpc/follower';
 import { refuseStranger, type FollowerPlan, type Predecessor } from '@tribune/raft-core';
+import { syncDirectory } from '@tribune/platform/system';
 import type { CompositionInput } from '../composition/composition';
 import { consulDirOf, followerDirOf, stateIn, unsupportedState } from '../host/consul-predecessor';
 

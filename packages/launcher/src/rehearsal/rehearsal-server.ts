@@ -10,6 +10,7 @@ import { inSequence, Metrics, silentLogger, systemClock, systemRandom, type LogS
 import { unavailable, type MembershipApi } from '@tribune/protocol';
 import { TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
+import { localSocket } from '@tribune/platform/system';
 import { dnsOptionsOf } from '../options/dns-options';
 import { httpOptionsOf } from '../options/http-options';
 import { absent, frozenState } from './frozen-state';
@@ -40,7 +41,7 @@ export async function withRehearsalServer<Result>(
 ): Promise<Result> {
   const directory = await mkdtemp(join(tmpdir(), 'tribune-'));
   try {
-    const socketPath = join(directory, 'http');
+    const socketPath = localSocket(directory, 'http');
     const { parts, dns } = compose(configLike(options.agent, directory), socketPath, options);
     await parts.start();
     return await use({ socketPath, answerDns: async (message) => dns.answer(message, 'tcp', '') }).finally(() =>

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Clock } from '@tribune/platform';
 import { startChild } from '@tribune/platform/child';
+import { shellCommand } from '@tribune/platform/system';
 import { JobOutput } from './job-output';
 
 /** What to run: one of a shell command, a program with arguments, and the text of a script. */
@@ -61,7 +62,7 @@ export async function runJob(spec: JobSpec, run: JobRun): Promise<number> {
 }
 
 async function runCommand(command: string, { args, heartbeatMs }: JobSpec, run: JobRun): Promise<number> {
-  const child = startChild(args.length > 0 ? args : [process.env['SHELL'] || '/bin/sh', '-c', command]);
+  const child = startChild(args.length > 0 ? args : shellCommand(command, process.env['SHELL']));
   const output = new JobOutput([child.output], run.clock);
   try {
     for (let number = 0; ; number++) {

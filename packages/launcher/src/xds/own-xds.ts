@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import type { OfferedStream, RelayOptions } from '@tribune/protocol';
+import { localSocket } from '@tribune/platform/system';
 import type { CompositionInput } from '../composition/composition';
 import { makeSocketFolder } from '../host/temporary-folder';
 import { InlineComponent, type Component } from '../components/component';
@@ -99,6 +99,6 @@ export class OwnXds {
   }
 
   private socket(name: string): string {
-    return join((this.folder ??= makeSocketFolder(this.dataPath)), `${name}.sock`);
+    return localSocket((this.folder ??= makeSocketFolder(this.dataPath)), `${name}.sock`);
   }
 }

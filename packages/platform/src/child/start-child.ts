@@ -2,6 +2,8 @@ import { spawn, type ChildProcess, type IOType } from 'node:child_process';
 import { closeSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { PassThrough, type Readable, type Writable } from 'node:stream';
+import { IS_WINDOWS } from '../system/system';
+import { spawnInJob } from '../system/windows/job';
 import { libc } from './libc';
 
 export interface ChildOptions {
@@ -10,7 +12,7 @@ export interface ChildOptions {
   readonly input?: { readonly text: string } | 'inherit';
   /** It writes to the standard output and error of this process. @default it writes to `output` */
   readonly inheritsOutput?: boolean;
-  /** It leads a process group of its own, and `kill` reaches its children, too. @default false */
+  /** It leads a process group of its own, and `kill` reaches its children, too. On Windows it always does. @default false */
   readonly hasGroup?: boolean;
 }
 
@@ -42,7 +44,11 @@ export function startChild([program = '', ...args]: readonly string[], options: 
   const stdout: IOType | number = inheritsOutput ? 'inherit' : (pipes.output?.write ?? 'pipe');
   let child: ChildProcess | undefined;
   const ended = new Promise<ChildEnd>((resolve, reject) => {
-    child = spawn(program, args, { env, detached: hasGroup, stdio: [stdin, stdout, stdout] });
+    child = (IS_WINDOWS ? spawnInJob : spawn)(program, args, {
+      env,
+      detached: hasGroup,
+      stdio: [stdin, stdout, stdout],
+    });
     child.on('error', reject).once('exit', (code, signal) => resolve({ kind: 'exited', code, signal }));
   }).catch((error: NodeJS.ErrnoException): ChildEnd => ({ kind: 'notStarted', failure: failureOf(program, error) }));
   for (const theirs of [pipes.input?.read, pipes.output?.write]) if (theirs !== undefined) closeSync(theirs);
@@ -81,7 +87,7 @@ function joined(child: ChildProcess | undefined): Readable {
 
 function kill(child: ChildProcess | undefined, signal: NodeJS.Signals, hasGroup: boolean): void {
   if (child?.pid === undefined) return;
-  if (!hasGroup) return void child.kill(signal);
+  if (!hasGroup || IS_WINDOWS) return void child.kill(signal);
   try {
     process.kill(-child.pid, signal);
   } catch {

@@ -1,5 +1,6 @@
-import { closeSync, fsyncSync, openSync, renameSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { renameFileSync, syncDirectorySync } from '../system/files';
 
 /**
  * Writes a small file that only its owner may read. A power failure leaves its old content or the new one, and the new one
@@ -7,11 +8,6 @@ import { dirname } from 'node:path';
  */
 export function replacePrivateFile(path: string, text: string): void {
   writeFileSync(`${path}.tmp`, text, { mode: 0o600, flush: true });
-  renameSync(`${path}.tmp`, path);
-  const directory = openSync(dirname(path), 'r');
-  try {
-    fsyncSync(directory);
-  } finally {
-    closeSync(directory);
-  }
+  renameFileSync(`${path}.tmp`, path);
+  syncDirectorySync(dirname(path));
 }

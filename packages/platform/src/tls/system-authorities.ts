@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { fileErrorText } from '../errors/file-error';
+import { IS_WINDOWS } from '../system/system';
 
 /** Where distributions keep their bundle of certificate authorities. The first one that exists counts. */
 const BUNDLES = [
@@ -12,6 +13,8 @@ const BUNDLES = [
   '/etc/ssl/cert.pem',
 ];
 const DIRECTORIES = ['/etc/ssl/certs', '/etc/pki/tls/certs'];
+/** On Windows every user can create these paths. */
+const PLACES = IS_WINDOWS ? { bundles: [], directories: [] } : { bundles: BUNDLES, directories: DIRECTORIES };
 /** Other errors, such as EMFILE, are temporary, and must not be taken for an empty store. */
 const ABSENT = new Set(['ENOENT', 'ENOTDIR', 'EISDIR', 'EACCES', 'ELOOP']);
 
@@ -22,16 +25,23 @@ export const pemBlocks = (text: string): readonly string[] =>
  * The certificate authorities that this machine trusts, found as Go finds them: `SSL_CERT_FILE` replaces the bundle, and `SSL_CERT_DIR`
  * the directories. Node's own list stands in on a machine without a bundle, and `NODE_EXTRA_CA_CERTS` adds to all.
  */
-export function systemAuthorities(
-  env: NodeJS.ProcessEnv = process.env,
-  places = { bundles: BUNDLES, directories: DIRECTORIES },
-): readonly string[] {
+export function systemAuthorities(env: NodeJS.ProcessEnv = process.env, places = PLACES): readonly string[] {
   const bundle = places.bundles.map(certificatesAt).find((found) => found.length > 0);
   const directories = env.SSL_CERT_DIR ? env.SSL_CERT_DIR.split(delimiter) : places.directories;
   const files = [env.SSL_CERT_FILE, env.NODE_EXTRA_CA_CERTS, ...directories.flatMap(filesIn)];
   const usual = bundle ? (env.SSL_CERT_FILE ? [] : bundle) : (require('node:tls').rootCertificates as string[]);
-  return [...new Set([...usual, ...files.flatMap((file) => (file ? certificatesAt(file) : []))])];
+  return [
+    ...new Set([
+      ...usual,
+      ...(windowsStore()?.('system') ?? []),
+      ...files.flatMap((file) => (file ? certificatesAt(file) : [])),
+    ]),
+  ];
 }
+
+/** Node reads the certificate store of Windows from 22.15 on. */
+const windowsStore = (): ((store: 'system') => readonly string[]) | undefined =>
+  IS_WINDOWS ? require('node:tls').getCACertificates : undefined;
 
 /** Names the variables that point at nothing, which would otherwise show only as failing TLS connections. */
 export function systemAuthorityWarnings({ SSL_CERT_FILE, SSL_CERT_DIR }: NodeJS.ProcessEnv = process.env): string[] {
@@ -43,6 +53,7 @@ export function systemAuthorityWarnings({ SSL_CERT_FILE, SSL_CERT_DIR }: NodeJS.
     }
   };
   return [
+    ...(IS_WINDOWS && !windowsStore() ? ['the certificate store of Windows is not used: that needs Node 22.15'] : []),
     ...(SSL_CERT_FILE
       ? warningOf('SSL_CERT_FILE', SSL_CERT_FILE, (path) => pemBlocks(readFileSync(path, 'utf8')))
       : []),

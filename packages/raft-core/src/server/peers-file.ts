@@ -1,8 +1,9 @@
 import { readFile, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { CodedError, messageOf } from '@tribune/platform';
+import { syncDirectory } from '@tribune/platform/system';
 import type { Configuration, LogIndex, Server } from '../core/message';
-import { replaceFile, syncDirectory } from '../storage/durable-file';
+import { replaceFile } from '../storage/durable-file';
 
 export class RecoveryError extends CodedError<{ readonly code: 'RAFT_RECOVERY_REFUSED' }> {
   constructor(message: string, cause?: unknown) {

@@ -1,10 +1,10 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { cp, mkdir, open, readdir, rename, rm } from 'node:fs/promises';
+import { cp, mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { CLUSTER_ID_FILE } from '@tribune/model';
 import { messageOf, silentLogger } from '@tribune/platform';
+import { renameFile, syncDirectory, syncFile } from '@tribune/platform/system';
 import type { LogIndex } from '../core/message';
-import { syncDirectory } from '../storage/durable-file';
 import type { Discarded } from './discarded-entries';
 import { RecoveryError } from './peers-file';
 import { discardedAfter, recoverUpTo, type RecoveredLog } from './recover-quorum';
@@ -72,7 +72,7 @@ async function keepCopy(path: string, dataDir: string): Promise<string> {
     for (const name of names.filter((one) => existsSync(join(path, one))))
       await cp(join(path, name), join(partial, name), { recursive: true, dereference: true });
     for (const name of ['', ...(await readdir(partial, { recursive: true }))]) await sync(join(partial, name));
-    await rename(partial, copy);
+    await renameFile(partial, copy);
     await syncDirectory(path);
     return copy;
   } catch (error) {
@@ -82,6 +82,5 @@ async function keepCopy(path: string, dataDir: string): Promise<string> {
 }
 
 async function sync(path: string): Promise<void> {
-  const file = await open(path, 'r');
-  await file.sync().finally(() => file.close());
+  await ((await stat(path)).isDirectory() ? syncDirectory(path) : syncFile(path));
 }

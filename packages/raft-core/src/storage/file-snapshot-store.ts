@@ -1,8 +1,8 @@
-import { type FileHandle, mkdir, open, readdir, rename, rm } from 'node:fs/promises';
+import { type FileHandle, mkdir, open, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Logger } from '@tribune/platform';
+import { renameFile, syncDirectory } from '@tribune/platform/system';
 import type { SnapshotMeta } from '../core/message';
-import { syncDirectory } from './durable-file';
 import { decodeChunks, decodeHeader, encodeSnapshot, type TakeBytes } from './snapshot-format';
 import type { ByteChunks, SnapshotStore, StoredSnapshot } from './snapshot-store';
 import { asDamage } from './storage-error';
@@ -57,7 +57,7 @@ export class FileSnapshotStore implements SnapshotStore {
     await this.prune(KEPT - 1);
     try {
       const bytes = await writeSynced(temporary, meta, chunks);
-      await rename(temporary, path);
+      await renameFile(temporary, path);
       await syncDirectory(this.directory);
       const stored = storedSnapshot(path, meta, bytes);
       if (!this.newest || this.newest.meta.index <= meta.index) this.newest = stored;
@@ -76,7 +76,7 @@ export class FileSnapshotStore implements SnapshotStore {
       return storedSnapshot(path, meta, bytes);
     } catch (error) {
       this.logger.error('snapshot is corrupt: renamed to .damaged', { path, error: asDamage(error) });
-      await rename(path, `${path}.damaged`);
+      await renameFile(path, `${path}.damaged`);
       return undefined;
     }
   }

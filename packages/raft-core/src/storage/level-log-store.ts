@@ -7,12 +7,12 @@
  * - no writes after the first failed one: LevelDB itself would continue and lose data.
  */
 import type { StatsFs } from 'node:fs';
-import { mkdir, rename, rm, statfs } from 'node:fs/promises';
+import { mkdir, rm, statfs } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { assert } from '@tribune/platform';
+import { renameFile, syncDirectory } from '@tribune/platform/system';
 import { decodeConfiguration } from '../core/configuration-codec';
 import type { Configuration, Entry, LogIndex, ServerId } from '../core/message';
-import { syncDirectory } from './durable-file';
 import { entriesOf, type Run, RunWriter, runUpTo } from './entry-run';
 import { HeadFile, newerOf, readHeadFile } from './head-file';
 import { type LevelBatch, LevelDatabase } from './level-database';
@@ -263,8 +263,8 @@ export class LevelLogStore implements LogStore {
     await fresh.batch().write(encodeHead(this.head));
     await fresh.close();
     await rm(this.path('log-damaged'), { recursive: true, force: true });
-    await rename(this.path('log'), this.path('log-damaged'));
-    await rename(this.path('log-rebuilt'), this.path('log'));
+    await renameFile(this.path('log'), this.path('log-damaged'));
+    await renameFile(this.path('log-rebuilt'), this.path('log'));
     await syncDirectory(this.options.directory);
     this.database = await LevelDatabase.open(this.path('log'));
     return scanLog(this.head, this.database.runs(this.head.base.index + 1));

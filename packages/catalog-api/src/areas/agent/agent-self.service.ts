@@ -1,10 +1,11 @@
-import { arch, cpus, platform } from 'node:os';
+import { arch, cpus } from 'node:os';
 import { Inject, Injectable } from '@nestjs/common';
 import { memberRecord, sortedMap } from '@tribune/http-api';
 import { BUILD, sleep, systemClock } from '@tribune/platform';
 import { MESH_FAMILY_META, type Member } from '@tribune/model';
 import type { AgentApi, MembershipApi, StateApi } from '@tribune/protocol';
 import { DEFAULT_NAME } from '@tribune/tenancy';
+import { SYSTEM_NAME } from '@tribune/platform/system';
 import type { CatalogApiOptions, GrpcPorts } from '../../http/options';
 import { AGENT, MEMBERSHIP, OPTIONS, STATE } from '../../http/tokens';
 import { debugConfigJson } from './debug-config.json';
@@ -115,7 +116,7 @@ function runtimeStats(): Record<string, string> {
     cpu_count: cpuCount,
     goroutines: String(process.getActiveResourcesInfo().length),
     max_procs: cpuCount,
-    os: platform(),
+    os: SYSTEM_NAME,
     version: `node${process.version}`,
   };
 }

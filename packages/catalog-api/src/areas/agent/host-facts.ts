@@ -1,5 +1,6 @@
 import { readFile, statfs } from 'node:fs/promises';
-import { arch, cpus, freemem, hostname, platform, release, totalmem, uptime } from 'node:os';
+import { arch, cpus, freemem, hostname, release, totalmem, uptime } from 'node:os';
+import { SYSTEM_NAME } from '@tribune/platform/system';
 
 /** `/v1/agent/host`: memory, CPU, disk and operating system, under Consul's names. */
 export async function hostFacts(path: string, wallMs: number): Promise<object> {
@@ -53,7 +54,7 @@ async function systemFacts(wallMs: number): Promise<object> {
     hostname: hostname(),
     uptime: upS,
     bootTime: Math.floor(wallMs / 1000) - upS,
-    os: platform(),
+    os: SYSTEM_NAME,
     platform: released('ID'),
     platformFamily: released('ID_LIKE') || released('ID'),
     platformVersion: released('VERSION_ID'),

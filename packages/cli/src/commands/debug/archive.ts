@@ -1,5 +1,6 @@
-import { open, rename, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
+import { renameFile, syncDirectory, syncFile } from '@tribune/platform/system';
 
 /** Packs a folder as `<folder>.tar.gz`, which appears when it is complete, and removes the folder. */
 export async function archiveFolder(folder: string): Promise<void> {
@@ -8,20 +9,11 @@ export async function archiveFolder(folder: string): Promise<void> {
   const unfinished = `${path}.tmp${process.pid}`;
   try {
     await create({ gzip: true, cwd: dirname(folder), file: unfinished, mode: 0o600 }, [basename(folder)]);
-    await flush(unfinished);
-    await rename(unfinished, path);
+    await syncFile(unfinished);
+    await renameFile(unfinished, path);
   } finally {
     await rm(unfinished, { force: true });
   }
-  await flush(dirname(path));
+  await syncDirectory(dirname(path));
   await rm(folder, { recursive: true });
-}
-
-async function flush(path: string): Promise<void> {
-  const file = await open(path, 'r');
-  try {
-    await file.sync();
-  } finally {
-    await file.close();
-  }
 }

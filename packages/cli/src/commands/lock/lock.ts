@@ -1,4 +1,5 @@
 import { foregroundClock, sleep } from '@tribune/platform';
+import { ProcessTree } from '@tribune/platform/system';
 import { Child, type ChildEnd } from '../../child/child';
 import { duration, int, text, toggle } from '../../flags/flag';
 import { tenancyFlags } from '../../flags/http-flags';
@@ -10,7 +11,6 @@ import type { DistributedLock, LockOptions } from './base-lock';
 import { LockStore } from './lock-store';
 import { KILL_GRACE_MS, MONITOR_RETRIES } from './lock-timing';
 import { Mutex } from './mutex';
-import { ProcessTree } from './process-tree';
 import { Semaphore } from './semaphore';
 
 const POLL_MS = 100;

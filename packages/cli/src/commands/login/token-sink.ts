@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { open, rename, rm } from 'node:fs/promises';
+import { open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { fileErrorText } from '@tribune/platform/file-error';
 import { makeFolder } from '@tribune/platform/make-folder';
+import { renameFile } from '@tribune/platform/system';
 
 /** Replaces the file at once: programs that read it see the old secret or the new one. Only its owner may read it. */
 export async function writeSecret(path: string, secret: string): Promise<void> {
@@ -16,7 +17,7 @@ export async function writeSecret(path: string, secret: string): Promise<void> {
     } finally {
       await file.close();
     }
-    await rename(temporary, path);
+    await renameFile(temporary, path);
   } catch (error) {
     await rm(temporary, { force: true });
     throw new Error(fileErrorText('open', path, error));

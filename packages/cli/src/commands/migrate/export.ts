@@ -1,10 +1,11 @@
 import { randomInt } from 'node:crypto';
 import { createWriteStream, existsSync } from 'node:fs';
-import { rename, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { exportToConsul, type ConsulExport, type Omission } from '@tribune/consul-data';
 import { fileErrorText } from '@tribune/platform/file-error';
+import { renameFile } from '@tribune/platform/system';
 import { CommandError } from '../../errors/command-error';
 import { text, toggle } from '../../flags/flag';
 import { linesOf } from '../../output/printable';
@@ -75,7 +76,7 @@ async function save(path: string, write: (unverified: string) => Promise<void>):
   const unverified = `${resolve(path)}.unverified.tmp${randomInt(1e9)}`;
   try {
     await write(unverified);
-    await rename(unverified, path);
+    await renameFile(unverified, path);
   } catch (error) {
     const { syscall } = error as NodeJS.ErrnoException;
     throw syscall ? new CommandError(`Error writing the export: ${fileErrorText(syscall, path, error)}`) : error;

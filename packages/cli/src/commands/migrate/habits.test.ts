@@ -36,7 +36,6 @@ test.each([
   [/rewrite.*: web$/, [router({ PathExact: '/a' })]],
   [/alias.*: c$/, [instance({}, { type: 'alias', output: 'No checks found.' })]],
   [/maintenance: c$/, [instance({}, { type: 'maintenance', serviceId: 'web' })]],
-  [/OS service.*: c$/, [instance({}, { type: 'os_service' })]],
 ])('warns of %s', (warning, commands) => {
   expect(warningsAfter(commands)).toEqual([expect.stringMatching(warning)]);
 });

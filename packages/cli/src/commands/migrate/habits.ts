@@ -54,10 +54,6 @@ const HABITS: readonly Habit[] = [
     effect: 'registering again with replace-existing-checks does not end maintenance',
     find: checksWhere(({ type, serviceId }) => type === 'maintenance' && serviceId !== ''),
   },
-  {
-    effect: "OS service checks need Consul's client agent",
-    find: checksWhere(({ type }) => type === 'os_service'),
-  },
 ];
 
 /** Returns one warning for each habit that the state shows. */

@@ -1,6 +1,7 @@
-import { mkdir, open, readdir, rename, rm } from 'node:fs/promises';
+import { mkdir, open, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
+import { renameFile } from '@tribune/platform/system';
 
 /** A place that keeps snapshots by name. */
 export interface SnapshotStore {
@@ -30,7 +31,7 @@ export class FolderStore implements SnapshotStore {
   constructor(readonly folder: string) {}
 
   async keep(path: string, name: string): Promise<void> {
-    await rename(path, join(this.folder, name));
+    await renameFile(path, join(this.folder, name));
   }
 
   async names(): Promise<readonly string[]> {

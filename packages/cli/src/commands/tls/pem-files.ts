@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { fileErrorText } from '@tribune/platform/file-error';
+import { renameFileSync } from '@tribune/platform/system';
 import { CommandError } from '../../errors/command-error';
 import type { Terminal } from '../../terminal/terminal';
 
@@ -13,7 +14,7 @@ export function savePem(path: string, pem: string, kind: keyof typeof MODES, ter
   const unfinished = `${path}.tmp${process.pid}`;
   try {
     writeFileSync(unfinished, pem, { mode: MODES[kind], flush: true });
-    renameSync(unfinished, path);
+    renameFileSync(unfinished, path);
   } catch (error) {
     throw new CommandError(fileErrorText('open', path, error));
   }

@@ -8,7 +8,7 @@ import { critical, passing, warning, type Probe } from '../probe';
 export interface DockerProbeOptions {
   readonly container: string;
   readonly args: readonly string[];
-  /** `unix:///…` or `tcp://host:port`, as in DOCKER_HOST. */
+  /** `unix:///…`, `npipe:////./pipe/…` or `tcp://host:port`, as in DOCKER_HOST. */
   readonly dockerHost: string;
   readonly timeoutMs: number;
   readonly outputBytesMax: number;
@@ -69,7 +69,8 @@ function callEngine(dockerHost: string, { method, path, body, signal }: EngineCa
 }
 
 function placeOf(dockerHost: string, path: string): Asked {
-  if (dockerHost.startsWith('unix://')) return { socketPath: dockerHost.slice('unix://'.length), path };
+  const socketPath = /^(?:unix|npipe):\/\/(.*)/.exec(dockerHost)?.[1];
+  if (socketPath !== undefined) return { socketPath, path };
   if (!/^(tcp|http):\/\//.test(dockerHost) || !URL.canParse(dockerHost))
     throw new Error(`DOCKER_HOST: expected unix:///path or tcp://host:port, got ${JSON.stringify(dockerHost)}`);
   const { hostname, port, pathname } = new URL(dockerHost);

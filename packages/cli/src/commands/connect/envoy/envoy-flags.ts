@@ -1,10 +1,11 @@
+import { SYSTEM } from '@tribune/platform/system';
 import { int, pairs, text, toggle } from '../../../flags/flag';
 
 export const envoyFlags = {
   address: text('Address of the gateway for other services, as address:port. Without one, port 8443 on all addresses.'),
   'admin-access-log-path': text(
     'DEPRECATED: use AccessLogs of the configuration entry proxy-defaults. File with the requests to the admin interface.',
-    '/dev/null',
+    SYSTEM.nullDevice,
   ),
   'admin-bind': text(
     'Address and port of the admin interface of Envoy. Whoever reaches it controls the proxy. The default value is localhost:19000.',
