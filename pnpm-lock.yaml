@@ -991,9 +991,6 @@ importers:
       asn1js:
         specifier: 3.1.0
         version: 3.1.0
-      cross-spawn:
-        specifier: 7.0.6
-        version: 7.0.6
       prom-client:
         specifier: 15.1.3
         version: 15.1.3

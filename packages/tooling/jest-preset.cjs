@@ -19,7 +19,7 @@ module.exports = (packageDir) => ({
   testTimeout: 600_000,
   testMatch: ['<rootDir>/src/**/*.test.ts', '<rootDir>/test/**/*.test.ts'],
   transform: {
-    [`\\.ts$|${ES_MODULES}.+\\.js$`]: [
+    [`\\.ts$|${ES_MODULES.replaceAll('/', '[\\\\/]')}.+\\.js$`]: [
       require.resolve('./jest-transformer.cjs'),
       { ...swc, module: { type: 'commonjs' } },
     ],

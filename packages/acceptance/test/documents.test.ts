@@ -6,7 +6,7 @@ const SKIPPED = new Set(['node_modules', 'dist', '.git', '.tribune']);
 
 function files(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const path = join(folder, entry.name);
+    const path = join(folder, entry.name).replaceAll('\\', '/');
     if (entry.isDirectory()) return SKIPPED.has(entry.name) ? [] : files(path);
     return [path];
   });

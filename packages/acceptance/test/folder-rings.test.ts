@@ -8,14 +8,14 @@ const LAYERS = new Set(['areas', 'http']);
 
 /** A folder; a file that is in none, as it puts the folders together. */
 function folderOf(file: string): string {
-  const parts = file.split('/');
+  const parts = file.split(/[\\/]/);
   return parts.slice(0, Math.max(1, Math.min(parts.length - 1, LAYERS.has(parts[0]!) ? 2 : 1))).join('/');
 }
 
 /** The folders of a package that cannot be put in an order: each of them imports another one. */
 function ringIn(name: string): readonly string[] {
   const source = join(__dirname, '../..', name, 'src');
-  const files = readdirSync(source, { recursive: true, encoding: 'utf8' });
+  const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll('\\', '/'));
   const imports = new Map<string, Set<string>>();
   for (const file of files.filter((one) => /(?<!\.test)\.ts$/.test(one) && !one.startsWith('testing/'))) {
     const from = folderOf(file);

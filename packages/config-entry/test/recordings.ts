@@ -26,8 +26,9 @@ const FILES = ['09-connect.mjs', '22-config-entries.mjs', '23-mesh.mjs'].map((na
 
 /** The files are ES modules, which Jest cannot load. */
 const PRINT_STEPS = `
+  import { pathToFileURL } from 'node:url';
   const files = JSON.parse(process.argv[1]);
-  const scenarios = (await Promise.all(files.map((file) => import(file)))).flatMap((one) => one.default);
+  const scenarios = (await Promise.all(files.map((file) => import(pathToFileURL(file))))).flatMap((one) => one.default);
   process.stdout.write(JSON.stringify(scenarios.flatMap((one) => one.steps)));
 `;
 

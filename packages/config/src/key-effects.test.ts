@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { onPosix } from '../../testkit/src/skipping';
 import { loadConfig } from './load-config';
 import { parseFlags } from './load/flags';
 import { agentFields, leavesOf, type PathedLeaf } from './schema/agent-fields';
@@ -55,7 +56,7 @@ const changesConfig = ({ path }: PathedLeaf): boolean =>
 const namesOf = ({ path }: PathedLeaf): readonly string[] => (path[1] === 'token_files' ? path.slice(0, 2) : path);
 const isRead = (key: PathedLeaf): boolean => files.some((words) => namesOf(key).every((name) => words.has(name)));
 
-test('every key is read by the agent, or changes a computed setting, or gets a warning', () => {
+onPosix('workers').test('every key is read by the agent, or changes a computed setting, or gets a warning', () => {
   const unused = leavesOf(agentFields).filter(
     (key) => !(key.leaf.support.kind === 'served' && isRead(key)) && !changesConfig(key),
   );

@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { onPosix } from '../../testkit/src/skipping';
 import type { AgentConfig } from './agent-config';
 import { testMachine } from './testing';
 import { parseFlags } from './load/flags';
@@ -308,7 +309,7 @@ describe('loading the configuration', () => {
     });
   });
 
-  test('client_addr is a list, addresses.* overrule it, and sockets are paths', () => {
+  onPosix('Unix sockets').test('client_addr is a list, addresses.* overrule it, and sockets are paths', () => {
     const config = loadHcl(
       'client_addr = "127.0.0.1 {{ GetPrivateIP }}" addresses { http = "unix:///run/t.sock ::1" } ports { grpc = 8502 https = -1 }',
     );

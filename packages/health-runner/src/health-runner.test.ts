@@ -1,4 +1,5 @@
 import type { JsonObject } from '@tribune/model';
+import { onPosix } from '@tribune/testkit';
 import { check, fileService, NODE, RunnerFixture, service } from './testing/runner-fixture';
 
 let agent: RunnerFixture;
@@ -486,7 +487,7 @@ test('the version increases with each change and ends waiting requests', async (
   expect(await next).toBeGreaterThan(version);
 });
 
-test('an unsupported kind of check is refused with its name', async () => {
+onPosix('no service checks').test('an unsupported kind of check is refused with its name', async () => {
   agent = await new RunnerFixture().start();
   expect(await agent.runner.registerCheck(check({ name: 'c', osService: 'sshd', intervalNs: 1e9 }))).toEqual({
     ok: false,

@@ -5,7 +5,9 @@ import { CODE_WIDTH, GENERATED } from '../src/markdown';
 const DOCS = join(__dirname, '../../../docs');
 
 const read = (path: string): string => readFileSync(join(DOCS, path), 'utf8');
-const pages = readdirSync(DOCS, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.md'));
+const pages = readdirSync(DOCS, { recursive: true, encoding: 'utf8' })
+  .map((path) => path.replaceAll('\\', '/'))
+  .filter((path) => path.endsWith('.md'));
 const written = pages.filter((path) => !read(path).startsWith(GENERATED));
 
 test.each(['get-started', 'concepts', 'guides', 'reference'])(

@@ -15,5 +15,5 @@ export { freshResolver } from './agents/dns-resolver';
 export { GossipProcess, type GossipPorts } from './agents/gossip-process';
 export { HttpClient, textOf, type Answer } from './agents/http-client';
 export { TestAgent } from './agents/test-agent';
-export { onLinux, skipUnless } from './skipping';
+export { onLinux, onPosix, skipUnless } from './skipping';
 export { VanishingRelay } from './vanishing-relay';

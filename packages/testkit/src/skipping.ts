@@ -26,3 +26,6 @@ export function skipUnless(condition: boolean, need: string): Blocks {
 
 /** Returns `test` and `describe` for tests that need something of Linux: `onLinux('/proc').test(…)`. */
 export const onLinux = (what: string): Blocks => skipUnless(process.platform === 'linux', `Linux (${what})`);
+
+/** The same for tests that cannot pass on Windows. */
+export const onPosix = (what: string): Blocks => skipUnless(process.platform !== 'win32', `POSIX (${what})`);

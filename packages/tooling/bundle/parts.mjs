@@ -9,7 +9,6 @@ const PARTS = {
   age: /^age-encryption$/,
   cloud: /^@tribune\/cloud$/,
   asn1: /^asn1js$/,
-  'cross-spawn': /^cross-spawn$/,
   pprof: /^pprof-format$/,
   'envoy-types': /^\.\/definitions\.json$/,
   reflection: /^(@grpc\/(proto-loader|reflection)|protobufjs(\/ext\/descriptor)?)$/,

@@ -49,3 +49,10 @@ export async function installNode(wine: Wine): Promise<void> {
   for (const [from, to] of Object.entries(places))
     cpSync(join(files, 'node_modules', from), wine.path(`C:\\node\\${to}`), { recursive: true });
 }
+
+/** Sends a request such as `PUT /v1/kv/a` to the agent on Windows, and returns the body of its response. */
+export function ask(wine: Wine, line: string, body?: object, token = ''): Promise<string> {
+  const [method = '', path = ''] = line.split(' ');
+  const options = ['-X', method, '-H', `X-Consul-Token: ${token}`, ...(body ? ['-d', JSON.stringify(body)] : [])];
+  return wine.sandbox.run('curl -sS --fail-with-body --noproxy "*" "$@"', ...options, `http://127.0.0.1:8500${path}`);
+}

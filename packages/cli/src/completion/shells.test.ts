@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { onPosix } from '@tribune/testkit';
 import { FakeTerminal } from '../../test/fake-terminal';
 import { changeShells } from './shells';
 
@@ -15,7 +16,7 @@ function change(flag: string, program = '/usr/bin/tribune') {
   return { code: changeShells(flag, terminal, program), stdout: terminal.stdout, stderr: terminal.stderr };
 }
 
-test('installs for each shell that the user has, once, and removes it again', () => {
+onPosix('its shells').test('installs for each shell that the user has, once, and removes it again', () => {
   writeFileSync(join(home, '.profile'), 'umask 022\n');
   writeFileSync(join(home, '.zshrc'), '');
   mkdirSync(join(home, '.config/fish'), { recursive: true });

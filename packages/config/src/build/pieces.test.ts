@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os';
+import { onPosix } from '../../../testkit/src/skipping';
 import { testMachine } from '../testing';
 import { loadConfig } from '../load-config';
 import { parseFlags } from '../load/flags';
@@ -32,7 +33,7 @@ test('a process runs the pieces that its flags name, and finds the others with t
   expect(pieces.addresses).toMatchObject({ 'raft-core': 'raft-core:8309', gossip: '127.0.0.1:8311' });
 });
 
-test('pieces run several times where it is asked for', () => {
+onPosix('workers').test('pieces run several times where it is asked for', () => {
   const hcl = 'pieces { catalog-api { instances = 3 } dns-gateway { instances = "auto" } }';
   const auto = Math.max(1, Math.floor(availableParallelism() / 2));
   expect(load(hcl).processes).toEqual({ 'catalog-api': 3, ...(auto > 1 && { 'dns-gateway': auto }) });

@@ -1,4 +1,5 @@
 import { loadConfig, parseFlags } from '@tribune/config';
+import { onPosix } from '@tribune/testkit';
 import { keysForRestart, takenOver } from './reload';
 
 const machine = { hostName: () => 'host-1', interfaces: () => [] };
@@ -35,7 +36,7 @@ test('an older name counts as its present key, and so do the exceptions within a
   expect(pending('', 'telemetry { statsd_address = "127.0.0.1:8125" }')).toEqual(['telemetry.statsd_address']);
 });
 
-test('the same holds for processes of their own', () => {
+onPosix('workers').test('the same holds for processes of their own', () => {
   const layout = 'layout = "processes"';
   const after = 'enable_debug = true discard_check_output = true limits { http_max_conns_per_client = 4 }';
   expect(pending(layout, `${layout} ${after}`)).toEqual([]);

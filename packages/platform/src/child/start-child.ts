@@ -47,6 +47,7 @@ export function startChild([program = '', ...args]: readonly string[], options: 
     child = (IS_WINDOWS ? spawnInJob : spawn)(program, args, {
       env,
       detached: hasGroup,
+      windowsHide: !inheritsOutput,
       stdio: [stdin, stdout, stdout],
     });
     child.on('error', reject).once('exit', (code, signal) => resolve({ kind: 'exited', code, signal }));

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { onLinux } from '../../../testkit/src/skipping';
+import { onLinux, onPosix } from '../../../testkit/src/skipping';
 import { makeFolder } from './make-folder';
 
 let parent: string;
@@ -16,7 +16,7 @@ test('makes the folders above, too, and leaves what is there', () => {
   expect(statSync(path).isDirectory()).toBe(true);
 });
 
-test('a file, or a link to nothing, is no folder', () => {
+onPosix('ENOTDIR').test('a file, or a link to nothing, is no folder', () => {
   writeFileSync(join(parent, 'file'), '');
   symlinkSync(join(parent, 'gone'), join(parent, 'link'));
   expect(() => makeFolder(join(parent, 'file'))).toThrow('EEXIST');

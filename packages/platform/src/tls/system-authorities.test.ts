@@ -1,4 +1,5 @@
 import { rootCertificates } from 'node:tls';
+import { onPosix } from '../../../testkit/src/skipping';
 import { TestAuthority } from '../testing';
 import { systemAuthorities, systemAuthorityWarnings } from './system-authorities';
 
@@ -10,14 +11,17 @@ const pems = (...authorities) => authorities.map(({ issuer }) => issuer.certific
 const found = (env) =>
   systemAuthorities(env, { bundles: ['/none', bundle.caFile], directories: [directory.folder, '/none'] });
 
-test("the system's bundle and directories count, and the variables replace them as in Go", () => {
-  expect(found({})).toEqual(pems(bundle, directory));
-  expect(found({ SSL_CERT_FILE: own.caFile })).toEqual(pems(own, directory));
-  expect(found({ SSL_CERT_DIR: `/none:${own.folder}` })).toEqual(pems(bundle, own));
-  expect(found({ NODE_EXTRA_CA_CERTS: own.caFile })).toEqual(pems(bundle, own, directory));
-});
+onPosix('no further store').test(
+  "the system's bundle and directories count, and the variables replace them as in Go",
+  () => {
+    expect(found({})).toEqual(pems(bundle, directory));
+    expect(found({ SSL_CERT_FILE: own.caFile })).toEqual(pems(own, directory));
+    expect(found({ SSL_CERT_DIR: `/none:${own.folder}` })).toEqual(pems(bundle, own));
+    expect(found({ NODE_EXTRA_CA_CERTS: own.caFile })).toEqual(pems(bundle, own, directory));
+  },
+);
 
-test("a machine without a bundle has Node's authorities", () => {
+onPosix('no further store').test("a machine without a bundle has Node's authorities", () => {
   const all = systemAuthorities({ SSL_CERT_FILE: own.caFile }, { bundles: [], directories: [] });
   expect(all).toEqual([...new Set(rootCertificates), ...pems(own)]);
 });

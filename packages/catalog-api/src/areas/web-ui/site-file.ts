@@ -44,7 +44,8 @@ export const tagOf = (bytes: Buffer | string): string =>
 
 /** The file in `folder`, compressed if the client accepts it; undefined if there is none. `..` does not leave the folder. */
 export async function readSiteFile(folder: string, path: string, accepted = ''): Promise<SiteFile | undefined> {
-  const full = join(folder, posix.normalize(`/${path}`));
+  // Windows also separates by backslashes.
+  const full = join(folder, posix.normalize(`/${path.replaceAll('\\', '/')}`));
   const offers = accepted.split(/[\s,;]+/);
   const wanted = ENCODINGS.filter(([name]) => offers.includes(name));
   for (const [encoding, ending] of [...wanted, [undefined, ''] as const]) {

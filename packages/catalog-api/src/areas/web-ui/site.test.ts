@@ -74,7 +74,7 @@ test('every other address is the start page, with the settings of the agent', as
 
 test('a file of an older version is missing, and no path leaves the folder', async () => {
   expect(await get('/ui/assets/a-0.js')).toMatchObject({ status: 404 });
-  for (const path of ['/ui/../secret', '/ui/assets/../../secret', '/ui/assets', '/ui/a\0b'])
+  for (const path of ['/ui/../secret', '/ui/..\\secret', '/ui/assets/../../secret', '/ui/assets', '/ui/a\0b'])
     expect((await get(path))!.body).not.toBe('s');
 });
 

@@ -39,7 +39,8 @@ test("an authority and a server's certificate, in Consul's files", async () => {
   expect(server.subjectAltName).toBe(
     'DNS:a.b, DNS:n1.server.dc1.consul, DNS:server.dc1.consul, DNS:localhost, IP Address:0:0:0:0:0:0:0:1, IP Address:127.0.0.1',
   );
-  expect([modeOf('consul-agent-ca-key.pem'), modeOf('dc1-server-consul-0-key.pem')]).toEqual(['600', '600']);
+  if (process.platform !== 'win32')
+    expect([modeOf('consul-agent-ca-key.pem'), modeOf('dc1-server-consul-0-key.pem')]).toEqual(['600', '600']);
   expect(Math.round((+new Date(ca.validTo) - Date.now()) / 86_400_000)).toBe(1825);
 });
 

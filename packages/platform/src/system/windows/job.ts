@@ -1,6 +1,6 @@
-import { spawn, type ChildProcess, type SpawnOptions } from 'node:child_process';
-import { CMD_OPTIONS } from '../programs';
+import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import { closeHandle, kernel32 } from './api';
+import { spawnAny } from './command-line';
 
 const SET_QUOTA_AND_TERMINATE = 0x101;
 
@@ -21,11 +21,4 @@ export function spawnInJob(program: string, args: readonly string[], options: Sp
     isInJob = false;
     closeHandle(job);
   });
-}
-
-/** Node itself would escape the quotes in a script for `cmd`, and refuses batch files. */
-function spawnAny(program: string, args: readonly string[], options: SpawnOptions): ChildProcess {
-  const isScript = args.slice(0, -1).join() === CMD_OPTIONS.join();
-  if (!isScript) return (require('cross-spawn') as typeof spawn)(program, args, options);
-  return spawn(program, [...CMD_OPTIONS, `"${args.at(-1)}"`], { ...options, windowsVerbatimArguments: true });
 }

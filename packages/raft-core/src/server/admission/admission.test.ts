@@ -79,6 +79,7 @@ function leader(parts: Partial<TestAdmissionParts> = {}) {
 test('admission is the only caller of the log', () => {
   const sources = join(__dirname, '../..');
   const callers = (readdirSync(sources, { recursive: true }) as string[])
+    .map((path) => path.replaceAll('\\', '/'))
     .filter((path) => path.endsWith('.ts') && !/\.test\.ts$|^(core|node|testing)\//.test(path))
     .flatMap((path) => {
       const calls = readFileSync(join(sources, path), 'utf8').match(/\.proposeWithCallback\b|node[!?]?\.propose\b/gi);
