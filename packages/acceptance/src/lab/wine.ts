@@ -17,7 +17,7 @@ const ENVIRONMENT = [
 const ENTER = `env -i ${ENVIRONMENT.join(' ')} chroot root env -C /mnt/prefix/drive_c`;
 
 /** Drive Z would lead to the files of Linux, and the first wineserver leaves a second service manager behind. */
-const BOOT = `mkdir "$2"; cd "$2"; mkdir -p root upper work home/prefix/drive_c
+const BOOT = `mkdir -p root upper work home/prefix/drive_c
   mount -t overlay -o "lowerdir=$1,upperdir=upper,workdir=work" none root
   mount --bind home root/mnt; mount --rbind /dev root/dev; mount -t proc none root/proc; mount --rbind /sys root/sys
   exec > boot.log 2>&1 < /dev/null
@@ -38,22 +38,19 @@ export interface Program {
 export class Wine {
   private programs = 0;
 
-  private constructor(
-    readonly sandbox: Sandbox,
-    private readonly release: string,
-  ) {}
+  private constructor(readonly sandbox: Sandbox) {}
 
   /** Debian's `trixie` has Wine 10, and `bookworm` Wine 8, on which Node 24 crashes. */
-  static async start(release = 'trixie', shared?: Sandbox): Promise<Wine> {
-    const root = await debianRoot(['wine', 'wine64'], release);
-    const sandbox = shared ?? (await Sandbox.start());
-    await sandbox.run(BOOT, root, release);
-    return new Wine(sandbox, release);
+  static async start(): Promise<Wine> {
+    const root = await debianRoot(['wine', 'wine64'], 'trixie');
+    const sandbox = await Sandbox.start();
+    await sandbox.run(BOOT, root);
+    return new Wine(sandbox);
   }
 
   /** Returns where Linux sees a path of drive C. */
   path(ofWindows: string): string {
-    return join(this.sandbox.directory, this.release, 'home/prefix/drive_c', ofWindows.slice(2).replaceAll('\\', '/'));
+    return join(this.sandbox.directory, 'home/prefix/drive_c', ofWindows.slice(2).replaceAll('\\', '/'));
   }
 
   write(path: string, content: string | Uint8Array): string {
@@ -63,12 +60,12 @@ export class Wine {
   }
 
   start(...argv: readonly string[]): Program {
-    return this.startOnLinux('env', '-C', this.release, ...ENTER.split(' '), 'wine', ...argv);
+    return this.startOnLinux(...ENTER.split(' '), 'wine', ...argv);
   }
 
   /** The output goes to a file, because Node under Wine cannot write to a pipe of Linux. */
   startOnLinux(...argv: readonly string[]): Program {
-    const log = join(this.sandbox.directory, this.release, `program-${++this.programs}`);
+    const log = join(this.sandbox.directory, `program-${++this.programs}`);
     const script = '(echo $BASHPID > "$1.pid"; exec "${@:2}" >> "$1" 2>&1 < /dev/null) || echo $?';
     const ended = this.sandbox.run(script, log, ...argv).then(Number, () => -1);
     const output = (): string => (existsSync(log) ? readFileSync(log, 'utf8').replaceAll('\r\n', '\n') : '');

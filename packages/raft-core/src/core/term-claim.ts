@@ -1,5 +1,5 @@
 /**
- * Linearizable reads whose quorum a client agent collects (R30). It asks several servers at once, after its read has begun.
+ * Linearizable reads whose quorum a client agent collects (R31). It asks several servers at once, after its read has begun.
  *
  * If a majority is still in the leader's term, no later leader had been elected when the read began. Every write that was
  * acknowledged by then is therefore at or below the commit index of this leader. The order of the responses does not matter.

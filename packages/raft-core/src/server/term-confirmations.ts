@@ -11,7 +11,7 @@ export interface ConfirmationParts extends RenewalParts {
   readonly limits: ServerLimits;
 }
 
-/** Gives this server's part of a quorum that an agent collects (R30), without a message to another server. */
+/** Gives this server's part of a quorum that an agent collects (R31), without a message to another server. */
 export async function confirmTerm(
   requests: readonly RenewalRequest[],
   parts: ConfirmationParts,

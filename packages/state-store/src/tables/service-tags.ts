@@ -44,7 +44,8 @@ export class TagCache {
   }
 
   private *entries(): Generator<readonly [StoredName, readonly string[]]> {
-    for (const name of (this.names ??= [...this.findNames()])) {
+    this.names ??= [...this.findNames()];
+    for (const name of this.names) {
       const key = nameKey(name);
       if (!this.byName.has(key)) this.byName.set(key, tagsByService(this.services.named(name)));
       yield* this.byName.get(key)!;

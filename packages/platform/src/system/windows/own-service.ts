@@ -1,4 +1,4 @@
-import { advapi32, kernel32, koffi } from './api';
+import { advapi32, koffi } from './api';
 import { STATES, type ServiceState } from './service-state';
 
 const OWN_PROCESS = 0x10;
@@ -10,16 +10,12 @@ const STOP_MS = 25_000;
 
 /** Reports this process to the service manager, if that has started it. `stop` is called at most once. */
 export function connectToManager(stop: () => void): void {
-  const session = [1];
-  kernel32('int ProcessIdToSessionId(uint32_t, _Out_ uint32_t *)')(process.pid, session);
-  // Only session 0 has services. Below a wrapper such as NSSM, the dispatcher fails, and the program runs as usual.
-  if (session[0] !== 0) return;
   const entry = koffi().struct('ServiceEntry', { name: 'str16', main: 'void *' });
   const table = koffi().as(
     [{ name: '', main: callback('void ServiceMain(uint32_t, void *)', () => serve(stop)) }, {}],
     koffi().pointer(entry),
   );
-  // The call occupies a thread until the service has stopped.
+  // The call occupies a thread until the service has stopped. In a console, or below a wrapper such as NSSM, it fails at once.
   advapi32('int StartServiceCtrlDispatcherW(void *)').async(table, () => undefined);
 }
 
