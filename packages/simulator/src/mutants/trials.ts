@@ -19,12 +19,13 @@ const drills = (...names: DrillName[]): Record<string, Trial> =>
 
 /** A mutant has to survive all of these. Those that find the most for their CPU time come first. */
 export const TRIALS: Readonly<Record<string, Trial>> = {
-  ...drills('localRegistry', 'dnsNames', 'absences'),
+  ...drills('localRegistry', 'dnsNames', 'absences', 'deferredRecords'),
   everyday: discovery(7, 50),
   ...drills(
     'refusals',
     'leaderDuties',
     'autopilot',
+    'newRelease',
     'forgottenNode',
     'protectedLease',
     'invisibleRestart',

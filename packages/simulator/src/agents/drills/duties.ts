@@ -5,7 +5,7 @@ import type { Request } from '../clients';
 import type { Cluster } from '../cluster';
 import { accessorOf, applicationToken } from '../provision';
 import { secretOf } from '../settings';
-import type { Drill } from './drill';
+import { restartWith, type Drill } from './drill';
 
 const MINUTE_MS = 60_000;
 
@@ -192,6 +192,19 @@ export const autopilot: Drill = {
     await operator.expect(peers, isGone, 25_000);
     await operator.expect('/catalog/nodes', isGone, 0);
     await operator.expect('/health/service/consul?passing', /successor/, 0);
+  },
+};
+
+/** In an upgrade with new servers, those take over the votes and the leadership. */
+export const newRelease: Drill = {
+  cluster: { servers: 1, clientAgents: 1, isBare: true },
+  async run(cluster) {
+    const operator = new Operator(cluster);
+    const peers = '/operator/raft/configuration';
+    await operator.run('operator autopilot set-config -upgrade-version-tag=release');
+    await restartWith(cluster, cluster.addServer('successor'), { node_meta: { release: '2' } });
+    await operator.expect(peers, /"successor"[^}]*"Leader": ?true/, 30_000, 8_000);
+    await operator.expect(peers, /"server-1"[^}]*"Voter": ?false/, 15_000);
   },
 };
 

@@ -1,10 +1,11 @@
 import { withCluster, type ClusterOptions } from '../cluster';
 import { absences } from './absences';
 import { certificateAlerts, certificateExpiry, certificateRenewal, tokenFiles } from './certificates';
-import { autopilot, forgottenNode, leaderDuties, protectedLease } from './duties';
+import { autopilot, forgottenNode, leaderDuties, newRelease, protectedLease } from './duties';
 import { dualStack, loneServer, oldGossip, onlyIpv6, taggedAddress } from './hosts';
 import { dnsNames } from './names';
 import { agedAnswers, deniedAnswers, formerAnswers, revokedAnswers, storedAnswers } from './outages';
+import { deferredRecords } from './records';
 import { refusals } from './refusals';
 import { localRegistry } from './registry';
 import { invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog } from './restarts';
@@ -15,7 +16,8 @@ const DRILLS = {
   ...{ storedAnswers, revokedAnswers, deniedAnswers, agedAnswers, formerAnswers },
   ...{ certificateRenewal, certificateExpiry, certificateAlerts, tokenFiles },
   ...{ taggedAddress, dualStack, onlyIpv6, loneServer, oldGossip },
-  ...{ leaderDuties, autopilot, forgottenNode, refusals, localRegistry, dnsNames, absences, protectedLease },
+  ...{ leaderDuties, autopilot, newRelease, forgottenNode, protectedLease },
+  ...{ refusals, localRegistry, dnsNames, absences, deferredRecords },
 };
 
 export type DrillName = keyof typeof DRILLS;
