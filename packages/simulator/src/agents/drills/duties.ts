@@ -197,14 +197,15 @@ export const autopilot: Drill = {
 
 /** In an upgrade with new servers, those take over the votes and the leadership. */
 export const newRelease: Drill = {
-  cluster: { servers: 1, clientAgents: 1, isBare: true },
+  cluster: { clientAgents: 1, isBare: true },
   async run(cluster) {
     const operator = new Operator(cluster);
     const peers = '/operator/raft/configuration';
     await operator.run('operator autopilot set-config -upgrade-version-tag=release');
-    await restartWith(cluster, cluster.addServer('successor'), { node_meta: { release: '2' } });
-    await operator.expect(peers, /"successor"[^}]*"Leader": ?true/, 30_000, 8_000);
-    await operator.expect(peers, /"server-1"[^}]*"Voter": ?false/, 15_000);
+    for (const number of [1, 2, 3])
+      await restartWith(cluster, cluster.addServer(`successor-${number}`), { node_meta: { release: '2' } });
+    await operator.expect(peers, /"successor-\d"[^}]*"Leader": ?true/, 25_000, 8_000);
+    await operator.expect(peers, /("server-\d"[^}]*"Voter": ?false.*){3}/s, 15_000);
   },
 };
 

@@ -220,10 +220,10 @@ export const formerAnswers: Drill = {
   cluster: { servers: 1, clientAgents: 1 },
   async run(cluster) {
     const [server, agent] = cluster.agents as [SimAgent, SimAgent];
-    const createToken = (): Promise<void> =>
+    const createToken = (secret = DELETED): Promise<void> =>
       cluster.json(server, 'PUT /acl/token', {
-        SecretID: DELETED,
-        AccessorID: accessorOf(DELETED),
+        SecretID: secret,
+        AccessorID: accessorOf(secret),
         TemplatedPolicies: [{ TemplateName: 'builtin/dns' }],
       });
     const expectSoon = async (token: string, expected: string | number): Promise<void> => {
@@ -231,8 +231,8 @@ export const formerAnswers: Drill = {
       await expectHttp(cluster, agent, token, '/health/service/db?stale', expected);
     };
     const backup = await cluster.insist({ path: '/snapshot', token: TOKENS.operator, encoding: 'latin1' });
-    await Promise.all([register(cluster, ['db', 'cache']), createToken()]);
-    await cluster.json(agent, 'GET /health/service/cache?stale');
+    await Promise.all([register(cluster, ['db', 'cache']), createToken(), createToken(NARROW)]);
+    await expectHttp(cluster, agent, NARROW, '/health/service/cache?stale', ADDRESS);
     for (const token of [DELETED, TOKENS.operator]) await expectSoon(token, ADDRESS);
     server.machine.replaceDisk();
     await restartWith(cluster, server, { retry_join: [agent.address] });
@@ -241,9 +241,10 @@ export const formerAnswers: Drill = {
     await expectSoon(DELETED, ADDRESS);
     await cluster.json(server, `DELETE /acl/token/${accessorOf(DELETED)}`);
     await expectSoon(DELETED, 403);
+    await expectHttp(cluster, agent, NARROW, '/health/service/cache?stale', ADDRESS);
     await cluster.insist(restoreOf(Buffer.from(backup.text, 'latin1')), server);
     await cluster.timeline.sleep(10_000);
     deepStrictEqual(await cluster.json(agent, 'GET /health/service/db?stale'), []);
-    deepStrictEqual(await cluster.json(agent, 'GET /health/service/cache?stale'), []);
+    await expectHttp(cluster, agent, NARROW, '/health/service/cache?stale', 403);
   },
 };

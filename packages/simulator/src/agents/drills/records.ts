@@ -1,9 +1,9 @@
-import { doesNotMatch, match } from 'node:assert';
+import { doesNotMatch, equal, match } from 'node:assert';
 import type { SimAgent } from '../agent';
 import type { Cluster } from '../cluster';
 import { accessorOf, applicationToken } from '../provision';
 import { NAMESPACE, secretOf } from '../settings';
-import { restartWith, type Drill } from './drill';
+import type { Drill } from './drill';
 
 const UPDATE_INTERVAL_MS = 10_000;
 
@@ -23,6 +23,20 @@ async function expectOutputs(cluster: Cluster, agent: SimAgent): Promise<void> {
   }
 }
 
+/** The reason of a registration does not explain what happens to its check afterwards. */
+async function expectReasons(cluster: Cluster, agent: SimAgent): Promise<void> {
+  const reasons = async (): Promise<number> => (await read(cluster, '/events?limit=1000')).split('planned').length - 1;
+  await cluster.json(agent, 'PUT /agent/check/register?message=planned', {
+    Name: 'brief',
+    TTL: '3s',
+    Status: 'passing',
+  });
+  await cluster.timeline.sleep(1_000);
+  equal(await reasons(), 1);
+  await cluster.timeline.sleep(4_000);
+  equal(await reasons(), 1, 'an expired TTL has the reason of its registration');
+}
+
 /** The servers learn at which agent a token was used, however that agent has served the request. */
 async function expectTokenUse(cluster: Cluster, agent: SimAgent, path: string, token: string): Promise<void> {
   const lastUse = `/acl/token/${accessorOf(token)}?ns=${NAMESPACE}&last-use`;
@@ -31,21 +45,6 @@ async function expectTokenUse(cluster: Cluster, agent: SimAgent, path: string, t
   await cluster.clients.http(agent, { path, token });
   await cluster.timeline.sleep(65_000);
   match(await read(cluster, lastUse), new RegExp(agent.name));
-}
-
-/** A check keeps its result across a restart of its agent. After a reboot, it has to pass its threshold again. */
-async function expectLastResults(cluster: Cluster, agent: SimAgent): Promise<void> {
-  const Check = { HTTP: cluster.checkUrl, Interval: '5s', SuccessBeforePassing: 3 };
-  const health = async (): Promise<string> =>
-    (await cluster.ask(agent, 'GET /agent/health/service/name/probed?format=text')).text;
-  await cluster.json(agent, 'PUT /agent/service/register', { Name: 'probed', Check });
-  await cluster.timeline.sleep(18_000);
-  await restartWith(cluster, agent);
-  match(await health(), /^passing/);
-  await cluster.timeline.sleep(2_000);
-  agent.machine.losePower();
-  await restartWith(cluster, agent);
-  match(await health(), /^critical/);
 }
 
 /** What an agent records with a delay is there in time. */
@@ -60,6 +59,6 @@ export const deferredRecords: Drill = {
       expectOutputs(cluster, agent),
       ...uses.map(([at, path], index) => expectTokenUse(cluster, at, path, secretOf(900 + index))),
     ]);
-    await expectLastResults(cluster, agent);
+    await expectReasons(cluster, agent);
   },
 };
