@@ -1,6 +1,6 @@
-import { Duplex } from 'node:stream';
 import type { ClientDuplexStream, ServerDuplexStream } from '@grpc/grpc-js';
 import type { Received, Sent, TunnelProto } from './messages';
+import { VirtualSocket } from './virtual-socket';
 
 type Bytes = Sent<TunnelProto['Bytes']>;
 type TunnelCall = ClientDuplexStream<Bytes, Bytes> | ServerDuplexStream<Bytes, Bytes>;
@@ -12,9 +12,7 @@ const CHUNK_BYTES = 64 << 10;
 const lost = (reason: string): Error => Object.assign(new Error(reason), { code: 'ECONNRESET' });
 
 /** A gRPC stream of bytes as a connection that `node:http` can use on both sides. */
-export class CallConnection extends Duplex {
-  private idle: NodeJS.Timeout | undefined;
-
+export class CallConnection extends VirtualSocket {
   constructor(
     private readonly call: TunnelCall,
     /** Ends the call when the connection is destroyed. */
@@ -26,7 +24,6 @@ export class CallConnection extends Duplex {
     // It can fail before or after it has a user, and an error that nobody hears ends the process.
     this.on('error', () => undefined);
     call.on('data', ({ data }: Received<TunnelProto['Bytes']>) => {
-      this.idle?.refresh();
       if (!this.push(data)) call.pause();
     });
     let hasEnded = false;
@@ -59,7 +56,6 @@ export class CallConnection extends Duplex {
   }
 
   override _destroy(error: Error | null, destroyed: (error: Error | null) => void): void {
-    clearTimeout(this.idle);
     this.cancel();
     destroyed(error);
   }
@@ -67,37 +63,10 @@ export class CallConnection extends Duplex {
   private send(bytes: Buffer, sent: (error?: Error | null) => void): void {
     const rest = bytes.subarray(CHUNK_BYTES);
     const next = (error?: Error | null): void => {
-      this.idle?.refresh();
+      this.noteActivity();
       if (error || rest.length === 0) sent(error);
       else this.send(rest, sent);
     };
     this.call.write({ data: bytes.subarray(0, CHUNK_BYTES) }, next);
-  }
-
-  /** As of a socket: emits `timeout` when nothing was sent or received for this time; 0 for never, and without the listener. */
-  setTimeout(ms: number, listener?: () => void): this {
-    clearTimeout(this.idle);
-    this.idle = ms > 0 ? setTimeout(() => this.emit('timeout'), ms).unref() : undefined;
-    if (!listener) return this;
-    this.off('timeout', listener);
-    if (ms > 0) this.once('timeout', listener);
-    return this;
-  }
-
-  // `node:http` calls these on every connection. The channel below has its own keepalive.
-  setKeepAlive(): this {
-    return this;
-  }
-
-  setNoDelay(): this {
-    return this;
-  }
-
-  ref(): this {
-    return this;
-  }
-
-  unref(): this {
-    return this;
   }
 }

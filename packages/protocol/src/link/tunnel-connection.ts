@@ -1,5 +1,6 @@
 import { request, type IncomingMessage } from 'node:http';
-import { Duplex } from 'node:stream';
+import type { Duplex } from 'node:stream';
+import { VirtualSocket } from '../grpc/virtual-socket';
 import { decodeShortResponse, type ShortResponse } from './short-message';
 
 /** One of the methods is called once, unless the request is cancelled first. */
@@ -14,7 +15,7 @@ export interface ResponseListener {
 }
 
 /** `node:http` uses this instead of the connection, and destroys it after one response. */
-export type LentStream = Duplex & { isReusable?: boolean };
+export type LentStream = VirtualSocket & { isReusable?: boolean };
 
 /** A connection that carries one request at a time. */
 export class TunnelConnection {
@@ -54,10 +55,13 @@ export class TunnelConnection {
   /** Gives the connection to `node:http` for one request. With `isSent`, what that writes is discarded. */
   lend(isSent = false): LentStream {
     const { socket } = this;
-    const stream: LentStream = new Duplex({
+    const stream: LentStream = new VirtualSocket({
       read: () => this.parser === stream && socket.resume(),
-      writev: (parts, done) =>
-        isSent ? done() : socket.write(Buffer.concat(parts.map(({ chunk }) => chunk as Buffer)), done),
+      writev: (parts, done) => {
+        stream.noteActivity();
+        if (isSent) done();
+        else socket.write(Buffer.concat(parts.map(({ chunk }) => chunk as Buffer)), done);
+      },
       destroy: (error, done) => {
         if (stream.isReusable && !socket.destroyed) this.finish();
         else socket.destroy();
