@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { messageOf, readLimited, withTimeLimit } from '@tribune/platform';
 import { sendRequest, type Asked } from '@tribune/platform/http';
+import { SYSTEM } from '@tribune/platform/system';
 import type { Observation } from '../../core/check-state';
 import { TailBuffer } from '../../core/output';
 import { critical, passing, warning, type Probe } from '../probe';
@@ -69,10 +70,10 @@ function callEngine(dockerHost: string, { method, path, body, signal }: EngineCa
 }
 
 function placeOf(dockerHost: string, path: string): Asked {
-  const socketPath = /^(?:unix|npipe):\/\/(.*)/.exec(dockerHost)?.[1];
-  if (socketPath !== undefined) return { socketPath, path };
+  const local = SYSTEM.hasUnixSockets ? 'unix://' : 'npipe://';
+  if (dockerHost.startsWith(local)) return { socketPath: dockerHost.slice(local.length), path };
   if (!/^(tcp|http):\/\//.test(dockerHost) || !URL.canParse(dockerHost))
-    throw new Error(`DOCKER_HOST: expected unix:///path or tcp://host:port, got ${JSON.stringify(dockerHost)}`);
+    throw new Error(`DOCKER_HOST: expected ${local}/path or tcp://host:port, got ${JSON.stringify(dockerHost)}`);
   const { hostname, port, pathname } = new URL(dockerHost);
   return { host: hostname.replace(/^\[|\]$/g, ''), port, path: pathname.replace(/\/$/, '') + path };
 }
