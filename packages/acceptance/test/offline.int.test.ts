@@ -37,7 +37,7 @@ test('installed packages need no network', () => {
   writeFileSync(join(folder, 'node_modules/.pnpm/lock.yaml'), '');
   writeFileSync(join(folder, 'pnpm-lock.yaml'), '');
   // It continues with the first program, which is missing here.
-  expect(setUp().stderr).toContain('node_modules/.bin/turbo');
+  expect(setUp().stderr).toContain('node_modules/turbo/bin/turbo');
 });
 
 test.each([
