@@ -1,13 +1,15 @@
 import { Duplex } from 'node:stream';
+import { systemClock, type Timer } from '@tribune/platform';
 
 /** A stream with the methods that `node:http` calls on a socket. */
 export class VirtualSocket extends Duplex {
-  private idle: NodeJS.Timeout | undefined;
+  private idle: Timer | undefined;
+  private idleMs = 0;
 
   /** Emits `timeout` when nothing was sent or received for this time. With 0, it never does, and removes the listener. */
   setTimeout(ms: number, listener?: () => void): this {
-    clearTimeout(this.idle);
-    this.idle = ms > 0 ? setTimeout(() => this.emit('timeout'), ms).unref() : undefined;
+    this.idleMs = ms;
+    this.noteActivity();
     if (!listener) return this;
     this.off('timeout', listener);
     if (ms > 0) this.once('timeout', listener);
@@ -16,7 +18,8 @@ export class VirtualSocket extends Duplex {
 
   /** Restarts the timeout, because bytes were sent or received. */
   noteActivity(): void {
-    this.idle?.refresh();
+    this.idle?.cancel();
+    this.idle = this.idleMs > 0 ? systemClock.setTimer(this.idleMs, () => this.emit('timeout')) : undefined;
   }
 
   override push(bytes: Uint8Array | null): boolean {
