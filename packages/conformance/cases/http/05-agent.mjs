@@ -236,7 +236,8 @@ export const sidecar = scenario('sidecar', 'dev', (t, f) => {
   t('register with sidecar', reg, { body: { ID: 'w1', Name: 'w', Port: 8080, Connect: { SidecarService: {} } } });
   t('sidecar', 'GET /v1/agent/service/w1-sidecar-proxy');
   t('service with a sidecar', 'GET /v1/agent/service/w1');
-  t('sidecar checks', 'GET /v1/agent/checks');
+  // The first probe comes at a random time, which may be before this request.
+  t('sidecar checks', 'GET /v1/agent/checks', { ignore: ['$.service:w1-sidecar-proxy:1.Output'] });
   t('sidecar with options', reg, {
     body: {
       ID: 'w2',
