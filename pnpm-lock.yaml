@@ -230,6 +230,9 @@ importers:
       '@tribune/replica':
         specifier: workspace:*
         version: link:../replica
+      '@tribune/simulator':
+        specifier: workspace:*
+        version: link:../simulator
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store

@@ -11,6 +11,7 @@ const notHere = [
   ...(process.env.TRIBUNE_EXECUTABLES === undefined ? ['<rootDir>/test/executable/'] : []),
   // `npm run test:hosts` needs root.
   ...(process.env.TRIBUNE_HOSTS === undefined ? ['<rootDir>/test/hosts/'] : []),
+  ...(process.env.TRIBUNE_ENDURANCE === undefined ? ['<rootDir>/test/endurance/'] : []),
   ...(process.env.TRIBUNE_WINDOWS === undefined ? ['<rootDir>/test/windows/'] : []),
   ...(process.env.TRIBUNE_ENGINE === undefined ? ['<rootDir>/test/containers/'] : []),
   ...(process.env.TRIBUNE_CLIENTS === undefined ? ['<rootDir>/test/clients/'] : []),

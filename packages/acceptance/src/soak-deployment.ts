@@ -4,14 +4,13 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { systemClock, type Timer } from '@tribune/platform';
 import * as x509 from '@tribune/platform/x509';
 import {
   Clients,
   Deployment,
   provision,
+  RealTimeline,
   settingsOf,
-  Timeline,
   tlsFilesOf,
   tlsSettingsOf,
   type Agent,
@@ -24,19 +23,6 @@ import { ProxiedLinks } from './links/proxied-links';
 import { NETWORK } from './soak';
 
 const NAMES = ['server-1', 'server-2', 'server-3', 'client-1', 'client-2'];
-
-/** The seed chooses the faults and requests, but real time makes every run different. */
-class RealTimeline extends Timeline {
-  private readonly startMs = performance.now();
-
-  override get nowMs(): number {
-    return performance.now() - this.startMs;
-  }
-
-  override after(delayMs: number, run: () => void): Timer {
-    return systemClock.setTimer(delayMs, run);
-  }
-}
 
 /** A process of the agent, through all its restarts. */
 export class SoakAgent implements Agent {

@@ -17,3 +17,4 @@ export { HttpClient, textOf, type Answer } from './agents/http-client';
 export { TestAgent } from './agents/test-agent';
 export { onLinux, onPosix, skipUnless } from './skipping';
 export { VanishingRelay } from './vanishing-relay';
+export { ManualBlocks } from './manual-blocks';

@@ -101,6 +101,7 @@ export const SUITES = {
     needs: [...namespaces, debian, ...['wget', 'curl', 'micromamba'].map((name) => program(name))],
   },
   soak: { command: script('test:soak'), needs: [...namespaces, program('strace'), program('gcc')] },
+  endurance: { command: script('test:endurance'), needs: [...namespaces, gitHistory, debian, program('wget')] },
 };
 
 export const missingFor = ({ needs }) => needs.flatMap((missing) => missing() ?? []);

@@ -1,5 +1,6 @@
 import type { AgentUnderTest } from '../agents/agent';
 import { median } from '../measure';
+import { Api } from '../scale/api';
 import { Load } from './load';
 import type { Mix } from './mix';
 import { populate } from './population';
@@ -45,7 +46,7 @@ export class Contender {
   ) {}
 
   static async on(cluster: SecuredCluster, mix: Mix, scale: number): Promise<Contender> {
-    const tokens = await populate(cluster, mix);
+    const tokens = await populate(new Api(['127.0.0.1'], cluster.servers[0]!.httpPort, ''), mix);
     const sites = cluster.clients.map((agent) => new Site(agent, tokens));
     await Promise.all(sites.map((site) => site.start()));
     const usages = [new Usage('server', cluster.servers), new Usage('client agent', cluster.clients)];

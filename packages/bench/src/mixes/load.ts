@@ -12,6 +12,7 @@ import type { Site } from './site';
 export class Load {
   /** Only successful requests have a latency. */
   latencies = new Map<string, Latencies>();
+  ofAllKinds = new Latencies();
   failures: string[] = [];
   /** Each kind has its own dice, so both programs get the same requests, whatever their timing. */
   private readonly dice: readonly Dice[];
@@ -28,6 +29,7 @@ export class Load {
 
   reset(): void {
     this.latencies = new Map(this.mix.kinds.map(({ name }) => [name, new Latencies()]));
+    this.ofAllKinds = new Latencies();
     this.failures = [];
   }
 
@@ -50,7 +52,7 @@ export class Load {
     const startMs = performance.now();
     try {
       await send(caller);
-      this.latencies.get(name)!.add(performance.now() - startMs);
+      for (const latencies of [this.latencies.get(name)!, this.ofAllKinds]) latencies.add(performance.now() - startMs);
     } catch (error) {
       this.failures.push(`${name}: ${messageOf(error)}`);
     }

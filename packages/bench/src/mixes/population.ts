@@ -1,12 +1,13 @@
 import { randomBytes, randomUUID } from 'node:crypto';
-import { Api, inParallel } from '../scale/api';
+import { inParallel, type Api } from '../scale/api';
 import { Dice, range } from './dice';
 import type { Mix } from './mix';
-import { DNS_TOKEN, type SecuredCluster } from './secured-cluster';
+import { DNS_TOKEN } from './secured-cluster';
 
 const KEYS_PER_PREFIX = 10;
 const WRITERS = 8;
 
+export const READ_POLICY = 'read-all';
 const READ_RULES = ['service', 'node', 'agent'].map((kind) => `${kind}_prefix "" { policy = "read" }`).join('\n');
 
 const rulesOf = (team: string): string => `${READ_RULES}
@@ -29,15 +30,15 @@ export function namesOf(mix: Mix, teamNumber: number, dice: Dice): Record<string
 }
 
 /** Writes the tokens, keys, services and prepared queries of a mix. Returns the teams' tokens. */
-export async function populate({ servers }: SecuredCluster, mix: Mix): Promise<readonly string[]> {
-  const [api, dice] = [new Api(['127.0.0.1'], servers[0]!.httpPort, ''), new Dice(mix.seed)];
+export async function populate(api: Api, mix: Mix): Promise<readonly string[]> {
+  const dice = new Dice(mix.seed);
   const createToken = async (Name: string, Rules: string, SecretID: string): Promise<void> => {
     await api.write('PUT', '/acl/policy', { Name, Rules });
     await api.write('PUT', '/acl/token', { SecretID, Policies: [{ Name }] });
   };
   const tokens = range(mix.teams).map(() => randomUUID());
   await api.read('/acl/token/self');
-  await createToken('dns', READ_RULES, DNS_TOKEN);
+  await createToken(READ_POLICY, READ_RULES, DNS_TOKEN);
   for (const [number, token] of tokens.entries()) await createToken(teamOf(number), rulesOf(teamOf(number)), token);
   await inParallel(keyBatches(mix, dice), WRITERS, (operations) => api.write('PUT', '/txn', operations));
   await inParallel(registrations(mix, dice), WRITERS, (body) => api.write('PUT', '/catalog/register', body));

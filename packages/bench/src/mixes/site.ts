@@ -1,16 +1,26 @@
 import { Resolver } from 'node:dns/promises';
 import { EventEmitter, on } from 'node:events';
+import { setTimeout as pause } from 'node:timers/promises';
 import { eventually } from '@tribune/testkit';
-import type { AgentUnderTest } from '../agents/agent';
 import { Api } from '../scale/api';
 import { WATCHED } from './kinds';
 import { teamOf } from './population';
 
 const WAKE_UP_MS_MAX = 10_000;
+const RETRY_MS = 1_000;
+
+interface SiteAgent {
+  readonly name: string;
+  readonly address?: string;
+  readonly httpPort: number;
+  readonly dnsPort: number;
+  /** Failed blocking queries and unanswered DNS queries are repeated. */
+  readonly mayRestart?: boolean;
+}
 
 /** The applications on one client agent. */
 export class Site {
-  readonly resolver = new Resolver({ tries: 1 });
+  readonly resolver: Resolver;
   /** Each team has a client that keeps its connections, and one that does not. */
   readonly clients: readonly { readonly lasting: Api; readonly brief: Api }[];
   session = '';
@@ -18,12 +28,14 @@ export class Site {
   private readonly changes = new EventEmitter().setMaxListeners(0);
 
   constructor(
-    private readonly agent: AgentUnderTest,
+    private readonly agent: SiteAgent,
     tokens: readonly string[],
   ) {
-    const apiOf = (token: string, keepAlive: boolean): Api => new Api(['127.0.0.1'], agent.httpPort, token, keepAlive);
+    const { address = '127.0.0.1' } = agent;
+    const apiOf = (token: string, keepAlive: boolean): Api => new Api([address], agent.httpPort, token, keepAlive);
     this.clients = tokens.map((token) => ({ lasting: apiOf(token, true), brief: apiOf(token, false) }));
-    this.resolver.setServers([`127.0.0.1:${agent.dnsPort}`]);
+    this.resolver = new Resolver({ tries: agent.mayRestart ? 4 : 1 });
+    this.resolver.setServers([`${address}:${agent.dnsPort}`]);
   }
 
   async start(): Promise<void> {
@@ -51,10 +63,12 @@ export class Site {
         return;
   }
 
-  /** Ends with the agent. */
   private async follow(api: Api, path: string): Promise<void> {
-    let reply = await api.send('GET', path);
-    for (; reply.status === 200; reply = await api.send('GET', `${path}&index=${reply.index}`))
-      this.changes.emit(path, reply.body);
+    for (; ; await pause(RETRY_MS)) {
+      let reply = await api.send('GET', path);
+      for (; reply.status === 200; reply = await api.send('GET', `${path}&index=${reply.index}`))
+        this.changes.emit(path, reply.body);
+      if (!this.agent.mayRestart) return;
+    }
   }
 }

@@ -3,7 +3,7 @@ import { isIP } from 'node:net';
 import { splitHostPort } from '@tribune/platform';
 import { text, type Reply } from './reply';
 
-/** Set by proxies, which browsers cannot do. */
+/** A proxy on this machine sets one of these. A page's script can set them too, apart from `via`. */
 const OF_PROXIES = ['x-forwarded-for', 'x-forwarded-host', 'x-real-ip', 'forwarded', 'via'];
 
 /** Nobody can register these names on the internet. */

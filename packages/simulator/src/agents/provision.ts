@@ -31,18 +31,26 @@ export async function provision(cluster: Deployment): Promise<void> {
   for (const agent of cluster.agents) await registerLocalService(cluster, agent);
 }
 
+const writerOf =
+  (cluster: Deployment) =>
+  (path: string, body: object): Promise<unknown> =>
+    cluster.insist({ method: 'PUT', path, token: TOKENS.operator, body }, cluster.servers[0]);
+
+/** Creates a namespace, and the token of its applications. */
+export async function createNamespace(cluster: Deployment, Namespace: string, secret: string): Promise<void> {
+  const put = writerOf(cluster);
+  await put('/namespace', { Name: Namespace });
+  await put('/acl/policy', { Name: 'application', Namespace, Rules: APPLICATION_RULES });
+  await put('/acl/token', applicationToken(secret, Namespace));
+}
+
 /** Also creates the tokens of the agents and of DNS. */
 export async function createTenants(cluster: Deployment): Promise<void> {
-  const put = (path: string, body: object) =>
-    cluster.insist({ method: 'PUT', path, token: TOKENS.operator, body }, cluster.servers[0]);
+  const put = writerOf(cluster);
   for (const [place, { name }] of cluster.agents.entries()) await put('/acl/token', agentToken(place, name));
   await put('/operator/tenancy', { Enabled: true });
-  for (const Namespace of [NAMESPACE, OTHER_NAMESPACE]) {
-    await put('/namespace', { Name: Namespace });
-    await put('/acl/policy', { Name: 'application', Namespace, Rules: APPLICATION_RULES });
-  }
-  await put('/acl/token', applicationToken(TOKENS.application));
-  await put('/acl/token', applicationToken(TOKENS.stranger, OTHER_NAMESPACE));
+  await createNamespace(cluster, NAMESPACE, TOKENS.application);
+  await createNamespace(cluster, OTHER_NAMESPACE, TOKENS.stranger);
   await put('/acl/policy', { Name: 'dns', Rules: DNS_RULES });
   await put('/acl/token', { SecretID: TOKENS.dns, AccessorID: accessorOf(TOKENS.dns), Policies: [{ Name: 'dns' }] });
 }

@@ -4,7 +4,10 @@ export const PORTS = { http: 8500, grpc: 8502, dns: 8600, application: 8080, doc
 export const APPLICATIONS_ADDRESS = '10.0.9.1';
 export const DATA_DIR = '/var/lib/tribune';
 
-export const secretOf = (number: number): string => `00000000-0000-4000-8000-${String(number).padStart(12, '0')}`;
+/** A run on real machines sets a random prefix, so that nobody can guess its tokens. */
+const SECRET_PREFIX = process.env.TRIBUNE_SECRET_PREFIX ?? '00000000-0000-4000-8000';
+
+export const secretOf = (number: number): string => `${SECRET_PREFIX}-${String(number).padStart(12, '0')}`;
 
 export const TOKENS = {
   /** It has all permissions, and only sets the cluster up, manages tokens and inspects the servers. */

@@ -43,7 +43,8 @@ export abstract class Application {
     this.health = blueprint.health(this);
     this.model = new InstanceModel(world.disturbances, this.id, blueprint.service, node, this.health.status);
     world.instances.push(this.model);
-    world.ended.addEventListener('abort', () => this.close());
+    if (world.ended.aborted) this.close();
+    else world.ended.addEventListener('abort', () => this.close());
   }
 
   protected abstract sendRegistration(service: { readonly Name: string }, check: object): Promise<unknown>;
@@ -88,7 +89,7 @@ export abstract class Application {
 
   become(condition: Condition): void {
     this.world.timeline.log('world', `${this.id} ${condition}`);
-    this.health.become(condition);
+    if (!this.isClosed) this.health.become(condition);
   }
 
   /** An application sends one request at a time, so their order is known. */
