@@ -124,6 +124,7 @@ export {
   VIRTUAL_ADDRESS_TAG,
 } from './virtual-address';
 export { CLUSTER_ID, CLUSTER_ID_FILE, CLUSTER_TAG, clusterIdIn } from './cluster-id';
+export { KEYRING_FILES } from './keyring-files';
 export { SAVED_SNAPSHOT } from './saved-snapshot';
 export {
   isKeyChange,

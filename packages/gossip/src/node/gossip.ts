@@ -2,7 +2,7 @@ import { rm } from 'node:fs/promises';
 import type { Socket } from 'node:net';
 import { join as joinPath } from 'node:path';
 import { untilBeat, type Clock, type Logger, type Metrics, type Random, type Startable } from '@tribune/platform';
-import type { Member } from '@tribune/model';
+import { KEYRING_FILES, type Member } from '@tribune/model';
 import type {
   AnswerOutcome,
   Coordinate,
@@ -67,8 +67,6 @@ const RETRY_INTERVAL_MS = 30_000;
 const LEVELS_INTERVAL_MS = 5_000;
 /** The serf event by which Consul's agents learn of a new leader. */
 const NEW_LEADER = 'consul:new-leader';
-/** Consul's paths, relative to its data directory. All LAN pools have the same keys. */
-const KEYRING_FILES: Readonly<Record<Pool, string>> = { lan: 'serf/local.keyring', wan: 'serf/remote.keyring' };
 
 /** Of one network: undefined without encryption. */
 interface Keys {

@@ -1,9 +1,15 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { loadConfig, parseFlags } from '@tribune/config';
 import { onPosix } from '@tribune/testkit';
 import { keysForRestart, takenOver } from './reload';
 
+const dataDir = mkdtempSync(join(tmpdir(), 'reload-'));
+afterAll(() => rmSync(dataDir, { recursive: true }));
+
 const machine = { hostName: () => 'host-1', interfaces: () => [] };
-const load = (hcl: string) => loadConfig(parseFlags(['-data-dir=/d', '-bind=127.0.0.1', '-hcl', hcl]), machine);
+const load = (hcl: string) => loadConfig(parseFlags([`-data-dir=${dataDir}`, '-bind=127.0.0.1', '-hcl', hcl]), machine);
 
 /** What a reload from one configuration to another leaves for the next restart. */
 function pending(before: string, after: string) {
@@ -34,6 +40,14 @@ test('other settings are named by their keys', () => {
 test('an older name counts as its present key, and so do the exceptions within a group', () => {
   expect(pending('', 'acl_token = "a" tls_min_version = "TLSv1_3" telemetry { metrics_prefix = "x" }')).toEqual([]);
   expect(pending('', 'telemetry { statsd_address = "127.0.0.1:8125" }')).toEqual(['telemetry.statsd_address']);
+});
+
+test('a gossip key that a rotation has installed needs no restart', () => {
+  const [old, rotated, unknown] = [1, 2, 3].map((byte) => Buffer.alloc(32, byte).toString('base64'));
+  mkdirSync(join(dataDir, 'serf'));
+  writeFileSync(join(dataDir, 'serf/local.keyring'), JSON.stringify([rotated]));
+  expect(pending(`encrypt = "${old}"`, `encrypt = "${rotated}"`)).toEqual([]);
+  expect(pending(`encrypt = "${old}"`, `encrypt = "${unknown}"`)).toEqual(['encrypt']);
 });
 
 onPosix('workers').test('the same holds for processes of their own', () => {

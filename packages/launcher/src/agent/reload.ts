@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { agentFields, leavesOf, valueAt, type AgentConfig, type DecodedAgent, type PathedLeaf } from '@tribune/config';
+import { isKeyInstalled } from '../host/installed-key';
 
 /** The keys that a running agent takes over. A group stands for all its keys. */
 const RELOADED = [
@@ -71,5 +72,6 @@ export function keysForRestart(running: AgentConfig, next: AgentConfig): readonl
   return leavesOf(agentFields)
     .filter(({ leaf }) => leaf.support.kind === 'served')
     .filter(({ path }) => !isDeepStrictEqual(valueAt(running.keys, path), valueAt(next.keys, path)))
-    .map(({ path }) => path.join('.'));
+    .map(({ path }) => path.join('.'))
+    .filter((key) => key !== 'encrypt' || !isKeyInstalled(next));
 }
