@@ -51,7 +51,8 @@ export const clusterTopics: readonly Topic[] = [
         'A server that was down for longer does not start, because the cluster may have been replaced. The only voter of a cluster always starts.',
       max_cluster_level:
         'A server holds the cluster at this level, so that an upgrade [can be undone](../guides/upgrade.md#roll-back-an-upgrade).',
-      raft_snapshot_threshold: 'The number of log entries after which a server takes a snapshot and compacts its log.',
+      raft_snapshot_threshold:
+        'The number of log entries after which a server takes a snapshot and compacts its log. It waits for up to four times as many while the log is small compared with the state.',
       raft_trailing_logs: 'The number of entries kept after compaction, so that a lagging follower needs no snapshot.',
       'performance.raft_multiplier':
         "Multiplies Raft's timeouts, by 1 to 10. Raise it for slow machines or networks, at the price of a slower failover.",
