@@ -3,10 +3,10 @@ import { Timeline } from '../machine/timeline';
 
 /** The seed chooses the faults and requests, but real time makes every run different. */
 export class RealTimeline extends Timeline {
-  private readonly startMs = performance.now();
+  private readonly startMs = systemClock.monotonicMs();
 
   override get nowMs(): number {
-    return performance.now() - this.startMs;
+    return systemClock.monotonicMs() - this.startMs;
   }
 
   override after(delayMs: number, run: () => void): Timer {

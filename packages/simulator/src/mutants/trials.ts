@@ -32,6 +32,7 @@ export const TRIALS: Readonly<Record<string, Trial>> = {
     'visibleShutdown',
   ),
   ...drills('storedAnswers', 'revokedAnswers', 'deniedAnswers', 'agedAnswers', 'formerAnswers'),
+  ...drills('changedAnswers', 'emptyServer', 'vaultToken'),
   restarts: discovery(2, 8, 'sick-node', 'restore', 'tokenless-agent', 'rolling-restart'),
   rebuild: discovery(6, 15, 'rebuild'),
   bare: discovery(4, 12, 'deregistered-node', 'outage'),

@@ -3,7 +3,7 @@ import type { SimAgent } from '../agent';
 import type { Cluster } from '../cluster';
 import { accessorOf, applicationToken } from '../provision';
 import { NAMESPACE, secretOf, TOKENS } from '../settings';
-import type { Drill } from './drill';
+import { restartWith, type Drill } from './drill';
 
 interface Scene {
   readonly cluster: Cluster;
@@ -86,11 +86,11 @@ async function* removedDefinition({ cluster, server, agent, isStopped }: Scene):
 
 async function* deregistration({ cluster, server, agent, name, isStopped }: Scene): ReturnType<Story> {
   if (isStopped) return;
-  await cluster.json(agent, 'PUT /agent/service/register', { Name: name });
+  await cluster.json(agent, `PUT /agent/service/register?ns=${NAMESPACE}`, { Name: name });
   yield;
-  await cluster.json(agent, `PUT /agent/service/deregister/${name}`);
+  await cluster.json(agent, `PUT /agent/service/deregister/${name}?ns=${NAMESPACE}`);
   yield;
-  doesNotMatch(await read(cluster, server, '/catalog/services'), new RegExp(name));
+  doesNotMatch(await read(cluster, server, `/catalog/services?ns=${NAMESPACE}`), new RegExp(name));
 }
 
 const STORIES = [
@@ -135,8 +135,15 @@ export const absences: Drill = {
   async run(cluster) {
     await play(cluster, STORIES, false, 600);
     await play(cluster, STORIES, true, 700);
-    // Without a token of its own, the agent cannot see its rows.
-    await cluster.json(cluster.clientAgents[0]!, 'PUT /agent/token/agent', { Token: '' });
-    await play(cluster, [deregistration], false, 800);
+    // The namespaces of other stories would make the agent verify all of its own.
+    await play(cluster, [lateRegistration], false, 750);
+    // With a token for nodes only, or without one, the agent cannot see its services in the catalog.
+    const [server, agent] = cluster.agents as [SimAgent, SimAgent];
+    await cluster.json(server, 'PUT /acl/policy', { Name: 'nodes', Rules: 'node_prefix "" { policy = "write" }' });
+    await cluster.json(server, 'PUT /acl/token', { SecretID: secretOf(770), Policies: [{ Name: 'nodes' }] });
+    for (const [at, tokens] of [{ agent: secretOf(770) }, {}].entries()) {
+      await restartWith(cluster, agent, { acl: { enabled: true, default_policy: 'deny', tokens } });
+      await play(cluster, [deregistration], false, 800 + at);
+    }
   },
 };

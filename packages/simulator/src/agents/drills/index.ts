@@ -4,19 +4,28 @@ import { certificateAlerts, certificateExpiry, certificateRenewal, tokenFiles } 
 import { autopilot, forgottenNode, leaderDuties, newRelease, protectedLease } from './duties';
 import { dualStack, loneServer, oldGossip, onlyIpv6, taggedAddress } from './hosts';
 import { dnsNames } from './names';
-import { agedAnswers, deniedAnswers, formerAnswers, revokedAnswers, storedAnswers } from './outages';
+import {
+  agedAnswers,
+  changedAnswers,
+  deniedAnswers,
+  emptyServer,
+  formerAnswers,
+  revokedAnswers,
+  storedAnswers,
+} from './outages';
 import { deferredRecords } from './records';
 import { refusals } from './refusals';
 import { localRegistry } from './registry';
 import { invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog } from './restarts';
+import { vaultToken } from './vault';
 
 /** The manual refers to the drills by these names. */
 const DRILLS = {
   ...{ invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog },
-  ...{ storedAnswers, revokedAnswers, deniedAnswers, agedAnswers, formerAnswers },
+  ...{ storedAnswers, revokedAnswers, deniedAnswers, agedAnswers, formerAnswers, changedAnswers, emptyServer },
   ...{ certificateRenewal, certificateExpiry, certificateAlerts, tokenFiles },
   ...{ taggedAddress, dualStack, onlyIpv6, loneServer, oldGossip },
-  ...{ leaderDuties, autopilot, newRelease, forgottenNode, protectedLease },
+  ...{ leaderDuties, autopilot, newRelease, forgottenNode, protectedLease, vaultToken },
   ...{ refusals, localRegistry, dnsNames, absences, deferredRecords },
 };
 

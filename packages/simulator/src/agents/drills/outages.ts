@@ -248,3 +248,60 @@ export const formerAnswers: Drill = {
     await expectHttp(cluster, agent, NARROW, '/health/service/cache?stale', 403);
   },
 };
+
+/** A stored answer follows later changes, also if a server filters it for the DNS token. */
+export const changedAnswers: Drill = {
+  cluster: { servers: 1, clientAgents: 1 },
+  async run(cluster) {
+    const [server, agent] = cluster.agents as [SimAgent, SimAgent];
+    const Rules = 'service "web" { policy = "read" } node "elsewhere" { policy = "read" }';
+    await cluster.json(server, 'PUT /acl/policy', { Name: 'narrow', Rules });
+    await cluster.json(server, `PUT /acl/token/${accessorOf(TOKENS.dns)}`, { Policies: [{ Name: 'narrow' }] });
+    await cluster.json(server, 'PUT /catalog/register', {
+      Node: 'hidden',
+      Address: '10.2.0.1',
+      Service: { Service: 'web' },
+    });
+    for (const Address of ['10.1.0.2', ADDRESS]) {
+      await cluster.json(server, 'PUT /catalog/register', { Node: 'elsewhere', Address, Service: { Service: 'web' } });
+      await cluster.timeline.sleep(1_000);
+      await expectDns(cluster, agent, { 'web.service': Address });
+      await cluster.timeline.sleep(11_000);
+    }
+    await blackOut(cluster, agent);
+    await expectDns(cluster, agent, { 'web.service': ADDRESS });
+  },
+};
+
+/** Without ACLs, too, a server without a state empties no answer. After the restore, answers are stored for the next outage. */
+export const emptyServer: Drill = {
+  cluster: { servers: 1, clientAgents: 1, isBare: true },
+  async run(cluster) {
+    const [server, agent] = cluster.agents as [SimAgent, SimAgent];
+    const expectAnswers = async (): Promise<void> => {
+      await cluster.timeline.sleep(8_000);
+      await expectDns(cluster, agent, { 'web.service': ADDRESS });
+      await expectHttp(cluster, agent, '', '/health/service/web?stale', ADDRESS);
+      await expectHttp(cluster, agent, '', '/catalog/services?stale', 'web');
+    };
+    await register(cluster, ['web']);
+    await cluster.json(server, 'PUT /kv/color', 'blue');
+    await expectAnswers();
+    await expectAnswers();
+    const backup = await cluster.insist({ path: '/snapshot', token: '', encoding: 'latin1' });
+    const { index } = await cluster.insist({ path: '/kv/color?stale', token: '' }, agent);
+    const watch = cluster.ask(agent, `GET /kv/color?stale&index=${index}&wait=15s`);
+    await cluster.timeline.sleep(500);
+    server.machine.replaceDisk();
+    await restartWith(cluster, server, { retry_join: [agent.address], bootstrap_expect: 3 });
+    await expectAnswers();
+    await expectAnswers();
+    ok((await watch).status !== 404, 'a watched key has disappeared');
+    ok(!agent.hasPrinted(/those of a new cluster/), 'the agent follows a server without a state');
+    await restartWith(cluster, server, { bootstrap_expect: 1 });
+    await cluster.insist(restoreOf(Buffer.from(backup.text, 'latin1')), server);
+    await expectAnswers();
+    await blackOut(cluster, agent);
+    await expectAnswers();
+  },
+};
