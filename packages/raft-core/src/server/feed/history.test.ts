@@ -70,6 +70,19 @@ describe('the history', () => {
     expect(history.next(4996)?.last).toBe(4998);
   });
 
+  it('keeps the encodings of its newest batches only, and still serves the older ones', () => {
+    const history = new History(0, { revisionsMax: 2000, bytesMax: Infinity });
+    history.hasSubscribers = true;
+    const rowsAfter = (position) => history.next(position).rows('all', position);
+    const sent = Array.from({ length: 5000 }, (_, at) => {
+      history.push(batch(at, at + 1));
+      return rowsAfter(at);
+    });
+    expect(rowsAfter(4500)).toBe(sent[4500]);
+    expect(rowsAfter(3500)).not.toBe(sent[3500]);
+    expect(names(rowsAfter(3500))).toEqual(['s3501']);
+  });
+
   it('drops the oldest batches above the limit of bytes', () => {
     const history = new History(0, { revisionsMax: 100, bytesMax: 10 });
     history.push(batch(0, 1, 6));

@@ -15,7 +15,7 @@ type Select = (deltas: readonly Delta[]) => readonly Delta[];
 /** Revisions that were applied together. Encoded once per topic for all subscribers. */
 export class Batch {
   private byTopic: Map<string, Revision[]> | undefined;
-  private readonly encoded = new Map<string, Uint8Array | undefined>();
+  private encoded: Map<string, Uint8Array | undefined> | undefined = new Map();
 
   constructor(
     /** All earlier revisions are in earlier batches. */
@@ -34,9 +34,14 @@ export class Batch {
    * the subscriber may read.
    */
   rows(topic: string, position: number, select?: Select): Uint8Array | undefined {
-    if (select || position > this.after) return this.encode(topic, position, select);
+    if (select || position > this.after || !this.encoded) return this.encode(topic, position, select);
     if (!this.encoded.has(topic)) this.encoded.set(topic, this.encode(topic, this.after));
     return this.encoded.get(topic);
+  }
+
+  /** Frees the encodings. From now on, each subscriber that needs this batch has it encoded again. */
+  retire(): void {
+    this.encoded = undefined;
   }
 
   deltas(topic: string, position: number): readonly Delta[] {
@@ -65,6 +70,9 @@ export class Batch {
 
 /** A batch with more revisions gets an index of its topics. */
 const SEARCHED_MAX = 32;
+
+/** Only this many of the newest batches keep their encodings, which can be several times as large as the changes. */
+const ENCODED_BATCHES = 1_024;
 
 export interface HistoryLimits {
   readonly revisionsMax: number;
@@ -103,6 +111,7 @@ export class History {
   }
 
   push(batch: Batch): void {
+    this.batches.at(-ENCODED_BATCHES)?.retire();
     this.batches.push(batch);
     this.revisions += batch.count;
     this.bytes += batch.weight;
