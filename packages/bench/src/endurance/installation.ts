@@ -14,13 +14,16 @@ const SHARED_SETTINGS = {
 };
 
 /** Whatever the servers keep for a time is replaced often. No certificate can have a shorter life than an hour. */
-const SHORT_LIFETIMES = {
+const SERVER_SETTINGS = {
+  external_checks: { enabled: true },
   raft_snapshot_threshold: 512,
   raft_trailing_logs: 512,
   journal: { retention: '5m' },
   connect: { ca_config: { leaf_cert_ttl: '1h' } },
   snapshot_agent: { token: TOKENS.operator, snapshot: { interval: '2m', retain: 3 } },
 };
+
+const CLIENT_SETTINGS = { stored_answers: { max_age: '10m' } };
 
 /** The run fills a disk and deletes a data directory, so it refuses a machine that has ever had an agent. */
 const EXPECT_UNUSED = `for path in ${DATA_DIR} /etc/tribune.d /etc/consul.d; do
@@ -37,8 +40,8 @@ export async function download(machine: Machine, directory: string): Promise<voi
 async function configure({ agents }: Fleet, machine: Machine, encrypt: string): Promise<void> {
   const { isServer } = machine;
   const own = settingsOf(agents, agents.indexOf(machine));
-  const ofServer = isServer && { ...SHORT_LIFETIMES, external_checks: { enabled: true } };
-  await machine.configure('agent.json', { ...own, ...SHARED_SETTINGS, ...ofServer, encrypt });
+  const ofRole = isServer ? SERVER_SETTINGS : CLIENT_SETTINGS;
+  await machine.configure('agent.json', { ...own, ...SHARED_SETTINGS, ...ofRole, encrypt });
   await machine.run(
     `cp /usr/share/doc/tribune/examples/tls/${isServer ? 'server' : 'client'}.hcl /etc/tribune.d/tls.hcl`,
   );

@@ -42,8 +42,16 @@ export class Traffic {
       ]);
       if (hangs) report.addFinding('a request of the mix has got no response');
       this.record(report, fleet.isCalmSince(startMs));
-      for (const { session } of this.sites) await fleet.ask(fleet.first, `PUT /session/renew/${session}`);
+      for (const site of this.sites) await this.keepSession(site, report);
     }
+  }
+
+  private async keepSession(site: Site, report: Report): Promise<void> {
+    const { status } = await this.fleet.ask(this.fleet.first, `PUT /session/renew/${site.session}`);
+    if (status !== 404) return;
+    report.addFinding('a session of the mix was lost');
+    // If its agent is still away, the next round tries again.
+    await site.createSession().catch(() => undefined);
   }
 
   private record(report: Report, isCalm: boolean): void {

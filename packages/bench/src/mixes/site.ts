@@ -45,8 +45,12 @@ export class Site {
       await api.write('PUT', '/agent/service/register', { Name: `${teamOf(number)}-local`, Port: 80, Check });
       for (const path of Object.values(WATCHED)) void this.follow(api, path.replace('{team}', teamOf(number)));
     }
+    void this.follow(this.clients[0]!.lasting, '/catalog/services?stale');
+    await this.createSession();
+  }
+
+  async createSession(): Promise<void> {
     const { lasting: api } = this.clients[0]!;
-    void this.follow(api, '/catalog/services?stale');
     // A session needs the node and its check.
     const create = (): Promise<{ ID: string }> => api.write('PUT', '/session/create', { TTL: '24h' });
     this.session = (await eventually(`a session on ${this.agent.name}`, create)).ID;
