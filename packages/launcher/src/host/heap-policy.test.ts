@@ -22,9 +22,10 @@ it('only an idle agent collects, when its heap has grown by a quarter', () => {
 
 it('the garbage in a small heap is bounded', () => {
   const percent = (activity, mib) => new HeapPolicy().next(activity, mib * MIB, MIB).growthPercent;
-  expect([percent('serving', 60), percent('busy', 60), percent('serving', 200), percent('idle', 60)]).toEqual([
+  expect([percent('serving', 60), percent('busy', 60), percent('busy', 200), percent('idle', 60)]).toEqual([
     40, 40, 0, 0,
   ]);
+  expect([percent('serving', 200), percent('serving', 600)]).toEqual([40, 0]);
 });
 
 it('the young generation of a burst is returned under a light load', () => {

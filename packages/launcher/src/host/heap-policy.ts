@@ -6,6 +6,8 @@ const GROWTH = 1.25;
 export const COLLECTED_BYTES_MAX = 96 << 20;
 /** The collections of a larger heap take too long to make them more frequent. */
 const BOUNDED_BYTES_MAX = 128 << 20;
+/** Under a light load, collections are rare even with the bound, so it applies to larger heaps. */
+const SERVING_BOUNDED_BYTES_MAX = 512 << 20;
 /** With less, an agent under an ordinary load spends over a tenth of its CPU time on collections. */
 const GROWTH_PERCENT = 40;
 /** In a larger heap, the code that ran only at the start is too small a part to be worth a collection. */
@@ -37,12 +39,13 @@ export class HeapPolicy {
     if (heapBytes > SMALL_BYTES && GROWTH * heapBytes < this.lastBytes) this.collected(heapBytes);
     this.lastBytes = heapBytes;
     const isBounded = heapBytes <= BOUNDED_BYTES_MAX;
+    const boundsGarbage = isBounded || (activity === 'serving' && heapBytes <= SERVING_BOUNDED_BYTES_MAX);
     const isIdle = activity === 'idle';
     const youngBytesMax = activity === 'busy' ? Math.max(YOUNG_BYTES, YOUNG_SHARE * heapBytes) : SERVING_YOUNG_BYTES;
     return {
       growsYoungGeneration: !isIdle && youngBytes < 0.75 * youngBytesMax,
       savesMemory: isBounded && activity === 'serving' && youngBytes > 1.5 * youngBytesMax,
-      growthPercent: isBounded && !isIdle ? GROWTH_PERCENT : 0,
+      growthPercent: boundsGarbage && !isIdle ? GROWTH_PERCENT : 0,
       collects: isIdle && heapBytes > GROWTH * this.collectedBytes && heapBytes <= COLLECTED_BYTES_MAX,
     };
   }
