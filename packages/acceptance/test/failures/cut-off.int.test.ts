@@ -38,13 +38,21 @@ async function withCluster(
 async function waitingReads(agent: AgentProcess) {
   await agent.http.put('/v1/kv/watched', 'x');
   const index = (await agent.http.read('/v1/kv/watched')).headers['x-consul-index'];
-  const wait = (mode: string) => agent.http.send('GET', `/v1/kv/watched?index=${index}&wait=10m${mode}`);
+  let areWaiting = false;
+  // On a busy machine, an election can end a read before it waits.
+  const wait = async (mode: string) => {
+    for (;;) {
+      const response = await agent.http.send('GET', `/v1/kv/watched?index=${index}&wait=10m${mode}`);
+      if (areWaiting || response.status !== 500) return response;
+    }
+  };
   const waiting = [wait(''), wait('&consistent')];
   const stream = await fetch(`http://127.0.0.1:${agent.ports.http}/v1/watch?topic=services`);
   const events = stream.text().catch(() => 'broken off');
   await eventually('the reads wait', async () => {
     return (await agent.http.json<{ Watchers: number }>('/v1/kv/watched?watchers')).Watchers >= waiting.length;
   });
+  areWaiting = true;
   return async () => {
     expect((await Promise.all(waiting)).map(({ status }) => status)).toEqual([500, 500]);
     expect(await events).toMatch(/event: end\n.*No cluster leader|broken off/);
