@@ -127,7 +127,15 @@ class Pool {
       log_level: options.explain ? 'info' : 'warn',
       retry_join: SERVERS.map((j) => `127.0.0.1:${this.base + j * 10 + 2}`),
       retry_interval: '1s',
-      ports: { http: port, dns: port + 1, grpc: -1, serf_lan: port + 2, serf_wan: port + 3, server: port + 4 },
+      ports: {
+        http: port,
+        dns: port + 1,
+        grpc: -1,
+        grpc_tls: -1,
+        serf_lan: port + 2,
+        serf_wan: port + 3,
+        server: port + 4,
+      },
       ...(options.multiplier ? { performance: { raft_multiplier: Number(options.multiplier) } } : {}),
     };
     const launch = { program: this.binary, logFile: path.join(folder, 'log'), isDetached: true };
