@@ -9,7 +9,7 @@ const THROUGHPUT_MS = 5_000;
 const CLIENTS = 64;
 const WAITING = 1_000;
 
-/** The figures of docs/reference/figures.md. The limits hold on overloaded machines. */
+/** The limits hold on overloaded machines. */
 describe('what requests to another datacenter cost', () => {
   let federation: Federation;
   const stops: (() => Promise<void>)[] = [];

@@ -132,7 +132,6 @@ describe('three servers', () => {
   );
 });
 
-/** Results for docs/reference/figures.md. */
 function report(what: string, values: readonly number[], note: string): void {
   const [half, most] = [0.5, 0.99].map((share) => quantile(values, share).toFixed(0));
   process.stdout.write(`${what}: p50 ${half}, p99 ${most}, n ${values.length}; ${note}\n`);
