@@ -15,6 +15,7 @@ import { parseArgs } from 'node:util';
 import { AgentProcess, eventually } from '@tribune/testkit';
 import { TRIBUNE, wordsOf } from '../dist/agents/comparison.js';
 import { percentile } from '../dist/measure.js';
+import { portsFrom } from '../dist/agents/agent.js';
 
 const { values: options } = parseArgs({
   options: {
@@ -127,15 +128,7 @@ class Pool {
       log_level: options.explain ? 'info' : 'warn',
       retry_join: SERVERS.map((j) => `127.0.0.1:${this.base + j * 10 + 2}`),
       retry_interval: '1s',
-      ports: {
-        http: port,
-        dns: port + 1,
-        grpc: -1,
-        grpc_tls: -1,
-        serf_lan: port + 2,
-        serf_wan: port + 3,
-        server: port + 4,
-      },
+      ports: portsFrom(port),
       ...(options.multiplier ? { performance: { raft_multiplier: Number(options.multiplier) } } : {}),
     };
     const launch = { program: this.binary, logFile: path.join(folder, 'log'), isDetached: true };

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { Agent as HttpAgent, request } from 'node:http';
 import { join } from 'node:path';
-import { AgentProcess, eventually, PermanentError } from '@tribune/testkit';
+import { AgentProcess, eventually, PermanentError, type AgentPorts } from '@tribune/testkit';
 import { cpuSeconds } from '../measure';
 import { wordsOf } from './comparison';
 
@@ -143,15 +143,7 @@ export function configuration(name: string, port: number) {
     log_level: 'warn',
     limits: { http_max_conns_per_client: 10_000 },
     performance: { raft_multiplier: 1 },
-    ports: {
-      http: port,
-      dns: port + 1,
-      grpc: -1,
-      grpc_tls: -1,
-      serf_lan: port + 2,
-      serf_wan: port + 3,
-      server: port + 4,
-    },
+    ports: portsFrom(port),
   };
 }
 
@@ -180,4 +172,17 @@ function readOrEmpty(path: string): string {
   } catch {
     return '';
   }
+}
+
+/** Returns the `ports` setting of an agent without gRPC, which uses this port and the next four. */
+export function portsFrom(port: number): AgentPorts & { readonly grpc_tls: number } {
+  return {
+    http: port,
+    dns: port + 1,
+    grpc: -1,
+    grpc_tls: -1,
+    serf_lan: port + 2,
+    serf_wan: port + 3,
+    server: port + 4,
+  };
 }
