@@ -81,9 +81,11 @@ export class Mesh {
     const { world } = this;
     const identityOf = (name: string): string =>
       `spiffe://${this.trustDomain}/ns/${world.cluster.namespace || 'default'}/dc/dc1/svc/${name}`;
-    for (await world.pause(2_000); ; await world.pause(500)) {
+    await world.pause(2_000);
+    // A disturbance may delay the first listeners, but never remove one.
+    while (!listeners.has(UPSTREAM) && !world.disturbances.isCalm(world.since())) await world.pause(500);
+    for (; ; await world.pause(500)) {
       const [inbound, outbound] = [listeners.get('public_listener'), listeners.get(UPSTREAM)];
-      if ((!inbound || !outbound) && !world.disturbances.isCalm(world.since())) continue;
       if (!inbound || !outbound) return world.report([`trueProxies: the proxy at ${reader.agent} lacks a listener`]);
       const admitted = CALLERS.filter((name) => admits(inbound, identityOf(name))).join();
       world.report(world.checker.checkValue('trueProxies', reader, world.since(), this.admitted, admitted));
