@@ -38,6 +38,6 @@ test('after half a second of silence, no read waits until that fence has ended',
 
 test('an agent without servers requests no fence', () => {
   const { attempts, view, fence } = setUp();
-  view.disconnectedMs = 1;
+  view.disconnectedMs = 501;
   expect([fence.pass(), attempts.length]).toEqual([undefined, 0]);
 });

@@ -16,7 +16,8 @@ export class BriefFence {
 
   /** Returns undefined if there is nothing to wait for. Never rejects. */
   pass(): Promise<void> | undefined {
-    if (this.overdue > 0 || this.view.disconnectedMs > 0) return undefined;
+    // A feed is also closed for a moment when the agent changes its server or its token, which is no outage.
+    if (this.overdue > 0 || this.view.disconnectedMs > WAIT_MS) return undefined;
     const attempt = this.fence.tryPass();
     return attempt instanceof Promise ? this.limit(attempt) : undefined;
   }
