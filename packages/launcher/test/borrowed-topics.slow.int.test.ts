@@ -49,6 +49,8 @@ beforeAll(async () => {
     telemetry { prometheus_retention_time = "1m" }`;
   server = new ComposedAgent(common(`initial_management = "${ROOT}"`), '-dev', '-node=server');
   await server.agent.start();
+  // A client agent that starts before its token exists reopens its feed a second later.
+  await server.whenRegistered('server', ROOT);
   const join = `-retry-join=127.0.0.1:${server.agent.listening().serfLan}`;
   client = new ComposedAgent(common(''), '-dev', '-server=false', '-node=client', join);
   await client.agent.start();

@@ -21,6 +21,8 @@ test.each([false, true])(
       '-node=server',
     );
     await server.agent.start();
+    // A client agent that starts before its token exists reopens its feed a second later.
+    await server.whenRegistered('server', ROOT);
     const join = `-retry-join=127.0.0.1:${server.agent.listening().serfLan}`;
     // The server's policy applies, during the outage as before it.
     const client = new ComposedAgent(
@@ -64,12 +66,8 @@ test.each([false, true])(
       }
       const served = async () =>
         (await send(server, ROOT, '/../metrics')).text.match(/requests_total.*connect\/authorize.* (\d+)/)[1];
-      // On a busy machine, the agent forwards a request when its replica is late.
-      await eventually('only the request with the narrow token is forwarded', async () => {
-        const earlier = Number(await served());
-        for (const token of [API, NARROW, API]) await authorize('web', token);
-        return Number(await served()) === earlier + 1;
-      });
+      // Only the request with the narrow token was forwarded.
+      expect(await served()).toBe('1');
       await eventually('the roots', async () => (await roots()).status === 200);
       const before = await roots();
       await allow('api', 'cron');
