@@ -7,7 +7,7 @@ import { IS_WINDOWS, root } from '../install/checkout.mjs';
 import { durationsOf } from '../test-groups.mjs';
 import { replayCommands } from './replay.mjs';
 
-/** @typedef {{ passed: number, failed: number, skipped: number, needs: string[], durationsMs: Record<string, number> }} Summary */
+/** @typedef {{ passed: number, failed: number, skipped: number, needs: string[], replays: string[], durationsMs: Record<string, number> }} Summary */
 
 /** Tests that take longer hang. */
 const RUN_MS = 30 * 60_000;
@@ -78,12 +78,12 @@ export async function runJob({ task, name, paths }) {
   // A file that cannot be loaded counts as a failure, and so does a process that has crashed.
   const failed = full ? full.numFailedTests + full.numRuntimeErrorTestSuites || Number(status !== 0) : 1;
   if (failed > 0) console.error(`${readFileSync(log, 'utf8')}Jest ended with ${status}. Its output is in ${log}\n`);
-  for (const command of replayCommands(task.directory, full?.testResults ?? [])) console.error(`Replay: ${command}`);
   return {
     passed: full?.numPassedTests ?? 0,
     failed,
     skipped: full ? full.numPendingTests + full.numTodoTests : 0,
     needs: needsOf(full?.testResults ?? []),
+    replays: replayCommands(task.directory, full?.testResults ?? []),
     durationsMs: durationsOf(task.directory, full?.testResults ?? []),
   };
 }

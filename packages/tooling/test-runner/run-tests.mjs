@@ -23,7 +23,8 @@ export function totalOf(summaries) {
   const sum = (count) => summaries.reduce((total, summary) => total + summary[count], 0);
   const durationsMs = Object.assign({}, ...summaries.map((summary) => summary.durationsMs));
   const needs = summaries.flatMap((summary) => summary.needs);
-  return { passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped'), needs, durationsMs };
+  const replays = summaries.flatMap((summary) => summary.replays ?? []);
+  return { passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped'), needs, replays, durationsMs };
 }
 
 /** Stores the summary of a task, and returns a line about it. */
@@ -57,4 +58,7 @@ export async function runTests(tasks, words = [], built = Promise.resolve()) {
     if (summaries.length === jobs.length) progress.print(finish(job.task, summaries));
   });
   progress.close();
+  // The end of a long log names every failed test.
+  const { replays } = totalOf([...results.values()].flatMap(({ summaries }) => summaries));
+  for (const command of replays) console.error(`Replay: ${command}`);
 }
