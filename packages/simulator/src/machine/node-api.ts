@@ -7,6 +7,7 @@ import { cryptoOf } from './crypto';
 import { only } from './errors';
 import { fileModulesOf } from './fs';
 import { levelOf } from './level';
+import { koffi } from './libc';
 import type { NodeApi } from './module-registry';
 import { http2Of, httpOf, netOf } from './net';
 import type { SimProcess } from './process';
@@ -27,7 +28,7 @@ export function nodeApiOf(owner: SimProcess): NodeApi {
   const { spawn, kill } = new Children(owner);
   const ownProcess = Object.assign(processOf(owner, clocks.performance.now), { kill });
   const modules: Record<string, object> = {
-    ...{ fs: files.fs, 'fs/promises': files.promises, level: levelOf(owner) },
+    ...{ fs: files.fs, 'fs/promises': files.promises, level: levelOf(owner), koffi },
     ...{ net: netOf(owner), http: httpOf(owner), http2: http2Of(owner), tls: tlsOf(owner) },
     ...{ timers, 'timers/promises': timerPromisesOf(owner), process: ownProcess, os: osOf(owner) },
     ...{ crypto: cryptoOf(owner), zlib: zlibOf(owner), ...resolversOf(owner) },
@@ -67,7 +68,6 @@ function processOf(owner: SimProcess, uptimeMs: () => number): object {
   const { version, versions, nextTick } = process;
   return Object.assign(owner.signals, {
     ...{ version, versions, nextTick, platform: 'linux', arch: 'x64', pid: 100, execPath: '/usr/bin/node' },
-    // A simulated process has no native modules, and warns of that.
     emitWarning: () => undefined,
     ...{
       argv: ['node', 'tribune'],

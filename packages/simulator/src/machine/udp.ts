@@ -1,12 +1,17 @@
+import type { BindOptions } from 'node:dgram';
 import { EventEmitter } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { systemError } from './errors';
+import { isEchoRequest } from './libc';
+import type { Machine } from './machine';
 import type { SimProcess } from './process';
 
 /** A socket of `node:dgram` on the simulated network. Packets can be lost and can overtake each other. */
 export class UdpSocket extends EventEmitter {
   private port = 0;
   private peer: { readonly port: number; readonly host: string } | undefined;
+  /** Only an ICMP socket is bound to a descriptor. */
+  private icmp: number | undefined;
   private unbind: (() => void) | undefined;
 
   constructor(
@@ -16,7 +21,9 @@ export class UdpSocket extends EventEmitter {
     super();
   }
 
-  bind({ port, address }: { readonly port?: number; readonly address?: string } = {}): this {
+  bind({ port, address, fd }: BindOptions = {}, bound?: () => void): this {
+    this.icmp = fd;
+    if (bound) this.once('listening', bound);
     try {
       this.take(port, address);
       process.nextTick(() => this.emit('listening'));
@@ -45,6 +52,7 @@ export class UdpSocket extends EventEmitter {
     timeline.record(`udp ${machine.name} ${host}:${port} ${packet.length}`);
     const target = network.machineAt(host, machine);
     if (!target || !network.carries(machine, target, packet.length)) return;
+    if (this.icmp !== undefined) return isEchoRequest(this.icmp, packet) ? this.echo(target, packet) : undefined;
     const [copy, from] = [Buffer.from(packet), { ...this.address(), size: packet.length }];
     timeline.after(network.latencyMs(), () => {
       const receiver = network.udp.at({ address: target.address, port, host }) as UdpSocket | undefined;
@@ -69,6 +77,12 @@ export class UdpSocket extends EventEmitter {
 
   unref(): this {
     return this;
+  }
+
+  private echo(target: Machine, packet: Uint8Array): void {
+    const { network } = target;
+    if (network.carries(target, this.owner.machine))
+      this.owner.after(2 * network.latencyMs(), () => this.unbind && this.emit('message', packet));
   }
 
   private take(wanted = 0, host?: string): void {

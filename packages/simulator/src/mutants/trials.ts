@@ -20,6 +20,7 @@ const drills = (...names: DrillName[]): Record<string, Trial> =>
 /** A mutant has to survive all of these. Those that find the most for their CPU time come first. */
 export const TRIALS: Readonly<Record<string, Trial>> = {
   ...drills('localRegistry', 'dnsNames', 'absences', 'deferredRecords'),
+  ...drills('checkResults', 'fullNamespace', 'authorizations', 'canaryWaits', 'openNames', 'bootstrapEntries'),
   everyday: discovery(7, 50),
   ...drills(
     'refusals',
@@ -32,7 +33,7 @@ export const TRIALS: Readonly<Record<string, Trial>> = {
     'visibleShutdown',
   ),
   ...drills('storedAnswers', 'revokedAnswers', 'deniedAnswers', 'agedAnswers', 'formerAnswers'),
-  ...drills('changedAnswers', 'emptyServer', 'vaultToken'),
+  ...drills('changedAnswers', 'emptyServer', 'vaultToken', 'fullReplica'),
   restarts: discovery(2, 8, 'sick-node', 'restore', 'tokenless-agent', 'rolling-restart'),
   rebuild: discovery(6, 15, 'rebuild'),
   bare: discovery(4, 12, 'deregistered-node', 'outage'),

@@ -11,4 +11,5 @@ test.each([
   'localRegistry',
   'dnsNames',
   'absences',
+  'authorizations',
 ] as const)('the drill %s passes', (name) => runDrill(name, { seed: 1 }));

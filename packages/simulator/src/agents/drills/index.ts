@@ -1,9 +1,11 @@
 import { withCluster, type ClusterOptions } from '../cluster';
 import { absences } from './absences';
+import { authorizations } from './authorizations';
+import { bootstrapEntries } from './bootstrap';
 import { certificateAlerts, certificateExpiry, certificateRenewal, tokenFiles } from './certificates';
 import { autopilot, forgottenNode, leaderDuties, newRelease, protectedLease } from './duties';
 import { dualStack, loneServer, oldGossip, onlyIpv6, taggedAddress } from './hosts';
-import { dnsNames } from './names';
+import { dnsNames, openNames } from './names';
 import {
   agedAnswers,
   changedAnswers,
@@ -13,11 +15,14 @@ import {
   revokedAnswers,
   storedAnswers,
 } from './outages';
+import { checkResults } from './probes';
+import { fullNamespace } from './quotas';
 import { deferredRecords } from './records';
 import { refusals } from './refusals';
 import { localRegistry } from './registry';
 import { invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog } from './restarts';
 import { vaultToken } from './vault';
+import { canaryWaits, fullReplica } from './waits';
 
 /** The manual refers to the drills by these names. */
 const DRILLS = {
@@ -26,7 +31,8 @@ const DRILLS = {
   ...{ certificateRenewal, certificateExpiry, certificateAlerts, tokenFiles },
   ...{ taggedAddress, dualStack, onlyIpv6, loneServer, oldGossip },
   ...{ leaderDuties, autopilot, newRelease, forgottenNode, protectedLease, vaultToken },
-  ...{ refusals, localRegistry, dnsNames, absences, deferredRecords },
+  ...{ refusals, localRegistry, dnsNames, openNames, absences, deferredRecords },
+  ...{ authorizations, bootstrapEntries, checkResults, fullNamespace, canaryWaits, fullReplica },
 };
 
 export type DrillName = keyof typeof DRILLS;

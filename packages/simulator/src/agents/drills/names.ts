@@ -32,10 +32,12 @@ export const dnsNames: Drill = {
     await write('POST /query', { Name: 'db', Service: { Service: 'db' } });
     for (const [round, others] of [[], flood].entries()) {
       const [Node, Address] = ['one.rack', `10.0.8.${round + 1}`];
-      await write(`DELETE /acl/token/${accessorOf(TOKENS.dns)}`);
-      await expect(names, 'SERVFAIL');
-      const ids = { SecretID: TOKENS.dns, AccessorID: accessorOf(TOKENS.dns) };
-      await write('PUT /acl/token', { ...ids, TemplatedPolicies: [{ TemplateName: 'builtin/dns' }] });
+      if (cluster.hasAcls) {
+        await write(`DELETE /acl/token/${accessorOf(TOKENS.dns)}`);
+        await expect(names, 'SERVFAIL');
+        const ids = { SecretID: TOKENS.dns, AccessorID: accessorOf(TOKENS.dns) };
+        await write('PUT /acl/token', { ...ids, TemplatedPolicies: [{ TemplateName: 'builtin/dns' }] });
+      }
       await expect([...others, ...names, 'rack.node'], 'NXDOMAIN');
       await write('PUT /catalog/register', {
         Node,
@@ -43,7 +45,9 @@ export const dnsNames: Drill = {
         Service: { Service: 'db', Port: 1, Connect: { Native: true } },
       });
       await expect(names, Address);
-      await write('PUT /catalog/register', { Node: 'two.rack', Address });
+      await write('PUT /catalog/register', { Node: 'two.rack', Address, Service: { Service: 'plain' } });
+      await expect(['plain.service'], Address);
+      await expect(['plain.connect'], 'NXDOMAIN');
       await write('PUT /catalog/deregister', { Node });
       await expect(names, 'NXDOMAIN');
       await expect(['rack.node'], 'NOERROR');
@@ -51,3 +55,6 @@ export const dnsNames: Drill = {
     }
   },
 };
+
+/** Without ACLs, agents keep their names in another way. */
+export const openNames: Drill = { ...dnsNames, cluster: { ...dnsNames.cluster, isBare: true } };
