@@ -1,4 +1,4 @@
-import { cutoverPlan } from './cutover-plan';
+import { cutoverPlan, settledServers } from './cutover-plan';
 
 const follower = (name, more = {}) => ({ id: name, name, isVoter: true, isFollower: true, isHealthy: true, ...more });
 const consul = (name, isLeader = true) => follower(name, { isFollower: false, isLeader });
@@ -15,4 +15,15 @@ test.each([
   [[consul('c', false), follower('a'), follower('b')], /^c is not the leader/],
 ])('names the obstacle %#', (servers, text) => {
   expect(cutoverPlan('c', servers)).toEqual({ obstacles: [expect.stringMatching(text)] });
+});
+
+test.each([
+  [0, 0, true],
+  [3_000, 3_000, true],
+  [Infinity, 10_000, false],
+])('a follower that Autopilot calls healthy after %d ms is awaited for %d ms', async (healthyMs, waitMs, isHealthy) => {
+  let nowMs = 0;
+  const read = async () => [follower('a', { isHealthy: nowMs >= healthyMs })];
+  expect(await settledServers(read, async (ms) => void (nowMs += ms))).toMatchObject([{ isHealthy }]);
+  expect(nowMs).toBe(waitMs);
 });

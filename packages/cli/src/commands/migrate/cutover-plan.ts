@@ -13,6 +13,8 @@ export type CutoverPlan = { readonly successor: RaftServer } | { readonly obstac
 
 /** With fewer, acknowledged writes would rest on one disk after the cutover. */
 const FOLLOWERS_MIN = 2;
+const HEALTH_RETRIES = 10;
+const HEALTH_RETRY_MS = 1_000;
 
 /** Whether the server `own`, which runs Consul, can hand over now, and to whom. */
 export function cutoverPlan(own: string, servers: readonly RaftServer[]): CutoverPlan {
@@ -29,4 +31,16 @@ export function cutoverPlan(own: string, servers: readonly RaftServer[]): Cutove
       : []),
   ];
   return obstacles.length > 0 ? { obstacles } : { successor: followers[0]! };
+}
+
+/** Consul's Autopilot rates the servers every few seconds, so it can call a follower unhealthy whose `/readyz` already succeeds. */
+export async function settledServers(
+  read: () => Promise<readonly RaftServer[]>,
+  sleep: (ms: number) => Promise<void>,
+): Promise<readonly RaftServer[]> {
+  for (let retries = HEALTH_RETRIES; ; retries--) {
+    const servers = await read();
+    if (retries === 0 || servers.every(({ isFollower, isHealthy }) => isHealthy || !isFollower)) return servers;
+    await sleep(HEALTH_RETRY_MS);
+  }
 }

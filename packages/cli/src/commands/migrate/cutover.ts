@@ -5,7 +5,7 @@ import { toggle } from '../../flags/flag';
 import type { HttpClient } from '../../http/http-client';
 import { linesOf } from '../../output/printable';
 import { command } from '../command';
-import { cutoverPlan, type RaftServer } from './cutover-plan';
+import { cutoverPlan, settledServers, type RaftServer } from './cutover-plan';
 
 const NOT_READY = 2;
 /** A state of a gigabyte takes minutes. Milliseconds. */
@@ -35,7 +35,8 @@ export const migrateCutover = command({
       throw new CommandError(
         'This agent is no server of Consul: run the command against the last one, with -http-addr',
       );
-    const plan = cutoverPlan(own, await withContext('Error reading the servers', () => serversOf(client)));
+    const readServers = () => withContext('Error reading the servers', () => serversOf(client));
+    const plan = cutoverPlan(own, await settledServers(readServers, sleep));
     if ('obstacles' in plan) {
       terminal.print(`Not ready for the cutover:\n${linesOf(plan.obstacles.map((line) => `  ${line}`))}`);
       return NOT_READY;
