@@ -16,7 +16,11 @@ export const fullNamespace: Drill = {
       return (await cluster.ask(agent, `GET /health/service/db?passing&ns=${NAMESPACE}`)).text;
     };
     const register = (Tags: readonly string[]) =>
-      after('/agent/service/register?', { Name: 'db', Tags, Check: { TTL: '1h', Status: 'passing' } });
+      after('/agent/service/register?', {
+        Name: 'db',
+        Tags,
+        Check: { TTL: '1h', Status: 'passing', Notes: Tags.join() },
+      });
     const Tags: string[] = [];
     await register(Tags);
     for (const tag of ['first', 'second', 'third']) {

@@ -8,7 +8,7 @@ const CROWD = 20;
 const NAMES = 8_400;
 const CONCURRENT_READS = 100;
 
-/** Blocking queries at every agent get each step of a rollout immediately. */
+/** Blocking queries and event streams at every agent get each step of a rollout immediately. */
 export const canaryWaits: Drill = {
   cluster: { servers: 1, clientAgents: 1 },
   async run(cluster) {
@@ -24,15 +24,20 @@ export const canaryWaits: Drill = {
         [`/kv/${key}`, 'final'],
       ] as const;
       await cluster.json(server, `PUT /kv/${key}`, 'stable');
+      let streamed = '';
+      const received = (text: string): void => void (streamed += text);
+      void cluster.clients.http(agent, { path: `/watch?topic=kv:${key}`, token, received });
       for (const [route, value] of steps) {
         const { index } = await cluster.ask(agent, `GET /kv/${key}`);
         const path = `/kv/${key}?raw&index=${index}&wait=30s`;
         const waiting = Promise.all(Array.from({ length: CROWD }, () => cluster.clients.http(agent, { path, token })));
         await cluster.timeline.sleep(1_000);
+        streamed = '';
         await cluster.json(server, `PUT ${route}`, value);
         const [responses, tookMs] = await timed(cluster, waiting);
         deepStrictEqual([...new Set(responses.map(({ text }) => text))], [value]);
         ok(tookMs < 1_000, `${route} has reached ${agent.name} after ${tookMs} ms`);
+        await cluster.until(`the event of ${route}`, () => streamed.includes(btoa(value)), 1_000);
       }
     }
   },
