@@ -5,6 +5,8 @@ import { bootstrapEntries } from './bootstrap';
 import { certificateAlerts, certificateExpiry, certificateRenewal, tokenFiles } from './certificates';
 import { autopilot, forgottenNode, leaderDuties, newRelease, protectedLease } from './duties';
 import { dualStack, loneServer, oldGossip, onlyIpv6, taggedAddress } from './hosts';
+import { idleTime } from './idle-time';
+import { cutOffAgent, tokenlessAgent } from './lone-agent';
 import { dnsNames, openNames } from './names';
 import {
   agedAnswers,
@@ -33,6 +35,7 @@ const DRILLS = {
   ...{ leaderDuties, autopilot, newRelease, forgottenNode, protectedLease, vaultToken },
   ...{ refusals, localRegistry, dnsNames, openNames, absences, deferredRecords },
   ...{ authorizations, bootstrapEntries, checkResults, fullNamespace, canaryWaits, fullReplica },
+  ...{ idleTime, cutOffAgent, tokenlessAgent },
 };
 
 export type DrillName = keyof typeof DRILLS;
