@@ -25,6 +25,13 @@ export const hasCurrentLevel = levelOfBuild(PREVIOUS) === levelOfBuild(TRIBUNE);
 /** Namespaces and their quotas came with 0.2.0. */
 export const hasQuotas = existsSync(resolve(PREVIOUS, '../../src/commands/tenancy/quota.ts'));
 
+/**
+ * The first format of level 6 is from between 0.2.0 and 0.3.0, and counts bytes and derives addresses as neither does. Its data must
+ * open, but its responses were never released.
+ */
+export const hasInterimRules =
+  levelOfBuild(PREVIOUS) === '6' && !existsSync(resolve(PREVIOUS, '../../../replica/src/stored'));
+
 let asked = 0;
 
 /**

@@ -13,7 +13,7 @@ import {
   type Request,
 } from '../../src/differential/generated';
 import { differences, observe, send, type Observations } from '../../src/differential/observations';
-import { hasQuotas, PREVIOUS } from '../../src/previous-release';
+import { hasInterimRules, hasQuotas, PREVIOUS } from '../../src/previous-release';
 
 /** `TRIBUNE_NEXT`: the checkout to which the previous release is upgraded. */
 const NEXT = binaryOf(process.env.TRIBUNE_NEXT ?? ROOT);
@@ -110,7 +110,7 @@ async function observeWith(program: string, requests: readonly Request[]): Promi
   return seen;
 }
 
-skipUnless(hasQuotas, 'a release with quotas').test.each(SEEDS)(
+skipUnless(hasQuotas && !hasInterimRules, 'a release with quotas').test.each(SEEDS)(
   'an upgrade changes only what its check has reported (seed %i)',
   async (seed) => {
     const random = seededRandom(seed);
