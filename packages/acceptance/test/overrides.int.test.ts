@@ -82,8 +82,10 @@ describe('a server decides about the services of a client agent', () => {
     expect(await weights('web')).toEqual([1, 1]);
   });
 
-  it('removes instances while their agent is stopped: only the one in its configuration returns', async () => {
+  it('removes instances while their agent is stopped: those in its configuration or removed as in Consul return', async () => {
     await client.kill();
+    // The node fails, so its return is a recovery however long the restart takes.
+    await server.http.until<Health[]>('/v1/health/service/web?passing', ({ length }) => length === 0);
     await tribune('catalog remove -node=client -service=web-1');
     await tribune('catalog remove -node=client -service=file');
     const inTransaction = { Verb: 'delete', Node: 'client', Service: { ID: 'web-2', Service: 'web' } };
@@ -91,13 +93,13 @@ describe('a server decides about the services of a client agent', () => {
     await client.start().ready();
     await healthy('file', ['file']);
     await sync();
-    await healthy('web', []);
+    await healthy('web', ['web-2']);
     // An orchestrator registers what the agent does not list.
     const listed = async () => Object.keys(await client.http.json<object>('/v1/agent/services'));
-    expect((await listed()).filter((id) => id.startsWith('web'))).toEqual([]);
+    expect(await listed()).not.toContain('web-1');
     for (const one of WEB) await client.http.put('/v1/agent/service/register', one);
     await healthy('web', ['web-1', 'web-2']);
-    await eventually('the agent lists them again', async () => (await listed()).includes('web-2'));
+    await eventually('the agent lists it again', async () => (await listed()).includes('web-1'));
   });
 
   it('removes the node of a running agent until that starts again', async () => {
