@@ -96,7 +96,7 @@ describe('a server decides about the services of a client agent', () => {
     await healthy('web', ['web-2']);
     // An orchestrator registers what the agent does not list.
     const listed = async () => Object.keys(await client.http.json<object>('/v1/agent/services'));
-    expect(await listed()).not.toContain('web-1');
+    expect((await listed()).filter((id) => id.startsWith('web'))).toEqual(['web-2']);
     for (const one of WEB) await client.http.put('/v1/agent/service/register', one);
     await healthy('web', ['web-1', 'web-2']);
     await eventually('the agent lists it again', async () => (await listed()).includes('web-1'));
