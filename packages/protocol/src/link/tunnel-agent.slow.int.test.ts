@@ -131,7 +131,8 @@ test('an unused connection is closed, and one that waits for its response is not
   const slow = get('/slow');
   const [, waiting] = await once(server.http, 'request');
   await get('/fast');
-  await once(server.connections[1], 'close');
+  const [, unused] = server.connections;
+  if (!unused.closed) await once(unused, 'close');
   waiting.end('slow');
   expect(await slow).toBe('slow');
 });
