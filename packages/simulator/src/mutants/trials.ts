@@ -21,7 +21,7 @@ const drills = (...names: DrillName[]): Record<string, Trial> =>
 export const TRIALS: Readonly<Record<string, Trial>> = {
   ...drills('localRegistry', 'dnsNames', 'absences', 'deferredRecords'),
   ...drills('checkResults', 'fullNamespace', 'authorizations', 'canaryWaits', 'openNames', 'bootstrapEntries'),
-  ...drills('idleTime', 'cutOffAgent', 'tokenlessAgent'),
+  ...drills('idleTime', 'cutOffAgent', 'tokenlessAgent', 'reusedNamespace'),
   everyday: discovery(7, 50),
   ...drills(
     'refusals',

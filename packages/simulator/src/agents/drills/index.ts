@@ -23,6 +23,7 @@ import { deferredRecords } from './records';
 import { refusals } from './refusals';
 import { localRegistry } from './registry';
 import { invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog } from './restarts';
+import { reusedNamespace } from './reused-namespace';
 import { vaultToken } from './vault';
 import { canaryWaits, fullReplica } from './waits';
 
@@ -35,7 +36,7 @@ const DRILLS = {
   ...{ leaderDuties, autopilot, newRelease, forgottenNode, protectedLease, vaultToken },
   ...{ refusals, localRegistry, dnsNames, openNames, absences, deferredRecords },
   ...{ authorizations, bootstrapEntries, checkResults, fullNamespace, canaryWaits, fullReplica },
-  ...{ idleTime, cutOffAgent, tokenlessAgent },
+  ...{ idleTime, cutOffAgent, tokenlessAgent, reusedNamespace },
 };
 
 export type DrillName = keyof typeof DRILLS;
