@@ -29,6 +29,8 @@ export class NamespaceUsageController {
       topics: TENANT_TOPICS,
       access: FILTERED,
       family: 'session',
+      // Rows that are not watched count, too, so a response is cached only until the next write.
+      variant: String(this.view.revision),
       evaluate: (tables, grant) => {
         const rows = readableNamespaces(tables, grant, partition).map((one) => ({
           Name: one.namespace,

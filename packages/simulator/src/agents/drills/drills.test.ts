@@ -12,4 +12,5 @@ test.each([
   'dnsNames',
   'absences',
   'authorizations',
+  'repeatedReads',
 ] as const)('the drill %s passes', (name) => runDrill(name, { seed: 1 }));

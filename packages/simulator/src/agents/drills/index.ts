@@ -22,6 +22,7 @@ import { fullNamespace } from './quotas';
 import { deferredRecords } from './records';
 import { refusals } from './refusals';
 import { localRegistry } from './registry';
+import { repeatedReads } from './repeated-reads';
 import { invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog } from './restarts';
 import { reusedNamespace } from './reused-namespace';
 import { vaultToken } from './vault';
@@ -36,7 +37,7 @@ const DRILLS = {
   ...{ leaderDuties, autopilot, newRelease, forgottenNode, protectedLease, vaultToken },
   ...{ refusals, localRegistry, dnsNames, openNames, absences, deferredRecords },
   ...{ authorizations, bootstrapEntries, checkResults, fullNamespace, canaryWaits, fullReplica },
-  ...{ idleTime, cutOffAgent, tokenlessAgent, reusedNamespace },
+  ...{ idleTime, cutOffAgent, tokenlessAgent, reusedNamespace, repeatedReads },
 };
 
 export type DrillName = keyof typeof DRILLS;
