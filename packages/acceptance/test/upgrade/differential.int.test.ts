@@ -37,6 +37,12 @@ const CORRECTIONS: readonly (readonly [name: string, difference: Pick<RegExp, 't
   ['locks', /^PUT \/v1\/session\/create.*400 => 200/],
 ];
 
+/** The default namespace's usage includes coordinates and uses of tokens, so it is read before the agents' timers write them. */
+function usageFirst(reads: readonly Request[]): readonly Request[] {
+  const ofUsage = reads.filter(([, path]) => path.startsWith('/v1/namespace-usage'));
+  return [...new Set([...ofUsage, ...reads])];
+}
+
 const agents: AgentProcess[] = [];
 afterEach(() => Promise.all(agents.splice(0).map((agent) => agent.dispose())));
 
@@ -118,7 +124,7 @@ skipUnless(hasQuotas && !hasInterimRules, 'a release with quotas').test.each(SEE
     await startAll(PREVIOUS);
     await fill(agent, random);
     const reads = readsFrom(random, await agent.http.json<Description>('/v1/openapi.json'));
-    const requests = [...reads, ...writesFrom(random, 'new', 4)];
+    const requests = [...usageFirst(reads), ...writesFrom(random, 'new', 4)];
     const report = checkUpgrade(agent);
     await stopAll();
     for (const { dataFolder } of agents) cpSync(dataFolder, `${dataFolder}.saved`, { recursive: true });
