@@ -22,6 +22,7 @@ export const TRIALS: Readonly<Record<string, Trial>> = {
   ...drills('localRegistry', 'dnsNames', 'absences', 'deferredRecords'),
   ...drills('checkResults', 'fullNamespace', 'authorizations', 'canaryWaits', 'openNames', 'bootstrapEntries'),
   ...drills('idleTime', 'cutOffAgent', 'tokenlessAgent', 'reusedNamespace'),
+  ...drills('lostRequests', 'silentServer', 'removedInstances', 'crashLoop', 'providerChanges', 'lateTenancy'),
   everyday: discovery(7, 50),
   ...drills(
     'refusals',

@@ -93,6 +93,16 @@ async function* deregistration({ cluster, server, agent, name, isStopped }: Scen
   doesNotMatch(await read(cluster, server, `/catalog/services?ns=${NAMESPACE}`), new RegExp(name));
 }
 
+/** The node returns with its services, without waiting for the periodic sync. */
+async function* removedNode({ cluster, server, agent, name }: Scene): ReturnType<Story> {
+  await cluster.json(agent, `PUT /agent/service/register?ns=${NAMESPACE}`, { Name: name });
+  yield;
+  await cluster.timeline.sleep(12_000);
+  await cluster.json(server, 'PUT /catalog/deregister', { Node: agent.name });
+  yield;
+  match(await read(cluster, server, `/catalog/services?ns=${NAMESPACE}`), new RegExp(name));
+}
+
 const STORIES = [
   replacedNamespace,
   lateRegistration,
@@ -144,6 +154,7 @@ export const absences: Drill = {
     for (const [at, tokens] of [{ agent: secretOf(770) }, {}].entries()) {
       await restartWith(cluster, agent, { acl: { enabled: true, default_policy: 'deny', tokens } });
       await play(cluster, [deregistration], false, 800 + at);
+      await play(cluster, [removedNode], false, 810 + at);
     }
   },
 };

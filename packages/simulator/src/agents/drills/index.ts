@@ -3,10 +3,13 @@ import { absences } from './absences';
 import { authorizations } from './authorizations';
 import { bootstrapEntries } from './bootstrap';
 import { certificateAlerts, certificateExpiry, certificateRenewal, tokenFiles } from './certificates';
+import { crashLoop } from './crash-loop';
 import { autopilot, forgottenNode, leaderDuties, newRelease, protectedLease } from './duties';
 import { dualStack, loneServer, oldGossip, onlyIpv6, taggedAddress } from './hosts';
 import { idleTime } from './idle-time';
+import { lateTenancy } from './late-tenancy';
 import { cutOffAgent, tokenlessAgent } from './lone-agent';
+import { lostRequests, silentServer } from './lost-requests';
 import { dnsNames, openNames } from './names';
 import {
   agedAnswers,
@@ -22,10 +25,11 @@ import { fullNamespace } from './quotas';
 import { deferredRecords } from './records';
 import { refusals } from './refusals';
 import { localRegistry } from './registry';
+import { removedInstances } from './removals';
 import { repeatedReads } from './repeated-reads';
 import { invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog } from './restarts';
 import { reusedNamespace } from './reused-namespace';
-import { vaultToken } from './vault';
+import { providerChanges, vaultToken } from './vault';
 import { canaryWaits, fullReplica } from './waits';
 
 /** The manual refers to the drills by these names. */
@@ -38,6 +42,7 @@ const DRILLS = {
   ...{ refusals, localRegistry, dnsNames, openNames, absences, deferredRecords },
   ...{ authorizations, bootstrapEntries, checkResults, fullNamespace, canaryWaits, fullReplica },
   ...{ idleTime, cutOffAgent, tokenlessAgent, reusedNamespace, repeatedReads },
+  ...{ lostRequests, silentServer, removedInstances, crashLoop, providerChanges, lateTenancy },
 };
 
 export type DrillName = keyof typeof DRILLS;
