@@ -27,6 +27,8 @@ test('from the search to a drained instance with the keyboard alone', async () =
     .waitFor();
   await page.keyboard.press('Enter');
   await page.waitForURL(/\/services\/payments$/);
+  // The overview stays until the next page has loaded, and has a link with the same name.
+  await page.getByText('One node is down').waitFor({ state: 'detached' });
   await page.getByRole('link', { name: /^Instances/ }).waitFor();
   await tabTo(page, 'Instances');
   await page.keyboard.press('Enter');
@@ -47,6 +49,20 @@ test('from the search to a drained instance with the keyboard alone', async () =
   const used = await shop.call<Rows>('GET /v1/health/service/payments?passing');
   expect(used.map(({ Service }) => Service.ID)).not.toContain('payments-1');
   expect(shop.errors).toEqual([]);
+});
+
+test('the search opens again before the browser has reported that it was closed', async () => {
+  const page = await shop.tab('overview');
+  await page.getByText('One node is down').waitFor();
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog', { name: 'Search' }).evaluate(async (dialog: HTMLDialogElement) => {
+    const closed = new Promise((resolve) => dialog.addEventListener('close', resolve));
+    dialog.requestClose();
+    await Promise.resolve();
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'k', ctrlKey: true, bubbles: true }));
+    await closed;
+  });
+  expect(await page.getByRole('combobox', { name: 'Search' }).isVisible()).toBe(true);
 });
 
 test('a click anywhere in the box of an editor begins to type there', async () => {

@@ -61,6 +61,11 @@ function Open() {
   const hits = groups.flatMap(({ hits: own }) => own);
   const at = Math.min(chosen, hits.length - 1);
   const close = (): void => dialog.current!.close();
+  // The event `close` can arrive after the next key, which may already have opened another search.
+  const cancelled = (): void => {
+    close();
+    isSearchOpen.value = false;
+  };
   const pressed = (event: KeyboardEvent): void => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (step === undefined && event.key !== 'Enter') return;
@@ -81,7 +86,8 @@ function Open() {
       ref={dialog}
       class={styles.search}
       aria-label="Search"
-      onClose={() => (isSearchOpen.value = false)}
+      onCancel={cancelled}
+      onClose={() => dialog.current && (isSearchOpen.value = false)}
       onClick={({ target }) => target === dialog.current && close()}
     >
       <label class={styles.field}>
