@@ -13,4 +13,6 @@ test.each([
   'absences',
   'authorizations',
   'repeatedReads',
+  'reusedNamespace',
+  'removedInstances',
 ] as const)('the drill %s passes', (name) => runDrill(name, { seed: 1 }));
