@@ -5,6 +5,8 @@ import { SteadyWriter } from '../../src/workload/steady-writer';
 
 const SERVERS = ['server-1', 'server-2', 'server-3'];
 const WRITES_BETWEEN = 50;
+/** A write holds its connection for up to 7 s during an election, and the agent allows one address 200 connections. */
+const WRITES_PER_SECOND = 20;
 
 interface Peer {
   readonly ID: string;
@@ -29,7 +31,7 @@ describe('three servers that are recreated one after another', () => {
     await http.put('/v1/kv/kept', 'value');
 
     const doors = [{ host: '127.0.0.1', ports: { http: await client.port('8500') } }];
-    const writer = new SteadyWriter(doors, 'rolling/').start(100);
+    const writer = new SteadyWriter(doors, 'rolling/').start(WRITES_PER_SECOND);
     const reader = new StaleReader(doors, 'kept').start(100);
     for (const name of SERVERS) {
       const before = await peer(name);
