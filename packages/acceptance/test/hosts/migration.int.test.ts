@@ -60,6 +60,16 @@ skipUnless(Boolean(consul), 'Consul 1.22 or later in $CONSUL_BINARY').describe('
     await prints(server, 'curl -s http://127.0.0.1:8500/readyz', /this server follows Consul/);
   }
 
+  /** The guide has the operator repeat the command after one error of Consul. */
+  async function cutOver(leader, attemptsLeft = 5) {
+    try {
+      await leader.run(typed('consul snapshot save last.snap && tribune migrate cutover'));
+    } catch (error) {
+      if (attemptsLeft === 1 || !error.message.includes('cannot take snapshot now')) throw error;
+      await cutOver(leader, attemptsLeft - 1);
+    }
+  }
+
   async function expectOnly(program) {
     await cluster.healthy();
     const states =
@@ -94,7 +104,7 @@ skipUnless(Boolean(consul), 'Consul 1.22 or later in $CONSUL_BINARY').describe('
     const [one, other, leader] = await cluster.followersFirst();
     const failures = await application.during(async () => {
       for (const server of [one, other]) await follow(server);
-      await leader.run(typed('consul snapshot save last.snap && tribune migrate cutover'));
+      await cutOver(leader);
       await leader.run(step('enable --now tribune'));
       await cluster.healthy();
       await leader.run(typed('tribune migrate verify last.snap'));
