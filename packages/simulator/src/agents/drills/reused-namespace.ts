@@ -1,12 +1,10 @@
 import { deepStrictEqual } from 'node:assert';
 import type { SimAgent } from '../agent';
 import type { Cluster } from '../cluster';
+import { BOUNDS } from '../discovery/model/bounds';
 import { createNamespace } from '../provision';
 import { secretOf, TOKENS } from '../settings';
 import { restartWith, type Drill } from './drill';
-
-/** An agent that was cut off has found its server again by then. */
-const RECONNECT_MS = 45_000;
 
 /** The team's token is deleted with its namespace, and the operator's is not. */
 async function registerAsBoth(cluster: Cluster, Namespace: string, team: string, moment: string): Promise<void> {
@@ -30,7 +28,7 @@ async function expectReuse(cluster: Cluster, restarts: number): Promise<void> {
   await createNamespace(cluster, namespace, secretOf(950 + restarts));
   for (let done = 0; done < restarts; done++) await restartWith(cluster, agent);
   for (const repair of repairs) repair();
-  await timeline.sleep(RECONNECT_MS);
+  await timeline.sleep(BOUNDS.recovery);
 
   const namesIn = async (at: SimAgent, path: string): Promise<string[]> =>
     Object.keys(await cluster.json<object>(at, `GET ${path}?ns=${namespace}`));
