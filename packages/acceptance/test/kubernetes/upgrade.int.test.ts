@@ -47,7 +47,8 @@ test('a release of 0.3.0 is upgraded, rolled back, and freed of its shared Secre
   await application.expectLockAndInstance();
   await kubernetes.operate(ROLLBACK);
   await application.expectLockAndInstance();
-  await kubernetes.operate(readme('From earlier charts'));
+  // The rollback has restored the repository of the old image, which does not have the new one.
+  await kubernetes.operate(readme('From earlier charts').replace('--wait', '$& --set image.repository=tribune/agent'));
   await application.expectLockAndInstance();
   expect(await kubernetes.run(`${ROLES}; kubectl -n tribune get secrets -o name`)).not.toContain('tribune-client');
   expect(await server.run('tribune kv get color')).toBe('blue\n');
