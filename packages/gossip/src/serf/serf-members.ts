@@ -113,7 +113,10 @@ export class SerfMembers {
     if (!entry) return this.remember(node, { kind: 'join', ltime, atMs: nowMs });
     if (ltime <= entry.statusLtime) return false;
     entry.statusLtime = ltime;
-    if (entry.status === 'leaving') entry.status = 'alive';
+    if (entry.status === 'leaving') {
+      entry.status = 'alive';
+      this.changed({ kind: 'update', member: toMember(entry) });
+    }
     return true;
   }
 

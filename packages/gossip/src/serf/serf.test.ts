@@ -21,7 +21,7 @@ const SELF = { host: '10.0.0.1', port: 8301 };
 
 function aSerf(collaborators: Partial<SerfCollaborators> = {}, config = {}): Serf {
   const serf = new Serf(
-    { ...serfDefaults, gossipIntervalMs: 200, ...config, name: 'us' },
+    { ...serfDefaults, gossipIntervalMs: 200, name: 'us', ...config },
     {
       random: seededRandom(1),
       admit: () => undefined,
@@ -110,6 +110,40 @@ describe('intents', () => {
     expect(spread(serf).at(-1)).toMatchObject({ kind: 'join', node: 'us' });
     expect(serf.members.get('us')?.status).toBe('alive');
     expect(serf.members.statusLtime('us')).toBeGreaterThan(50);
+  });
+
+  describe('about the leave of a member that has returned without its clock', () => {
+    const TIMES = [1, 2, 3, 4, 9];
+
+    /** Runs both members for one interval, and ends with a state exchange. */
+    function converge(us, them) {
+      us.tick(serfDefaults.reapIntervalMs);
+      for (const { to, body } of ofKind(us, 'send')) if (to.host === '10.0.0.2') them.receive(Buffer.from(body), 0);
+      us.mergeState(them.state(), false, 0);
+    }
+
+    it.each(TIMES.flatMap((left) => TIMES.map((joined) => [left, joined])))(
+      'are refuted after a leave at time %i and a join at time %i',
+      (left, joined) => {
+        const [us, them] = [aSerf(), aSerf({}, { name: 'them' })];
+        us.members.erase('them');
+        us.receive(encodeSerf({ kind: 'leave', ltime: left, node: 'them', prune: false }), 0);
+        us.observe({ kind: 'joined', member: record('them', 2) }, 0);
+        expect(ofKind(us, 'member').at(-1).change.member.status).toBe('leaving');
+        them.clock.witness(joined - 1);
+        them.announceJoin(0);
+        converge(us, them);
+        expect(ofKind(us, 'member')).toMatchObject([{ change: { member: { name: 'them', status: 'alive' } } }]);
+      },
+    );
+
+    it('stand if it leaves again', () => {
+      const [us, them] = [aSerf(), aSerf({}, { name: 'them' })];
+      them.leave(0, () => undefined);
+      for (const message of spread(them)) us.receive(encodeSerf(message), 0);
+      converge(us, them);
+      expect(us.members.get('them').status).toBe('leaving');
+    });
   });
 
   it('about a leave report when they have spread', () => {

@@ -89,7 +89,10 @@ export class Serf implements SwimDelegate {
   }
 
   start(nowMs: number): void {
-    this.every('reap', this.config.reapIntervalMs, nowMs, (atMs) => this.reap(atMs));
+    this.every('reap', this.config.reapIntervalMs, nowMs, (atMs) => {
+      this.reap(atMs);
+      this.askLeavingMembers();
+    });
     this.every('reconnect', this.config.reconnectIntervalMs, nowMs, () => this.reconnect());
   }
 
@@ -266,6 +269,20 @@ export class Serf implements SwimDelegate {
       leftMs: this.config.tombstoneTimeoutMs,
       intentMs: this.config.recentIntentTimeoutMs,
     });
+  }
+
+  /**
+   * A member that has returned without its clock can join with an earlier time than its last leave, of which no state exchange tells it.
+   * This sends it the leave, so that it can refute it.
+   */
+  private askLeavingMembers(): void {
+    for (const node of this.members.names('leaving')) {
+      if (node === this.config.name) continue;
+      const { address: host, port } = this.members.get(node)!;
+      // A member refutes only a leave that is later than its join, and the two can have the same time.
+      const body = encodeSerf({ kind: 'leave', ltime: this.members.statusLtime(node) + 1, node, prune: false });
+      this.outputs.push({ kind: 'send', to: { host, port }, body });
+    }
   }
 
   // All members together contact each failed member about once per interval, independent of the size of the pool.
