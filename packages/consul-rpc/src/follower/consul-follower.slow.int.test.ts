@@ -259,8 +259,9 @@ test('does not take over without a majority, and lets Consul go on', async () =>
 
 test('passes a transfer on while another voter runs Consul', async () => {
   const [c1, c2, t1] = await group('c1', 'c2', 't1', 't2', 't3');
+  c2.lastIndex = 2;
   await c1.ask(t1, REQUEST.timeoutNow, {});
-  expect(c2.received.map(({ type }) => type)).toEqual([REQUEST.timeoutNow]);
+  expect(c2.received.map(({ type }) => type)).toEqual([REQUEST.append, REQUEST.timeoutNow]);
   expect(t1.store.vote.term).toBe(1);
 });
 

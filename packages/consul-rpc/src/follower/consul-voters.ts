@@ -10,6 +10,20 @@ const HEARTBEAT_MS = 150;
 /** A server that fails to answer this many heartbeats in a row has stopped. */
 const FAILURES_MAX = 10;
 const BATCH_ENTRIES = 16;
+/** Consul's leader gives up a transfer after a second at the earliest. */
+const CATCH_UP_MS = 800;
+const CATCH_UP_POLL_MS = 10;
+
+/** Waits until a server of Consul has stored the entry at `index`, fails to respond, or has run out of time. */
+export async function waitForEntry({ client }: Peer, index: number, clock: Clock): Promise<void> {
+  const endMs = clock.monotonicMs() + CATCH_UP_MS;
+  while (clock.monotonicMs() < endMs) {
+    // The server rejects a request of term 0 without any effect, and responds with the end of its log.
+    const response = await client.ask(REQUEST.append, { Term: 0 }, CATCH_UP_MS).catch(() => undefined);
+    if (!response || response.number('LastLog') >= index) return;
+    await sleep(clock, CATCH_UP_POLL_MS);
+  }
+}
 
 /** Asks a server of Consul to begin an election at once. False if it does not answer. */
 export const askToLead = ({ client }: Peer): Promise<boolean> =>

@@ -1,7 +1,7 @@
 import type { FollowerStore } from '@tribune/consul-data/follower';
 import { messageOf, sleep, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
 import type { Applier } from './applier';
-import { askToLead, bringUpToDate, redirect } from './consul-voters';
+import { askToLead, bringUpToDate, redirect, waitForEntry } from './consul-voters';
 import { DeposedLeader, type ConsulEnd } from './deposed-leader';
 import { Election } from './election';
 import type { FirstState, FollowerHost } from './follower-host';
@@ -15,8 +15,6 @@ import { LEADER_SILENCE_MS, type Voter } from './voter';
 const TICK_MS = 60;
 /** The pause after an attempt that has led nowhere. */
 const RETRY_MS = 250;
-/** The leader sends its last entries to all followers at once, and its successor must have them. */
-const SETTLE_MS = 20;
 /** Consul's servers get this long to elect one of themselves before a follower helps. */
 const HELP_AFTER_MS = 2_000;
 /** Tribune's indexes after a migration are above this one. */
@@ -73,12 +71,13 @@ export class Cutover {
 
   /** Consul's leader, at this address, wants this server to succeed it. It accepts no writes until this resolves or rejects. */
   async transfer(leader: string): Promise<void> {
-    const { applier, clock, logger } = this.collaborators;
+    const { applier, store, clock, logger } = this.collaborators;
     const election = this.election(true);
     if (!election) throw new Error('this server has no vote');
     const consul = election.others.filter(({ program, mayBeAlive }) => program === 'consul' && mayBeAlive);
     for (const peer of consul.filter(({ address }) => address !== leader)) {
-      await sleep(clock, SETTLE_MS);
+      // A successor that lacks the last entries deposes the leader, but loses its own election.
+      await waitForEntry(peer, store.last.index, clock);
       if (await askToLead(peer)) return;
     }
     if (applier.problem !== undefined) throw new Error(applier.problem);
