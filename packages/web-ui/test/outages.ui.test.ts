@@ -31,7 +31,10 @@ test('a service whose sidecar is dead is down, in the overview and on its pages'
   const page = await shop.tab('overview', 'management');
   const basket = failure(page, 'Sidecar proxy: basket-sidecar-proxy refuses connections');
   await basket.getByText('0 of 1 instance passing').waitFor();
+  // The overview regroups its failures when the upstreams arrive, which would move the link during the click.
+  await page.getByText('probably because it calls').first().waitFor();
   await basket.getByRole('link', { name: 'basket' }).click();
+  await page.waitForURL(/services\/basket/);
   await page.getByText('0 of 1 instance passing.').waitFor();
   await page.getByRole('link', { name: /^Sidecar proxy: listening: .* refuses connections/ }).click();
   await failure(page, 'refuses connections').getByText('of the sidecar proxy').waitFor();
