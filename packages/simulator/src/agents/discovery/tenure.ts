@@ -25,6 +25,8 @@ export class Tenure {
     const { world } = this;
     const [agent, sentMs] = [world.anyAgent(), world.nowMs];
     const { status, text } = await world.send({ line: `PUT ${path}`, agent });
+    // Only the leader can renew, so a client agent has no stored answer for this.
+    if (status === 404 && world.disturbances.reachesEmptyServers(world.since(sentMs), agent.name)) return false;
     const reader = { via: `a 404 for ${path}`, agent: agent.name, consistency: 'default' } as const;
     if (status === 200 || status === 404)
       world.report(world.checker.checkValue('timelyEnds', reader, world.since(sentMs), this.isExpired, status === 404));

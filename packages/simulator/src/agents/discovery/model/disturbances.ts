@@ -39,6 +39,12 @@ export class Disturbances {
     return this.blanks.some((one) => concerns(one, agent) && overlap(one, span));
   }
 
+  /** Whether a request at this agent can have reached rebuilt servers before their restore. */
+  reachesEmptyServers(span: Span, agent: string): boolean {
+    const start = { fromMs: span.fromMs, toMs: span.fromMs };
+    return this.isInOutage(start, agent) && this.blanks.some((one) => overlap(one, span));
+  }
+
   isInOutage({ fromMs, toMs }: Span, agent: string): boolean {
     return this.outages.some((one) => concerns(one, agent) && one.fromMs <= fromMs && one.toMs > toMs);
   }
