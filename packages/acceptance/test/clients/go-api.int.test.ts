@@ -14,6 +14,10 @@ const EXPECTED_FAILURES: Readonly<Record<string, readonly string[]>> = {
   'the experimental API v2 is not supported': ['TestAPI_RawV2ExportedServices'],
 };
 
+/** The client can lose a TLS alert to its own next write, so this test also fails against Consul in about one of three runs. */
+const RACY_TEST = 'TestAPI_ClientTLSOptions';
+const RACY_RETRIES = 10;
+
 const WITH_CERTIFICATES = `
   cp -r --no-preserve=mode "$0" api
   mkdir -p test/client_certs
@@ -82,6 +86,8 @@ describeClient(`Go ${PACKAGE} ${VERSION}`, ['go'], () => {
     const again = failed(first).filter((test) => !expected.includes(test));
     const second = again.length > 0 ? await results(program, cwd, `^(${again.join('|')})$`, 1) : [];
     const all = new Map([...first, ...second]);
+    for (let retry = 0; retry < RACY_RETRIES && all.get(RACY_TEST) === 'FAIL'; retry++)
+      for (const [test, result] of await results(program, cwd, `^${RACY_TEST}$`, 1)) all.set(test, result);
 
     expect(failed(all)).toEqual(expected);
     expect([...all.keys()].sort()).toEqual(names);
