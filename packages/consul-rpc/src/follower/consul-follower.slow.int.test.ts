@@ -102,6 +102,7 @@ class Consul extends Listener {
     return this.listen((socket) =>
       serveRaft(socket, this, async (type, request) => {
         this.received.push({ type, request });
+        if (type === this.ignoredType) await once(socket, 'close');
         const Success = request.previous.index <= this.lastIndex;
         if (type === REQUEST.append && Success) this.lastIndex += request.entries.length;
         return { Tribune: false, Term: request.term, Granted: true, Success, LastLog: this.lastIndex };
@@ -262,6 +263,14 @@ test('passes a transfer on while another voter runs Consul', async () => {
   c2.lastIndex = 2;
   await c1.ask(t1, REQUEST.timeoutNow, {});
   expect(c2.received.map(({ type }) => type)).toEqual([REQUEST.append, REQUEST.timeoutNow]);
+  expect(t1.store.vote.term).toBe(1);
+});
+
+test('passes a transfer on to a voter of Consul that does not report the end of its log', async () => {
+  const [c1, c2, t1] = await group('c1', 'c2', 't1', 't2', 't3');
+  c2.ignoredType = REQUEST.append;
+  await c1.ask(t1, REQUEST.timeoutNow, {});
+  expect(c2.received.map(({ type }) => type)).toContain(REQUEST.timeoutNow);
   expect(t1.store.vote.term).toBe(1);
 });
 
