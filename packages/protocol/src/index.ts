@@ -186,6 +186,7 @@ export { rateLimited, rateLimitReason, ABOVE_SHARE, RETRY_ELSEWHERE, RETRY_LATER
 export { permissionDenied, permissionDeniedReason, tokenOf } from './grpc/permission';
 export { FOR_SERVERS, StateService, unavailable } from './grpc/state-service';
 export { MembershipService } from './grpc/membership-service';
+export { pingSlackFor } from './client/server-choice';
 export { ServerRotation } from './client/server-rotation';
 export { Coalesced } from './client/coalesced';
 export {

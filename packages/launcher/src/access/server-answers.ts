@@ -6,6 +6,7 @@ import { connectAnsweringServers, type FeedServer, type PublicClient, type State
 import type { Permits } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { CompositionInput } from '../composition/composition';
+import { pingSlackOf } from '../options/ping-slack';
 import type { ServerList } from './server-list';
 import { RemoteAccess } from './remote-access';
 import { askForToken } from './token-question';
@@ -51,6 +52,7 @@ export function serverAnswers(
     security,
     holdMs,
     agentCount,
+    pingSlackMs: pingSlackOf(config),
     feedServer,
   });
   if (!accessControl.isEnabled) {

@@ -5,6 +5,7 @@ import { AgentFeed } from '../access/agent-feed';
 import { serverAnswers } from '../access/server-answers';
 import { dnsTokenOf } from '../composition/agent-token-store';
 import { saveCluster, savedCluster } from '../host/cluster-file';
+import { pingSlackOf } from '../options/ping-slack';
 import { storedAnswersOptionsOf } from '../options/stored-answers-options';
 import type { CompositionInput } from '../composition/composition';
 import { withClientStats } from './client-stats';
@@ -31,7 +32,8 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
     // The agent's other processes make the same choice, and only read the file.
     saveCluster: input.owner ? undefined : (id) => saveCluster(identity.dataPath, id),
   });
-  const toServers = { ...ports, servers: () => servers.addresses(), security: security.internalRpc };
+  const pingSlackMs = pingSlackOf(config);
+  const toServers = { ...ports, servers: () => servers.addresses(), security: security.internalRpc, pingSlackMs };
   const agentCount = (): number => servers.agentCount;
   const feedServer = new FeedServer((address) => servers.heardFrom(address));
   const state = connectState({

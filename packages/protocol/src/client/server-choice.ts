@@ -23,9 +23,12 @@ const SERVER_KEEPALIVE: Keepalive = { timeMs: 1_000, timeoutMs: 2_000 };
 /** The servers of a large datacenter pause for longer, and it takes them longer to accept all agents again. */
 export const patienceAmong = (agents: number): number => Math.min(2 * agents, 10_000);
 
-const patientKeepalive = ({ timeMs, timeoutMs }: Keepalive, patienceMs: number): Keepalive => ({
+/** The longest election timeout grows by this much with its factor. A pause that causes no election should fail no write either. */
+export const pingSlackFor = (electionFactor: number): number => 800 * (Math.min(electionFactor, 10) - 1);
+
+export const patientKeepalive = ({ timeMs, timeoutMs }: Keepalive, patienceMs: number, slackMs = 0): Keepalive => ({
   timeMs: timeMs + Math.round(patienceMs / 2),
-  timeoutMs: timeoutMs + patienceMs,
+  timeoutMs: timeoutMs + Math.max(patienceMs, slackMs),
 });
 
 /** Uses one server while it works and is listed. After a failure, chooses the one whose last failure is the oldest. */
@@ -49,6 +52,8 @@ export class ServerChoice<Stub extends Client = StateStub> {
       readonly keepalive?: Keepalive;
       /** The number of agents in the datacenter. @default 0 */
       readonly agentCount?: (() => number) | undefined;
+      /** A server may take this much longer to respond to a ping. @default 0 */
+      readonly pingSlackMs?: number | undefined;
     },
     private readonly clock: Clock,
   ) {}
@@ -119,7 +124,8 @@ export class ServerChoice<Stub extends Client = StateStub> {
     if (this.options.forwarded) metadata.set(FORWARDED_METADATA, '1');
     const { security, forwarded, isToLeader = forwarded, service = 'tribune.state.v1.State' } = this.options;
     const patienceMs = patienceAmong(this.options.agentCount?.() ?? 0);
-    const { keepalive = patientKeepalive(isToLeader ? SERVER_KEEPALIVE : CLIENT_KEEPALIVE, patienceMs) } = this.options;
+    const usual = isToLeader ? SERVER_KEEPALIVE : CLIENT_KEEPALIVE;
+    const { pingSlackMs, keepalive = patientKeepalive(usual, patienceMs, pingSlackMs) } = this.options;
     return {
       address,
       stub: openClient<Stub>(service, { address, security, keepalive, isAmongServers: forwarded }),

@@ -6,7 +6,7 @@ import { openClient } from '../grpc/channel';
 import { DISCOVERY_SERVICE } from '../grpc/load-service';
 import type { FeedServer } from './feed-server';
 import { leaderlessPeer } from './leader-probe';
-import { CLIENT_KEEPALIVE, patienceAmong } from './server-choice';
+import { CLIENT_KEEPALIVE, patienceAmong, patientKeepalive } from './server-choice';
 
 export interface ServersChannelOptions {
   /** `host:port` of the servers, in the order in which they are to be used. */
@@ -16,6 +16,8 @@ export interface ServersChannelOptions {
   readonly feedServer?: FeedServer;
   /** The number of agents in the datacenter. @default 0 */
   readonly agentCount?: (() => number) | undefined;
+  /** A server may take this much longer to respond to a ping. @default 0 */
+  readonly pingSlackMs?: number | undefined;
   /** @default the system's */
   readonly clock?: Clock;
 }
@@ -70,8 +72,9 @@ export class ServersChannel {
       return current.client;
     }
     current?.client.close();
-    const { security } = this.options;
-    const settings = { address: target, security, keepalive: CLIENT_KEEPALIVE, options: CHANNEL_OPTIONS };
+    const { security, pingSlackMs } = this.options;
+    const keepalive = patientKeepalive(CLIENT_KEEPALIVE, 0, pingSlackMs);
+    const settings = { address: target, security, keepalive, options: CHANNEL_OPTIONS };
     const client = openClient('tribune.catalog.v1.Catalog', settings);
     this.current = { target, client };
     this.limitConnecting(client);

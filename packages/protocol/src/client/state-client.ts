@@ -30,6 +30,8 @@ export interface StateClientOptions {
   readonly forwarded?: boolean;
   /** The number of agents in the datacenter. The more there are, the longer they stay with a server that is slow or has no leader. @default 0 */
   readonly agentCount?: () => number;
+  /** A server may take this much longer to respond to a ping. @default 0 */
+  readonly pingSlackMs?: number;
   /** Is told which server serves the feed. @default nobody is */
   readonly feedServer?: FeedServer;
   /** While the client is busy, it also connects to the leader. @default false */
@@ -49,8 +51,8 @@ const RENEWAL_LENGTH_MAX = 1_024;
 
 /** The `state.v1` client: a channel to one server at a time, and to another one when it fails. */
 export function connectState(options: StateClientOptions): StateClient {
-  const { clock, random, servers, security, forwarded = false, holdMs = 7_000, agentCount } = options;
-  const settings = { security, forwarded, agentCount };
+  const { clock, random, servers, security, forwarded = false, holdMs = 7_000, agentCount, pingSlackMs } = options;
+  const settings = { security, forwarded, agentCount, pingSlackMs };
   const own = new ServerChoice({ ...settings, servers }, clock);
   const connect = (address: string): ServerChoice =>
     new ServerChoice({ ...settings, servers: () => [address], isToLeader: true }, clock);

@@ -24,6 +24,8 @@ export interface TunnelOptions {
   readonly keepalive?: Keepalive;
   /** The number of agents in the datacenter. @default 0 */
   readonly agentCount?: () => number;
+  /** A server may take this much longer to respond to a ping. @default 0 */
+  readonly pingSlackMs?: number;
   /** The tunnel uses this server while it works. @default the first one that works */
   readonly feedServer?: FeedServer;
   /** A server could not be used. */
@@ -58,11 +60,11 @@ class ServerTunnel implements Tunnel {
   private readonly serverOf = new WeakMap<Duplex, ChosenServer<TunnelStub>>();
 
   constructor(private readonly options: TunnelOptions) {
-    const { security, keepalive, agentCount, clock, feedServer } = options;
+    const { security, keepalive, agentCount, pingSlackMs, clock, feedServer } = options;
     const servers = (): readonly string[] => feedServer?.first(options.servers()) ?? options.servers();
     const service = 'tribune.tunnel.v1.Tunnel';
     this.choice = new ServerChoice<TunnelStub>(
-      { servers, security, forwarded: false, service, keepalive, agentCount },
+      { servers, security, forwarded: false, service, keepalive, agentCount, pingSlackMs },
       clock,
     );
     feedServer?.follow((address) => this.choice.prefer(address));

@@ -1,5 +1,5 @@
 import { type Clock, type Logger, type Random, type Security } from '@tribune/platform';
-import { connectState, type StateApi, type StateClient } from '@tribune/protocol';
+import { connectState, pingSlackFor, type StateApi, type StateClient } from '@tribune/protocol';
 import type { NodeEvent, NodeStatus } from '../node/outcomes';
 
 /** What routing needs from consensus. */
@@ -15,6 +15,8 @@ export interface LeaderRouterCollaborators {
   readonly addressOf: (id: string) => string | undefined;
   /** In a large datacenter, a leader can pause for longer before its connection counts as broken. */
   readonly agentCount: () => number;
+  /** The same holds if the election timeout is this many times the usual one. */
+  readonly electionFactor: () => number;
   readonly security: Security;
   readonly clock: Clock;
   readonly random: Random;
@@ -125,7 +127,7 @@ export class LeaderRouter {
   }
 
   private leader(): StateApi | undefined {
-    const { source, addressOf, agentCount, security, clock, random, logger } = this.collaborators;
+    const { source, addressOf, agentCount, electionFactor, security, clock, random, logger } = this.collaborators;
     const { leaderId } = source;
     if (this.stopped || leaderId === undefined) return undefined;
     const address = addressOf(leaderId) ?? source.status().leaderAddress;
@@ -134,7 +136,8 @@ export class LeaderRouter {
       this.dropLink();
       // No hold time on this connection: failures return at once, and the router looks for the leader again.
       const ports = { security, clock, random, logger };
-      const client = connectState({ servers: () => [address], holdMs: 0, forwarded: true, agentCount, ...ports });
+      const patience = { agentCount, pingSlackMs: pingSlackFor(electionFactor()) };
+      const client = connectState({ servers: () => [address], holdMs: 0, forwarded: true, ...patience, ...ports });
       this.link = { address, client };
     }
     return this.link.client;

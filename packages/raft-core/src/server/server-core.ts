@@ -71,9 +71,11 @@ export class ServerCore {
     this.keyRules = new KeyRulesCheck(replicated.machine.view, parts.access);
     const addressOf = (id: string): string | undefined => members.serverById(id)?.rpcAddress;
     const agentCount = (): number => replicated.machine.view.tables.nodes.size;
+    const electionFactor = (): number =>
+      (options.raftMultiplier ?? 1) * patienceFor(replicated.machine.view.tables, options.valueBytesMax);
     const { security } = collaborators;
     const router = (this.router = new LeaderRouter(
-      { source: node, addressOf, agentCount, security, clock, random, logger: logger.child('forward') },
+      { source: node, addressOf, agentCount, electionFactor, security, clock, random, logger: logger.child('forward') },
       options.rpcHoldMs,
     ));
     this.gate = new LeaderGate(node);
