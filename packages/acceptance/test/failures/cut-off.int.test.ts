@@ -6,15 +6,17 @@ import { split } from '../../src/links/links';
 import { ServerCluster } from '../../src/server-cluster';
 
 const ROOT = '11111111-2222-3333-4444-555555555555';
-const WITH_ACLS = {
+const SETTINGS = {
   acl: { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, default: ROOT } },
+  // A busy machine should cause no election.
+  performance: { raft_multiplier: 5 },
 };
 
 /** Runs the scene with a follower and a client agent that `cut` separates from each other and from the other servers. */
 async function withCluster(
   scene: (parts: { leader: AgentProcess; isolated: AgentProcess[]; cut: () => void }) => Promise<void>,
 ) {
-  const cluster = await ServerCluster.start(3, { network: 'proxied', clients: 1, configuration: WITH_ACLS });
+  const cluster = await ServerCluster.start(3, { network: 'proxied', clients: 1, configuration: SETTINGS });
   try {
     // Sessions need the nodes.
     await cluster.registered();
@@ -65,28 +67,42 @@ onLinux('further loopback addresses and /proc').test(
     withCluster(async ({ leader, isolated, cut }) => {
       const commands: Child[] = [];
       const file = (name: string) => join(leader.folder, name);
-      const lock = (agent: AgentProcess, ...words: string[]) =>
-        commands.push(new Child('lock', [TRIBUNE, 'lock', `-http-addr=127.0.0.1:${agent.ports.http}`, ...words]));
+      let isOver = false;
+      // As in Consul, the command exits if an election fails one of its requests, so it starts again until its work has begun.
+      const lock = (agent: AgentProcess, name: string, work: (name: string) => string, ...words: string[]) => {
+        const address = `-http-addr=127.0.0.1:${agent.ports.http}`;
+        const command = new Child(name, [TRIBUNE, 'lock', address, ...words, work(name)]);
+        commands.push(command);
+        void command.exited.then(() => isOver || existsSync(file(name)) || lock(agent, name, work, ...words));
+      };
+      const quiet = (name: string) => `touch ${file(name)}; while test -e ${file(name)}; do sleep 1; done`;
       const stubborn = (name: string) => `trap '' TERM; while touch ${file(name)}; do sleep 0.2; done`;
       const exist = (...names: string[]) =>
-        eventually(`${names.join()} run`, async () => names.every((name) => existsSync(file(name))));
+        eventually(`${names.join()} run`, async () => names.every((name) => existsSync(file(name))), {
+          details: () =>
+            [...commands, leader.process].map(({ name, output }) => `${name}: ${output.slice(-2_000)}`).join('\n'),
+        });
       try {
-        lock(isolated[0]!, 'mutex', stubborn('holder'));
-        for (const [at, agent] of isolated.entries()) lock(agent, '-n=2', 'pool', stubborn(`place${at}`));
+        lock(isolated[0]!, 'holder', stubborn, 'mutex');
+        for (const [at, agent] of isolated.entries()) lock(agent, `place${at}`, stubborn, '-n=2', 'pool');
         await exist('holder', 'place0', 'place1');
-        lock(leader, 'mutex', `touch ${file('next')}`);
-        lock(leader, '-n=2', 'pool', `touch ${file('next-place')}`);
+        lock(leader, 'next', quiet, 'mutex');
+        for (const at of [0, 1]) lock(leader, `next-place${at}`, quiet, '-n=2', 'pool');
         const ends = [];
         for (const agent of isolated) ends.push(await waitingReads(agent));
         cut();
         for (const expectEnd of ends) await expectEnd();
-        await exist('next', 'next-place');
+        await exist('next', 'next-place0', 'next-place1');
         const touchedMs = (name: string) => statSync(file(name)).mtimeMs;
         // Work that still ran would touch its file again in this time.
         await sleep(1_000);
         expect(touchedMs('holder')).toBeLessThan(touchedMs('next'));
-        expect(Math.max(touchedMs('place0'), touchedMs('place1'))).toBeLessThan(touchedMs('next-place'));
+        // The two places can become free at different times.
+        const timesOf = (name: string) => [touchedMs(`${name}0`), touchedMs(`${name}1`)];
+        for (const pick of [Math.min, Math.max])
+          expect(pick(...timesOf('place'))).toBeLessThan(pick(...timesOf('next-place')));
       } finally {
+        isOver = true;
         await Promise.all(commands.map((command) => command.stop('SIGKILL')));
       }
     }),
