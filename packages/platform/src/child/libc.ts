@@ -1,3 +1,5 @@
+import { fsyncSync } from 'node:fs';
+import { isMainThread } from 'node:worker_threads';
 import type * as KoffiModule from 'koffi' with { 'resolution-mode': 'import' };
 import { messageOf } from '../errors/coded-error';
 
@@ -30,6 +32,11 @@ export function libc(): Libc | undefined {
 function load(): Libc {
   const koffi = require('koffi') as typeof KoffiModule;
   const library = koffi.load(null);
+  // koffi syncs stdout and stderr when the process exits, and can deadlock if that fails. `_exit` skips its handler.
+  if (isMainThread)
+    process.once('exit', (code) => {
+      if ([1, 2].some(failsToSync)) library.func('void _exit(int)')(code);
+    });
   const functions = new Map<string, ReturnType<Libc['func']>>();
   return {
     func(declaration) {
@@ -38,4 +45,14 @@ function load(): Libc {
     },
     errno: () => koffi.errno(),
   };
+}
+
+/** Pipes, sockets and terminals have nothing to sync, which they report as EINVAL. */
+function failsToSync(descriptor: number): boolean {
+  try {
+    fsyncSync(descriptor);
+    return false;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code !== 'EINVAL';
+  }
 }
