@@ -1,4 +1,4 @@
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -129,7 +129,7 @@ describe('three servers and their disks', () => {
         const writer = new SteadyWriter(cluster.servers, prefix, (i) => cluster.servers[i] !== leader).start(50);
         await written(writer, 20);
         const filler = join(leader.dataFolder, 'filler');
-        fill(leader.dataFolder, filler);
+        fill(filler);
         const began = performance.now();
         await eventually('another leader', async () => (await cluster.leader()) !== leader);
         process.stdout.write(`full disk: another leader after ${(performance.now() - began).toFixed(0)} ms\n`);
@@ -153,10 +153,12 @@ function mountSmallDisks(servers: readonly AgentProcess[]): void {
   }
 }
 
-/** Fills the disk completely. */
-function fill(folder: string, file: string): void {
-  const free = Number(execFileSync('df', ['--output=avail', '-B1', folder]).toString().trim().split('\n').at(-1));
-  execFileSync('fallocate', ['-l', String(free), file]);
+/** Writes until the disk is full. The free space cannot be computed beforehand, because the server writes, too. */
+function fill(file: string): void {
+  const { stderr } = spawnSync('dd', ['if=/dev/zero', `of=${file}`, 'bs=1M', 'count=320'], {
+    env: { ...process.env, LC_ALL: 'C' },
+  });
+  expect(String(stderr)).toContain('No space left on device');
 }
 
 function failSyncs(pid: number): ReturnType<typeof spawn> {
