@@ -579,7 +579,7 @@ spec:
               value: tribune-client
             - name: HANDOVER
               value: secret
-          image: tribune/agent:0.3.0
+          image: tribune/agent:0.4.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

@@ -490,7 +490,7 @@ spec:
               value: tribune-client
             - name: HANDOVER
               value: node
-          image: tribune/agent:0.3.0
+          image: tribune/agent:0.4.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
