@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { messageOf } from '@tribune/platform';
 import { DRILL_NAMES, runDrill } from './index';
@@ -12,15 +13,23 @@ async function main(): Promise<void> {
   const names = DRILL_NAMES.filter((name) => positionals.length === 0 || positionals.includes(name));
   const [first, count] = [Number(values.first ?? 1), Number(values.seeds ?? 1)];
   if (names.length < positionals.length || !Number.isInteger(first) || !(count > 0)) throw new Error(USAGE);
-  for (let seed = first; seed < first + count; seed++)
-    for (const name of names)
-      try {
-        await runDrill(name, { seed, print: values.log ? say : undefined });
-        say(`${name} passed with seed ${seed}`);
-      } catch (error) {
-        say(`${name} FAILED: ${messageOf(error)}\n  replay: npm run sim -- drills ${name} --first ${seed} --log`);
-        process.exitCode = 1;
-      }
+  if (count === 1) return runSeed(names, first, values.log === true);
+  // The drills of one seed retain gigabytes, so each seed gets its own process.
+  for (let seed = first; seed < first + count; seed++) {
+    const argv = [...process.execArgv, ...process.argv.slice(1), '--seeds=1', `--first=${seed}`];
+    if (spawnSync(process.execPath, argv, { stdio: 'inherit' }).status !== 0) process.exitCode = 1;
+  }
+}
+
+async function runSeed(names: typeof DRILL_NAMES, seed: number, isLogged: boolean): Promise<void> {
+  for (const name of names)
+    try {
+      await runDrill(name, { seed, print: isLogged ? say : undefined });
+      say(`${name} passed with seed ${seed}`);
+    } catch (error) {
+      say(`${name} FAILED: ${messageOf(error)}\n  replay: npm run sim -- drills ${name} --first ${seed} --log`);
+      process.exitCode = 1;
+    }
 }
 
 void main();
