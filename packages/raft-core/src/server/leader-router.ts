@@ -15,7 +15,7 @@ export interface LeaderRouterCollaborators {
   readonly addressOf: (id: string) => string | undefined;
   /** In a large datacenter, a leader can pause for longer before its connection counts as broken. */
   readonly agentCount: () => number;
-  /** The same holds if the election timeout is this many times the usual one. */
+  /** The election timeout is this many times the usual one, and the timeout of pings to the leader grows with it. */
   readonly electionFactor: () => number;
   readonly security: Security;
   readonly clock: Clock;
