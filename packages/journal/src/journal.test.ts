@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { NO_ACCESS_CONTROL, UNLIMITED, type LocalAccessControl } from '@tribune/acl';
 import { Metrics, silentLogger } from '@tribune/platform';
 import type { JournalPage, JournalQuery, Stamp } from '@tribune/protocol';
-import { decodeChange, stampCommand, type Change } from '@tribune/state-store';
+import { decodeChange, differences, stampCommand, type Change } from '@tribune/state-store';
 import { harness, type Harness } from '@tribune/state-store/testing';
 import { SimClock } from '@tribune/testkit';
 import { qualify, tenant } from '@tribune/tenancy';
@@ -302,6 +302,26 @@ describe('large values', () => {
     await world.journal.stop();
     expect((await sizesIn(world)).counted).toBeLessThan(5 * text.length);
   });
+});
+
+test.each([
+  ['unchanged', 'old', []],
+  ['excluded', 'new', ['many/']],
+])('a restore pauses among many %s keys, and records the changes around them', async (_, value, excludedPrefixes) => {
+  const world = await World.start({ excludedPrefixes });
+  const [before, after] = [harness(), harness()];
+  for (let at = 0; at < 10_000; at++) {
+    before.set(`many/${at}`, 'old');
+    after.set(`many/${at}`, value);
+  }
+  for (const key of ['a', 'z']) after.set(key, 'restored');
+  const batches = jest.spyOn(world.database, 'batch');
+  const deltas = differences(before.tables, after.tables);
+  world.store.machine.skipTo(2);
+  world.journal.add({ revision: 2, deltas, appliedMs: world.clock.wallMs(), bytes: 0 });
+  world.set('later', 'written');
+  expect(await world.values()).toEqual(['later=written', 'z=restored', 'a=restored']);
+  expect(batches.mock.calls.length).toBeGreaterThanOrEqual(5);
 });
 
 test('a state that came from elsewhere leaves a gap', async () => {

@@ -4,8 +4,8 @@ import type { Missing } from '../store/state';
 /** The changes of one applied command. */
 export interface AppliedChanges {
   readonly revision: number;
-  /** Read once, when they are written. */
-  readonly deltas: Iterable<Delta>;
+  /** They are read once, when they are written. Undefined stands for a row that a restore has not changed. */
+  readonly deltas: Iterable<Delta | undefined>;
   /** As in the log; undefined for commands of earlier versions. */
   readonly stamp?: Uint8Array;
   /** When it was applied. Milliseconds since the Unix epoch. */

@@ -30,6 +30,8 @@ const FULL_BYTES = 4 << 20;
 const UNSYNCED_BYTES_MAX = BYTES_MAX / 3;
 /** After a failed write. */
 const RETRY_MS = 1_000;
+/** A batch ends after this many rows of one command, so that unchanged or excluded rows do not block the event loop. */
+const EXAMINED_ROWS_MAX = 4_096;
 const NO_STAMP = new Uint8Array(0);
 
 interface Waiter {
@@ -41,7 +43,7 @@ interface Waiter {
 /** A command whose changes are being written: there can be more than fit into one batch. */
 interface Open {
   readonly revision: number;
-  readonly deltas: Iterator<Delta>;
+  readonly deltas: Iterator<Delta | undefined>;
   readonly origin: Origin;
   position: number;
 }
@@ -193,11 +195,9 @@ export class Recorder {
       // A block has no gap inside: the missing changes get blocks of their own.
       if (!this.open && writer.length > 0 && queue.isAtGap) break;
       this.open ??= this.next(progress);
-      if (!this.open) break;
-      if (this.writeChanges(batch, this.open)) {
-        progress.through = this.open.revision;
-        this.open = undefined;
-      }
+      if (!this.open || !this.writeChanges(batch, this.open)) break;
+      progress.through = this.open.revision;
+      this.open = undefined;
     }
     if (!this.open && queue.length === 0) progress.through = this.last;
     const { metrics } = this.collaborators;
@@ -228,14 +228,14 @@ export class Recorder {
     return undefined;
   }
 
-  /** False when the batch is full before the last change. */
+  /** Returns false if the batch must end before the last change. */
   private writeChanges(batch: Batch, open: Open): boolean {
     const { collaborators, writer } = this;
     const { revision, deltas, origin } = open;
-    while (!writer.isFull) {
+    for (let rows = 0; rows < EXAMINED_ROWS_MAX && !writer.isFull; rows++) {
       const delta = deltas.next();
       if (delta.done) return true;
-      const change = recordedChange(delta.value);
+      const change = delta.value && recordedChange(delta.value);
       if (!change || this.isExcluded(change)) continue;
       const place = { revision, position: open.position++ };
       const entity = writer.add(batch, place, origin, change);
@@ -262,7 +262,7 @@ export class Recorder {
 }
 
 /** They have no history, and are all that a cluster at rest writes. */
-const areCoordinates = (deltas: Iterable<Delta>): boolean =>
+const areCoordinates = (deltas: AppliedChanges['deltas']): boolean =>
   Array.isArray(deltas) &&
   deltas.length > 0 &&
   deltas.every(({ table }: Delta) => table === 'coordinates' || table === 'indexes');

@@ -4,6 +4,7 @@ import type { Tables } from '../tables/tables';
 import type { Transaction } from '../transaction/transaction';
 import type { Delta } from '../view/delta';
 import type { KvEffect } from './outcome';
+import { equalBytes } from './same-row';
 
 export interface KvWrite {
   readonly key: StoredName;
@@ -73,14 +74,4 @@ function entryAfter(
   }
   // Keeps the string that is already in the tree, so that the one of the command can be freed.
   return { key: existing.key, value, flags, lockIndex, session, createIndex: existing.createIndex, modifyIndex: index };
-}
-
-/** A loop is faster than a native call only for short values. */
-const LOOPED_BYTES_MAX = 256;
-
-function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
-  if (a.length !== b.length) return false;
-  if (a.length > LOOPED_BYTES_MAX) return Buffer.compare(a, b) === 0;
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
-  return true;
 }

@@ -165,13 +165,30 @@ test('the differences of two states lead from one to the other', () => {
   before.set('deleted', 'x');
   after.set('changed', 'new');
   after.set('created', 'x');
-  const found = [...differences(before.tables, after.tables)].map((delta) => [
-    delta.op,
-    delta.table === 'kv' && delta.row.key,
-  ]);
+  const found = [...differences(before.tables, after.tables)]
+    .filter(Boolean)
+    .map((delta) => [delta.op, delta.table === 'kv' && delta.row.key]);
   expect(found).toEqual([
     ['delete', 'deleted'],
     ['put', 'changed'],
     ['put', 'created'],
   ]);
+});
+
+test('a key differs exactly if its value does, whatever its length', () => {
+  const length = fc.oneof(fc.integer({ min: 1, max: 300 }), fc.integer({ min: 1, max: 20_000 }));
+  fc.assert(
+    fc.property(length, fc.nat(), (bytes, place) => {
+      const [before, after] = [harness(), harness()];
+      const [value, at] = ['x'.repeat(bytes), place % bytes];
+      for (const key of ['changed', 'kept', 'longer', 'shorter']) before.set(key, value);
+      after.set('changed', `${value.slice(0, at)}y${value.slice(at + 1)}`);
+      after.set('kept', value);
+      after.set('longer', `${value}x`);
+      after.set('shorter', value.slice(1));
+      const keys = [...differences(before.tables, after.tables)].flatMap((delta) => delta?.row.key ?? []);
+      expect(keys).toEqual(['changed', 'longer', 'shorter']);
+    }),
+    { seed: 1 },
+  );
 });

@@ -51,9 +51,7 @@ export class RestoreBuilder {
 
 function isEqual(a: object, b: object): boolean {
   const [one, other] = [a, b] as [Partial<KvEntry>, Partial<KvEntry>];
-  if (one.createIndex !== other.createIndex || one.modifyIndex !== other.modifyIndex) return false;
-  if (!(one.value instanceof Uint8Array)) return sameRow(a, b);
-  return Buffer.compare(one.value, other.value!) === 0 && sameRow({ ...a, value: null }, { ...b, value: null });
+  return one.createIndex === other.createIndex && one.modifyIndex === other.modifyIndex && sameRow(a, b);
 }
 
 export function putRow(tables: Tables, delta: Delta): void {

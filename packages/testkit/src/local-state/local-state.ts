@@ -67,7 +67,9 @@ export class LocalState implements StateApi {
   private applyEncoded(command: Uint8Array): Applied {
     const { tables } = this.view;
     const applied = this.machine.apply(this.machine.revision + 1, command);
-    const deltas = applied.replaced ? [...differences(tables, this.view.tables)] : applied.deltas;
+    const deltas = applied.replaced
+      ? [...differences(tables, this.view.tables)].filter((delta) => delta !== undefined)
+      : applied.deltas;
     this.onApplied(this.machine.revision, { ...applied, deltas });
     return applied;
   }
