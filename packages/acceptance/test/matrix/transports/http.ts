@@ -3,6 +3,7 @@ import { connect, type ClientHttp2Session } from 'node:http2';
 import type { Readable } from 'node:stream';
 import { WAIT_MAX_MS } from '@tribune/testkit';
 import { headerOptions, type Agent, type Request, type Response } from './messages';
+import { allPages } from './pages';
 import { withinTimeLimits } from './time-limits';
 
 /** An event stream sends this comment when it has been idle, so its presence depends on timing. */
@@ -37,7 +38,7 @@ export class HttpConnections {
   }
 
   send(agent: Agent, request: Request, framing: Framing = 'HTTP/1.1'): Promise<Response> {
-    return withinTimeLimits(async () => (await this.open(agent, request, framing))());
+    return allPages(request, (page) => withinTimeLimits(async () => (await this.open(agent, page, framing))()));
   }
 
   async open(agent: Agent, request: Request, framing: Framing = 'HTTP/1.1'): Promise<OpenResponse> {

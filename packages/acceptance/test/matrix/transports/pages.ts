@@ -1,0 +1,32 @@
+import { withQuery, type Request, type Response } from './messages';
+
+/** These routes end a page after a second, so the load of the machine decides where it ends. */
+const PAGED_ROUTES = [
+  { path: '/v1/events', items: 'Events', cursor: 'Next' },
+  { path: '/v1/search', items: 'Results', cursor: 'Cursor' },
+];
+
+/** Follows the cursor of a paged route, and joins all pages into one response. A page that fails is returned alone. */
+export async function allPages(request: Request, send: (page: Request) => Promise<Response>): Promise<Response> {
+  const route = PAGED_ROUTES.find(({ path }) => path === request.target.split('?')[0]);
+  if (!route) return send(request);
+  const pages: Response[] = [];
+  const items: unknown[] = [];
+  for (let query = ''; ;) {
+    const page = await send({ ...request, target: withQuery(request.target, query) });
+    if (page.status !== 200) return page;
+    const content = JSON.parse(page.body);
+    pages.push(page);
+    items.push(...content[route.items]);
+    if (!content[route.cursor]) return joined(pages, { ...content, [route.items]: items });
+    query = `cursor=${encodeURIComponent(content[route.cursor])}`;
+  }
+}
+
+/** The headers are merged, because only a page that hides a row reports that it was filtered. */
+const joined = (pages: readonly Response[], content: object): Response => ({
+  ...pages[0]!,
+  headers: Object.assign({}, ...pages.map(({ headers }) => headers)),
+  body: JSON.stringify(content),
+  bytes: Buffer.concat(pages.map(({ bytes }) => bytes)),
+});
