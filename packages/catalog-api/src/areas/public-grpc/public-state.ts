@@ -178,7 +178,8 @@ export class PublicState {
         if (fromRevision > 0) await subject.recall(fromRevision);
         for await (const event of watchSubject(subject, fromRevision, either)) {
           waits.endOutdated();
-          if (changed.signal.aborted) break;
+          // A token can expire without any change.
+          if (changed.signal.aborted || !grant.isCurrent) break;
           yield { ...event, history };
         }
         if (failure) throw new ApiError({ code: 'UNAVAILABLE' }, failure.message, { cause: failure });

@@ -15,7 +15,7 @@ test('a client that reads everything at once gets one event in each turn', () =>
   const written: string[] = [];
   const response = { write: (bytes: Buffer) => written.push(String(bytes)) > 0 } as unknown as ServerResponse;
   const ready = jest.fn();
-  const connection = new Connection(stream, {} as Caller, 1, { ready });
+  const connection = new Connection(stream, {} as Caller, 1, { ready, authorize: () => true });
   connection.begin(response, false);
   for (let turn = 1; turn <= 3; turn++) {
     expect(ready).toHaveBeenCalledTimes(turn);
@@ -32,6 +32,7 @@ test('an event that cannot be made ends its stream only', () => {
   const end = jest.fn();
   const connection = new Connection({ topics: [], next } as unknown as EventStream, {} as Caller, 1, {
     ready: jest.fn(),
+    authorize: () => true,
   });
   connection.begin({ end } as unknown as ServerResponse, false);
   connection.send(0);

@@ -2,6 +2,7 @@ import type { ServerResponse } from 'node:http';
 import { UNLIMITED_GRANT, type Grant } from '@tribune/acl';
 import type { Caller } from '@tribune/pipeline';
 import { messageOf } from '@tribune/platform';
+import { withLocalNames } from '@tribune/tenancy';
 import type { Follower } from '../../watch/subject';
 import { EventOutput } from './event-output';
 import { endEvent } from './event-text';
@@ -11,6 +12,8 @@ import type { EventStream, OpenTopic } from './event-stream';
 export interface ConnectionEvents {
   /** It has something to send, or can send again. */
   ready(connection: Connection): void;
+  /** Returns whether its topics show exactly what its token may read now. If not, it is ended or gets other topics. */
+  authorize(connection: Connection): boolean;
 }
 
 /** An event stream and its client. */
@@ -21,6 +24,10 @@ export class Connection implements Follower {
   beatAt = 0;
   /** What the token may do. */
   grant: Grant = UNLIMITED_GRANT;
+  /** A canary value of its keys has changed since its topics were opened. */
+  hasOtherValues = false;
+  /** It sends no events while its topics are being opened again. */
+  isReopening = false;
   /** When the client has stopped reading. Milliseconds of the monotonic clock. */
   private stalledSinceMs: number | undefined;
   private response: ServerResponse | undefined;
@@ -56,13 +63,14 @@ export class Connection implements Follower {
   send(nowMs: number): void {
     if (this.isOver || this.stalledSinceMs !== undefined) return;
     try {
+      if (!this.events.authorize(this)) return;
       const text = this.stream.next();
       if (text === undefined) return;
       this.write(text, nowMs);
       if (!this.stream.isCurrent) this.changed();
     } catch (error) {
       // Of this client only: nobody else would catch it.
-      this.end(messageOf(error));
+      this.end(withLocalNames(messageOf(error)));
     }
   }
 

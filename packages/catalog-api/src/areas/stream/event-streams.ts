@@ -18,7 +18,7 @@ import type { CatalogApiOptions } from '../../http/options';
 import { ACCESS, CLOCK, LOGGER, OPTIONS, RANDOM, STATE } from '../../http/tokens';
 import { stagedAt } from '../../watch/watched-keys';
 import { Watches } from '../../watch/watches';
-import { Connection } from './connection';
+import { Connection, type ConnectionEvents } from './connection';
 import { EventStream, type OpenTopic } from './event-stream';
 import { SendQueue } from './send-queue';
 import type { Topic } from './topic';
@@ -50,7 +50,7 @@ export interface StreamRequest {
 export class EventStreams {
   private readonly connections = new Set<Connection>();
   private readonly waits: GrantedWaits;
-  private readonly queue: SendQueue;
+  private readonly events: ConnectionEvents;
   private timer: Timer | undefined;
   private tick = 0;
   /** Without a leader nobody knows whether this agent is current, so it does not say so. */
@@ -68,7 +68,8 @@ export class EventStreams {
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {
     this.waits = new GrantedWaits(watches.view, access);
-    this.queue = new SendQueue(clock);
+    const queue = new SendQueue(clock);
+    this.events = { ready: (one) => queue.ready(one), authorize: (one) => this.authorize(one) };
   }
 
   async open(call: Call, { topics, since, heartbeatMs }: StreamRequest): Promise<Reply> {
@@ -84,7 +85,7 @@ export class EventStreams {
     const staged = keysOf(topics).length > 0 ? stagedAt(tables) : 0;
     const changedAt = Math.max(grant.changedAt ?? 0, staged, resumptionStart(tables, call.tenant));
     if (since > 0 && changedAt > since) stream.reset();
-    const connection = new Connection(stream, call.caller, Math.ceil(heartbeatMs / TICK_MS), this.queue);
+    const connection = new Connection(stream, call.caller, Math.ceil(heartbeatMs / TICK_MS), this.events);
     this.add(connection, grant);
     call.onClose(() => this.remove(connection));
     call.onClose(this.leader.add(() => connection.end(noClusterLeader().message, this.retryMs())));
@@ -126,23 +127,44 @@ export class EventStreams {
   private follow(connection: Connection, grant: Grant): void {
     connection.grant = grant;
     const keys = keysOf(connection.stream.topics.map(({ topic }) => topic));
-    connection.granted(this.waits.add(grant, (hasOtherValues) => void this.renew(connection, hasOtherValues), keys));
+    const wake = (hasOtherValues: boolean): void => {
+      connection.hasOtherValues ||= hasOtherValues;
+      connection.changed();
+    };
+    connection.granted(this.waits.add(grant, wake, keys));
+  }
+
+  /** Runs before every event and heartbeat, and throws if the token no longer exists. */
+  private authorize(connection: Connection): boolean {
+    if (connection.isReopening) return false;
+    this.waits.endOutdated();
+    const { caller, grant: before, hasOtherValues } = connection;
+    if (before.isCurrent && !hasOtherValues) return true;
+    caller.renew();
+    const grant = caller.grant();
+    // The same permissions must not cost a turn, or a full cache of tokens could evict the grant every time.
+    const isSame = !(grant instanceof Promise) && grant.authorizer.id === before.authorizer.id && !hasOtherValues;
+    if (isSame) this.follow(connection, grant);
+    else void this.reopen(connection);
+    return isSame;
   }
 
   /** The token or its policies have changed, or the values of some clients. */
-  private async renew(connection: Connection, hasOtherValues = false): Promise<void> {
-    const { caller, stream, grant: before } = connection;
+  private async reopen(connection: Connection): Promise<void> {
+    const { caller, stream } = connection;
     const topics = stream.topics.map(({ topic }) => topic);
+    connection.isReopening = true;
+    connection.hasOtherValues = false;
     try {
-      caller.renew();
       const grant = await granted(caller, topics);
-      const isSame = grant.authorizer.id === before.authorizer.id && !hasOtherValues;
-      const opened = isSame ? undefined : await this.opened(topics, grant, caller);
-      if (!this.connections.has(connection)) return opened?.forEach(({ watched }) => watched.release());
+      const opened = await this.opened(topics, grant, caller);
+      if (!this.connections.has(connection)) return opened.forEach(({ watched }) => watched.release());
       this.follow(connection, grant);
-      if (opened) connection.replace(opened);
+      connection.replace(opened);
     } catch (error) {
       connection.end(withLocalNames(messageOf(error)));
+    } finally {
+      connection.isReopening = false;
     }
   }
 
@@ -187,9 +209,7 @@ export class EventStreams {
     for (const connection of this.connections) {
       if (this.tick < connection.beatAt) continue;
       connection.beatAt = this.tick + Math.max(ticksMin, connection.beatTicks);
-      // A token can expire without any change.
-      if (connection.grant.isCurrent) connection.beat(nowMs, stalledMs, this.hasLeader);
-      else void this.renew(connection);
+      connection.beat(nowMs, stalledMs, this.hasLeader);
     }
   }
 }

@@ -1,5 +1,5 @@
 import type { Clock } from '@tribune/platform';
-import type { Connection, ConnectionEvents } from './connection';
+import type { Connection } from './connection';
 
 /** Time for sending events in one turn of the event loop. Milliseconds. */
 const SEND_MS = 10;
@@ -7,7 +7,7 @@ const SEND_MS = 10;
 const SENT_PER_CLOCK_READING = 16;
 
 /** Streams with something to send. One write can wake thousands of them, which must not delay heartbeats and other requests. */
-export class SendQueue implements ConnectionEvents {
+export class SendQueue {
   private waiting: Connection[] = [];
   private isScheduled = false;
 
