@@ -36,7 +36,9 @@ export async function main(argv: readonly string[]): Promise<void> {
   });
   if (values.help) return void process.stdout.write(USAGE);
   const folder = mkdtempSync(join(tmpdir(), 'tribune-streams-'));
-  const agent = await AgentUnderTest.start('tribune', values.bin, folder, PORT);
+  // The writes need connections besides those of the streams.
+  const limits = { http_max_conns_per_client: Number(values.streams) + 100 };
+  const agent = await AgentUnderTest.start('tribune', values.bin, folder, PORT, { limits });
   const clients = new StreamClients(PORT);
   try {
     await measure(agent, clients, Number(values.streams), Number(values.writes));

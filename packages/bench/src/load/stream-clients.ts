@@ -31,8 +31,14 @@ export class StreamClients {
 
   private async openOne(path: string): Promise<void> {
     const socket = connect(this.port, '127.0.0.1');
+    this.sockets.push(socket);
     await once(socket, 'connect');
-    const snapshot = new Promise<void>((resolve) => {
+    const snapshot = new Promise<void>((resolve, reject) => {
+      const fail = (reason: string): void => reject(new Error(`GET ${path} failed: ${reason}`));
+      socket.on('error', reject).on('close', () => fail('the agent closed the connection'));
+      socket.once('data', (head: Buffer) => {
+        if (!head.toString().startsWith('HTTP/1.1 200')) fail(head.toString());
+      });
       socket.on('data', (chunk: Buffer) => {
         this.bytes += chunk.length;
         const events = chunk.toString('latin1').split('event: ').length - 1;
@@ -43,7 +49,6 @@ export class StreamClients {
     });
     socket.write(`GET ${path} HTTP/1.1\r\nHost: localhost\r\n\r\n`);
     await snapshot;
-    this.sockets.push(socket);
   }
 
   private received(events: number): void {
