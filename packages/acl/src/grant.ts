@@ -47,8 +47,11 @@ export interface AccessControl {
   readonly isEnabled: boolean;
   /** What applies where no rule does; shown in the headers of all answers. */
   readonly defaultPolicy: 'allow' | 'deny';
+  /** Resolving a token can take a request to a server, as on a client agent. @default false */
+  readonly isRemote?: boolean | undefined;
   /**
-   * '' is the anonymous token. Throws an `AccessError` for an unknown token. A promise only on client agents.
+   * '' is the anonymous token. Throws an `AccessError` for an unknown token. It returns a promise on client agents, and on a server
+   * that is catching up.
    *
    * @param isUse whether the token is used, or only asked about
    */

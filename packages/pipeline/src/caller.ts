@@ -86,10 +86,22 @@ export class Caller implements Requester {
 
   private resolved(): Grant | Promise<Grant> {
     const grant = this.access.resolve(this.token);
-    // Some callers only look whether it is known at once. The others await it, and get its error.
-    if (grant instanceof Promise) grant.catch(() => undefined);
+    if (grant instanceof Promise) this.settle(grant);
     else if (this.origin.node !== '' || this.origin.address !== '') grant.usedFrom?.(this.origin);
     return grant;
+  }
+
+  /**
+   * Replaces a promise with its result, because a fence can still bring the token's creation, change or deletion. A promise stays
+   * only where resolving again would mean waiting again: on a client agent, and on a server without a leader.
+   */
+  private settle(pending: Promise<Grant>): void {
+    const replace = (grant?: Grant): void => {
+      if (this.granted === pending && !this.access.isRemote) this.granted = grant;
+    };
+    pending.then(replace, (error: unknown) => {
+      if (error instanceof AccessError) replace();
+    });
   }
 
   /** The same request with another token. */

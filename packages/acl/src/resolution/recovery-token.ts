@@ -12,6 +12,7 @@ export function withRecoveryToken(access: AccessControl, tokens: AgentTokens, no
   return {
     isEnabled: access.isEnabled,
     defaultPolicy: access.defaultPolicy,
+    isRemote: access.isRemote,
     knows: (secret) => access.knows?.(secret) === true || (access.isEnabled && isRecovery(secret)),
     resolve(secret, isUse) {
       if (!isRecovery(secret)) return access.resolve(secret, isUse);

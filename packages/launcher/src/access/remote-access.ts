@@ -51,6 +51,7 @@ const TOKENS_MAX = 4_096;
  */
 export class RemoteAccess implements AccessControl {
   readonly isEnabled = true;
+  readonly isRemote = true;
   readonly defaultPolicy: AccessControl['defaultPolicy'];
   private readonly known = new BoundedMap<string, KnownGrant>({ sizeMax: TOKENS_MAX });
   private readonly asking = new Map<string, Promise<Grant>>();

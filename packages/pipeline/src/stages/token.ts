@@ -20,8 +20,11 @@ export const foreignToken: Stage<Operation> = ({ findToken }, next) => {
  */
 export const tokenTenant: Stage<Operation> = ({ fence, view }, next) => {
   const withTenant = (operation: Operation): Outcome<unknown> => {
-    const found = operation.caller.findTenant(mayBeNew(operation) ? fence.pass() : undefined);
-    return found ? found.then(() => next(operation)) : next(operation);
+    const isFenced = mayBeNew(operation);
+    const found = operation.caller.findTenant(isFenced ? fence.pass() : undefined);
+    if (!found) return next(operation);
+    // A server that was catching up learns only now that it lacks the token.
+    return found.then(() => (!isFenced && mayBeNew(operation) ? withTenant(operation) : next(operation)));
   };
   return (operation) => {
     if (operation.hasTenants) return withTenant(operation);
