@@ -12,7 +12,7 @@ import {
   startInProductionShape,
 } from '../../src/lab/hosts/production-shape';
 import { Prometheus } from '../../src/lab/hosts/prometheus';
-import { prints } from '../../src/lab/shell';
+import { curlWith, prints } from '../../src/lab/shell';
 
 const INSTALL = installation(ARTIFACTS['the Debian package']);
 const RULES = readFileSync(join(ROOT, 'deploy/monitoring/alerts.yaml'), 'utf8');
@@ -158,6 +158,13 @@ situation(
       await server.run('install -d -o root -m 700 /var/lib/tribune/saved-snapshots');
     await cluster.web.write('/etc/tribune.d/zz.json', { acl: { tokens: { agent: 'revoked' } } });
     await cluster.onAll('rm /usr/local/bin/tribune; systemctl restart tribune');
+    // A check that was left from before the restart would also raise the alert, by expiring.
+    for (const server of cluster.servers)
+      await prints(
+        server,
+        `${curlWith()} http://127.0.0.1:8500/v1/health/node/${server.name}`,
+        /saved-snapshots: .*EACCES/,
+      );
   },
   async (cluster) => {
     await scheduleSnapshots(cluster);

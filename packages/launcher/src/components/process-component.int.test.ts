@@ -41,6 +41,25 @@ test('the start fails if the process exits before it listens', async () => {
   );
 });
 
+describe.each([
+  ['a timer', setTimeout],
+  ['a promise', queueMicrotask],
+])('started from %s in a directory that it cannot enter', (_, schedule) => {
+  test.each([
+    ['with', { listensAt: () => ({ path: join(folder, 's') }) }],
+    ['without', {}],
+  ])('a process %s a listener fails to start', async (_name, listener) => {
+    const missing = join(folder, 'missing');
+    const options = { name: 'helper', main: 'main.js', args: () => [], folder: missing, ...listener };
+    const helper = new ProcessComponent(options, systemClock);
+    const failed = jest.fn();
+    const started = new Promise((resolve) => schedule(() => resolve(helper.start(failed))));
+    await expect(started).rejects.toThrow(`the process of helper cannot start in ${missing}: spawn `);
+    expect(failed).not.toHaveBeenCalled();
+    expect(helper.readiness().ready).toBe(false);
+  });
+});
+
 test('reports an unexpected exit and its cause', async () => {
   const helper = component(LISTENS);
   const reason = new Promise<Error>(

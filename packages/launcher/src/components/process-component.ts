@@ -70,6 +70,11 @@ export class ProcessComponent implements Component {
       if (isOurs) this.child = undefined;
       if (isOurs && hasStarted) failed(reason);
     });
+    if (child.pid === undefined) {
+      // Node's message names the program even when the directory is the cause.
+      const { message } = await exited;
+      throw processError(this.name, `cannot start${folder ? ` in ${folder}` : ''}: ${message}`);
+    }
     const failure = await Promise.race([listensAt && this.untilListening(child, listensAt), exited]);
     if (failure) throw failure;
     hasStarted = true;
