@@ -6,10 +6,12 @@ import type { Host } from '../host';
 import { BOUNDS, Fact, type Status } from '../model';
 import type { Application } from './application';
 import { statusOf, type Condition, type Health } from './health';
-import { INTERVAL_MS } from './probed-health';
+import { INTERVAL_MS, TIMEOUT_MS } from './probed-health';
 
 /** One kind of check that only needs an open port. */
 export interface Port {
+  /** A probe that gets no response delays the check's next result by this time. */
+  readonly timeoutMs?: number;
   definition(target: string): object;
   open(host: Host, port: number): EventEmitter & { close(): unknown };
 }
@@ -24,10 +26,16 @@ const TCP: Port = {
 };
 
 export const UDP: Port = {
-  definition: (target) => ({ UDP: target }),
+  timeoutMs: TIMEOUT_MS,
+  definition: (target) => ({ UDP: target, Timeout: `${TIMEOUT_MS}ms` }),
   open(host, port) {
     const socket = host.require<typeof Dgram>('node:dgram').createSocket('udp4');
-    return socket.on('message', (packet, from) => socket.send(packet, from.port, from.address)).bind({ port });
+    let probes = 0;
+    // A real socket drops the probe that arrives just before it closes. Ignoring every second probe makes that case common.
+    socket.on('message', (packet, from) => {
+      if (probes++ % 2 === 0) socket.send(packet, from.port, from.address);
+    });
+    return socket.bind({ port });
   },
 };
 
@@ -89,7 +97,8 @@ export class PortHealth implements Health {
 
   private expect(): void {
     const { nowMs } = this.application.world;
-    const times = { fromMs: nowMs, doneMs: this.isRegistered ? nowMs : Infinity, withinMs: INTERVAL_MS + BOUNDS.sync };
+    const withinMs = INTERVAL_MS + (this.kind.timeoutMs ?? 0) + BOUNDS.sync;
+    const times = { fromMs: nowMs, doneMs: this.isRegistered ? nowMs : Infinity, withinMs };
     this.status.add({ values: [this.server ? 'passing' : 'critical'], ...times });
   }
 }

@@ -4,7 +4,7 @@ import { statusOf, type Condition, type Health } from './health';
 import { HTTP } from './protocols';
 
 export const INTERVAL_MS = 2_000;
-const TIMEOUT_MS = 1_000;
+export const TIMEOUT_MS = 1_000;
 /** A probe reaches its target within this time. */
 const LATENCY_MS = 200;
 
