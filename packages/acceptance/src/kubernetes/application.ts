@@ -8,6 +8,9 @@ import type { Shell } from '../lab/shell';
 const NAME = 'application';
 const HOLDING = /Starting handler\n$/;
 const SAMPLE_MIN = 18;
+const AGENT = 'tribune-client.tribune:8500';
+/** A Service refuses connections until kube-proxy has added its first ready pod, which can be after Helm has returned. */
+const AWAIT_SERVICE = ['curl', '-sS', '--retry', '30', '--retry-delay', '1', '--retry-connrefused', `${AGENT}/healthz`];
 
 /** The application needs these permissions. */
 export const APPLICATION_RULES = `service "web" { policy = "write" } node_prefix "" { policy = "read" }
@@ -86,10 +89,11 @@ function podWith(token: string, lockFlags: readonly string[]): object {
     resources: { requests: { cpu: '100m' } },
     env: [
       { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
-      { name: 'CONSUL_HTTP_ADDR', value: 'tribune-client.tribune:8500' },
+      { name: 'CONSUL_HTTP_ADDR', value: AGENT },
       { name: 'CONSUL_HTTP_TOKEN', value: token },
     ],
   };
+  const initContainers = [{ ...common, name: 'await-service', command: AWAIT_SERVICE }];
   const containers = [
     { ...common, name: 'requests', command: ['node', '-e', readFileSync(join(__dirname, 'pod-program.cjs'), 'utf8')] },
     {
@@ -98,5 +102,5 @@ function podWith(token: string, lockFlags: readonly string[]): object {
       command: ['tribune', 'lock', '-verbose', ...lockFlags, 'app/leader', 'exec sleep infinity'],
     },
   ];
-  return { metadata: { name: NAME }, spec: { nodeName: 'node1', restartPolicy: 'Never', containers } };
+  return { metadata: { name: NAME }, spec: { nodeName: 'node1', restartPolicy: 'Never', initContainers, containers } };
 }
