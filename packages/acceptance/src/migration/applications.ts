@@ -169,7 +169,9 @@ export class Applications {
       const { status, headers, text } = await http.send('GET', `/v1/health/service/web?index=${index}&wait=5s`);
       if (status !== 200) throw new Error(text);
       index = Number(headers['x-consul-index']);
-      return (JSON.parse(text) as unknown[]).length === this.clients.length;
+      const { length } = JSON.parse(text) as unknown[];
+      if (length === this.clients.length) return true;
+      throw new Error(`${agent.name} returned ${length} instances with index ${index} at ${new Date().toISOString()}`);
     };
     return this.repeat('blocking query', next, false);
   }
