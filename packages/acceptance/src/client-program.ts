@@ -9,6 +9,8 @@ const INSTALLED = join(ROOT, '.tribune/clients');
 const OUTPUT_BYTES_MAX = 64 << 20;
 /** A compiler on an overloaded machine. */
 const RUN_MS_MAX = 30 * 60_000;
+/** A program that has not stopped by then is killed. Consul 1.22 can deadlock if it applies log entries while it shuts down. */
+const STOP_MS_MAX = 15_000;
 
 type Environment = Readonly<Record<string, string>>;
 
@@ -69,7 +71,9 @@ export class RunningClient {
     if (this.process.exitCode !== null || this.process.signalCode !== null) return;
     const ended = new Promise((resolve) => this.process.once('exit', resolve));
     this.process.kill(signal);
+    const deadline = setTimeout(() => this.process.kill('SIGKILL'), STOP_MS_MAX);
     await ended;
+    clearTimeout(deadline);
   }
 }
 

@@ -5,8 +5,6 @@ import { run, RunningClient } from '../client-program';
 
 export const CONSUL = process.env.CONSUL_BINARY ?? 'consul';
 export const MANAGEMENT = '5b3d2a52-8a1c-4d59-9e0a-0d1f6f2b7c11';
-/** Consul 1.22 can deadlock if it applies log entries while it shuts down. It is then killed, as systemd would do. */
-const CONSUL_STOP_MS_MAX = 15_000;
 
 /** A node with one configuration and one `data_dir`, on which either program can run. */
 export class Machine {
@@ -49,9 +47,7 @@ export class Machine {
 
   async stop(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const process = this.consul ?? (this.agent.isRunning ? this.agent.process : undefined);
-    const deadline = setTimeout(() => void this.consul?.stop('SIGKILL'), CONSUL_STOP_MS_MAX);
     await process?.stop(signal);
-    clearTimeout(deadline);
     this.earlierOutput += process?.output ?? '';
     this.consul = undefined;
   }
