@@ -10,6 +10,8 @@ const KEYS = Number(process.env.TRIBUNE_KEYS ?? 10_000);
 const AT_LEADER_CHANGE = /leadership (transfer in progress|lost)|node is not the leader/;
 /** A server of Consul that shuts down ends the health queries that block at it with this error. */
 const AT_SHUTDOWN = /^blocking query: .*(server is shutting down|error reading from server: EOF)/;
+/** Consul's client agent returns this if a query times out while a snapshot resets its stream. See decision 0022. */
+const AT_STREAM_RESET = /^blocking query: (\S+) returned 0 instances with index 1 at/;
 
 let cluster;
 let applications;
@@ -27,11 +29,14 @@ afterEach(async () => {
 });
 
 /** Prints the figures of a step, and expects that applications have not noticed it. */
-async function expectUnnoticed(step) {
+async function expectUnnoticed(step, { isCutover = false } = {}) {
   await Promise.all([applications.haveWritten(), applications.haveWatched()]);
   const seen = applications.observations();
   process.stderr.write(`${step}: ${JSON.stringify(seen)}\n`);
-  expect(seen.failedReads.filter((text) => !AT_SHUTDOWN.test(text))).toEqual([]);
+  expect(seen.failedReads.filter((text) => !AT_SHUTDOWN.test(text) && !AT_STREAM_RESET.test(text))).toEqual([]);
+  // Only the cutover resets a stream, and only once, because the agent then moves to another server.
+  const resetAgents = seen.failedReads.flatMap((text) => AT_STREAM_RESET.exec(text)?.[1] ?? []);
+  expect(resetAgents).toEqual(isCutover ? [...new Set(resetAgents)] : []);
   expect(seen.failedWrites.filter((text) => !AT_LEADER_CHANGE.test(text))).toEqual([]);
   expect(await applications.lostLocks()).toEqual([]);
 }
@@ -80,7 +85,7 @@ test('check, cutover, verify, more writes, rollback, verify', async () => {
   expect(last.output).not.toContain('shutting down');
   expect(await cutover).toContain('The cutover is complete');
   await last.stop('SIGTERM');
-  await expectUnnoticed(`the cutover with ${KEYS} keys`);
+  await expectUnnoticed(`the cutover with ${KEYS} keys`, { isCutover: true });
   last.startTribune();
   await expectMigrated();
   await expectUnnoticed('the last server is replaced');
@@ -122,7 +127,7 @@ test('new servers follow, one of them from a snapshot, and `consul leave` of the
   expect(added.map(({ output }) => output).join()).not.toContain('accepted the cutover');
   await second.leave();
   await expectMigrated(added);
-  await expectUnnoticed('the last old server has left');
+  await expectUnnoticed('the last old server has left', { isCutover: true });
 });
 
 test('a write that Consul has rejected just before the cutover has no effect', async () => {
