@@ -1,6 +1,7 @@
 import { cpSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { CONSUL_VERSION } from '@tribune/platform';
 import { eventually } from '@tribune/testkit';
 import { Applications } from '../../src/migration/applications';
 import { ProductionCluster } from '../../src/migration/production-cluster';
@@ -41,13 +42,18 @@ async function expectUnnoticed(step, { isCutover = false } = {}) {
   expect(await applications.lostLocks()).toEqual([]);
 }
 
-/** All servers run Tribune, vote, and have every acknowledged write. */
+/** All servers run Tribune, vote, have every acknowledged write, and have synchronized their nodes. */
 async function expectMigrated(servers = cluster.servers) {
   await Promise.all(servers.map((server) => server.isReady()));
   await cluster.hasVoters(servers.length);
   await applications.haveWritten();
   for (const server of servers) expect(await applications.lostWrites(server)).toEqual([]);
   expect(servers.map(({ output }) => output).join()).not.toContain('state divergence');
+  for (const server of servers)
+    await eventually(`the node of ${server.name}`, async () => {
+      const { Node } = await server.api('GET', `/v1/catalog/node/${server.name}`);
+      return Node.TaggedAddresses?.lan === server.agent.host && Node.Meta['consul-version'] === CONSUL_VERSION;
+    });
 }
 
 /** Without leaving, a server keeps its vote, so this is quicker. */
@@ -70,6 +76,10 @@ test('check, cutover, verify, more writes, rollback, verify', async () => {
   const [before, after, rollback] = ['before.snap', 'after.snap', 'rollback'].map((name) => join(cluster.folder, name));
   expect(await last.tribuneCommand('migrate', 'check', join(last.agent.folder, 'agent.json'))).toContain('cutover');
   expect(await last.tribuneCommand('migrate', 'rehearse', '-values')).toContain('no unexplained differences');
+  // Consul's leader registers a node without tagged addresses, and its agent may add them only at the next full sync.
+  await eventually('the tagged addresses of all nodes', async () =>
+    (await last.api('GET', '/v1/catalog/nodes')).every(({ TaggedAddresses }) => TaggedAddresses?.lan),
+  );
   await last.consulCommand('snapshot', 'save', before);
 
   for (const server of [first, second]) {
