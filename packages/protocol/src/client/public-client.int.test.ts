@@ -25,7 +25,7 @@ it('calls reach a server that works, each with its own token', async () => {
   token = 'b';
   await Promise.all([kv.get('k'), client.kvFor(() => '').get('k')]);
   await one.stop();
-  await kv.get('k').catch(() => kv.get('k'));
+  await kv.get('k');
   expect(seen).toEqual(['one a', 'one b', 'one ', 'two b']);
   servers = [];
   await expect((async () => kv.get('k'))()).rejects.toMatchObject({ code: 'UNAVAILABLE' });
@@ -43,7 +43,7 @@ it('a server that joins does not take over an open connection', async () => {
   servers = [`127.0.0.1:${two.port}`, ...servers];
   await kv.get('k');
   await one.stop();
-  await kv.get('k').catch(() => kv.get('k'));
+  await kv.get('k');
   expect(seen).toEqual(['one ', 'one ', 'two ']);
   client.close();
   await two.stop();

@@ -34,22 +34,23 @@ export function connectPublicApi(options: ServersChannelOptions): PublicClient {
     ...{ address: channel.target, security: options.security },
     channel: channel.client().getChannel(),
   });
+  const retrying = <T extends object>(connect: () => T): T => latest(connect, (call) => channel.withRetries(call));
   return {
     catalogFor: (token, sender = OWN, tenant?: Partial<Tenant>) =>
-      latest(() => connectCatalog({ ...settings(), token, sender, tenant })),
-    kvFor: (token, sender, tenant) => latest(() => connectKv({ ...settings(), token, sender, tenant })),
-    leasesFor: (token, sender, tenant) => latest(() => connectLeases({ ...settings(), token, sender, tenant })),
+      retrying(() => connectCatalog({ ...settings(), token, sender, tenant })),
+    kvFor: (token, sender, tenant) => retrying(() => connectKv({ ...settings(), token, sender, tenant })),
+    leasesFor: (token, sender, tenant) => retrying(() => connectLeases({ ...settings(), token, sender, tenant })),
     close: () => channel.close(),
   };
 }
 
-/** An object whose methods are those of what `get` returns at the time of the call. */
-export function latest<T extends object>(get: () => T): T {
+/** An object whose methods are those of what `get` returns at the time of the call. Each call passes through `run`. */
+export function latest<T extends object>(get: () => T, run = (call: () => unknown): unknown => call()): T {
   return new Proxy({} as T, {
     get(_, name) {
       // Not a promise.
       if (name === 'then') return undefined;
-      return (...args: unknown[]) => (get()[name as keyof T] as (...given: unknown[]) => unknown)(...args);
+      return (...args: unknown[]) => run(() => (get()[name as keyof T] as (...given: unknown[]) => unknown)(...args));
     },
   });
 }

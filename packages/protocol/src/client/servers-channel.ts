@@ -2,6 +2,7 @@ import { isIPv6 } from 'node:net';
 import { connectivityState, type ChannelOptions, type Client } from '@grpc/grpc-js';
 import { splitHostPort, systemClock, type Clock, type Security, type Timer } from '@tribune/platform';
 import { ApiError } from '../api/api-error';
+import { isInterruptedRead } from '../grpc/api-status';
 import { openClient } from '../grpc/channel';
 import { DISCOVERY_SERVICE } from '../grpc/load-service';
 import type { FeedServer } from './feed-server';
@@ -29,6 +30,10 @@ const PROBE_MS = 5_000;
  * call that began the attempt has failed by this time, with an error that says more.
  */
 const CONNECT_MS = 11_000;
+/** One failover can interrupt a read twice: the connection breaks, and then a new list of servers replaces the channel. */
+const READ_RETRIES_MAX = 2;
+/** An older read is not retried, because each attempt has a full timeout and its caller may have a stored answer. */
+const RETRY_WINDOW_MS = 1_000;
 
 /** A server that loses power closes no connection, so these options keep its dead connection from failing a later call. */
 const CHANNEL_OPTIONS: ChannelOptions = {
@@ -52,6 +57,7 @@ const CHANNEL_OPTIONS: ChannelOptions = {
 export class ServersChannel {
   private current: { readonly target: string; readonly client: Client } | undefined;
   private probedMs: number | undefined;
+  private isClosed = false;
 
   constructor(private readonly options: ServersChannelOptions) {
     options.feedServer?.follow((_, wasLeaderless) => wasLeaderless && this.reconnect());
@@ -81,13 +87,29 @@ export class ServersChannel {
     return client;
   }
 
+  /** Makes a call, and retries it if it is a unary read that has lost its connection. `call` must ask for the client each time. */
+  withRetries(call: () => unknown): unknown {
+    const { clock = systemClock } = this.options;
+    const endMs = clock.monotonicMs() + RETRY_WINDOW_MS;
+    const attempt = (retries: number): unknown => {
+      const result = call();
+      if (retries === 0 || !(result instanceof Promise)) return result;
+      return result.catch((thrown: unknown) => {
+        if (this.isClosed || !isInterruptedRead(thrown) || clock.monotonicMs() > endMs) throw thrown;
+        return attempt(retries - 1);
+      });
+    };
+    return attempt(READ_RETRIES_MAX);
+  }
+
   /** The next call gets a new connection. Streams on the old one end within its keepalive time. */
   reconnect(): void {
-    this.close();
+    this.current?.client.close();
     this.current = undefined;
   }
 
   close(): void {
+    this.isClosed = true;
     this.current?.client.close();
   }
 

@@ -60,6 +60,13 @@ export function apiErrorFromStatus(thrown: unknown, isWrite: boolean): Error {
   }
 }
 
+/** Returns whether a read failed because its connection closed. A write that fails in this way has the code UNKNOWN instead. */
+export function isInterruptedRead(thrown: unknown): boolean {
+  if (!(thrown instanceof ApiError) || thrown.code !== 'UNAVAILABLE') return false;
+  const { code, metadata } = (thrown.cause ?? {}) as Partial<ServiceError>;
+  return code === status.UNAVAILABLE && !isFromServer(metadata) && !NEVER_SENT.test(thrown.message);
+}
+
 /** Error texts of grpc-js for requests that were not sent. */
 const NEVER_SENT = /^(?:No connection established|Name resolution failed)/;
 
