@@ -10,13 +10,14 @@
  *   6  the level in the log and in snapshots, where older servers stop at it; restores and reaped tombstones that keep their indexes;
  *      expectations and start periods in the checks of leased instances; batches; compressed values in the log and the journal
  *   7  removals that end when their instance recovers; commands above 1.5 MiB, for large values
+ *   8  removals that keep what operators have set
  *
  * A release that stores something new adds a line here, and names its level as `since` in `entry-kinds.ts`.
  */
 import { releasedLevelOf, RELEASED_TAGS } from './released-levels';
 
 /** The level of this build. */
-export const LEVEL = 7;
+export const LEVEL = 8;
 /** From this level on, a server refuses the data of a cluster whose level is above its own. */
 export const ENFORCED_LEVEL = 6;
 /** Servers below this level stop at a batch in the log. */
