@@ -3,7 +3,8 @@
 import { spawnSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { runLabTests } from '../suites/lab-tests.mjs';
-import { makePackages, packagesOf, RELEASES } from '../suites/release-checkout.mjs';
+import { makePackages, packagesOf } from '../suites/release-checkout.mjs';
+import { VERSIONS } from '../suites/releases.mjs';
 import { demand } from '../suites/suites.mjs';
 import { root, setUp } from './setup.mjs';
 
@@ -22,7 +23,7 @@ async function readOptions() {
 setUp();
 const options = await readOptions();
 if (!options.hosts) demand('endurance');
-const from = resolve(options.from ?? packagesOf(Object.values(RELEASES).at(-1)));
+const from = resolve(options.from ?? packagesOf(Object.values(VERSIONS).at(-1)));
 const to = resolve(options.to ?? makePackages(root));
 
 if (options.hosts) {

@@ -4,7 +4,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { runLabTests, words } from '../suites/lab-tests.mjs';
-import { checkout, RELEASES } from '../suites/release-checkout.mjs';
+import { checkout } from '../suites/release-checkout.mjs';
+import { VERSIONS } from '../suites/releases.mjs';
 import { demand } from '../suites/suites.mjs';
 import { envoyBinary } from './envoy.mjs';
 import { root, setUp } from './setup.mjs';
@@ -17,7 +18,7 @@ const isChosen = (start) => files.some((file) => file.startsWith(start));
 demand(isChosen('hashicorp') ? 'hashicorp-chart' : 'kubernetes');
 setUp();
 const releases = isChosen('upgrade')
-  ? Object.entries(RELEASES).map(([version, commit]) => [version, checkout(commit)])
+  ? Object.entries(VERSIONS).map(([version, commit]) => [version, checkout(commit)])
   : [];
 const env = { TRIBUNE_KUBERNETES: JSON.stringify(Object.fromEntries(releases)) };
 if (isChosen('hashicorp')) env.TRIBUNE_ENVOY = envoyBinary();

@@ -4,12 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from '../bin/installation.mjs';
 
-/** The packages and the image are upgraded from these releases, and rolled back to them. */
-export const RELEASES = {
-  '0.2.0': 'aaa7f7a89d39b982876314d2a020f30df672be96',
-  '0.3.0': '3016b85e2de0ab9417b1917792b95876e142cad3',
-};
-
 const run = (command, args, cwd) => execFileSync(command, args, { cwd, stdio: ['ignore', 2, 2] });
 
 const directoryOf = (commit) => join(tmpdir(), `tribune-${commit.slice(0, 12)}`);
