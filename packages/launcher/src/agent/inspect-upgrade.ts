@@ -1,11 +1,14 @@
 import { ConfigError, loadConfig, parseFlags, problemLine, type AgentConfig } from '@tribune/config';
 import { formerAddresses, type FormerAddress } from '../host/former-address';
 import { dualStackListeners } from '../host/last-start';
+import { validationProblems } from './validation-problems';
 
 /** What `tribune upgrade check` needs to know about the configuration of one agent. */
 export interface UpgradeInspection {
   /** With any of these, the agent would not start, and the other members are empty. */
   readonly problems: readonly string[];
+  /** The agent would start with these, but `tribune validate` refuses them. */
+  readonly refusals: readonly string[];
   readonly config?: AgentConfig;
   readonly addresses: readonly FormerAddress[];
   readonly dualStack: readonly string[];
@@ -16,9 +19,16 @@ export function inspectUpgrade(words: readonly string[]): UpgradeInspection {
   try {
     const flags = parseFlags(words.filter((word) => word.startsWith('-')));
     const config = loadConfig({ ...flags, paths: [...words.filter((word) => !word.startsWith('-')), ...flags.paths] });
-    return { problems: [], config, addresses: formerAddresses(config), dualStack: dualStackListeners(config) };
+    const refusals = validationProblems(config).map(({ key, message }) => `${key}: ${message}`);
+    return {
+      problems: [],
+      refusals,
+      config,
+      addresses: formerAddresses(config),
+      dualStack: dualStackListeners(config),
+    };
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
-    return { problems: error.detail.problems.map(problemLine), addresses: [], dualStack: [] };
+    return { problems: error.detail.problems.map(problemLine), refusals: [], addresses: [], dualStack: [] };
   }
 }

@@ -4,11 +4,10 @@ import {
   loadConfig,
   parseFlags,
   problemLine,
-  sizeLimitProblems,
-  snapshotAgentProblems,
   type Flags,
   type Manual,
 } from '@tribune/config';
+import { validationProblems } from './validation-problems';
 
 export const validateManual: Manual = {
   usage: 'validate [options] FILE_OR_DIRECTORY...',
@@ -35,12 +34,7 @@ export async function runValidate(argv: readonly string[]): Promise<number> {
   try {
     const config = loadConfig({ ...flags, paths });
     const findings = discoveryFindings(config);
-    // An agent starts in spite of these, because it does its other work without snapshots, and may have other addresses to join.
-    const problems = [
-      ...snapshotAgentProblems(config.keys.snapshot_agent),
-      ...sizeLimitProblems(config.keys.limits),
-      ...findings.filter(({ isProblem }) => isProblem),
-    ];
+    const problems = validationProblems(config);
     if (problems.length > 0)
       throw new ConfigError(problems.map(({ key, message }) => ({ key, message, source: paths.join(', ') })));
     const warnings = [...config.warnings, ...findings.map(({ key, message }) => `${key}: ${message}`)];

@@ -2,9 +2,10 @@
 import type { UpgradeInspection } from '@tribune/launcher';
 import { hasTenants, LEVEL } from '@tribune/model';
 import type { View } from '@tribune/state-store';
+import { forwardingLimits, outageLimits } from './client-findings';
 import { narrowProxyTokens } from './proxy-tokens';
-import type { Running } from './running';
-import { firstQuotas, matchingSubsets, zeroWeights } from './stored-findings';
+import { isAtMost, type Running } from './running';
+import { capitalizedSettings, firstQuotas, limitedLeases, matchingSubsets, zeroWeights } from './stored-findings';
 
 export interface Inspected {
   readonly running: Running;
@@ -14,9 +15,9 @@ export interface Inspected {
 
 export interface Change {
   readonly name: string;
-  /** Lists what it changes in the state or the configuration. */
+  /** Lists what it changes in the state or the configuration. With any finding, the cluster is not ready. */
   readonly find?: (inspected: Inspected) => readonly string[];
-  /** Says what else to know about it. */
+  /** Says what neither the state nor the configuration can show, or what needs no action. */
   readonly note?: (inspected: Inspected) => readonly string[];
 }
 
@@ -25,15 +26,27 @@ const when = (condition: unknown, line: string): readonly string[] => (condition
 /** An agent that is no member now may have any version. */
 function isEarly({ local, running }: Inspected): boolean {
   const name = local?.config?.nodeName ?? '';
-  return running.early.has(name) || !running.members.has(name);
+  return !running.versions.has(name) || isAtMost(running.versions.get(name), '0.2.0');
 }
 
-const OF_AGENT: readonly Change[] = [
+const OF_EVERY_UPGRADE: readonly Change[] = [
+  {
+    name: 'level',
+    note: ({ running: { level } }) =>
+      when(
+        level < LEVEL,
+        `The cluster level will rise to ${LEVEL}. To be able to roll back, hold it with max_cluster_level = ${level}.`,
+      ),
+  },
   {
     name: 'configuration',
     find: ({ local }) => local?.problems.map((problem) => `The agent would not start: ${problem}`) ?? [],
     note: ({ local }) =>
       local ? (local.config?.warnings ?? []) : ['No configuration was named, so only the cluster was checked.'],
+  },
+  {
+    name: 'validation',
+    find: ({ local }) => local?.refusals.map((problem) => `"tribune validate" will fail: ${problem}`) ?? [],
   },
   {
     name: 'address',
@@ -65,6 +78,7 @@ const AFTER_0_2: readonly Change[] = [
   },
   {
     name: 'client-limits',
+    find: ({ local }) => forwardingLimits(local?.config),
     note: () => [
       "A client agent's own kv_max_value_size, txn_max_req_len, rpc_rate and discovery_max_stale will also apply to the requests that it forwards.",
     ],
@@ -80,24 +94,13 @@ const AFTER_0_2: readonly Change[] = [
 ];
 
 const AFTER_0_3: readonly Change[] = [
-  {
-    name: 'level',
-    note: ({ running }) => [
-      `The cluster level will rise to ${LEVEL}. To be able to go back, hold it with max_cluster_level = ${running.level}.`,
-    ],
-  },
   { name: 'quotas', note: ({ view }) => firstQuotas(view) },
   {
     name: 'locks',
     note: ({ view }) =>
       when(hasTenants(view.tables), 'A full namespace will have some room beyond its quota for sessions and locks.'),
   },
-  {
-    name: 'proxy-config',
-    note: () => [
-      'Keys with capital letters in the Config of proxies and of proxy-defaults, such as Protocol, will take effect.',
-    ],
-  },
+  { name: 'proxy-config', find: ({ view }) => capitalizedSettings(view.tables) },
   { name: 'weights', find: ({ view }) => zeroWeights(view.tables) },
   {
     name: 'removals',
@@ -107,30 +110,26 @@ const AFTER_0_3: readonly Change[] = [
   },
   {
     name: 'outages',
+    find: ({ local }) => outageLimits(local?.config),
     note: () => [
       'Without servers, a client agent will serve discovery for no longer than stored_answers.max_age, and with down_policy "deny" for acl.token_ttl.',
     ],
   },
-  {
-    name: 'leased-checks',
-    find({ view, local }) {
-      const { allowed_networks: allowed = [], denied_networks: denied = [] } =
-        local?.config?.keys.external_checks ?? {};
-      const hasLeases = [...view.tables.services.rows()].some(({ lease }) => lease);
-      return when(
-        hasLeases && allowed.length + denied.length > 0,
-        'The networks of external_checks will also limit the checks of leased instances. Make sure that they admit them.',
-      );
-    },
-  },
+  { name: 'leased-checks', find: ({ view, local }) => limitedLeases(view.tables, local?.config) },
 ];
 
-/** The level of 0.3.0. */
-const THIRD_LEVEL = 6;
+const AFTER_0_4: readonly Change[] = [];
 
-/** Returns the changes that some agent of the cluster has yet to get. */
-export const changesFor = ({ running }: Inspected): readonly Change[] => [
-  ...OF_AGENT,
-  ...(running.early.size > 0 ? AFTER_0_2 : []),
-  ...(running.early.size > 0 || running.level <= THIRD_LEVEL ? AFTER_0_3 : []),
-];
+/** The changes by the last release that lacks them. */
+const AFTER: Readonly<Record<string, readonly Change[]>> = {
+  '0.2.0': AFTER_0_2,
+  '0.3.0': AFTER_0_3,
+  '0.4.0': AFTER_0_4,
+};
+
+/** Returns the changes that some agent of the cluster has yet to get, whatever the level of the servers. */
+export function changesFor({ running }: Inspected): readonly Change[] {
+  const versions = [...new Set(running.versions.values())];
+  const pending = Object.entries(AFTER).filter(([release]) => versions.some((version) => isAtMost(version, release)));
+  return [...OF_EVERY_UPGRADE, ...pending.flatMap(([, changes]) => changes)];
+}

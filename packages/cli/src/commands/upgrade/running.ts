@@ -1,4 +1,5 @@
-import { levelOf } from '@tribune/model';
+import { LEVEL, levelOf, VERSION_TAG } from '@tribune/model';
+import { BUILD } from '@tribune/platform';
 import { withContext } from '../../errors/command-error';
 import type { HttpClient } from '../../http/http-client';
 
@@ -9,12 +10,24 @@ export interface Running {
   readonly defaultPolicy: 'allow' | 'deny' | undefined;
   /** The lowest level that a server announces. */
   readonly level: number;
-  /** The members that run a version before 0.3.0, by name. */
-  readonly early: ReadonlySet<string>;
-  readonly members: ReadonlySet<string>;
+  /** The version of each member, by name. It is undefined for the agents of this build, and for those of Consul. */
+  readonly versions: ReadonlyMap<string, string | undefined>;
 }
 
 const LEFT = 3;
+/** Agents announce their version from the release after this one on. */
+const UNANNOUNCED = '0.2.0';
+
+/** A build between two releases counts as the earlier one. A server whose tags have no room for its version still has a level. */
+export function versionOf(tags: Readonly<Record<string, string>>): string | undefined {
+  const { build, [VERSION_TAG]: version } = tags;
+  if (!build?.endsWith(':tribune') || version === BUILD.version) return undefined;
+  return version?.replace(/[+-].*/, '') ?? (levelOf(tags) < LEVEL ? UNANNOUNCED : undefined);
+}
+
+/** Whether a version of {@link Running.versions} lacks the changes that came after a release. */
+export const isAtMost = (version: string | undefined, release: string): boolean =>
+  version !== undefined && version.localeCompare(release, 'en', { numeric: true }) <= 0;
 
 export const inspectRunning = (client: HttpClient): Promise<Running> =>
   withContext('Error inspecting the cluster', async () => {
@@ -29,13 +42,10 @@ export const inspectRunning = (client: HttpClient): Promise<Running> =>
     const { ACLResolverSettings: acl } = self.DebugConfig as {
       readonly ACLResolverSettings?: { readonly ACLDefaultPolicy?: 'allow' | 'deny' };
     };
-    // Tribune's agents announce their own version from 0.3.0 on.
-    const early = members.filter(({ tags }) => tags['build']?.endsWith(':tribune') && !tags['tribune']);
     return {
       datacenter: self.Config.Datacenter,
       defaultPolicy: servers.some(({ tags }) => tags['acls'] === '1') ? (acl?.ACLDefaultPolicy ?? 'deny') : undefined,
       level: Math.min(...servers.map(({ tags }) => levelOf(tags))),
-      early: new Set(early.map(({ name }) => name)),
-      members: new Set(members.map(({ name }) => name)),
+      versions: new Map(members.map(({ name, tags }) => [name, versionOf(tags)])),
     };
   });

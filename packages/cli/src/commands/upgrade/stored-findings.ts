@@ -1,4 +1,7 @@
+import { isIP } from 'node:net';
+import type { AgentConfig } from '@tribune/config';
 import { NAMESPACE, namespaceOfEntry } from '@tribune/model';
+import { addressTest } from '@tribune/platform';
 import { hasFirstQuota, namespaceOf, totalBytesIn, type ReadTables, type View } from '@tribune/state-store';
 import { displayName } from '@tribune/tenancy';
 
@@ -40,4 +43,36 @@ export function zeroWeights({ services }: ReadTables): readonly string[] {
   return [...names].map(
     (name) => `Instances of ${displayName(name)} with a warning will have their weight of 0 in DNS, instead of 1.`,
   );
+}
+
+/** A `proxy-defaults` entry, a proxy, or one of its upstreams. */
+interface Configured {
+  readonly Config?: object | null;
+  readonly Upstreams?: readonly Configured[] | null;
+}
+
+export function capitalizedSettings({ entries, services }: ReadTables): readonly string[] {
+  const linesOf = (owner: string, { Config, Upstreams }: Configured): readonly string[] => [
+    ...Object.keys(Config ?? {})
+      .filter((key) => key !== key.toLowerCase())
+      .map((key) => `The key ${key} in the Config of ${owner} will take effect as ${key.toLowerCase()}.`),
+    ...(Upstreams ?? []).flatMap((upstream) => linesOf(`an upstream of ${owner}`, upstream)),
+  ];
+  const ofDefaults = entries
+    .ofKind('proxy-defaults')
+    .flatMap(({ name, value }) => linesOf(`proxy-defaults ${displayName(name)}`, JSON.parse(value) as Configured));
+  const ofProxies = [...services.rows()].flatMap(({ service, proxy }) => linesOf(displayName(service), proxy ?? {}));
+  return [...new Set([...ofDefaults, ...ofProxies])];
+}
+
+/** Lists the leased instances whose checks a server with this configuration may refuse to run. */
+export function limitedLeases({ services, nodes }: ReadTables, config: AgentConfig | undefined): readonly string[] {
+  const { allowed_networks: allowedNetworks = [], denied_networks: deniedNetworks = [] } =
+    config?.keys.external_checks ?? {};
+  const isAllowed = addressTest({ allowedNetworks, deniedNetworks });
+  return [...services.rows()].flatMap(({ lease, service, node, address: own }) => {
+    const address = own || (nodes.get(node)?.address ?? '');
+    if (!lease || isIP(address) === 0 || isAllowed(address)) return [];
+    return `The networks of external_checks will also limit the checks of ${displayName(service)} at ${address}. Make sure that they admit it.`;
+  });
 }
