@@ -100,17 +100,20 @@ spec:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8500"
     spec:
+      serviceAccountName: default
       automountServiceAccountToken: false
       # Variables such as TRIBUNE_PORT, which Kubernetes would derive from the services, are not options of the agent.
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
         seccompProfile:
           type: RuntimeDefault
+      nodeSelector:
+        kubernetes.io/os: "linux"
       terminationGracePeriodSeconds: 60
       affinity:
         podAntiAffinity:
@@ -141,6 +144,8 @@ spec:
             - -retry-join=tribune-server-0.tribune-server
             - -retry-join=tribune-server-1.tribune-server
             - -retry-join=tribune-server-2.tribune-server
+            # The check before a `helm rollback` reads this header.
+            - -hcl=http_config { response_headers { X-Tribune-Tls-Stage = "0" } }
           env:
             - name: POD_IP
               valueFrom:
@@ -149,9 +154,10 @@ spec:
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
             capabilities:
-              drop: [ALL]
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
           livenessProbe:
             httpGet: { path: /healthz, port: http }
             periodSeconds: 10

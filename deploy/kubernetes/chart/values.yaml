@@ -4,6 +4,23 @@ image:
   tag: ""
   pullPolicy: IfNotPresent
 
+# These six settings apply to all pods. Under `server`, `client` or `dns`, they apply to those pods only.
+# The maps are merged into the defaults in templates/_pods.tpl, and the value "" removes a default.
+# For example `[{ name: registry-login }]`.
+imagePullSecrets: []
+# By default, the pods run on any Linux node.
+nodeSelector: {}
+tolerations: []
+# By default, the user and group are 1000. OpenShift assigns its own: `{ runAsUser: "", runAsGroup: "", fsGroup: "" }`.
+podSecurityContext: {}
+# By default, the containers have no capabilities, and a read-only root file system.
+securityContext: {}
+serviceAccount:
+  # An existing account, or `default` if empty. Client pods with the hand-over `secret` have their own.
+  name: ""
+  # Mounts the account's token, as Vault's `kubernetes` login needs it on the servers.
+  automount: false
+
 datacenter: dc1
 
 # Name of a Secret whose files (*.hcl, *.json) are further configuration of all agents, for example `encrypt`, the gossip key.

@@ -142,11 +142,12 @@ data:
       }
     };
   relay.js: |
-    // Kubernetes needs seconds to move a Service to the new pod. Meanwhile, the old pod passes reads and the renewals of sessions on.
+    // Kubernetes needs seconds to move a Service to the new pod. Meanwhile, the old pod relays DNS, reads and session renewals.
     // It refuses other writes, because their effect can depend on the address from which they come.
+    const { createSocket } = require('node:dgram');
     const { once } = require('node:events');
     const { createServer, request } = require('node:http');
-    const { connect } = require('node:net');
+    const { connect, createServer: createTcpServer, isIPv6 } = require('node:net');
     const { pipeline } = require('node:stream/promises');
     const { setTimeout: sleep } = require('node:timers/promises');
   
@@ -155,6 +156,7 @@ data:
     const PAUSE_MS = 200;
     /** An agent accepts no more from one address. */
     const CONNECTIONS_MAX = 200;
+    const QUERIES_MAX = 512;
   
     /** Waits until the next agent listens. */
     async function connection(successor) {
@@ -188,6 +190,53 @@ data:
       server.maxConnections = CONNECTIONS_MAX;
       return server;
     };
+  
+    /** Repeats a query that is refused, until the next agent listens. */
+    async function answerTo(query, type, { host, port }) {
+      const signal = AbortSignal.timeout(HOLD_MS);
+      const socket = createSocket(type).on('error', () => {});
+      try {
+        socket.connect(port, host);
+        await once(socket, 'connect', { signal });
+        for (;;) {
+          socket.send(query);
+          const [answer] = await once(socket, 'message', { signal }).catch(() => []);
+          if (answer) return answer;
+          await sleep(PAUSE_MS, undefined, { signal });
+        }
+      } finally {
+        socket.close();
+      }
+    }
+  
+    function udpRelayTo(successor, signal) {
+      const host = successor.host.replace(/^::ffff:/, '');
+      const type = isIPv6(host) ? 'udp6' : 'udp4';
+      let pending = 0;
+      const socket = createSocket({ type, signal }, (query, { address, port }) => {
+        if (pending === QUERIES_MAX) return;
+        pending++;
+        // A resolver repeats a query that gets no answer.
+        answerTo(query, type, { host, port: successor.port })
+          .then((answer) => socket.send(answer, port, address))
+          .catch(() => {})
+          .finally(() => pending--);
+      });
+      return socket;
+    }
+  
+    function tcpRelayTo(successor) {
+      const server = createTcpServer({ allowHalfOpen: true }, (client) => {
+        const close = () => client.destroy();
+        client.on('error', close).setTimeout(HOLD_MS, close);
+        connection(successor).then((agent) => pipeline(client, agent, client).finally(() => agent.destroy())).catch(close);
+      });
+      server.maxConnections = CONNECTIONS_MAX;
+      return server;
+    }
+  
+    /** Relays DNS from `port` until `signal` aborts. Returns the listeners for UDP and TCP. */
+    exports.relayDns = (port, successor, signal) => [udpRelayTo(successor, signal).bind(port), tcpRelayTo(successor).listen({ port, signal })];
   run-client.js: |
     // Runs a client agent, and hands its data directory to the pod that replaces this one.
     // The agent gets SIGQUIT if it has a successor, and so does not leave the cluster. Otherwise it gets SIGTERM.
@@ -198,9 +247,9 @@ data:
     const { get } = require('node:http');
     const { setTimeout: sleep } = require('node:timers/promises');
     const { NodeHandover } = require('./node-handover.js');
-    const { relayTo } = require('./relay.js');
+    const { relayDns, relayTo } = require('./relay.js');
   
-    const { HANDOVER, POD_NAMESPACE, DAEMON_SET, NODE_NAME, POD_IP, TRIBUNE_ADMIN_SOCKET } = process.env;
+    const { HANDOVER, POD_NAMESPACE, DAEMON_SET, NODE_NAME, TRIBUNE_ADMIN_SOCKET } = process.env;
     const DATA = '/tribune/data';
     const CONFIG = '/tribune/config';
     const OWN_SETTINGS = fs.readFileSync(`${CONFIG}/agent.json`);
@@ -209,6 +258,7 @@ data:
     const CONNECTED = `${DATA}/has-connected`;
     const PORT = 8309;
     const HTTP_PORT = 8500;
+    const DNS_PORT = 8600;
     /** Within this time, kube-proxy takes a deleted pod out of the Services. */
     const DRAIN_MS = 5_000;
     /** An agent that reaches no server in this time gives way to its predecessor, before the cluster would declare the node failed. */
@@ -260,19 +310,22 @@ data:
       process.exit(1);
     }
   
-    /** The successor must reach a server before the rollout continues, unless this agent cannot reach one either. */
-    async function stopForSuccessor() {
+    /** Resolves with the status of /readyz, if the agent responds. */
+    async function readiness() {
       const probe = get({ socketPath: TRIBUNE_ADMIN_SOCKET, path: '/readyz', signal: AbortSignal.timeout(2000) });
       const [response] = await once(probe.on('error', () => {}), 'response').catch(() => []);
+      return response?.resume().statusCode;
+    }
+  
+    /** The successor must reach a server before the rollout continues, unless this agent cannot reach one either. */
+    async function stopForSuccessor() {
+      const isCutOff = (await readiness()) === 503;
       const status = await stopAgent('SIGQUIT');
-      if (response?.resume().statusCode !== 503) fs.rmSync(CONNECTED, { force: true });
+      if (!isCutOff) fs.rmSync(CONNECTED, { force: true });
       return status;
     }
   
-    function serve() {
-      startAgent();
-      onNode.offer((send) => (handedOver = handOver(send)));
-    }
+    const offer = () => onNode.offer((send) => (handedOver = handOver(send)));
   
     async function handOver(send) {
       await stopForSuccessor();
@@ -290,9 +343,12 @@ data:
     /** Relays until this pod ends. If the successor fails or is rolled back, the agent runs here again. */
     async function standBy(host) {
       const relay = relayTo({ host, port: HTTP_PORT }).on('error', logFailure).listen(HTTP_PORT);
+      const dns = new AbortController();
+      for (const listener of relayDns(DNS_PORT, { host, port: DNS_PORT }, dns.signal)) listener.on('error', logFailure);
       for (let misses = 0; misses < PROBES_MAX; await sleep(1000)) misses = (await onNode.isKeptBy(host)) ? 0 : misses + 1;
       if (terminated) return;
       relay.close().closeAllConnections();
+      dns.abort();
       resume();
     }
   
@@ -311,7 +367,15 @@ data:
       log('this pod continues');
       fs.writeFileSync(CONNECTED, '');
       handedOver = undefined;
-      serve();
+      startAgent();
+      void offerOnceSettled();
+    }
+  
+    /** An agent that is still starting cannot tell whether the servers are away, which decides about the next trial. */
+    async function offerOnceSettled() {
+      const endMs = performance.now() + TRIAL_MS;
+      while (performance.now() < endMs && (await readiness()) !== 200) await sleep(1000);
+      if (!terminated) offer();
     }
   
     async function terminate() {
@@ -325,11 +389,17 @@ data:
       return status;
     }
   
-    /** A pod with an invalid configuration fails before it stops its predecessor. */
+    /**
+     * A pod with an invalid configuration fails before it stops its predecessor. `tribune validate` also refuses settings with which an
+     * agent runs, so this asks the agent itself: given an unknown flag, every release lists all its problems and exits.
+     */
     function validate() {
-      fs.writeFileSync('/tmp/flags.json', JSON.stringify({ data_dir: DATA, bind_addr: POD_IP }));
-      const { status } = spawnSync('tribune', ['validate', '-quiet', CONFIG, '/tmp/flags.json'], { stdio: 'inherit' });
-      if (status !== 0) process.exit(1);
+      const unknown = '-only-list-problems';
+      const { stderr } = spawnSync('docker-entrypoint.sh', [...process.argv.slice(2), '-log-file=', unknown], { encoding: 'utf8' });
+      const problems = stderr.split('\n').filter((line) => line.startsWith('==> ') && !line.includes(unknown));
+      if (problems.length === 0) return;
+      console.error(problems.join('\n'));
+      process.exit(1);
     }
   
     async function receive() {
@@ -363,7 +433,8 @@ data:
         if (error.isInterrupted) process.exit(1);
       });
       ensureNodeId();
-      serve();
+      startAgent();
+      offer();
     }
   
     void main();
@@ -451,17 +522,20 @@ spec:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8500"
     spec:
+      serviceAccountName: default
       automountServiceAccountToken: false
       # Variables such as TRIBUNE_PORT, which Kubernetes would derive from the services, are not options of the agent.
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
         seccompProfile:
           type: RuntimeDefault
+      nodeSelector:
+        kubernetes.io/os: "linux"
       containers:
         - name: agent
           command: [init.sh, node, /tribune/handover/run-client.js]
@@ -494,9 +568,10 @@ spec:
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
             capabilities:
-              drop: [ALL]
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
           livenessProbe:
             httpGet: { path: /healthz, port: http }
             periodSeconds: 10

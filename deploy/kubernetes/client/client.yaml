@@ -59,17 +59,20 @@ spec:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8500"
     spec:
+      serviceAccountName: default
       automountServiceAccountToken: false
       # Variables such as TRIBUNE_PORT, which Kubernetes would derive from the services, are not options of the agent.
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
         seccompProfile:
           type: RuntimeDefault
+      nodeSelector:
+        kubernetes.io/os: "linux"
       containers:
         - name: agent
           args:
@@ -91,9 +94,10 @@ spec:
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
             capabilities:
-              drop: [ALL]
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
           livenessProbe:
             httpGet: { path: /healthz, port: http }
             periodSeconds: 10

@@ -1,5 +1,6 @@
 // `npm run test:kubernetes` runs the chart's scripts in pods. These tests bring about what is rare there.
 import { randomBytes } from 'node:crypto';
+import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { copyFileSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer as createHttpServer } from 'node:http';
@@ -7,7 +8,7 @@ import { createServer as createHttpsServer } from 'node:https';
 import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
-import { json } from 'node:stream/consumers';
+import { json, text } from 'node:stream/consumers';
 import { TestAuthority } from '@tribune/platform/testing';
 import { freePort, onLinux } from '@tribune/testkit';
 
@@ -19,7 +20,13 @@ interface Handover {
 
 const FILES = join(__dirname, '../../../deploy/kubernetes/chart/files');
 const { NodeHandover } = require(`${FILES}/node-handover.js`) as { NodeHandover: new (options: object) => Handover };
-const { relayTo } = require(`${FILES}/relay.js`) as { relayTo(successor: object): Server };
+const { objectionTo } = require(`${FILES}/rollback-check.js`) as {
+  objectionTo(target: object, installed: object, servers: readonly unknown[]): string | undefined;
+};
+const { relayDns, relayTo } = require(`${FILES}/relay.js`) as {
+  relayDns(port: number, successor: object, signal: AbortSignal): [Socket, Server];
+  relayTo(successor: object): Server;
+};
 const { secretHandover } = require(`${FILES}/secret-handover.js`) as {
   secretHandover(
     credentials: string,
@@ -105,6 +112,41 @@ test('a replaced pod holds a renewal until its successor listens, and refuses ot
     createHttpServer(({ headers }, response) => response.end(headers['x-consul-token'])).listen(port, '127.0.0.1'),
   );
   expect(await (await renewal).text()).toBe('secret');
+});
+
+test('a replaced pod holds DNS queries until its successor listens', async () => {
+  const [own, port] = [await freePort(), await freePort()];
+  const end = new AbortController();
+  const { signal } = end;
+  const [udp, tcp] = relayDns(own, { host: '127.0.0.1', port }, signal);
+  await Promise.all([once(udp, 'listening'), once(tcp, 'listening')]);
+  const client = createSocket({ type: 'udp4', signal });
+  client.send('by UDP', own, '127.0.0.1');
+  const answers = [
+    once(client, 'message').then(([answer]) => String(answer)),
+    text(connect(own, '127.0.0.1').end('by TCP')),
+  ];
+  await Promise.all([once(udp, 'message'), once(tcp, 'connection')]);
+  const agent: Socket = createSocket({ type: 'udp4', signal }, (query, from) =>
+    agent.send(query, from.port, from.address),
+  );
+  agent.bind(port, '127.0.0.1');
+  servers.push(createServer((socket) => socket.pipe(socket)).listen(port, '127.0.0.1'));
+  expect(await Promise.all(answers).finally(() => end.abort())).toEqual(['by UDP', 'by TCP']);
+});
+
+test.each([
+  ['to fewer servers than are members', { replicas: 1 }, [{ peers: 3 }], 'server.replicas'],
+  ['that removes a server which is joining', { replicas: 1 }, [{ peers: 1 }, { peers: 0 }], 'server.replicas'],
+  ['to fewer servers while none responds', { replicas: 1 }, [undefined], 'server.replicas'],
+  ['that removes pods which never ran', { replicas: 1 }, [{ peers: 1 }, undefined], 'allowed'],
+  ['of other settings while no server responds', {}, [undefined], 'allowed'],
+  ['by two stages of TLS', { tlsStage: 0 }, [undefined], 'TLS'],
+  ['that undoes an unfinished stage', { tlsStage: 1 }, [{ tlsStage: '1' }, { tlsStage: '2' }], 'allowed'],
+  ['that overtakes an unfinished stage', { tlsStage: 1 }, [{ tlsStage: '3' }, { tlsStage: '2' }], 'TLS'],
+])('a rollback %s', (_case, change, running, verdict) => {
+  const installed = { replicas: 3, tlsStage: 2, hasClients: true };
+  expect(objectionTo({ ...installed, ...change }, installed, running) ?? 'allowed').toContain(verdict);
 });
 
 test('a Secret that is nearly full still takes the registrations, and loses its abandoned entries', async () => {

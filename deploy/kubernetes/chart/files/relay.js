@@ -1,8 +1,9 @@
-// Kubernetes needs seconds to move a Service to the new pod. Meanwhile, the old pod passes reads and the renewals of sessions on.
+// Kubernetes needs seconds to move a Service to the new pod. Meanwhile, the old pod relays DNS, reads and session renewals.
 // It refuses other writes, because their effect can depend on the address from which they come.
+const { createSocket } = require('node:dgram');
 const { once } = require('node:events');
 const { createServer, request } = require('node:http');
-const { connect } = require('node:net');
+const { connect, createServer: createTcpServer, isIPv6 } = require('node:net');
 const { pipeline } = require('node:stream/promises');
 const { setTimeout: sleep } = require('node:timers/promises');
 
@@ -11,6 +12,7 @@ const HOLD_MS = 10_000;
 const PAUSE_MS = 200;
 /** An agent accepts no more from one address. */
 const CONNECTIONS_MAX = 200;
+const QUERIES_MAX = 512;
 
 /** Waits until the next agent listens. */
 async function connection(successor) {
@@ -44,3 +46,50 @@ exports.relayTo = (successor) => {
   server.maxConnections = CONNECTIONS_MAX;
   return server;
 };
+
+/** Repeats a query that is refused, until the next agent listens. */
+async function answerTo(query, type, { host, port }) {
+  const signal = AbortSignal.timeout(HOLD_MS);
+  const socket = createSocket(type).on('error', () => {});
+  try {
+    socket.connect(port, host);
+    await once(socket, 'connect', { signal });
+    for (;;) {
+      socket.send(query);
+      const [answer] = await once(socket, 'message', { signal }).catch(() => []);
+      if (answer) return answer;
+      await sleep(PAUSE_MS, undefined, { signal });
+    }
+  } finally {
+    socket.close();
+  }
+}
+
+function udpRelayTo(successor, signal) {
+  const host = successor.host.replace(/^::ffff:/, '');
+  const type = isIPv6(host) ? 'udp6' : 'udp4';
+  let pending = 0;
+  const socket = createSocket({ type, signal }, (query, { address, port }) => {
+    if (pending === QUERIES_MAX) return;
+    pending++;
+    // A resolver repeats a query that gets no answer.
+    answerTo(query, type, { host, port: successor.port })
+      .then((answer) => socket.send(answer, port, address))
+      .catch(() => {})
+      .finally(() => pending--);
+  });
+  return socket;
+}
+
+function tcpRelayTo(successor) {
+  const server = createTcpServer({ allowHalfOpen: true }, (client) => {
+    const close = () => client.destroy();
+    client.on('error', close).setTimeout(HOLD_MS, close);
+    connection(successor).then((agent) => pipeline(client, agent, client).finally(() => agent.destroy())).catch(close);
+  });
+  server.maxConnections = CONNECTIONS_MAX;
+  return server;
+}
+
+/** Relays DNS from `port` until `signal` aborts. Returns the listeners for UDP and TCP. */
+exports.relayDns = (port, successor, signal) => [udpRelayTo(successor, signal).bind(port), tcpRelayTo(successor).listen({ port, signal })];

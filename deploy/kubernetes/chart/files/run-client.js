@@ -7,9 +7,9 @@ const fs = require('node:fs');
 const { get } = require('node:http');
 const { setTimeout: sleep } = require('node:timers/promises');
 const { NodeHandover } = require('./node-handover.js');
-const { relayTo } = require('./relay.js');
+const { relayDns, relayTo } = require('./relay.js');
 
-const { HANDOVER, POD_NAMESPACE, DAEMON_SET, NODE_NAME, POD_IP, TRIBUNE_ADMIN_SOCKET } = process.env;
+const { HANDOVER, POD_NAMESPACE, DAEMON_SET, NODE_NAME, TRIBUNE_ADMIN_SOCKET } = process.env;
 const DATA = '/tribune/data';
 const CONFIG = '/tribune/config';
 const OWN_SETTINGS = fs.readFileSync(`${CONFIG}/agent.json`);
@@ -18,6 +18,7 @@ const NODE_ID = `${DATA}/node-id`;
 const CONNECTED = `${DATA}/has-connected`;
 const PORT = 8309;
 const HTTP_PORT = 8500;
+const DNS_PORT = 8600;
 /** Within this time, kube-proxy takes a deleted pod out of the Services. */
 const DRAIN_MS = 5_000;
 /** An agent that reaches no server in this time gives way to its predecessor, before the cluster would declare the node failed. */
@@ -69,19 +70,22 @@ async function giveWayUnlessReady() {
   process.exit(1);
 }
 
-/** The successor must reach a server before the rollout continues, unless this agent cannot reach one either. */
-async function stopForSuccessor() {
+/** Resolves with the status of /readyz, if the agent responds. */
+async function readiness() {
   const probe = get({ socketPath: TRIBUNE_ADMIN_SOCKET, path: '/readyz', signal: AbortSignal.timeout(2000) });
   const [response] = await once(probe.on('error', () => {}), 'response').catch(() => []);
+  return response?.resume().statusCode;
+}
+
+/** The successor must reach a server before the rollout continues, unless this agent cannot reach one either. */
+async function stopForSuccessor() {
+  const isCutOff = (await readiness()) === 503;
   const status = await stopAgent('SIGQUIT');
-  if (response?.resume().statusCode !== 503) fs.rmSync(CONNECTED, { force: true });
+  if (!isCutOff) fs.rmSync(CONNECTED, { force: true });
   return status;
 }
 
-function serve() {
-  startAgent();
-  onNode.offer((send) => (handedOver = handOver(send)));
-}
+const offer = () => onNode.offer((send) => (handedOver = handOver(send)));
 
 async function handOver(send) {
   await stopForSuccessor();
@@ -99,9 +103,12 @@ async function handOver(send) {
 /** Relays until this pod ends. If the successor fails or is rolled back, the agent runs here again. */
 async function standBy(host) {
   const relay = relayTo({ host, port: HTTP_PORT }).on('error', logFailure).listen(HTTP_PORT);
+  const dns = new AbortController();
+  for (const listener of relayDns(DNS_PORT, { host, port: DNS_PORT }, dns.signal)) listener.on('error', logFailure);
   for (let misses = 0; misses < PROBES_MAX; await sleep(1000)) misses = (await onNode.isKeptBy(host)) ? 0 : misses + 1;
   if (terminated) return;
   relay.close().closeAllConnections();
+  dns.abort();
   resume();
 }
 
@@ -120,7 +127,15 @@ function resume() {
   log('this pod continues');
   fs.writeFileSync(CONNECTED, '');
   handedOver = undefined;
-  serve();
+  startAgent();
+  void offerOnceSettled();
+}
+
+/** An agent that is still starting cannot tell whether the servers are away, which decides about the next trial. */
+async function offerOnceSettled() {
+  const endMs = performance.now() + TRIAL_MS;
+  while (performance.now() < endMs && (await readiness()) !== 200) await sleep(1000);
+  if (!terminated) offer();
 }
 
 async function terminate() {
@@ -134,11 +149,17 @@ async function terminate() {
   return status;
 }
 
-/** A pod with an invalid configuration fails before it stops its predecessor. */
+/**
+ * A pod with an invalid configuration fails before it stops its predecessor. `tribune validate` also refuses settings with which an
+ * agent runs, so this asks the agent itself: given an unknown flag, every release lists all its problems and exits.
+ */
 function validate() {
-  fs.writeFileSync('/tmp/flags.json', JSON.stringify({ data_dir: DATA, bind_addr: POD_IP }));
-  const { status } = spawnSync('tribune', ['validate', '-quiet', CONFIG, '/tmp/flags.json'], { stdio: 'inherit' });
-  if (status !== 0) process.exit(1);
+  const unknown = '-only-list-problems';
+  const { stderr } = spawnSync('docker-entrypoint.sh', [...process.argv.slice(2), '-log-file=', unknown], { encoding: 'utf8' });
+  const problems = stderr.split('\n').filter((line) => line.startsWith('==> ') && !line.includes(unknown));
+  if (problems.length === 0) return;
+  console.error(problems.join('\n'));
+  process.exit(1);
 }
 
 async function receive() {
@@ -172,7 +193,8 @@ async function main() {
     if (error.isInterrupted) process.exit(1);
   });
   ensureNodeId();
-  serve();
+  startAgent();
+  offer();
 }
 
 void main();

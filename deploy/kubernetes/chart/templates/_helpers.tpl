@@ -11,32 +11,8 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end }}
 {{- end }}
 
-{{- define "tribune.pod" -}}
-automountServiceAccountToken: false
-# Variables such as TRIBUNE_PORT, which Kubernetes would derive from the services, are not options of the agent.
-enableServiceLinks: false
-securityContext:
-  runAsNonRoot: true
-  runAsUser: 1000
-  runAsGroup: 1000
-  fsGroup: 1000
-  fsGroupChangePolicy: OnRootMismatch
-  seccompProfile:
-    type: RuntimeDefault
-{{- end }}
-
-{{- define "tribune.image" -}}
-{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
-{{- end }}
-
-{{- define "tribune.container" -}}
-image: {{ include "tribune.image" . }}
-imagePullPolicy: {{ .Values.image.pullPolicy }}
-securityContext:
-  allowPrivilegeEscalation: false
-  readOnlyRootFilesystem: true
-  capabilities:
-    drop: [ALL]
+{{- define "tribune.agentContainer" -}}
+{{ include "tribune.container" . }}
 livenessProbe:
   httpGet: { path: /healthz, port: http }
   periodSeconds: 10
@@ -49,7 +25,7 @@ volumeMounts:
     mountPath: /tribune/data
   - name: tmp
     mountPath: /tmp
-  {{- if .Values.tls.enabled }}
+  {{- if .root.Values.tls.enabled }}
   - name: tls
     mountPath: /tribune/tls
     readOnly: true
@@ -93,6 +69,13 @@ tls:
     key_file: /tribune/tls/tls.key
     verify_outgoing: {{ ge $stage 2 }}
   internal_rpc: { verify_incoming: {{ ge $stage 3 }}, verify_server_hostname: {{ ge $stage 2 }} }
+{{- end }}
+
+{{- define "tribune.serverConfig" -}}
+{{- $ports := dict "grpc" 8502 "serf_wan" -1 }}
+{{- $config := dict "server" true "datacenter" .Values.datacenter "client_addr" "0.0.0.0" "ports" $ports "retry_interval" "5s" "skip_leave_on_interrupt" false }}
+{{- if .Values.tls.enabled }}{{ $config = mergeOverwrite $config (include "tribune.serverTls" . | fromYaml) }}{{ end }}
+{{- mergeOverwrite $config (deepCopy .Values.server.config) | toJson }}
 {{- end }}
 
 {{- define "tribune.clientTls" -}}

@@ -11,7 +11,7 @@
 {{/* node, secret or none. Without a choice, running client agents keep theirs. */}}
 {{- define "tribune.handover" -}}
 {{- $pod := dig "spec" "template" "spec" dict (include "tribune.runningClients" . | fromYaml) }}
-{{- $usesSecret := eq (dig "serviceAccountName" "" $pod) (print .Release.Name "-client") }}
+{{- $usesSecret := contains (quote "/tribune/api") (toJson $pod) }}
 {{- $offersOnNode := contains "run-client.js" (toJson $pod) }}
 {{- with .Values.client.handover }}
   {{- if not (has . (list "node" "secret" "none")) }}{{ fail (printf "client.handover is %v, but must be node, secret or none" .) }}{{ end }}

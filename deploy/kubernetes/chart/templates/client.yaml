@@ -8,7 +8,11 @@
 {{- $handover := include "tribune.handover" . }}
 {{- $keepsData := ne $handover "none" }}
 {{- $usesSecret := eq $handover "secret" }}
-{{- $scripts := .Files.Glob (ternary "files/*.js" "files/{run-client,node-handover,relay}.js" $usesSecret) }}
+{{- $pod := dict "root" . "role" .Values.client "account" (ternary $name "" $usesSecret) }}
+{{- if and $usesSecret (.Values.client.serviceAccount).name }}
+{{- fail "client.serviceAccount.name needs client.handover=node or none: the hand-over through the Secret has its own account." }}
+{{- end }}
+{{- $scripts := .Files.Glob (printf "files/{run-client,node-handover,relay%s}.js" (ternary ",secret-handover" "" $usesSecret)) }}
 {{- if $keepsData }}
 apiVersion: v1
 kind: ConfigMap
@@ -119,14 +123,7 @@ spec:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8500"
     spec:
-      {{- include "tribune.pod" . | nindent 6 }}
-      {{- with .Values.client.tolerations }}
-      tolerations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- if $usesSecret }}
-      serviceAccountName: {{ $name }}
-      {{- end }}
+      {{- include "tribune.pod" $pod | nindent 6 }}
       containers:
         - name: agent
           {{- if $keepsData }}
@@ -156,7 +153,7 @@ spec:
             - name: HANDOVER
               value: {{ $handover }}
             {{- end }}
-          {{- include "tribune.container" . | nindent 10 }}
+          {{- include "tribune.agentContainer" $pod | nindent 10 }}
           {{- if $usesSecret }}
             - { name: api, mountPath: /tribune/api, readOnly: true }
           {{- end }}

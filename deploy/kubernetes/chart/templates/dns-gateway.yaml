@@ -1,5 +1,6 @@
 {{- if gt (int .Values.dns.gateways) 0 }}
 {{- $name := printf "%s-dns-gateway" .Release.Name }}
+{{- $pod := dict "root" . "role" .Values.dns }}
 {{- $usesTls := ge (int (include "tribune.tlsStage" .)) 2 }}
 {{- $address := printf "%s:%d" .Release.Name (ternary 8503 8502 $usesTls) }}
 {{- $pieces := dict "run" (list "dns-gateway") "catalog-api" (dict "address" $address) }}
@@ -38,13 +39,13 @@ spec:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8601"
     spec:
-      {{- include "tribune.pod" . | nindent 6 }}
+      {{- include "tribune.pod" $pod | nindent 6 }}
       containers:
         - name: dns-gateway
           args: [agent]
           env:
             - { name: TRIBUNE_ADMIN_ADDRESS, value: "0.0.0.0:8601" }
-          {{- include "tribune.container" . | nindent 10 }}
+          {{- include "tribune.agentContainer" $pod | nindent 10 }}
           {{- include "tribune.readiness" . | nindent 10 }}
           lifecycle:
             preStop:

@@ -1,8 +1,6 @@
 {{- $name := printf "%s-server" .Release.Name }}
-{{- $ports := dict "grpc" 8502 "serf_wan" -1 }}
-{{- $config := dict "server" true "datacenter" .Values.datacenter "client_addr" "0.0.0.0" "ports" $ports "retry_interval" "5s" "skip_leave_on_interrupt" false }}
-{{- if .Values.tls.enabled }}{{ $config = mergeOverwrite $config (include "tribune.serverTls" . | fromYaml) }}{{ end }}
-{{- $config = mergeOverwrite $config (deepCopy .Values.server.config) }}
+{{- $pod := dict "root" . "role" .Values.server }}
+{{- $config := include "tribune.serverConfig" . | fromJson }}
 {{- include "tribune.checkTlsChange" (dict "root" . "config" $config) }}
 apiVersion: v1
 kind: ConfigMap
@@ -97,7 +95,7 @@ spec:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8500"
     spec:
-      {{- include "tribune.pod" . | nindent 6 }}
+      {{- include "tribune.pod" $pod | nindent 6 }}
       terminationGracePeriodSeconds: 60
       affinity:
         podAntiAffinity:
@@ -134,11 +132,13 @@ spec:
             - -bind=$(POD_IP)
             - -bootstrap-expect={{ .Values.server.replicas }}
             {{- include "tribune.join" . | nindent 12 }}
+            # The check before a `helm rollback` reads this header.
+            - -hcl=http_config { response_headers { X-Tribune-Tls-Stage = "{{ include "tribune.tlsStageOf" $config }}" } }
           env:
             - name: POD_IP
               valueFrom:
                 fieldRef: { fieldPath: status.podIP }
-          {{- include "tribune.container" . | nindent 10 }}
+          {{- include "tribune.agentContainer" $pod | nindent 10 }}
             - { name: pod, mountPath: /tribune/pod, readOnly: true }
           {{- include "tribune.readiness" . | nindent 10 }}
           lifecycle:

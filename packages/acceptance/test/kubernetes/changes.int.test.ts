@@ -5,6 +5,8 @@ import { Kubernetes } from '../../src/lab/kubernetes/cluster';
 import { agentImage } from '../../src/lab/kubernetes/images';
 import { prints } from '../../src/lab/shell';
 
+const ROLLBACK = 'helm rollback tribune -n tribune';
+
 let kubernetes: Kubernetes;
 let application: Application;
 beforeEach(async () => {
@@ -18,6 +20,11 @@ afterEach(() => kubernetes.dispose());
 const expectRefusal = (values: string, reason: RegExp): Promise<void> =>
   expect(kubernetes.run(`${UPGRADE} --set ${values}`)).rejects.toThrow(reason);
 
+async function expectRefusedRollback(revision: string, reason: string): Promise<void> {
+  await expect(kubernetes.run(`${ROLLBACK} ${revision}`)).rejects.toThrow(reason);
+  expect(await kubernetes.operate(readme('Roll back'))).toContain(reason);
+}
+
 test('a running cluster gets TLS, and refuses to skip a stage', async () => {
   await kubernetes.operate(readme('Create the certificate'));
   await expectRefusal('tls.enabled=true', /stage=1\n.*stage=2\n.*stage=3/);
@@ -25,6 +32,11 @@ test('a running cluster gets TLS, and refuses to skip a stage', async () => {
   await expectRefusal('tls.stage=2', /rollout has not ended/);
   await kubernetes.operate(readme('Enable TLS'));
   await expectRefusal('tls.enabled=false', /stage=2\n.*stage=1\n.*enabled=false/);
+  await expectRefusedRollback('1', 'skip a stage of TLS');
+  // Revision 4 has stage 2, and revision 3 has stage 1. The partition keeps the rollout from ending.
+  await kubernetes.operate(`kubectl -n tribune patch statefulset tribune-server \\
+    -p '{"spec": {"updateStrategy": {"rollingUpdate": {"partition": 3}}}}'; ${ROLLBACK} 4`);
+  await expectRefusedRollback('3', 'skip a stage of TLS');
   await application.expectUndisturbed();
 });
 
@@ -49,6 +61,34 @@ test('three servers become one only by the steps of the README, and three again'
   await application.recovers();
   await kubernetes.operate(`${UPGRADE} --wait --set server.replicas=3`);
   await prints(application.shell, 'tribune operator raft list-peers', /( true [^]*){3}/);
+  await expectRefusedRollback('', 'lower server.replicas to 1');
+  await kubernetes.operate(`${UPGRADE} --wait`);
   await application.recovers();
   expect(await application.shell.run('tribune kv get app/color')).toBe('blue\n');
+});
+
+test('the overrides reach the pods, which run as any user', async () => {
+  const values = [
+    'imagePullSecrets[0].name=login,nodeSelector.pool=core',
+    'podSecurityContext.runAsUser=1000660000,podSecurityContext.fsGroup=1000660000,podSecurityContext.runAsGroup=',
+    'server.serviceAccount.name=vault,server.serviceAccount.automount=true',
+    'client.securityContext.readOnlyRootFilesystem=false,server.replicas=1,dns.gateways=1',
+  ];
+  await kubernetes.operate(`helm uninstall tribune -n tribune --wait; kubectl -n tribune delete pvc --all
+    kubectl label node node1 pool=core; kubectl -n tribune create serviceaccount vault
+    ${withValues(readme('Try it'), ...values)}`);
+  const pods = await kubernetes.pods('tribune', 'app.kubernetes.io/name=tribune');
+  const shared = { imagePullSecrets: [{ name: 'login' }], nodeSelector: { pool: 'core', 'kubernetes.io/os': 'linux' } };
+  expect(pods.map(({ spec }) => spec)).toMatchObject([
+    {
+      ...shared,
+      automountServiceAccountToken: false,
+      containers: [{ securityContext: { readOnlyRootFilesystem: false } }],
+    },
+    { ...shared, serviceAccountName: 'default' },
+    { ...shared, serviceAccountName: 'vault' },
+  ]);
+  const server = kubernetes.shell('tribune', 'tribune-server-0');
+  expect(await server.run('id; ls /run/secrets/kubernetes.io/serviceaccount')).toMatch(/uid=1000660000 gid=0[^]*token/);
+  await Application.start(kubernetes);
 });

@@ -124,6 +124,37 @@ test('without servers, the Services serve stored answers, also after a rollout; 
   expect(await server.run('tribune kv get color')).toBe('blue\n');
 });
 
+test('DNS keeps answering if the servers go away at the moment of a hand-over', async () => {
+  const pods = await kubernetes.pods('tribune', CLIENTS);
+  const servers = await kubernetes.pods('tribune', 'app.kubernetes.io/component=server');
+  // Only the new pod lacks the servers, so its predecessor puts it on trial.
+  const known = [...pods, ...servers].map(({ status }) => status.podIP).join();
+  const filter = (action: string): Promise<unknown> =>
+    Promise.all(
+      kubernetes.nodes.map((node) =>
+        node.run(`iptables -w -t raw ${action} PREROUTING -s ${known} -j ACCEPT
+      iptables -w -t raw ${action} PREROUTING -p tcp --dport 8300 -j DROP`),
+      ),
+    );
+  await filter('-A');
+  try {
+    await kubernetes.operate('kubectl -n tribune rollout restart daemonset/tribune-client');
+    await prints(
+      kubernetes,
+      `kubectl -n tribune logs -l ${CLIENTS} --tail=1 --ignore-errors`,
+      /the next pod has the data/,
+    );
+    for (const { status } of pods) {
+      const query = `dns.setServers(['${status.podIP}:8600']); dns.resolve4('web.service.consul', console.log)`;
+      expect(await application.shell.run(`node -e "${query}"`)).toContain("'10.100.1.");
+    }
+  } finally {
+    await filter('-D');
+  }
+  await kubernetes.operate('kubectl -n tribune rollout status daemonset/tribune-client --timeout=5m');
+  await application.recovers();
+});
+
 test('draining a node fails no request, and a second server is not evicted meanwhile', async () => {
   const drain = 'kubectl drain --ignore-daemonsets --delete-emptydir-data';
   await kubernetes.operate(`${drain} node3`);
