@@ -64,7 +64,8 @@ export function consulLinks(build) {
   return pack(tree, build, {
     Package: 'tribune-consul',
     Architecture: 'all',
-    Depends: `tribune (>= ${versionOf(build)})`,
+    // With a version, a rollback of `tribune` would remove the links.
+    Depends: 'tribune',
     Conflicts: 'consul',
     Description: `command consul, provided by Tribune
  Scripts that call consul then work with Tribune. This package has only links.

@@ -11,7 +11,7 @@ import { digest, numbers, rpmFile, shorts, text, texts, translated } from './rpm
 
 const ARCHITECTURES = { x64: 'x86_64', arm64: 'aarch64' };
 const RELEASE = '1';
-const [LESS, GREATER, EQUAL, BEFORE_INSTALL, RPMLIB] = [2, 4, 8, 1 << 9, 1 << 24];
+const [LESS, EQUAL, BEFORE_INSTALL, RPMLIB] = [2, 8, 1 << 9, 1 << 24];
 const [CONFIG, NO_REPLACE] = [1, 16];
 /** For each script, these are the tags of its text and of its interpreter. */
 const SCRIPTS = { pre: [1023, 1085], post: [1024, 1086], preun: [1025, 1087], postun: [1026, 1088] };
@@ -78,7 +78,8 @@ export function consulRpm(build) {
     summary: 'Command consul, provided by Tribune',
     description: 'Scripts that call consul then work with Tribune. This package has only links.',
     files: filesOf(tree, []),
-    requires: [['tribune', GREATER | EQUAL, versionOf(build)]],
+    // A version would block a rollback of `tribune`.
+    requires: [['tribune', 0, '']],
     // CONFLICTFLAGS, CONFLICTNAME and CONFLICTVERSION
     tags: { 1053: numbers([0]), 1054: texts(['consul']), 1055: texts(['']) },
   });

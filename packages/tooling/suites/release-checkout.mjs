@@ -19,7 +19,7 @@ export function checkout(commit) {
 
 /** Makes the packages of a checkout that run on x64, and returns their directory. */
 export function makePackages(directory) {
-  run('npm', ['run', '--silent', 'package', '--', 'npm', 'x64'], directory);
+  run('npm', ['run', '--silent', 'package', '--', 'npm', 'x64', 'consul'], directory);
   return join(directory, 'dist/packages');
 }
 

@@ -1,4 +1,5 @@
 // Each artifact is upgraded from each release and rolled back, by the guide, with an edited configuration file and without a terminal.
+import { expectEarlierCommands } from '../../src/lab/earlier-commands';
 import { unexpected } from '../../src/lab/hosts/application';
 import { ARTIFACTS, bootWithReleases, download, EARLIER_RELEASES, installation } from '../../src/lab/hosts/artifacts';
 import { delayFailures, startInProductionShape } from '../../src/lab/hosts/production-shape';
@@ -7,6 +8,10 @@ import { ManualBlocks } from '../../src/manual-blocks';
 const blocks = new ManualBlocks();
 const step = (text) => blocks.claim('upgrade', text);
 const ROLES = ['a server', 'a server', 'a server', 'a client agent', 'a client agent'];
+const ADD_LINKS = {
+  'the Debian package': 'apt-get install --yes ./tribune-consul_*.deb',
+  'the RPM': 'dnf install ./tribune-consul-*.rpm',
+};
 
 const buildOf = async (host) => (await host.request('GET', '/agent/version')).SHA;
 
@@ -68,6 +73,12 @@ describe.each(EARLIER_RELEASES)('%s', (release) => {
     if (isServer) expect(unexpected(failures)).toEqual([]);
     else expect(isFirst || cannotNotify ? besidesRefusals(failures) : failures).toEqual([]);
     expect(await cluster.hosts[place].property('Type')).toBe('notify');
+    if (member.name in ADD_LINKS) await cluster.hosts[place].run(ADD_LINKS[member.name]);
+  });
+
+  test('the commands of that release work with the upgraded cluster', async () => {
+    await cluster.web.run(`mkdir /opt/earlier; tar -xzf /mnt/${release}/tribune-*-linux-x64.tar.gz -C /opt/earlier`);
+    await expectEarlierCommands(cluster.web, '/opt/earlier/*/bin/tribune', release);
   });
 
   test.each(members.toReversed())('$name is rolled back on $role', async (member) => {
@@ -77,5 +88,7 @@ describe.each(EARLIER_RELEASES)('%s', (release) => {
       cannotNotify && step('Type=simple'),
     ]);
     expect(isServer ? unexpected(failures) : besidesRefusals(failures)).toEqual([]);
+    if (member.name in ADD_LINKS)
+      expect(await cluster.hosts[member.place].run('consul version')).toContain(`Tribune v${release}`);
   });
 });
