@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { constants } from 'node:os';
 import { join } from 'node:path';
 
 const SIGNALS = join(__dirname, '../../tooling/bundle/signals.cjs');
@@ -16,6 +17,8 @@ test('signals that Consul survives end no program, and open no debugger', async 
   child.stderr.on('data', (text) => (errors += String(text)));
   await once(child.stdout, 'data');
   for (const signal of ['SIGUSR1', 'SIGUSR2', 'SIGPWR', 'SIGALRM', 'SIGIO'] as const) {
+    // macOS has no SIGPWR.
+    if (!(signal in constants.signals)) continue;
     child.kill(signal);
     await once(child.stdout, 'data');
   }

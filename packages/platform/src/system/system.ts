@@ -9,6 +9,11 @@ export const SYSTEM = {
   hasUnixSockets: !IS_WINDOWS,
   /** Processes can share listeners, and stop each other gracefully. */
   hasWorkers: !IS_WINDOWS,
+  hasFileModes: !IS_WINDOWS,
+  /** On Windows, SIGHUP means that the console was closed. */
+  hasReloadSignal: !IS_WINDOWS,
+  /** The trusted certificate authorities are in a store, such as the keychain of macOS, and not only in files. */
+  hasCertificateStore: IS_WINDOWS || process.platform === 'darwin',
   hasServiceChecks: IS_WINDOWS,
   /** All of 127.0.0.0/8 is local. */
   hasLoopbackNetwork: process.platform === 'linux',

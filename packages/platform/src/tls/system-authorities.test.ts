@@ -1,5 +1,5 @@
 import { rootCertificates } from 'node:tls';
-import { onPosix } from '../../../testkit/src/skipping';
+import { onLinux } from '../../../testkit/src/skipping';
 import { TestAuthority } from '../testing';
 import { systemAuthorities, systemAuthorityWarnings } from './system-authorities';
 
@@ -11,7 +11,7 @@ const pems = (...authorities) => authorities.map(({ issuer }) => issuer.certific
 const found = (env) =>
   systemAuthorities(env, { bundles: ['/none', bundle.caFile], directories: [directory.folder, '/none'] });
 
-onPosix('no further store').test(
+onLinux('no further store').test(
   "the system's bundle and directories count, and the variables replace them as in Go",
   () => {
     expect(found({})).toEqual(pems(bundle, directory));
@@ -21,14 +21,15 @@ onPosix('no further store').test(
   },
 );
 
-onPosix('no further store').test("a machine without a bundle has Node's authorities", () => {
+onLinux('no further store').test("a machine without a bundle has Node's authorities", () => {
   const all = systemAuthorities({ SSL_CERT_FILE: own.caFile }, { bundles: [], directories: [] });
   expect(all).toEqual([...new Set(rootCertificates), ...pems(own)]);
 });
 
 test('a variable that points at nothing is named', () => {
-  expect(systemAuthorityWarnings({ SSL_CERT_FILE: own.caFile, SSL_CERT_DIR: own.folder })).toEqual([]);
-  expect(systemAuthorityWarnings({ SSL_CERT_FILE: __dirname + '/trust.ts', SSL_CERT_DIR: '/none' })).toEqual([
+  const ofVariables = (env) => systemAuthorityWarnings(env).filter((warning) => warning.startsWith('SSL_'));
+  expect(ofVariables({ SSL_CERT_FILE: own.caFile, SSL_CERT_DIR: own.folder })).toEqual([]);
+  expect(ofVariables({ SSL_CERT_FILE: __dirname + '/trust.ts', SSL_CERT_DIR: '/none' })).toEqual([
     expect.stringMatching(/^SSL_CERT_FILE: .* contains no certificate$/),
     'SSL_CERT_DIR: open /none: no such file or directory',
   ]);

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { fileErrorText } from '../errors/file-error';
-import { IS_WINDOWS } from '../system/system';
+import { IS_WINDOWS, SYSTEM } from '../system/system';
 
 /** Where distributions keep their bundle of certificate authorities. The first one that exists counts. */
 const BUNDLES = [
@@ -33,15 +33,15 @@ export function systemAuthorities(env: NodeJS.ProcessEnv = process.env, places =
   return [
     ...new Set([
       ...usual,
-      ...(windowsStore()?.('system') ?? []),
+      ...(systemStore()?.('system') ?? []),
       ...files.flatMap((file) => (file ? certificatesAt(file) : [])),
     ]),
   ];
 }
 
-/** Node reads the certificate store of Windows from 22.15 on. */
-const windowsStore = (): ((store: 'system') => readonly string[]) | undefined =>
-  IS_WINDOWS ? require('node:tls').getCACertificates : undefined;
+/** Node reads the certificate stores of Windows and macOS from 22.15 on. */
+const systemStore = (): ((store: 'system') => readonly string[]) | undefined =>
+  SYSTEM.hasCertificateStore ? require('node:tls').getCACertificates : undefined;
 
 /** Names the variables that point at nothing, which would otherwise show only as failing TLS connections. */
 export function systemAuthorityWarnings({ SSL_CERT_FILE, SSL_CERT_DIR }: NodeJS.ProcessEnv = process.env): string[] {
@@ -53,7 +53,9 @@ export function systemAuthorityWarnings({ SSL_CERT_FILE, SSL_CERT_DIR }: NodeJS.
     }
   };
   return [
-    ...(IS_WINDOWS && !windowsStore() ? ['the certificate store of Windows is not used: that needs Node 22.15'] : []),
+    ...(SYSTEM.hasCertificateStore && !systemStore()
+      ? ['the certificate store of this system is not used: that needs Node 22.15']
+      : []),
     ...(SSL_CERT_FILE
       ? warningOf('SSL_CERT_FILE', SSL_CERT_FILE, (path) => pemBlocks(readFileSync(path, 'utf8')))
       : []),
