@@ -68,11 +68,11 @@ test.each([
   agent = await AgentProcess.create('startup', { server: true, bootstrap: true, pieces });
   const holder = occupy(agent.ports.dns);
   await once(holder, 'listening');
-  const ending = await agent.start().process.ended;
+  const log = join(agent.folder, 'agent.log');
+  const ending = await agent.start(`-log-file=${log}`).process.ended;
   holder.close();
   expect(ending).toEqual({ code: 1, signal: null });
-  expect(agent.process.output).toContain(
-    `listen ${network} 127.0.0.1:${agent.ports.dns}: bind: address already in use`,
-  );
+  for (const output of [agent.process.output, readFileSync(log, 'utf8')])
+    expect(output).toContain(`listen ${network} 127.0.0.1:${agent.ports.dns}: bind: address already in use`);
   expect(agent.process.output).not.toContain('restarting');
 });

@@ -17,7 +17,7 @@ export { isLocal } from './build/pieces';
 export { cloud, discoveryFindings, isDiscoveryQuery, shownEntry } from './discovery-query';
 export { gossipTags } from './gossip-tags';
 export { grpcPortsOf } from './grpc-ports';
-export { loadConfig } from './load-config';
+export { loadConfig, logSettingsOf } from './load-config';
 export { agentManual, type Manual } from './load/agent-manual';
 export { findFiles } from './load/find-files';
 export { parseFlags, type Flags } from './load/flags';

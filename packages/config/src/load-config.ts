@@ -1,5 +1,5 @@
 import type { AgentConfig } from './agent-config';
-import { buildConfig, systemMachine, type Machine } from './build/build-config';
+import { buildConfig, buildLog, systemMachine, type Machine } from './build/build-config';
 import { findFiles } from './load/find-files';
 import type { Flags } from './load/flags';
 import { withLines } from './load/line-numbers';
@@ -17,14 +17,9 @@ import { ConfigError, type Problem } from './schema/problem';
  * overrule. Throws one {@link ConfigError} with everything that is wrong.
  */
 export function loadConfig(flags: Flags, machine: Machine = systemMachine(), received = '{}'): AgentConfig {
-  const problems: Problem[] = [...flags.problems];
-  const files = findFiles(flags.paths, formatOf(flags, problems));
-  const findings: Findings = { problems, unread: [...files.problems], warnings: [] };
-  const read = (source: Source): Layer => readLayer(source, findings);
-  const fromFiles = files.sources.map(read);
-  const fragments = flags.hcl.map((text) => read({ name: '-hcl', format: 'hcl', text }));
-  const servers = read({ name: 'auto_config', format: 'json', text: received });
-  const layers = [ofFlags(flags.lists), ...fromFiles, ofFlags(flags.values), ...fragments];
+  const { files, findings, fromFiles, fragments, layers } = readLayers(flags);
+  const { problems } = findings;
+  const servers = readLayer({ name: 'auto_config', format: 'json', text: received }, findings);
   const failure = (): ConfigError =>
     new ConfigError(withLines(withoutRepeats([...findings.unread, ...problems]), files.sources));
   // What seems to be missing can be in a file that could not be read.
@@ -47,6 +42,28 @@ export function loadConfig(flags: Flags, machine: Machine = systemMachine(), rec
     ...overriddenDataDir(config, fromFiles),
   ];
   return freezeDeep({ ...config, warnings });
+}
+
+/** Returns the log settings of a configuration that may be invalid, as far as they can be read. */
+export const logSettingsOf = (flags: Flags): AgentConfig['log'] =>
+  buildLog(complete(combined(readLayers(flags).layers), agentFields));
+
+interface Reading {
+  readonly files: ReturnType<typeof findFiles>;
+  readonly findings: Findings;
+  readonly fromFiles: readonly Layer[];
+  readonly fragments: readonly Layer[];
+  readonly layers: readonly Layer[];
+}
+
+function readLayers(flags: Flags): Reading {
+  const problems: Problem[] = [...flags.problems];
+  const files = findFiles(flags.paths, formatOf(flags, problems));
+  const findings: Findings = { problems, unread: [...files.problems], warnings: [] };
+  const fromFiles = files.sources.map((source) => readLayer(source, findings));
+  const fragments = flags.hcl.map((text) => readLayer({ name: '-hcl', format: 'hcl', text }, findings));
+  const layers = [ofFlags(flags.lists), ...fromFiles, ofFlags(flags.values), ...fragments];
+  return { files, findings, fromFiles, fragments, layers };
 }
 
 const PACKAGED_DATA_DIR = '/var/lib/tribune';

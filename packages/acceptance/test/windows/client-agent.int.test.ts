@@ -107,14 +107,15 @@ skipUnless(Boolean(CONSUL_BINARY), 'Consul in CONSUL_BINARY').test(
 
 test('a client agent joins Linux servers with TLS and ACLs, outlasts a leader change, and leaves at Ctrl-C', async () => {
   // Wine keeps an access list only as the mode of Linux, and always adds that of the parent directory.
-  await wine.sandbox.run('mkdir -p "$1"; chmod 755 "$1"; chmod 700 "$1/.."', wine.path(DATA));
+  const paths = ['data', 'config', 'config/agent.json'].map((name) => join(wine.path(HOME), name));
+  await wine.sandbox.run('mkdir -p "$1"; chmod 777 "$@"; chmod 700 "$1/.."', ...paths);
   const agent = wine.start(CONSUL, ...FLAGS);
   await agent.prints('Synced node info');
   await onLinux('operator raft transfer-leader');
   await register('in-console');
   await servesWeb('in-console');
   expect(await ask(wine, 'GET /v1/health/service/web')).toMatch(/^\[]/);
-  expect(statSync(wine.path(DATA)).mode & 0o007).toBe(0);
+  expect(paths.filter((path) => statSync(path).mode & 0o007)).toEqual([]);
   expect(await agent.pressCtrlC()).toBe(0);
   await becomes('left');
   expect(agent.output()).not.toMatch(/\[ERROR]|other users/);
@@ -133,7 +134,27 @@ test('as a service it keeps its registrations, leaves when it is stopped, and re
     await becomes('left');
     await eventually('the end of the process', async () => !(await wine.isRunning(CONSUL)));
   }
-  configure({ log_levle: 'debug' });
-  await wine.start('sc', 'start', 'consul').ended;
-  await stateIs('1066');
+  const log_file = wine.write(`${HOME}\\consul.log`, '');
+  const mistakes = { log_levle: { log_levle: 'debug' }, 'listen tcp': { client_addr: SERVERS[0] } };
+  for (const [reason, settings] of Object.entries(mistakes)) {
+    configure({ ...settings, log_file });
+    await wine.start('sc', 'start', 'consul').ended;
+    await eventually(reason, () => readFileSync(wine.path(log_file), 'utf8').includes(reason));
+    await eventually('the end of the process', async () => !(await wine.isRunning(CONSUL)));
+    await stateIs('STOPPED');
+    // This code would show a reported stop, after which Windows runs no recovery action.
+    expect(await wine.run('sc', 'query', 'consul')).not.toContain('1066');
+  }
+});
+
+test('the signal that Node raises for a closed console makes a client agent leave', async () => {
+  const close = `setInterval(() => { try { fs.rmSync('C:/close'); } catch { return; } process.emit('SIGHUP'); }, 200).unref();`;
+  const preload = wine.write('C:\\close.cjs', `const fs = require('node:fs'); ${close}`);
+  const batch = `set NODE_OPTIONS=--require ${preload}\r\n"${CONSUL}" ${FLAGS[0]} "${FLAGS[1]}"\r\n`;
+  const agent = wine.start('cmd', '/C', wine.write('C:\\console.bat', batch));
+  await agent.prints('Synced node info');
+  wine.write('C:\\close', '');
+  await becomes('left');
+  expect(await agent.ended).toBe(0);
+  expect(agent.output()).not.toContain('reloading');
 });

@@ -321,7 +321,7 @@ function chosenPorts({ ports }: DecodedAgent, range: 'sidecar' | 'expose'): Agen
   return min < 0 || max < 0 ? { min: 0, max: 0 } : { min, max };
 }
 
-function buildLog(given: DecodedAgent): AgentConfig['log'] {
+export function buildLog(given: DecodedAgent): AgentConfig['log'] {
   const level = given.log_level.toLowerCase();
   return {
     level: (level === 'err' ? 'error' : level) as LogLevel,

@@ -1,5 +1,5 @@
 import { rmSync, writeFileSync } from 'node:fs';
-import { ConfigError, loadConfig, parseFlags, problemLine, type AgentConfig, type Flags } from '@tribune/config';
+import { loadConfig, parseFlags, type AgentConfig, type Flags } from '@tribune/config';
 import {
   AdminServer,
   eventLoopLag,
@@ -21,10 +21,11 @@ import { Agent } from './agent';
 import { watchedFiles } from './auto-reload';
 import { banner } from './banner';
 import { composeAgent } from './compose-agent';
+import { reportFailedStart } from './failed-start';
 import { TenancyOffError } from '../composition/tenancy-off';
 import { clientSockets } from '../host/client-sockets';
 import { ConfigWatcher } from '../host/config-watcher';
-import { openDataFolder, protectDataFolder } from '../host/data-folder';
+import { openDataFolder } from '../host/data-folder';
 import type { ReceivedConfig } from '../enrolment/auto-config';
 import { hostWarnings, ownerWarnings } from '../host/host-warnings';
 import type { HeapOptions } from '../host/heap-size';
@@ -32,6 +33,7 @@ import { hasRunIn, withFormerAddresses } from '../host/former-address';
 import { recordStart } from '../host/last-start';
 import { LastSeen } from '../host/last-seen';
 import { logDestination, logTo, openLog } from '../host/log-output';
+import { protectConfiguration, protectDataFolder } from '../host/private-paths';
 import { markRestart, takeRestartMark } from '../host/restart-mark';
 import { awaitServers, notifyStarted, notifySystemd, SystemdSockets, systemdWatchdog } from '../host/systemd';
 
@@ -61,13 +63,18 @@ export async function runAgent(argv: readonly string[], startedUp: StartedUp = (
   const sockets = new SystemdSockets(process.env);
   const given = parseFlags(argv);
   try {
+    const exposures = protectConfiguration(given);
     const first = loadConfig(given);
     const { flags, warnings } = await withFormerAddresses(withPeeringPort(given, first), first);
     const config = flags === given ? first : loadConfig(flags);
     const received = config.autoConfig.isEnabled ? await fromServers(config) : undefined;
     const complete = received ? loadConfig(flags, undefined, received.settings) : config;
     for (let onStart = startedUp; ;) {
-      const run = new Run(flags, { ...complete, warnings: [...complete.warnings, ...warnings] }, received);
+      const run = new Run(
+        flags,
+        { ...complete, warnings: [...complete.warnings, ...warnings, ...exposures] },
+        received,
+      );
       const code = await run.untilStopped(sockets, onStart);
       if (run.serverWithoutTenancy === undefined) return code;
       if (run.hasStarted) onStart = () => undefined;
@@ -76,7 +83,8 @@ export async function runAgent(argv: readonly string[], startedUp: StartedUp = (
       if (!next.hasTimedOut) return nextCode;
     }
   } catch (error) {
-    return print(process.stderr, errorText(error), 1);
+    reportFailedStart(given, error);
+    return 1;
   } finally {
     sockets.removeFiles();
   }
@@ -106,21 +114,6 @@ async function fromServers(config: AgentConfig): Promise<ReceivedConfig> {
     alive.cancel();
     return watchdog.stop();
   });
-}
-
-function errorText(error: unknown): string {
-  if (error instanceof ConfigError)
-    return error.detail.problems.map((problem) => `==> ${problemLine(problem)}\n`).join('');
-  const hint = isGossipPortTaken(error) ? '. Another agent runs here already' : '';
-  return `==> Error starting agent: ${messageOf(error)}${hint}\n`;
-}
-
-/** No other program listens there. */
-const isGossipPortTaken = (error: unknown): boolean => /^gossip: .*address already in use$/.test(messageOf(error));
-
-function print(stream: NodeJS.WritableStream, text: string, code: number): number {
-  stream.write(text);
-  return code;
 }
 
 /** Runs an agent until it stops. */
@@ -217,6 +210,11 @@ class Run {
         logger.info('Consul agent running!');
       }
       return await this.ended;
+    } catch (error) {
+      // The reason is reported first, because a stop that hangs ends the process.
+      reportFailedStart(this.flags, error);
+      this.serverWithoutTenancy = undefined;
+      return 1;
     } finally {
       const hasStopped = await within(STOP_TIMEOUT_MS, agent.stop());
       await admin.stop();
@@ -343,7 +341,7 @@ export function followSignals(handlers: SignalHandlers): { stop(): void } {
     SIGINT: stop('SIGINT'),
     SIGTERM: stop('SIGTERM'),
     SIGQUIT: restart,
-    SIGHUP: () => handlers.reload(),
+    SIGHUP: () => SYSTEM.hasReloadSignal && handlers.reload(),
     SIGUSR1: () => handlers.metrics(),
   } as const;
   for (const [signal, listener] of Object.entries(listeners)) process.on(signal, listener);

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runAgent } from './run-agent';
@@ -66,4 +66,25 @@ test('an agent with an invalid configuration exits with 1 before it starts', asy
     "==> bootstrap: 'bootstrap = true' requires 'server = true'",
     '',
   ]);
+});
+
+test.each([
+  ['bogus = 1', 'invalid config key'],
+  ['ports {', 'invalid HCL'],
+  ['tls { defaults { ca_file = "missing.pem", verify_outgoing = true } }', 'missing.pem'],
+  ['pid_file = "missing/agent.pid"', 'agent.pid'],
+])('the reason why an agent does not start with %s is in log_file', async (mistake, reason) => {
+  const log_file = join(folder, 'logs', 'agent.log');
+  file('a.json', JSON.stringify({ log_file, log_json: true, data_dir: join(folder, 'data'), bind_addr: '127.0.0.1' }));
+  file('b.hcl', mistake);
+  expect(await runAgent(['-config-dir', folder])).toBe(1);
+  const lines = readFileSync(log_file, 'utf8')
+    .split('\n')
+    .filter((line) => line.includes('Error starting agent'));
+  expect(lines.map((line) => JSON.parse(line))).toMatchObject([{ reason: expect.stringContaining(reason) }]);
+});
+
+test('a log_file that cannot be opened is reported on standard error', async () => {
+  expect(await runAgent(['-config-file', good(), `-log-file=${join(good(), 'agent.log')}`])).toBe(1);
+  expect(printed.error).toMatch(/^==> Error starting agent: .*good\.hcl/);
 });

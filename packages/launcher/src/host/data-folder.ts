@@ -1,8 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AgentConfig, PieceName } from '@tribune/config';
-import { CodedError, fileErrorText, makeFolder, messageOf, type Random } from '@tribune/platform';
-import { protectDirectory } from '@tribune/platform/system';
+import { CodedError, fileErrorText, makeFolder, type Random } from '@tribune/platform';
 import { continuesConsul, refuseConsulState } from './consul-predecessor';
 import { nodeIdOfHost } from './host-id';
 import { makeTemporaryFolder } from './temporary-folder';
@@ -80,15 +79,5 @@ function readIfThere(file: string): string {
   } catch (thrown) {
     if ((thrown as NodeJS.ErrnoException).code === 'ENOENT') return '';
     throw thrown;
-  }
-}
-
-/** Keeps other users from the keys and tokens in `data_dir`. Returns a warning if the agent may not do that. */
-export function protectDataFolder(path: string): readonly string[] {
-  try {
-    if (path !== '') protectDirectory(path);
-    return [];
-  } catch (error) {
-    return [`other users may be able to read the keys and tokens in data_dir: ${messageOf(error)}`];
   }
 }

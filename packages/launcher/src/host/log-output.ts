@@ -1,8 +1,11 @@
-import { join, sep } from 'node:path';
+import { appendFileSync } from 'node:fs';
+import { dirname, join, sep } from 'node:path';
 import { Writable } from 'node:stream';
 import type { AgentConfig } from '@tribune/config';
-import { createLogger, RotatingFile, type LogSource } from '@tribune/platform';
+import { createLogger, makeFolder, RotatingFile, type LogSource } from '@tribune/platform';
 import { Syslog } from './syslog';
+
+const FILE_MODE = 0o640;
 
 /** Modules are called `agent.…`, as in Consul. */
 export function openLog(log: AgentConfig['log'], stdout: NodeJS.WritableStream): LogSource {
@@ -46,4 +49,19 @@ export const logFilePath = ({ file }: AgentConfig['log']): string =>
 
 /** `log_file`. A full disk must not end the agent: standard output still gets the log. */
 const logFile = (log: AgentConfig['log'], failed: (error: Error) => void): LogCopy =>
-  new RotatingFile({ ...log, path: logFilePath(log), mode: 0o640 }, failed);
+  new RotatingFile({ ...log, path: logFilePath(log), mode: FILE_MODE }, failed);
+
+/** Returns a logger for a process that is about to end. It writes only to `log_file`, and ignores that this fails. */
+export function logToFileAtOnce(log: AgentConfig['log']): LogSource {
+  const path = logFilePath(log);
+  const write = (line: Buffer, _: BufferEncoding, done: () => void): void => {
+    try {
+      makeFolder(dirname(path));
+      appendFileSync(path, line, { mode: FILE_MODE });
+    } catch {
+      // The file itself can be the reason why the process ends.
+    }
+    done();
+  };
+  return logTo(log, new Writable({ write }));
+}

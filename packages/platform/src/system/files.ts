@@ -53,7 +53,7 @@ export function syncDirectorySync(path: string): void {
   }
 }
 
-/** Keeps other users from the secret files below a directory. Their modes do that, except on Windows, which ignores modes. */
+/** Keeps ordinary users out of a directory or a single file. File modes do that, except on Windows, which ignores modes. */
 export function protectDirectory(path: string): void {
   if (IS_WINDOWS) restrictAccess(path);
 }

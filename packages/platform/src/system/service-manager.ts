@@ -3,10 +3,12 @@ import { connectToManager } from './windows/own-service';
 
 export { serviceState } from './windows/service-state';
 
-/** Turns the ways in which Windows stops a program into SIGINT: Ctrl-Break, the stop of its service, and a shutdown. */
+const raise = (signal: NodeJS.Signals) => (): void => void (process.emit(signal, signal) || process.exit(0));
+
+/** On Windows, turns Ctrl-Break, the stop of the service and a shutdown into SIGINT, and the closing of the console into SIGTERM. */
 export function followServiceManager(): void {
   if (!IS_WINDOWS) return;
-  const interrupt = (): void => void (process.emit('SIGINT', 'SIGINT') || process.exit(0));
-  process.on('SIGBREAK', interrupt);
-  connectToManager(interrupt);
+  process.on('SIGBREAK', raise('SIGINT'));
+  process.on('SIGHUP', raise('SIGTERM'));
+  connectToManager(raise('SIGINT'));
 }

@@ -16,6 +16,8 @@ function library(name: string): (declaration: string) => Call {
 export const kernel32 = library('kernel32.dll');
 export const advapi32 = library('advapi32.dll');
 
+export const CURRENT_PROCESS = -1;
+
 export const closeHandle = (handle: number): number => kernel32('int CloseHandle(intptr_t)')(handle);
 
 /** Returns the text before the first zero in a buffer that Windows has filled. */

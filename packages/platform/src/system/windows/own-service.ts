@@ -1,4 +1,4 @@
-import { advapi32, koffi } from './api';
+import { advapi32, CURRENT_PROCESS, kernel32, koffi } from './api';
 import { STATES, type ServiceState } from './service-state';
 
 const OWN_PROCESS = 0x10;
@@ -29,7 +29,15 @@ function serve(stop: () => void): void {
   });
   const service = advapi32('intptr_t RegisterServiceCtrlHandlerW(str16, void *)')('', handler);
   report(service, 'Running');
-  process.once('exit', (code) => report(service, 'Stopped', code));
+  process.once('exit', (code) => (code === 0 || isStopping ? report(service, 'Stopped', code) : fail(code)));
+}
+
+/**
+ * Windows runs the recovery actions only for a process that ends without reporting a stop. An ordinary exit would wait forever for
+ * the thread that the service manager occupies.
+ */
+function fail(exitCode: number): void {
+  kernel32('int TerminateProcess(intptr_t, uint32_t)')(CURRENT_PROCESS, exitCode);
 }
 
 const callback = (declaration: string, run: (first: number) => void): unknown =>
