@@ -26,6 +26,8 @@ export const BATCH_LEVEL = 6;
 export const COMPRESSION_LEVEL = 6;
 /** Servers below this level make every removal last, so all of them do until the cluster has reached it. */
 export const RECOVERY_LEVEL = 7;
+/** Below this level, a removal through Consul's routes also ends what operators have set. */
+export const KEPT_OVERRIDES_LEVEL = 8;
 /** Servers below this level cannot receive the largest commands, and would fall behind for good. */
 export const LARGE_VALUES_LEVEL = 7;
 /** Servers below this level stop at an entry or a stamp in the log. */

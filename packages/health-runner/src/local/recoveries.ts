@@ -1,6 +1,6 @@
-import { overrideKind, overrideName } from '@tribune/model';
+import { isMaintenance, overrideKind, overrideName, type Override } from '@tribune/model';
 import type { Clock, Logger } from '@tribune/platform';
-import { overrideFrom, type View } from '@tribune/state-store';
+import { overrideFrom, overrideOf, type View } from '@tribune/state-store';
 import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { LocalChange, LocalState } from './local-state';
 
@@ -15,6 +15,8 @@ export interface RecoveriesCollaborators {
 /** What the agent has seen of one instance. */
 interface Course {
   severity: number;
+  /** An operator has drained the instance or its node, or put one of them in maintenance. */
+  isWithheld: boolean;
   /** Checks begin as critical, so the first improvement is usually just the start of the instance. */
   hasStarted: boolean;
   recoveredMs: number;
@@ -27,7 +29,9 @@ const RACE_MS = 10_000;
 
 const severityOf = (status: string): number => (status === 'passing' ? 0 : status === 'warning' ? 1 : 2);
 
-/** Ends the removals that came through Consul's routes when the health of their instance improves. */
+const withholds = (override?: Override): boolean => override?.drain === true || override?.maintenance === true;
+
+/** Ends the removals that came through Consul's routes when their instance recovers, or its drain or maintenance ends. */
 export class Recoveries {
   private readonly courses = new Map<StoredName, Course>();
 
@@ -60,6 +64,8 @@ export class Recoveries {
     const course = this.advance(id);
     const row = view.tables.entries.get(overrideKind(node()), overrideName(id));
     const removedAs = row && overrideFrom(row).removedAs;
+    const isNewRemoval = removedAs !== undefined && course.removal?.index !== row?.createIndex;
+    this.followOverrides(id, course, isNewRemoval);
     if (!row || !removedAs) {
       course.removal = undefined;
       return false;
@@ -68,7 +74,8 @@ export class Recoveries {
       course.removal = { index: row.createIndex, hasEnded: false };
       logger.warn('Service was removed from the catalog, until it recovers or is registered again', { service: id });
     }
-    const hasRecovered = course.severity < severityOf(removedAs) || clock.monotonicMs() - course.recoveredMs < RACE_MS;
+    const isBetter = !course.isWithheld && course.severity < severityOf(removedAs);
+    const hasRecovered = isBetter || clock.monotonicMs() - course.recoveredMs < RACE_MS;
     if (course.removal.hasEnded || !hasRecovered) return false;
     logger.info('Removed service has recovered', { service: id });
     course.removal.hasEnded = true;
@@ -76,11 +83,33 @@ export class Recoveries {
     return true;
   }
 
+  private followOverrides(id: StoredName, course: Course, isNewRemoval: boolean): void {
+    const isWithheld = [NO_NAME, id].some((subject) => withholds(this.overrideOf(subject)));
+    // Below cluster level 8 a removal replaces the drain, which is no recovery.
+    if (course.isWithheld && !isWithheld && !isNewRemoval && course.severity < severityOf('critical'))
+      course.recoveredMs = this.collaborators.clock.monotonicMs();
+    else if (isWithheld && !course.isWithheld) course.recoveredMs = -Infinity;
+    course.isWithheld = isWithheld;
+  }
+
+  private overrideOf(id: StoredName): Override | undefined {
+    const { view, node } = this.collaborators;
+    return overrideOf(view.tables, node(), id);
+  }
+
+  /** The agent's own maintenance does not count if an operator has ended it at a server. */
+  private checksOf(id: StoredName): ReturnType<LocalState['checksOf']> {
+    const checks = this.collaborators.local.checksOf(id);
+    return this.overrideOf(id)?.maintenance === false
+      ? checks.filter((one) => !isMaintenance({ checkId: one.id }))
+      : checks;
+  }
+
   private advance(id: StoredName): Course {
     const { local, clock } = this.collaborators;
-    const checks = [...local.checksOf(NO_NAME), ...local.checksOf(id)];
+    const checks = [...this.checksOf(NO_NAME), ...this.checksOf(id)];
     const severity = checks.reduce((worst, { state }) => Math.max(worst, severityOf(state.status)), 0);
-    const course = this.courses.get(id) ?? { severity, hasStarted: false, recoveredMs: -Infinity };
+    const course = this.courses.get(id) ?? { severity, isWithheld: false, hasStarted: false, recoveredMs: -Infinity };
     if (severity > course.severity) course.recoveredMs = -Infinity;
     else if (severity < course.severity && (course.hasStarted || course.removal))
       course.recoveredMs = clock.monotonicMs();

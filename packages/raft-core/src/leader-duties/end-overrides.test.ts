@@ -1,3 +1,4 @@
+import { LEASED_NODE, overrideKind } from '@tribune/model';
 import { overrideOf } from '@tribune/state-store';
 import { DutyWorld, nodeCommand } from '../testing/duty-world';
 import { EndOverrides } from './end-overrides';
@@ -39,6 +40,18 @@ describe('what was set for nodes', () => {
     world.failing = '';
     await world.settle(10_000);
     expect(isDrained()).toBe(true);
+  });
+
+  it('is forgotten 72 hours after a job has removed a leased instance', async () => {
+    const value = JSON.stringify({ node: LEASED_NODE, drain: true, weight: 2, removed: true, service: 'web' });
+    const stored = () => overrideOf(world.machine.view.tables, LEASED_NODE, 'web');
+    world.apply(nodeCommand(LEASED_NODE));
+    world.apply({ type: 'entry-set', kind: overrideKind(LEASED_NODE), name: 'web', value });
+    duty.begin();
+    await world.settle(71 * HOUR_MS);
+    expect(stored()).toMatchObject({ drain: true });
+    await world.settle(2 * HOUR_MS);
+    expect(stored()).toBeUndefined();
   });
 
   it('is forgotten 72 hours after the node has left, and not if it returns', async () => {

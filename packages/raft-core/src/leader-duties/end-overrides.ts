@@ -1,5 +1,5 @@
 import type { Timer } from '@tribune/platform';
-import { OVERRIDE_KINDS, type Override } from '@tribune/model';
+import { isLeasedNode, OVERRIDE_KINDS, type Override } from '@tribune/model';
 import { overrideFrom, overrideOf, overrideRows, type Command, type Delta, type EntryRow } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import type { Duty, DutyCollaborators } from './duty';
@@ -14,9 +14,11 @@ const ABSENT_MS = 72 * 3_600_000;
 interface Known {
   readonly row: EntryRow;
   readonly override: Override;
+  /** The monotonic time at which this leader first saw the row. */
+  readonly sinceMs: number;
 }
 
-/** Ends drains at their time, and forgets what was set for nodes that have left for good. */
+/** Ends drains at their time, and forgets what was set for nodes and leased instances that have left for good. */
 export class EndOverrides implements Duty {
   readonly name = 'end-overrides';
   private readonly known = new Map<string, Known>();
@@ -57,7 +59,7 @@ export class EndOverrides implements Duty {
   }
 
   private add(row: EntryRow): void {
-    this.known.set(keyOf(row), { row, override: overrideFrom(row) });
+    this.known.set(keyOf(row), { row, override: overrideFrom(row), sinceMs: this.collaborators.clock.monotonicMs() });
   }
 
   private plan(): void {
@@ -76,15 +78,23 @@ export class EndOverrides implements Duty {
     const due = [...this.known.values()].flatMap((one) => this.endOf(one) ?? []).slice(0, ROWS_PER_ROUND);
     if (due.length > 0) logger.info('ending what was set for nodes and services', { overrides: due.length });
     // The next round tries those again that failed.
-    await Promise.all(
-      due.map((command) => propose(command, command.type === 'override' ? 'drain ended' : 'node has left')),
-    );
+    await Promise.all(due.map((command) => propose(command, reasonFor(command))));
     if (timer && timer === this.timer) this.plan();
   }
 
-  private endOf({ row, override: { node, drainUntilMs = Infinity } }: Known): Command | undefined {
-    if (drainUntilMs <= this.collaborators.clock.wallMs())
-      return { type: 'override', node, serviceId: row.name || undefined, drain: null, cas: row.modifyIndex };
+  private endOf({ row, override: { node, drainUntilMs = Infinity, removed }, sinceMs }: Known): Command | undefined {
+    const { clock } = this.collaborators;
+    const end = {
+      type: 'override',
+      node,
+      serviceId: row.name || undefined,
+      drain: null,
+      cas: row.modifyIndex,
+    } as const;
+    if (drainUntilMs <= clock.wallMs()) return end;
+    // A leased instance has no agent that would report its end after a removal.
+    if (removed && isLeasedNode(node) && clock.monotonicMs() - sinceMs >= ABSENT_MS)
+      return { ...end, maintenance: null, weight: null, removed: false };
     return this.hasLeft(node) ? { type: 'deregister', node, lasts: true } : undefined;
   }
 
@@ -96,6 +106,11 @@ export class EndOverrides implements Duty {
     else if (!this.absentSince.has(node)) this.absentSince.set(node, nowMs);
     return nowMs - (this.absentSince.get(node) ?? nowMs) >= ABSENT_MS;
   }
+}
+
+function reasonFor(command: Command): string {
+  if (command.type !== 'override') return 'node has left';
+  return command.removed === false ? 'instance has left' : 'drain ended';
 }
 
 const keyOf = ({ kind, name }: EntryRow): string => JSON.stringify([kind, name]);

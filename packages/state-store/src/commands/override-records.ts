@@ -28,6 +28,12 @@ export function storeOverride(txn: Transaction, serviceId: StoredName, override:
   txn.touch(entryIndexName(kind));
 }
 
+/** Returns what holds when a node or an instance returns. Its agent then registers its own maintenance again. */
+export function withoutRemoval(override: Override): Override {
+  const { removed: _removed, removedAs: _health, service: _service, own: _own, ...rest } = override;
+  return rest;
+}
+
 /** The index of a node's overrides ends with the last one: nodes come and go. */
 export function dropOverride(txn: Transaction, row: EntryRow): void {
   txn.remove('entries', row);

@@ -1,3 +1,4 @@
+import { LEASED_NODE } from '@tribune/model';
 import type { OverrideCommand } from './command';
 import { overridesOn, registeredCheck } from '../queries/overrides';
 import { aNode, aService } from '../testing/builders';
@@ -154,6 +155,48 @@ describe('a removal that lasts', () => {
     remove(h);
     h.register('n1');
     expect(removed(h)).toEqual([]);
+  });
+});
+
+describe.each([
+  ['an instance', ofWeb],
+  ['a node', {}],
+])("a clean-up job's removal of %s", (_, what) => {
+  function cleanUp(h: Harness, level: number, node = 'n1'): void {
+    h.apply({ type: 'cluster-level', level });
+    for (let round = 0; round < 2; round++) h.apply({ type: 'deregister', node, lasts: true, heals: true, ...what });
+    expect(h.tables.services.size).toBe(0);
+  }
+
+  test.each([
+    [7, 0, 1],
+    [8, 2, 3],
+  ])('at level %d leaves %d critical checks and the weight %d', (level, critical, weight) => {
+    const h = withWeb();
+    set(h, { ...what, drain: true, maintenance: true, weight: 3 });
+    cleanUp(h, level);
+    h.register('n1', { service: {} });
+    expect(Object.values(statuses(h)).filter((status) => status === 'critical')).toHaveLength(critical);
+    expect(weights(h).passing).toBe(weight);
+  });
+
+  test("keeps an operator's removal", () => {
+    const h = withWeb();
+    h.apply({ type: 'deregister', node: 'n1', lasts: true, ...ofWeb });
+    cleanUp(h, 8);
+    expect(overridesOn(h.tables, 'n1').get('web')).toEqual({ node: 'n1', removed: true, service: 'web' });
+  });
+
+  test.each([
+    ['keeps the drain of a leased instance', LEASED_NODE, { id: 'l', ttlMs: 1_000 }, true],
+    ['ends the drain of a released lease', LEASED_NODE, { id: 'l', ttlMs: 1_000, isEnding: true }, undefined],
+    ['deregisters an external instance', 'external', undefined, undefined],
+  ])('%s', (_name, node, lease, drain) => {
+    const h = harness();
+    h.register(node, { service: { lease } });
+    expect(set(h, { ...ofWeb, drain: true }, node)).toEqual(done(true));
+    cleanUp(h, 8, node);
+    expect(overridesOn(h.tables, node).get('web')?.drain).toBe(drain);
   });
 });
 

@@ -12,7 +12,7 @@ import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import { overrideOf } from '../queries/overrides';
 import type { Transaction } from '../transaction/transaction';
 import { deleteCheck, writeCheck } from './check';
-import { storeOverride } from './override-records';
+import { storeOverride, withoutRemoval } from './override-records';
 
 export const subjectOf = ({ node, id, service, tags }: ServiceInstance): CheckSubject => ({
   ...{ node, serviceId: id, serviceName: service, serviceTags: tags },
@@ -61,7 +61,7 @@ export function writeOverridingChecks(
 export function resumeOverride(txn: Transaction, subject: CheckSubject): void {
   const override = overrideOf(txn.read, subject.node, subject.serviceId);
   if (!override) return;
-  const { removed: _removed, removedAs: _health, service: _service, own: _own, ...rest } = override;
+  const rest = withoutRemoval(override);
   storeOverride(txn, subject.serviceId, rest);
   writeOverridingChecks(txn, subject, {}, rest);
 }

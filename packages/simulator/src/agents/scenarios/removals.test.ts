@@ -82,6 +82,39 @@ test('a live node returns after its deregistration, but not after the command', 
     expect(await countAfter(130_000)).toBe(0);
   }));
 
+test('an instance that a job removes during an override returns at its end, also across a restart of its agent', () =>
+  withCluster({ seed: 1, clientAgents: 1, hasTls: true }, async (cluster) => {
+    const { server, agent, register, remove, countAfter } = queueAt(cluster);
+    const set = (body: object) => cluster.json(server, `PUT /catalog/instance/${agent.name}/queue?${IN_SHOP}`, body);
+    await register();
+    await set({ Drain: true, DrainUntil: '20s' });
+    await remove.deregister();
+    expect([await countAfter(15_000), await countAfter(10_000)]).toEqual([0, 1]);
+
+    // The drain ends between the job's read and its write.
+    for (const Drain of [true, false]) await set({ Drain }).then(() => countAfter(1_000));
+    await remove.deregister();
+    expect(await countAfter(1_000)).toBe(1);
+
+    await set({ Maintenance: true });
+    await remove.txn();
+    expect(await countAfter(15_000)).toBe(0);
+    agent.process.kill();
+    await set({ Maintenance: false });
+    agent.start();
+    expect(await countAfter(10_000)).toBe(1);
+  }));
+
+test('while the level of 0.4.0 is held, a drained instance stays out of use after its removal', () =>
+  withCluster({ seed: 1, servers: 1, clientAgents: 1, settings: { max_cluster_level: 7 } }, async (cluster) => {
+    const { server, agent, register, remove, countAfter } = queueAt(cluster);
+    await register();
+    await cluster.json(server, `PUT /catalog/instance/${agent.name}/queue?${IN_SHOP}`, { Drain: true });
+    expect(await countAfter(1_000)).toBe(1);
+    await remove.deregister();
+    expect(await countAfter(15_000)).toBe(0);
+  }));
+
 test('while the level of 0.3.0 is held, servers store a removal as that release does', () =>
   withCluster({ seed: 1, servers: 1, clientAgents: 1, settings: { max_cluster_level: 6 } }, async (cluster) => {
     const { register, beat, remove, countAfter } = queueAt(cluster);

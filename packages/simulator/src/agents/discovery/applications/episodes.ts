@@ -1,5 +1,6 @@
 import { TOKENS } from '../../settings';
 import { BOUNDS, isCertain, WEIGHTS, type Status } from '../model';
+import type { Write } from '../world';
 import type { Application } from './application';
 import type { Condition } from './health';
 import { catalogRemoval } from './registrations';
@@ -96,27 +97,41 @@ export const weigh: Episode = async (application) => {
   await world.write(model.weight, WEIGHTS.Passing, { line, body: { Weight: null } });
 };
 
+/** Returns a job's removal, through one of Consul's routes. */
+function jobRemoval(application: Application): Write {
+  const { world, model, node, id } = application;
+  const Service = { ID: id, Service: model.service, Namespace: world.cluster.namespace || undefined };
+  const body = [{ Service: { Verb: 'delete', Node: node.name, Service } }];
+  return world.timeline.pick([catalogRemoval(application), { line: 'PUT /txn', body, token: TOKENS.operator }]);
+}
+
+/** A job removes an instance that an operator has made critical. The override holds, and the instance returns after it. */
+export const cleanUpWithheld: Episode = async (application) => {
+  const { world, model } = application;
+  const [line, field] = [`PUT ${overrideOf(application)}`, world.timeline.pick(['Drain', 'Maintenance'])];
+  await world.write(model.isWithheld, true, { line, body: { [field]: true } });
+  model.isRemoved.add({ values: [true], fromMs: world.nowMs });
+  await world.atServers(() => world.insist(jobRemoval(application)));
+  await linger(application);
+  if (world.timeline.random.next() < 0.5) await application.start().then(() => linger(application));
+  await world.write(model.isWithheld, false, { line, body: { [field]: null } });
+  await world.change(model.isRemoved, false, () => Promise.resolve(), BOUNDS.resync);
+  await world.until(() => isCertain(model.isRemoved, false, world.since()));
+};
+
 /** A job removes the critical instance through Consul's routes. It must return when it recovers. */
 export const cleanUp: Episode = async (application) => {
-  const { world, model, node, id } = application;
+  const { world, model } = application;
   application.become(world.rotate(FAILURES));
   if (!(await reaches(application, 'critical'))) return application.become('works');
-  const operation = {
-    Service: {
-      Verb: 'delete',
-      Node: node.name,
-      Service: { ID: id, Service: model.service, Namespace: world.cluster.namespace || undefined },
-    },
-  };
-  const transaction = { line: 'PUT /txn', body: [operation], token: TOKENS.operator };
-  await world.write(model.isRemoved, true, world.timeline.pick([catalogRemoval(application), transaction]));
+  await world.write(model.isRemoved, true, jobRemoval(application));
   await linger(application);
   application.become('works');
   await world.change(model.isRemoved, false, () => Promise.resolve(), BOUNDS.resync);
   await world.until(() => isCertain(model.isRemoved, false, world.since()));
 };
 
-/** `tribune catalog remove` outlasts a recovery. It ends with `-undo`, or with a registration. */
+/** `tribune catalog remove` outlasts a job's removal and a recovery. It ends with `-undo`, or with a registration. */
 export const remove: Episode = async (application) => {
   const { world, model, node, id } = application;
   const run = async (flags: string): Promise<void> => {
@@ -124,9 +139,10 @@ export const remove: Episode = async (application) => {
     world.timeline.log('world', line);
     while ((await world.host.command(world.anyAgent(), line)).code !== 0) await world.pause(1_000);
   };
-  await world.atServers(() => world.change(model.isRemoved, true, () => run('')));
+  await world.atServers(() => world.change(model.isRetired, true, () => run('')));
+  await world.atServers(() => world.insist(catalogRemoval(application)));
   await flap(application);
   if (world.timeline.random.next() < 0.5)
-    await world.atServers(() => world.change(model.isRemoved, false, () => run('-undo '), BOUNDS.copy));
-  else await world.atServers(() => world.change(model.isRemoved, false, () => application.start(), BOUNDS.copy));
+    await world.atServers(() => world.change(model.isRetired, false, () => run('-undo '), BOUNDS.copy));
+  else await world.atServers(() => world.change(model.isRetired, false, () => application.start(), BOUNDS.copy));
 };

@@ -6,6 +6,7 @@ import type { Application, Blueprint } from './application';
 import {
   ail,
   cleanUp,
+  cleanUpWithheld,
   drain,
   drainBriefly,
   failSecondCheck,
@@ -46,12 +47,13 @@ const OF_LOCAL = [
   flap,
   drainBriefly,
   move,
+  cleanUpWithheld,
   maintainAtAgent,
   weigh,
   failSecondCheck,
   maintain,
 ];
-const OF_HEARTBEATS = [cleanUp, ail, move, ail];
+const OF_HEARTBEATS = [cleanUp, ail, move, cleanUpWithheld, ail];
 const OF_EXTERNAL = [ail, flap, drainBriefly, move, ail, drain];
 const OF_LEASED = [ail, move, flap];
 const LEASE_ENDS: readonly ((application: LeasedApplication) => Promise<void>)[] = [

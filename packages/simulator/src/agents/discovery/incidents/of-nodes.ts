@@ -5,7 +5,7 @@ import { linger } from '../applications/episodes';
 import { probed } from '../applications/population';
 import { LocalApplication } from '../applications/registrations';
 import { lockOnNode } from '../locks';
-import { BOUNDS, WEIGHTS } from '../model';
+import { BOUNDS } from '../model';
 import type { World } from '../world';
 import { disturbAgent, isolate, note, restart, type Incident } from './incident';
 
@@ -51,10 +51,14 @@ const isolatedAgent: NodeIncident = (world, agent, cluster) =>
 
 const agentRestart: NodeIncident = (world, agent) => disturbAgent(world, agent, BOUNDS.resync, () => restart(agent));
 
-const drainedNode: NodeIncident = async (world, { name }) => {
+/** A clean-up job finds the drained node critical, and deregisters it. */
+const drainedNode: NodeIncident = async (world, agent, cluster) => {
+  const { name } = agent;
   const { isDrained } = world.node(name);
   const body = world.timeline.pick([{ Drain: true }, { Maintenance: true }]);
   await world.write(isDrained, true, { line: `PUT /catalog/node/${name}`, body, token });
+  await world.pause(5_000);
+  await deregisteredNode(world, agent, cluster);
   await world.pause(5_000);
   await world.write(isDrained, false, { line: `DELETE /catalog/node/${name}`, token });
 };
@@ -74,7 +78,7 @@ const sickNode: NodeIncident = async (world, agent, cluster) => {
   await change(false, isCheck ? 'check/deregister/disk' : 'maintenance?enable=false');
 };
 
-/** A job deregisters the node of a running agent. That ends its sessions and overrides, and the node returns. */
+/** A job deregisters the node of a running agent. That ends its sessions, and the node returns with its overrides. */
 const deregisteredNode: NodeIncident = async (world, agent) => {
   const node = world.node(agent.name);
   const isEnded = await lockOnNode(world, agent);
@@ -82,10 +86,8 @@ const deregisteredNode: NodeIncident = async (world, agent) => {
     await disturbAgent(world, agent, BOUNDS.resync, async () => {
       const fromMs = world.nowMs;
       node.state.add({ values: ['absent'], fromMs });
-      for (const { isWithheld, isRemoved, weight } of world.instances.filter((one) => one.node === node)) {
-        for (const fact of [isWithheld, isRemoved]) fact.add({ values: [false], fromMs });
-        weight.add({ values: [WEIGHTS.Passing], fromMs });
-      }
+      for (const { isRemoved } of world.instances.filter((one) => one.node === node))
+        isRemoved.add({ values: [false], fromMs });
       const write = { line: 'PUT /catalog/deregister', body: { Node: node.name }, token };
       await world.change(isEnded, true, () => world.insist(write));
       node.state.add({ values: ['alive'], fromMs, doneMs: world.nowMs, withinMs: BOUNDS.resync });
@@ -104,8 +106,8 @@ const tokenlessAgent: NodeIncident = (world, agent, { agents }) =>
       // The agent's disturbance does not excuse this instance.
       const node = { ...world.node(agent.name), agent: undefined };
       const application = new LocalApplication(world, { ...probed('web'), role: 'tokenless' }, agent, node);
-      for (const { isRemoved } of world.instances.filter((one) => one.node.name === agent.name))
-        isRemoved.add({ values: [false], fromMs: world.nowMs });
+      for (const { isRemoved, isRetired } of world.instances.filter((one) => one.node.name === agent.name))
+        for (const fact of [isRemoved, isRetired]) fact.add({ values: [false], fromMs: world.nowMs });
       await setToken('');
       await linger(application);
       await application.start();

@@ -27,7 +27,10 @@ export class InstanceModel {
   readonly address: Fact<string | undefined>;
   /** By its lease, or by `DeregisterCriticalServiceAfter`. */
   readonly isExpired: Fact<boolean>;
+  /** A clean-up job has removed it. */
   readonly isRemoved: Fact<boolean>;
+  /** An operator has removed it, which no job can undo. */
+  readonly isRetired: Fact<boolean>;
   /** A drain, maintenance or a second check keeps requests away from it. */
   readonly isWithheld: Fact<boolean>;
   readonly weight: Fact<number>;
@@ -43,6 +46,7 @@ export class InstanceModel {
     this.address = fact<string | undefined>(undefined);
     this.isExpired = fact(false);
     this.isRemoved = fact(false);
+    this.isRetired = fact(false);
     this.isWithheld = fact(false);
     this.weight = fact<number>(WEIGHTS.Passing);
   }
@@ -53,7 +57,7 @@ export class InstanceModel {
     const isAny = selection === 'registered';
     const conditions = [
       test(this.address, (address) => address !== undefined),
-      ...[this.isExpired, this.isRemoved].map((fact) => test(fact, (isSo) => !isSo)),
+      ...[this.isExpired, this.isRemoved, this.isRetired].map((fact) => test(fact, (isSo) => !isSo)),
       ...[this.isWithheld, this.node.isDrained].map((fact) => test(fact, (isSo) => isAny || !isSo)),
       test(this.node.state, (state) => (isAny ? state !== 'absent' : state === 'alive')),
       test(this.status, (status) => isAny || status === 'passing' || (status === 'warning' && selection === 'usable')),
@@ -86,8 +90,17 @@ export class InstanceModel {
   }
 
   describe(span: Span): string {
-    const { address, status, isExpired, isRemoved, isWithheld, node } = this;
-    const facts = { address, status, isExpired, isRemoved, isWithheld, node: node.state, isDrained: node.isDrained };
+    const { address, status, isExpired, isRemoved, isRetired, isWithheld, node } = this;
+    const facts = {
+      address,
+      status,
+      isExpired,
+      isRemoved,
+      isRetired,
+      isWithheld,
+      node: node.state,
+      isDrained: node.isDrained,
+    };
     const texts = Object.entries(facts).map(
       ([name, fact]) => `${name} ${[...fact.during(span)].map(String).join('/')}`,
     );
