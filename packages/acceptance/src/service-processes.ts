@@ -1,7 +1,16 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Child, eventually, freePorts, HttpClient, ROOT, TRIBUNE } from '@tribune/testkit';
+import {
+  Child,
+  eventually,
+  freePorts,
+  HttpClient,
+  proxyVariables,
+  ROOT,
+  TRIBUNE,
+  type ProxyVariables,
+} from '@tribune/testkit';
 
 export const SERVICES = ['gossip', 'raft-core', 'health-runner', 'catalog-api', 'dns-gateway'] as const;
 export type ServiceName = (typeof SERVICES)[number];
@@ -23,6 +32,7 @@ export class ServiceProcesses {
   private constructor(
     private readonly folder: string,
     private readonly ports: ReadonlyMap<number, number>,
+    private readonly proxy: ProxyVariables,
   ) {}
 
   static async create(): Promise<ServiceProcesses> {
@@ -37,6 +47,7 @@ export class ServiceProcesses {
     return new ServiceProcesses(
       mkdtempSync(join(tmpdir(), 'tribune-processes-')),
       new Map(named.map((port, i) => [port, free[i]!])),
+      await proxyVariables(),
     );
   }
 
@@ -46,14 +57,14 @@ export class ServiceProcesses {
   }
 
   start(service: ServiceName): void {
-    const environment = { TRIBUNE_ADMIN_ADDRESS: `127.0.0.1:${this.adminPort(service)}` };
+    const environment = { ...this.proxy, TRIBUNE_ADMIN_ADDRESS: `127.0.0.1:${this.adminPort(service)}` };
     this.children.set(service, new Child(service, this.argvOf(service), environment));
   }
 
   startSecondGateway(): Child {
     const { dns, piece } = SECOND_GATEWAY;
     const own = `ports { dns = ${this.port(dns)} } pieces { dns-gateway { address = "127.0.0.1:${this.port(piece)}" } }`;
-    const child = new Child('second-gateway', [...this.argvOf('dns-gateway'), '-hcl', own]);
+    const child = new Child('second-gateway', [...this.argvOf('dns-gateway'), '-hcl', own], this.proxy);
     this.children.set('second-gateway', child);
     return child;
   }

@@ -1,4 +1,5 @@
 import { Client, credentials, Server, ServerCredentials, type ServiceError, status } from '@grpc/grpc-js';
+import { proxyVariables } from '@tribune/testkit';
 import { InstanceList } from './instance-list';
 import type { Instance } from '../src/services/instance';
 import type { Tribune } from '../src/tribune';
@@ -93,6 +94,13 @@ describe('tribune:///NAME', () => {
     list.set(b, c);
     await connectedTo(call, 'c');
     expect(await counts(call, 10)).toEqual({ b: 5, c: 5 });
+  });
+
+  it('reaches the instances directly on a machine with a proxy', async () => {
+    registerResolver(tribune as unknown as Tribune);
+    list.set(await start('a'));
+    const environment = jest.replaceProperty(process, 'env', { ...process.env, ...(await proxyVariables()) });
+    expect(await connect()().finally(() => environment.restore())).toBe('a');
   });
 
   it('a stopped server gets no calls, and calls again when it is back', async () => {

@@ -14,6 +14,7 @@ export { binaryOf, Child, residentMiB, ROOT, TRIBUNE, type Ending } from './agen
 export { freshResolver } from './agents/dns-resolver';
 export { GossipProcess, type GossipPorts } from './agents/gossip-process';
 export { HttpClient, textOf, type Answer } from './agents/http-client';
+export { proxyVariables, type ProxyVariables } from './agents/refusing-proxy';
 export { TestAgent } from './agents/test-agent';
 export { onLinux, onPosix, skipUnless } from './skipping';
 export { VanishingRelay } from './vanishing-relay';

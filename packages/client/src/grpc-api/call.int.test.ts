@@ -1,7 +1,11 @@
 import { createServer, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import { status } from '@grpc/grpc-js';
+import { proxyVariables } from '@tribune/testkit';
 import { connectGrpc } from './connect';
+
+beforeAll(async () => void jest.replaceProperty(process, 'env', { ...process.env, ...(await proxyVariables()) }));
+afterAll(() => void jest.restoreAllMocks());
 
 /** Returns the status codes of a write and a read at a server that treats each call like this. */
 async function codesAt(treat: (stream: ServerHttp2Stream) => void): Promise<readonly unknown[]> {

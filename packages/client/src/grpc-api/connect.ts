@@ -31,7 +31,12 @@ export interface GrpcApi {
 }
 
 /** A lost agent is tried again within a second, not after gRPC's two minutes, and noticed when it no longer answers. */
-const CHANNEL: ChannelOptions = { 'grpc.max_reconnect_backoff_ms': 1_000, 'grpc.keepalive_time_ms': 30_000 };
+const CHANNEL: ChannelOptions = {
+  'grpc.max_reconnect_backoff_ms': 1_000,
+  'grpc.keepalive_time_ms': 30_000,
+  // The agent is reached directly, whatever `http_proxy` says.
+  'grpc.enable_http_proxy': 0,
+};
 
 /** Tribune's gRPC API, which Consul does not have. It connects with the first call. */
 export function connectGrpc(options: GrpcApiOptions = {}): GrpcApi {

@@ -5,6 +5,7 @@ import type { Instance } from '../services/instance';
 import type { Services } from '../services/services';
 import { Backoff } from '../transport/backoff';
 import { attributesOf, LOAD_BALANCER } from './balanced-load-balancer';
+import { bypassProxy, nameOf } from './direct-target';
 
 const LONGEST_PAUSE_MS = 30_000;
 
@@ -24,13 +25,15 @@ export class ServiceResolver implements experimental.Resolver {
     private readonly policy: BalancingPolicy,
     private readonly subscription: Subscription,
   ) {
-    const { path } = subscription.target;
+    const path = nameOf(subscription.target);
     this.name = serviceNameFrom(path) ?? { service: path };
   }
 
   /** The name that a server's certificate must have. */
   static getDefaultAuthority(target: experimental.GrpcUri): string {
-    return target.path;
+    // A new channel calls this just before it looks for a proxy.
+    bypassProxy(target);
+    return nameOf(target);
   }
 
   /** Changes are reported without being asked for. */

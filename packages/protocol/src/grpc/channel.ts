@@ -47,6 +47,8 @@ const CHANNEL_OPTIONS: ChannelOptions = {
   'grpc.max_send_message_length': -1,
   'grpc.use_local_subchannel_pool': 1,
   'grpc.enable_channelz': 0,
+  // grpc-js would otherwise send the cluster's own traffic to the machine's `http_proxy`.
+  'grpc.enable_http_proxy': 0,
 };
 
 /** A client stub of one service; the only place where grpc-js channels are configured. Close it with `client.close()`. */

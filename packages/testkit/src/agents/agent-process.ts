@@ -4,9 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually, PermanentError } from '../eventually';
 import { freePort } from '../free-port';
-import { Child, type ChildOptions, TRIBUNE } from './child';
+import { binaryOf, Child, ROOT, TRIBUNE, type ChildOptions } from './child';
 import { freshResolver } from './dns-resolver';
 import { HttpClient } from './http-client';
+import { proxyVariables, type ProxyVariables } from './refusing-proxy';
 
 /** It is long enough for a busy machine, and leaves a wait the time to repeat a query that was lost in a restart. */
 const DNS_TIMEOUT_MS = 30_000;
@@ -47,6 +48,7 @@ export class AgentProcess {
     private prefix: readonly string[],
     /** Address of its HTTP API. */
     readonly host: string,
+    private readonly proxy: ProxyVariables,
     private readonly launch?: Launch,
   ) {
     this.http = new HttpClient(ports.http, undefined, host, (error) => this.explain(error));
@@ -70,7 +72,7 @@ export class AgentProcess {
     };
     const complete = { ...defaults, ports: chosen, ...configuration };
     writeFileSync(join(folder, 'agent.json'), JSON.stringify(complete));
-    return new AgentProcess(name, chosen, folder, prefix, complete.client_addr);
+    return new AgentProcess(name, chosen, folder, prefix, complete.client_addr, await proxyVariables());
   }
 
   /** Returns an agent that has exactly this configuration, in a directory that the caller chooses. */
@@ -79,7 +81,7 @@ export class AgentProcess {
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, 'agent.json'), JSON.stringify({ data_dir: join(folder, 'data'), ...configuration }));
     // Consul would ask its maker for updates.
-    return new AgentProcess(name, ports, folder, [], host, launch).surround({ CHECKPOINT_DISABLE: '1' });
+    return new AgentProcess(name, ports, folder, [], host, {}, launch).surround({ CHECKPOINT_DISABLE: '1' });
   }
 
   static async choosePorts(): Promise<AgentPorts> {
@@ -108,7 +110,9 @@ export class AgentProcess {
   start(...flags: string[]): this {
     const [executable, ...words] = this.launch?.program ?? [process.execPath, this.binary];
     const argv = [...words, 'agent', `-config-file=${join(this.folder, 'agent.json')}`, ...flags];
-    this.child = new Child(this.name, argv, this.environment, this.prefix, { ...this.launch, executable });
+    // Releases up to 0.4.0 form no cluster behind a proxy.
+    const environment = this.binary === binaryOf(ROOT) ? { ...this.proxy, ...this.environment } : this.environment;
+    this.child = new Child(this.name, argv, environment, this.prefix, { ...this.launch, executable });
     return this;
   }
 
