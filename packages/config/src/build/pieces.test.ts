@@ -1,9 +1,9 @@
-import { availableParallelism } from 'node:os';
 import { onPosix } from '../../../testkit/src/skipping';
 import { testMachine } from '../testing';
 import { loadConfig } from '../load-config';
 import { parseFlags } from '../load/flags';
 import { ConfigError, problemLine } from '../schema/problem';
+import { autoCount } from './pieces';
 
 const machine = testMachine('eth0 10.0.0.11/24');
 const load = (hcl: string, ...flags: string[]) =>
@@ -35,7 +35,7 @@ test('a process runs the pieces that its flags name, and finds the others with t
 
 onPosix('workers').test('pieces run several times where it is asked for', () => {
   const hcl = 'pieces { catalog-api { instances = 3 } dns-gateway { instances = "auto" } }';
-  const auto = Math.max(1, Math.floor(availableParallelism() / 2));
+  const auto = autoCount([3, 'auto']);
   expect(load(hcl).processes).toEqual({ 'catalog-api': 3, ...(auto > 1 && { 'dns-gateway': auto }) });
   expect(load('layout = "processes"').processes).toEqual({
     gossip: 1,
@@ -63,4 +63,15 @@ test.each([
 
 test('DNS alone needs no token for the state', () => {
   expect(problemsOf('server = true acl { enabled = true }', '-pieces=dns-gateway')).toEqual([]);
+});
+
+test.each([
+  [['auto'], 64, 65_536, 32],
+  [['auto'], 3, 65_536, 1],
+  [['auto'], 64, 1_024, 4],
+  [['auto', 'auto'], 64, 1_024, 2],
+  [['auto', 3, 1, 1], 64, 2_048, 3],
+  [['auto'], 64, 128, 1],
+] as const)('among %j, with %d cores and %d MiB, auto is %d', (counts, cores, mib, expected) => {
+  expect(autoCount(counts, cores, mib * 2 ** 20)).toBe(expected);
 });

@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { isIP } from 'node:net';
 import { splitHostPort } from '@tribune/platform';
+import { memoryLimitBytes } from '@tribune/platform/memory-limit';
 import type { PiecesConfig } from '../agent-config';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { PIECES, REPEATED_PIECES, type PieceName } from '../schema/pieces';
@@ -28,22 +29,36 @@ export function buildPieces(given: DecodedAgent, report: Report): PiecesConfig {
       Record<PieceName, string>
     >,
     otherGateways: pieces['dns-gateway'].other_addresses.map(targetOf),
-    processes: Object.fromEntries([
-      ...(given.layout === 'processes' ? here.map((name) => [name, 1]) : []),
-      ...REPEATED_PIECES.filter((name) => here.includes(name))
-        .map((name) => [name, countOf(pieces[name].instances)] as const)
-        .filter(([, count]) => count > 1),
-    ]),
+    processes: processesOf(given, here),
     worker: { count: 1, index: 0 },
   };
 }
 
+/** A worker needs about this much memory under load, with the replica of a small catalog. */
+const WORKER_BYTES = 128 << 20;
+
+function processesOf({ layout, pieces }: DecodedAgent, here: readonly PieceName[]): PiecesConfig['processes'] {
+  const counts = new Map<PieceName, number | 'auto'>(layout === 'processes' ? here.map((name) => [name, 1]) : []);
+  for (const name of REPEATED_PIECES)
+    if (here.includes(name) && pieces[name].instances !== 1) counts.set(name, pieces[name].instances);
+  const auto = autoCount([...counts.values()]);
+  const resolved = [...counts].map(([name, count]) => [name, count === 'auto' ? auto : count] as const);
+  return Object.fromEntries(resolved.filter(([, count]) => count > 1 || layout === 'processes'));
+}
+
 /**
- * Half of the processors: consensus, gossip and checks need one, and so do the programs for which the agent works. A machine with
- * two or three needs no further process.
+ * Returns what `auto` means among these numbers of processes. It takes half of the cores, because consensus, gossip, checks and
+ * the applications need the others. All workers together get half of the memory limit, because the data may fill the other half.
  */
-const countOf = (instances: number | 'auto'): number =>
-  instances === 'auto' ? Math.max(1, Math.floor(availableParallelism() / 2)) : instances;
+export function autoCount(
+  counts: readonly (number | 'auto')[],
+  cores: number = availableParallelism(),
+  limitBytes: number = memoryLimitBytes(),
+): number {
+  const fixed = counts.filter((count) => count !== 'auto');
+  const room = limitBytes / 2 / WORKER_BYTES - fixed.reduce((sum, count) => sum + count, 0);
+  return Math.max(1, Math.floor(Math.min(cores / 2, room / Math.max(1, counts.length - fixed.length))));
+}
 
 /** gRPC writes Unix sockets so. */
 const targetOf = (address: string): string => address.replace(/^unix:\/\//, 'unix:');

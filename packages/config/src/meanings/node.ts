@@ -38,7 +38,7 @@ export const nodeTopics: readonly Topic[] = [
       'pieces.dns-gateway.other_addresses':
         'The addresses of [further DNS gateways](../guides/components.md#replace-a-dns-gateway), which then get reloads and new tokens, too.',
       'pieces.catalog-api.instances':
-        'The number of worker processes for HTTP and gRPC. `auto` starts one per two CPU cores.',
+        'The number of worker processes for HTTP and gRPC. `auto` starts one per two CPU cores, as far as the [memory](limits.md#memory) allows.',
       'pieces.dns-gateway.instances': 'The same for DNS.',
     },
   },

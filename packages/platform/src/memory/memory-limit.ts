@@ -1,14 +1,15 @@
 import { totalmem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
 import { passDescriptorsOn } from '../network/inherited-sockets';
+import { cgroupLimitBytes } from './cgroup-limit';
 
 const MIB = 1_048_576;
+const GIB = 1_024 * MIB;
 
-/** What this process may use: the limit of its container or systemd unit (cgroup v1 or v2), or the memory of the machine. Bytes. */
-export function memoryLimitBytes(): number {
-  const constrained = process.constrainedMemory();
-  return constrained > 0 ? Math.min(constrained, totalmem()) : totalmem();
-}
+let limitBytes: number | undefined;
+
+/** Returns what this process may use: the hard limit of its container or systemd unit at its start, or the machine's memory. */
+export const memoryLimitBytes = (): number => (limitBytes ??= Math.min(cgroupLimitBytes(), totalmem()));
 
 /** `bytes`, but at most this share of what the process may use. */
 export const withinMemory = (bytes: number, share: number): number =>
@@ -50,15 +51,26 @@ const HEAP_OPTION = '--max-old-space-size';
 const MALLOC = { MALLOC_ARENA_MAX: '1', MALLOC_MMAP_THRESHOLD_: '131072' };
 
 /**
- * Node takes half of the memory for its heap, but never less than 256 MiB: in a smaller container the kernel would kill it.
+ * Returns the size that the heap needs instead of Node's choice, if that does not suit the limit. Node takes half of the memory that it
+ * assumes, but never less than 256 MiB, which is too much for a small container. It also takes a reservation for the limit.
+ */
+export function correctedHeapBytes(limit: number, assumedBytes: number, heapBytes: number): number | undefined {
+  if (heapBytes > 1.1 * HEAP_SHARE * limit) return HEAP_SHARE * limit;
+  // V8 would have chosen this size for the real limit.
+  const usualBytes = Math.min(limit / 2, (limit < 15 * GIB ? 2 : 4) * GIB);
+  return assumedBytes > 0 && assumedBytes < limit && heapBytes < usualBytes ? usualBytes : undefined;
+}
+
+/**
  * The heap can only be chosen at the start, so the process starts again, in place: same process id, same files. Earlier
  * versions than Node 22.15 cannot do that; there NODE_OPTIONS helps.
  */
 export function restartWithinMemoryLimit(): void {
   const { execve, execPath, execArgv, argv, env } = process as NodeJS.Process & WithExecve;
-  const heapBytes = HEAP_SHARE * memoryLimitBytes();
+  const { heap_size_limit: given } = getHeapStatistics();
+  const heapBytes = correctedHeapBytes(memoryLimitBytes(), process.constrainedMemory(), given);
   const isChosen = [...execArgv, env['NODE_OPTIONS'] ?? ''].some((option) => option.includes(HEAP_OPTION));
-  if (isChosen || !execve || getHeapStatistics().heap_size_limit <= heapBytes * 1.1) return;
+  if (isChosen || !execve || heapBytes === undefined) return;
   const option = `${HEAP_OPTION}=${Math.floor(heapBytes / 1_048_576)}`;
   // These versions can also leave the debugger closed from the start (`tooling/bundle/signals.cjs`).
   const options = [...execArgv, '--disable-sigusr1', option];

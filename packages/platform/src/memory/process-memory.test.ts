@@ -1,5 +1,6 @@
-import { chosenHeapBytes } from './memory-limit';
+import { chosenHeapBytes, correctedHeapBytes } from './memory-limit';
 import { ProcessMemory } from './process-memory';
+import { cgroupLimitBytes } from './cgroup-limit';
 
 /** A process with live objects and garbage, where 1 is full. A collection takes 50 ms. */
 class World {
@@ -73,3 +74,32 @@ test.each([
   ['--max-old-space-size=384', 384 << 20],
   ['--max-old-space-size=384 --max_old_space_size=160', 160 << 20],
 ])('the heap of the options %s is %s', (options, bytes) => expect(chosenHeapBytes(options)).toBe(bytes));
+
+test.each([
+  ['no cgroups', '', {}, Infinity],
+  ['a reservation', '4:memory:/', { 'memory/memory.limit_in_bytes': 9, 'memory/memory.soft_limit_in_bytes': 1 }, 9],
+  ['soft limits', '0::/a', { 'a/memory.max': 'max', 'a/memory.high': 2, 'a/memory.low': 1 }, Infinity],
+  ['a slice', '0::/a/b/c', { 'a/memory.max': 7, 'a/b/memory.max': 'max', 'a/b/c/memory.max': 9 }, 7],
+  ['a parent in version 1', '5:cpu:/\n4:blkio,memory:/a/b\n0::/', { 'memory/a/memory.limit_in_bytes': 7 }, 7],
+  ['a hidden parent', '4:memory:/pod/a', { 'memory/memory.stat': 'rss 1\nhierarchical_memory_limit 5' }, 5],
+  ['a unit in a container', '4:memory:/docker/a/unit', { 'other/unit/memory.limit_in_bytes': 3 }, 3],
+  ['the mount of another group', '4:memory:/docker/b', { 'other/memory.limit_in_bytes': 3 }, Infinity],
+])('the memory limit with %s', (_, membership, limits, expected) => {
+  const files = new Map(
+    Object.entries(limits).map(([name, value]) => [`/sys/fs/cgroup/${name}`, `${String(value)}\n`]),
+  );
+  files.set('/proc/self/cgroup', membership);
+  files.set('/proc/self/mountinfo', '40 36 0:36 /docker/a /sys/fs/cgroup/other rw - cgroup cgroup rw,memory\n');
+  expect(cgroupLimitBytes((path) => files.get(path) ?? '')).toBe(expected);
+});
+
+test.each([
+  [250, 250, 259, 150],
+  [1_000, 0, 4_288, 600],
+  [4_096, 128, 259, 2_048],
+  [4_096, 4_096, 2_240, undefined],
+  [8_192, 0, 2_240, undefined],
+])('with %d MiB, of which Node assumes %d, a heap of %d MiB is corrected to %s', (limit, assumed, heap, expected) => {
+  const MIB = 2 ** 20;
+  expect(correctedHeapBytes(limit * MIB, assumed * MIB, heap * MIB)).toBe(expected && expected * MIB);
+});
