@@ -160,14 +160,19 @@ export default {
     ),
     'injected-time': reportOn(
       [
-        'CallExpression[callee.name=/^set(Timeout|Interval)$/]',
         'NewExpression[callee.name="Date"][arguments.length=0]',
         'MemberExpression[object.name=/^(Date|performance)$/][property.name="now"]',
-        'MemberExpression[object.name="AbortSignal"][property.name="timeout"]',
         'MemberExpression[object.name="Math"][property.name="random"]',
-        'ImportDeclaration[source.value=/^node:timers/] > ImportSpecifier[imported.name!="setImmediate"]',
       ],
       'Take the Clock or the Random port, so that tests control the time.',
+    ),
+    'one-timer': reportOn(
+      [
+        'CallExpression[callee.name=/^set(Timeout|Interval)$/]',
+        'MemberExpression[object.name="AbortSignal"][property.name="timeout"]',
+        'ImportDeclaration[source.value=/^node:timers/] > ImportSpecifier[imported.name!="setImmediate"]',
+      ],
+      "Take the Clock of @tribune/platform. Node's own timers fire at once above 24.8 days.",
     ),
     'requests-with-length': withoutImportOf('request', 'Use sendRequest of @tribune/platform/http.'),
     requirements,

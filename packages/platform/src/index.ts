@@ -8,8 +8,10 @@ export {
   foregroundClock,
   sleep,
   systemClock,
+  SystemTimer,
   timeoutSignal,
   untilBeat,
+  withinTimerRange,
   type Clock,
   type Timer,
 } from './clock/clock';

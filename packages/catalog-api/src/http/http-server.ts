@@ -11,6 +11,7 @@ import {
   listenDualStack,
   systemClock,
   takesReservedDescriptor,
+  withinTimerRange,
   type Logger,
   type Security,
   type Startable,
@@ -196,10 +197,10 @@ export class HttpServer implements Startable {
     const { headersMs = HEADERS_MS, requestMs = REQUEST_MS } = this.limits;
     const server = newServer(security, this.logger, {
       requireHostHeader: false,
-      headersTimeout: headersMs,
-      requestTimeout: requestMs,
-      connectionsCheckingInterval: headersMs,
-      keepAliveTimeout: this.limits.idleMs ?? NO_IDLE_LIMIT,
+      headersTimeout: withinTimerRange(headersMs),
+      requestTimeout: withinTimerRange(requestMs),
+      connectionsCheckingInterval: withinTimerRange(headersMs),
+      keepAliveTimeout: withinTimerRange(this.limits.idleMs ?? NO_IDLE_LIMIT),
       keepAlive: true,
       keepAliveInitialDelay: PROBE_MS,
       maxHeaderSize: this.headerBytesMax,

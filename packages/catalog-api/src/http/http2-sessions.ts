@@ -7,6 +7,7 @@ import {
 } from 'node:http2';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { withinTimerRange } from '@tribune/platform';
 import type { ConnectionCap } from './connection-cap';
 import { Http2Exchange, requestHead } from './http2-exchange';
 
@@ -63,7 +64,7 @@ export class Http2Sessions {
     this.sessions.add(session);
     session.once('close', () => this.sessions.delete(session));
     session.setLocalWindowSize(SESSION_WINDOW_BYTES);
-    session.on('timeout', () => open === 0 && session.close()).setTimeout(this.options.idleMs);
+    session.on('timeout', () => open === 0 && session.close()).setTimeout(withinTimerRange(this.options.idleMs));
     session.on('stream', (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, _flags: number, raw?: string[]) => {
       open++;
       // A reset by the client is an error of the stream, and ends its exchange.

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
+import { SystemTimer } from '@tribune/platform';
 
 /** Where the answer of an {@link InnerConnection} goes. */
 export interface Outlet {
@@ -22,7 +23,7 @@ const SLICE_BYTES = 64 << 10;
 export class InnerConnection extends Duplex {
   readonly remoteAddress: string | undefined;
   readonly remotePort: number | undefined;
-  private idle: NodeJS.Timeout | undefined;
+  private idle: SystemTimer | undefined;
 
   constructor(
     client: Pick<Socket, 'remoteAddress' | 'remotePort'>,
@@ -35,8 +36,8 @@ export class InnerConnection extends Duplex {
 
   /** Works as that of a socket, for writes. */
   setTimeout(ms: number, listener?: () => void): this {
-    clearTimeout(this.idle);
-    this.idle = ms > 0 && !this.destroyed ? setTimeout(() => this.emit('timeout'), ms).unref() : undefined;
+    this.idle?.cancel();
+    this.idle = ms > 0 && !this.destroyed ? new SystemTimer(ms, () => this.emit('timeout')) : undefined;
     return listener ? this.once('timeout', listener) : this;
   }
 
@@ -46,7 +47,7 @@ export class InnerConnection extends Duplex {
 
   override _write(bytes: Buffer, encoding: BufferEncoding, done: () => void): void {
     this.outlet.write(bytes.subarray(0, SLICE_BYTES), () => {
-      this.idle?.refresh();
+      this.idle?.restart();
       if (bytes.length > SLICE_BYTES && !this.destroyed) this._write(bytes.subarray(SLICE_BYTES), encoding, done);
       else done();
     });

@@ -1,4 +1,5 @@
 import { CONFIG_ENTRY_KINDS } from '@tribune/model';
+import { timeoutSignal } from '@tribune/platform/clock';
 import { flagsOf, type Manual } from '../commands/command';
 import type { FlagTable } from '../flags/flag';
 import { parseFlags } from '../flags/parse-flags';
@@ -63,7 +64,7 @@ function flagNoun(usage: string, flag: string): Noun | undefined {
 }
 
 async function namesOf(client: HttpClient, noun: Noun, start: string, kind: unknown): Promise<readonly string[]> {
-  const sent = { signal: AbortSignal.timeout(TIMEOUT_MS) };
+  const sent = { signal: timeoutSignal(TIMEOUT_MS) };
   if (noun === 'service') return Object.keys(await client.ask('GET /v1/catalog/services', {}, sent));
   if (noun === 'entry')
     return (await client.ask('GET /v1/config/{kind}', { kind: String(kind) }, sent)).map(({ Name }) => Name);

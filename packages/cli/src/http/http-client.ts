@@ -13,6 +13,7 @@ import {
   type Asked,
   type RequestBody,
 } from '@tribune/platform/http';
+import { SystemTimer } from '@tribune/platform/clock';
 import { parseJson } from '../json/exact-json';
 import { tenancyNamed, type Tenancy } from '../tenancy/tenancy';
 import { connectionError, unexpectedStatus } from './failure';
@@ -120,17 +121,17 @@ export class HttpClient {
     outer?.throwIfAborted();
     const limit = new AbortController();
     const abort = (): void => limit.abort(outer?.reason);
-    const timer = setTimeout(() => {
+    const timer = new SystemTimer(silenceMsMax, () => {
       this.closeIdleConnections();
       limit.abort(this.failureOf(request, new Error('i/o timeout')));
-    }, silenceMsMax);
+    });
     const onReceived = (bytes: number): void => {
-      timer.refresh();
+      timer.restart();
       request.onReceived?.(bytes);
     };
     outer?.addEventListener('abort', abort);
     return this.exchange({ ...request, signal: limit.signal, onReceived }).finally(() => {
-      clearTimeout(timer);
+      timer.cancel();
       outer?.removeEventListener('abort', abort);
     });
   }

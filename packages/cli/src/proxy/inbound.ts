@@ -1,7 +1,7 @@
 import { constants, type X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { createServer, type Server, type TLSSocket } from 'node:tls';
-import { tlsReason } from '@tribune/platform';
+import { tlsReason, withinTimerRange } from '@tribune/platform';
 import type { Caller } from './agent-api';
 import type { Inbound } from './configuration';
 import { dial } from './dial';
@@ -31,7 +31,7 @@ export class InboundPort implements ProxyPort {
       rejectUnauthorized: false,
       allowHalfOpen: true,
       noDelay: true,
-      handshakeTimeout: inbound.handshakeMs,
+      handshakeTimeout: withinTimerRange(inbound.handshakeMs),
     });
     if (inbound.connectionsMax > 0) this.server.maxConnections = inbound.connectionsMax;
     this.server.on('tlsClientError', (error, socket) => {

@@ -1,4 +1,5 @@
 import { Transform } from 'node:stream';
+import { every, foregroundClock } from '@tribune/platform/clock';
 import { readableBytes } from '../output/readable-bytes';
 import type { Terminal } from './terminal';
 
@@ -24,12 +25,12 @@ export async function withProgress<T>(
   const startMs = performance.now();
   let done = 0;
   const draw = (): void => showStatus(progressText(what, done, performance.now() - startMs));
-  const timer = setInterval(draw, REDRAW_MS);
+  const timer = every(foregroundClock, REDRAW_MS, draw);
   draw();
   try {
     return await work((amount) => void (done += amount));
   } finally {
-    clearInterval(timer);
+    timer.cancel();
     showStatus('');
   }
 }

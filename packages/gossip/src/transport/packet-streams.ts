@@ -1,4 +1,5 @@
 import type { Duplex } from 'node:stream';
+import { SystemTimer } from '@tribune/platform';
 import type { FarMembers } from './far-members';
 import { malformed } from './codec/wire-error';
 
@@ -12,7 +13,7 @@ const UNSENT_BYTES_MAX = 1 << 20;
 
 interface Lane {
   readonly connection: Duplex;
-  readonly idle: NodeJS.Timeout;
+  readonly idle: SystemTimer;
 }
 
 /** Sends packets over connections: each has its length before it, in four bytes. */
@@ -28,7 +29,7 @@ export class PacketStreams {
     try {
       const { connection, idle } = this.lanes.get(member) ?? this.open(member);
       if (connection.writableLength > UNSENT_BYTES_MAX) return this.lost();
-      idle.refresh();
+      idle.restart();
       const length = Buffer.alloc(LENGTH_BYTES);
       length.writeUInt32BE(packet.length);
       connection.write(Buffer.concat([length, packet]));
@@ -43,11 +44,11 @@ export class PacketStreams {
 
   private open(member: string): Lane {
     const connection = this.far.connect(member, 'packets');
-    const idle = setTimeout(() => connection.destroy(), IDLE_MS).unref();
+    const idle = new SystemTimer(IDLE_MS, () => connection.destroy());
     const lane = { connection, idle };
     this.lanes.set(member, lane);
     connection.on('error', this.lost).on('close', () => {
-      clearTimeout(idle);
+      idle.cancel();
       if (this.lanes.get(member) === lane) this.lanes.delete(member);
     });
     // Members answer over connections of their own.

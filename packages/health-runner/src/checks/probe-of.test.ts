@@ -5,7 +5,7 @@ import { kindOf, outputBytesMaxOf, probeOf } from './probe-of';
 test.each([
   [1, 1],
   [1_500_000_500, 1501],
-  [3600e9 * 10_000, 2 ** 31 - 1],
+  [3600e9 * 10_000, 24 * 86_400_000],
   [0, 10_000],
 ])('a timeout of %d ns is %d ms', (ns, ms) => {
   expect(timeoutMsOf(ns)).toBe(ms);

@@ -1,6 +1,6 @@
 import type { SecureContextOptions } from 'node:tls';
+import { withinTimerRange } from '@tribune/platform';
 import type { Observation } from '../core/check-state';
-import { TIMER_MS_MAX } from '../schedule/timer-queue';
 
 /** The agent's own certificate and authorities. Read for each connection, because they can change. */
 export type AgentTls = () => Pick<SecureContextOptions, 'ca' | 'cert' | 'key'>;
@@ -26,4 +26,4 @@ const PROBE_TIMEOUT_MS = 10_000;
 
 /** Whole milliseconds, limited to the maximum of a timer. */
 export const timeoutMsOf = (timeoutNs: number, defaultMs = PROBE_TIMEOUT_MS): number =>
-  timeoutNs > 0 ? Math.min(TIMER_MS_MAX, Math.ceil(timeoutNs / 1e6)) : defaultMs;
+  timeoutNs > 0 ? withinTimerRange(Math.ceil(timeoutNs / 1e6)) : defaultMs;

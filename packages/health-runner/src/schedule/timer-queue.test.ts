@@ -1,6 +1,5 @@
-import type { Clock } from '@tribune/platform';
 import { SimClock } from '@tribune/testkit';
-import { TimerQueue, TIMER_MS_MAX } from './timer-queue';
+import { TimerQueue } from './timer-queue';
 
 test('callbacks run at their time, with one timer', () => {
   const clock = new SimClock();
@@ -25,25 +24,6 @@ test('a callback may schedule another one', () => {
   timers.after(10, again);
   clock.advance(100);
   expect(count).toBe(10);
-});
-
-test('delays above the maximum of a timer are split', () => {
-  const clock = new SimClock();
-  const delays: number[] = [];
-  const recording: Clock = {
-    monotonicMs: () => clock.monotonicMs(),
-    wallMs: () => clock.wallMs(),
-    setTimer(delayMs, callback) {
-      delays.push(delayMs);
-      return clock.setTimer(delayMs, callback);
-    },
-  };
-  let ran = false;
-  new TimerQueue(recording).after(3 * TIMER_MS_MAX, () => (ran = true));
-  clock.advance(3 * TIMER_MS_MAX - 1);
-  expect(ran).toBe(false);
-  clock.advance(1);
-  expect([ran, Math.max(...delays)]).toEqual([true, TIMER_MS_MAX]);
 });
 
 test('a stopped queue runs no callbacks', () => {

@@ -1,9 +1,6 @@
 import type { Clock, Timer } from '@tribune/platform';
 import { DeadlineHeap, type Deadline } from './deadline-heap';
 
-/** Node's timers are limited to 31 bits of milliseconds (24.8 days); a longer delay would fire at once. */
-export const TIMER_MS_MAX = 2 ** 31 - 1;
-
 /** Runs callbacks at their time with one timer of the clock. */
 export class TimerQueue {
   private readonly deadlines = new DeadlineHeap();
@@ -23,7 +20,7 @@ export class TimerQueue {
     this.timer?.cancel();
     this.timerDueMs = dueMs;
     // If the timer fires early, nothing is due, and it is set again.
-    const delayMs = Math.min(TIMER_MS_MAX, Math.max(0, dueMs - this.clock.monotonicMs()));
+    const delayMs = Math.max(0, dueMs - this.clock.monotonicMs());
     this.timer = this.clock.setTimer(delayMs, () => this.turn());
   }
 

@@ -1,5 +1,4 @@
 import type { Random } from '@tribune/platform';
-import { TIMER_MS_MAX } from '../schedule/timer-queue';
 
 /** Clusters up to this size sync at the base interval (Consul, "Anti-Entropy"). */
 const NODES_AT_BASE = 128;
@@ -14,7 +13,7 @@ export function syncScale(nodes: number): number {
  * at the same time.
  */
 export function fullSyncDelayMs(baseMs: number, nodes: number, random: Random): number {
-  return Math.min(TIMER_MS_MAX, baseMs * syncScale(nodes) * (1 + random.next()));
+  return baseMs * syncScale(nodes) * (1 + random.next());
 }
 
 /** The delay after a failed sync: it doubles up to the maximum, with a jitter of 25 %. */
@@ -25,5 +24,5 @@ export function retryDelayMs(failures: number, maxMs: number, random: Random): n
 
 /** The delay of outputs: between 0.5 and 1.5 intervals (Consul's `check_update_interval`). */
 export function outputDelayMs(intervalMs: number, random: Random): number {
-  return Math.min(TIMER_MS_MAX, intervalMs * (0.5 + random.next()));
+  return intervalMs * (0.5 + random.next());
 }

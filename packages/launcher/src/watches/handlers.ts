@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { urlToHttpOptions } from 'node:url';
 import type { WatchHandler } from '@tribune/config';
-import { foregroundClock, sleep } from '@tribune/platform';
+import { foregroundClock, sleep, withinTimerRange } from '@tribune/platform';
 import { startChild, type ChildEnd } from '@tribune/platform/child';
 import { acceptSloppyAnswer, sendRequest, throughProxy } from '@tribune/platform/http';
 
@@ -54,7 +54,7 @@ function post(
   const asked = throughProxy({
     ...urlToHttpOptions(new URL(handler.url)),
     method: handler.method,
-    timeout: handler.timeoutMs,
+    timeout: withinTimerRange(handler.timeoutMs),
     signal,
     agent: false,
     rejectUnauthorized: !handler.tlsSkipVerify,

@@ -1,4 +1,4 @@
-import { every, sleep, systemClock, untilBeat } from './clock';
+import { every, foregroundClock, sleep, systemClock, SystemTimer, timeoutSignal, untilBeat } from './clock';
 
 describe('the system clock', () => {
   it('does not run a timer of a month at once', async () => {
@@ -43,4 +43,30 @@ it.each([
   [1_999.5, 1_000.5],
 ])('at %d ms, the next beat of a second is in %d ms', (nowMs, delayMs) => {
   expect(untilBeat({ monotonicMs: () => nowMs }, 1_000)).toBe(delayMs);
+});
+
+describe.each([30, 3_650])('a delay of %d days', (days) => {
+  beforeEach(() => void jest.useFakeTimers());
+  afterEach(() => void jest.useRealTimers());
+
+  it.each<[string, (delayMs: number, done: () => void) => unknown]>([
+    ['the system clock', systemClock.setTimer],
+    ['the foreground clock', foregroundClock.setTimer],
+    ['a signal', (delayMs, done) => timeoutSignal(delayMs).addEventListener('abort', done)],
+    [
+      'a restarted timer',
+      (delayMs, done) => {
+        const timer = new SystemTimer(delayMs, done);
+        jest.advanceTimersByTime(delayMs - 1);
+        timer.restart();
+      },
+    ],
+  ])('is exact with %s', (_, start) => {
+    const done = jest.fn();
+    start(days * 86_400_000, done);
+    jest.advanceTimersByTime(days * 86_400_000 - 1);
+    expect(done).not.toHaveBeenCalled();
+    jest.advanceTimersByTime(1);
+    expect(done).toHaveBeenCalledTimes(1);
+  });
 });

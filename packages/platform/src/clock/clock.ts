@@ -12,34 +12,63 @@ export interface Timer {
   cancel(): void;
 }
 
+/** Node fires a timer above 24.8 days at once. This is a little less, because libraries add margins to their timeouts. */
+const NODE_TIMER_MS_MAX = 24 * 86_400_000;
+
+/** Limits a timeout that Node or a library runs with a timer of its own, such as that of a socket or a gRPC call. */
+export const withinTimerRange = (timeoutMs: number): number => Math.min(timeoutMs, NODE_TIMER_MS_MAX);
+
+/** The only user of Node's timers. It splits a delay that is too long for them. */
+export class SystemTimer implements Timer {
+  private handle: NodeJS.Timeout | undefined;
+
+  constructor(
+    private readonly delayMs: number,
+    private readonly callback: () => void,
+    private readonly keepsProcessAlive = false,
+  ) {
+    this.arm(delayMs);
+  }
+
+  cancel(): void {
+    clearTimeout(this.handle);
+    this.handle = undefined;
+  }
+
+  /** Starts the delay again, unless the timer was cancelled. */
+  restart(): void {
+    if (!this.handle || this.delayMs <= NODE_TIMER_MS_MAX) return void this.handle?.refresh();
+    this.cancel();
+    this.arm(this.delayMs);
+  }
+
+  private arm(leftMs: number): void {
+    const next = leftMs > NODE_TIMER_MS_MAX ? (): void => this.arm(leftMs - NODE_TIMER_MS_MAX) : this.callback;
+    this.handle = setTimeout(next, withinTimerRange(leftMs));
+    if (!this.keepsProcessAlive) this.handle.unref();
+  }
+}
+
 export const systemClock: Clock = {
   monotonicMs: () => performance.now(),
   wallMs: () => Date.now(),
-  setTimer(delayMs, callback) {
-    let handle: NodeJS.Timeout;
-    // Node fires longer timers immediately, so they are split.
-    const arm = (leftMs: number): void => {
-      const stretch = Math.min(leftMs, NODE_TIMER_MS_MAX);
-      handle = setTimeout(() => (leftMs > stretch ? arm(leftMs - stretch) : callback()), stretch).unref();
-    };
-    arm(delayMs);
-    return { cancel: () => clearTimeout(handle) };
-  },
+  setTimer: (delayMs, callback) => new SystemTimer(delayMs, callback),
 };
-
-const NODE_TIMER_MS_MAX = 2 ** 31 - 1;
 
 /** The system clock with timers that keep the process alive. */
 export const foregroundClock: Clock = {
   ...systemClock,
-  setTimer(delayMs, callback) {
-    const handle = setTimeout(callback, delayMs);
-    return { cancel: () => clearTimeout(handle) };
-  },
+  setTimer: (delayMs, callback) => new SystemTimer(delayMs, callback, true),
 };
 
 /** A signal that aborts after this time of the system clock. */
-export const timeoutSignal = (limitMs: number): AbortSignal => AbortSignal.timeout(limitMs);
+export function timeoutSignal(limitMs: number): AbortSignal {
+  const controller = new AbortController();
+  systemClock.setTimer(limitMs, () => controller.abort(timeoutError()));
+  return controller.signal;
+}
+
+export const timeoutError = (): Error => new DOMException('The operation was aborted due to timeout', 'TimeoutError');
 
 /** Runs `callback` after each interval, until the timer is cancelled. */
 export function every(clock: Clock, intervalMs: number, callback: () => void): Timer {

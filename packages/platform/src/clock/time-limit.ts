@@ -1,4 +1,4 @@
-import { systemClock } from './clock';
+import { systemClock, timeoutError } from './clock';
 
 export interface TimeLimit {
   readonly signal: AbortSignal;
@@ -23,7 +23,7 @@ export function timeLimit(signal: AbortSignal, limitMs: number): TimeLimit {
   };
   const timer = systemClock.setTimer(limitMs, () => {
     end();
-    limited.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError'));
+    limited.abort(timeoutError());
   });
   signal.addEventListener('abort', forward, { once: true });
   return { signal: limited.signal, end };

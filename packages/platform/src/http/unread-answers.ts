@@ -1,5 +1,6 @@
 import type { ServerResponse } from 'node:http';
 import { withinMemory } from '../memory/memory-limit';
+import { withinTimerRange } from '../clock/clock';
 
 /** If a client reads nothing of its answer for this time, the connection is closed to free memory. Milliseconds. */
 export const STALLED_READER_MS = 60_000;
@@ -43,7 +44,7 @@ export function cutOffWhenStalled(response: ServerResponse, stalledMs: number): 
   const { socket } = response;
   if (!socket) return;
   const cutOff = (): void => void socket.destroy();
-  socket.setTimeout(stalledMs, cutOff);
+  socket.setTimeout(withinTimerRange(stalledMs), cutOff);
   response.once('close', () => {
     socket.setTimeout(0);
     socket.removeListener('timeout', cutOff);

@@ -7,6 +7,7 @@ import { readTlsFiles, type KeyPair, type TlsFiles } from './tls-files';
 import { tlsDefaults, type TlsSettings } from './tls-settings';
 import { pemBlocks } from './system-authorities';
 import { trustAnchors } from './trust';
+import { withinTimerRange } from '../clock/clock';
 
 /** What servers issue to a client agent (`auto_encrypt`, `auto_config`). PEM. */
 export interface IssuedCertificate extends KeyPair {
@@ -129,7 +130,7 @@ export class TransportSecurity {
       ...this.contextOptions(),
       requestCert: verifyIncoming,
       rejectUnauthorized: verifyIncoming,
-      handshakeTimeout: handshakeTimeoutMs,
+      handshakeTimeout: withinTimerRange(handshakeTimeoutMs),
     };
   }
 

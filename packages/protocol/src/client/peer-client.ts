@@ -1,5 +1,5 @@
 import { connectivityState, type Client, type ClientDuplexStream } from '@grpc/grpc-js';
-import { systemClock, type Security } from '@tribune/platform';
+import { systemClock, withinTimerRange, type Security } from '@tribune/platform';
 import { callUnary, openClient } from '../grpc/channel';
 import {
   PEER_MESSAGE_BYTES_MAX,
@@ -41,7 +41,7 @@ export function connectPeer(address: string, security: Security): PeerConnection
 /** Whether the server can be reached: false as soon as that has failed, or after this time. */
 async function connects(client: Client, timeoutMs: number): Promise<boolean> {
   const channel = client.getChannel();
-  const deadline = new Date(systemClock.wallMs() + timeoutMs);
+  const deadline = new Date(systemClock.wallMs() + withinTimerRange(timeoutMs));
   for (;;) {
     const state = channel.getConnectivityState(true);
     if (state === connectivityState.READY) return true;

@@ -7,7 +7,7 @@ import {
   type ChannelOptions,
   type ServiceError,
 } from '@grpc/grpc-js';
-import { splitHostPort, systemClock, TransportSecurity, type Security } from '@tribune/platform';
+import { splitHostPort, systemClock, TransportSecurity, withinTimerRange, type Security } from '@tribune/platform';
 import type { ServedCall } from '../api/origin';
 import { channelCredentials } from './channel-security';
 import { loadService, type ServiceName } from './load-service';
@@ -64,8 +64,8 @@ export function openClient<Stub extends Client>(name: ServiceName, settings: Cha
     ...(settings.authority !== undefined && { 'grpc.default_authority': settings.authority }),
     ...(messageBytesMax !== undefined && { 'grpc.max_receive_message_length': messageBytesMax }),
     ...(keepalive && {
-      'grpc.keepalive_time_ms': keepalive.timeMs,
-      'grpc.keepalive_timeout_ms': keepalive.timeoutMs,
+      'grpc.keepalive_time_ms': withinTimerRange(keepalive.timeMs),
+      'grpc.keepalive_timeout_ms': withinTimerRange(keepalive.timeoutMs),
     }),
   }) as unknown as Stub;
 }
@@ -103,8 +103,11 @@ export function callUnary<Request, Response>(
 ): Promise<Response> {
   const call = (client as unknown as Record<string, UnaryMethod<Request, Response>>)[method]!.bind(client);
   return new Promise((resolve, reject) => {
-    const own = call(request, metadata, { deadline: systemClock.wallMs() + timeoutMs }, (error, response) =>
-      error ? reject(error) : resolve(response!),
+    const own = call(
+      request,
+      metadata,
+      { deadline: systemClock.wallMs() + withinTimerRange(timeoutMs) },
+      (error, response) => (error ? reject(error) : resolve(response!)),
     );
     serves?.once('cancelled', () => own.cancel());
   });

@@ -20,6 +20,7 @@ import {
   listenDualStack,
   messageOf,
   splitHostPort,
+  withinTimerRange,
   type FastCounter,
   type Logger,
   type OtherConnections,
@@ -287,8 +288,8 @@ export class GrpcServer implements Startable {
       'grpc.max_receive_message_length': isStranger ? STRANGER_MESSAGE_BYTES_MAX : messageBytesMax,
       'grpc.max_send_message_length': -1,
       'grpc.max_concurrent_streams': isStranger ? STRANGER_CALLS_MAX : 10_000,
-      'grpc.keepalive_time_ms': keepalive?.timeMs ?? 30_000,
-      'grpc.keepalive_timeout_ms': keepalive?.timeoutMs ?? 20_000,
+      'grpc.keepalive_time_ms': withinTimerRange(keepalive?.timeMs ?? 30_000),
+      'grpc.keepalive_timeout_ms': withinTimerRange(keepalive?.timeoutMs ?? 20_000),
       // channelz stays on, because `forceShutdown` ends only the connections in its records.
       interceptors: [...interceptors],
     });

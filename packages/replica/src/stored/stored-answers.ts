@@ -24,9 +24,6 @@ export interface StoredAnswersParts extends Omit<RecorderParts, 'succession'> {
 /** A question that a server responds to. */
 export type Forwarded = Question & { readonly request: string };
 
-/** The longest delay of a timer. */
-const TIMER_MS_MAX = 2 ** 31 - 1;
-
 /**
  * What a client agent has for the time when no server responds: the rows of the discovery topics that it has had, the servers'
  * responses to other requests, and the permissions of the tokens that asked.
@@ -170,7 +167,7 @@ export class StoredAnswers {
   lost(): void {
     const { clock, rule } = this.parts;
     this.recorder.lost();
-    this.expiry ??= clock.setTimer(Math.min(rule.remainingMs(0) + 1, TIMER_MS_MAX), () => this.interrupt());
+    this.expiry ??= clock.setTimer(rule.remainingMs(0) + 1, () => this.interrupt());
   }
 
   async stop(): Promise<void> {

@@ -1,4 +1,5 @@
 import type { PlanJson } from '@tribune/catalog-api';
+import { every, foregroundClock } from '@tribune/platform/clock';
 import { printJson } from '../../json/exact-json';
 import type { FileProblem } from './files';
 import type { DirectoryContents } from './read-directory';
@@ -11,7 +12,7 @@ export async function schemaProblems(
   if (Schemas.length === 0) return [];
   const thread = (require('@tribune/launcher') as typeof import('@tribune/launcher')).schemaThread();
   // The thread alone does not keep the process running.
-  const keepAlive = setInterval(() => undefined, 60_000);
+  const keepAlive = every(foregroundClock, 60_000, () => undefined);
   const shown = new Set<unknown>(
     Changes.filter(({ Kind, IsMasked }) => Kind === 'key' && !IsMasked).map(({ Name }) => Name),
   );
@@ -32,7 +33,7 @@ export async function schemaProblems(
     }
     return problems;
   } finally {
-    clearInterval(keepAlive);
+    keepAlive.cancel();
     await thread.stop();
   }
 }

@@ -1,4 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
+import { foregroundClock, sleep } from '@tribune/platform/clock';
 import { withContext } from '../../errors/command-error';
 import { HttpFailure } from '../../http/failure';
 import type { HttpClient } from '../../http/http-client';
@@ -103,7 +103,7 @@ async function withinRateLimit(send: () => Promise<void>): Promise<void> {
       return await send();
     } catch (error) {
       if (!(error instanceof HttpFailure) || error.status !== 429) throw error;
-      await delay(pauseMs);
+      await sleep(foregroundClock, pauseMs);
     }
   }
   return send();

@@ -1,5 +1,6 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { listenErrorText, splitHostPort } from '@tribune/platform';
+import { foregroundClock } from '@tribune/platform/clock';
 
 /** What the provider made the browser deliver. */
 export interface Callback {
@@ -58,9 +59,9 @@ export class CallbackListener {
   /** Lets an answer that is being sent arrive. */
   stop(): Promise<void> {
     return new Promise((resolve) => {
-      const all = setTimeout(() => this.server.closeAllConnections(), STOP_MS);
+      const all = foregroundClock.setTimer(STOP_MS, () => this.server.closeAllConnections());
       this.server.close(() => {
-        clearTimeout(all);
+        all.cancel();
         resolve();
       });
     });

@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { isFollower } from '@tribune/model';
+import { foregroundClock, sleep } from '@tribune/platform/clock';
 import { CommandError, usageError, withContext } from '../../errors/command-error';
 import { toggle } from '../../flags/flag';
 import type { HttpClient } from '../../http/http-client';
@@ -36,7 +36,7 @@ export const migrateCutover = command({
         'This agent is no server of Consul: run the command against the last one, with -http-addr',
       );
     const readServers = () => withContext('Error reading the servers', () => serversOf(client));
-    const plan = cutoverPlan(own, await settledServers(readServers, sleep));
+    const plan = cutoverPlan(own, await settledServers(readServers, (ms) => sleep(foregroundClock, ms)));
     if ('obstacles' in plan) {
       terminal.print(`Not ready for the cutover:\n${linesOf(plan.obstacles.map((line) => `  ${line}`))}`);
       return NOT_READY;
@@ -90,12 +90,16 @@ async function serversOf(client: HttpClient): Promise<readonly RaftServer[]> {
 
 /** The server of Consul forwards this request to whichever server leads. */
 async function awaitLeader(client: HttpClient, own: string, onSlow: () => void): Promise<void> {
-  const slow = setTimeout(onSlow, SLOW_MS);
-  await awaitTribune(client, own).finally(() => clearTimeout(slow));
+  const slow = foregroundClock.setTimer(SLOW_MS, onSlow);
+  await awaitTribune(client, own).finally(() => slow.cancel());
 }
 
 async function awaitTribune(client: HttpClient, own: string): Promise<void> {
-  for (const untilMs = performance.now() + CUTOVER_MS_MAX; performance.now() < untilMs; await sleep(POLL_MS)) {
+  for (
+    const untilMs = performance.now() + CUTOVER_MS_MAX;
+    performance.now() < untilMs;
+    await sleep(foregroundClock, POLL_MS)
+  ) {
     const answer = await client.ask('GET /v1/operator/raft/configuration').catch(() => undefined);
     const leader = answer?.Servers.find(({ Leader }) => Leader);
     if (leader?.Node === own && (await consulServerName(client).catch(() => own)) === own)

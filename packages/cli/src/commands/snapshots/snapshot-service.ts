@@ -1,4 +1,5 @@
 import { hostname } from 'node:os';
+import { every, foregroundClock, type Timer } from '@tribune/platform/clock';
 import type { HttpClient } from '../../http/http-client';
 import { printJson } from '../../json/exact-json';
 import type { ScheduleSettings } from './schedule-settings';
@@ -15,7 +16,7 @@ const LATENESS_MS = 60_000;
  */
 export class SnapshotService {
   private readonly id: string;
-  private beat: NodeJS.Timeout | undefined;
+  private beat: Timer | undefined;
 
   constructor(
     private readonly client: HttpClient,
@@ -41,9 +42,10 @@ export class SnapshotService {
     );
     // A registration keeps the status that the check had.
     await this.tell('alive', 'pass', 'running');
-    this.beat ??= setInterval(
-      () => void this.tell('alive', 'pass', 'running').catch(() => this.register().catch(() => undefined)),
+    this.beat ??= every(
+      foregroundClock,
       BEAT_MS,
+      () => void this.tell('alive', 'pass', 'running').catch(() => this.register().catch(() => undefined)),
     );
   }
 
@@ -73,7 +75,7 @@ export class SnapshotService {
   }
 
   async deregister(): Promise<void> {
-    clearInterval(this.beat);
+    this.beat?.cancel();
     await this.client.tell('PUT /v1/agent/service/deregister/{id}', { id: this.id });
   }
 

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { ProcessProfiler } from '@tribune/catalog-api/profiler';
-import { foregroundClock } from '@tribune/platform';
+import { foregroundClock, withinTimerRange } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
 import type { HostPort } from '../../../network/address';
 
@@ -23,7 +23,7 @@ export async function serveProfiles({ host, port }: HostPort, timeoutMs: number,
     require('@tribune/catalog-api/profiler') as typeof import('@tribune/catalog-api/profiler');
   const profiler = new Profiler(foregroundClock);
   const server = createServer(
-    { requestTimeout: timeoutMs },
+    { requestTimeout: withinTimerRange(timeoutMs) },
     (request, response) => void answer(profiler, request, response),
   );
   server.maxConnections = CONNECTIONS_MAX;

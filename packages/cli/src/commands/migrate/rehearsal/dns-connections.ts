@@ -1,4 +1,5 @@
 import { connect, type Socket } from 'node:net';
+import { foregroundClock } from '@tribune/platform/clock';
 
 const RESPONSE_MS = 10_000;
 const LENGTH_BYTES = 2;
@@ -27,7 +28,9 @@ export class DnsConnections {
   }
 
   private async exchangeOn(socket: Socket, message: Uint8Array): Promise<Uint8Array> {
-    const timer = setTimeout(() => socket.destroy(new Error(`no response in ${RESPONSE_MS / 1000} s`)), RESPONSE_MS);
+    const timer = foregroundClock.setTimer(RESPONSE_MS, () =>
+      socket.destroy(new Error(`no response in ${RESPONSE_MS / 1000} s`)),
+    );
     try {
       socket.write(Buffer.concat([Buffer.of(message.length >> 8, message.length & 0xff), message]));
       let received = Buffer.alloc(0);
@@ -39,7 +42,7 @@ export class DnsConnections {
       }
       throw new Error('the server has closed the connection');
     } finally {
-      clearTimeout(timer);
+      timer.cancel();
     }
   }
 }

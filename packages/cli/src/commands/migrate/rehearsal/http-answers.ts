@@ -1,4 +1,5 @@
 import { text } from 'node:stream/consumers';
+import { timeoutSignal } from '@tribune/platform/clock';
 import type { HttpClient } from '../../../http/http-client';
 import { parseJson, type Json, type JsonObject } from '../../../json/exact-json';
 import { printable } from '../../../output/printable';
@@ -11,7 +12,7 @@ export function httpRespondent(client: HttpClient, connections: number): (questi
   const clients = new Map<string, HttpClient>();
   return async ({ address, caller: { secret }, identity }) => {
     if (!clients.has(secret)) clients.set(secret, client.withToken(secret).pooled(connections));
-    const response = await clients.get(secret)!.stream({ ...address, signal: AbortSignal.timeout(RESPONSE_MS) });
+    const response = await clients.get(secret)!.stream({ ...address, signal: timeoutSignal(RESPONSE_MS) });
     const [status, body] = [String(response.statusCode), await text(response)];
     if (status !== '200') return { status, error: printable(body), records: new Map() };
     return { status, records: recordsOf(parseJson(body), identity) };

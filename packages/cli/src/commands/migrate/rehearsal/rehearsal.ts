@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { withRehearsalServer, type RehearsalServer } from '@tribune/launcher';
+import { foregroundClock, sleep } from '@tribune/platform/clock';
 import { CommandError, withContext } from '../../../errors/command-error';
 import { parseAddress } from '../../../http/address';
 import { HttpClient } from '../../../http/http-client';
@@ -123,7 +123,7 @@ export class Rehearsal {
     return async () => {
       const nowMs = performance.now();
       nextMs = Math.max(nowMs, nextMs + 1000 / this.plan.perSecond);
-      if (nextMs - nowMs >= 1) await sleep(nextMs - nowMs);
+      if (nextMs - nowMs >= 1) await sleep(foregroundClock, nextMs - nowMs);
       if (this.signal.aborted) throw new CommandError('The rehearsal was interrupted');
       advance(1);
     };
