@@ -87,6 +87,15 @@ describe.each(['one process', 'processes'])('limits of clients, at a server in %
     // The process of DNS may have given that answer before it learned of the limit.
     await eventually('its end', async () => (await queryByGrpc(withToken(ROOT))) === REFUSED);
     expect([await byDns(), await byDns()]).toEqual(['answered', 'EREFUSED']);
+
+    // Invented tokens count for their address, whatever the client claims.
+    const invented = withToken('invented');
+    invented.set('x-tribune-sender-bin', Buffer.from('10.0.0.1 other'));
+    invented.set('x-tribune-known-token', '1');
+    expect(await queryByGrpc(invented)).toBe(REFUSED);
+    const read = (token: string) => agent.http.send('GET', '/v1/kv/a', undefined, { 'X-Consul-Token': token });
+    await read('first');
+    expect((await read('second')).status).toBe(429);
   });
 
   it('only counts in a dry run', async () => {

@@ -52,7 +52,7 @@ export function listenersOf(
   const shared = sharedBy(context, options, collaborators);
   const { logger } = shared.dispatcher;
   const { https, view, clientLimits, otherConnections } = collaborators;
-  clientLimits?.follow(view, (token) => tokenDirectory(shared.tokens.access).accessorOf(token));
+  clientLimits?.follow(view, tokenDirectory(shared.tokens.access));
   const metrics = context.get(CatalogApiMetrics);
   const cap = new ConnectionCap(
     () => options.limits.httpMaxConnsPerClient,

@@ -11,7 +11,7 @@ function limited(kind: string, entry: object) {
   const logger = { ...silentLogger, warn: (_: string, fields: object) => void lines.push(fields) };
   const accessorOf = (token: string): string => `id of ${token}`;
   const limits = new ClientLimits({ clock, logger, metrics });
-  limits.follow(machine.view, accessorOf);
+  limits.follow(machine.view, { accessorOf, knows: (token) => ['t', 'other'].includes(token) });
   const set = (value: object): void => {
     const row = { kind, name: 'global', value: JSON.stringify({ Kind: kind, Name: 'global', ...value }) };
     machine.apply(machine.revision + 1, encodeCommand({ type: 'entry-set', ...row }));
@@ -49,6 +49,12 @@ test('a budget of each token holds from everywhere; what agents do by themselves
   expect([refused(1, { op: 'write' }), refused(1, { op: 'write', address: '10.0.0.2' })]).toEqual([0, 1]);
   expect(refused(1, { op: 'write', token: 'other' })).toBe(0);
   expect(refused(100, { op: 'write', address: '' })).toBe(0);
+});
+
+test('unknown tokens use the budget of their machine', () => {
+  const { refused } = limited(KIND, { Mode: 'enforcing', Source: 'token', ReadRate: 0.1 });
+  expect(['a', 'b', '', 'c'.repeat(100_000), 't'].map((token) => refused(1, { token }))).toEqual([0, 1, 1, 1, 0]);
+  expect(refused(1, { token: 'a', address: '10.0.0.2' })).toBe(0);
 });
 
 test('the permissive mode only counts, and names who it would refuse once a minute', async () => {

@@ -4,7 +4,7 @@ import type { View } from '@tribune/state-store';
 import { quoteGo, type RequestCategory } from '@tribune/http-api';
 import { QUOTA_RATE_EXCEEDED } from '@tribune/model';
 import { tenantOf, type StoredName, type Tenant } from '@tribune/tenancy';
-import { machineOf } from './fairness/accounts';
+import { identityOf, machineOf, verifiedToken, type TokenDirectory } from './identity';
 import { LimitedClients } from './limited-clients';
 import { NamespaceRates } from './namespace-rates';
 import { Spending, type Spent } from './spending';
@@ -15,6 +15,8 @@ export interface LimitedRequest {
   readonly category: RequestCategory | undefined;
   /** The secret; '' for the anonymous token. */
   readonly token: string;
+  /** A process without the tokens takes this from the one that has them. @default false */
+  readonly hasKnownToken?: boolean;
   /** The agent that took the request. */
   readonly node: string;
   /** Of the client; '' for what agents do by themselves, which is not limited. */
@@ -28,9 +30,6 @@ export interface ClientLimitsCollaborators {
 }
 
 export const LIMITED_METRIC = 'tribune_client_limited_total';
-
-/** The public name of a token, for the log. */
-type AccessorOf = (token: string) => string | Promise<string>;
 
 /** After a pause, this many seconds' worth of requests may come at once. */
 export const BURST_S = 10;
@@ -53,7 +52,7 @@ export class ClientLimits {
   private readonly namespaces = new NamespaceRates();
   private spending: Spending | undefined;
   private unfollow = (): void => undefined;
-  private accessorOf: AccessorOf | undefined;
+  private tokens: TokenDirectory | undefined;
 
   constructor(private readonly collaborators: ClientLimitsCollaborators) {
     const { metrics = new Metrics() } = collaborators;
@@ -73,9 +72,9 @@ export class ClientLimits {
   }
 
   /** From now on, the entries of this view hold. */
-  follow(view: View, accessorOf?: AccessorOf): void {
+  follow(view: View, tokens?: TokenDirectory): void {
     this.unfollow();
-    this.accessorOf = accessorOf;
+    this.tokens = tokens;
     this.unfollow = view.follow(
       (_revision, deltas) => {
         let haveRulesChanged = false;
@@ -135,13 +134,18 @@ export class ClientLimits {
   private isAbove(rule: LimitRule, request: LimitedRequest): boolean {
     const rate = rule.rateOf(request);
     if (rate === undefined) return false;
-    const who = rule.source === 'all' ? '' : rule.source === 'token' ? request.token : machineOf(request);
+    const who = rule.source === 'all' ? '' : rule.source === 'token' ? this.identityOf(request) : machineOf(request);
     // The rate is part of the key, because another process can still have the previous version of the entry.
     const key = `${rule.id} ${request.op} ${rate} ${who}`;
     if (this.spend(key, rate)) return false;
     this.exceeded.inc({ limit: rule.name, op: request.op, mode: rule.isEnforced ? 'enforcing' : 'permissive' });
     this.report(rule, request, this.budgetOf(key, rate));
     return true;
+  }
+
+  private identityOf(request: LimitedRequest): string {
+    const { token, hasKnownToken } = request;
+    return identityOf(hasKnownToken ? token : verifiedToken(token, this.tokens), request);
   }
 
   /** Returns false if the budget is used up. */
@@ -169,9 +173,10 @@ export class ClientLimits {
     if (clock.monotonicMs() - of.reportedMs < REPORT_MS) return;
     of.reportedMs = clock.monotonicMs();
     const what = { limit: name, op, category, node, address, refused: isEnforced };
-    void Promise.resolve(this.accessorOf?.(token)).then((accessor) => {
+    void Promise.resolve(this.tokens?.accessorOf(token)).then((accessor) => {
       logger.warn('a client sends more requests than its limit allows', { ...what, accessor });
-      const client = source === 'token' && accessor ? `token ${accessor}` : machineOf({ node, address });
+      const client =
+        source === 'token' && token !== '' && accessor ? `token ${accessor}` : machineOf({ node, address });
       this.clients.add({ limit: name, op, client }, clock.wallMs());
     });
   }

@@ -34,7 +34,14 @@ export { isEnvironmentError } from './errors/environment-error';
 export { latin1Slice } from './internals/latin1-slice';
 export { reportMissingInternal } from './internals/missing-internal';
 export { fileErrorText } from './errors/file-error';
-export { keepBufferPoolsSmall, ownedBuffer, Slabs, slabsOfSmallValues } from './memory/owned-bytes';
+export {
+  keepBufferPoolsSmall,
+  ownedBuffer,
+  ownedPart,
+  ownedText,
+  Slabs,
+  slabsOfSmallValues,
+} from './memory/owned-bytes';
 export { BoundedMap } from './limits/bounded-map';
 export { TokenBucket, type Rate } from './limits/token-bucket';
 export { ClientConnections, type OtherConnections } from './network/client-connections';

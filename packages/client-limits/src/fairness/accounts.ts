@@ -1,16 +1,13 @@
-import { BoundedMap, isLocalClient } from '@tribune/platform';
+import { BoundedMap, ownedText } from '@tribune/platform';
+import { identityOf, machineOf } from '../identity';
 import { Account, Client, Machine, type Origin } from './account';
 
 const ACCOUNTS_MAX = 4_096;
+/** The keys of accounts contain the node and the address that another agent has sent. */
+const KEY_BYTES_MAX = 2 << 20;
 /** Recent cost is an exponential average with this time constant. */
 export const RECENT_MS = 10_000;
 const FADE_STEP_MS = 250;
-/** A longer text is no token, and is not kept. */
-const TOKEN_LENGTH_MAX = 256;
-
-/** Clients on the machine of an agent all have the same address, whichever machine it is. */
-export const machineOf = ({ node, address }: Origin): string =>
-  address === '' || isLocalClient(address) ? `agent ${node}` : address;
 
 /** The accounts of the clients that were seen most recently. */
 export class Accounts {
@@ -20,7 +17,12 @@ export class Accounts {
 
   /** @param isBusy tells which accounts must not be forgotten */
   constructor(isBusy: (account: Account) => boolean) {
-    this.all = new BoundedMap({ sizeMax: ACCOUNTS_MAX, isPinned: isBusy, onEvict: (one) => this.forget(one) });
+    this.all = new BoundedMap({
+      sizeMax: ACCOUNTS_MAX,
+      weightMax: KEY_BYTES_MAX,
+      isPinned: isBusy,
+      onEvict: (one) => this.forget(one),
+    });
   }
 
   /** The token must have been verified, or be ''. Otherwise a client could invent any number of shares. */
@@ -54,15 +56,12 @@ export class Accounts {
     }
   }
 
-  /** No token has a line feed, so none can be taken for a machine. */
   private clientOf(token: string, origin: Origin): Client {
-    const hasToken = token !== '' && token.length <= TOKEN_LENGTH_MAX;
-    const given = hasToken ? token : `\n${machineOf(origin)}`;
-    const known = this.clients.get(given);
+    const identity = identityOf(token, origin);
+    const known = this.clients.get(identity);
     if (known) return known;
-    // A part of a string keeps the whole in memory, which can be a long URL.
-    const key = Buffer.from(given, 'utf16le').toString('utf16le');
-    const client = new Client(key, hasToken ? key : '');
+    const key = ownedText(identity);
+    const client = new Client(key, identity === token ? key : '');
     this.clients.set(key, client);
     return client;
   }
@@ -77,7 +76,7 @@ export class Accounts {
   private add(account: Account): Account {
     account.machine.accounts++;
     account.client.accounts.set(account.key, account);
-    this.all.set(account, account);
+    this.all.set(account, account, account.key.length);
     return account;
   }
 

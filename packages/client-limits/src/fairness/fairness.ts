@@ -1,4 +1,5 @@
 import type { Clock, FastCounter, Logger, Metrics } from '@tribune/platform';
+import { verifiedToken, type TokenDirectory } from '../identity';
 import { REQUEST_COST, type Account, type Client, type Origin } from './account';
 import { FairQueue, PERIOD_MS, type Ticket, type Waiter } from './fair-queue';
 import { ranking, type CostRow } from './ranking';
@@ -38,14 +39,6 @@ export interface Work {
 type WaitingRequest = Pick<Waiter, 'bytes' | 'heldBytes' | 'isAbandoned'>;
 
 export type Charge = (work: Work) => void;
-
-/** What a process knows about tokens. Neither function throws. */
-export interface TokenDirectory {
-  /** Whether the token is known to exist, without asking another process. No token is while ACLs are off. */
-  knows(token: string): boolean;
-  /** Returns the public name of a token, or '' if there is none. A client agent asks a server, and then knows the token. */
-  accessorOf(token: string): string | Promise<string>;
-}
 
 /** A process without an API only reports costs, and has no names for tokens. */
 const NO_DIRECTORY: TokenDirectory = { knows: () => true, accessorOf: () => '' };
@@ -91,7 +84,7 @@ export class Fairness {
 
   /** An unknown token is charged to the machine that has sent it. */
   accountOf(token: string, origin: Origin, verb: string, route: string): Account {
-    return this.queue.accounts.of(token !== '' && this.tokens.knows(token) ? token : '', origin, verb, route);
+    return this.queue.accounts.of(verifiedToken(token, this.tokens), origin, verb, route);
   }
 
   /** Counts a request that goes first. */

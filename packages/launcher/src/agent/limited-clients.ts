@@ -35,11 +35,18 @@ function queryLimitOf({ config, tokens }: CompositionInput, limits: ClientLimits
   const callers = hasApi ? 'applications' : 'agents';
   return {
     isOn: () => limits.isOn,
-    refuses: (sender, token) =>
-      limits.refuses({
-        ...vouchedSender(sender, config.nodeName, callers),
-        ...{ op: 'read', category: 'DNS', token: token || dnsTokenOf(tokens) },
-      }),
+    refuses(sender, given) {
+      const { node, address, hasKnownToken } = vouchedSender(sender, config.nodeName, callers);
+      return limits.refuses({
+        op: 'read',
+        category: 'DNS',
+        node,
+        address,
+        token: given || dnsTokenOf(tokens),
+        // The agent's own token comes from its operator, not from the client.
+        hasKnownToken: given === '' ? config.accessControl.isEnabled : hasKnownToken,
+      });
+    },
   };
 }
 

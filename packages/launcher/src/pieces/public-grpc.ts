@@ -51,7 +51,11 @@ export function publicGrpc({ config, ports, security, owner }: CompositionInput,
         { isForPeers },
       );
     }
-    if (all.includes('dns-gateway')) one.add(DNS_SERVICE, dnsService(dns));
+    if (all.includes('dns-gateway'))
+      one.add(
+        DNS_SERVICE,
+        dnsService(dns, (token) => access.knows?.(token)),
+      );
     // This API can change the cluster and read its encryption keys, and knows no tokens.
     if (isOfThisMachine(address) && !config.accessControl.isEnabled && !program)
       one.add('tribune.membership.v1.Membership', members.implementation());

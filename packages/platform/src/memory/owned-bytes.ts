@@ -45,6 +45,15 @@ export function ownedBuffer(bytes: Uint8Array): Buffer {
   return copy;
 }
 
+/** Returns a copy of a text. A part of a string keeps the whole in memory, which can be a long URL. */
+export const ownedText = (text: string): string => Buffer.from(text, 'utf16le').toString('utf16le');
+
+const SHARED_TEXT_LENGTH_MAX = 1_024;
+
+/** Returns a part of a text that a cache may keep. It is a copy if the whole is long. */
+export const ownedPart = (part: string, whole: string): string =>
+  whole.length > SHARED_TEXT_LENGTH_MAX ? ownedText(part) : part;
+
 /** This is the default of Node 20. Node 24 has pools of 64 KiB. */
 const POOL_BYTES = 8_192;
 

@@ -16,6 +16,8 @@ export interface Sender extends Pick<Origin, 'node' | 'address'> {
   readonly partition?: string;
   /** The `kv_max_value_size` of that agent, if it has forwarded the request. */
   readonly valueBytesMax?: number;
+  /** That agent has verified the token of a DNS query, for a gateway that has no tokens. */
+  readonly hasKnownToken?: boolean;
   /** A component of this agent calls from another process, and counts for no client's limit. */
   readonly isComponent?: boolean;
   /** The gRPC call that is being served. */
@@ -77,6 +79,8 @@ export interface CallSender {
   readonly address: string;
   /** For whom the other side calls, as it says. Only agents can be believed. */
   readonly relayed?: Sender;
+  /** This process has verified the token of the call. */
+  readonly hasKnownToken?: boolean;
   /** The parts of a tenant that the metadata of the call names, which are not validated yet. */
   readonly tenant?: Partial<Tenant>;
   readonly call?: ServedCall;

@@ -14,7 +14,7 @@ export function connectDns(settings: ChannelSettings): DnsApi & { close(): void 
     async answer(msg, transport, token, sender) {
       const protocol = transport === 'tcp' ? 'PROTOCOL_TCP' : 'PROTOCOL_UDP';
       // Only the address that this process has seen: anybody could say for whom they ask.
-      const client = sender && { node: '', address: sender.address };
+      const client = sender && { node: '', address: sender.address, hasKnownToken: sender.hasKnownToken };
       const caller = new ApiCaller<DnsProto['DNSService']>(
         stub,
         TIMEOUT_MS,

@@ -8,6 +8,7 @@ import { PRINTABLE } from './permission';
 export const SENDER_METADATA = 'x-tribune-sender-bin';
 
 const VALUE_LIMIT_METADATA = 'x-tribune-value-limit';
+const KNOWN_TOKEN_METADATA = 'x-tribune-known-token';
 
 const TENANT_METADATA = { partition: 'x-consul-partition', namespace: 'x-consul-namespace' } as const;
 
@@ -50,6 +51,7 @@ export function withSender(metadata: Metadata, sender: Sender | undefined): Meta
   const own = metadata.clone();
   own.set(SENDER_METADATA, Buffer.from(`${sender.address} ${senderNode(sender)}`));
   if (sender.valueBytesMax !== undefined) own.set(VALUE_LIMIT_METADATA, String(sender.valueBytesMax));
+  if (sender.hasKnownToken) own.set(KNOWN_TOKEN_METADATA, '1');
   return own;
 }
 
@@ -57,6 +59,7 @@ function decoded(text: string, { metadata }: Call): Sender {
   const end = text.indexOf(' ');
   const [address, node] = [text.slice(0, end), decodedName(text.slice(end + 1))];
   const sender = { address, node: localName(node), ...(isQualified(node) && { partition: tenantOf(node).partition }) };
+  if (metadata.get(KNOWN_TOKEN_METADATA).length > 0) return { ...sender, hasKnownToken: true };
   const valueBytesMax = Number(metadata.get(VALUE_LIMIT_METADATA)[0]);
   return valueBytesMax > 0 ? { ...sender, valueBytesMax } : sender;
 }

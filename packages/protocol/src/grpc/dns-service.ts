@@ -5,12 +5,16 @@ import type { DnsProto, Implementation } from './messages';
 
 const TRANSPORTS: Readonly<Record<string, DnsTransport>> = { PROTOCOL_TCP: 'tcp', PROTOCOL_UDP: 'udp' };
 
-/** `hashicorp.consul.dns.DNSService`. */
-export const dnsService = (api: DnsApi): Implementation<DnsProto['DNSService']> => ({
+/** `hashicorp.consul.dns.DNSService`. `knows` verifies tokens for the rate limits of a gateway in another process. */
+export const dnsService = (
+  api: DnsApi,
+  knows?: (token: string) => boolean | undefined,
+): Implementation<DnsProto['DNSService']> => ({
   query: apiUnary(async ({ msg, protocol }, token, sender) => {
     const transport = TRANSPORTS[protocol];
     if (!transport) throw invalidArgument('protocol', 'must be PROTOCOL_TCP or PROTOCOL_UDP');
-    const answer = await api.answer(msg, transport, token, sender);
+    const from = token !== '' && knows?.(token) ? { ...sender, hasKnownToken: true } : sender;
+    const answer = await api.answer(msg, transport, token, from);
     if (!answer) throw invalidArgument('msg', 'is no DNS query');
     return { msg: answer };
   }),

@@ -39,9 +39,8 @@ export class ServerLimits {
     private readonly collaborators: ServerLimitsCollaborators,
   ) {
     const { access, logger, view } = collaborators;
-    const accessorOf = (token: string): string => access.grantOf(token)?.accessor ?? '';
     this.ofClients = new ClientLimits({ ...collaborators, logger: logger.child('rate-limit') });
-    this.ofClients.follow(view, accessorOf);
+    this.ofClients.follow(view, access.tokens);
     this.reload(options);
   }
 

@@ -69,7 +69,7 @@ beforeEach(async () => {
   const journal = await memoryJournal(state);
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: new Metrics() };
   const clientLimits = new ClientLimits({ clock: new SimClock(), logger: silentLogger });
-  clientLimits.follow(state.view, () => undefined);
+  clientLimits.follow(state.view);
   api = createPublicApi(publicApiDefaults, { state, journal, view: state.view, access, clientLimits, ...ports });
   server = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
   servePublicGrpc(server, api, { nodeName: 'server', callers: 'applications', tenancy: tenancyOf(state.view) });
