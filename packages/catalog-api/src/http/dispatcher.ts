@@ -13,6 +13,7 @@ import { dropUnreadBody } from './drain';
 import { enterpriseRefusal } from './enterprise';
 import { errorReply } from './error-reply';
 import type { Forwarder } from './forwarder';
+import { LargeHeads } from './large-heads';
 import type { CatalogApiOptions } from './options';
 import { cleanPath, isPrintable } from './path';
 import { atPrimary } from './placement';
@@ -49,6 +50,7 @@ interface Site {
 }
 
 const NO_REASON: ReadMessage = { message: '' };
+const NO_ROOM = text(429, 'Too many requests with long URLs or headers are in progress', ['Retry-After', '1']);
 
 /** Decodes HTTP requests like Go's ServeMux, sends them through the pipeline, and responds with the outcome. */
 export class Dispatcher {
@@ -56,6 +58,7 @@ export class Dispatcher {
   private readonly responses: Responder;
   private readonly browsers: BrowserRules;
   private readonly keyLimits: KeyLimits;
+  private readonly heads = new LargeHeads();
 
   constructor(
     private readonly router: Router,
@@ -75,7 +78,7 @@ export class Dispatcher {
 
   dispatch(request: IncomingMessage, response: ServerResponse): void {
     this.responses.guarded(request, response, () => {
-      const refusal = this.browsers.refusal(request);
+      const refusal = this.heads.admit(request, response) ? this.browsers.refusal(request) : NO_ROOM;
       if (refusal) this.responses.plain(request, response, refusal);
       else this.route(request, response);
     });

@@ -1,4 +1,5 @@
 import type { IncomingMessage } from 'node:http';
+import { ownedPart } from '@tribune/platform';
 import { escapeHtml, escapeNonAscii } from './path';
 import { empty, type Reply } from './reply';
 
@@ -12,7 +13,10 @@ export function splitTarget(url: string): { readonly path: string; readonly quer
   if (fragment >= 0) target = target.slice(0, fragment);
   const mark = target.indexOf('?');
   const path = mark < 0 ? target : target.slice(0, mark);
-  return { path: path === '' ? '/' : path, query: mark < 0 ? '' : target.slice(mark + 1) };
+  return {
+    path: path === '' ? '/' : ownedPart(path, url),
+    query: mark < 0 ? '' : ownedPart(target.slice(mark + 1), url),
+  };
 }
 
 /** 307: the client must repeat the request with the same method. */

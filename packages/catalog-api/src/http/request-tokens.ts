@@ -3,6 +3,7 @@ import { AccessError, type AccessControl } from '@tribune/acl';
 import { Caller } from '@tribune/pipeline';
 import type { Query } from '@tribune/platform/http';
 import type { Origin } from '@tribune/protocol';
+import { ownedPart } from '@tribune/platform';
 
 /** Finds the token of HTTP requests, as Consul does. */
 export class RequestTokens {
@@ -31,5 +32,5 @@ export function headerToken(headers: IncomingHttpHeaders): string {
   const own = headers['x-consul-token'] as string | undefined;
   if (own) return own;
   const { authorization } = headers;
-  return authorization === undefined ? '' : (BEARER.exec(authorization)?.[1] ?? '');
+  return authorization === undefined ? '' : ownedPart(BEARER.exec(authorization)?.[1] ?? '', authorization);
 }

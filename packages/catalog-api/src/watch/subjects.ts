@@ -38,7 +38,8 @@ export class Subjects {
   take<S extends Subject<unknown, unknown>>(name: string, make: () => S): S {
     let held = this.held.get(name);
     if (!held) {
-      if (this.held.size >= this.limits.subjectsMax && !this.held.evictOldest())
+      const isFull = this.held.size >= this.limits.subjectsMax && !this.held.evictOldest();
+      if (isFull || !this.held.makeRoomForKey(name))
         throw new ApiError({ code: 'RESOURCE_EXHAUSTED' }, 'too many different subjects are watched on this server');
       held = { subject: make() as unknown as AnySubject, users: 0, idle: undefined };
       this.held.set(name, held);

@@ -56,6 +56,13 @@ describe('watches', () => {
     await expect(world.watch('b')).rejects.toMatchObject({ code: 'RESOURCE_EXHAUSTED' });
   });
 
+  it('are refused when the names of their subjects are too long together', async () => {
+    const world = new World();
+    await world.watch('a'.repeat(1_500_000));
+    await expect(world.watch('b'.repeat(1_500_000))).rejects.toMatchObject({ code: 'RESOURCE_EXHAUSTED' });
+    await world.watch('b');
+  });
+
   it('resume where nobody has watched before', async () => {
     const world = new World();
     const revision = world.set('a1');

@@ -1,4 +1,5 @@
-import type { Watch, WatchEvent } from '@tribune/protocol';
+import { ApiError, type Watch, type WatchEvent } from '@tribune/protocol';
+import { BoundedMap } from '@tribune/platform';
 
 /** Something of another datacenter that can be watched. */
 export interface RemoteSubject<Item, Key> {
@@ -15,7 +16,10 @@ const BACKLOG_MAX = 64;
 
 /** Watches of other datacenters. Those of the same thing share one subscription, which ends with the last of them. */
 export class SharedWatches {
-  private readonly running = new Map<string, SharedWatch<unknown, unknown>>();
+  private readonly running = new BoundedMap<string, SharedWatch<unknown, unknown>>({
+    sizeMax: Infinity,
+    isPinned: () => true,
+  });
 
   get size(): number {
     return this.running.size;
@@ -32,6 +36,8 @@ export class SharedWatches {
 
   private add<Item, Key>(subject: RemoteSubject<Item, Key>): SharedWatch<Item, Key> {
     const { name } = subject;
+    if (!this.running.makeRoomForKey(name))
+      throw new ApiError({ code: 'RESOURCE_EXHAUSTED' }, 'too many long names are watched in other datacenters');
     const added: SharedWatch<Item, Key> = new SharedWatch(subject, () => {
       if (this.running.get(name) === (added as unknown)) this.running.delete(name);
     });

@@ -1,3 +1,5 @@
+import { ownedPart } from '../memory/owned-bytes';
+
 /**
  * The query string, parsed like Go's `url.ParseQuery`: `&` is the separator, `+` is a space, keys can be repeated or have no
  * value. An invalid escape or a semicolon makes the whole query invalid.
@@ -18,7 +20,7 @@ export class Query {
       end = raw.indexOf('&', start);
       if (end < 0) end = raw.length;
       if (end === start) continue;
-      const part = raw.slice(start, end);
+      const part = ownedPart(raw.slice(start, end), raw);
       const at = part.indexOf('=');
       const key = unescape(at < 0 ? part : part.slice(0, at));
       const value = at < 0 ? '' : unescape(part.slice(at + 1));

@@ -131,3 +131,15 @@ test('an iteration visits each entry once, although entries are used and deleted
   }
   expect(visited).toEqual(['a', 'c', 'd']);
 });
+
+test('long keys are bounded by their total length, and are refused while all entries are pinned', () => {
+  let isPinned = false;
+  const map = new BoundedMap<string, number>({ sizeMax: 1_000, isPinned: () => isPinned });
+  const keyOf = (number: number): string => String(number).padEnd(500_000);
+  for (let number = 0; number < 10; number++) map.set(keyOf(number), number);
+  expect([...map.values()]).toEqual([6, 7, 8, 9]);
+  isPinned = true;
+  expect([map.makeRoomForKey(keyOf(10)), map.makeRoomForKey('short')]).toEqual([false, true]);
+  map.delete(keyOf(9));
+  expect(map.makeRoomForKey(keyOf(10))).toBe(true);
+});

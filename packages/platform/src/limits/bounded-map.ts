@@ -9,6 +9,13 @@ export interface Bounds<K, V> {
   readonly onEvict?: (value: V, key: K) => void;
 }
 
+/** The number of entries bounds the memory of keys up to this length. */
+const SHORT_KEY_LENGTH = 256;
+/** The keys of one map may together exceed that length by this much. */
+const KEY_EXCESS_MAX = 2 << 20;
+
+const excessOf = (key: unknown): number => (typeof key === 'string' ? Math.max(0, key.length - SHORT_KEY_LENGTH) : 0);
+
 interface Entry<K, V> {
   readonly key: K;
   value: V;
@@ -20,6 +27,7 @@ interface Entry<K, V> {
 /**
  * A map that evicts its oldest entries when it exceeds its bounds. `set` and `use` make an entry the newest, and `get` does not:
  * a cache that reads with `use` evicts the least recently used entry, and one that reads with `get` is first in, first out.
+ * Callers often choose the keys, so every map also bounds their total length.
  *
  * The entries form a linked list, because the first key of a `Map` is found only by skipping all deleted ones before it.
  * Iteration follows the order in which keys were added, and entries may be deleted or used meanwhile.
@@ -29,6 +37,7 @@ export class BoundedMap<K, V> {
   private oldest: Entry<K, V> | undefined;
   private newest: Entry<K, V> | undefined;
   private totalWeight = 0;
+  private keyExcess = 0;
 
   constructor(private readonly bounds: Bounds<K, V>) {}
 
@@ -66,6 +75,15 @@ export class BoundedMap<K, V> {
     this.refresh(entry);
     if (weight > weightMax || sizeMax < 1) return this.evict(entry);
     while (this.size > sizeMax || this.weight > weightMax) if (!this.evictOldestExcept(entry)) return;
+    while (this.keyExcess > KEY_EXCESS_MAX && excessOf(key) > 0) if (!this.evictOldestExcept(entry)) return;
+  }
+
+  /** Evicts entries until the length of a new key fits. An owner of pinned entries refuses the key if this returns false. */
+  makeRoomForKey(key: K): boolean {
+    const excess = excessOf(key);
+    if (excess > KEY_EXCESS_MAX) return false;
+    while (excess > 0 && this.keyExcess + excess > KEY_EXCESS_MAX) if (!this.evictOldest()) return false;
+    return true;
   }
 
   delete(key: K): boolean {
@@ -82,7 +100,7 @@ export class BoundedMap<K, V> {
   clear(): void {
     this.byKey.clear();
     this.oldest = this.newest = undefined;
-    this.totalWeight = 0;
+    this.totalWeight = this.keyExcess = 0;
   }
 
   keys(): IterableIterator<K> {
@@ -100,6 +118,7 @@ export class BoundedMap<K, V> {
   private add(key: K, value: V): Entry<K, V> {
     const entry: Entry<K, V> = { key, value, weight: 0, older: undefined, newer: undefined };
     this.byKey.set(key, entry);
+    this.keyExcess += excessOf(key);
     this.append(entry);
     return entry;
   }
@@ -124,6 +143,7 @@ export class BoundedMap<K, V> {
   private remove(entry: Entry<K, V>): void {
     this.byKey.delete(entry.key);
     this.totalWeight -= entry.weight;
+    this.keyExcess -= excessOf(entry.key);
     this.unlink(entry);
   }
 

@@ -5,6 +5,9 @@ type Service = Implementation<HealthProto['Health']>;
 type Watcher = Parameters<Service['watch']>[0];
 export type ServingStatus = Received<HealthProto['HealthCheckResponse']>['status'];
 
+/** A watch needs no token, and keeps the name for as long as it lasts. */
+const NAME_LENGTH_MAX = 256;
+
 /** grpc.health.v1: '' is the whole server. Unknown names are NOT_FOUND in Check, SERVICE_UNKNOWN in Watch. */
 export class HealthService {
   private readonly statuses = new Map<string, ServingStatus>([['', 'SERVING']]);
@@ -32,6 +35,8 @@ export class HealthService {
       },
       watch: (call) => {
         const { service } = call.request;
+        if (service.length > NAME_LENGTH_MAX)
+          return void call.emit('error', { code: status.INVALID_ARGUMENT, details: 'the service name is too long' });
         const watchers = this.watchers.get(service) ?? new Set();
         this.watchers.set(service, watchers.add(call));
         call.write({ status: this.statuses.get(service) ?? 'SERVICE_UNKNOWN' });

@@ -1,4 +1,4 @@
-import { once } from 'node:events';
+import { once, type EventEmitter } from 'node:events';
 import { connect } from 'node:net';
 import { silentLogger } from '@tribune/platform';
 import type { Client } from '@grpc/grpc-js';
@@ -17,6 +17,8 @@ describe('a gRPC server', () => {
     });
     await expect(callUnary(client, 'check', { service: '' })).resolves.toEqual({ status: 'SERVING' });
     await expect(callUnary(client, 'check', { service: 'nope' })).rejects.toThrow(/unknown service nope/);
+    const watch = (client as Client & { watch(request: object): EventEmitter }).watch({ service: 'x'.repeat(1_000) });
+    await expect(once(watch, 'data')).rejects.toThrow(/name is too long/);
     client.close();
   });
 });

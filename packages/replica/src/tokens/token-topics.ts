@@ -69,6 +69,8 @@ const CACHED_RESERVE = 256;
 /** When the room is full, idle leases are evicted until this many are left. */
 const LEASES_AFTER_EVICTION = 1_536;
 const SECRET_LENGTH_MAX = 1_024;
+/** Servers handle the reads of longer names. */
+const TOPIC_LENGTH_MAX = 1_024;
 const KEEP_MS = 60_000;
 const CACHED_KEEP_MS = 3_600_000;
 /** A refusal is not questioned for this long. */
@@ -244,7 +246,7 @@ export class TokenTopics implements Permits {
   }
 
   private askForTopic(token: TokenLease, topic: Topic): TopicLease | undefined {
-    if (!this.mayAsk(refusalKey(token.secret, topic))) return undefined;
+    if (topicKey(topic).length > TOPIC_LENGTH_MAX || !this.mayAsk(refusalKey(token.secret, topic))) return undefined;
     const lease = new TopicLease(this.nextId(), token, topic);
     token.topics.set(topicKey(topic), lease);
     this.leases.set(lease.id, lease);

@@ -186,3 +186,13 @@ test('names that Envoy gives up are neither changed nor removed', () => {
   const envoy = started().ask('endpoints', [], { unsubscribe: ['api'] });
   expect(envoy.has({ ...START, endpoints: 'api@2' }).settled()).toEqual([]);
 });
+
+test('the names that a proxy has subscribed to are bounded by their total size', () => {
+  const stream = new DeltaStream();
+  const [a, b, c] = ['a', 'b', 'c'].map((letter) => letter.repeat(3 << 20));
+  function isTooMany(subscribe: string[], unsubscribe: string[] = []): boolean {
+    stream.receive({ kind: 'routes', subscribe, unsubscribe, initialVersions: new Map(), nonce: '', error: undefined });
+    return stream.wantsTooMany('routes');
+  }
+  expect([isTooMany([a, b]), isTooMany([a]), isTooMany([c], [b]), isTooMany([b])]).toEqual([false, false, false, true]);
+});

@@ -32,6 +32,11 @@ export class DeltaStream {
     if (answered) this.rejections.answered(kind, answered, error);
   }
 
+  /** Returns whether Envoy has subscribed to more names of this kind than a server keeps. */
+  wantsTooMany(kind: Kind): boolean {
+    return this.subscriptions.get(kind)?.isTooLarge === true;
+  }
+
   /** The next response, if there is one to send now. Call it until there is none. */
   next(): DeltaResponse | undefined {
     const { resources } = this;

@@ -3,6 +3,9 @@ import type { DeltaRequest, Resource } from './messages';
 /** In place of a version: Envoy has asked for the name and has no answer yet. */
 const UNANSWERED = '';
 const ALL = '*';
+/** The names that one proxy subscribes to may take this much memory, which is enough for about 40,000. */
+const NAME_BYTES_MAX = 8 << 20;
+const bytesOf = (name: string): number => name.length + 100;
 
 /** The content of one response. */
 export interface Changes {
@@ -15,6 +18,7 @@ export class Subscription {
   private readonly names: Set<string>;
   /** Also of what it has rejected, which is sent again only when it has changed. */
   private readonly versions: Map<string, string>;
+  private nameBytes = 0;
   private hasAnswer = false;
   /** What Envoy has not answered yet. One response at a time: a slow Envoy gets the newest state, not every one. */
   private awaited: { readonly nonce: string; readonly changes: Changes } | undefined;
@@ -25,6 +29,11 @@ export class Subscription {
   constructor({ subscribe, initialVersions }: DeltaRequest) {
     this.names = new Set(subscribe.length === 0 ? [ALL] : subscribe);
     this.versions = new Map([...unanswered(subscribe), ...initialVersions]);
+    for (const name of this.names) this.nameBytes += bytesOf(name);
+  }
+
+  get isTooLarge(): boolean {
+    return this.nameBytes > NAME_BYTES_MAX;
   }
 
   get isWaiting(): boolean {
@@ -36,10 +45,13 @@ export class Subscription {
     if (subscribe.length + unsubscribe.length === 0) return;
     this.settled = undefined;
     for (const name of unsubscribe) {
-      this.names.delete(name);
+      if (this.names.delete(name)) this.nameBytes -= bytesOf(name);
       this.versions.delete(name);
     }
-    for (const name of subscribe) this.names.add(name);
+    for (const name of subscribe) {
+      if (!this.names.has(name)) this.nameBytes += bytesOf(name);
+      this.names.add(name);
+    }
     for (const [name, version] of unanswered(subscribe)) this.versions.set(name, version);
   }
 

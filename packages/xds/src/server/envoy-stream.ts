@@ -56,6 +56,8 @@ export class EnvoyStream {
     const request = requestFromWire(wire);
     if (!request) return;
     this.delta.receive(request);
+    if (this.delta.wantsTooMany(request.kind))
+      return this.fail(status.RESOURCE_EXHAUSTED, `the proxy has subscribed to too many ${request.kind}`);
     if (request.nonce !== '') this.report?.replace(this.delta.rejections.all);
     this.send();
   }

@@ -29,6 +29,7 @@ import type { Parking } from './parking';
 import type { Evaluate } from './read-access';
 import { replyOf, type Family } from './read-replies';
 import { responseOf, type SharedQuery } from './response-cache';
+import { excessBytesOf } from '../large-heads';
 
 /** How a handler describes a read whose response is cached. */
 export interface ReadSpec extends Omit<DirectQuery<never>, 'evaluate' | 'fromKey' | 'tenant' | 'yieldsRoom'> {
@@ -177,8 +178,9 @@ export class HttpQuery implements CachedQuery<Reply, CachedResponse> {
   }
 
   private shared(key: string, read: GrantedRead): SharedQuery {
-    const { layout, caller } = this.call;
-    return { key, layout, account: caller.account, evaluate: evaluator(this.spec.evaluate, rowsFor(read), read.grant) };
+    const { layout, caller, request } = this.call;
+    const evaluate = evaluator(this.spec.evaluate, rowsFor(read), read.grant);
+    return { key, layout, account: caller.account, heldBytes: excessBytesOf(request), evaluate };
   }
 }
 

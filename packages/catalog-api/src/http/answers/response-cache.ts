@@ -12,6 +12,8 @@ export interface SharedQuery {
   readonly layout: JsonLayout;
   /** The first of the requests pays for the evaluation. */
   readonly account?: Account | undefined;
+  /** `evaluate` can keep this much of a large request in memory. @default 0 */
+  readonly heldBytes?: number;
   readonly evaluate: (tables: ReadTables) => Evaluated;
 }
 
@@ -196,8 +198,9 @@ export class ResponseCache {
     if (replaced) this.supersede(replaced);
     const unpark = this.view.park(evaluated.watch, () => this.supersede(entry));
     const entry: Entry = { query, response, indexes, unpark, revision: -1, isUsed: true };
+    const bytes = response.byteLength + (query.heldBytes ?? 0);
     // Blocking queries can wait only at a cached response, so even one that fills the cache is kept.
-    this.entries.set(query.key, entry, Math.min(response.byteLength, this.limits.answerBytesMax));
+    this.entries.set(query.key, entry, Math.min(bytes, this.limits.answerBytesMax));
   }
 
   private supersede(entry: Entry): void {
