@@ -95,7 +95,7 @@ export class HealthRunner implements AgentApi, Startable {
     const externalCount = (): number => this.externalChecks?.size ?? 0;
     const metrics = (this.metrics = healthRunnerMetrics(collaborators.metrics, local, externalCount));
     const report: CheckRegistry['report'] = (...seen) => this.registry.report(...seen);
-    this.store = openAgentStore(settings.dataDir, logger);
+    this.store = openAgentStore(settings.dataDir, logger, collaborators.files);
     this.runners = new CheckRunners(
       {
         probesMax: settings.probesMax,

@@ -7,6 +7,7 @@ import {
   type Logger,
   type Metrics,
   type Random,
+  type StateFiles,
 } from '@tribune/platform';
 import type { CheckDefinition, ServiceDefinition } from '@tribune/model';
 import type { AgentTokens, AgentTokenSecrets, LocalNode, StateApi } from '@tribune/protocol';
@@ -82,6 +83,8 @@ export interface HealthRunnerCollaborators {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  /** The files below `dataDir`. @default those on the local disk */
+  readonly files?: StateFiles;
   /** For writes to the catalog. @default those of the options */
   readonly tokens?: AgentTokens;
   /** Whether the view has only the rows that the agent's token may read. @default never */

@@ -201,6 +201,7 @@ export {
   servingTags,
   waitingTags,
   memoryTags,
+  MEMORY_TAG,
   RESTART_TAG,
   serverOf,
   type Member,
@@ -321,3 +322,19 @@ export {
   type ObjectId,
 } from './directory-record';
 export { LARGEST_SIZES } from './largest-sizes';
+export {
+  API_TAG,
+  apiAddressOf,
+  apiHostOf,
+  ATTACH_LEVEL,
+  BOOTSTRAP_RESET_FILE,
+  checksStoppedBy,
+  COMPONENT_GRACE_MS,
+  COMPONENTS_TAG,
+  componentVersions,
+  hasSeparateGossip,
+  MISSING_TAG,
+  missingComponents,
+  OWNER_TAG,
+  REGISTRATION_DIRECTORIES,
+} from './node-components';

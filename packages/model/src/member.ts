@@ -69,7 +69,7 @@ export const VERSION_TAG = 'tribune';
 /** An agent sets this tag before it stops for a restart. Its next process does not have it. */
 export const RESTART_TAG = 'restarts';
 
-const MEMORY_TAG = 'memory';
+export const MEMORY_TAG = 'memory';
 const MIB = 1_048_576;
 
 /** A server whose heap was limited announces that, so that the leader accepts no more data than it can hold. */

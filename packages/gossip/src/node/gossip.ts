@@ -1,7 +1,15 @@
-import { rm } from 'node:fs/promises';
 import type { Socket } from 'node:net';
 import { join as joinPath } from 'node:path';
-import { untilBeat, type Clock, type Logger, type Metrics, type Random, type Startable } from '@tribune/platform';
+import {
+  DiskFiles,
+  untilBeat,
+  type Clock,
+  type Logger,
+  type Metrics,
+  type Random,
+  type Startable,
+  type StateFiles,
+} from '@tribune/platform';
 import { KEYRING_FILES, type Member } from '@tribune/model';
 import type {
   AnswerOutcome,
@@ -19,15 +27,14 @@ import type {
 import { decodedName, DEFAULT_NAME, localName, tenantNameProblem, tenantOf } from '@tribune/tenancy';
 import { validateOptions, type GossipOptions } from '../config/gossip-options';
 import { gossipMetrics, type GossipMetrics } from '../metrics';
-import type { KeyOperation, KeyStore } from '../serf/key-operations';
+import type { KeyOperation } from '../serf/key-operations';
 import type { MemberChange } from '../serf/serf-members';
 import type { EventMessage } from '../serf/serf-messages';
 import type { Tags } from '../serf/tags-codec';
 import type { FarConnection, FarMembers } from '../transport/far-members';
-import type { Keyring } from '../transport/keyring/keyring';
 import { DetectionLog } from './detection-log';
 import { nameInWan, planPartitionPool, planPools, type JoinedPool, type PoolPlan } from './joined-pool';
-import { keyStore, loadKeyring } from './keyring-file';
+import { KeyringFile } from './keyring-file';
 import { requestKeyring } from './keyring-request';
 import { askMembers } from './member-query';
 import { isClient, PartitionPools, type PartitionPool } from './partition-pools';
@@ -55,6 +62,8 @@ export interface GossipCollaborators {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  /** The files below `dataDir`. @default those on the local disk */
+  readonly files?: StateFiles;
   /** Called when another agent has this agent's name and keeps it; the pool has stopped. */
   readonly nameLost?: (pool: Pool) => void;
   /** Called when this agent is in a partition, and the server at this address says that tenancy is disabled. `hasJoined` tells whether the agent has been in the partition's pool since it started. */
@@ -67,12 +76,6 @@ const RETRY_INTERVAL_MS = 30_000;
 const LEVELS_INTERVAL_MS = 5_000;
 /** The serf event by which Consul's agents learn of a new leader. */
 const NEW_LEADER = 'consul:new-leader';
-
-/** Of one network: undefined without encryption. */
-interface Keys {
-  readonly keyring: Keyring | undefined;
-  readonly keys: KeyStore | undefined;
-}
 
 /**
  * The LAN pool that every agent is in, those of other network segments and admin partitions and the WAN pool, where only servers are, and the
@@ -94,7 +97,8 @@ export class Gossip implements MembershipApi, Startable {
     create: (partition) => this.createPartitionPool(partition),
     removed: (pool) => this.partitionPoolRemoved(pool),
   });
-  private readonly keys = new Map<Pool, Keys>();
+  private readonly keys = new Map<Pool, KeyringFile | undefined>();
+  private readonly files: StateFiles;
   private tags: Tags;
   private isStarted = false;
 
@@ -103,6 +107,7 @@ export class Gossip implements MembershipApi, Startable {
     private readonly collaborators: GossipCollaborators,
   ) {
     validateOptions(options);
+    this.files = collaborators.files ?? new DiskFiles();
     this.logger = collaborators.logger.child('serf');
     this.metrics = gossipMetrics(collaborators.metrics);
     this.inbox = new QueryInbox(collaborators.clock);
@@ -122,6 +127,7 @@ export class Gossip implements MembershipApi, Startable {
   async start(): Promise<void> {
     if (this.isStarted) return;
     this.isStarted = true;
+    for (const keys of this.keys.values()) await keys?.create();
     for (const { node } of this.pools) await node.start();
     for (const pool of this.pools) this.retryJoin(pool);
     for (const flood of this.floods) flood.compare();
@@ -133,6 +139,7 @@ export class Gossip implements MembershipApi, Startable {
     for (const flood of this.floods) flood.stop();
     await this.partitions.close();
     await Promise.all(this.everyPool.map(({ node }) => node.stop()));
+    await Promise.allSettled(this.keysBeingSaved);
     this.hub.close();
     this.inbox.close();
   }
@@ -246,7 +253,9 @@ export class Gossip implements MembershipApi, Startable {
   async keyring(operation: KeyOperation, key: string, relayFactor = 0): Promise<readonly KeyringResponse[]> {
     const request = { operation, key, relayFactor };
     const pools = this.everyPool;
-    const responses = await Promise.all(pools.map((pool) => requestKeyring(pool, request)));
+    const asked = Promise.all(pools.map((pool) => requestKeyring(pool, request)));
+    // This member has applied the operation by now, and counts itself without a packet.
+    const [responses] = await Promise.all([asked, ...this.keysBeingSaved]);
     // The pool of a partition that was deleted meanwhile has no members left to report.
     return responses.filter((_, at) => this.everyPool.includes(pools[at]!));
   }
@@ -281,13 +290,15 @@ export class Gossip implements MembershipApi, Startable {
     );
   }
 
-  private keysOf(pool: Pool): Keys {
-    const known = this.keys.get(pool);
-    if (known) return known;
+  private get keysBeingSaved(): readonly Promise<void>[] {
+    return [...this.keys.values()].flatMap((keys) => keys?.saving ?? []);
+  }
+
+  private keysOf(pool: Pool): KeyringFile | undefined {
+    if (this.keys.has(pool)) return this.keys.get(pool);
     const { keyringFile = true, encryptKey } = this.options;
     const path = keyringFile ? this.pathOf(KEYRING_FILES[pool]) : undefined;
-    const keyring = loadKeyring(path, encryptKey, this.collaborators.logger);
-    const keys = { keyring, keys: keyring && keyStore(keyring, path) };
+    const keys = KeyringFile.load({ path, files: this.files, logger: this.collaborators.logger }, encryptKey);
     this.keys.set(pool, keys);
     return keys;
   }
@@ -311,13 +322,14 @@ export class Gossip implements MembershipApi, Startable {
 
   private createPool(plan: PoolPlan): PoolNode {
     const { pool, segment, name, isGuest } = plan;
-    const { keyring, keys } = this.keysOf(pool);
-    return new PoolNode(poolNodeOptions(this.options, plan, keyring, this.pathOf(plan.snapshotFile)), {
+    const keys = this.keysOf(pool);
+    return new PoolNode(poolNodeOptions(this.options, plan, keys?.keyring, this.pathOf(plan.snapshotFile)), {
       ...this.collaborators,
       far: pool === 'wan' ? this.collaborators.far : undefined,
       host: isGuest ? this.own.node.transport : undefined,
       logger: isGuest ? this.logger.child(segment) : this.logger,
       metrics: this.metrics,
+      files: this.files,
       keys,
       memberChanged: (change) => this.memberChanged(plan, change),
       noticed: (fact) => isGuest || this.noticed.fact(pool, name, fact),
@@ -338,7 +350,7 @@ export class Gossip implements MembershipApi, Startable {
   private async partitionPoolRemoved({ node, snapshotFile }: PartitionPool): Promise<void> {
     for (const member of node.members().filter(isClient)) this.hub.publish({ kind: 'reap', pool: 'lan', member });
     const path = this.pathOf(snapshotFile);
-    if (path !== undefined) await rm(path, { force: true });
+    if (path !== undefined) await this.files.remove(path);
   }
 
   private memberChanged({ pool, segment, isGuest }: PoolPlan, change: MemberChange): void {

@@ -1,6 +1,4 @@
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
-import { dirname } from 'node:path';
-import { CodedError, replacePrivateFile, type Logger } from '@tribune/platform';
+import { CodedError, messageOf, type Logger, type StateFiles } from '@tribune/platform';
 import type { KeyStore } from '../serf/key-operations';
 import { Keyring, keyProblem } from '../transport/keyring/keyring';
 
@@ -9,33 +7,70 @@ class KeyringFileError extends CodedError<{ code: 'GOSSIP_KEYRING_INVALID'; path
 const IGNORED_KEY =
   'encrypt is ignored, because the keyring file has other keys: after a rotation, update the setting; to use its key, delete the file';
 
-/**
- * The keyring of a pool: from its file (a JSON list of base64 keys, the primary first, as in serf and Consul), or from
- * the configured key. Undefined: the pool is not encrypted.
- */
-export function loadKeyring(
-  path: string | undefined,
-  encryptKey: string | undefined,
-  logger: Logger,
-): Keyring | undefined {
-  if (path !== undefined && existsSync(path)) {
-    const keys = readKeys(path);
-    if (encryptKey !== undefined && !keys.some((key) => key.equals(Buffer.from(encryptKey, 'base64'))))
-      logger.warn(IGNORED_KEY, { file: path });
-    return new Keyring(keys);
-  }
-  if (encryptKey === undefined) return undefined;
-  const keyring = new Keyring([Buffer.from(encryptKey, 'base64')]);
-  if (path !== undefined) writeKeys(path, keyring);
-  return keyring;
+export interface KeyringPlace {
+  /** Without a path, the keys are kept only in memory. */
+  readonly path: string | undefined;
+  readonly files: StateFiles;
+  readonly logger: Logger;
 }
 
-function readKeys(path: string): Buffer[] {
+/** The keyring of a pool and its file, which is a JSON list of base64 keys with the primary first, as in serf and Consul. */
+export class KeyringFile implements KeyStore {
+  /** This is defined while a change is being saved, and rejects if that fails. No operation may be confirmed before. */
+  saving: Promise<void> | undefined;
+
+  private constructor(
+    readonly keyring: Keyring,
+    private readonly place: KeyringPlace,
+    private readonly isNew: boolean,
+  ) {}
+
+  /** Takes the keys of the file, or else the configured key. Returns undefined if the pool is not encrypted. */
+  static load(place: KeyringPlace, encryptKey: string | undefined): KeyringFile | undefined {
+    const { path, files, logger } = place;
+    const configured = encryptKey === undefined ? undefined : Buffer.from(encryptKey, 'base64');
+    const text = path === undefined ? undefined : files.read(path);
+    if (text === undefined) return configured && new KeyringFile(new Keyring([configured]), place, true);
+    const keys = keysIn(text, path!);
+    if (configured && !keys.some((key) => key.equals(configured))) logger.warn(IGNORED_KEY, { file: path });
+    return new KeyringFile(new Keyring(keys), place, false);
+  }
+
+  /** Creates the file if there was none. */
+  async create(): Promise<void> {
+    if (this.isNew) this.save();
+    await this.saving;
+  }
+
+  list(): ReturnType<KeyStore['list']> {
+    const { keys, primary } = this.keyring;
+    return { keys: keys.map((key) => key.toString('base64')), primaryKey: primary.toString('base64') };
+  }
+
+  apply(operation: 'install' | 'use' | 'remove', key: Uint8Array): string | undefined {
+    const problem = this.keyring[operation === 'install' ? 'add' : operation](key);
+    if (problem === undefined) this.save();
+    return problem;
+  }
+
+  private save(): void {
+    const { path, files, logger } = this.place;
+    if (path === undefined) return;
+    const write = (): Promise<void> =>
+      files.write(path, JSON.stringify(this.list().keys, undefined, 2), { durable: true });
+    const saving = (this.saving = this.saving?.then(write, write) ?? write());
+    void saving
+      .catch((error: unknown) => logger.error('cannot save the keyring', { path, reason: messageOf(error) }))
+      .then(() => this.saving === saving && (this.saving = undefined));
+  }
+}
+
+function keysIn(text: string, path: string): Buffer[] {
   const invalid = (reason: string, cause?: unknown): Error =>
     new KeyringFileError({ code: 'GOSSIP_KEYRING_INVALID', path }, `${path}: ${reason}`, { cause });
   let list: unknown;
   try {
-    list = JSON.parse(readFileSync(path, 'utf8'));
+    list = JSON.parse(text);
   } catch (error) {
     throw invalid('not JSON', error);
   }
@@ -44,31 +79,4 @@ function readKeys(path: string): Buffer[] {
   const problem = keys.map(keyProblem).find((found) => found !== undefined);
   if (problem !== undefined) throw invalid(problem);
   return keys;
-}
-
-// Synchronous and small: the file must be written before the operation is answered.
-function writeKeys(path: string, keyring: Keyring): void {
-  mkdirSync(dirname(path), { recursive: true });
-  const text = JSON.stringify(
-    keyring.keys.map((key) => key.toString('base64')),
-    undefined,
-    2,
-  );
-  replacePrivateFile(path, text);
-}
-
-/** The keyring for cluster-wide operations. */
-export function keyStore(keyring: Keyring, path: string | undefined): KeyStore {
-  return {
-    list: () => ({
-      keys: keyring.keys.map((key) => key.toString('base64')),
-      primaryKey: keyring.primary.toString('base64'),
-    }),
-    apply: (operation, key) => {
-      const apply = { install: keyring.add, use: keyring.use, remove: keyring.remove }[operation];
-      const problem = apply.call(keyring, key);
-      if (problem === undefined && path !== undefined) writeKeys(path, keyring);
-      return problem;
-    },
-  };
 }

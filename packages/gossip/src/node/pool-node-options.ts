@@ -1,11 +1,11 @@
-import type { Clock, Logger, Random } from '@tribune/platform';
+import type { Clock, Logger, Random, StateFiles } from '@tribune/platform';
 import type { PoolOptions } from '../config/gossip-options';
 import { type Profile, PROFILES } from '../config/profiles';
 import type { Alive, Endpoint } from '../core/messages';
 import type { Fact } from '../core/ready';
 import type { SwimConfig } from '../core/swim-config';
 import type { GossipMetrics } from '../metrics';
-import type { KeyStore } from '../serf/key-operations';
+import type { KeyringFile } from './keyring-file';
 import type { SerfConfig } from '../serf/serf-config';
 import type { MemberChange } from '../serf/serf-members';
 import type { EventMessage, QueryMessage } from '../serf/serf-messages';
@@ -60,7 +60,8 @@ export interface PoolNodeCollaborators {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: GossipMetrics;
-  readonly keys: KeyStore | undefined;
+  readonly files: StateFiles;
+  readonly keys: KeyringFile | undefined;
   readonly memberChanged: (change: MemberChange) => void;
   readonly noticed: (fact: Fact) => void;
   readonly userEvent: (event: EventMessage) => void;

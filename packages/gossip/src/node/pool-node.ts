@@ -278,7 +278,7 @@ export class PoolNode implements Startable {
       case 'query':
         return this.collaborators.asked(output.query);
       case 'send':
-        return this.swim?.sendUser(output.to, output.body);
+        return this.respond(output);
       case 'reconnect':
         this.logger.info('trying to reach a failed member', { node: output.node });
         return void this.exchanger.pushPull(output);
@@ -288,6 +288,17 @@ export class PoolNode implements Startable {
         this.logger.error('name conflict lost: most members know another agent by this name');
         return this.collaborators.nameLost();
     }
+  }
+
+  /** A response may confirm a change of the keyring, so it waits until that is saved, and is dropped if it cannot be. */
+  private respond({ to, body }: Extract<SerfOutput, { kind: 'send' }>): void {
+    const send = (): void => {
+      this.swim?.sendUser(to, body);
+      this.pump();
+    };
+    const saving = this.collaborators.keys?.saving;
+    if (saving) saving.then(send, () => undefined);
+    else send();
   }
 
   private memberChanged(change: MemberChange): void {
@@ -353,8 +364,8 @@ export class PoolNode implements Startable {
   private createSnapshot(): SnapshotFile | undefined {
     const { snapshotPath } = this.options;
     if (snapshotPath === undefined) return undefined;
-    const { clock } = this.collaborators;
-    return new SnapshotFile(snapshotPath, { clock, logger: this.logger, clocks: () => this.serf.clocks() });
+    const { clock, files } = this.collaborators;
+    return new SnapshotFile(snapshotPath, { clock, files, logger: this.logger, clocks: () => this.serf.clocks() });
   }
 
   private createExchanger(): StateExchanger {

@@ -1,7 +1,4 @@
-import { mkdir, open, readFile, type FileHandle } from 'node:fs/promises';
-import { dirname } from 'node:path';
-import type { Clock, Logger, Timer } from '@tribune/platform';
-import { renameFile } from '@tribune/platform/system';
+import type { Clock, Logger, StateFiles, Timer } from '@tribune/platform';
 import type { SerfClocks } from '../serf/serf';
 import { emptySnapshot, replaySnapshot, snapshotText, type Snapshot } from './snapshot-replay';
 
@@ -19,19 +16,19 @@ export class SnapshotFile {
   private written: SerfClocks = { clock: 0, eventClock: 0, queryClock: 0 };
   private pending = '';
   private bytes = 0;
-  private file: FileHandle | undefined;
+  private isOpen = false;
   private timer: Timer | undefined;
   private work: Promise<void> = Promise.resolve();
   private hasLeft = false;
 
   constructor(
     private readonly path: string,
-    private readonly collaborators: { clock: Clock; logger: Logger; clocks: () => SerfClocks },
+    private readonly collaborators: { clock: Clock; logger: Logger; files: StateFiles; clocks: () => SerfClocks },
   ) {}
 
   /** The snapshot of the previous run. */
   async read(rejoinAfterLeave: boolean): Promise<Snapshot> {
-    const text = await readFile(this.path, 'utf8').catch(() => '');
+    const text = await this.text().catch(() => '');
     const snapshot = text === '' ? emptySnapshot : replaySnapshot(text, rejoinAfterLeave);
     for (const [name, address] of snapshot.alive) this.alive.set(name, address);
     this.written = snapshot;
@@ -40,9 +37,10 @@ export class SnapshotFile {
 
   /** This replaces the file, so call it only once the pool's port is bound: until then, the file may be that of a running agent. */
   async open(): Promise<void> {
-    const opened = mkdir(dirname(this.path), { recursive: true }).then(() => this.compact());
+    const opened = this.compact();
     this.work = opened.catch(() => undefined);
     await opened;
+    this.isOpen = true;
     this.changed();
   }
 
@@ -66,7 +64,7 @@ export class SnapshotFile {
 
   /** Something may have changed. It is written with what follows in the next moment. */
   changed(): void {
-    if (this.timer || !this.file) return;
+    if (this.timer || !this.isOpen) return;
     this.noteClocks();
     if (this.pending === '') return;
     this.timer = this.collaborators.clock.setTimer(FLUSH_MS, () => {
@@ -78,8 +76,11 @@ export class SnapshotFile {
   async close(): Promise<void> {
     this.timer?.cancel();
     await this.flush();
-    await this.file?.close();
-    this.file = undefined;
+    this.isOpen = false;
+  }
+
+  private async text(): Promise<string> {
+    return this.collaborators.files.read(this.path) ?? '';
   }
 
   private flush(): Promise<void> {
@@ -88,12 +89,12 @@ export class SnapshotFile {
   }
 
   private async write(): Promise<void> {
-    if (!this.file) return;
+    if (!this.isOpen) return;
     this.noteClocks();
     if (this.pending === '') return;
     const text = this.pending;
     this.pending = '';
-    await this.file.appendFile(text);
+    await this.collaborators.files.append(this.path, text);
     this.bytes += Buffer.byteLength(text);
     if (this.bytes > Math.max(COMPACT_BYTES, 2 * BYTES_PER_MEMBER * this.alive.size) && !this.hasLeft)
       await this.compact();
@@ -115,13 +116,7 @@ export class SnapshotFile {
 
   private async compact(): Promise<void> {
     const text = snapshotText({ alive: this.alive, ...this.written });
-    const next = await open(`${this.path}.compact`, 'w', 0o644);
-    await next.writeFile(text);
-    await next.sync();
-    await next.close();
-    await this.file?.close();
-    await renameFile(`${this.path}.compact`, this.path);
-    this.file = await open(this.path, 'a', 0o644);
+    await this.collaborators.files.write(this.path, text, { durable: true, mode: 0o644 });
     this.bytes = Buffer.byteLength(text);
   }
 

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
-import type { Logger } from '@tribune/platform';
-import type { CheckDefinition, ServiceDefinition } from '@tribune/model';
+import type { Logger, StateFiles } from '@tribune/platform';
+import { REGISTRATION_DIRECTORIES, type CheckDefinition, type ServiceDefinition } from '@tribune/model';
 import type { StoredName } from '@tribune/tenancy';
 import { checkForConsul, serviceForConsul, ttlForConsul } from './consul-files';
 import { checkFromConsul, serviceFromConsul, ttlFromConsul } from './consul-records';
-import { RecordFolder } from './record-folder';
+import { RecordFolder, type ForeignFormat } from './record-folder';
 
 export interface StoredService {
   readonly service: ServiceDefinition['service'];
@@ -66,18 +66,17 @@ export interface AgentStore {
 
 export type RecordStore<T> = Pick<RecordFolder<T>, 'put' | 'putSoon' | 'remove' | 'load' | 'settled'>;
 
-export function openAgentStore(dataDir: string | undefined, logger: Logger): AgentStore {
+export function openAgentStore(dataDir: string | undefined, logger: Logger, files?: StateFiles): AgentStore {
   if (dataDir === undefined)
     return { services: inMemory(), checks: inMemory(), ttls: inMemory(), results: inMemory(), tenants: inMemory() };
+  const open = <T>(name: keyof AgentStore, foreign?: ForeignFormat<T>): RecordStore<T> =>
+    new RecordFolder(join(dataDir, REGISTRATION_DIRECTORIES[name]), logger, foreign, files);
   return {
-    services: new RecordFolder(join(dataDir, 'services'), logger, {
-      read: serviceFromConsul,
-      members: serviceForConsul,
-    }),
-    checks: new RecordFolder(join(dataDir, 'checks'), logger, { read: checkFromConsul, members: checkForConsul }),
-    ttls: new RecordFolder(join(dataDir, 'checks', 'state'), logger, { read: ttlFromConsul, members: ttlForConsul }),
-    results: new RecordFolder(join(dataDir, 'checks', 'results'), logger),
-    tenants: new RecordFolder(join(dataDir, 'tenants'), logger),
+    services: open('services', { read: serviceFromConsul, members: serviceForConsul }),
+    checks: open('checks', { read: checkFromConsul, members: checkForConsul }),
+    ttls: open('ttls', { read: ttlFromConsul, members: ttlForConsul }),
+    results: open('results'),
+    tenants: open('tenants'),
   };
 }
 

@@ -1,19 +1,13 @@
 import { createHash } from 'node:crypto';
-import { mkdir, open, readdir, readFile, rm, unlink, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { encodeJson } from '@tribune/http-api';
-import { makeFolder, messageOf, type Logger } from '@tribune/platform';
+import { DiskFiles, messageOf, type Logger, type StateFiles } from '@tribune/platform';
 import { exactJson, parseExactJson, type JsonObject } from '@tribune/model';
 import { decodedName, type StoredName } from '@tribune/tenancy';
-import { renameFile } from '@tribune/platform/system';
-import { FolderSync } from './folder-sync';
 
 /** First field of each file; a file of another version is reported and stays unchanged. */
 const FORMAT_VERSION = 1;
 const OWN_START = '{"version":';
-
-/** Registrations may contain tokens: only the owner can read the file. */
-const FILE_MODE = 0o600;
 
 /** This many files are open while a folder is updated. */
 const UPDATES_AT_ONCE = 32;
@@ -33,8 +27,7 @@ export interface ForeignFormat<T> {
 }
 
 /**
- * A folder with one file per record, named by the SHA-256 of its id (ids may contain any character). A file is written
- * under a temporary name, synced and renamed, so that a crash leaves the old or the new one. Writes of one record keep
+ * A folder with one file per record, named by the SHA-256 of its id (ids may contain any character). Writes of one record keep
  * their order.
  */
 export class RecordFolder<T> {
@@ -43,15 +36,13 @@ export class RecordFolder<T> {
   private readonly written = new Map<string, string>();
   /** The values of {@link putSoon} whose writes have not begun. */
   private readonly waiting = new Map<string, { value: T }>();
-  private readonly folderSync: FolderSync;
 
   constructor(
     private readonly folder: string,
     private readonly logger: Logger,
     private readonly foreign?: ForeignFormat<T>,
-  ) {
-    this.folderSync = new FolderSync(folder);
-  }
+    private readonly files: StateFiles = new DiskFiles(),
+  ) {}
 
   /** `durable: false` skips the sync, for data whose loss is harmless. */
   put(id: string, value: T, { durable }: { readonly durable: boolean } = { durable: true }): Promise<void> {
@@ -78,7 +69,7 @@ export class RecordFolder<T> {
   remove(id: string): Promise<void> {
     return this.inOrder(id, async () => {
       this.written.delete(id);
-      await unlink(this.pathOf(id)).catch(unlessMissing);
+      await this.files.remove(this.pathOf(id));
     });
   }
 
@@ -86,10 +77,12 @@ export class RecordFolder<T> {
   async load(): Promise<ReadonlyMap<StoredName, T>> {
     const records = new Map<StoredName, T>();
     const updates: (() => Promise<void>)[] = [];
-    for (const name of await this.names()) {
+    for (const [at, name] of (await this.files.list(this.folder)).entries()) {
+      // Gossip must go on answering probes while thousands of files are read.
+      if (at % UPDATES_AT_ONCE === UPDATES_AT_ONCE - 1) await new Promise(setImmediate);
       const path = join(this.folder, name);
       try {
-        const text = await readFile(path, 'utf8');
+        const text = this.files.read(path) ?? '';
         const file = parseExactJson(text) as JsonObject | null;
         const { id, value } = (file && this.foreign?.read(file)) ?? recordOf(file);
         records.set(decodedName(id), value as T);
@@ -112,7 +105,7 @@ export class RecordFolder<T> {
     const isRenamed = path !== this.pathOf(id);
     try {
       if (isRenamed || (text.startsWith(OWN_START) && text !== this.textOf(id, value))) await this.put(id, value);
-      if (isRenamed) await rm(path);
+      if (isRenamed) await this.files.remove(path);
     } catch (thrown) {
       this.logger.warn('could not update a file', { path, error: messageOf(thrown) });
     }
@@ -121,15 +114,6 @@ export class RecordFolder<T> {
   /** Resolves when all requested writes are done. */
   async settled(): Promise<void> {
     await Promise.allSettled(this.writing.values());
-  }
-
-  private async names(): Promise<string[]> {
-    makeFolder(this.folder);
-    const entries = await readdir(this.folder, { withFileTypes: true });
-    return entries
-      .filter((entry) => entry.isFile() && !entry.name.endsWith('.tmp'))
-      .map(({ name }) => name)
-      .sort();
   }
 
   private inOrder(id: string, work: () => Promise<void>): Promise<void> {
@@ -150,7 +134,7 @@ export class RecordFolder<T> {
     const hash = sha256(text);
     if (this.written.get(id) === hash) return;
     this.written.delete(id);
-    await this.replace(this.pathOf(id), text, durable);
+    await this.files.write(this.pathOf(id), text, { durable });
     this.written.set(id, hash);
   }
 
@@ -159,29 +143,6 @@ export class RecordFolder<T> {
     const own = exactJson(content);
     // The two parts encode 64-bit integers differently.
     return this.foreign ? `${own.slice(0, -1)},${encodeJson(this.foreign.members(value, id)).slice(1)}` : own;
-  }
-
-  private async replace(path: string, text: string, durable: boolean): Promise<void> {
-    const file = await this.create(`${path}.tmp`);
-    try {
-      await file.writeFile(text);
-      if (durable) await file.sync();
-    } finally {
-      await file.close();
-    }
-    await renameFile(`${path}.tmp`, path);
-    // A rename is durable after a sync of its folder.
-    if (durable) await this.folderSync.after();
-  }
-
-  private async create(path: string): Promise<FileHandle> {
-    try {
-      return await open(path, 'w', FILE_MODE);
-    } catch (thrown) {
-      unlessMissing(thrown);
-      await mkdir(this.folder, { recursive: true });
-      return open(path, 'w', FILE_MODE);
-    }
   }
 
   private pathOf(id: string): string {
@@ -194,10 +155,6 @@ function recordOf(content: unknown): RecordFile {
   if (file?.version !== FORMAT_VERSION) throw new Error(`unknown format version ${String(file?.version)}`);
   if (typeof file.id !== 'string' || typeof file.value !== 'object') throw new Error('id or value is missing');
   return file as RecordFile;
-}
-
-function unlessMissing(thrown: unknown): void {
-  if ((thrown as NodeJS.ErrnoException).code !== 'ENOENT') throw thrown;
 }
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');

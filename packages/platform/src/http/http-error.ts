@@ -31,3 +31,7 @@ export const badRequest = (sentence: string): HttpError => new HttpError(400, se
 /** For most errors of its servers, Consul answers 500 with only the message; clients compare it. */
 export const serverError = (sentence: string): HttpError => new HttpError(500, sentence);
 export const notFound = (sentence: string): HttpError => new HttpError(404, sentence);
+
+/** A `catalog-api` with `pieces.servers` belongs to no node. */
+export const needsNode = (remedy = 'send it to an agent'): HttpError =>
+  new HttpError(400, `This request needs a node, and this replica of catalog-api belongs to none: ${remedy}`);

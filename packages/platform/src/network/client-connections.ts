@@ -14,14 +14,14 @@ export class ClientConnections {
 
   /** @param perClientMax as it is now; 0 or less: no limit */
   constructor(
-    private readonly perClientMax: () => number,
+    private readonly perClientMax: (address: string) => number,
     private readonly others?: OtherConnections,
   ) {}
 
   /** Whether the client may have one more; if so, the connection counts until it is closed. */
   admit(socket: Duplex & Pick<Socket, 'remoteAddress'>): boolean {
     const address = socket.remoteAddress;
-    const perClientMax = this.perClientMax();
+    const perClientMax = this.perClientMax(address ?? '');
     if (perClientMax <= 0 || address === undefined) return true;
     const count = (this.open.get(address) ?? 0) + 1;
     if (count + (this.others?.count(address) ?? 0) > perClientMax) return false;

@@ -79,6 +79,11 @@ export class TransportSecurity {
     return Object.create(this, { settings: { get: settings } }) as TransportSecurity;
   }
 
+  /** The same for a listener that may have a client's certificate instead of a server's, as a DNS gateway does. */
+  withAnyRole(): TransportSecurity {
+    return Object.create(this, { verifiesServerName: { value: false } }) as TransportSecurity;
+  }
+
   /** Calls `listener` after each change, until the result is called. */
   follow(listener: () => void): () => void {
     this.followers.add(listener);

@@ -1,4 +1,4 @@
-import { syncDirectory } from '@tribune/platform/system';
+import { syncDirectory } from '../system/files';
 
 /** Syncs a folder's entries to disk. One sync serves all callers that waited when it began. */
 export class FolderSync {
