@@ -85,3 +85,17 @@ tests:
             exp_annotations:
               summary: t has 2 servers, but not all of them are voters
               description: "A new server votes after it has been healthy for ServerStabilizationTime. Compare with: tribune operator raft list-peers"
+
+  - name: a node without its health-runner
+    interval: 30s
+    input_series:
+      - { series: 'tribune_raft_core_missing_components{job="t", instance="a", component="health-runner"}', values: "1x10" }
+      - { series: 'tribune_raft_core_missing_components{job="t", instance="b", component="health-runner"}', values: "1x10" }
+    alert_rule_test:
+      - alertname: TribuneComponentMissing
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: t, component: health-runner }
+            exp_annotations:
+              summary: 1 nodes of t have no health-runner
+              description: The command "tribune operator components" shows the state and the version of each component.

@@ -29,6 +29,14 @@ groups:
           summary: "{{ $value }} servers of {{ $labels.job }} are unhealthy"
           description: The HTTP API /v1/operator/autopilot/health names them.
 
+      - alert: TribuneComponentMissing
+        expr: max by (job, component) (tribune_raft_core_missing_components) > 0
+        for: 30s
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} nodes of {{ $labels.job }} have no {{ $labels.component }}"
+          description: The command "tribune operator components" shows the state and the version of each component.
+
       - alert: TribuneServiceProtected
         expr: max by (job) (tribune_raft_core_protected_services) > 0
         for: 1m

@@ -6,6 +6,7 @@ export const LAYERS = {
     ['agent'],
     ['processes'],
     ['pieces'],
+    ['node'],
     ['access', 'enrolment', 'rehearsal', 'remote-exec', 'snapshots', 'telemetry', 'watches', 'xds'],
     ['composition'],
     ['channel'],

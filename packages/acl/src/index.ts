@@ -129,3 +129,4 @@ export { enforceMethodAddresses, namesSpecialAddress } from './enforcement/metho
 export { tokenDirectory } from './resolution/token-directory';
 export { withRecoveryToken } from './resolution/recovery-token';
 export { TokenResolver, type ResolverOptions } from './resolution/token-resolver';
+export { GATEWAY_GRANT } from './resolution/gateway-grant';

@@ -101,7 +101,7 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
       if (!collaborators.servers) await context.get(Peers).start();
       await server.start();
       // Another process of this agent does its own work.
-      if (options.copy && options.copy.index > 0) return;
+      if (options.isReplica || (options.copy && options.copy.index > 0)) return;
       await context.get(CoordinateSender).start();
       if (!options.server) await context.get(WatcherAnswers).start();
       await context.get(SingleTasks).start();

@@ -23,3 +23,4 @@ export type { Directory, PlanJson } from './areas/apply/offline';
 
 /** Loads what the command line needs to plan and export directories. */
 export const directories = (): typeof OfflineModule => require('./areas/apply/offline') as typeof OfflineModule;
+export type { BootstrapReset } from './http/options';

@@ -25,6 +25,15 @@ export interface PiecesConfig {
   readonly here: readonly PieceName[];
   /** Those that the agent has, wherever they run: a client agent has no consensus. */
   readonly all: readonly PieceName[];
+  readonly role: NodeRole;
+  /** Where the owner listens. Only a replica has several. */
+  readonly owners: readonly string[];
+  /** The piece whose listener that is. The other programs of a client agent with `pieces.owner` do not know it. */
+  readonly ownerPiece: PieceName | undefined;
+  /** Without `pieces.owner` and `pieces.servers`, the pieces find each other at `addresses`, as in earlier versions. */
+  readonly hasFixedAddresses: boolean;
+  /** With this, a program can attach only as a DNS gateway. */
+  readonly gatewayToken: string;
   /** Where each serves the others: `host:port` or `unix:/path`. */
   readonly addresses: Readonly<Record<PieceName, string>>;
   /** The same for further DNS gateways. */
@@ -38,6 +47,12 @@ export interface PiecesConfig {
   /** Undefined: this process is configured by the agent's files and flags. */
   readonly program?: ProgramConfig;
 }
+
+/**
+ * What a program is to its node. Nothing attaches to a `whole` one. A `component` attaches to the `owner` of the node's state, and a
+ * `replica` to that of any server.
+ */
+export type NodeRole = 'whole' | 'owner' | 'component' | 'replica';
 
 /** What the flags of `gossip.js`, `raft-core.js`, … can say, and files cannot (decision 0015). */
 export interface ProgramConfig {

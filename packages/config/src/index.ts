@@ -10,10 +10,11 @@ export type {
   ListenAddress,
   MetricsPushOptions,
   ProgramConfig,
+  PiecesConfig,
 } from './agent-config';
 export { parseHostPort } from './build/addresses';
 export { isConnectEnabled } from './build/certificate-authority';
-export { isLocal } from './build/pieces';
+export { isLocal } from './build/node-role';
 export { cloud, discoveryFindings, isDiscoveryQuery, shownEntry } from './discovery-query';
 export { gossipTags } from './gossip-tags';
 export { grpcPortsOf } from './grpc-ports';
@@ -26,7 +27,7 @@ export { advertisedRpcHost, ownRpcAddress } from './own-rpc';
 export { readServiceFiles } from './read-service-files';
 export { agentFields, leavesOf, valueAt, type DecodedAgent, type PathedLeaf } from './schema/agent-fields';
 export type { AnyLeaf } from './schema/field';
-export { PIECES, type PieceName } from './schema/pieces';
+export { isRepeated, PIECES, type PieceName } from './schema/pieces';
 export { ConfigError, problemLine } from './schema/problem';
 export { snapshotAgentProblems, snapshotAgentSettings, snapshotRecipients } from './snapshot-agent';
 export { expandAddress } from './sockaddr/expand-address';

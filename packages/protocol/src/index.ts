@@ -142,6 +142,7 @@ export {
 export {
   DISCOVERY_SERVICE,
   DNS_SERVICE,
+  NODE_HTTP,
   loadService,
   PROTO_ROOT,
   PROXY_SERVICES,
@@ -219,7 +220,7 @@ export { status as RpcStatus } from '@grpc/grpc-js';
 export type { ResponseListener } from './link/tunnel-connection';
 export { encodeShortRequest, type ShortResponse } from './link/short-message';
 export { TunnelAgent } from './link/tunnel-agent';
-export { connectTunnel, type Tunnel, type TunnelOptions } from './link/tunnel-client';
+export { connectTunnel, openTunnel, type Tunnel, type TunnelOptions } from './link/tunnel-client';
 export { connectAnsweringServers, type AnsweringServers } from './client/answering-servers';
 export { journalService } from './grpc/journal-service';
 export { invalidQuery } from './grpc/journal-wire';
@@ -259,3 +260,21 @@ export { ServersChannel } from './client/servers-channel';
 export { connectPublicApi, latest, type PublicClient } from './client/public-client';
 export { callDirectly, serveDirectly } from './grpc/direct-stream';
 export { TlsCredentials } from './grpc/tls-credentials';
+export type {
+  AttachingCaller,
+  ComponentHello,
+  ComponentMessage,
+  ComponentReport,
+  ComponentRequest,
+  ComponentStatus,
+  Detachment,
+  NodeFile,
+  NodeListener,
+  NodeState,
+  NodeStream,
+  OwnerMessage,
+  OwnerWelcome,
+} from './api/node';
+export type { ChannelSettings } from './grpc/channel';
+export { listenAt } from './grpc/port-listeners';
+export { unreported } from './api/node';

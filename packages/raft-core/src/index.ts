@@ -20,3 +20,5 @@ export { SchemaThread } from './server/key-rules/schema-thread';
 export { readSnapshotFile } from './storage/file-snapshot-store';
 export { planRecovery, recoverDataDir } from './server/recover-offline';
 export { storedAddress } from './server/stored-address';
+export type { TagStore } from './server/own-tags';
+export type { ServerStanding } from './server/server-standing';

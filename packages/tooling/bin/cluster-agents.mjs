@@ -67,8 +67,24 @@ function security({ token, encrypt }, datacenter, kind) {
   };
 }
 
+/** Returns a program for each component of a server. Only `raft-core` has the data directory, which a combined server uses, too. */
+function componentsOf({ name, ports, configuration: { data_dir, ...shared } }) {
+  const owner = `127.0.0.1:${ports.server + 3}`;
+  const [token, gatewayToken] = [randomUUID(), randomUUID()];
+  return ['raft-core', 'gossip', 'health-runner', 'catalog-api', 'dns-gateway'].map((piece) => {
+    const pieces = {
+      run: [piece],
+      owner,
+      ...(piece !== 'dns-gateway' && { token }),
+      'dns-gateway': { token: gatewayToken },
+    };
+    const configuration = { ...shared, pieces, ...(piece === 'raft-core' && { data_dir }) };
+    return { name: `${name}/${piece}`, ports, piece, configuration };
+  });
+}
+
 /** `{ name, ports, configuration }` of all agents, and the secrets of a secure cluster. */
-export function clusterAgents({ datacenters: count, isSecure, instances = 1 }) {
+export function clusterAgents({ datacenters: count, isSecure, isApart, instances = 1 }) {
   const datacenters = Array.from({ length: count }, (_, i) => `dc${i + 1}`);
   const secrets = isSecure ? secretsFor(datacenters) : undefined;
   const addressesOf = (datacenter, port) => [0, 1, 2].map((i) => `127.0.0.1:${portsOf(datacenter, i, isSecure)[port]}`);
@@ -95,5 +111,5 @@ export function clusterAgents({ datacenters: count, isSecure, instances = 1 }) {
       return { name, ports, configuration };
     }),
   );
-  return { agents, secrets };
+  return { agents: agents.flatMap((one) => (isApart && one.configuration.server ? componentsOf(one) : one)), secrets };
 }

@@ -14,10 +14,11 @@ import { setUpAgent } from './setup.mjs';
 const RESTART_MS = 3000;
 /** The commands that are shown also work later. */
 const READY_MS_MAX = 30_000;
-const USAGE = `usage: npm run cluster -- [--fresh] [--secure] [--datacenters N] [--instances N]
+const USAGE = `usage: npm run cluster -- [--fresh] [--secure] [--apart] [--datacenters N] [--instances N]
 
 --fresh          deletes the data of earlier runs first
 --secure         access control with default deny, TLS and encrypted gossip
+--apart          each component of a server in a process of its own
 --datacenters N  so many datacenters with five agents each, at most ${DATACENTERS_MAX}
 --instances N    so many processes for the HTTP API of each server, or auto`;
 
@@ -26,12 +27,22 @@ function readOptions() {
     const flag = { type: 'boolean', default: false };
     const datacenters = { type: 'string', default: '1' };
     const instances = { type: 'string', default: '1' };
-    const { values } = parseArgs({ options: { fresh: flag, secure: flag, help: flag, datacenters, instances } });
+    const { values } = parseArgs({
+      options: { fresh: flag, secure: flag, apart: flag, help: flag, datacenters, instances },
+    });
     const count = Number(values.datacenters);
     if (!Number.isInteger(count) || count < 1 || count > DATACENTERS_MAX)
       throw new Error(`--datacenters must be 1 to ${DATACENTERS_MAX}`);
     const several = values.instances === 'auto' ? 'auto' : Number(values.instances);
-    if (!values.help) return { isFresh: values.fresh, isSecure: values.secure, datacenters: count, instances: several };
+    if (values.apart && several !== 1) throw new Error('--instances cannot be combined with --apart');
+    if (!values.help)
+      return {
+        isFresh: values.fresh,
+        isSecure: values.secure,
+        isApart: values.apart,
+        datacenters: count,
+        instances: several,
+      };
     console.log(USAGE);
     process.exit(0);
   } catch (error) {
@@ -94,10 +105,12 @@ const addressOf = ({ http, https }) => (http > 0 ? `http://127.0.0.1:${http}` : 
 function describe(agents, secrets) {
   const width = Math.max(...agents.map(({ name }) => name.length)) + 3;
   console.log(`\n${'agent'.padEnd(width)}pid      HTTP                      DNS    log`);
-  for (const { name, ports } of agents) {
+  for (const { name, ports, piece } of agents) {
     const log = join('.tribune/cluster', name, 'log');
     const pid = String(running.get(name)?.pid).padEnd(9);
-    console.log(`${name.padEnd(width)}${pid}${addressOf(ports).padEnd(26)}${ports.dns}   ${log}`);
+    const of = (server, text) => ((piece ?? server) === server ? String(text) : '');
+    const served = of('catalog-api', addressOf(ports)).padEnd(26) + of('dns-gateway', ports.dns).padEnd(7);
+    console.log(`${name.padEnd(width)}${pid}${served}${log}`);
   }
   const [first] = agents;
   const last = agents.findLast(({ configuration }) => configuration.datacenter === first.configuration.datacenter);
@@ -109,7 +122,7 @@ function describe(agents, secrets) {
   console.log(`
 Try, from the project's folder:
 ${access}  node_modules/.bin/tribune members
-  node_modules/.bin/tribune operator raft list-peers
+  node_modules/.bin/tribune operator ${first.piece ? 'components' : 'raft list-peers'}
   node_modules/.bin/tribune kv put -http-addr=${addressOf(last.ports)} greeting hello    # through a client agent
   node_modules/.bin/tribune kv get greeting
   kill -9 PID                                                    # of the leader; write again at once

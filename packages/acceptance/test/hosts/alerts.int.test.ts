@@ -1,4 +1,5 @@
 // The shipped rules run unchanged and in real time, so each test has a cluster of its own, and all of them wait at the same time.
+import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -173,6 +174,12 @@ situation(
       chmod +x /usr/local/bin/tribune`);
   },
 );
+
+situation('a server runs without its health-runner', ['TribuneComponentMissing'], async ({ servers: [, second] }) => {
+  const run = ['gossip', 'raft-core', 'catalog-api', 'dns-gateway'];
+  await second.write('/etc/tribune.d/pieces.json', { pieces: { run, owner: '127.0.0.1:8309', token: randomUUID() } });
+  await second.run('systemctl restart tribune');
+});
 
 const MISTAKES = [
   'TribuneServiceProtected',

@@ -1,4 +1,4 @@
-import { timingSafeEqual } from 'node:crypto';
+import { isSameSecret } from '@tribune/platform';
 import type { AgentTokens } from '@tribune/protocol';
 import { localName, NO_NAME } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
@@ -8,7 +8,7 @@ import type { AccessControl, Grant } from '../grant';
 export function withRecoveryToken(access: AccessControl, tokens: AgentTokens, node: string): AccessControl {
   const accessor = `agent-recovery:${node}`;
   const authorizer = recoveryAuthorizer(accessor, node);
-  const isRecovery = (secret: string): boolean => isSame(secret, tokens.secretOf('agent_recovery'));
+  const isRecovery = (secret: string): boolean => isSameSecret(secret, tokens.secretOf('agent_recovery'));
   return {
     isEnabled: access.isEnabled,
     defaultPolicy: access.defaultPolicy,
@@ -41,11 +41,4 @@ function recoveryAuthorizer(id: string, node: string): Authorizer {
     allowsKeyTree: () => false,
     explain: ({ resource, permission, name }) => ({ isAllowed: allows(resource, permission, name) }),
   };
-}
-
-/** Takes the same time wherever the texts differ. */
-function isSame(given: string, secret: string): boolean {
-  if (secret === '' || given.length !== secret.length) return false;
-  const [a, b] = [Buffer.from(given), Buffer.from(secret)];
-  return a.length === b.length && timingSafeEqual(a, b);
 }

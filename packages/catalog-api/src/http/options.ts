@@ -10,7 +10,7 @@ import {
   type TlsSettings,
 } from '@tribune/platform';
 import type { Locality } from '@tribune/model';
-import type { ControlApi, GrpcServerOptions } from '@tribune/protocol';
+import type { ComponentStatus, ControlApi, GrpcServerOptions } from '@tribune/protocol';
 import type { UiOptions } from './ui-options';
 
 /** A TCP port (0: the system chooses) or a Unix socket. */
@@ -149,6 +149,8 @@ export interface CatalogApiOptions {
   readonly grpcConnectionsPerClientMax?: number;
   /** Of a server: it can contain the file `acl-bootstrap-reset`. */
   readonly dataDir?: string;
+  /** A replica belongs to no node, and `nodeName` only names it. @default false */
+  readonly isReplica?: boolean;
   /** `acl.down_policy`, as the answers about tokens show it. */
   readonly downPolicy: string;
   /** `acl.enable_token_replication`. @default false */
@@ -210,4 +212,16 @@ export const catalogApiDefaults: Omit<CatalogApiOptions, 'http' | 'nodeName' | '
 export interface AgentControl extends ControlApi {
   /** Readiness of the agent, for `/readyz`. Without it, the API is ready as soon as it is started. */
   readiness?(): Readiness;
+  /** The state of this node's components. */
+  components?(): Promise<readonly ComponentStatus[]>;
+  /** Whether this is the one among the node's programs that runs its background jobs. @default true */
+  isFirstApi?(): boolean;
+  /** The file `acl-bootstrap-reset` of a node whose `data_dir` is with another program. */
+  readonly bootstrapReset?: BootstrapReset | undefined;
+}
+
+export interface BootstrapReset {
+  /** Returns '' if there is no such file. */
+  read(): Promise<string>;
+  remove(): Promise<void>;
 }

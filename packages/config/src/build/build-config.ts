@@ -21,6 +21,7 @@ import { buildFeatureGates, featureGateWarnings } from './feature-gates';
 import { buildGatewayFederation } from './gateway-federation';
 import { buildVirtualNetwork } from './virtual-network';
 import { buildKvReplication } from './kv-replication';
+import { checkNode, nodeWarnings } from './node-rules';
 import { buildPieces } from './pieces';
 import { buildMetricsPush, buildTelemetry, telemetryWarnings } from './telemetry';
 import { buildTls, tlsWarnings } from './tls';
@@ -88,6 +89,7 @@ export function buildConfig(given: DecodedAgent, isDev: boolean, machine: Machin
     warnings: [],
   };
   checkListeners(config, report);
+  checkNode(config, report);
   checkSegmentTags(config, report);
   checkSocketRights(given, config, report);
   return {
@@ -99,6 +101,7 @@ export function buildConfig(given: DecodedAgent, isDev: boolean, machine: Machin
       ...authorityWarnings(given),
       ...featureGateWarnings(given),
       ...tenancyWarnings(given, config),
+      ...nodeWarnings(config),
       ...definitionWarnings(given),
       ...reader.warnings,
     ],

@@ -1,35 +1,25 @@
 import { availableParallelism } from 'node:os';
-import { isIP } from 'node:net';
-import { splitHostPort } from '@tribune/platform';
 import { memoryLimitBytes } from '@tribune/platform/memory-limit';
 import type { PiecesConfig } from '../agent-config';
 import type { DecodedAgent } from '../schema/agent-fields';
-import { PIECES, REPEATED_PIECES, type PieceName } from '../schema/pieces';
+import { isRepeated, REPEATED_PIECES, type PieceName } from '../schema/pieces';
 import type { Report } from './addresses';
+import { placementOf, targetOf } from './node-role';
 
 /** Which pieces run here, where the others are, and how often some of them run. */
 export function buildPieces(given: DecodedAgent, report: Report): PiecesConfig {
   const { pieces } = given;
-  const all = PIECES.filter((name) => given.server || name !== 'raft-core');
-  const asked = pieces.run as readonly PieceName[];
-  if (!given.server && asked.includes('raft-core')) report('pieces.run', "raft-core requires 'server = true'");
-  const here = asked.length === 0 ? all : all.filter((name) => asked.includes(name));
-  const usesState = here.some((name) => name !== 'gossip' && name !== 'dns-gateway');
-  const isDivided = here.length < all.length && usesState;
-  if (isDivided && given.server && given.acl.enabled && pieces.token === '')
-    report(
-      'pieces.token',
-      'is required with acl.enabled: a long random string, the same for all components of a server',
-    );
+  const placement = placementOf(given);
+  const { here, role } = placement;
+  if (!given.server && pieces.run.includes('raft-core')) report('pieces.run', "raft-core requires 'server = true'");
+  // The pieces with a share of the node's files stay in the process that attaches.
+  const isolated = role === 'whole' ? here : here.filter(isRepeated);
   return {
-    here,
-    all,
+    ...placement,
     token: pieces.token,
-    addresses: Object.fromEntries(PIECES.map((name) => [name, targetOf(pieces[name].address)])) as Readonly<
-      Record<PieceName, string>
-    >,
+    gatewayToken: pieces['dns-gateway'].token,
     otherGateways: pieces['dns-gateway'].other_addresses.map(targetOf),
-    processes: processesOf(given, here),
+    processes: processesOf(given, isolated),
     worker: { count: 1, index: 0 },
   };
 }
@@ -58,14 +48,4 @@ export function autoCount(
   const fixed = counts.filter((count) => count !== 'auto');
   const room = limitBytes / 2 / WORKER_BYTES - fixed.reduce((sum, count) => sum + count, 0);
   return Math.max(1, Math.floor(Math.min(cores / 2, room / Math.max(1, counts.length - fixed.length))));
-}
-
-/** gRPC writes Unix sockets so. */
-const targetOf = (address: string): string => address.replace(/^unix:\/\//, 'unix:');
-
-/** Whether nobody on another machine reaches it. */
-export function isLocal(target: string): boolean {
-  if (target.startsWith('unix:')) return true;
-  const { host } = splitHostPort(target)!;
-  return host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'));
 }

@@ -10,7 +10,8 @@ export const nodeTopics: readonly Topic[] = [
         "With `false`, a generated node ID is derived from the machine's ID instead of being random.",
       node_meta: 'Labels of the node, which queries, canaries and Autopilot can select by.',
       datacenter: "The name of the agent's datacenter. Agents of one LAN pool must agree on it.",
-      data_dir: "The directory for the agent's state. It is required, except with `-dev`, and must survive restarts.",
+      data_dir:
+        "The directory for the agent's state. It is required, except with `-dev` and for components that attach to an owner, and must survive restarts.",
       pid_file: 'A file that gets the process ID while the agent runs.',
       'locality.region':
         'The region of the node and its services, for [locality-aware routing](../guides/mesh.md#locality-aware-routing).',
@@ -26,17 +27,23 @@ export const nodeTopics: readonly Topic[] = [
     title: 'Components',
     meanings: {
       layout: '`inline` runs all [components](../guides/components.md) in one process, `processes` each in its own.',
-      'pieces.run': 'The components that this process runs; by default all. It reaches the others at their addresses.',
+      'pieces.run': 'The components that this process runs; by default all.',
+      'pieces.owner':
+        "Where the [owner](../guides/components.md#the-owner) of the node's state listens, and the other components attach: `host:port` or `unix:///path`.",
+      'pieces.servers':
+        'The `pieces.owner` of each server. It makes a `catalog-api` or `dns-gateway` a [replica](../guides/components.md#replicas) that belongs to no node.',
       'pieces.token':
-        "A long random secret that a server's separately started components share. It grants all permissions, and ACLs require it.",
+        "A long random secret with which a node's components attach. On a server it grants all permissions.",
+      'pieces.dns-gateway.token':
+        'Another secret, with which only a DNS gateway can attach. Give gateways this one instead.',
       'pieces.gossip.address':
-        'Where a separately started `gossip` serves the other components: `host:port` or `unix:///path`.',
+        'Where a separately started `gossip` serves the other components. With `pieces.owner`, it reports its address, and needs no setting.',
       'pieces.raft-core.address': 'The same for `raft-core`.',
       'pieces.health-runner.address': 'The same for `health-runner`.',
       'pieces.catalog-api.address': 'The same for `catalog-api`.',
       'pieces.dns-gateway.address': 'The same for `dns-gateway`.',
       'pieces.dns-gateway.other_addresses':
-        'The addresses of [further DNS gateways](../guides/components.md#replace-a-dns-gateway), which then get reloads and new tokens, too.',
+        'Without `pieces.owner`: the addresses of further DNS gateways that do not attach, which then get reloads and new tokens, too.',
       'pieces.catalog-api.instances':
         'The number of worker processes for HTTP and gRPC. `auto` starts one per two CPU cores, as far as the [memory](limits.md#memory) allows.',
       'pieces.dns-gateway.instances': 'The same for DNS.',

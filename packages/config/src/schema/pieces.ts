@@ -9,20 +9,36 @@ export type PieceName = (typeof PIECES)[number];
 /** Those that can run several times on one machine. */
 export const REPEATED_PIECES = ['catalog-api', 'dns-gateway'] as const;
 
+export const isRepeated = (name: PieceName): boolean => (REPEATED_PIECES as readonly PieceName[]).includes(name);
+
+/** Each serves the others at a port that only pieces use. */
+export const PIECE_PORTS: Readonly<Record<PieceName, number>> = {
+  gossip: 8311,
+  'raft-core': 8309,
+  'health-runner': 8321,
+  'catalog-api': 8504,
+  'dns-gateway': 8602,
+};
+
+export const defaultAddressOf = (name: PieceName): string => `127.0.0.1:${PIECE_PORTS[name]}`;
+
 /** Which pieces run in a process, and where it finds the others. Not in Consul. */
 export const piecesFields = {
   pieces: group({
     run: chosen({
       flag: 'pieces',
-      help: `Runs only these components of the agent, and reaches the others at their addresses in the configuration: ${PIECES.join(', ')}. Defaults to all.`,
+      help: `Runs only these components of the agent, which attach to the others as the configuration says: ${PIECES.join(', ')}. Defaults to all.`,
     }),
+    owner: text('', {}, (given) => (given === '' ? undefined : addressProblem(given))),
+    servers: texts({}, addressProblem),
     token: secret(),
-    gossip: group({ address: address(8311) }),
-    'raft-core': group({ address: address(8309) }),
-    'health-runner': group({ address: address(8321) }),
-    'catalog-api': group({ address: address(8504), instances: instances() }),
+    gossip: group({ address: address('gossip') }),
+    'raft-core': group({ address: address('raft-core') }),
+    'health-runner': group({ address: address('health-runner') }),
+    'catalog-api': group({ address: address('catalog-api'), instances: instances() }),
     'dns-gateway': group({
-      address: address(8602),
+      address: address('dns-gateway'),
+      token: secret(),
       other_addresses: texts({}, addressProblem),
       instances: instances(),
     }),
@@ -36,9 +52,8 @@ function chosen(options: LeafOptions): Leaf<readonly string[]> {
   return { ...leaf, merge: 'replace', readText: leaf.read };
 }
 
-/** On this machine, with a port that only pieces use. */
-function address(port: number): Leaf<string> {
-  return text(`127.0.0.1:${port}`, {}, addressProblem);
+function address(name: PieceName): Leaf<string> {
+  return text(defaultAddressOf(name), {}, addressProblem);
 }
 
 function addressProblem(given: string): string | undefined {

@@ -1,5 +1,7 @@
+import { CONSUL_SERVICE_NAME, missingComponents } from '@tribune/model';
 import { messageOf, sleep, type Clock, type Logger, type Startable } from '@tribune/platform';
 import type { StateApi } from '@tribune/protocol';
+import type { View } from '@tribune/state-store';
 
 /** Work that only one server of a datacenter does. */
 export interface SingleTask {
@@ -28,6 +30,10 @@ export class SingleTasks implements Startable {
     private readonly own: string,
     private readonly collaborators: {
       readonly state: Pick<StateApi, 'raftConfiguration'>;
+      /** It tells which servers lack their `catalog-api`, which runs the tasks. @default none does */
+      readonly view?: Pick<View, 'tables'>;
+      /** Of several `catalog-api` of one server, only the first runs them. @default true */
+      readonly isFirstApi?: (() => boolean) | undefined;
       readonly clock: Clock;
       readonly logger: Logger;
     },
@@ -64,14 +70,23 @@ export class SingleTasks implements Startable {
     await tasks;
   }
 
+  private hasApi(id: string): boolean {
+    const tables = this.collaborators.view?.tables;
+    const node = tables?.nodes.byId(id);
+    const meta = node && tables!.services.get(node.node, CONSUL_SERVICE_NAME)?.meta;
+    return !missingComponents(meta ?? {}).includes('catalog-api');
+  }
+
   private async isChosen(): Promise<boolean> {
     try {
       const { servers } = await this.collaborators.state.raftConfiguration();
-      const present = servers.filter(({ voter, health }) => voter && (health?.lastContactMs ?? 0) < SILENCE_MS_MAX);
+      const present = servers.filter(
+        ({ id, voter, health }) => voter && this.hasApi(id) && (health?.lastContactMs ?? 0) < SILENCE_MS_MAX,
+      );
       const followers = present.filter(({ leader }) => !leader).map(({ id }) => id);
       const chosen = followers.sort()[0] ?? present[0]?.id;
       this.isAnswered = true;
-      return chosen === this.own;
+      return chosen === this.own && (this.collaborators.isFirstApi?.() ?? true);
     } catch (error) {
       this.isAnswered = false;
       this.collaborators.logger.debug('the servers of this datacenter are unknown', { reason: messageOf(error) });

@@ -322,6 +322,31 @@ const others = operations(COMMON, {
       ),
     ),
   },
+  'GET /v1/operator/components': {
+    answeredBy: 'servers',
+    summary: 'The state and the version of each component, for the nodes that run them as separate programs',
+    needs: ['operator:read'],
+    query: ['dc', parameter('node', 'Only the components of this node')],
+    answer: json(
+      list(
+        object({
+          Node: described('A client agent is listed only with node:read', string),
+          Component: string,
+          State: described(
+            'The components of a client agent report no readiness, and are `running`',
+            oneOf('ready', 'running', 'not-ready', 'detached', 'missing', 'unknown'),
+          ),
+          Reason: string,
+          Version: described('Empty if the component has not attached', string),
+          Level: described('The cluster level of its build, or 0 if that is unknown', integer),
+          Addresses: described('Where it listens, by the name of the component or port', map(string)),
+          Owner: described("It keeps the node's state", boolean),
+          Replica: described('It belongs to no node, and uses this one now', boolean),
+          NeedsVolume: described('Its own volume may hold state that the owner lacks', boolean),
+        }),
+      ),
+    ),
+  },
   'GET /v1/operator/tenancy': {
     summary: 'Whether namespaces and admin partitions are enabled',
     query: ['dc'],

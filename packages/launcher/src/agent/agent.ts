@@ -1,5 +1,5 @@
 import { advertisedRpcHost, discoveryFindings, telemetryOptionsOf, type AgentConfig } from '@tribune/config';
-import { levelOf, levelTags, RESTART_TAG } from '@tribune/model';
+import { RESTART_TAG } from '@tribune/model';
 import {
   hostMetrics,
   joinHostPort,
@@ -12,8 +12,9 @@ import {
   type Readiness,
 } from '@tribune/platform';
 import type { AgentControl } from '@tribune/catalog-api';
-import { ownTokenOf, type AgentTokenName, type ControlApi, type PieceControl } from '@tribune/protocol';
+import { ownTokenOf, type AgentTokenName, type PieceControl } from '@tribune/protocol';
 import { AgentTokenStore } from '../composition/agent-token-store';
+import { ConditionalComponent } from '../components/conditional-component';
 import { InlineComponent } from '../components/component';
 import type { Component } from '../components/component';
 import { certificateMetric } from '../telemetry/certificate-metric';
@@ -30,7 +31,9 @@ import { issuedCertificate } from '../enrolment/issued-certificate';
 import { ExpiryWarnings } from './expiry-warnings';
 import { joinPool, rejoinPool } from './join';
 import { keysForRestart, takenOver } from './reload';
-import { ownApi, type ApiAddress } from '../composition/own-api';
+import type { Attachment } from '../node/component/attachment';
+import type { LocalNode } from '../node/local-node';
+import { nodeOf } from './node-role';
 import { AgentSecurity } from '../composition/security';
 import { TokenFiles } from '../composition/token-files';
 
@@ -49,6 +52,8 @@ export interface AgentHooks {
   readonly onLeft: () => void;
   /** The agent that has started this process for some of its pieces. @default this process is the agent */
   readonly owner?: OwningAgent;
+  /** The link to the owner of the node's state, if that is another program. */
+  readonly attachment?: Attachment | undefined;
   /** Where the log goes. @default standard output */
   readonly log?: NodeJS.WritableStream;
 }
@@ -60,6 +65,7 @@ const REMOVAL_POLL_MS = 50;
 /** Starts, reloads and stops the components of one node; joins and leaves the cluster. */
 export class Agent {
   private readonly composition: Composition;
+  private readonly node: LocalNode;
   private readonly security: AgentSecurity;
   private readonly tokens: AgentTokenStore;
   private readonly supervisor: Supervisor;
@@ -76,13 +82,19 @@ export class Agent {
     private readonly hooks: AgentHooks,
     compose: (input: CompositionInput) => Composition,
   ) {
-    const { owner, log } = hooks;
+    const { owner, log, attachment } = hooks;
     this.dataPath = identity.dataPath;
     const readiness = (): Readiness => this.readiness();
-    const control: AgentControl = { ...(owner?.control ?? this.control()), readiness };
-    this.security = new AgentSecurity(config, ports.logger.child('tls'), ports.clock);
+    this.security = attachment?.security ?? new AgentSecurity(config, ports.logger.child('tls'), ports.clock);
     this.tokens = tokensOf(config, identity, ports.logger);
     const tokenFiles = new TokenFiles(config.keys.acl.token_files, this.tokens, ports);
+    const { security, tokens } = this;
+    const composition = (): Composition => this.composition;
+    this.node = nodeOf(
+      { ...this.ownControl(), config, identity, ports, security, tokens, composition, readiness },
+      attachment,
+    );
+    const control: AgentControl = { ...(owner?.control ?? this.control()), readiness };
     certificateMetric(ports.metrics, this.security);
     if (config.telemetry.hasHostMetrics && !owner) hostMetrics(ports.metrics, identity.dataPath);
     const telemetry = [ports, telemetryOptionsOf(config)] as const;
@@ -92,6 +104,7 @@ export class Agent {
       ports: { ...ports, telemetry: this.telemetry },
       security: this.security,
       tokens: this.tokens,
+      node: this.node,
       ownControl: owner?.ownControl ?? this.ownControl(),
       onFatal: hooks.onFatal,
     });
@@ -99,13 +112,14 @@ export class Agent {
     this.watches = new WatchRunner(config.watches, {
       ...ports,
       logger: ports.logger.child('watch'),
-      api: () => this.api(),
+      api: () => this.node.api(),
     });
     this.supervisor = new Supervisor(
       [
         new InlineComponent('token-files', () => tokenFiles),
-        ...(config.autoEncrypt.tls && !owner ? [this.certificate()] : []),
+        ...(config.autoEncrypt.tls && !owner && this.node.requestsCertificate ? [this.certificate()] : []),
         ...this.composition.components,
+        ...this.node.steps(),
         ...this.extras(),
       ],
       ports,
@@ -113,14 +127,18 @@ export class Agent {
   }
 
   /** Operations on the agent, wherever its pieces run. */
-  private control(): ControlApi {
+  private control(): AgentControl {
+    const { node } = this;
     return {
-      reload: async () => [...(await this.reload()), ...(await this.composition.reloadElsewhere())],
-      leave: () => this.leaveAndStop(),
+      reload: async () => [...(await node.reload()), ...((await this.composition.unattached?.reload()) ?? [])],
+      leave: () => node.leave(),
       setToken: async (name, secret) => {
-        this.setToken(name, secret);
-        await this.composition.setTokenElsewhere(name, secret);
+        await node.setToken(name, secret);
+        await this.composition.unattached?.setToken(name, secret);
       },
+      components: async () => node.components(),
+      isFirstApi: () => node.isFirstApi,
+      bootstrapReset: node.bootstrapReset,
     };
   }
 
@@ -129,7 +147,7 @@ export class Agent {
     const program = this.config.pieces.here.join();
     return {
       metrics: async (names) => ({ program, readings: await this.ports.metrics.read(names) }),
-      reload: () => this.reload(),
+      reload: () => this.reloadHere(),
       leave: () => this.leaveAndStop(),
       setToken: async (name, secret) => this.setToken(name, secret),
     };
@@ -137,23 +155,33 @@ export class Agent {
 
   /** What the agent does besides its pieces. A process that an agent has started leaves it to that one. */
   private extras(): readonly Component[] {
-    const { config, hooks, ports, telemetry } = this;
+    const { config, hooks, ports, telemetry, node } = this;
     const measured = [
       new InlineComponent('process-metrics', () => processMetrics(ports.metrics)),
       new InlineComponent('telemetry', () => telemetry),
     ];
     if (hooks.owner) return measured;
-    const hasApi = config.pieces.here.includes('catalog-api');
     const push = (): MetricsPush =>
       new MetricsPush(config.metricsPush, { ...ports, telemetry, logger: ports.logger.child('metrics') });
+    const job = (name: string, create: () => Component, isWanted = (): boolean => node.isFirstApi): Component =>
+      new ConditionalComponent(name, create, isWanted, (changed) => node.follow(changed));
+    // The program with the API has the metrics of the other pieces, too.
+    const pushes = (): boolean => node.isFirstApi || config.pieces.role === 'replica';
     return [
-      ...(hasApi ? [new InlineComponent('watches', () => this.watches)] : []),
+      job('watches', () => new InlineComponent('watches', () => this.watches)),
       ...measured,
-      // The program with the API has the metrics of the other pieces, too.
-      ...(hasApi || config.pieces.program ? [new InlineComponent('metrics-push', push)] : []),
+      job('metrics-push', () => new InlineComponent('metrics-push', push), pushes),
       new InlineComponent('expiry-warnings', () => new ExpiryWarnings(ports.clock, this.security)),
-      ...(!config.keys.disable_remote_exec && hasApi ? [this.remoteExec()] : []),
-      ...(config.snapshotAgent !== undefined && hasApi ? [this.snapshots()] : []),
+      ...(config.keys.disable_remote_exec ? [] : [job('remote-exec', () => this.remoteExec())]),
+      ...(config.snapshotAgent === undefined
+        ? []
+        : [
+            job(
+              'snapshot-agent',
+              () => this.snapshots(),
+              () => node.savesSnapshots,
+            ),
+          ]),
     ];
   }
 
@@ -163,7 +191,7 @@ export class Agent {
     const { SnapshotProcess } = require('../snapshots/snapshot-process') as typeof SnapshotModule;
     return new SnapshotProcess(config, {
       ...{ clock: ports.clock, logger: ports.logger.child('snapshot-agent'), dataPath: this.dataPath },
-      ...{ api: () => this.api(), secret: () => composition.secret(), isReady: () => this.readiness().ready },
+      ...{ api: () => this.node.api(), secret: () => composition.secret(), isReady: () => this.readiness().ready },
     });
   }
 
@@ -195,7 +223,7 @@ export class Agent {
     const { membership, agent } = this.composition;
     const { clock, logger } = this.ports;
     const { nodeName, partition } = this.config;
-    const own = { api: () => this.api(), token: () => ownTokenOf(this.tokens) };
+    const own = { api: () => this.node.api(), token: () => ownTokenOf(this.tokens) };
     const collaborators = { nodeName, partition, membership, agent, clock, ...own };
     return new InlineComponent(
       'remote-exec',
@@ -232,8 +260,12 @@ export class Agent {
     return this.telemetry.text();
   }
 
-  /** Applies settings that can change at run time. Returns the problems that prevented it. */
-  async reload(): Promise<readonly string[]> {
+  /** Applies settings that can change at run time, also in attached programs. Returns the problems that prevented it. */
+  reload(): Promise<readonly string[]> {
+    return this.hooks.attachment ? this.reloadHere() : this.node.reload();
+  }
+
+  private async reloadHere(): Promise<readonly string[]> {
     const { logger } = this.ports;
     const tell = this.hooks.owner ? logger.debug : logger.info;
     tell('reloading configuration');
@@ -249,7 +281,7 @@ export class Agent {
       const problems = (await this.processes?.reload(running)) ?? [];
       if (problems.length > 0) throw new Error(problems.join('\n'));
       await this.watches.replace(next.watches);
-      await this.announceLevel(next.keys.max_cluster_level);
+      if (!this.hooks.owner) await this.node.holdLevel(next.keys.max_cluster_level);
       this.telemetry.reload(telemetryOptionsOf(next));
       const keys = keysForRestart(running, next);
       if (keys.length > 0) logger.warn('some changed settings need a restart of the agent', { keys: keys.join(', ') });
@@ -260,15 +292,6 @@ export class Agent {
       logger.error('reload failed, keeping the previous configuration', { problems });
       return problems;
     }
-  }
-
-  private async announceLevel(levelMax: number): Promise<void> {
-    const { mode, pieces } = this.config;
-    if (mode !== 'server' || !pieces.here.includes('gossip') || this.hooks.owner) return;
-    const { membership } = this.composition;
-    const { tags } = await membership.localMember();
-    const next = { ...tags, ...levelTags(levelMax) };
-    if (levelOf(next) !== levelOf(tags)) await membership.setTags(next);
   }
 
   /** Changes one of the agent's own access tokens in this process. */
@@ -319,11 +342,6 @@ export class Agent {
     this.stopping.abort();
     await this.supervisor.stop();
     this.composition.close();
-  }
-
-  /** For watches and remote execution. */
-  private api(): ApiAddress {
-    return ownApi(this.config, this.listening(), this.security.https);
   }
 
   private async join(pool: 'lan' | 'wan', plan: AgentConfig['joinLan']): Promise<void> {
@@ -380,5 +398,5 @@ export class Agent {
 
 function tokensOf({ accessControl }: AgentConfig, { dataPath }: AgentIdentity, logger: Logger): AgentTokenStore {
   const { tokens: given, persistTokens } = accessControl;
-  return new AgentTokenStore({ given, folder: persistTokens ? dataPath : undefined }, logger);
+  return new AgentTokenStore({ given, folder: persistTokens && dataPath !== '' ? dataPath : undefined }, logger);
 }

@@ -52,7 +52,8 @@ function queryLimitOf({ config, tokens }: CompositionInput, limits: ClientLimits
 
 /** Follows the entries with limits, and nothing else of the state. DNS does not wait for them. */
 function copyOfLimits({ config, ports }: CompositionInput, composition: Composition, limits: ClientLimits): Startable {
-  const feed = (signal: AbortSignal) => composition.state.feed(signal, composition.secret() || config.pieces.token);
+  const feed = (signal: AbortSignal) =>
+    composition.state.feed(signal, composition.secret() || config.pieces.token || config.pieces.gatewayToken);
   // The metrics of replicas tell about the copy that answers requests.
   const view = createReplica({ topics: 'on-demand' }, { ...ports, metrics: new Metrics(), state: { feed } });
   let isStopped = false;

@@ -1,4 +1,4 @@
-import type { AuditSink } from '@tribune/catalog-api';
+import type { AgentControl, AuditSink } from '@tribune/catalog-api';
 import type { ClientLimits, Spent } from '@tribune/client-limits';
 import {
   Telemetry,
@@ -8,7 +8,7 @@ import {
   type LogSource,
   type OtherConnections,
 } from '@tribune/platform';
-import type { ControlApi, PieceControl } from '@tribune/protocol';
+import type { PieceControl } from '@tribune/protocol';
 import type { AgentCalls, ConnectionKind } from './process-calls';
 import type { ProcessChannel } from './process-channel';
 import { SharedConnections, type CountedConnections } from './shared-connections';
@@ -18,7 +18,7 @@ const WAITING_MAX = 16 << 20;
 
 /** The agent that has started this process for some of its pieces: what holds for the agent as a whole is there. */
 export class OwningAgent {
-  readonly control: ControlApi;
+  readonly control: AgentControl;
   /** The same without pieces that other programs have started: for these. */
   readonly ownControl: PieceControl;
   readonly audit: AuditSink | undefined;
@@ -35,6 +35,7 @@ export class OwningAgent {
   ) {
     const { theirs } = channel;
     this.control = {
+      components: () => theirs.components(),
       reload: () => theirs.reload(),
       leave: () => theirs.leave(),
       setToken: (name, secret) => theirs.setToken(name, secret),

@@ -1,7 +1,7 @@
 import type { Spent } from '@tribune/client-limits';
 import type { AgentConfig } from '@tribune/config';
 import type { BoundSocket, Interval, IssuedCertificate, LogLevel, LogRecord, MetricReading } from '@tribune/platform';
-import type { AgentTokenName, ControlApi, ProgramMetrics } from '@tribune/protocol';
+import type { AgentTokenName, ComponentStatus, ControlApi, ProgramMetrics } from '@tribune/protocol';
 import type { AgentIdentity } from '../options/identity';
 
 /** What a process is to run: some pieces of its agent, with the configuration that is in force. */
@@ -23,6 +23,7 @@ export type ConnectionCounts = readonly (readonly [address: string, count: numbe
 export interface AgentCalls extends ControlApi {
   order(): WorkerAssignment;
   started(): void;
+  components(): Promise<readonly ComponentStatus[]>;
   /** The same only for this agent, without pieces that other programs have started. */
   reloadHere(): Promise<readonly string[]>;
   setTokenHere: ControlApi['setToken'];

@@ -12,12 +12,16 @@ export interface AgentTokenOptions {
 
 type Changed = Partial<Record<AgentTokenName, string>>;
 
-/** The agent's own access tokens: those of the configuration, overruled by those of files, and then by those set through the API. */
+/**
+ * The agent's own access tokens: those of the configuration, overruled by those of files, and then by those set through the API.
+ * A component without a token of its own has that of its node's owner.
+ */
 export class AgentTokenStore implements AgentTokens {
   private readonly path: string | undefined;
   private given: AgentTokenSecrets;
   private ofFiles: Changed = {};
   private changed: Changed = {};
+  private owners: { readonly set: Changed; readonly configured: Changed } = { set: {}, configured: {} };
   private readonly listeners = new Set<(name: AgentTokenName) => void>();
 
   constructor(
@@ -31,11 +35,34 @@ export class AgentTokenStore implements AgentTokens {
   }
 
   secretOf(name: AgentTokenName): string {
-    return this.changed[name] ?? this.ofFiles[name] ?? this.given[name];
+    return this.changed[name] ?? this.ofFiles[name] ?? (this.given[name] || (this.owners.configured[name] ?? ''));
   }
 
   secrets(): AgentTokenSecrets {
-    return { ...this.given, ...this.ofFiles, ...this.changed };
+    return Object.fromEntries(AGENT_TOKENS.map((name) => [name, this.secretOf(name)])) as AgentTokenSecrets;
+  }
+
+  get configuredSecrets(): AgentTokenSecrets {
+    return { ...this.given, ...this.ofFiles };
+  }
+
+  /** These were set through the API. */
+  get setSecrets(): Readonly<Changed> {
+    return this.changed;
+  }
+
+  /** Takes over the tokens of the node's owner. With `isSaved`, they are also persisted here, for a rollback of this component. */
+  useOwners(set: Changed, configured: Changed, isSaved: boolean): void {
+    const before = this.secrets();
+    const isNew = AGENT_TOKENS.some((name) => name in set && set[name] !== this.changed[name]);
+    this.owners = { set, configured };
+    this.changed = { ...this.changed, ...set };
+    this.tellChanges(before);
+    try {
+      if (isNew && isSaved && this.path !== undefined) this.save(this.path);
+    } catch (error) {
+      this.logger.warn('only the owner has persisted the tokens', { reason: messageOf(error) });
+    }
   }
 
   /** Throws if the token cannot be kept; it is in use nevertheless. */
@@ -57,13 +84,17 @@ export class AgentTokenStore implements AgentTokens {
   reload(given: AgentTokenSecrets): void {
     const before = this.secrets();
     this.given = given;
-    if (this.path === undefined) this.changed = {};
-    for (const name of AGENT_TOKENS) if (before[name] !== this.secretOf(name)) this.tell(name);
+    if (this.path === undefined) this.changed = { ...this.owners.set };
+    this.tellChanges(before);
   }
 
   /** Calls the listener when a token has changed. */
   follow(listener: (name: AgentTokenName) => void): void {
     this.listeners.add(listener);
+  }
+
+  private tellChanges(before: AgentTokenSecrets): void {
+    for (const name of AGENT_TOKENS) if (before[name] !== this.secretOf(name)) this.tell(name);
   }
 
   private tell(name: AgentTokenName): void {

@@ -18,12 +18,14 @@ import type {
   RelayOptions,
   StateApi,
 } from '@tribune/protocol';
+import type { ServerStanding } from '@tribune/raft-core';
 import type { Permits, StoredAnswers, TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { OwningAgent } from '../channel/owning-agent';
 import type { Step } from '../supervisor/supervisor';
 import type { AgentTokenStore } from './agent-token-store';
 import type { AgentIdentity } from '../options/identity';
+import type { NodeLink } from './node-link';
 import type { AgentSecurity } from './security';
 
 /** Clock, random source, logger and metrics, shared by all components. */
@@ -47,6 +49,7 @@ export interface CompositionInput {
   readonly security: AgentSecurity;
   readonly control: AgentControl;
   readonly tokens: AgentTokenStore;
+  readonly node: NodeLink;
   /** The server's storage has failed: the process must end. */
   readonly onFatal: (error: Error) => void;
   /** The same operations for this process alone, for pieces that run elsewhere. */
@@ -66,16 +69,18 @@ export interface Composition {
   readonly state: StateApi;
   /** On a server that leads: another one takes over. */
   transferLeadership(): Promise<OperatorResult>;
-  /** With access control: a token with all permissions. Empty where the state is elsewhere. */
+  /** With access control: a token with all permissions. */
   secret(): string;
   /** @param config what is in force from now on */
   reloadSettings(config: AgentConfig): void;
   /** Absent unless this process has started others for its pieces. */
   readonly processes?: PieceProcesses;
-  /** Has pieces elsewhere, which other programs have started, read their files again. Returns the problems that prevented it. */
-  reloadElsewhere(): Promise<readonly string[]>;
-  /** Gives them a token. */
-  setTokenElsewhere(...token: Parameters<ControlApi['setToken']>): Promise<void>;
+  /** Tells the pieces in other programs that have not attached. It exists only with fixed addresses. */
+  readonly unattached?: Omit<ControlApi, 'leave'> | undefined;
+  /** This exists if `raft-core` runs in this process. */
+  readonly server?: ServerStanding | undefined;
+  /** Where the pieces of this program serve the others, by their names. */
+  pieceAddresses(): Readonly<Record<string, string>>;
   listening(): Listening;
   /** After the components have stopped. */
   close(): void;

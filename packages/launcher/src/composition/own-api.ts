@@ -1,5 +1,7 @@
 import type { ClientRequest, IncomingMessage } from 'node:http';
-import type { ConnectionOptions } from 'node:tls';
+import { connect } from 'node:net';
+import { pipeline, type Duplex } from 'node:stream';
+import { connect as connectTls, type ConnectionOptions } from 'node:tls';
 import type { AgentConfig, ListenAddress } from '@tribune/config';
 import type { Security } from '@tribune/platform';
 import { sendRequest, type Asked, type RequestBody } from '@tribune/platform/http';
@@ -12,7 +14,11 @@ export type ApiAddress = ({ readonly socketPath: string } | { readonly host: str
 };
 
 /** HTTP, or HTTPS if that is all there is. */
-export function ownApi({ http, https }: AgentConfig, listening: Listening, security: Security): ApiAddress {
+export function ownApi(
+  { http, https }: AgentConfig,
+  listening: Pick<Listening, 'http' | 'https'>,
+  security: Security,
+): ApiAddress {
   const [secure] = http.length > 0 ? [] : https;
   if (!secure || security === 'plain') return reached(http[0], listening.http);
   const { cert, key } = security.contextOptions();
@@ -25,6 +31,12 @@ function reached(address: ListenAddress | undefined, port: number): ApiAddress {
   if (address && 'path' in address) return { socketPath: address.path };
   const host = !address || address.host === '0.0.0.0' ? '127.0.0.1' : address.host === '::' ? '::1' : address.host;
   return { host, port };
+}
+
+/** Serves a connection of HTTP without TLS as if its client were on this machine. */
+export function passToOwnApi({ tls, ...address }: ApiAddress, connection: Duplex): void {
+  const target = 'socketPath' in address ? { path: address.socketPath } : address;
+  pipeline(connection, tls ? connectTls({ ...target, ...tls }) : connect(target), connection, () => undefined);
 }
 
 export function requestOwnApi(

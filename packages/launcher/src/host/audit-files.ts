@@ -2,7 +2,7 @@ import type { AuditSink } from '@tribune/catalog-api';
 import { messageOf, RotatingFile, type Logger, type RotatingFileOptions } from '@tribune/platform';
 
 /** Events that the disk has not taken yet; further ones are dropped, so that a stalled disk does not fill the memory. Bytes. */
-const WAITING_MAX = 16 << 20;
+export const WAITING_MAX = 16 << 20;
 
 /** Writes events to all configured files; undefined without any. */
 export function auditFiles(files: readonly RotatingFileOptions[], logger: Logger): AuditSink | undefined {

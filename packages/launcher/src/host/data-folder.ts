@@ -22,7 +22,8 @@ const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 const LASTING: readonly PieceName[] = ['gossip', 'raft-core', 'health-runner'];
 
 export function openDataFolder(config: AgentConfig, random: Random): DataFolder {
-  if (!config.pieces.here.some((name) => LASTING.includes(name))) return folderOfOthers(config);
+  if (config.pieces.role !== 'owner' && !config.pieces.here.some((name) => LASTING.includes(name)))
+    return folderOfOthers(config);
   const isTemporary = config.keys.data_dir === '';
   const path = isTemporary ? makeTemporaryFolder() : config.keys.data_dir;
   if (config.mode === 'server' && !continuesConsul(config)) refuseConsulState(path);
@@ -35,6 +36,13 @@ export function openDataFolder(config: AgentConfig, random: Random): DataFolder 
     throw new DataFolderError({ code: 'DATA_FOLDER_UNUSABLE' }, reasonOf(path, cause), { cause });
   }
 }
+
+/** A component whose owner keeps all of its state has no directory. */
+export const withoutDataFolder = ({ nodeId }: AgentConfig): DataFolder => ({
+  path: '',
+  nodeId,
+  release: () => undefined,
+});
 
 /** Pieces that keep nothing only need to know the node's id: from the configuration, or from the folder of the others if they have it. */
 function folderOfOthers({ keys, nodeId: given, pieces }: AgentConfig): DataFolder {

@@ -64,11 +64,12 @@ export async function awaitServers<T>(
   env: NodeJS.ProcessEnv,
   clock: Clock,
   logger: Logger,
+  what = 'a certificate from the servers',
 ): Promise<T> {
   let hasReported = false;
   const timer = clock.setTimer(SERVER_WAIT_MS, () => {
     hasReported = true;
-    notifyStarted(env, logger, 'READY=1\nSTATUS=Waiting for a certificate from the servers');
+    notifyStarted(env, logger, `READY=1\nSTATUS=Waiting for ${what}`);
   });
   return step.finally(() => {
     timer.cancel();

@@ -1,15 +1,16 @@
-import { gossipTags, type AgentConfig, type HostPort } from '@tribune/config';
-import { tagsProblem, type GossipOptions, type PoolOptions, type ProfileName } from '@tribune/gossip';
+import type { AgentConfig, HostPort } from '@tribune/config';
+import type { GossipOptions, PoolOptions, ProfileName } from '@tribune/gossip';
 import type { AgentIdentity } from './identity';
-import { followerTags, memoryTags, waitingTags, type Member } from '@tribune/model';
-import { chosenHeapBytes, ownMemoryLimits } from '@tribune/platform';
-import { beginsBehindConsul, followsConsul } from '../host/consul-predecessor';
+import { startingTagsOf } from './gossip-tags';
 
 type GossipKnobs = AgentConfig['gossip']['lan'];
 
-export function gossipOptionsOf(config: AgentConfig, { nodeId, dataPath }: AgentIdentity): GossipOptions {
+export function gossipOptionsOf(
+  config: AgentConfig,
+  identity: AgentIdentity,
+  dataDir = identity.dataPath,
+): GossipOptions {
   const { gossip } = config;
-  const tags = withMemory(gossipTags(config, nodeId));
   return {
     name: config.nodeName,
     datacenter: config.datacenter,
@@ -33,20 +34,15 @@ export function gossipOptionsOf(config: AgentConfig, { nodeId, dataPath }: Agent
         allowedNetworks: gossip.allowedNetworks.wan,
       },
     }),
-    tags: firstTags(config, dataPath, tags),
+    tags: startingTagsOf(config, identity),
     ...(gossip.encrypt === '' ? {} : { encryptKey: gossip.encrypt }),
     encryptVerifyIncoming: gossip.encryptVerifyIncoming,
     encryptVerifyOutgoing: gossip.encryptVerifyOutgoing,
     // A development agent starts from nothing each time.
-    dataDir: config.isDev ? '' : dataPath,
+    dataDir: config.isDev ? '' : dataDir,
     keyringFile: gossip.keyringFile,
     rejoinAfterLeave: config.keys.rejoin_after_leave,
   };
-}
-
-function firstTags(config: AgentConfig, dataPath: string, tags: GossipOptions['tags']): GossipOptions['tags'] {
-  if (followsConsul(config, dataPath)) return followerTags(tags);
-  return beginsBehindConsul(config, dataPath) ? waitingTags(tags) : tags;
 }
 
 function poolOf(at: HostPort, advertiseAddress: string, profile: ProfileName, knobs: GossipKnobs): PoolOptions {
@@ -65,11 +61,4 @@ function poolOf(at: HostPort, advertiseAddress: string, profile: ProfileName, kn
       retransmitMult: knobs.retransmit_mult,
     },
   };
-}
-
-/** Many segments can leave no room for the tag. */
-function withMemory(tags: Member['tags']): Member['tags'] {
-  if (tags.role !== 'consul' || chosenHeapBytes() === undefined) return tags;
-  const all = { ...tags, ...memoryTags(ownMemoryLimits()) };
-  return tagsProblem(all) === undefined ? all : tags;
 }

@@ -27,6 +27,7 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
     server: config.mode === 'server',
     grpcPorts: grpcPortsOf(config),
     dataDir: config.keys.data_dir || undefined,
+    isReplica: config.pieces.role === 'replica',
     downPolicy: config.accessControl.downPolicy,
     replicatesTokens: config.accessControl.replicateTokens,
     keyRules: config.kvReplication,

@@ -35,7 +35,7 @@ export function raftOptionsOf(config: AgentConfig, { nodeId, dataPath }: AgentId
     certificateAuthority: config.certificateAuthority,
     virtualNetwork: config.virtualNetwork,
     accessControl: config.accessControl.isEnabled
-      ? { ...config.accessControl, serviceSecret: config.pieces.token }
+      ? { ...config.accessControl, serviceSecret: config.pieces.token, gatewaySecret: config.pieces.gatewayToken }
       : undefined,
     seedEntries: config.configEntries,
     requestLimits: requestLimitsOf(config),

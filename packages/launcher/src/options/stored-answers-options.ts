@@ -18,12 +18,11 @@ export function storedAnswersOptionsOf(config: AgentConfig, { dataPath }: AgentI
   const { enabled, max_age: ageMsMax, services } = config.keys.stored_answers;
   const users = USERS.filter((name) => pieces.here.includes(name));
   if (users.length === 0) return undefined;
-  if (!enabled || config.isDev || dataPath === '')
-    return accessControl.isEnabled ? { ...ONLY_CACHED, node: nodeName } : undefined;
+  if (!enabled || config.isDev) return accessControl.isEnabled ? { ...ONLY_CACHED, node: nodeName } : undefined;
   // Each process has a replica of its own, and so a file.
   const suffix = users.length === USERS.length ? '' : `-${users[0]}-${pieces.worker.index}`;
   return {
-    file: answersFile(join(dataPath, `stored-answers${suffix}`)),
+    ...(dataPath !== '' && { file: answersFile(join(dataPath, `stored-answers${suffix}`)) }),
     scope: JSON.stringify([datacenter, partition, accessControl.isEnabled && accessControl.defaultPolicy]),
     ageMsMax,
     services: services.map(storedServiceOf).map(({ namespace, name }) => qualify(tenant(partition, namespace), name)),

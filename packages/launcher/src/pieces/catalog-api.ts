@@ -3,7 +3,10 @@ import { createCatalogApi, servePublicGrpc, Watches, type AuditSink, type Catalo
 import { Datacenters, Peers, type GatewayRoutes } from '@tribune/federation';
 import type { Startable } from '@tribune/platform';
 import {
+  FOR_SERVERS,
+  NODE_HTTP,
   ownTokenOf,
+  refused,
   tunnelService,
   unavailable,
   type AgentApi,
@@ -13,7 +16,7 @@ import {
 } from '@tribune/protocol';
 import type { Tenancy } from '@tribune/tenancy';
 import { dnsTokenOf } from '../composition/agent-token-store';
-import { auditFiles } from '../host/audit-files';
+import { ownApi, passToOwnApi } from '../composition/own-api';
 import type { CompositionInput } from '../composition/composition';
 import { consulTunnel } from './consul-agents';
 import { dnsOptionsOf, dnsRulesOf } from '../options/dns-options';
@@ -48,7 +51,7 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
   const watches = new Watches({ ...ports, ...data });
   const findToken = (secret: string): Promise<void> | undefined => http.server?.findToken(secret);
   const api = once(() => ownPublicApi(input, { state, membership, remote, peers, watches, findToken }));
-  const audit = once(() => input.owner?.audit ?? auditFiles(config.audit, ports.logger));
+  const audit = once(() => input.owner?.audit ?? input.node.audit());
   const http = new HttpPart(input, needs, { datacenters, peers, watches, audit });
   const streams = { count: 0 };
   ports.metrics.computed('tribune_launcher_proxies', 'Connected Envoy proxies', () => streams.count);
@@ -69,6 +72,11 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
         connectionsMax: () => http.current.keys.limits.grpc_max_conns_per_client,
       })),
   );
+  const listening: CatalogPiece['listening'] = () => ({
+    http: http.server?.port ?? 0,
+    https: http.server?.securePort ?? 0,
+    grpc: listeners?.port ?? 0,
+  });
   return {
     components: [
       ...(datacenters ? [new InlineComponent('datacenters', () => datacenters)] : []),
@@ -82,15 +90,18 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
     dnsCatalogFor: (token) => api().dnsCatalogFor(token),
     readKey: (read) => api().readKey(read),
     serveAgents,
-    serve: serveAgents,
+    serve(listener) {
+      serveAgents(listener);
+      const toOwnApi = tunnelService((connection) =>
+        passToOwnApi(ownApi(config, listening(), input.security.https), connection),
+      );
+      if (config.snapshotAgent !== undefined)
+        listener.add(NODE_HTTP, toOwnApi, { agents: refused(NODE_HTTP, FOR_SERVERS) });
+    },
     accept,
     findToken,
     reload: (next) => http.reload(next),
-    listening: () => ({
-      http: http.server?.port ?? 0,
-      https: http.server?.securePort ?? 0,
-      grpc: listeners?.port ?? 0,
-    }),
+    listening,
     close() {
       api.made?.close();
       watches.close();

@@ -5,6 +5,7 @@ import type { Step } from '../supervisor/supervisor';
 import type * as CatalogModule from './catalog-api';
 import type * as DnsModule from './dns-gateway';
 import type * as ElsewhereModule from './elsewhere';
+import type * as FixedModule from './fixed-addresses';
 import type * as GossipModule from './gossip';
 import type * as HealthModule from './health-runner';
 import type * as ListenerModule from './piece-listener';
@@ -72,11 +73,15 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
   /** Who has started this process tells those that belong to it. */
   const others = config.pieces.all.filter((name) => !input.owner && !isHere(name) && !config.pieces.processes[name]);
   const hasApi = isHere('catalog-api') || Boolean(config.pieces.processes['catalog-api']);
-  const collectsMetrics = hasApi && others.length > 0 && !config.pieces.program;
+  const collectsMetrics = hasApi && others.length > 0 && !config.pieces.program && config.pieces.role !== 'replica';
+  const fixed =
+    config.pieces.hasFixedAddresses && others.length > 0
+      ? (require('./fixed-addresses') as typeof FixedModule)
+      : undefined;
   const listeners = new Map(pieces.map(([name, piece]) => [name, listenerOf(input, name, piece)]));
   return {
     components: [
-      ...(others.length > 0 ? [elsewhere().neighbours(input, others)] : []),
+      ...(fixed ? [fixed.neighbours(input, others)] : []),
       ...(collectsMetrics
         ? [(require('./metrics-elsewhere') as typeof MetricsModule).metricsElsewhere(input, others)]
         : []),
@@ -95,13 +100,10 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
     reloadSettings(next) {
       for (const [, piece] of pieces) piece.reload?.(next);
     },
-    reloadElsewhere: async () => (others.length > 0 ? elsewhere().controlElsewhere(input, others).reload() : []),
-    async setTokenElsewhere(...token) {
-      if (others.length > 0)
-        await elsewhere()
-          .controlElsewhere(input, others)
-          .setToken(...token);
-    },
+    unattached: fixed && new fixed.UnattachedControl(input, others),
+    server: state.server,
+    pieceAddresses: () =>
+      Object.fromEntries([...listeners].flatMap(([name, one]) => (one ? [[name, one.address()]] : []))),
     listening: () => ({
       ...{ ...catalog.listening(), dns: dns.port(), serverRpc: state.port?.() ?? 0 },
       ...{ serfLan: gossip.port('lan') ?? 0, serfWan: gossip.port('wan') },
@@ -115,8 +117,10 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
 
 /** For the pieces that run in other processes, if there are any. */
 function listenerOf(input: CompositionInput, name: PieceName, piece: Piece): ListenerModule.PieceListener | undefined {
-  const { here, all, program } = input.config.pieces;
-  const isAsked = program ? program.listensAt !== '' : here.length < all.length;
+  const { here, all, program, role } = input.config.pieces;
+  const isAsked = program
+    ? program.listensAt !== ''
+    : role === 'owner' || (role !== 'replica' && here.length < all.length);
   if (!isAsked || !here.includes(name)) return undefined;
   return (require('./piece-listener') as typeof ListenerModule).pieceListener(input, name, piece);
 }

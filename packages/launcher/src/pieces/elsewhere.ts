@@ -1,6 +1,5 @@
 import { pipeline } from 'node:stream';
-import { NO_ACCESS_CONTROL, TokenResolver, withRecoveryToken } from '@tribune/acl';
-import type { PieceName } from '@tribune/config';
+import { NO_ACCESS_CONTROL, serverSecret, TokenResolver, withRecoveryToken } from '@tribune/acl';
 import type * as FederationModule from '@tribune/federation';
 import {
   addRelay,
@@ -8,38 +7,36 @@ import {
   connectAnsweringServers,
   connectAuthority,
   connectCatalog,
-  connectControl,
   connectDns,
   connectJournal,
   connectKv,
   connectLeases,
   connectMembership,
   connectState,
-  connectTunnel,
-  DNS_SERVICE,
   FeedServer,
   openClient,
-  RequiredServices,
-  type ControlApi,
+  openTunnel,
   type PublicClient,
 } from '@tribune/protocol';
-import { messageOf, Metrics } from '@tribune/platform';
+import { Metrics } from '@tribune/platform';
+import { needsNode } from '@tribune/platform/http-error';
 import { createReplica, TokenUseReport } from '@tribune/replica';
 import { type Tenant } from '@tribune/tenancy';
 import type { CompositionInput } from '../composition/composition';
 import { heldAccess } from '../access/held-access';
-import { InlineComponent, type Component } from '../components/component';
+import { InlineComponent } from '../components/component';
 import { trustIssued } from '../enrolment/trust-issued';
-import { channelsTo, channelTo, securityAt, type PieceChannel } from './piece-channel';
-import { xdsElsewhere } from './xds-elsewhere';
+import { settingsAt, withPiecesToken } from '../composition/piece-channel';
+import { channelTo, heldDuringReplacement, waitingFor } from './piece-routes';
+import { proxiesOfProgram, xdsElsewhere } from './xds-elsewhere';
 import { withRecentStatus } from './recent-status';
 import type { CatalogPiece, DnsPiece, GossipPiece, HealthPiece, StatePiece } from './piece';
 
 export function gossipElsewhere(input: CompositionInput): GossipPiece {
-  const membership = connectMembership(channelTo(input, 'gossip'));
+  const membership = connectMembership(withPiecesToken(input.config, channelTo(input, 'gossip')));
   return {
     components: [],
-    membership,
+    membership: heldDuringReplacement(input, 'gossip', membership),
     port: (pool) => (pool === 'lan' ? input.config.serfLan : input.config.serfWan)?.port,
     // Datacenters that only mesh gateways connect need gossip and raft-core in one process.
     accept: (socket) => socket.destroy(),
@@ -51,8 +48,9 @@ export function gossipElsewhere(input: CompositionInput): GossipPiece {
 export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const { config, ports, tokens } = input;
   const { here, token, program } = config.pieces;
-  const { addresses, security } = channelsTo(input, 'raft-core');
-  const toServer = { ...ports, servers: () => addresses, security, holdMs: config.keys.performance.rpc_hold_timeout };
+  const servers = (): readonly string[] => input.node.addressesOf('raft-core');
+  const { security } = settingsAt(input, 'raft-core', servers()[0]!);
+  const toServer = { ...ports, servers, security, holdMs: config.keys.performance.rpc_hold_timeout };
   const feedServer = new FeedServer();
   const state = withRecentStatus(connectState({ ...toServer, feedServer }), ports.clock);
   const journal = connectJournal(toServer);
@@ -79,7 +77,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   );
   const data = { state, journal, authority, view, access };
   const uses = new TokenUseReport({ access, view, state, clock: ports.clock, node: config.nodeName });
-  const xds = xdsElsewhere(input, program?.proxiesAt ?? addresses[0]!);
+  const xds = xdsElsewhere(program ? proxiesOfProgram(input) : channelTo(input, 'raft-core'));
   let untrust = (): void => undefined;
   const component = new InlineComponent(
     'replica',
@@ -106,6 +104,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
       access: access.isEnabled ? withRecoveryToken(held, tokens, config.nodeName) : access,
     },
     transferLeadership: () => state.transferLeadership(undefined, token),
+    secret: () => serverSecret(view.tables) ?? token,
     close() {
       for (const client of [state, journal, authority, answering, xds]) client?.close();
     },
@@ -119,10 +118,16 @@ function otherDatacenters({ agent, publicApi }: ReturnType<typeof connectAnsweri
 }
 
 export function healthRunnerElsewhere(input: CompositionInput): HealthPiece {
-  const agent = connectAgent(channelTo(input, 'health-runner'));
+  const agent = connectAgent(withPiecesToken(input.config, channelTo(input, 'health-runner')));
+  const refusing = (): typeof agent =>
+    waitingFor(
+      agent,
+      () => Promise.reject(needsNode()),
+      () => false,
+    );
   return {
     components: [],
-    agent,
+    agent: input.config.pieces.role === 'replica' ? refusing() : heldDuringReplacement(input, 'health-runner', agent),
     // It reads the same files.
     reloadDefinitions: async () => ({ ok: true }),
     close: () => agent.close(),
@@ -148,7 +153,6 @@ export function catalogApiElsewhere(input: CompositionInput): CatalogPiece {
     leasesFor: (token, sender, tenant) => connectLeases({ ...settings, token, sender, tenant }),
     close: () => client.close(),
   };
-  const tunnel = connectTunnel({ ...ports, servers: () => [to.address], security: to.security });
   const portOf = ([first]: CompositionInput['config']['http']): number => (first && 'port' in first ? first.port : 0);
   return {
     components: [],
@@ -157,8 +161,7 @@ export function catalogApiElsewhere(input: CompositionInput): CatalogPiece {
       for (const name of FOR_AGENTS) addRelay(grpc, name, { client: () => client });
     },
     async accept(connection) {
-      const other = await tunnel.open().catch(() => undefined);
-      if (!other) return void connection.destroy();
+      const other = await openTunnel(settings, ports.clock);
       // Each end closes the other one, and needs no further care.
       pipeline(connection, other, connection, () => undefined);
     },
@@ -166,7 +169,6 @@ export function catalogApiElsewhere(input: CompositionInput): CatalogPiece {
     findToken: () => undefined,
     listening: () => ({ http: portOf(config.http), https: portOf(config.https), grpc: portOf(config.grpc) }),
     close() {
-      tunnel.close();
       client.close();
     },
   };
@@ -175,84 +177,4 @@ export function catalogApiElsewhere(input: CompositionInput): CatalogPiece {
 export function dnsGatewayElsewhere(input: CompositionInput): DnsPiece {
   const dns = connectDns(channelTo(input, 'dns-gateway'));
   return { components: [], dns, port: () => input.config.dns[0]?.port ?? 0, close: () => dns.close() };
-}
-
-/** What each piece cannot do without. */
-const NEEDED: Readonly<Record<PieceName, readonly PieceName[]>> = {
-  gossip: [],
-  'raft-core': ['gossip'],
-  'health-runner': ['gossip', 'raft-core'],
-  'catalog-api': ['gossip', 'raft-core', 'health-runner'],
-  'dns-gateway': ['catalog-api'],
-};
-const SERVICES = {
-  gossip: 'tribune.membership.v1.Membership',
-  'raft-core': 'tribune.state.v1.State',
-  'health-runner': 'tribune.agent.v1.Agent',
-  'catalog-api': 'tribune.catalog.v1.Catalog',
-  'dns-gateway': DNS_SERVICE,
-} as const;
-
-/** Logs which pieces elsewhere cannot be reached. This process is ready when it has reached each of them once. */
-export function neighbours(input: CompositionInput, elsewhere: readonly PieceName[]): Component {
-  const { config, ports } = input;
-  const needed = new Set(config.pieces.here.flatMap((name) => NEEDED[name]));
-  const required = elsewhere
-    .filter((name) => needed.has(name))
-    .map((name) => ({ name, ...channelsTo(input, name), service: SERVICES[name] }));
-  return new InlineComponent(
-    'neighbours',
-    () => new RequiredServices(required, ports),
-    (services) => services.readiness(),
-  );
-}
-
-/** Operations on the whole agent, for pieces that other programs have started. */
-export interface ElsewhereControl {
-  /** Returns the problems that prevented it. */
-  reload(): Promise<readonly string[]>;
-  setToken: ControlApi['setToken'];
-}
-
-export function controlElsewhere(input: CompositionInput, names: readonly PieceName[]): ElsewhereControl {
-  const { config, security, ports } = input;
-  const otherGateways = config.pieces.otherGateways.map((address) => ({
-    address,
-    security: securityAt(config, security, address),
-  }));
-
-  /** Of several DNS gateways, some may be stopped or be other programs. Returns the results of those that responded. */
-  async function askGateways<T>(call: ControlCall<T>): Promise<readonly T[]> {
-    const channels = [channelTo(input, 'dns-gateway'), ...otherGateways];
-    const results = await Promise.allSettled(channels.map((channel) => askOnce(channel, call)));
-    if (results.every((result) => result.status === 'rejected')) throw results[0]!.reason;
-    return results.flatMap((result, at) => {
-      if (result.status === 'fulfilled') return [result.value];
-      const details = { address: channels[at]!.address, reason: messageOf(result.reason) };
-      ports.logger.warn('a DNS gateway did not get the change', details);
-      return [];
-    });
-  }
-
-  const ask = async <T>(name: PieceName, call: ControlCall<T>): Promise<readonly T[]> =>
-    name === 'dns-gateway' ? askGateways(call) : [await askOnce(channelTo(input, name), call)];
-  return {
-    async reload() {
-      const problems = names.map((name) =>
-        ask(name, (control) => control.reload()).catch((error: unknown) => [`${name}: ${messageOf(error)}`]),
-      );
-      return [...new Set((await Promise.all(problems)).flat(2))];
-    },
-    async setToken(...token) {
-      await Promise.all(names.map((name) => ask(name, (control) => control.setToken(...token))));
-    },
-  };
-}
-
-type ControlCall<T> = (control: ControlApi) => Promise<T>;
-
-/** Connects for one call, because these are rare. */
-function askOnce<T>(channel: PieceChannel, call: ControlCall<T>): Promise<T> {
-  const control = connectControl(channel);
-  return call(control).finally(() => control.close());
 }

@@ -1,4 +1,4 @@
-import { createGossip, type FarMembers, type Gossip } from '@tribune/gossip';
+import { createGossip, type FarMembers, type Gossip, type GossipOptions } from '@tribune/gossip';
 import { CodedError } from '@tribune/platform';
 import { FOR_SERVERS, MembershipService, refused, type MembershipApi } from '@tribune/protocol';
 import { gossipOptionsOf } from '../options/gossip-options';
@@ -7,6 +7,7 @@ import { TenancyOffError } from '../composition/tenancy-off';
 import { InlineComponent } from '../components/component';
 import { ComponentProxy } from '../components/component-proxy';
 import type { GossipPiece } from './piece';
+import type * as RelayModule from './rpc-relay';
 
 class NameLostError extends CodedError<{ code: 'NODE_NAME_LOST'; pool: string }> {}
 
@@ -21,15 +22,28 @@ const MEMBERSHIP = 'tribune.membership.v1.Membership';
  * Membership of the cluster. Needs nothing, except a way to servers of other datacenters (`far`) if they do not answer at their addresses.
  * Provides `MembershipApi`.
  */
-export function gossipPiece({ config, identity, ports, onFatal }: CompositionInput, far?: FarMembers): GossipPiece {
-  const { program } = config.pieces;
+export function gossipPiece(
+  { config, identity, ports, onFatal, node }: CompositionInput,
+  far?: FarMembers,
+): GossipPiece {
+  const { program, role } = config.pieces;
+  const options = (): GossipOptions => {
+    const configured = gossipOptionsOf(config, identity, node.directory);
+    return { ...configured, tags: node.tagsOf(configured.tags) };
+  };
+  let current = config;
+  const relay = new InlineComponent('rpc-relay', () => {
+    const { RpcRelay } = require('./rpc-relay') as typeof RelayModule;
+    return new RpcRelay(() => current, ports.logger);
+  });
   let gossip: Gossip | undefined;
   const proxy = new ComponentProxy<MembershipApi>('gossip');
   const component = new InlineComponent('gossip', (failed) =>
     proxy.set(
-      (gossip = createGossip(program?.options.gossip ?? gossipOptionsOf(config, identity), {
+      (gossip = createGossip(program?.options.gossip ?? options(), {
         ...{ ...ports, logger: program ? ports.logger : ports.logger.child(config.mode) },
         far,
+        files: node.files,
         tenancyOff(server, hasJoined) {
           // Servers are in the pools of all partitions, and leave them a moment apart when tenancy ends.
           if (config.mode === 'server') return;
@@ -47,7 +61,8 @@ export function gossipPiece({ config, identity, ports, onFatal }: CompositionInp
     ),
   );
   return {
-    components: [component],
+    components: role === 'component' && config.mode === 'server' ? [relay, component] : [component],
+    reload: (next) => void (current = next),
     membership: proxy.service,
     port: (pool) => gossip?.port(pool),
     accept: (socket, kind) => (gossip ? gossip.accept(socket, kind) : socket.destroy()),

@@ -9,12 +9,13 @@ import { healthOptionsOf } from '../options/health-options';
 import { InlineComponent } from '../components/component';
 import { ComponentProxy } from '../components/component-proxy';
 import type { HealthPiece } from './piece';
+import type * as RoutesModule from './piece-routes';
 
 const AGENT = 'tribune.agent.v1.Agent';
 
 /** The services of this node, their checks, and their rows in the catalog. Needs the state. Provides `AgentApi`. */
 export function healthRunnerPiece(input: CompositionInput, data: DataPlane): HealthPiece {
-  const { config, identity, ports, security, tokens } = input;
+  const { config, identity, ports, security, tokens, node } = input;
   const { internalRpc } = security;
   const agentTls =
     config.keys.enable_agent_tls_for_checks && internalRpc !== 'plain' ? () => internalRpc.clientOptions() : undefined;
@@ -24,8 +25,10 @@ export function healthRunnerPiece(input: CompositionInput, data: DataPlane): Hea
   let current = config;
   let runner: HealthRunner | undefined;
   const component = new InlineComponent('health-runner', () => {
-    runner = createHealthRunner(given ?? healthOptionsOf(current, identity), {
+    runner = createHealthRunner(given ?? healthOptionsOf(current, { ...identity, dataPath: node.directory }), {
       ...{ ...ports, ...data, agentTls, ...(given ? { logger: ports.logger.child('agent') } : { tokens }) },
+      files: node.files,
+      state: fenced(data.state, node),
       viewOfToken: tokenViews(input, data),
       serverToken: () => serverSecret(data.view.tables) ?? config.pieces.token,
     });
@@ -44,6 +47,17 @@ export function healthRunnerPiece(input: CompositionInput, data: DataPlane): Hea
       if (runner) runner.discardsOutput = next.keys.discard_check_output;
     },
   };
+}
+
+/** A runner that was replaced while it stood still would remove its successor's registrations from the catalog. */
+function fenced(state: DataPlane['state'], node: CompositionInput['node']): DataPlane['state'] {
+  if (!node.confirmHolder) return state;
+  const { waitingFor } = require('./piece-routes') as typeof RoutesModule;
+  return waitingFor(
+    state,
+    () => node.confirmHolder!(),
+    (method) => method !== 'propose',
+  );
 }
 
 function tokenViews(

@@ -3,7 +3,7 @@ import { messageOf, type MetricReading } from '@tribune/platform';
 import { connectControl } from '@tribune/protocol';
 import { InlineComponent, type Component } from '../components/component';
 import type { CompositionInput } from '../composition/composition';
-import { channelTo } from './piece-channel';
+import { channelTo } from './piece-routes';
 
 /** Adds the metrics of the pieces that other programs run to those of this one, which serves the API. */
 export function metricsElsewhere(input: CompositionInput, pieces: readonly PieceName[]): Component {

@@ -1,26 +1,38 @@
-import { isLocal, type PieceName } from '@tribune/config';
+import { isLocal, isRepeated, type AgentConfig, type PieceName } from '@tribune/config';
 import { joinHostPort, splitHostPort } from '@tribune/platform';
-import { COMMAND_MESSAGE_BYTES_MAX, controlService, FOR_SERVERS, GrpcServer, refused } from '@tribune/protocol';
+import {
+  COMMAND_MESSAGE_BYTES_MAX,
+  controlService,
+  FOR_SERVERS,
+  GrpcServer,
+  NODE_HTTP,
+  refused,
+} from '@tribune/protocol';
+import { requiringToken } from '@tribune/protocol/node';
 import type { CompositionInput } from '../composition/composition';
 import { InlineComponent, type Component } from '../components/component';
 import type { Piece } from './piece';
-import { securityAt } from './piece-channel';
+import { PIECE_SERVICES, securityAt } from '../composition/piece-channel';
 
 const CONTROL = 'tribune.control.v1.Control';
+/** These services know no ACL tokens, or act as a client on this machine. */
+const WITHOUT_ACLS = [PIECE_SERVICES.gossip, PIECE_SERVICES['health-runner'], NODE_HTTP] as const;
 
 export interface PieceListener {
   readonly component: Component;
   /** 0 before the start. */
   port(): number;
+  /** What this program reports to the owner. */
+  address(): string;
 }
 
 /** Where a piece serves those in other processes: at its address in the configuration, as this machine has it. */
 export function pieceListener(
-  { config, ports, security, ownControl }: CompositionInput,
+  { config, ports, security, ownControl, node }: CompositionInput,
   name: PieceName,
   piece: Piece,
 ): PieceListener {
-  const { addresses, program } = config.pieces;
+  const { addresses, program, hasFixedAddresses, ownerPiece } = config.pieces;
   const address = addresses[name];
   const options = {
     address:
@@ -28,19 +40,43 @@ export function pieceListener(
     security: securityAt(config, security, address),
     messageBytesMax: COMMAND_MESSAGE_BYTES_MAX,
     reflection: program !== undefined,
+    interceptors: [requiringToken((path) => tokensFor(path, config))],
   };
   let running: GrpcServer | undefined;
   const component = new InlineComponent(`${name}-listener`, () => {
     const grpc = (running = new GrpcServer(options, ports.logger.child('pieces')));
     const ending = piece.serve?.(grpc);
-    if (!program) grpc.add(CONTROL, controlService(ownControl), { agents: refused(CONTROL, FOR_SERVERS) });
+    const detach = name === ownerPiece ? node.ownership?.serve(grpc) : undefined;
+    const control = controlService(ownControl);
+    const served = hasFixedAddresses
+      ? control
+      : { ...refused(CONTROL, 'only the owner changes a node'), metrics: control.metrics };
+    if (!program) grpc.add(CONTROL, served, { agents: refused(CONTROL, FOR_SERVERS) });
     return {
       start: () => grpc.start(),
       async stop() {
         ending?.();
+        detach?.();
         await grpc.stop();
       },
     };
   });
-  return { component, port: () => running?.port ?? 0 };
+  const port = (): number => running?.port ?? 0;
+  // A fixed address names only one of several instances.
+  const isOwn = /^0\.0\.0\.0:|:0$/.test(address) || (hasFixedAddresses && isRepeated(name) && !isLocal(address));
+  return {
+    component,
+    port,
+    address: () => (isOwn ? joinHostPort(splitHostPort(options.address)!.host, port()) : address),
+  };
+}
+
+/** Returns the tokens that admit a call, or undefined if it needs none. */
+function tokensFor(path: string, { mode, pieces }: AgentConfig): readonly string[] | undefined {
+  // Earlier versions send no token, and a server without one has no ACLs to protect.
+  const guarded = pieces.hasFixedAddresses ? (pieces.token === '' ? [] : [NODE_HTTP]) : WITHOUT_ACLS;
+  if (!guarded.some((service) => path.startsWith(`/${service}/`))) return undefined;
+  // The gateway of a client agent finds the servers among the members.
+  const isForGateway = mode === 'client' && path === `/${PIECE_SERVICES.gossip}/Watch`;
+  return isForGateway ? [pieces.token, pieces.gatewayToken] : [pieces.token];
 }

@@ -12,6 +12,7 @@ import type {
   Pool,
   PublicClient,
 } from '@tribune/protocol';
+import type { ServerStanding } from '@tribune/raft-core';
 import type { ClientPlane, DataPlane, Listening } from '../composition/composition';
 import type { Component } from '../components/component';
 
@@ -46,6 +47,7 @@ export interface StatePiece extends Piece {
   transferLeadership(): Promise<OperatorResult>;
   /** On a server, with access control: a token with all permissions. */
   secret?(): string;
+  readonly server?: ServerStanding;
   /** Of server RPC, where that is in this process. */
   port?(): number;
 }

@@ -19,7 +19,7 @@ import { trustIssued } from '../enrolment/trust-issued';
 import { LeaderlessDrain } from '../xds/leaderless-drain';
 import { OwnXds } from '../xds/own-xds';
 import type { CatalogPiece, GossipPiece, StatePiece } from './piece';
-import { xdsElsewhere, type Xds } from './xds-elsewhere';
+import { proxiesOfProgram, xdsElsewhere, type Xds } from './xds-elsewhere';
 
 export interface RaftCoreNeeds {
   readonly gossip: GossipPiece;
@@ -33,7 +33,7 @@ export interface RaftCoreNeeds {
  * tables, so there is one copy of the data.
  */
 export function raftCorePiece(input: CompositionInput, { gossip, federation, catalog }: RaftCoreNeeds): StatePiece {
-  const { config, identity, ports, security, tokens, owner, onFatal } = input;
+  const { config, identity, ports, security, tokens, owner, onFatal, node } = input;
   const { membership } = gossip;
   const enrolment = enrolmentOf(config, () => ({
     ...{ ...ports, security: security.internalRpc },
@@ -48,9 +48,12 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
   const server = createRaftServer(program?.options['raft-core'] ?? raftOptionsOf(config, identity), {
     ...{ ...ports, logger: program ? ports.logger : ports.logger.child('server') },
     membership,
+    tags: node.ownership?.tags,
+    isRelay: node.ownership?.isRelay,
     security: security.internalRpc,
     addServices(grpc) {
       if (!all.includes('catalog-api')) return;
+      node.ownership?.serveStatus(grpc);
       relayProxies(grpc);
       catalog().serveAgents(grpc);
       consul = consulAgentsOf(input, { ...clients, membership, catalog: catalog(), enrolment }, () => follower);
@@ -66,7 +69,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
   const { state, journal, authority, view, access } = server;
   const data = { state, journal, authority, view, access };
   const xds: Xds = program
-    ? xdsElsewhere(input, program.proxiesAt)
+    ? xdsElsewhere(proxiesOfProgram(input))
     : new OwnXds(input, {
         state: () => ownRpcAddress(config, server.rpcPort),
         secret: () => serverSecret(server.view.tables) ?? '',
@@ -109,6 +112,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
     clients,
     transferLeadership: () => state.transferLeadership(undefined, serverSecret(view.tables)),
     secret: () => serverSecret(view.tables) ?? '',
+    server,
     port: () => server.rpcPort,
     serve(grpc) {
       server.serve(grpc);
@@ -180,7 +184,7 @@ function consulAgentsOf(
     {
       ...{ ...ports, ...needs, datacenter: config.datacenter, logger: ports.logger.child('consul') },
       isAllowedByDefault: (config.defaultIntentionPolicy ?? access.defaultPolicy) !== 'deny',
-      acceptHttp: (connection) => void catalog.accept(connection),
+      acceptHttp: (connection) => void Promise.resolve(catalog.accept(connection)).catch(() => connection.destroy()),
       findToken: (secret) => catalog.findToken(secret),
       catalogFor: (token) => catalog.api().catalogFor(token),
       enrolment: enrolment.forStrangers,

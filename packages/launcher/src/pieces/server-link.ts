@@ -4,7 +4,7 @@ import { createReplica } from '@tribune/replica';
 import { AgentFeed } from '../access/agent-feed';
 import { serverAnswers } from '../access/server-answers';
 import { dnsTokenOf } from '../composition/agent-token-store';
-import { saveCluster, savedCluster } from '../host/cluster-file';
+import { saveCluster } from '../host/cluster-file';
 import { pingSlackOf } from '../options/ping-slack';
 import { storedAnswersOptionsOf } from '../options/stored-answers-options';
 import type { CompositionInput } from '../composition/composition';
@@ -28,7 +28,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const servers = new ServerList(config.datacenter, {
     ...ports,
     membership,
-    savedCluster: savedCluster(identity.dataPath),
+    savedCluster: input.node.savedCluster(),
     // The agent's other processes make the same choice, and only read the file.
     saveCluster: input.owner ? undefined : (id) => saveCluster(identity.dataPath, id),
   });
@@ -92,14 +92,17 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
     // Clients that have waited at a socket during a restart go on waiting until the agent has rejoined.
     () => serverCount() > 0 || (identity.restartMs !== undefined && !servers.hasWaited),
   );
+  const isUnused = config.pieces.role === 'component' && config.pieces.here.join() === 'gossip';
   return {
-    components: [
-      new InlineComponent(
-        'server-link',
-        () => link,
-        () => view.readiness(),
-      ),
-    ],
+    components: isUnused
+      ? []
+      : [
+          new InlineComponent(
+            'server-link',
+            () => link,
+            () => view.readiness(),
+          ),
+        ],
     data,
     clients: { ...forUsers, ...answers, permits: view.permits, stored: view.stored, discovery: proxies.relay },
     followAnswers: (again) => servers.followAccessControl(again),

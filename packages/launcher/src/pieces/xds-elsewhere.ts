@@ -1,7 +1,7 @@
-import { DISCOVERY_SERVICE, openClient, type RelayOptions } from '@tribune/protocol';
+import { DISCOVERY_SERVICE, openClient, type ChannelSettings, type RelayOptions } from '@tribune/protocol';
 import type { CompositionInput } from '../composition/composition';
 import type { Component } from '../components/component';
-import { securityAt } from './piece-channel';
+import { securityAt } from '../composition/piece-channel';
 
 /** What configures Envoy proxies for a piece. */
 export interface Xds {
@@ -12,10 +12,15 @@ export interface Xds {
   close(): void;
 }
 
-/** @param address of another process that does it; '' for none */
-export function xdsElsewhere({ config, security }: CompositionInput, address: string): Xds {
+/** @param settings those of another process that does it, if there is one */
+export function xdsElsewhere(settings: ChannelSettings | undefined): Xds {
   let opened: ReturnType<typeof openClient> | undefined;
-  const client = () =>
-    (opened ??= openClient(DISCOVERY_SERVICE, { address, security: securityAt(config, security, address) }));
-  return { components: [], relay: address === '' ? undefined : { client }, close: () => opened?.close() };
+  const relay = settings && { client: () => (opened ??= openClient(DISCOVERY_SERVICE, settings)) };
+  return { components: [], relay, close: () => opened?.close() };
+}
+
+/** Returns who configures proxies according to the flags of a program. */
+export function proxiesOfProgram({ config, security }: CompositionInput): ChannelSettings | undefined {
+  const address = config.pieces.program!.proxiesAt;
+  return address === '' ? undefined : { address, security: securityAt(config, security, address) };
 }

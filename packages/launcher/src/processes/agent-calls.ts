@@ -16,6 +16,7 @@ export function agentCalls(
     reload: () => control.reload(),
     leave: () => control.leave(),
     setToken: (name, secret) => control.setToken(name, secret),
+    components: () => control.components!(),
     reloadHere: () => ownControl.reload(),
     setTokenHere: (name, secret) => ownControl.setToken(name, secret),
     useIssued: (issued) => security.useIssued(issued),

@@ -16,7 +16,6 @@ import {
   type SocketName,
 } from '@tribune/platform';
 import type { AgentTokenName } from '@tribune/protocol';
-import { auditFiles } from '../host/audit-files';
 import { clientSockets } from '../host/client-sockets';
 import type { Composition, CompositionInput, PieceProcesses } from '../composition/composition';
 import { rpcRateOf } from '../options/rpc-rate';
@@ -62,7 +61,7 @@ class AgentProcesses implements PieceProcesses {
     const { config, identity } = input;
     this.folder = makeSocketFolder(identity.dataPath);
     this.useRate(config);
-    this.audit = auditFiles(config.audit, input.ports.logger);
+    this.audit = config.pieces.here.includes('catalog-api') ? input.node.audit() : undefined;
     this.followers = new LogFollowers(input.ports.logger, (...order) => {
       for (const one of this.all) one.tell('forwardLog', ...order);
     });
@@ -214,7 +213,7 @@ class AgentProcesses implements PieceProcesses {
       // This process writes the files.
       log: { ...log, file: '', syslogFacility: undefined },
       accessControl: { ...accessControl, persistTokens: false, tokens: this.input.tokens.secrets() },
-      pieces: { ...pieces, here: [piece], processes: {}, worker },
+      pieces: { ...pieces, role: 'whole', here: [piece], processes: {}, worker },
     };
   }
 }

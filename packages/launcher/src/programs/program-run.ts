@@ -19,8 +19,9 @@ import { connectControl, type ControlApi } from '@tribune/protocol';
 import { AgentTokenStore } from '../composition/agent-token-store';
 import type { Composition } from '../composition/composition';
 import { AgentSecurity } from '../composition/security';
+import { LocalNode } from '../node/local-node';
 import { connectPieces } from '../pieces/connect-pieces';
-import { securityAt } from '../pieces/piece-channel';
+import { securityAt } from '../composition/piece-channel';
 import { Supervisor } from '../supervisor/supervisor';
 import { certificateMetric } from '../telemetry/certificate-metric';
 import type { ProgramPorts } from './program';
@@ -51,13 +52,26 @@ export class ProgramRun implements Startable {
     this.security = new AgentSecurity(config, logger);
     certificateMetric(ports.metrics, this.security);
     this.tokens = new AgentTokenStore({ given: config.accessControl.tokens, folder: undefined }, logger);
+    const identity = { nodeId: config.nodeId, dataPath: config.keys.data_dir };
+    const { security, tokens } = this;
+    const node = new LocalNode({
+      ...control,
+      config,
+      identity,
+      ports,
+      security,
+      tokens,
+      composition: () => this.composition,
+      readiness: () => this.readiness(),
+    });
     this.composition = connectPieces({
+      node,
       ...{ config, security: this.security, tokens: this.tokens, control },
       ownControl: {
         ...control,
         metrics: async (names) => ({ program: here.join(), readings: await ports.metrics.read(names) }),
       },
-      identity: { nodeId: config.nodeId, dataPath: config.keys.data_dir },
+      identity,
       ports: { ...ports, telemetry },
       onFatal: (error) => this.fail(error),
     });

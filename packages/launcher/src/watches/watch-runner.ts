@@ -26,6 +26,7 @@ interface Answer {
 /** Runs the `watches` of the configuration against this agent's own HTTP API, as any client would. */
 export class WatchRunner implements Startable {
   private stopping = new AbortController();
+  private isStarted = false;
   private running: Promise<void>[] = [];
 
   constructor(
@@ -34,21 +35,24 @@ export class WatchRunner implements Startable {
   ) {}
 
   async start(): Promise<void> {
-    if (this.running.length > 0) return;
+    if (this.isStarted) return;
+    this.isStarted = true;
     this.stopping = new AbortController();
     this.running = this.plans.map((plan) => this.run(plan, this.stopping.signal));
   }
 
   async stop(): Promise<void> {
+    this.isStarted = false;
     this.stopping.abort();
     await Promise.all(this.running.splice(0));
   }
 
-  /** Restarts with other plans. */
+  /** Takes other plans, and restarts if it runs. */
   async replace(plans: readonly WatchPlan[]): Promise<void> {
     if (JSON.stringify(plans) === JSON.stringify(this.plans)) return;
-    await this.stop();
     this.plans = plans;
+    if (!this.isStarted) return;
+    await this.stop();
     await this.start();
   }
 

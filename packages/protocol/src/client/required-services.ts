@@ -1,6 +1,6 @@
 import { status, type Client, type ClientReadableStream, type ServiceError } from '@grpc/grpc-js';
 import { sleep, type Clock, type Logger, type Readiness, type Security, type Startable } from '@tribune/platform';
-import { openClient } from '../grpc/channel';
+import { openClient, type Keepalive } from '../grpc/channel';
 import type { ServingStatus } from '../grpc/health';
 import type { ServiceName } from '../grpc/load-service';
 
@@ -10,6 +10,7 @@ export interface RequiredService {
   /** `host:port` of its instances; one is enough. */
   readonly addresses: readonly string[];
   readonly security: Security;
+  readonly keepalive?: Keepalive;
   /** The service that it must offer. */
   readonly service: ServiceName;
 }
@@ -26,6 +27,7 @@ const RETRY_MS = 500;
  */
 export class RequiredServices implements Startable {
   private readonly missing: Set<RequiredService>;
+  private readonly reached = new Set<string>();
   private readonly abort = new AbortController();
   private watches: readonly Promise<void>[] = [];
 
@@ -50,6 +52,11 @@ export class RequiredServices implements Startable {
     return { ready: false, reason: `waiting for ${[...this.missing].map(textOf).join(' and ')}` };
   }
 
+  /** Whether an instance of that service responds now. */
+  isReached(name: string): boolean {
+    return this.reached.has(name);
+  }
+
   private watch(needed: RequiredService): readonly Promise<void>[] {
     const { logger } = this.collaborators;
     const failing = new Set<string>();
@@ -57,11 +64,13 @@ export class RequiredServices implements Startable {
     const changed = (address: string, isReached: boolean): void => {
       if (isReached) {
         this.missing.delete(needed);
+        this.reached.add(needed.name);
         failing.delete(address);
         if (isLogged) logger.info(`reached ${textOf(needed)}`);
         isLogged = false;
       } else if (failing.add(address).size === needed.addresses.length && !isLogged) {
         logger.info(`${this.missing.has(needed) ? 'waiting for' : 'lost'} ${textOf(needed)}`);
+        this.reached.delete(needed.name);
         isLogged = true;
       }
     };
@@ -71,12 +80,12 @@ export class RequiredServices implements Startable {
   /** Keeps a call open. A channel without calls does not look up a name again that did not exist at first. */
   private async follow(
     address: string,
-    { name, service, security }: RequiredService,
+    { name, service, security, keepalive }: RequiredService,
     changed: (isReached: boolean) => void,
   ): Promise<void> {
     const { signal } = this.abort;
     const { clock, logger } = this.collaborators;
-    const client = openClient<HealthStub>('grpc.health.v1.Health', { address, security });
+    const client = openClient<HealthStub>('grpc.health.v1.Health', { address, security, keepalive });
     let isWrong = false;
     while (!signal.aborted) {
       const call = client.watch({ service });

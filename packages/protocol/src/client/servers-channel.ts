@@ -1,4 +1,4 @@
-import { isIPv6 } from 'node:net';
+import { isIP } from 'node:net';
 import { connectivityState, type ChannelOptions, type Client } from '@grpc/grpc-js';
 import { splitHostPort, systemClock, type Clock, type Security, type Timer } from '@tribune/platform';
 import { ApiError } from '../api/api-error';
@@ -145,11 +145,11 @@ export class ServersChannel {
 const isConnected = (client: Client): boolean =>
   client.getChannel().getConnectivityState(false) === connectivityState.READY;
 
-/** Several addresses in gRPC's syntax. Those of one family must be enough, because it allows no others beside them. */
+/** Several addresses in gRPC's syntax. It allows only those of one family, or a single host name. */
 function targetOf(servers: readonly string[]): string {
   const [first] = servers;
   if (first === undefined) throw new ApiError({ code: 'UNAVAILABLE' }, 'no server is known');
-  const isV6 = (address: string): boolean => isIPv6(splitHostPort(address)?.host ?? '');
-  const family = servers.filter((address) => isV6(address) === isV6(first));
-  return `${isV6(first) ? 'ipv6' : 'ipv4'}:${family.join(',')}`;
+  const familyOf = (address: string): number => isIP(splitHostPort(address)?.host ?? '');
+  if (familyOf(first) === 0) return first;
+  return `ipv${familyOf(first)}:${servers.filter((address) => familyOf(address) === familyOf(first)).join(',')}`;
 }

@@ -22,6 +22,9 @@ const FILES = {
   'tribune.membership.v1.Membership': 'tribune/membership/v1/membership.proto',
   'tribune.agent.v1.Agent': 'tribune/agent/v1/agent.proto',
   'tribune.control.v1.Control': 'tribune/control/v1/control.proto',
+  'tribune.node.v1.Node': 'tribune/node/v1/node.proto',
+  'tribune.node.v1.NodeStatus': 'tribune/node/v1/node.proto',
+  'tribune.node.v1.NodeHttp': 'tribune/node/v1/node.proto',
   'tribune.authority.v1.Authority': 'tribune/authority/v1/authority.proto',
   'tribune.enrolment.v1.Enrolment': 'tribune/enrolment/v1/enrolment.proto',
   'tribune.tunnel.v1.Tunnel': 'tribune/tunnel/v1/tunnel.proto',
@@ -59,6 +62,9 @@ export const PROXY_SERVICES = [
 
 /** Answered by every agent itself. */
 export const DNS_SERVICE = 'hashicorp.consul.dns.DNSService' satisfies ServiceName;
+
+/** The owner of a node reaches the HTTP API of its `catalog-api` through this. */
+export const NODE_HTTP = 'tribune.node.v1.NodeHttp' satisfies ServiceName;
 
 interface Loaded {
   readonly definition: ServiceDefinition;

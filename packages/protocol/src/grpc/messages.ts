@@ -18,6 +18,7 @@ export type JournalProto = import('../../messages/journal').ProtoGrpcType['tribu
 export type KvProto = import('../../messages/kv').ProtoGrpcType['tribune']['kv']['v1'];
 export type LeaseProto = import('../../messages/lease').ProtoGrpcType['tribune']['lease']['v1'];
 export type MembershipProto = import('../../messages/membership').ProtoGrpcType['tribune']['membership']['v1'];
+export type NodeProto = import('../../messages/node').ProtoGrpcType['tribune']['node']['v1'];
 export type RaftProto = import('../../messages/raft').ProtoGrpcType['tribune']['raft']['v1'];
 export type StateProto = import('../../messages/state').ProtoGrpcType['tribune']['state']['v1'];
 export type TunnelProto = import('../../messages/tunnel').ProtoGrpcType['tribune']['tunnel']['v1'];

@@ -63,7 +63,7 @@ export interface GrpcServerOptions {
   /** Server reflection, for `grpcurl`. @default true */
   readonly reflection?: boolean;
   /** Open connections of one client address, as the limit is now; further ones are closed at once. 0 or less, @default no limit */
-  readonly connectionsPerClientMax?: () => number;
+  readonly connectionsPerClientMax?: (address: string) => number;
   /** Of clients, to other processes that serve the same port. @default there are none */
   readonly otherConnections?: OtherConnections;
   /** Counts the connections that are accepted, if there is a limit for each client. */

@@ -1,7 +1,8 @@
 import type { Duplex } from 'node:stream';
+import { Metadata } from '@grpc/grpc-js';
 import { messageOf, sleep, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
 import { CallConnection } from '../grpc/call-connection';
-import type { Keepalive } from '../grpc/channel';
+import { openClient, type ChannelSettings, type Keepalive } from '../grpc/channel';
 import { callDirectly } from '../grpc/direct-stream';
 import type { TunnelProto } from '../grpc/messages';
 import { unavailable } from '../grpc/state-service';
@@ -43,6 +44,16 @@ export interface Tunnel {
 
 /** After every server has refused, the pause is twice as long. */
 const RETRY_MS = { min: 50, max: 1_000 };
+const ACCEPT_MS = 3_000;
+
+/** Opens one connection over the channel of these settings, which stays open. */
+export function openTunnel(
+  settings: ChannelSettings & Required<Pick<ChannelSettings, 'channel'>>,
+  clock: Clock,
+): Promise<Duplex> {
+  const stub = openClient<TunnelStub>('tribune.tunnel.v1.Tunnel', settings);
+  return connect({ stub, metadata: new Metadata({ waitForReady: true }) }, clock, ACCEPT_MS);
+}
 
 export function connectTunnel(options: TunnelOptions): Tunnel {
   return new ServerTunnel(options);
@@ -119,9 +130,11 @@ class ServerTunnel implements Tunnel {
   }
 
   private async attempt(server: ChosenServer<TunnelStub>): Promise<Duplex> {
-    const { clock, acceptMs = 3_000, refused } = this.options;
+    const { clock, acceptMs = ACCEPT_MS, refused } = this.options;
     try {
-      const connection = await connect(this.choice, server, clock, acceptMs + server.patienceMs);
+      this.choice.hold(server);
+      const connection = await connect(server, clock, acceptMs + server.patienceMs, () => this.choice.release(server));
+      this.choice.succeeded(server);
       this.accepting = server;
       this.serverOf.set(connection, server);
       return connection;
@@ -134,13 +147,12 @@ class ServerTunnel implements Tunnel {
 }
 
 function connect(
-  choice: ServerChoice<TunnelStub>,
-  server: ChosenServer<TunnelStub>,
+  server: Pick<ChosenServer<TunnelStub>, 'stub' | 'metadata'>,
   clock: Clock,
   acceptMs: number,
+  closed?: () => void,
 ): Promise<Duplex> {
   return new Promise((resolve, reject) => {
-    choice.hold(server);
     const call = server.stub.connect(server.metadata);
     callDirectly(call);
     const connection = new CallConnection(call, () => call.cancel(), false);
@@ -153,14 +165,13 @@ function connect(
     call.once('metadata', () => {
       timer.cancel();
       clearImmediate(late);
-      choice.succeeded(server);
       connection.off('error', reject);
       resolve(connection);
     });
     connection.once('error', reject);
     connection.once('close', () => {
       timer.cancel();
-      choice.release(server);
+      closed?.();
       reject(new Error('the server closed the connection'));
     });
   });

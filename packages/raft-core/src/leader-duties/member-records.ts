@@ -1,6 +1,9 @@
 import {
+  apiHostOf,
+  checksStoppedBy,
   CONSUL_SERVICE_NAME,
   EXTERNAL_CHECKS_TAG,
+  MISSING_TAG,
   NO_LEASED_CHECKS_TAG,
   SERF_HEALTH_CHECK_ID,
   type Member,
@@ -64,6 +67,13 @@ export function serfHealthRecord(node: StoredName, alive: boolean): CheckRecord 
   };
 }
 
+/** Returns that check for a live member. It is critical if the node's other checks no longer run, so that none of them stays passing. */
+export function liveHealthRecord({ name, tags }: NodeMember): CheckRecord {
+  const missing = checksStoppedBy(tags);
+  const record = serfHealthRecord(name, missing === undefined);
+  return missing === undefined ? record : { ...record, output: `The component ${missing} of this agent is missing` };
+}
+
 /** The service `consul` of each server, with Consul's metadata. */
 export function serverServiceRecord(member: Member, server: ServerTags): ServiceRecord {
   return {
@@ -71,7 +81,7 @@ export function serverServiceRecord(member: Member, server: ServerTags): Service
     service: CONSUL_SERVICE_NAME,
     kind: '',
     tags: [],
-    address: '',
+    address: apiHostOf(member),
     port: Number(server.rpcAddress.slice(server.rpcAddress.lastIndexOf(':') + 1)),
     taggedAddresses: null,
     meta: {
@@ -79,6 +89,7 @@ export function serverServiceRecord(member: Member, server: ServerTags): Service
       ...(member.tags.grpc_tls_port ? { grpc_tls_port: member.tags.grpc_tls_port } : {}),
       ...(member.tags[EXTERNAL_CHECKS_TAG] ? { [EXTERNAL_CHECKS_TAG]: 'true' } : {}),
       ...(member.tags[NO_LEASED_CHECKS_TAG] ? { [NO_LEASED_CHECKS_TAG]: 'true' } : {}),
+      ...(member.tags[MISSING_TAG] ? { [MISSING_TAG]: member.tags[MISSING_TAG] } : {}),
       non_voter: String(server.isReadReplica),
       raft_version: member.tags.raft_vsn ?? '3',
       read_replica: String(server.isReadReplica),

@@ -13,7 +13,13 @@ import { displayName, readable, type StoredName } from '@tribune/tenancy';
 import type { LanMembers, MemberChange, NodeMember } from '../server/lan-members';
 import { serverMetrics, type ServerMetrics } from '../server/metrics';
 import type { Duty, DutyCollaborators } from './duty';
-import { nodeRecord, serfHealthRecord, serverServiceRecord, type NodeSettings } from './member-records';
+import {
+  liveHealthRecord,
+  nodeRecord,
+  serfHealthRecord,
+  serverServiceRecord,
+  type NodeSettings,
+} from './member-records';
 
 /** Consul's reconcile interval. */
 const FULL_RECONCILE_MS = 60_000;
@@ -224,13 +230,13 @@ export class ReconcileMembers implements Duty {
     this.absentSince.delete(member.name);
     const row = nodes.get(member.name);
     const node = nodeRecord(member, row, this.options);
-    const check = serfHealthRecord(member.name, true);
+    const check = liveHealthRecord(member);
     const server = this.isForeign(member) ? undefined : this.members.server(member);
     const service = server && serverServiceRecord(member, server);
     const known =
       row?.id === node.id &&
       row.address === node.address &&
-      checks.get(member.name, SERF_HEALTH_CHECK_ID)?.status === 'passing' &&
+      checks.get(member.name, SERF_HEALTH_CHECK_ID)?.status === check.status &&
       (!service || contains(services.get(member.name, service.id), service));
     if (known) return undefined;
     // A node is written only when its address changes; fields written by its agent stay, also when that write is still

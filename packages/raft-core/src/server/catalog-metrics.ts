@@ -1,6 +1,6 @@
 import { KIND_NAMES } from '@tribune/config-entry';
 import type { Metrics } from '@tribune/platform';
-import { PEERING, SAVED_SNAPSHOT } from '@tribune/model';
+import { missingComponents, PEERING, SAVED_SNAPSHOT } from '@tribune/model';
 import { usageOf, type Usage, type View } from '@tribune/state-store';
 import { inDefaultTenant } from '@tribune/tenancy';
 import type { LanMembers } from './lan-members';
@@ -54,6 +54,16 @@ export function catalogMetrics(metrics: Metrics, view: View, members: LanMembers
       const { AtMs = 0 } = JSON.parse(view.tables.settings.get(SAVED_SNAPSHOT)?.value ?? '{}') as { AtMs?: number };
       return AtMs / 1000;
     },
+  );
+  const missing = (): (readonly [{ component: string }, number])[] => {
+    const all = members.all().flatMap(({ status, tags }) => (status === 'alive' ? missingComponents(tags) : []));
+    return [...new Set(all)].map((component) => [{ component }, all.filter((one) => one === component).length]);
+  };
+  metrics.computed(
+    'tribune_raft_core_missing_components',
+    'Nodes whose component has been away for longer than the grace period',
+    missing,
+    ['component'],
   );
   const alive = (role: string): number =>
     members.all().filter(({ status, tags }) => status === 'alive' && tags.role === role).length;

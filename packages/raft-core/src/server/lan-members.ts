@@ -1,7 +1,10 @@
 import { sleep, type Clock, type Logger, type Startable } from '@tribune/platform';
 import {
+  COMPONENT_GRACE_MS,
+  hasSeparateGossip,
   isOfConsul,
   LEVEL,
+  MISSING_TAG,
   nodeOfMember,
   RESTART_TAG,
   serverOf,
@@ -53,6 +56,8 @@ export class LanMembers implements Startable {
   private watching: Promise<void> | undefined;
   private complete = false;
   private lowest = LEVEL;
+  /** Whether the gossip of this server is missing, so that the members are as it last saw them. */
+  lacksGossip = false;
 
   constructor(
     private readonly datacenter: string,
@@ -93,6 +98,24 @@ export class LanMembers implements Startable {
 
   allServers(): readonly GossipServer[] {
     return [...this.serversByName.values()];
+  }
+
+  liveServersBeside(id: string, cluster: string): readonly NodeMember[] {
+    const live = this.servers().filter((one) => one.id !== id && one.status === 'alive' && one.cluster === cluster);
+    return live.map(({ name }) => this.byName.get(name)!);
+  }
+
+  /** Without its gossip, this server changes its own member as gossip would have. */
+  noteOwnMissing(id: string, kinds: readonly string[]): void {
+    this.lacksGossip = kinds.includes('gossip');
+    const server = this.lacksGossip ? this.serverById(id) : undefined;
+    const own = server && this.byName.get(server.name);
+    if (!own || own.tags[MISSING_TAG] === kinds.join()) return;
+    this.observe({
+      kind: 'update',
+      pool: 'lan',
+      member: { ...own, tags: { ...own.tags, [MISSING_TAG]: kinds.join() } },
+    });
   }
 
   /** Tells the listeners about a server again, because more is known about its cluster. */
@@ -195,9 +218,9 @@ export class LanMembers implements Startable {
   }
 
   private noteRestart({ name, status, tags }: NodeMember): void {
-    if (status !== 'failed' || tags[RESTART_TAG] === undefined) this.graceEndsMs.delete(name);
-    else if (!this.graceEndsMs.has(name))
-      this.graceEndsMs.set(name, this.collaborators.clock.monotonicMs() + RESTART_GRACE_MS);
+    const graceMs = RESTART_TAG in tags ? RESTART_GRACE_MS : hasSeparateGossip(tags) ? COMPONENT_GRACE_MS : 0;
+    if (status !== 'failed' || graceMs === 0) this.graceEndsMs.delete(name);
+    else if (!this.graceEndsMs.has(name)) this.graceEndsMs.set(name, this.collaborators.clock.monotonicMs() + graceMs);
   }
 
   private forget(name: string): void {

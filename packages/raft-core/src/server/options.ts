@@ -11,6 +11,7 @@ import type { RaftNodeOptions } from '../node/options';
 import type { HistoryLimits } from './feed/history';
 import type { GrpcPeerTransport } from '../transport/grpc-peer-transport';
 import type { ClusterIdentity } from './identity/cluster-identity';
+import type { TagStore } from './own-tags';
 import type { LanMembers } from './lan-members';
 import type { ServerMetrics } from './metrics';
 import type { Predecessor } from './predecessor';
@@ -89,6 +90,8 @@ export interface AccessControlOptions extends AuthorizerOptions {
   readonly initialManagementToken?: string;
   /** Of the other services of this agent, where they run in processes of their own; it gives all permissions. @default none */
   readonly serviceSecret?: string;
+  /** With this, the server's DNS gateways follow the rate limits. It is valid for nothing but a feed. */
+  readonly gatewaySecret?: string;
 }
 
 class RaftServerOptionsError extends CodedError<{
@@ -132,6 +135,10 @@ export function advertised(advertise: string, boundPort: number): string {
 
 export interface RaftServerCollaborators {
   readonly membership: MembershipApi;
+  /** @default `membership` */
+  readonly tags?: TagStore | undefined;
+  /** Whether this host relays the connections of many clients, which it limits itself. @default none does */
+  readonly isRelay?: ((host: string) => boolean) | undefined;
   /** Of the server RPC port, and of the connections to other servers. */
   readonly security: Security;
   readonly clock: Clock;

@@ -1,16 +1,21 @@
 import { isDeepStrictEqual } from 'node:util';
 import { CLUSTER_TAG, type Member } from '@tribune/model';
 import { messageOf, type Logger } from '@tribune/platform';
-import type { MembershipApi } from '@tribune/protocol';
 
 type Tags = Member['tags'];
+
+/** Where a server's tags are kept: in gossip itself, or where they outlast a gossip in another process. */
+export interface TagStore {
+  localMember(): Promise<Pick<Member, 'tags'>>;
+  setTags(tags: Tags): Promise<void>;
+}
 
 /** Changes the gossip tags of this server. Changes run one after the other, so that none undoes another. */
 export class OwnTags {
   private changing: Promise<void> = Promise.resolve();
 
   constructor(
-    private readonly membership: Pick<MembershipApi, 'localMember' | 'setTags'>,
+    private readonly membership: TagStore,
     private readonly logger: Logger,
   ) {}
 

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { LocalAccessControl } from '@tribune/acl';
 import { fairnessOf } from '@tribune/client-limits';
 import type { Journal } from '@tribune/journal';
+import type { Member } from '@tribune/model';
 import { CodedError, type Readiness, type Startable } from '@tribune/platform';
 import {
   authorityService,
@@ -47,10 +48,11 @@ import { serverAuthority } from './server-authority';
 import { ServerCore } from './server-core';
 import { ServerLimits } from './server-limits';
 import { serverJournal, waitUntilApplied } from './server-journal';
+import type { ServerStanding } from './server-standing';
 import { countDatacenters } from './stats';
 import { LeaderOnlyBinding, RemoteStateBinding, StateBinding, type StateBindingParts } from './state-binding';
 
-export interface RaftServer extends Startable {
+export interface RaftServer extends Startable, ServerStanding {
   /** In-process binding. Throws SERVER_NOT_STARTED before `start`. */
   readonly state: StateApi;
   readonly journal: JournalApi;
@@ -126,7 +128,7 @@ class Server implements RaftServer {
       collaborators,
       (id) => this.core?.foreign.standingOf(id) ?? 'unknown',
     );
-    this.tags = new OwnTags(collaborators.membership, collaborators.logger);
+    this.tags = new OwnTags(collaborators.tags ?? collaborators.membership, collaborators.logger);
     this.partitions = new ServedPartitions({
       ...collaborators,
       view: this.view,
@@ -135,7 +137,12 @@ class Server implements RaftServer {
     this.metrics = serverMetrics(collaborators.metrics);
     handleDivergence(this.replicated.audit, { collaborators, metrics: this.metrics, dataDir: () => this.dataDir });
     this.access = serverAccess(options, { collaborators, view: this.view, canCheckTokens: () => this.canCheckTokens });
-    this.requestAccess = new RequestAccess(this.access, this.view, collaborators.findToken);
+    this.requestAccess = new RequestAccess(
+      this.access,
+      this.view,
+      collaborators.findToken,
+      options.accessControl?.gatewaySecret,
+    );
     this.authority = serverAuthority(options, {
       ...{ collaborators, view: this.view, access: this.requestAccess },
       state: () => this.state,
@@ -188,6 +195,18 @@ class Server implements RaftServer {
 
   get rpcPort(): number {
     return this.grpc?.port ?? 0;
+  }
+
+  get hasLeader(): boolean {
+    return this.follower?.isCurrent || (this.core?.node.isStarted === true && !!this.raftStatus().leaderAddress);
+  }
+
+  liveServers(): readonly Member[] {
+    return this.members.liveServersBeside(this.options.id, this.identity?.id ?? '');
+  }
+
+  noteMissing(kinds: readonly string[]): void {
+    this.members.noteOwnMissing(this.options.id, kinds);
   }
 
   async whenCurrent(token: string): Promise<void> {

@@ -1,5 +1,6 @@
 import {
   AccessError,
+  GATEWAY_GRANT,
   enforce,
   tokenDirectory,
   vetCommand,
@@ -8,6 +9,7 @@ import {
   type LocalAccessControl,
   type Requirement,
 } from '@tribune/acl';
+import { isSameSecret } from '@tribune/platform';
 import type { TokenDirectory } from '@tribune/client-limits';
 import { permissionDenied, RpcError, type ProposeResult } from '@tribune/protocol';
 import { encodeOutcome, type Outcome, type View } from '@tribune/state-store';
@@ -24,6 +26,7 @@ export class RequestAccess {
     private readonly control: LocalAccessControl,
     private readonly view: View,
     private readonly findToken?: (secret: string) => Promise<void> | undefined,
+    private readonly gatewaySecret = '',
   ) {}
 
   get isEnabled(): boolean {
@@ -106,6 +109,7 @@ export class RequestAccess {
   /** Undefined: everything. */
   visibilityOf(token: string): FeedVisibility | undefined {
     if (!this.control.isEnabled) return undefined;
+    if (isSameSecret(token, this.gatewaySecret)) return new FeedVisibility(token, () => GATEWAY_GRANT);
     return new FeedVisibility(token, () => {
       try {
         return this.control.resolve(token);

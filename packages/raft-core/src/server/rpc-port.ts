@@ -1,3 +1,4 @@
+import { unmappedAddress } from '@tribune/platform';
 import { COMMAND_MESSAGE_BYTES_MAX, FOR_SERVERS, GrpcServer, refused } from '@tribune/protocol';
 import type { GrpcPeerTransport } from '../transport/grpc-peer-transport';
 import type { ServerMetrics } from './metrics';
@@ -31,7 +32,8 @@ export function rpcPort(
       security: collaborators.security,
       acceptsPlain: true,
       messageBytesMax: COMMAND_MESSAGE_BYTES_MAX,
-      connectionsPerClientMax: () => options().rpcConnectionsPerClientMax ?? 0,
+      connectionsPerClientMax: (host) =>
+        collaborators.isRelay?.(unmappedAddress(host)) ? 0 : (options().rpcConnectionsPerClientMax ?? 0),
       accepted: metrics.connections,
       acceptsPerTurn: ACCEPTS_PER_TURN,
       cancellationsPerSecond: CANCELLATIONS_PER_SECOND,

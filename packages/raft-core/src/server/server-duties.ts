@@ -27,6 +27,7 @@ import { CreateAccessObjects } from '../leader-duties/create-access-objects';
 import { CleanUpDeadServers } from '../leader-duties/clean-up-dead-servers';
 import { DeleteTenants } from '../leader-duties/delete-tenants';
 import { DropStalledRestore } from '../leader-duties/drop-stalled-restore';
+import { HandOverWithoutGossip } from '../leader-duties/hand-over-without-gossip';
 import { KeepClusterId } from '../leader-duties/keep-cluster-id';
 import { KeepVirtualNetwork } from '../leader-duties/keep-virtual-network';
 import { LeaderDuties, type DutyCollaborators, type DutyProposal } from '../leader-duties/duty';
@@ -153,6 +154,7 @@ export function serverDuties(
     new DropStalledRestore(replicated.machine, duty),
     new ReapTombstones(duty),
     new AnnounceLeader(name, collaborators.membership),
+    ...(collaborators.tags ? [new HandOverWithoutGossip(node, members, health, duty)] : []),
   ];
   return { sessions, leases, health, votes, seeds, all: new LeaderDuties(duties, duty.logger) };
 }

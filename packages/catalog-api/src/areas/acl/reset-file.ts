@@ -1,9 +1,10 @@
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Inject, Injectable } from '@nestjs/common';
+import { BOOTSTRAP_RESET_FILE } from '@tribune/model';
 import type { Logger } from '@tribune/platform';
-import type { CatalogApiOptions } from '../../http/options';
-import { LOGGER, OPTIONS } from '../../http/tokens';
+import type { AgentControl, CatalogApiOptions } from '../../http/options';
+import { CONTROL, LOGGER, OPTIONS } from '../../http/tokens';
 
 /**
  * `acl-bootstrap-reset` in the data folder of a server: with the index of the last bootstrap in it, whoever can write there can
@@ -17,14 +18,15 @@ export class ResetFile {
   constructor(
     @Inject(OPTIONS) { dataDir }: CatalogApiOptions,
     @Inject(LOGGER) private readonly logger: Logger,
+    @Inject(CONTROL) private readonly control: AgentControl,
   ) {
-    this.path = dataDir === undefined ? undefined : join(dataDir, 'acl-bootstrap-reset');
+    this.path = dataDir === undefined ? undefined : join(dataDir, BOOTSTRAP_RESET_FILE);
   }
 
   /** The index in the file; 0 without. */
   async read(): Promise<number> {
-    if (this.path === undefined) return 0;
-    const text = await readFile(this.path, 'utf8').catch(() => '');
+    const own = this.path === undefined ? '' : await readFile(this.path, 'utf8').catch(() => '');
+    const text = own || ((await this.control.bootstrapReset?.read()) ?? '');
     const index = /^\s*(\d{1,15})/.exec(text)?.[1];
     if (index === undefined && text !== '')
       this.logger.error('no index in the bootstrap reset file', { path: this.path });
@@ -34,5 +36,6 @@ export class ResetFile {
   /** It must not allow another bootstrap, for example after a restore. */
   async remove(): Promise<void> {
     if (this.path !== undefined) await rm(this.path, { force: true });
+    await this.control.bootstrapReset?.remove();
   }
 }

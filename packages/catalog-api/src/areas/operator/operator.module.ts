@@ -1,4 +1,5 @@
 import type { ModuleMetadata } from '@nestjs/common';
+import { ComponentsController } from './components.controller';
 import { FeatureGates } from './feature-gates';
 import { FeaturesController } from './features.controller';
 import { GossipLogController } from './gossip-log.controller';
@@ -16,6 +17,7 @@ import { UsageController } from './usage.controller';
 export const operatorArea: ModuleMetadata = {
   controllers: [
     OperatorController,
+    ComponentsController,
     FeaturesController,
     KeyringController,
     GossipLogController,

@@ -3,7 +3,7 @@ import { mesh, meshOf } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { PeerContact } from '@tribune/federation';
 import { ExportedMesh } from '@tribune/mesh';
-import { CONSUL_SERVICE_NAME } from '@tribune/model';
+import { apiAddressOf, CONSUL_SERVICE_NAME } from '@tribune/model';
 import { joinHostPort, splitHostPort } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { StateApi } from '@tribune/protocol';
@@ -32,9 +32,11 @@ export class PeeringContact {
         'servers are configured to PeerThroughMeshGateways, but no mesh gateway instances are registered',
       );
     if (gateways && own.serverName !== '') return { addresses: gateways, ...own };
-    const { peers } = await this.state.status();
+    const { servers } = await this.state.raftConfiguration();
     const { value: wan } = await this.fence.read([{ kind: 'catalog' }], false, wanAddressesIn);
-    const addresses = peers.map((peer) => joinHostPort(wan.get(peer) ?? splitHostPort(peer)!.host, grpcPort));
+    const addresses = servers
+      .filter(({ voter }) => voter)
+      .map(({ id, address }) => joinHostPort(wan.get(id) ?? splitHostPort(address)!.host, grpcPort));
     return { addresses: addresses.sort(), ...own };
   }
 
@@ -48,12 +50,12 @@ export class PeeringContact {
   }
 }
 
-/** The `advertise_addr_wan` of each server, by its Raft address. Other clusters may be unable to reach the latter. */
+/** The `advertise_addr_wan` of each server, by its ID. Other clusters may be unable to reach its Raft address. */
 const wanAddressesIn = (tables: ReadTables): ReadonlyMap<string, string> =>
   new Map(
     serviceHealth(tables, CONSUL_SERVICE_NAME).value.map(({ node, service }) => [
-      joinHostPort(node.address, service.port),
-      node.taggedAddresses?.['wan'] || node.address,
+      node.id,
+      apiAddressOf(node, service, true),
     ]),
   );
 

@@ -15,9 +15,20 @@ import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
 import type { StateApi } from '@tribune/protocol';
 import { Fence, Writes } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
-import type { CatalogApiOptions } from '../../http/options';
+import type { AgentControl, CatalogApiOptions } from '../../http/options';
 import { constructed } from '../../http/constructed';
-import { ACCESS, CLOCK, LOGGER, METRICS, OPTIONS, RANDOM, REPLICATION_TOKEN, STATE, VIEW } from '../../http/tokens';
+import {
+  ACCESS,
+  CLOCK,
+  CONTROL,
+  LOGGER,
+  METRICS,
+  OPTIONS,
+  RANDOM,
+  REPLICATION_TOKEN,
+  STATE,
+  VIEW,
+} from '../../http/tokens';
 import { FederationController } from './federation.controller';
 import { KeyReplicationController } from './key-replication.controller';
 import { ReplicationController } from './replication.controller';
@@ -44,6 +55,7 @@ export const replicationArea: ModuleMetadata = {
         LOGGER,
         METRICS,
         PeerDialer,
+        CONTROL,
       ],
       useFactory: (
         options: CatalogApiOptions,
@@ -58,6 +70,7 @@ export const replicationArea: ModuleMetadata = {
         parent: Logger,
         metrics: Metrics,
         dialer: PeerDialer,
+        control: AgentControl,
       ) => {
         const logger = parent.child('replication');
         const ports = {
@@ -65,7 +78,7 @@ export const replicationArea: ModuleMetadata = {
           metrics: replicationMetrics(metrics),
         };
         const tasks = options.server ? [...replicationTasks(options, access.isEnabled, ports), dialer] : [];
-        return new SingleTasks(tasks, options.nodeId, { state, clock, logger });
+        return new SingleTasks(tasks, options.nodeId, { state, view, clock, logger, isFirstApi: control.isFirstApi });
       },
     },
   ],

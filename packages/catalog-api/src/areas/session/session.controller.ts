@@ -1,6 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { newSession } from '@tribune/http-api';
 import { SERF_HEALTH_CHECK_ID } from '@tribune/model';
+import { needsNode } from '@tribune/platform/http-error';
 import type { Permits } from '@tribune/replica';
 import { TO_SERVER } from '@tribune/pipeline';
 import { FILTERED } from '../../http/answers/read-access';
@@ -34,6 +35,7 @@ export class SessionController {
       call.agentNode === this.options.nodeName ? this.request : newSession(call.agentNode, SERF_HEALTH_CHECK_ID);
     // Without a body all defaults apply. Unknown members are ignored, as in Consul.
     const request = body.length === 0 ? type.zero : decodeBytes(call, body, type, false);
+    if (this.options.isReplica && request.node === this.options.nodeName) throw needsNode('name one as Node');
     return json({ ID: await this.sessions.create(request, call) });
   }
 

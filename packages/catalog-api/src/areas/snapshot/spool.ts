@@ -1,26 +1,15 @@
-import { createHash, randomUUID } from 'node:crypto';
-import { open, unlink, type FileHandle } from 'node:fs/promises';
-import { join } from 'node:path';
-import { scratchDirectory } from '@tribune/platform';
+import { createHash } from 'node:crypto';
+import { openScratch, type Scratch } from './scratch';
 
-/** Bytes per read. */
-const READ_BYTES = 64 * 1024;
-
-/**
- * Buffers a snapshot that is too large for memory in a temporary file. The file is unlinked at once, so it disappears when it
- * is closed or the process ends.
- */
+/** Buffers a snapshot, which can be too large for the heap. */
 export class Spool {
   private readonly hash = createHash('sha256');
   private bytes = 0;
 
-  private constructor(private readonly file: FileHandle) {}
+  private constructor(private readonly scratch: Scratch) {}
 
   static async create(dataDir: string | undefined): Promise<Spool> {
-    const path = join(scratchDirectory(dataDir), `tribune-${randomUUID()}`);
-    const file = await open(path, 'wx+', 0o600);
-    await unlink(path);
-    return new Spool(file);
+    return new Spool(await openScratch(dataDir));
   }
 
   get size(): number {
@@ -29,10 +18,7 @@ export class Spool {
 
   async append(bytes: Uint8Array): Promise<void> {
     this.hash.update(bytes);
-    for (let done = 0; done < bytes.length;) {
-      const { bytesWritten } = await this.file.write(bytes, done, bytes.length - done, this.bytes + done);
-      done += bytesWritten;
-    }
+    await this.scratch.append(bytes);
     this.bytes += bytes.length;
   }
 
@@ -41,16 +27,11 @@ export class Spool {
     return this.hash.digest('hex');
   }
 
-  async *read(): AsyncGenerator<Uint8Array> {
-    for (let at = 0; at < this.bytes;) {
-      const { buffer, bytesRead } = await this.file.read(Buffer.allocUnsafe(READ_BYTES), 0, READ_BYTES, at);
-      if (bytesRead === 0) throw new Error('temporary file is truncated');
-      at += bytesRead;
-      yield buffer.subarray(0, bytesRead);
-    }
+  read(): AsyncGenerator<Uint8Array> {
+    return this.scratch.read();
   }
 
   close(): Promise<void> {
-    return this.file.close();
+    return this.scratch.close();
   }
 }

@@ -115,6 +115,11 @@ const tenancy: Group = {
   },
 };
 
+const components = leaf(
+  'Display the state and the version of components that run apart',
+  () => (require('./components') as typeof import('./components')).components,
+);
+
 export const operator: Group = {
   kind: 'group',
   synopsis: 'Provides cluster-level tools for operators',
@@ -125,5 +130,5 @@ export const operator: Group = {
 
   Requests are forwarded to the leader if required, so this can be run against
   any agent of a cluster.`,
-  commands: { autopilot, feature, gossip, raft, tenancy, usage },
+  commands: { autopilot, components, feature, gossip, raft, tenancy, usage },
 };

@@ -1,5 +1,5 @@
 import { shuffle, type Random } from '@tribune/platform';
-import { CONSUL_SERVICE_NAME, isAnswered, type CheckServiceNode } from '@tribune/model';
+import { CONSUL_SERVICE_NAME, isAnswered, type CheckServiceNode, apiAddressOf } from '@tribune/model';
 import type { Implementation, ServerDiscoveryProto } from '@tribune/protocol';
 import { serviceHealth } from '@tribune/state-store';
 import type { StateCollaborators } from '../followed-state';
@@ -24,6 +24,6 @@ export const serverDiscovery = (
 
 const serverToWire = ({ node, service }: CheckServiceNode, isWan: boolean) => ({
   id: node.id,
-  address: (isWan && node.taggedAddresses?.['wan']) || node.address,
+  address: apiAddressOf(node, service, isWan),
   version: service.meta?.['version'] ?? '',
 });

@@ -1,0 +1,54 @@
+import { isIP } from 'node:net';
+import { joinHostPort, splitHostPort } from '@tribune/platform';
+import type { NodeRole, PiecesConfig } from '../agent-config';
+import type { DecodedAgent } from '../schema/agent-fields';
+import { defaultAddressOf, isRepeated, PIECE_PORTS, PIECES, type PieceName } from '../schema/pieces';
+
+export type Placement = Pick<
+  PiecesConfig,
+  'here' | 'all' | 'role' | 'owners' | 'ownerPiece' | 'hasFixedAddresses' | 'addresses'
+>;
+
+/** Decides which components this process runs, what it is to its node, and where it finds the node's owner. */
+export function placementOf(given: DecodedAgent): Placement {
+  const { run, owner, servers } = given.pieces;
+  const all = PIECES.filter((name) => given.server || name !== 'raft-core');
+  const here = run.length === 0 ? all : all.filter((name) => run.includes(name));
+  const hasFixedAddresses = owner === '' && servers.length === 0;
+  const ownerPiece = ownerPieceOf(given, here, hasFixedAddresses);
+  const isWhole = hasFixedAddresses && here.length === all.length;
+  const role = isWhole ? 'whole' : roleOf(given, here, ownerPiece);
+  const named = hasFixedAddresses ? [given.pieces[ownerPiece!].address] : servers.length > 0 ? servers : [owner];
+  const owners = named.map(targetOf);
+  const addressOf = (name: PieceName): string => {
+    const { address } = given.pieces[name];
+    if (name === ownerPiece) return owners[0]!;
+    if (hasFixedAddresses || address !== defaultAddressOf(name)) return targetOf(address);
+    // The component reports where it listens, so any number of them can share a machine with their owner.
+    return isLocal(owners[0]!) ? '127.0.0.1:0' : joinHostPort('0.0.0.0', PIECE_PORTS[name]);
+  };
+  const addresses = Object.fromEntries(PIECES.map((name) => [name, addressOf(name)])) as Placement['addresses'];
+  return { here, all, role, owners, ownerPiece, hasFixedAddresses, addresses };
+}
+
+function ownerPieceOf(given: DecodedAgent, here: readonly PieceName[], isFixed: boolean): PieceName | undefined {
+  if (given.server) return 'raft-core';
+  // With fixed addresses, all components of a client agent may have a `data_dir`.
+  if (isFixed) return 'gossip';
+  return given.data_dir === '' ? undefined : here[0];
+}
+
+function roleOf({ pieces }: DecodedAgent, here: readonly PieceName[], ownerPiece: PieceName | undefined): NodeRole {
+  if (pieces.servers.length > 0 && here.every(isRepeated)) return 'replica';
+  return ownerPiece && here.includes(ownerPiece) ? 'owner' : 'component';
+}
+
+/** gRPC writes Unix sockets so. */
+export const targetOf = (address: string): string => address.replace(/^unix:\/\//, 'unix:');
+
+/** Whether nobody on another machine reaches it. */
+export function isLocal(target: string): boolean {
+  if (target.startsWith('unix:')) return true;
+  const { host } = splitHostPort(target)!;
+  return host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'));
+}

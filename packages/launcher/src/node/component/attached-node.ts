@@ -1,0 +1,274 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { AuditSink, BootstrapReset } from '@tribune/catalog-api';
+import type { PieceName } from '@tribune/config';
+import {
+  API_TAG,
+  COMPONENT_GRACE_MS,
+  levelOf,
+  levelTags,
+  MISSING_TAG,
+  missingComponents,
+  OWNER_TAG,
+} from '@tribune/model';
+import { every, messageOf, type StateFiles, type Timer } from '@tribune/platform';
+import { needsNode, serverError } from '@tribune/platform/http-error';
+import {
+  unavailable,
+  type AgentTokenName,
+  type ComponentRequest,
+  type ComponentStatus,
+  type NodeState,
+} from '@tribune/protocol';
+import { REPORT_INTERVAL_MS } from '@tribune/protocol/node';
+import { InlineComponent, type Component } from '../../components/component';
+import { LAYOUT_TAGS, TagSync, without, withOwnersTags, type Tags } from '../announced-tags';
+import { until } from '../changes';
+import { routesTo, statusesOf } from '../component-status';
+import { LocalNode, type LocalAgent } from '../local-node';
+import type { Attachment, Reporter } from './attachment';
+import { OwnerAudit } from './owner-audit';
+
+/** A replica moves to the next server when its own has been of no use for this long. */
+const REPLICA_PATIENCE_MS = 5_000;
+
+/** The node as a program sees it that has attached to the owner. It applies each state that the owner sends. */
+export class AttachedNode extends LocalNode {
+  override readonly files: StateFiles;
+  private readonly tagSync: TagSync;
+  private readonly routes = new Map<PieceName, readonly string[]>();
+  private ownerAudit: OwnerAudit | undefined;
+  private applied: NodeState | undefined;
+  private applying = Promise.resolve();
+  private errors: readonly string[] = [];
+  private levelMax: number;
+  /** These count only the time in which this process has run. */
+  private detachedMs = 0;
+  private uselessMs = 0;
+  private timer: Timer | undefined;
+
+  constructor(
+    agent: LocalAgent,
+    private readonly attachment: Attachment,
+  ) {
+    super(agent);
+    const { config, ports } = agent;
+    this.files = attachment.files;
+    this.levelMax = config.keys.max_cluster_level;
+    this.tagSync = new TagSync(
+      () => agent.composition().membership,
+      (tags) => this.tagsOf(tags),
+      ports.logger,
+    );
+    attachment.reporter = { report: () => this.report(), setTokens: () => agent.tokens.setSecrets };
+    attachment.changes.follow(() => this.update());
+    if (attachment.state) this.use((this.applied = attachment.state));
+  }
+
+  override get directory(): string {
+    return '.';
+  }
+
+  override get isFirstApi(): boolean {
+    return super.isFirstApi && (this.isAlone || this.attachment.state!.isFirst);
+  }
+
+  override get savesSnapshots(): boolean {
+    return this.isFirstApi && (this.isAlone || this.attachment.volume !== undefined);
+  }
+
+  override get requestsCertificate(): boolean {
+    return this.isAlone || this.attachment.volume !== undefined;
+  }
+
+  override get bootstrapReset(): BootstrapReset {
+    return {
+      read: async () => (this.isAlone ? '' : (await this.request({ readReset: true }))[0]!),
+      remove: async () => void (this.isAlone || (await this.request({ removeReset: true }))),
+    };
+  }
+
+  override steps(): readonly Component[] {
+    return [new InlineComponent('attachment', () => ({ start: () => this.start(), stop: () => this.stop() }))];
+  }
+
+  override savedCluster(): string | undefined {
+    return super.savedCluster() ?? (this.attachment.state?.clusterId || undefined);
+  }
+
+  /** With fixed addresses, the audit log stays where it was, unless it cannot be written there. */
+  override audit(): AuditSink | undefined {
+    const { config, ports } = this.agent;
+    try {
+      if (config.pieces.hasFixedAddresses || config.audit.length === 0) return super.audit();
+    } catch (error) {
+      if (this.isAlone) throw error;
+      ports.logger.info('the owner writes the audit log', { reason: messageOf(error) });
+    }
+    return (this.ownerAudit ??= new OwnerAudit((audit) => this.request({ audit }), ports.logger));
+  }
+
+  override components(): readonly ComponentStatus[] {
+    if (this.isAlone || this.isReplica) return statusesOf({ ...this.ownStatus(), isReplica: this.isReplica });
+    const { components } = this.attachment.state!;
+    if (!this.isDetached) return components;
+    const lost = { state: this.isOwnerMissing ? 'missing' : 'detached', reason: 'it cannot be reached' };
+    return components.map((one) => (one.isOwner ? { ...one, ...lost } : one));
+  }
+
+  override addressesOf(name: PieceName): readonly string[] {
+    const { pieces } = this.agent.config;
+    const { components = [], fallbackApis = [] } = this.applied ?? {};
+    if (name === pieces.ownerPiece) return [...new Set([this.attachment.address, ...pieces.owners])];
+    if (!this.routes.has(name)) this.routes.set(name, routesTo(name, pieces, components, fallbackApis));
+    return this.routes.get(name)!;
+  }
+
+  override tagsOf(current: Tags): Tags {
+    const { state, ownerLevel } = this.attachment;
+    // An owner that was rolled back would never withdraw what its successor has announced.
+    const tags = this.isAlone
+      ? without(current, state ? LAYOUT_TAGS : [])
+      : withOwnersTags(current, this.ownersTags(current));
+    if (this.agent.config.mode === 'client') return tags;
+    return { ...tags, ...levelTags(Math.min(this.levelMax, this.isAlone ? ownerLevel : levelOf(tags))) };
+  }
+
+  async confirmHolder(): Promise<void> {
+    const isHolder = (): boolean => this.isAlone || (!this.isDetached && this.attachment.stream!.isConfirmed);
+    if (!(await this.hold(isHolder))) throw unavailable('this component is not attached to its owner');
+  }
+
+  override follow(listener: () => void): () => void {
+    return this.attachment.changes.follow(listener);
+  }
+
+  override async holdLevel(levelMax: number): Promise<void> {
+    this.levelMax = levelMax;
+    this.update();
+  }
+
+  override reload(): Promise<readonly string[]> {
+    return this.isAlone || this.isReplica ? super.reload() : this.request({ reload: true });
+  }
+
+  override async leave(): Promise<void> {
+    if (this.isReplica) throw needsNode();
+    await (this.isAlone ? super.leave() : this.request({ leave: true }));
+  }
+
+  override async setToken(name: AgentTokenName, secret: string): Promise<void> {
+    if (this.isReplica) throw needsNode();
+    await (this.isAlone ? super.setToken(name, secret) : this.request({ setToken: { name, secret } }));
+  }
+
+  /** The owner reports all components, but cannot report its own absence. */
+  protected override measured(): readonly ComponentStatus[] {
+    return this.isDetached ? this.components().filter(({ isOwner }) => isOwner) : [];
+  }
+
+  private get isAlone(): boolean {
+    return this.attachment.standing === 'alone';
+  }
+
+  private get isDetached(): boolean {
+    return this.attachment.standing === 'detached';
+  }
+
+  private get isReplica(): boolean {
+    return this.agent.config.pieces.role === 'replica';
+  }
+
+  private get isOwnerMissing(): boolean {
+    return this.isDetached && this.detachedMs > COMPONENT_GRACE_MS;
+  }
+
+  /** An owner that has just restarted does not know its `catalog-api` yet, whose address therefore stays until it is missing. */
+  private ownersTags(current: Tags): Tags {
+    const { tags } = this.attachment.state!;
+    const missing = [...missingComponents(tags), ...(this.isOwnerMissing ? [tags[OWNER_TAG]!] : [])];
+    const api = missing.includes('catalog-api') ? undefined : current[API_TAG];
+    return { ...(api && { [API_TAG]: api }), ...tags, ...(missing.length > 0 && { [MISSING_TAG]: missing.join() }) };
+  }
+
+  private async start(): Promise<void> {
+    this.attachment.files.isStarting = false;
+    this.timer = every(this.agent.ports.clock, REPORT_INTERVAL_MS, () => this.tick());
+    this.update();
+    // The readiness includes this step.
+    this.agent.ports.clock.setTimer(0, () => this.attachment.stream?.report());
+  }
+
+  /** The owner first learns that this program takes no more calls. */
+  private async stop(): Promise<void> {
+    this.timer?.cancel();
+    this.timer = undefined;
+    this.attachment.stream?.report();
+    if (!this.isDetached) await this.ownerAudit?.flush();
+  }
+
+  private report(): ReturnType<Reporter['report']> {
+    const { errors } = this;
+    if (!this.timer) return { hasStarted: false, problem: 'it is starting or stopping', addresses: {}, errors };
+    const { problem, addresses } = this.ownStatus();
+    return { hasStarted: true, problem, addresses, errors };
+  }
+
+  private tick(): void {
+    const { state, stream } = this.attachment;
+    this.detachedMs = this.isDetached ? this.detachedMs + REPORT_INTERVAL_MS : 0;
+    const isUseful = this.isDetached || (state?.hasLeader && this.addressesOf('gossip').length > 0);
+    this.uselessMs = isUseful ? 0 : this.uselessMs + REPORT_INTERVAL_MS;
+    if (this.uselessMs > REPLICA_PATIENCE_MS && this.agent.config.pieces.owners.length > 1) {
+      this.uselessMs = 0;
+      stream?.end('that server has no leader or no gossip');
+    }
+    void this.ownerAudit?.flush();
+    this.update();
+  }
+
+  private update(): void {
+    const { state, stream, standing } = this.attachment;
+    if (!this.timer) return;
+    if (standing === 'attached' && state && (state !== this.applied || stream!.applied === 0)) {
+      const outdated = this.outdatedSetting();
+      if (outdated) return this.attachment.hooks.onOutdated(`the node has another ${outdated} now`);
+      const isReload = state.reloadId !== '' && state.reloadId !== this.applied?.reloadId;
+      this.use((this.applied = state));
+      this.applying = this.applying.then(async () => {
+        if (isReload) this.errors = await this.agent.reload();
+        stream!.applied = state.revision;
+        stream!.report();
+      });
+      if (state.hasLeft && !this.isReplica) this.attachment.hooks.onLeft();
+    }
+    if (this.agent.config.pieces.here.includes('gossip')) void this.tagSync.run();
+  }
+
+  private use({ setTokens, configuredTokens, certificate }: NodeState): void {
+    const { tokens, security, config } = this.agent;
+    const hasOwn = config.mode === 'client' && this.requestsCertificate;
+    this.routes.clear();
+    tokens.useOwners(setTokens, configuredTokens, this.attachment.volume?.isShared === false);
+    if (certificate && !hasOwn && !isDeepStrictEqual(certificate, security.issued)) security.useIssued(certificate);
+  }
+
+  private outdatedSetting(): string | undefined {
+    const { config, identity } = this.agent;
+    if (this.isReplica || config.pieces.here.join() === 'dns-gateway') return undefined;
+    const { nodeId, nodeName, advertiseHost } = this.attachment.completed(config);
+    if (nodeId !== identity.nodeId) return 'ID';
+    if (nodeName !== config.nodeName) return 'name';
+    return advertiseHost === config.advertiseHost ? undefined : 'address';
+  }
+
+  private hold(holds: () => boolean): Promise<boolean> {
+    const { ports, config } = this.agent;
+    return until(holds, this.attachment.changes.follow, ports.clock, config.keys.performance.rpc_hold_timeout);
+  }
+
+  private async request(request: ComponentRequest): Promise<readonly string[]> {
+    const { attachment } = this;
+    if (await this.hold(() => attachment.standing === 'attached')) return attachment.stream!.request(request);
+    throw serverError(`the owner of this node cannot be reached at ${attachment.address}`);
+  }
+}

@@ -1,0 +1,39 @@
+import { isRepeated, type AgentConfig, type PieceName } from '@tribune/config';
+import type { AttachingCaller, ComponentHello, Detachment } from '@tribune/protocol';
+import { isSameSecret } from '@tribune/platform';
+import { canAttach, hasFiles } from '../shares';
+
+/** This many programs can be attached to one owner. */
+const PROGRAMS_MAX = 256;
+
+/** What a caller's token and certificate allow it to attach as. */
+export type Clearance = 'any' | 'dns-gateway' | 'none';
+
+export function clearanceOf({ pieces, accessControl }: AgentConfig, caller: AttachingCaller): Clearance {
+  const { token, gatewayToken } = pieces;
+  // Without ACLs and a token, the ports of the components give the same state to anybody who reaches them.
+  const hasToken = token === '' ? !accessControl.isEnabled : isSameSecret(caller.token, token);
+  if (hasToken) return caller.mayBeServer ? 'any' : 'dns-gateway';
+  return isSameSecret(caller.token, gatewayToken) ? 'dns-gateway' : 'none';
+}
+
+export const denied = (reason: string): Detachment => ({ cause: 'denied', reason });
+
+/** Returns why a program may not attach beside the `others`, or undefined if it may. */
+export function refusalOf(
+  { kinds, nodeName, isReplica }: ComponentHello,
+  clearance: Clearance,
+  config: AgentConfig,
+  others: readonly ComponentHello[],
+): Detachment | undefined {
+  const isKnown = (kind: string): boolean => canAttach(kind) && (!isReplica || isRepeated(kind as PieceName));
+  if (kinds.length === 0 || !kinds.every(isKnown)) return denied('this kind of component cannot attach');
+  if (clearance !== 'any' && kinds.join() !== clearance)
+    return denied(`${kinds.join()} needs pieces.token and, with TLS, the certificate of a server`);
+  if (nodeName !== '' && nodeName !== config.nodeName)
+    return denied(`pieces.owner leads to the node ${config.nodeName}, but node_name is another one`);
+  if (others.length >= PROGRAMS_MAX) return { cause: 'standby', reason: `${PROGRAMS_MAX} programs are attached` };
+  const running = [...config.pieces.here, ...others.flatMap((other) => other.kinds)];
+  const taken = kinds.find((kind) => hasFiles(kind) && running.includes(kind));
+  return taken === undefined ? undefined : { cause: 'standby', reason: `this node already has a ${taken}` };
+}

@@ -1,0 +1,242 @@
+import { PIECES, type PieceName } from '@tribune/config';
+import { levelOf, levelTags } from '@tribune/model';
+import { every, splitHostPort, type Timer } from '@tribune/platform';
+import type { AgentTokenName, ComponentHello, ComponentStatus } from '@tribune/protocol';
+import { REPORT_INTERVAL_MS, serveAttachments, serveNodeStatus } from '@tribune/protocol/node';
+import { InlineComponent, type Component } from '../../components/component';
+import type { Ownership } from '../../composition/node-link';
+import type { ApiAddress } from '../../composition/own-api';
+import { settingsAt, withPiecesToken } from '../../composition/piece-channel';
+import { TagSync, withOwnersTags, type Tags } from '../announced-tags';
+import { Changes, until } from '../changes';
+import { reachedAt, routesTo } from '../component-status';
+import { LocalNode, type LocalAgent } from '../local-node';
+import { tokensFor } from '../shares';
+import { Announcement, fallbackApisAmong } from './announcement';
+import { ApiBridge } from './api-bridge';
+import type { AttachedProgram, UnnumberedState } from './attached-program';
+import { OwnerFiles } from './owner-files';
+import { Presence } from './presence';
+import { execute } from './requests';
+import { Roster } from './roster';
+
+/** A reload or a new token waits this long for the attached programs. */
+const APPLY_MS = 20_000;
+
+/** The owner of a node's state, to which the node's other programs attach. Everything that it tells them follows from `publish`. */
+export class NodeOwner extends LocalNode {
+  readonly ownership: Ownership;
+  private readonly changes = new Changes();
+  private readonly kept: OwnerFiles;
+  private readonly roster: Roster;
+  private readonly presence: Presence;
+  private readonly announcement: Announcement;
+  private readonly tagSync: TagSync;
+  private readonly bridge: ApiBridge | undefined;
+  private statuses: readonly ComponentStatus[] = [];
+  private fallbackApis: readonly string[] = [];
+  private routes = new Map<PieceName, readonly string[]>();
+  private reloadId = '';
+  private hasLeft = false;
+  private timer: Timer | undefined;
+
+  constructor(agent: LocalAgent) {
+    super(agent);
+    const { config, identity, ports, tokens, security } = agent;
+    const { clock, logger } = ports;
+    const changed = (): void => this.publish();
+    this.kept = new OwnerFiles(this.files, this.directory, ports.random.uuid());
+    this.roster = new Roster(config, {
+      clock,
+      logger,
+      changed,
+      files: this.kept,
+      stateFor: (program) => this.stateFor(program),
+      respond: ({ hello }, request) => execute(request, hello, this, this.kept),
+      recovered: (hello) => this.recoverTokens(hello),
+    });
+    this.presence = new Presence(agent, this.roster, this.kept);
+    this.announcement = new Announcement(config, identity, changed);
+    this.announcement.observe([], this.presence.missing);
+    this.tagSync = new TagSync(
+      () => agent.composition().membership,
+      (tags) => this.tagsOf(tags),
+      logger,
+    );
+    this.bridge = config.snapshotAgent === undefined || this.isFirstApi ? undefined : this.bridgeToApi();
+    this.ownership = this.forPieces();
+    tokens.follow(changed);
+    security.followIssued(changed);
+    // A wrong path stops the start, as it does in a combined agent.
+    if (!config.pieces.hasFixedAddresses) this.audit();
+  }
+
+  override get savesSnapshots(): boolean {
+    return this.isFirstApi || this.roster.running('catalog-api')?.hello.hasVolume === false;
+  }
+
+  override steps(): readonly Component[] {
+    return [new InlineComponent('owner', () => ({ start: () => this.start(), stop: () => this.stop() }))];
+  }
+
+  override api(): ApiAddress {
+    return this.bridge?.address ?? super.api();
+  }
+
+  override components(): readonly ComponentStatus[] {
+    return this.statuses;
+  }
+
+  override addressesOf(name: PieceName): readonly string[] {
+    if (!this.routes.has(name))
+      this.routes.set(name, routesTo(name, this.agent.config.pieces, this.statuses, this.fallbackApis));
+    return this.routes.get(name)!;
+  }
+
+  /** A `gossip` that has not attached would go on announcing a higher level after a rollback of this process, so it keeps its own. */
+  override tagsOf(configured: Tags): Tags {
+    const tags = withOwnersTags(configured, this.announcement.tags);
+    const isHeld = this.agent.config.mode === 'server' && this.presence.isUnattached('gossip');
+    return isHeld ? { ...tags, ...levelTags(Math.min(levelOf(tags), levelOf(configured))) } : tags;
+  }
+
+  override follow(listener: () => void): () => void {
+    return this.changes.follow(listener);
+  }
+
+  override async holdLevel(levelMax: number): Promise<void> {
+    if (this.agent.config.mode === 'server') await this.announcement.holdLevel(levelMax);
+  }
+
+  override async reload(): Promise<readonly string[]> {
+    const problems = await super.reload();
+    if (problems.length > 0) return problems;
+    this.reloadId = this.agent.ports.random.uuid();
+    const { applied, late } = await this.distribute();
+    const named = ({ hello }: AttachedProgram, problem: string): string => `${hello.kinds.join()}: ${problem}`;
+    return [
+      ...new Set(applied.flatMap((program) => program.report.errors.map((error) => named(program, error)))),
+      ...late.map((program) => named(program, `the reload has not ended within ${APPLY_MS / 1000} s`)),
+    ];
+  }
+
+  override async setToken(name: AgentTokenName, secret: string): Promise<void> {
+    await super.setToken(name, secret);
+    await this.distribute();
+  }
+
+  override async leave(): Promise<void> {
+    await super.leave();
+    this.hasLeft = true;
+    this.publish();
+  }
+
+  protected override measured(): readonly ComponentStatus[] {
+    return this.statuses;
+  }
+
+  private async start(): Promise<void> {
+    await this.presence.start();
+    await this.bridge?.start();
+    this.timer = every(this.agent.ports.clock, REPORT_INTERVAL_MS, () => {
+      this.roster.tick(REPORT_INTERVAL_MS);
+      this.publish(REPORT_INTERVAL_MS);
+    });
+    this.publish();
+  }
+
+  private async stop(): Promise<void> {
+    this.timer?.cancel();
+    this.timer = undefined;
+    await Promise.all([this.presence.stop(), this.bridge?.stop(), this.kept.settled()]);
+  }
+
+  private publish(elapsedMs = 0): void {
+    if (!this.timer) return;
+    const { presence, roster } = this;
+    const { server } = this.agent.composition();
+    presence.observe(elapsedMs);
+    this.statuses = this.collectStatuses();
+    this.fallbackApis = fallbackApisAmong(server?.liveServers() ?? []);
+    this.routes.clear();
+    this.announcement.observe(this.statuses, presence.missing);
+    server?.noteMissing(presence.missing);
+    for (const program of roster.programs) program.update(this.stateFor(program));
+    if (this.agent.config.pieces.here.includes('gossip') || presence.isUnattached('gossip')) void this.tagSync.run();
+    this.changes.notify();
+  }
+
+  private collectStatuses(): readonly ComponentStatus[] {
+    const host = splitHostPort(this.agent.config.pieces.owners[0]!)?.host ?? '';
+    const own = super.components().map((one) => ({ ...one, addresses: reachedAt(host, one.addresses) }));
+    const attached = this.roster.programs.flatMap((program) => (program.isWelcome ? program.statuses() : []));
+    const all = [...own, ...attached, ...this.presence.statuses()];
+    return PIECES.flatMap((name) => all.filter(({ kind }) => kind === name));
+  }
+
+  private stateFor(program: AttachedProgram): UnnumberedState {
+    const { config, identity, tokens, security } = this.agent;
+    const { kinds } = program.hello;
+    const { serf_lan = '', serf_wan = '' } = this.statuses.find(({ kind }) => kind === 'gossip')?.addresses ?? {};
+    // That of a server is for its public gRPC port, and that of a client agent for every connection to the servers.
+    const needsCertificate = config.mode === 'server' ? kinds.includes('catalog-api') : kinds.join() !== 'gossip';
+    return {
+      nodeId: identity.nodeId,
+      nodeName: config.nodeName,
+      address: splitHostPort(serf_lan)?.host ?? '',
+      wanAddress: splitHostPort(serf_wan)?.host ?? '',
+      reloadId: this.reloadId,
+      setTokens: tokensFor(kinds, tokens.setSecrets),
+      configuredTokens: tokensFor(kinds, tokens.configuredSecrets),
+      certificate: (needsCertificate && security.issued) || null,
+      tags: kinds.includes('gossip') ? this.announcement.tags : {},
+      components: this.statuses,
+      fallbackApis: this.fallbackApis,
+      isFirst: !this.isFirstApi && this.roster.running('catalog-api') === program,
+      hasLeader: this.agent.composition().server?.hasLeader ?? false,
+      hasLeft: this.hasLeft,
+      clusterId: (config.mode === 'client' && !program.hello.isRunning && this.savedCluster()) || '',
+    };
+  }
+
+  /** Waits until the running programs have applied the state. One that detaches meanwhile gets it when it returns. */
+  private async distribute(): Promise<Record<'applied' | 'late', readonly AttachedProgram[]>> {
+    this.publish();
+    const tests = new Map(this.roster.programs.map((program) => [program, program.catchingUp()]));
+    const those = (hasApplied: boolean): readonly AttachedProgram[] =>
+      this.roster.programs.filter((program) => program.report.hasStarted && tests.get(program)?.() === hasApplied);
+    await until(() => those(false).length === 0, this.changes.follow, this.agent.ports.clock, APPLY_MS);
+    return { applied: those(true), late: those(false) };
+  }
+
+  /** Tokens that are not persisted last until a reload, or until all programs of the node have stopped. */
+  private recoverTokens({ kinds, setTokens }: ComponentHello): void {
+    const { tokens, config } = this.agent;
+    if (this.reloadId !== '' || config.accessControl.persistTokens) return;
+    for (const [name, secret] of Object.entries(tokensFor(kinds, setTokens)))
+      if (!(name in tokens.setSecrets)) tokens.set(name as AgentTokenName, secret);
+  }
+
+  private bridgeToApi(): ApiBridge {
+    return new ApiBridge(this.directory, () => {
+      const status = this.roster
+        .running('catalog-api')
+        ?.statuses()
+        .find(({ kind }) => kind === 'catalog-api');
+      const address = status?.addresses['catalog-api'];
+      return address ? withPiecesToken(this.agent.config, settingsAt(this.agent, 'catalog-api', address)) : undefined;
+    });
+  }
+
+  private forPieces(): Ownership {
+    return {
+      tags: this.announcement,
+      serve: (grpc) => {
+        serveAttachments(grpc, (stream, caller) => this.roster.accept(stream, caller));
+        return () => this.roster.close();
+      },
+      serveStatus: (grpc) => serveNodeStatus(grpc, () => this.statuses),
+      isRelay: (host) => this.roster.running('gossip')?.host === host,
+    };
+  }
+}

@@ -1,0 +1,8 @@
+/** Only programs that run some of a node's components load this. */
+export { REPORT_INTERVAL_MS, SILENCE_MS_MAX } from '../api/node';
+export { attachTo, serveAttachments } from './attach-stream';
+export { requiringToken, sendingToken } from './component-token';
+export { connectNodeHttp } from './node-http';
+export { componentsAt, serveNodeStatus } from './node-status';
+export { releasedLevelAt } from './released-level';
+export { RoutedChannel } from './routed-channel';
