@@ -10,6 +10,7 @@ import { datacenter } from '../../shell/router';
 import { NothingSeen } from '../../parts/nothing-seen';
 import { FirstSteps } from '../services/first-steps';
 import { Causes } from './causes-view';
+import { Components } from './components';
 import { LatestChanges } from './latest-changes';
 import { Opening } from './opening';
 import styles from './overview.module.css';
@@ -39,6 +40,7 @@ export function Page() {
       </div>
       <aside>
         <Servers />
+        <Components />
         <Writes />
         <Totals nodes={hosts.value} />
         <Maintenance nodes={hosts.value} />

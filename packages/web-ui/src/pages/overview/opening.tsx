@@ -8,6 +8,7 @@ import { href } from '../../shell/router';
 import { seesAll } from '../../live/permissions';
 import { isFirstRun, isOut, nodeState, serviceState } from '../../live/row-state';
 import { useAutopilot } from '../../live/autopilot';
+import { useComponents } from '../../live/components';
 import styles from './overview.module.css';
 import { sentence } from './sentence';
 import { calmMs } from './trouble';
@@ -28,13 +29,14 @@ interface OpeningProps {
 /** The situation in a sentence, and the numbers behind it. */
 export function Opening({ services, nodes, pulses, problem: unknownOthers }: OpeningProps) {
   const { data, problem } = useAutopilot();
+  const missing = useComponents().filter(({ State }) => State === 'missing');
   const failed = nodes.filter((node) => nodeState(node) === 'critical');
   const critical = services.filter((row) => serviceState(row) === 'critical');
   const warning = services.filter((row) => serviceState(row) === 'warning');
   const hasLeader = problem?.message.includes('No cluster leader') ? false : data && data.Leader !== '';
   const outOfService = services.filter((row) => serviceState(row) === 'maintenance').length;
   const healthy = services.length - critical.length - warning.length - outOfService;
-  const isCalm = failed.length + critical.length + warning.length === 0 && !isFirstRun(services);
+  const isCalm = failed.length + critical.length + warning.length + missing.length === 0 && !isFirstRun(services);
   const namespaces = new Set(services.map(({ Namespace }) => Namespace)).size;
   return (
     <header class={styles.opening}>
@@ -51,6 +53,7 @@ export function Opening({ services, nodes, pulses, problem: unknownOthers }: Ope
           inMaintenance: outOfService,
           servers: Object.keys(data?.Servers ?? {}).length,
           tolerance: data?.FailureTolerance ?? 0,
+          missing,
           failedNodes: failed.map(({ Node }) => Node),
         })}
       </h1>

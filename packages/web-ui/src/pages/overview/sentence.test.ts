@@ -25,6 +25,8 @@ test.each<[Partial<Situation>, string]>([
   [{ reduced: many(278) }, '278 services are degraded.'],
   [{ out: many(2), reduced: ['a'], warning: ['c'] }, 'Two services are down, and one is degraded.'],
   [{ warning: ['a', 'b'] }, 'Two services have warnings.'],
+  [{ missing: [{ Node: 's1', Component: 'gossip' }], warning: ['a'] }, 's1 has no gossip.'],
+  [{ missing: many(2).map((Node) => ({ Node, Component: 'gossip' })) }, 'Two components are missing.'],
   [{ inMaintenance: 1 }, 'No service is failing.'],
   [{ inMaintenance: 1, seesAll: false }, 'No service that you can see is failing.'],
   [{ services: 0 }, 'Nothing is registered yet.'],

@@ -8,6 +8,7 @@ export interface Situation {
   /** How many servers may still fail. */
   readonly tolerance: number;
   readonly failedNodes: readonly string[];
+  readonly missing?: readonly { readonly Node: string; readonly Component: string }[];
   /** Critical services without an instance that can be used. */
   readonly out: readonly string[];
   /** Critical services that go on with fewer instances. */
@@ -27,10 +28,12 @@ const inWords = (value: number, one: string, many = `${one}s`): string =>
 
 /** What is most important now. The first rule that fits speaks. */
 export function sentence(now: Situation): string {
-  const { failedNodes, out, reduced, warning } = now;
+  const { failedNodes, out, reduced, warning, missing = [] } = now;
   if (now.hasLeader === false) return 'The cluster has no leader.';
   if (now.hasLeader && now.servers > 2 && now.tolerance === 0) return 'The cluster has no failure tolerance left.';
   if (failedNodes.length + out.length + reduced.length > 0) return failureText(now);
+  if (missing.length === 1) return `${missing[0]!.Node} has no ${missing[0]!.Component}.`;
+  if (missing.length > 1) return `${capital(inWords(missing.length, 'component'))} are missing.`;
   if (warning.length > 0)
     return warning.length === 1
       ? `${warning[0]} has a warning.`

@@ -62,7 +62,8 @@ function isCritical(change: Change | undefined, otherwise = ''): boolean {
 }
 
 /** Gossip: several nodes get no answer, and the node does not object. The leader records it. */
-function told({ CheckID, Author }: Change, isDecisive: boolean): string {
+function told({ CheckID, Author, Output }: Change, isDecisive: boolean): string {
+  if (CheckID === 'serfHealth' && Output?.endsWith('is missing')) return 'a component that its checks need is missing';
   if (CheckID === 'serfHealth')
     return `no answer to the probes of other nodes${Author.Node && `, recorded by ${Author.Node}`}`;
   const by = Author.Description || Author.Node;

@@ -1,5 +1,6 @@
 import { useComputed } from '@preact/signals';
 import type { ComponentType } from 'preact';
+import { useComponents } from '../../../live/components';
 import { nodeState, reasonOf } from '../../../live/row-state';
 import { nodes, useTable } from '../../../live/tables';
 import { NotLoaded } from '../../../parts/not-loaded';
@@ -7,6 +8,7 @@ import { Tabs } from '../../../parts/tabs';
 import { href } from '../../../shell/router';
 import type { OnNode } from '../on-node';
 import { ChecksAndServices } from './checks-and-services';
+import { Components } from './components';
 import { Details } from './details';
 import { LockSessions } from './lock-sessions';
 import { NodeHead } from './node-head';
@@ -32,6 +34,7 @@ const SECTIONS: readonly Section[] = [
   { names: ['timeline'], title: 'Check timeline', View: NodeTimeline },
   { names: ['rtt', 'round-trip-time'], title: 'Round trips', View: RoundTrips },
   { names: ['lock-sessions'], title: 'Lock sessions', View: LockSessions },
+  { names: ['components'], title: 'Components', View: Components },
   { names: ['metadata'], title: 'Details', View: Details },
 ];
 
@@ -40,18 +43,21 @@ export function NodePage({ name, section }: { readonly name: string; readonly se
   const table = useTable<RowOnNode>(`node:${name}`);
   const node = useComputed(() => (void table.version.value, nodeOf(table.all())));
   const sessions = useSessions(name).value.data;
+  const components = useComponents(name);
   if (!table.isReady.value) return <NotLoaded name={name} place="nodes" known={lastKnown(name)} />;
   if (!node.value) return <Unknown name={name} />;
-  const current = SECTIONS.find(({ names }) => names.includes(section)) ?? SECTIONS[0]!;
+  const sections = SECTIONS.filter(({ View }) => View !== Components || components.length > 0);
+  const current = sections.find(({ names }) => names.includes(section)) ?? SECTIONS[0]!;
   const counts: Readonly<Record<string, number | undefined>> = {
     'health-checks': node.value.Services?.length,
     'lock-sessions': sessions?.length,
+    components: components.length,
   };
   return (
     <>
       <NodeHead node={node.value} />
       <Tabs
-        tabs={SECTIONS.map((one) => ({
+        tabs={sections.map((one) => ({
           title: one.title,
           to: href('nodes', name, one.names[0]!),
           isCurrent: one === current,
