@@ -11,14 +11,13 @@ import { APPLICATIONS_ADDRESS, DATA_DIR, PORTS } from './settings';
 
 /** This is `tribune agent` without the tuning of V8 and of the host's resolver. */
 const PROGRAM = join(dirname(require.resolve('@tribune/launcher')), 'agent/run-agent.js');
-const CONFIG_FILE = '/tmp/agent.json';
 
 /** The production agent on a simulated machine, through all its restarts. */
 export class SimAgent implements Agent {
   readonly ports = PORTS;
   /** Further files that it finds at each start, by path. */
   files: Readonly<Record<string, string>> = {};
-  readonly failures: string[] = [];
+  failures: string[] = [];
   private current: SimProcess | undefined;
   private exit = new AbortController();
   private isStopping = false;
@@ -28,6 +27,8 @@ export class SimAgent implements Agent {
     readonly isServer: boolean,
     /** The configuration of its next start. */
     public settings: object,
+    /** The programs of one machine need different names. */
+    private readonly program = 'agent',
   ) {
     machine.env.DOCKER_HOST = `tcp://${APPLICATIONS_ADDRESS}:${PORTS.docker}`;
   }
@@ -90,14 +91,22 @@ export class SimAgent implements Agent {
     if (this.process.isAlive) await new Promise((resolve) => this.exited.addEventListener('abort', resolve));
   }
 
+  private get configFile(): string {
+    return `/tmp/${this.program}.json`;
+  }
+
   private writeFiles(started: SimProcess): void {
-    for (const [path, text] of Object.entries({ ...this.files, [CONFIG_FILE]: JSON.stringify(this.settings) }))
+    const { disk } = this.machine;
+    const { isReadOnly } = disk;
+    disk.isReadOnly = false;
+    for (const [path, text] of Object.entries({ ...this.files, [this.configFile]: JSON.stringify(this.settings) }))
       started.require<typeof Files>('node:fs').writeFileSync(path, text);
+    disk.isReadOnly = isReadOnly;
   }
 
   private async run(started: SimProcess): Promise<void> {
     this.writeFiles(started);
-    const code = await started.require<typeof Launcher>(PROGRAM).runAgent([`-config-file=${CONFIG_FILE}`]);
+    const code = await started.require<typeof Launcher>(PROGRAM).runAgent([`-config-file=${this.configFile}`]);
     if (code === 0 && this.isStopping) started.kill();
     else
       started.fail(

@@ -68,7 +68,7 @@ export class Clients {
   http(agent: Agent, request: Request): Promise<Response> {
     const { method = 'GET', path, token, body, received, signal } = request;
     const target = {
-      host: agent.address,
+      host: agent.apiAddress ?? agent.address,
       port: agent.ports.http,
       method,
       path: request.isOutsideApi ? path : `/v1${path}`,
@@ -135,7 +135,7 @@ export class Clients {
     const additionals = hasEdns ? [{ type: 'OPT', name: '.', udpPayloadSize: 4_096 } as dns.Answer] : [];
     const socket = this.own.require<typeof Dgram>('node:dgram').createSocket('udp4');
     return this.guarded(
-      agent,
+      agent.gateway ?? agent,
       () => socket.close(),
       DNS_TIMEOUT_MS,
       undefined,
@@ -146,7 +146,11 @@ export class Clients {
           resolve({ code: rcode, records: answers });
           socket.close();
         });
-        socket.send(dns.encode({ id: 1, questions: [question], additionals }), agent.ports.dns, agent.address);
+        socket.send(
+          dns.encode({ id: 1, questions: [question], additionals }),
+          agent.ports.dns,
+          (agent.gateway ?? agent).address,
+        );
       },
     );
   }
@@ -178,12 +182,15 @@ export class Clients {
     }
   }
 
-  private stub({ exited, address, ports }: Agent, service: Call['service']): Stub {
+  private stub({ exited, address, apiAddress = address, ports }: Agent, service: Call['service']): Stub {
     const stubs = this.stubs.get(exited) ?? new Map<string, Stub>();
     this.stubs.set(exited, stubs);
     if (!stubs.has(service)) {
       const { openClient } = this.own.require<typeof Protocol>(require.resolve('@tribune/protocol'));
-      stubs.set(service, openClient<Stub>(service, { address: joinHostPort(address, ports.grpc), security: 'plain' }));
+      stubs.set(
+        service,
+        openClient<Stub>(service, { address: joinHostPort(apiAddress, ports.grpc), security: 'plain' }),
+      );
     }
     return stubs.get(service)!;
   }

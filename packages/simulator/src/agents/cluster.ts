@@ -9,14 +9,24 @@ import { SimAgent } from './agent';
 import { tlsFilesOf, tlsSettingsOf } from './certificates';
 import { Clients } from './clients';
 import { Deployment, type Agent } from './deployment';
+import { DividedAgent } from './divided-agent';
 import { provision } from './provision';
 import { APPLICATIONS_ADDRESS, PORTS, settingsOf, TOKENS, type AgentPlace } from './settings';
 
 const CLI = join(dirname(require.resolve('@tribune/cli')), 'run.js');
 const TLS_DIRECTORY = '/tmp';
 
+/** With `apart`, the servers' components are separate programs. With `all-apart`, so are those of the first client agent. */
+export const LAYOUTS = ['combined', 'apart', 'all-apart'] as const;
+export type Layout = (typeof LAYOUTS)[number];
+
+/** A third of the seeds run the components apart. */
+export const isApartSeed = (seed: number): boolean => seed % 3 === 2;
+
 export interface ClusterOptions {
   readonly seed: number;
+  /** @default 'combined' */
+  readonly layout?: Layout | undefined;
   /** @default 3 */
   readonly servers?: number;
   /** @default 2 */
@@ -50,7 +60,8 @@ export class Cluster extends Deployment<SimAgent> {
     this.network = new Network(timeline);
     const { servers = 3, clientAgents = 2, isIpv6 = false } = options;
     const places = [...placesOf(servers, true, isIpv6), ...placesOf(clientAgents, false, isIpv6)];
-    this.agents = places.map((_, place) => this.agentOf(places, place));
+    const divided = { combined: 0, apart: servers, 'all-apart': servers + 1 }[options.layout ?? 'combined'];
+    this.agents = places.map((_, place) => this.agentOf(places, place, place < divided));
     this.applications = new Machine('apps', APPLICATIONS_ADDRESS, timeline, this.network).spawn();
     // The applications count as running beside their agents, which the checkers blame for every delay.
     this.network.lossless = this.applications.machine;
@@ -118,7 +129,7 @@ export class Cluster extends Deployment<SimAgent> {
     await this.until('a leader', async () => {
       for (const server of among) {
         const { text } = await this.clients.http(server, { path: '/status/leader', token: '' });
-        if (text.includes(`"${server.address}:`)) leader = server;
+        if (text.includes(`"${server.machine.address}:`)) leader = server;
       }
       return leader !== undefined;
     });
@@ -130,7 +141,10 @@ export class Cluster extends Deployment<SimAgent> {
     let printed = '';
     const write = (text: string): void => void (printed += text);
     const print = (text: string): void => write(`${text}\n`);
-    const env = { CONSUL_HTTP_ADDR: `${agent.address}:${PORTS.http}`, CONSUL_HTTP_TOKEN: TOKENS.operator };
+    const env = {
+      CONSUL_HTTP_ADDR: `${agent.apiAddress ?? agent.address}:${PORTS.http}`,
+      CONSUL_HTTP_TOKEN: TOKENS.operator,
+    };
     const { run } = this.applications.require<{ run(words: string[], terminal: object): Promise<number> }>(CLI);
     const code = await run(line.split(' '), { env, write, print, printError: print });
     return { code, printed };
@@ -151,13 +165,18 @@ export class Cluster extends Deployment<SimAgent> {
     for (const agent of this.agents) agent.files = files;
   }
 
-  private agentOf(places: readonly AgentPlace[], place: number): SimAgent {
+  private agentOf(places: readonly AgentPlace[], place: number, isDivided = false): SimAgent {
     const { name, address, isServer } = places[place]!;
-    return new SimAgent(
-      new Machine(name, address, this.timeline, this.network),
-      isServer,
-      this.settingsOf(places, place),
+    const machine = new Machine(
+      name,
+      isDivided && isServer ? this.network.freeAddress() : address,
+      this.timeline,
+      this.network,
     );
+    const settings = this.settingsOf(places, place);
+    return isDivided
+      ? new DividedAgent(machine, isServer, settings, address)
+      : new SimAgent(machine, isServer, settings);
   }
 
   private settingsOf(places: readonly AgentPlace[], place: number): object {

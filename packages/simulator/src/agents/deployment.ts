@@ -12,6 +12,9 @@ export interface Agent {
   readonly name: string;
   readonly isServer: boolean;
   readonly address: string;
+  /** If its components run apart, the API has another address, and another program serves DNS. */
+  readonly apiAddress?: string;
+  readonly gateway?: Agent;
   readonly ports: { readonly http: number; readonly grpc: number; readonly dns: number };
   /** Aborts when the current process ends. */
   readonly exited: AbortSignal;

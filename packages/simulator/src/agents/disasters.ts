@@ -123,7 +123,9 @@ async function addVoter(cluster: Cluster): Promise<SimAgent> {
 
 /** Lists a server once for each connection that the agent has to it. */
 const connectedServers = ({ process }: SimAgent, servers: readonly SimAgent[]): SimAgent[] =>
-  [...process.sockets].flatMap(({ remoteAddress }) => servers.filter(({ address }) => address === remoteAddress));
+  [...process.sockets].flatMap(({ remoteAddress }) =>
+    servers.filter(({ machine }) => machine.address === remoteAddress),
+  );
 
 const DISASTERS = {
   /** Only the wall clocks go on. After a week, servers would refuse to start (`server_rejoin_age_max`). */

@@ -1,6 +1,7 @@
 import type { SimAgent } from './agent';
 import { rollBack } from './backups';
 import type { Cluster } from './cluster';
+import { DividedAgent, type ComponentName } from './divided-agent';
 import type { Outage } from './history';
 import { registerLocalService } from './provision';
 import type { Workload } from './workloads/workload';
@@ -68,6 +69,42 @@ const partition = (from: (strike: Strike) => readonly SimAgent[], directions: re
 
 const everyone = ({ cluster }: Strike): readonly SimAgent[] => cluster.agents;
 
+/** This strikes one component of a victim whose components run apart. */
+const ofComponent = (
+  begin: (program: SimAgent, name: ComponentName, victim: DividedAgent, cluster: Cluster) => () => unknown,
+): Fault =>
+  outage('down', async ({ cluster, victim, spanMs }) => {
+    if (!(victim instanceof DividedAgent)) return;
+    const name = cluster.timeline.pick(victim.names);
+    cluster.timeline.log('fault', `it strikes ${name} of ${victim.name}`);
+    const repair = begin(victim.component(name), name, victim, cluster);
+    await cluster.timeline.sleep(spanMs);
+    await repair();
+  });
+
+const COMPONENT_FAULTS = {
+  'killed-component': ofComponent(({ process }, name, victim) => {
+    process.kill();
+    return () => victim.replace(name);
+  }),
+  'replaced-component': ofComponent((program, name, victim) => {
+    const stopped = program.stop();
+    return () => stopped.then(() => victim.replace(name));
+  }),
+  'paused-component': ofComponent(({ process }) => {
+    process.pause();
+    return () => process.resume();
+  }),
+  'cut-off-component': ofComponent(({ machine }, _name, victim, { network, agents }) => {
+    const others = [...agents, ...victim.names.map((name) => victim.component(name))];
+    const repairs = others.flatMap((other) => [
+      network.cut(machine, other.machine),
+      network.cut(other.machine, machine),
+    ]);
+    return () => repairs.forEach((repair) => repair());
+  }),
+} satisfies Record<string, Fault>;
+
 const FAULTS = {
   crash: outage(
     'down',
@@ -122,10 +159,12 @@ const FAULTS = {
     return [() => machine.skewClock(0)];
   }),
   restore: ({ workload, spanMs }) => rollBack(workload, Math.min(spanMs, BACKUP_AGE_MS_MAX)),
+  ...COMPONENT_FAULTS,
 } satisfies Record<string, Fault>;
 
 export type FaultName = keyof typeof FAULTS;
 export const FAULT_NAMES = Object.keys(FAULTS) as readonly FaultName[];
+export const isOfComponent = (name: FaultName): boolean => name in COMPONENT_FAULTS;
 
 /**
  * Injects faults of these kinds until `endMs`, and returns when all are repaired. Up to three agents suffer at a time,

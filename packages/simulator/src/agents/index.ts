@@ -6,3 +6,4 @@ export { runDrill } from './drills';
 export { resourcesOf } from './exercise';
 export { withFormerFault } from './former-faults';
 export { foundOtherCluster, untilApart } from './two-clusters';
+export { GATEWAY_TOKEN, PIECES_TOKEN } from './divided-agent';

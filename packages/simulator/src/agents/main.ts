@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { integer, oneOf, say } from './arguments';
+import { LAYOUTS } from './cluster';
 import { DISASTER_NAMES } from './disasters';
 import { INCIDENT_NAMES } from './discovery/simulate-discovery';
 import { FAULT_NAMES } from './faults';
@@ -14,8 +15,9 @@ const USAGE = `sim agents --seeds 100 [--first 1]   searches seeds; each has its
 sim agents --seed 42 [--log]         replays one; --log prints the faults and the logs of all agents
     --journal file                   notes each seed with its commit, and skips those that it has: an interrupted search continues
     --seconds 120                    how long faults are injected
+    --layout apart                   instead of the seed's own, one of: ${LAYOUTS.join(', ')}
     --faults crash,pause             only these, of: ${NAMES.join(', ')}
-sim discovery --seeds 100            holds discovery against a model of the world; --first, --seed, --log and --journal as above
+sim discovery --seeds 100            holds discovery against a model of the world; --first, --seed, --log, --layout and --journal as above
     --seconds 30                     how long the cluster is left alone at first
     --incidents outage,restore       these in this order, of: ${INCIDENT_NAMES.join(', ')}
 sim agents --calibrate all           puts former faults back, and searches each in --seeds 10, of: ${Object.keys(FORMER_FAULTS).join(', ')}
@@ -27,6 +29,7 @@ const OPTIONS = {
   seeds: text,
   first: text,
   seconds: text,
+  layout: text,
   faults: text,
   discovery: { type: 'boolean' },
   incidents: text,
@@ -55,6 +58,7 @@ async function main(): Promise<void> {
     .map((name) => oneOf(INCIDENT_NAMES, 'incident', name));
   const shared = {
     seconds: integer('seconds', values.seconds),
+    layout: values.layout === undefined ? undefined : oneOf(LAYOUTS, 'layout', values.layout),
     faults,
     incidents,
     isDiscovery: values.discovery,

@@ -19,6 +19,8 @@ export const {
   foundOtherCluster,
   untilApart,
   DATA_DIR,
+  GATEWAY_TOKEN,
   NAMESPACE,
+  PIECES_TOKEN,
   TOKENS,
 } = realRequire(resolve(__dirname, '../../dist/agents')) as typeof Agents;

@@ -1,13 +1,13 @@
 import { messageOf } from '@tribune/platform';
 import { check } from './checkers';
-import { withCluster, type Cluster, type ClusterOptions } from './cluster';
+import { isApartSeed, withCluster, type Cluster, type ClusterOptions } from './cluster';
 import { DISASTER_NAMES, injectDisaster, type DisasterName } from './disasters';
 import { exercise } from './exercise';
-import { FAULT_NAMES, injectFaults, type FaultName } from './faults';
+import { FAULT_NAMES, injectFaults, isOfComponent, type FaultName } from './faults';
 import type { History } from './history';
 import type { Workload } from './workloads/workload';
 
-export interface AgentsRun extends Pick<ClusterOptions, 'seed' | 'print'> {
+export interface AgentsRun extends Pick<ClusterOptions, 'seed' | 'print' | 'layout'> {
   /** How long faults are injected. @default 120 */
   readonly seconds?: number;
   /** @default about half of the faults, and in every other run one disaster, as the seed chooses */
@@ -24,9 +24,10 @@ export interface AgentsResult {
 
 /** Runs whole agents with all workloads and random faults, and checks what the applications saw. */
 export async function simulateAgents(run: AgentsRun): Promise<AgentsResult> {
+  const layout = run.layout ?? (!isApartSeed(run.seed) ? 'combined' : run.seed % 2 === 0 ? 'apart' : 'all-apart');
   try {
-    return await withCluster({ ...run, hasTls: true }, async (cluster) => {
-      const history = await exercise(cluster, (workload) => disturb(cluster, workload, run));
+    return await withCluster({ ...run, layout, hasTls: true }, async (cluster) => {
+      const history = await exercise(cluster, (workload) => disturb(cluster, workload, { ...run, layout }));
       return { problems: withReplay(check(history), run), trace: cluster.timeline.digest, history };
     });
   } catch (error) {
@@ -37,16 +38,23 @@ export async function simulateAgents(run: AgentsRun): Promise<AgentsResult> {
 const withReplay = (problems: readonly string[], run: AgentsRun): readonly string[] =>
   problems.length === 0 ? [] : [...problems, replayOf(run)];
 
-export function replayOf({ seed, seconds, faults }: AgentsRun): string {
+export function replayOf({ seed, seconds, faults, layout }: AgentsRun): string {
   const options = `${seconds === undefined ? '' : ` --seconds ${seconds}`}${faults ? ` --faults ${faults.join()}` : ''}`;
-  return `replay: npm run sim -- agents --seed ${seed}${options} --log`;
+  return `replay: npm run sim -- agents --seed ${seed}${options}${layout ? ` --layout ${layout}` : ''} --log`;
 }
 
-async function disturb(cluster: Cluster, workload: Workload, { seconds = 120, faults }: AgentsRun): Promise<void> {
+async function disturb(
+  cluster: Cluster,
+  workload: Workload,
+  { seconds = 120, faults, layout }: AgentsRun,
+): Promise<void> {
   const { timeline } = cluster;
   const isHeads = (): boolean => timeline.random.next() < 0.5;
   // Leaving kinds out lets the others strike more often, and in combinations that a full mix seldom has.
-  const chosen = faults ?? [...FAULT_NAMES.filter(isHeads), ...(isHeads() ? DISASTER_NAMES : [])];
+  const chosen = faults ?? [
+    ...FAULT_NAMES.filter((name) => (isOfComponent(name) ? layout !== 'combined' : isHeads())),
+    ...(isHeads() ? DISASTER_NAMES : []),
+  ];
   const disasters = DISASTER_NAMES.filter((name) => chosen.includes(name));
   if (disasters.length > 0) await injectDisaster(cluster, workload, timeline.pick(disasters));
   const kinds = FAULT_NAMES.filter((name) => chosen.includes(name));

@@ -70,6 +70,7 @@ export class Directory implements Stored {
 export class Disk {
   /** How many times longer than usual each operation takes. */
   slowness = 1;
+  isReadOnly = false;
   private readonly root = new Directory();
 
   constructor(private readonly timeline: Timeline) {
@@ -99,6 +100,7 @@ export class Disk {
   }
 
   put<T extends Stored>(path: string, entry: T): T {
+    if (this.isReadOnly) throw systemError('EROFS', 'open', path);
     this.directory(dirname(path)).entries.set(basename(path), entry);
     return entry;
   }

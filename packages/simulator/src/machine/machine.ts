@@ -7,12 +7,14 @@ import type { Timeline } from './timeline';
 /** The wall time at the start of every simulation. */
 const EPOCH_MS = Date.UTC(2030, 0, 1);
 
-/** A computer with one address, one disk and two clocks. */
+/** A computer with one address, one disk and two clocks, or a container with a read-only disk and the clocks of its host. */
 export class Machine {
   /** The programs that its processes can start, by name. */
-  readonly programs = new Map<string, Program>();
+  readonly programs: Map<string, Program>;
   /** The environment of its processes. */
   readonly env: Record<string, string> = { TRIBUNE_CLOUD_METADATA: 'off' };
+  /** A computer is its own host. */
+  readonly host: Machine;
   disk: Disk;
   isOn = true;
   /** When it last got power, on the timeline. */
@@ -26,18 +28,22 @@ export class Machine {
     readonly address: string,
     readonly timeline: Timeline,
     readonly network: Network,
+    host?: Machine,
   ) {
+    this.host = host ?? this;
+    this.programs = host?.programs ?? new Map();
     this.disk = new Disk(timeline);
+    this.disk.isReadOnly = host !== undefined;
     network.attach(this);
   }
 
   get wallMs(): number {
-    return EPOCH_MS + this.wallOffsetMs + this.timeline.nowMs;
+    return this.host === this ? EPOCH_MS + this.wallOffsetMs + this.timeline.nowMs : this.host.wallMs;
   }
 
   /** As on Linux, this clock stands still while the machine is suspended. */
   get monotonicMs(): number {
-    return this.timeline.nowMs - this.suspendedMs;
+    return this.host === this ? this.timeline.nowMs - this.suspendedMs : this.host.monotonicMs;
   }
 
   spawn(): SimProcess {

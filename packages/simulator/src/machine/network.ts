@@ -41,6 +41,7 @@ export class Network {
   readonly udp = new Ports<object>();
   private readonly machines = new Map<string, Machine>();
   private readonly cuts = new Set<{ readonly from: Machine; readonly to: Machine; readonly bytesMin: number }>();
+  private addresses = 0;
   private nextPort = FIRST_EPHEMERAL_PORT;
 
   constructor(private readonly timeline: Timeline) {}
@@ -60,6 +61,11 @@ export class Network {
     return this.nextPort++;
   }
 
+  /** Returns an address for a container. */
+  freeAddress(): string {
+    return `10.100.${++this.addresses >> 7}.${1 + (this.addresses & 127)}`;
+  }
+
   /** Drops the packets in one direction: all, or only large ones, as a wrong MTU does. Returns what repairs the link. */
   cut(from: Machine, to: Machine, bytesMin = 0): () => void {
     const cut = { from, to, bytesMin };
@@ -69,10 +75,14 @@ export class Network {
 
   /** Whether a packet that is sent now arrives. */
   carries(from: Machine, to: Machine, bytes = 0): boolean {
-    if (!from.isOn || !to.isOn) return false;
+    if (!from.isOn || !to.isOn || !from.host.isOn || !to.host.isOn) return false;
     if (from === to) return true;
-    for (const cut of this.cuts) if (cut.from === from && cut.to === to && bytes >= cut.bytesMin) return false;
-    if (from === this.lossless || to === this.lossless) return true;
+    // A cut between two computers also separates their containers.
+    const isLocal = from.host === to.host;
+    const covers = (end: Machine, one: Machine): boolean => end === one || (!isLocal && end === one.host);
+    for (const cut of this.cuts)
+      if (covers(cut.from, from) && covers(cut.to, to) && bytes >= cut.bytesMin) return false;
+    if (isLocal || from === this.lossless || to === this.lossless) return true;
     return this.loss === 0 || this.timeline.random.next() >= this.loss;
   }
 

@@ -102,7 +102,7 @@ function osOf({ machine }: SimProcess): object {
   };
   return only('os', {
     constants,
-    uptime: () => (machine.timeline.nowMs - machine.bootedMs) / 1000,
+    uptime: () => (machine.timeline.nowMs - machine.host.bootedMs) / 1000,
     ...Object.fromEntries(Object.entries(facts).map(([key, fact]) => [key, () => fact])),
   });
 }
@@ -115,7 +115,8 @@ function resolversOf(owner: SimProcess): Record<string, object> {
       const found = { address: host, family: isIP(host) };
       return options?.all ? [found] : found;
     });
-  const promises = only('dns/promises', { lookup });
+  // grpc-js creates a resolver for each plain listener, and asks it nothing about an address.
+  const promises = only('dns/promises', { lookup, Resolver: Object });
   const withCallback = (host: string, done: (error: unknown, address?: string, family?: number) => void): void =>
     void lookup(host).then(() => done(null, host, isIP(host)), done);
   return { 'dns/promises': promises, dns: only('dns', { promises, lookup: withCallback, getServers: () => [] }) };

@@ -25,6 +25,7 @@ export class SimProcess implements Actor {
   private held: (() => void)[] | undefined;
   private isPaused = false;
   private readonly cleanups = new Set<() => void>();
+  private readonly children = new Set<SimProcess>();
   private readonly modules: ModuleRegistry;
 
   constructor(readonly machine: Machine) {
@@ -79,12 +80,20 @@ export class SimProcess implements Actor {
     this.after(0, () => this.signals.emit(name) || this.kill());
   }
 
+  /** From now on, the child is paused, resumed and killed with this process. */
+  adopt(child: SimProcess): void {
+    this.children.add(child);
+    child.atExit(() => this.children.delete(child));
+  }
+
   pause(): void {
+    for (const child of this.children) child.pause();
     this.isPaused = true;
     this.held ??= [];
   }
 
   resume(): void {
+    for (const child of this.children) child.resume();
     this.isPaused = false;
     this.timeline.after(0, () => this.catchUp());
   }
@@ -92,6 +101,7 @@ export class SimProcess implements Actor {
   kill(): void {
     if (!this.isAlive) return;
     this.isAlive = false;
+    for (const child of this.children) child.kill();
     this.held = undefined;
     // Closing its sockets runs its listeners once more. They can reach nothing, and their errors mean nothing.
     this.timeline.after(0, () => {

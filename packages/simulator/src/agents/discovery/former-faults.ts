@@ -10,6 +10,14 @@ export const DISCOVERY_FAULTS: Readonly<Record<string, FormerFault>> = {
     ...{ isDiscovery, incidents: [], seconds: 90, shows: /^trueAnswers: .* omits web/ },
     edits: [['health-runner/dist/local/recoveries.js', 'review(id) {', 'review(id) { return false;']],
   },
+  'dead-health-runner': {
+    isDiscovery,
+    layout: 'apart',
+    incidents: ['dead-health-runner'],
+    seconds: 3,
+    shows: /^trueAnswers: /,
+    edits: [['launcher/dist/node/owner/absences.js', 'get missing() {', 'get missing() { return [];']],
+  },
   'lost-node': {
     ...{ isDiscovery, incidents: ['deregistered-node'], seconds: 3, shows: /^trueAnswers: (.* omits|PUT .session)/ },
     edits: [['raft-core/dist/leader-duties/reconcile-members.js', 'observe(deltas) {', 'observe(deltas) { return;']],

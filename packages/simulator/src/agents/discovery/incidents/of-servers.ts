@@ -1,5 +1,6 @@
 import { restoreOf } from '../../backups';
 import type { Cluster } from '../../cluster';
+import { DividedAgent } from '../../divided-agent';
 import { TOKENS } from '../../settings';
 import { drainBriefly, linger, reaches } from '../applications/episodes';
 import { probed } from '../applications/population';
@@ -39,9 +40,10 @@ const rollingRestart: Incident = async (world, { servers }) => {
 const deadLeader: Incident = async (world, cluster) => {
   await leaveDeadlines(world);
   const leader = await cluster.leader();
+  const detectionMs = BOUNDS.failureDetection + (leader instanceof DividedAgent ? BOUNDS.componentGrace : 0);
   await note(world, world.disturbances.all, { agent: leader }, async () => {
-    await disturbServers(world, BOUNDS.failureDetection, () => Promise.resolve(leader.process.kill()));
-    await world.pause(BOUNDS.failureDetection + 25_000);
+    await disturbServers(world, detectionMs, () => Promise.resolve(leader.process.kill()));
+    await world.pause(detectionMs + 25_000);
     await disturbServers(world, BOUNDS.resync, () => Promise.resolve(leader.start()));
   });
 };

@@ -14,6 +14,8 @@ export const BOUNDS = {
   antiEntropy: 125_000,
   /** From the death of a machine to its critical `serfHealth`, in a cluster of up to ten agents. */
   failureDetection: 30_000,
+  /** A component that runs apart may be away for this long. That also delays the failure of its whole node. */
+  componentGrace: 30_000,
   /** From a restore, a removal's end, or the restart of one agent, until the other bounds apply again. */
   resync: 10_000,
   /** The same from the end of an outage or a partition. */

@@ -1,0 +1,198 @@
+import { DATA_DIR, GATEWAY_TOKEN, NAMESPACE, PIECES_TOKEN, TOKENS, withCluster } from '../outside-jest';
+
+const GRACE_MS = 30_000;
+const ONE = { seed: 1, servers: 1, clientAgents: 0, layout: 'apart', hasTls: true } as const;
+const LOCAL = `local.service.${NAMESPACE}.ns.consul`;
+const KEY = Buffer.alloc(32, 'second').toString('base64');
+
+const register = (cluster, agent, Name, more = {}) =>
+  cluster.json(agent, 'PUT /agent/service/register', { Name, ...more });
+const servicesAt = async (cluster, agent) => Object.keys(await cluster.json(agent, 'GET /agent/services')).sort();
+const healthOf = async (cluster, at, { name }) =>
+  (await cluster.json(at, `GET /health/node/${name}`)).find(({ CheckID }) => CheckID === 'serfHealth');
+const resolves = (cluster, agent) =>
+  cluster.until('DNS answers', async () => (await cluster.clients.resolve(agent, LOCAL)).code === 'NOERROR');
+const runs = (cluster, program) => cluster.until('a start', () => program.hasPrinted(/agent running/));
+
+async function replace(cluster, agent, name, afterMs = 100) {
+  agent.component(name).process.kill();
+  await cluster.timeline.sleep(afterMs);
+  await runs(cluster, agent.replace(name));
+  await cluster.timeline.sleep(3_000);
+}
+
+test('every component of a server is replaced without a loss, and the catalog does not notice', () =>
+  withCluster(ONE, async (cluster) => {
+    const [server] = cluster.servers;
+    server.configure({ acl: { ...server.settings.acl, tokens: { ...server.settings.acl.tokens, dns: '' } } });
+    await cluster.json(server, 'PUT /agent/reload');
+    await cluster.json(server, 'PUT /agent/token/dns', { Token: TOKENS.dns });
+    await cluster.json(server, 'POST /operator/keyring', { Key: KEY });
+    await resolves(cluster, server);
+    await register(cluster, server, 'job', { Check: { TTL: '15s', Status: 'passing' } });
+    await cluster.json(server, 'PUT /agent/check/pass/service:job');
+    const { ID } = await cluster.json(server, 'PUT /session/create', { ServiceChecks: [{ ID: 'service:job' }] });
+    // The application cannot renew its TTL meanwhile.
+    await replace(cluster, server, 'health-runner', GRACE_MS - 5_000);
+    for (const name of ['raft-core', 'gossip', 'catalog-api', 'dns-gateway']) {
+      await cluster.json(server, 'PUT /agent/check/pass/service:job');
+      await replace(cluster, server, name);
+    }
+    expect(await cluster.json(server, `GET /session/info/${ID}`)).toHaveLength(1);
+    expect(await servicesAt(cluster, server)).toEqual(['job']);
+    expect((await cluster.json(server, 'GET /operator/keyring')).map(({ Keys }) => Keys[KEY])).toEqual([1, 1]);
+    expect(await cluster.clients.resolve(server, LOCAL)).toEqual({ code: 'NOERROR', addresses: [server.address] });
+    expect((await cluster.ask(server, 'GET /snapshot')).status).toBe(200);
+  }));
+
+test('a node without its health-runner is critical, also without gossip and after a restart of the owner', () =>
+  withCluster(ONE, async (cluster) => {
+    const [server] = cluster.servers;
+    const status = async () => (await healthOf(cluster, server, server)).Status;
+    await resolves(cluster, server);
+    for (const name of ['health-runner', 'gossip']) server.component(name).process.kill();
+    await cluster.timeline.sleep(GRACE_MS - 2_000);
+    expect(await status()).toBe('passing');
+    await cluster.timeline.sleep(4_000);
+    expect((await healthOf(cluster, server, server)).Output).toContain('health-runner');
+    const { code, printed } = await cluster.command(server, 'operator components');
+    expect([code, printed]).toEqual([
+      2,
+      expect.stringMatching(/gossip +missing[^]*raft-core +ready +\d[^]*health-runner +missing/),
+    ]);
+    const { text } = await cluster.clients.http(server, {
+      path: '/metrics',
+      token: TOKENS.operator,
+      isOutsideApi: true,
+    });
+    expect(text).toContain('tribune_raft_core_missing_components{component="gossip"} 1');
+    expect(text).toMatch(/tribune_launcher_components\{component="dns-gateway",state="ready",version="\d.*"\} 1/);
+    server.replace('gossip');
+    await replace(cluster, server, 'raft-core');
+    expect([await status(), (await cluster.clients.resolve(server, LOCAL)).code]).toEqual(['critical', 'NXDOMAIN']);
+    server.replace('health-runner');
+    await resolves(cluster, server);
+  }));
+
+test('a second health-runner waits, and one that was replaced during a pause undoes nothing', () =>
+  withCluster(ONE, async (cluster) => {
+    const [server] = cluster.servers;
+    const [first, second] = [server.component('health-runner'), server.add('health-runner')];
+    await cluster.until('a standby', () => second.hasPrinted(/already has a health-runner/));
+    first.process.pause();
+    await runs(cluster, second);
+    await cluster.timeline.sleep(1_000);
+    await register(cluster, server, 'late');
+    const before = await cluster.json(server, 'GET /catalog/service/late');
+    await cluster.timeline.sleep(130_000);
+    second.process.kill();
+    first.process.resume();
+    await cluster.timeline.sleep(15_000);
+    expect(await servicesAt(cluster, server)).toEqual(['late']);
+    expect([before.length, await cluster.json(server, 'GET /catalog/service/late')]).toEqual([1, before]);
+  }));
+
+test('no registration is confirmed that the owner has not saved', () =>
+  withCluster({ ...ONE, isBare: true }, async (cluster) => {
+    const [server] = cluster.servers;
+    await register(cluster, server, 'saved');
+    server.machine.disk.isReadOnly = true;
+    const { status, text } = await cluster.ask(server, 'PUT /agent/service/register', { Name: 'unsaved' });
+    expect([status, text]).toEqual([500, expect.stringMatching(/has not saved.*EROFS/)]);
+    server.machine.disk.isReadOnly = false;
+    await cluster.timeline.sleep(3_000);
+    expect(server.machine.disk.directory(`${DATA_DIR}/services`).entries.size).toBe(2);
+  }));
+
+test('a component is told why it may not attach, and a gateway applies rate limits with its own token', () =>
+  withCluster(ONE, async (cluster) => {
+    const [server] = cluster.servers;
+    const pieces = (token) => ({ pieces: { run: ['catalog-api'], owner: server.ownerAddress, token } });
+    for (const [settings, reason] of [
+      [pieces('a typo'), /neither pieces.token nor/],
+      [pieces(GATEWAY_TOKEN), /catalog-api needs pieces.token/],
+      [{ node_name: 'another' }, /leads to the node server-1/],
+    ]) {
+      const program = server.add('catalog-api', settings);
+      await cluster.until('the reason', () => program.hasPrinted(reason));
+      await program.stop();
+    }
+    const asGateway = await cluster.clients.http(server, {
+      path: '/operator/raft/configuration',
+      token: GATEWAY_TOKEN,
+    });
+    expect(asGateway.status).toBe(403);
+    await resolves(cluster, server);
+    const limit = { Kind: 'control-plane-request-limit', Name: 'dns', Mode: 'enforcing', DNS: { ReadRate: 1 } };
+    await cluster.json(server, 'PUT /config', limit);
+    await cluster.until('a refusal', async () => (await cluster.clients.resolve(server, LOCAL)).code !== 'NOERROR');
+  }));
+
+test('among three servers, the others stand in for a missing component, and replicas outlive any one server', () =>
+  withCluster({ ...ONE, servers: 3, clientAgents: 1 }, async (cluster) => {
+    const { servers, clientAgents, timeline } = cluster;
+    const [client] = clientAgents;
+    const leader = await cluster.leader();
+    const [other, third] = servers.filter((one) => one !== leader);
+    await resolves(cluster, client);
+    const states = await cluster.json(client, 'GET /operator/components');
+    expect(states.map(({ State }) => State)).toEqual(Array(15).fill('ready'));
+    const listed = await cluster.json(other, 'GET /catalog/service/consul');
+    expect(listed.map(({ ServiceAddress }) => ServiceAddress)).toEqual(servers.map(({ apiAddress }) => apiAddress));
+
+    const { ID } = await cluster.json(other, 'PUT /session/create');
+    other.nodeAddress = cluster.network.freeAddress();
+    await replace(cluster, other, 'gossip', GRACE_MS - 5_000);
+    await timeline.sleep(GRACE_MS);
+    expect(await cluster.json(third, `GET /session/info/${ID}`)).toHaveLength(1);
+    expect((await cluster.json(third, `GET /catalog/node/${other.name}`)).Node.Address).toBe(other.address);
+
+    for (const server of [leader, other]) server.component('catalog-api').process.kill();
+    await timeline.sleep(5_000);
+    await cluster.json(client, 'GET /acl/tokens');
+    expect((await cluster.clients.resolve(leader, `${third.name}.node.consul`)).addresses).toEqual([third.address]);
+    for (const server of [leader, other]) server.replace('catalog-api');
+
+    leader.component('gossip').process.kill();
+    client.machine.losePower();
+    await cluster.until('the failure', async () => (await healthOf(cluster, third, client)).Status === 'critical');
+    leader.replace('gossip');
+
+    const owners = servers.map(({ ownerAddress }) => ownerAddress);
+    const [api, dns] = ['catalog-api', 'dns-gateway'].map((name) =>
+      third.add(name, { pieces: { run: [name], servers: owners, token: PIECES_TOKEN } }),
+    );
+    await resolves(cluster, dns);
+    for (const line of ['GET /agent/services', 'PUT /session/create', 'PUT /agent/leave'])
+      expect((await cluster.ask(api, line)).text).toContain('needs a node');
+    for (const [at, server] of servers.entries()) {
+      for (const name of server.names) server.component(name).process.pause();
+      await timeline.sleep(20_000);
+      await cluster.json(api, 'PUT /catalog/register', { Node: `new-${at}`, Address: '10.9.9.9' });
+      await timeline.sleep(2_000);
+      expect((await cluster.clients.resolve(dns, `new-${at}.node.consul`)).addresses).toEqual(['10.9.9.9']);
+      for (const name of server.names) server.component(name).process.resume();
+      await timeline.sleep(15_000);
+    }
+  }));
+
+test.each(['gossip', 'health-runner'])('a client agent whose %s has the data_dir fails without its checks', (owner) =>
+  withCluster({ ...ONE, clientAgents: 1, layout: 'all-apart' }, async (cluster) => {
+    const [server, client] = cluster.agents;
+    await client.stop();
+    client.owner = owner;
+    client.start();
+    await cluster.timeline.sleep(1_000);
+    await resolves(cluster, client);
+    client.component('health-runner').process.kill();
+    await cluster.until('the failure', async () =>
+      (await healthOf(cluster, server, client)).Output.includes('missing'),
+    );
+    const { printed } = await cluster.command(server, `operator components -node=${client.name}`);
+    expect(printed).toMatch(/health-runner +missing[^]*catalog-api +running +\d/);
+    client.replace('health-runner');
+    await cluster.until('its instance', async () =>
+      (await cluster.clients.resolve(client, LOCAL)).addresses.includes(client.address),
+    );
+  }),
+);
