@@ -19,6 +19,9 @@ function levelOfBuild(program: string): string | undefined {
   return existsSync(source) ? /^export const LEVEL = (\d+);$/m.exec(readFileSync(source, 'utf8'))?.[1] : undefined;
 }
 
+/** This is 0 for a release from before the levels had numbers. */
+export const PREVIOUS_LEVEL = Number(levelOfBuild(PREVIOUS) ?? 0);
+
 /** An upgrade from a release with the level of this build does not raise the cluster level. */
 export const hasCurrentLevel = levelOfBuild(PREVIOUS) === levelOfBuild(TRIBUNE);
 

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
@@ -21,6 +21,14 @@ const PIECES = { gossip: 8311, 'raft-core': 8309, 'health-runner': 8321, 'catalo
 const SECOND_GATEWAY = { dns: 8601, piece: 8603 };
 /** For /readyz and /metrics: one more for each piece. */
 const ADMIN = 10_000;
+
+export interface ServiceLaunch {
+  /** @default this build */
+  readonly program?: string;
+  /** The name of a data directory of its own, or null for none. @default one directory for all */
+  readonly volume?: string | null;
+  readonly hcl?: string;
+}
 
 /**
  * The five pieces of a server as separate programs, started with the example in deploy/processes, other ports and another data
@@ -56,9 +64,11 @@ export class ServiceProcesses {
     return this.ports.get(example)!;
   }
 
-  start(service: ServiceName): void {
-    const environment = { ...this.proxy, TRIBUNE_ADMIN_ADDRESS: `127.0.0.1:${this.adminPort(service)}` };
-    this.children.set(service, new Child(service, this.argvOf(service), environment));
+  start(service: ServiceName, launch: ServiceLaunch = {}): void {
+    // Earlier releases would send their own traffic to the proxy.
+    const proxy = (launch.program ?? TRIBUNE) === TRIBUNE ? this.proxy : {};
+    const environment = { ...proxy, TRIBUNE_ADMIN_ADDRESS: `127.0.0.1:${this.adminPort(service)}` };
+    this.children.set(service, new Child(service, this.argvOf(service, launch), environment));
   }
 
   startSecondGateway(): Child {
@@ -80,7 +90,7 @@ export class ServiceProcesses {
   }
 
   async kill(service: ServiceName): Promise<void> {
-    await this.children.get(service)!.stop('SIGKILL');
+    await this.children.get(service)?.stop('SIGKILL');
   }
 
   child(service: ServiceName): Child {
@@ -92,13 +102,20 @@ export class ServiceProcesses {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  private argvOf(service: ServiceName): string[] {
+  private argvOf(service: ServiceName, { program = TRIBUNE, volume, hcl = '' }: ServiceLaunch = {}): string[] {
+    const directory = volume ? join(this.folder, volume, service) : this.folder;
+    mkdirSync(directory, { recursive: true });
     const ports = Object.entries(PORTS).map(([name, port]) => `${name} = ${this.port(port)}`);
     const pieces = Object.entries(PIECES).map(([name, port]) => `${name} { address = "127.0.0.1:${this.port(port)}" }`);
     const second = `pieces { dns-gateway { other_addresses = ["127.0.0.1:${this.port(SECOND_GATEWAY.piece)}"] } }`;
     return [
-      ...[TRIBUNE, 'agent', `-pieces=${service}`, `-config-dir=${join(ROOT, 'deploy/processes')}`],
-      ...[`-data-dir=${this.folder}`, '-hcl', `ports { ${ports.join(' ')} }`],
+      ...[program, 'agent', `-pieces=${service}`, `-config-dir=${join(ROOT, 'deploy/processes')}`],
+      ...[
+        '-hcl',
+        `data_dir = ${JSON.stringify(volume === null ? '' : directory)} ${hcl}`,
+        '-hcl',
+        `ports { ${ports.join(' ')} }`,
+      ],
       ...['-hcl', `pieces { ${pieces.join(' ')} }`, '-hcl', second],
     ];
   }

@@ -5,7 +5,12 @@ import { join, resolve } from 'node:path';
 import { freePort } from './free-port';
 
 const ROOT = resolve(__dirname, '..');
-const TRIBUNE = resolve(ROOT, '../../node_modules/.bin/tribune');
+/** The program of each layout. With `apart`, the agent's components are five processes. */
+const PROGRAMS = {
+  combined: resolve(ROOT, '../../node_modules/.bin/tribune'),
+  apart: resolve(ROOT, '../testkit/bin/apart.cjs'),
+};
+export type Layout = keyof typeof PROGRAMS;
 
 const SLOW_AREAS = ['session', 'check-kinds', 'blocking', 'lock', 'coordinate', 'alias'];
 
@@ -38,22 +43,33 @@ const areasOf = (profile: string): string[] => [
 ];
 
 /** Asks all questions of a profile. An agent of its own answers each slow area: most of the time, the checkers wait. */
-export async function resultOf(profile: string, options: readonly string[] = []): Promise<Result> {
+export async function resultOf(
+  profile: string,
+  options: readonly string[] = [],
+  layout: Layout = 'combined',
+): Promise<Result> {
   const areas = areasOf(profile);
   const quick = areas.filter((area) => !SLOW_AREAS.includes(area));
   const slow = areas.filter((area) => SLOW_AREAS.includes(area));
-  const parts = await Promise.all([quick, ...slow.map((area) => [area])].map((part) => ask(profile, part, options)));
+  const parts = await Promise.all(
+    [quick, ...slow.map((area) => [area])].map((part) => ask(profile, part, options, layout)),
+  );
   return {
     asked: parts.flatMap(({ asked }) => asked),
     differences: new Map(parts.flatMap(({ differences }) => [...differences])),
   };
 }
 
-async function ask(profile: string, areas: readonly string[], options: readonly string[]): Promise<Result> {
+async function ask(
+  profile: string,
+  areas: readonly string[],
+  options: readonly string[],
+  layout: Layout,
+): Promise<Result> {
   const folder = mkdtempSync(join(tmpdir(), 'tribune-conformance-'));
   const only = profile.startsWith('dns') ? [] : ['--only', `^(${areas.join('|')})$`];
   const port = String(await freePort());
-  const checker = [join(ROOT, 'run-pair.mjs'), '--bin-a', TRIBUNE, '--golden', '--profiles', profile];
+  const checker = [join(ROOT, 'run-pair.mjs'), '--bin-a', PROGRAMS[layout], '--golden', '--profiles', profile];
   const args = [...checker, '--port-a', port, '--out', folder, '--', ...only, ...options];
   try {
     const output = await new Promise<string>((done) =>

@@ -10,7 +10,7 @@ export { LocalState } from './local-state/local-state';
 export { LocalAuthority } from './local-authority';
 export { eventually, PermanentError, WAIT_MAX_MS, type WaitOptions } from './eventually';
 export { AgentProcess, freePorts, type AgentPorts } from './agents/agent-process';
-export { binaryOf, Child, residentMiB, ROOT, TRIBUNE, type Ending } from './agents/child';
+export { binaryOf, Child, residentMiB, ROOT, TRIBUNE, TRIBUNE_APART, type Ending } from './agents/child';
 export { freshResolver } from './agents/dns-resolver';
 export { GossipProcess, type GossipPorts } from './agents/gossip-process';
 export { HttpClient, textOf, type Answer } from './agents/http-client';

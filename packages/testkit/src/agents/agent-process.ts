@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually, PermanentError } from '../eventually';
 import { freePort } from '../free-port';
-import { binaryOf, Child, ROOT, TRIBUNE, type ChildOptions } from './child';
+import { binaryOf, Child, ROOT, TRIBUNE, TRIBUNE_APART, type ChildOptions } from './child';
 import { freshResolver } from './dns-resolver';
 import { HttpClient } from './http-client';
 import { proxyVariables, type ProxyVariables } from './refusing-proxy';
@@ -111,7 +111,9 @@ export class AgentProcess {
     const [executable, ...words] = this.launch?.program ?? [process.execPath, this.binary];
     const argv = [...words, 'agent', `-config-file=${join(this.folder, 'agent.json')}`, ...flags];
     // Releases up to 0.4.0 form no cluster behind a proxy.
-    const environment = this.binary === binaryOf(ROOT) ? { ...this.proxy, ...this.environment } : this.environment;
+    const environment = [binaryOf(ROOT), TRIBUNE_APART].includes(this.binary)
+      ? { ...this.proxy, ...this.environment }
+      : this.environment;
     this.child = new Child(this.name, argv, environment, this.prefix, { ...this.launch, executable });
     return this;
   }

@@ -8,6 +8,8 @@ export const ROOT = resolve(__dirname, '../../../..');
 export const binaryOf = (checkout: string): string => resolve(checkout, 'packages/cli/bin/tribune.cjs');
 /** `TRIBUNE_BUILD`: another checkout to test. */
 export const TRIBUNE = binaryOf(process.env.TRIBUNE_BUILD ?? ROOT);
+/** The same program, except that a server runs its components as five processes. */
+export const TRIBUNE_APART = resolve(ROOT, 'packages/testkit/bin/apart.cjs');
 
 export interface Ending {
   readonly code: number | null;
