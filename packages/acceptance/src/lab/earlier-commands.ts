@@ -1,6 +1,7 @@
 import type { Shell } from './shell';
 
-const APPLY = `mkdir -p shop/kv/shop; printf blue > shop/kv/shop/color; earlier apply -prune shop`;
+const APPLY = `mkdir -p shop/kv/shop; printf blue > shop/kv/shop/color
+  echo 'name = "shop"' > shop/tribune.hcl; earlier apply -prune shop`;
 
 /** Runs an operator's scripts with the `command` of an earlier release. The shell must have a management token. */
 export async function expectEarlierCommands(shell: Shell, command: string, version: string): Promise<void> {
