@@ -57,6 +57,14 @@ test.each([
     'server = true acl { enabled = true } pieces { run = ["catalog-api"] }',
     /pieces.token: is required with acl.enabled/,
   ],
+  ['server = true pieces { owner = "a:8309" }', /pieces.token: is required with pieces.owner/],
+  ['server = true pieces { owner = "a" token = "t" }', /pieces.owner: expected host:port/],
+  ['server = true pieces { owner = "0.0.0.0:8309" token = "t" }', /pieces.owner: must be an address that/],
+  [
+    'server = true pieces { servers = ["a:8309"] token = "t" }',
+    /pieces.servers: is only for catalog-api and dns-gateway/,
+  ],
+  ['pieces { owner = "a:8309" token = "t" dns-gateway { token = "t" } }', /dns-gateway.token: must differ/],
 ])('%s is refused', (hcl, problem) => {
   expect(problemsOf(hcl)).toEqual([expect.stringMatching(problem)]);
 });

@@ -100,7 +100,8 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
           new InlineComponent(
             'server-link',
             () => link,
-            () => view.readiness(),
+            // A DNS gateway of its own answers from its cache during an outage.
+            () => (config.pieces.here.join() === 'dns-gateway' ? { ready: true } : view.readiness()),
           ),
         ],
     data,

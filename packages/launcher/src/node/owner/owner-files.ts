@@ -2,10 +2,11 @@ import { join } from 'node:path';
 import type { StateFiles } from '@tribune/platform';
 import type { ComponentHello, NodeFile } from '@tribune/protocol';
 import { DIRECTORY_ID_FILE, hasFiles, isFileOf, MARKS_DIRECTORY, readShare, writeShare } from '../shares';
+import type { Attendance } from './absences';
 
 type Holder = Pick<ComponentHello, 'kinds' | 'copy' | 'hasVolume'>;
 
-const MISSING_FILE = `${MARKS_DIRECTORY}/missing`;
+const ATTENDANCE_FILE = `${MARKS_DIRECTORY}/attendance`;
 const holderFileOf = (kind: string): string => `${MARKS_DIRECTORY}/${kind}.holder`;
 
 /**
@@ -49,13 +50,17 @@ export class OwnerFiles {
     });
   }
 
-  /** The components that were missing when the owner last ran. Its restart must not give them another grace period. */
-  missing(): readonly string[] {
-    return this.disk.read(join(this.root, MISSING_FILE))?.split(',') ?? [];
+  /** The file has two lines, each with a list of kinds. */
+  attendance(): Attendance {
+    const lines = this.disk.read(join(this.root, ATTENDANCE_FILE))?.split('\n') ?? [];
+    const [expected = [], missing = []] = lines.map((line) => line.split(','));
+    return { expected, missing };
   }
 
-  saveMissing(kinds: readonly string[]): Promise<void> {
-    return this.inOrder(() => this.save([{ path: MISSING_FILE, text: kinds.join() }], true));
+  saveAttendance({ expected, missing }: Attendance): Promise<void> {
+    return this.inOrder(() =>
+      this.save([{ path: ATTENDANCE_FILE, text: `${expected.join()}\n${missing.join()}\n` }], true),
+    );
   }
 
   async settled(): Promise<void> {

@@ -1,4 +1,3 @@
-import type { PieceName } from '@tribune/config';
 import { COMPONENT_GRACE_MS } from '@tribune/model';
 import { messageOf, silentLogger, type Startable } from '@tribune/platform';
 import { RequiredServices, unreported, type ComponentStatus } from '@tribune/protocol';
@@ -13,7 +12,6 @@ const GRACE = `${COMPONENT_GRACE_MS / 1000} s`;
 
 /** Knows which of the node's components are there. Those of earlier versions do not attach, and count while their address responds. */
 export class Presence implements Startable {
-  private readonly expected: readonly PieceName[];
   private readonly absences: Absences;
   private readonly probes: RequiredServices;
 
@@ -24,9 +22,11 @@ export class Presence implements Startable {
   ) {
     const { config, ports } = agent;
     const { all, here, hasFixedAddresses, addresses } = config.pieces;
-    this.expected = all.filter((name) => !here.includes(name) && (name !== 'dns-gateway' || config.dns.length > 0));
-    this.absences = new Absences(this.expected, files.missing());
-    const probed = (hasFixedAddresses ? this.expected : []).map((name) => ({
+    const kinds = all.filter((name) => !here.includes(name) && (name !== 'dns-gateway' || config.dns.length > 0));
+    const saved = files.attendance();
+    // A released layout may lack a component, or keep the owner from its port, and must not fail for that.
+    this.absences = new Absences(kinds, hasFixedAddresses ? saved : { ...saved, expected: kinds });
+    const probed = (hasFixedAddresses ? kinds : []).map((name) => ({
       ...settingsAt(agent, name, addresses[name]),
       name,
       addresses: [addresses[name]],
@@ -53,22 +53,22 @@ export class Presence implements Startable {
 
   observe(elapsedMs: number): void {
     const { logger } = this.agent.ports;
-    const before = this.missing;
+    const { missing: before, expected } = this.absences;
     this.absences.observe((kind) => this.roster.running(kind) !== undefined || this.isUnattached(kind), elapsedMs);
     const { missing } = this;
-    if (missing.join() === before.join()) return;
+    if (missing.join() === before.join() && this.absences.expected.length === expected.length) return;
     for (const component of missing)
       if (!before.includes(component)) logger.error('a component is missing', { component });
     for (const component of before)
       if (!missing.includes(component)) logger.info('a component has returned', { component });
     this.files
-      .saveMissing(missing)
+      .saveAttendance(this.absences)
       .catch((error: unknown) => logger.warn('cannot record the missing components', { reason: messageOf(error) }));
   }
 
   /** Returns the status of each kind for which no attached program speaks. */
   statuses(): readonly ComponentStatus[] {
-    return this.expected.flatMap((kind) => {
+    return this.absences.expected.flatMap((kind) => {
       if (this.missing.includes(kind)) return unreported(kind, 'missing', `none has run for more than ${GRACE}`);
       if (this.hasAttached(kind)) return [];
       if (this.isUnattached(kind)) return { ...unreported(kind, 'ready', UNATTACHED), needsVolume: true };

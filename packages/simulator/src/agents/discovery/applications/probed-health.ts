@@ -95,7 +95,8 @@ export class ProbedHealth implements Health {
     const { world, id, model, node } = this.application;
     const span = world.since(world.nowMs - INTERVAL_MS - TIMEOUT_MS - BOUNDS.sync);
     const isDue = world.disturbances.isCalm(span, node.agent) && model.verdict('registered', span) === 'must';
-    if (isDue && Math.max(this.probedMs, this.registeredMs) < span.fromMs)
+    // A node without its health-runner has failed, and probes nothing.
+    if (isDue && !node.state.during(span).has('failed') && Math.max(this.probedMs, this.registeredMs) < span.fromMs)
       world.report([`regularProbes: ${id} on ${node.name} is not probed`]);
   }
 }
