@@ -136,6 +136,22 @@ const requirements = {
   },
 };
 
+const HANDLERS = ['catalog-api/src/areas/', 'consul-rpc/src/methods/', 'consul-rpc/src/streaming/', 'xds/src/server/'];
+
+/** Only the pipeline decides whether the token of a wait or stream is still valid. */
+const guardedWaits = {
+  create: (context) => {
+    if (!isIn(context, HANDLERS)) return {};
+    const reportIf = (pattern) => (node) =>
+      pattern.test(context.sourceCode.getText(node)) &&
+      context.report({ node, message: 'Wait or stream through the guards of @tribune/pipeline.' });
+    return {
+      MemberExpression: reportIf(/\b((grant|permit)\??\.(isCurrent|hold)|caller\.renew|call\.response)$/),
+      TSAsExpression: reportIf(/as Guarded</),
+    };
+  },
+};
+
 export default {
   meta: { name: 'tribune' },
   rules: {
@@ -175,6 +191,7 @@ export default {
       "Take the Clock of @tribune/platform. Node's own timers fire at once above 24.8 days.",
     ),
     'requests-with-length': withoutImportOf('request', 'Use sendRequest of @tribune/platform/http.'),
+    'guarded-waits': guardedWaits,
     requirements,
     'stored-names': storedNames,
     synchronous: ifAsync('A core must be synchronous.'),

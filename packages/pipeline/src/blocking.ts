@@ -39,7 +39,7 @@ export function block(
       else readAgain(read).then(send, fail);
     });
     if (!release) return;
-    unwatchToken = permit ? permit.hold(release) : parts.waits.add(grant, release);
+    unwatchToken = permit ? permit.hold(release) : parts.waits.add({ grant, outdated: release });
     if (options.consistency === 'stale' || options.cached) return;
     unwatchLeader = parts.leader.add((error) => {
       failure = error;

@@ -1,53 +1,85 @@
 import { changesAccess, type AccessControl, type Grant } from '@tribune/acl';
 import { STAGED_KEY } from '@tribune/model';
+import type { Clock, Timer } from '@tribune/platform';
 import { coversKey, type Delta, type View } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 
 interface Wait {
   readonly grant: Grant;
-  /** What the keys begin with that are waited for. */
-  readonly keys: readonly StoredName[];
-  readonly end: (hasOtherValues: boolean) => void;
+  /** The prefixes of the keys that are waited for. */
+  readonly keys?: readonly StoredName[] | undefined;
+  outdated(hasOtherValues: boolean): void;
 }
 
 const NOTHING = (): void => undefined;
-const NONE: readonly StoredName[] = [];
+const POLL_MS = 1_000;
+/** With more waits, each is polled less often. */
+const WAITS_PER_POLL = 2_000;
 
-/**
- * Blocking queries and streams with a token: they end at once when the token or its policies change, and those about keys also when
- * some clients get other values.
- */
+/** Tells waits and streams at once when their token or its policies change, or the canary values of their keys. */
 export class GrantedWaits {
   private readonly waits = new Set<Wait>();
   private readonly changedKeys = new Set<StoredName>();
+  /** The wait that was polled last comes last. */
+  private readonly polled = new Set<Wait>();
+  private timer: Timer | undefined;
   private isScheduled = false;
 
   constructor(
     view: View,
     private readonly access: AccessControl,
+    private readonly clock: Clock,
   ) {
     view.follow((_revision, deltas) => this.observe(deltas), ['entries']);
   }
 
   /** The returned function forgets the wait. */
-  add(grant: Grant, end: Wait['end'], keys = NONE): () => void {
-    if (!this.access.isEnabled && keys.length === 0) return NOTHING;
-    const wait = { grant, keys, end };
+  add(wait: Wait): () => void {
+    if (!this.access.isEnabled && !wait.keys?.length) return NOTHING;
     this.waits.add(wait);
-    return () => this.waits.delete(wait);
+    return () => this.delete(wait);
   }
 
-  /** Ends the waits that applied changes concern. A stream calls it before it sends, because that may precede the next turn. */
-  endOutdated(): void {
+  /** Also notices what the view does not show: an expiry, a replaced recovery token, and any change on a client agent. */
+  addPolled(wait: Wait): () => void {
+    if (this.access.isEnabled) {
+      this.polled.add(wait);
+      this.timer ??= this.nextPoll();
+    }
+    return this.add(wait);
+  }
+
+  /** Tells the waits that applied changes concern. A guard calls it before an output, because that may precede the next turn. */
+  notifyOutdated(): void {
     if (!this.isScheduled) return;
     this.isScheduled = false;
     const changed = [...this.changedKeys];
     this.changedKeys.clear();
-    const sees = ({ keys }: Wait): boolean => keys.some((start) => changed.some((key) => coversKey(start, key)));
+    const sees = ({ keys }: Wait): boolean => keys?.some((start) => changed.some((key) => coversKey(start, key))) ?? false;
     for (const wait of this.waits) {
       const hasOtherValues = sees(wait);
-      if (hasOtherValues || !wait.grant.isCurrent) wait.end(hasOtherValues);
+      if (hasOtherValues || !wait.grant.isCurrent) wait.outdated(hasOtherValues);
     }
+  }
+
+  private delete(wait: Wait): void {
+    this.waits.delete(wait);
+    if (!this.polled.delete(wait) || this.polled.size > 0) return;
+    this.timer?.cancel();
+    this.timer = undefined;
+  }
+
+  private nextPoll(): Timer {
+    return this.clock.setTimer(POLL_MS, () => {
+      this.timer = this.nextPoll();
+      let left = Math.min(this.polled.size, WAITS_PER_POLL);
+      for (const wait of this.polled) {
+        if (left-- === 0) return;
+        this.polled.delete(wait);
+        this.polled.add(wait);
+        if (!wait.grant.isCurrent) wait.outdated(false);
+      }
+    });
   }
 
   private observe(deltas: readonly Delta[]): void {
@@ -65,6 +97,6 @@ export class GrantedWaits {
   private schedule(): void {
     if (this.isScheduled) return;
     this.isScheduled = true;
-    setImmediate(() => this.endOutdated());
+    setImmediate(() => this.notifyOutdated());
   }
 }

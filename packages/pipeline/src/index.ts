@@ -4,7 +4,7 @@
  */
 export { Caller } from './caller';
 export { chain } from './chain';
-export { GrantedWaits } from './granted-waits';
+export type { Guards, Wait } from './guards';
 export { keyOf } from './key';
 export type { Demand, Operation, Reader } from './operation';
 export { answeredHere, Forward, TO_SERVER, Waiting, type Outcome, type Settled } from './outcome';
@@ -25,3 +25,4 @@ export { FRESH, hasHiddenRows, rowsFor, type Freshness, type GrantedRead } from 
 export { ReadDeadlines } from './read-deadlines';
 export type { PipelineSettings } from './stage';
 export { NO_PATH } from './stages/forwarding';
+export type { Guarded, GuardedAccess, TokenGuard } from './token-guard';

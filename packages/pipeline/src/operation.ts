@@ -1,6 +1,7 @@
 import type { KnownReach } from '@tribune/http-api';
 import type { Tenant } from '@tribune/tenancy';
 import type { Caller } from './caller';
+import type { Guards } from './guards';
 import type { Outcome } from './outcome';
 import type { Query, ReadOptions } from './query';
 
@@ -36,8 +37,8 @@ export interface Operation<Response = unknown> {
   decodeWithTenants?(): void;
   /** What the request asks of this process. Without it, the request is an agent's own, and is not counted. */
   readonly demand?: Demand;
-  /** Parses the arguments and does the work. The handler reads the state through `reader`. */
-  handle(reader: Reader): Outcome<Response>;
+  /** Parses the arguments and does the work. The handler reads the state through `reader`, and waits or streams through `guards`. */
+  handle(reader: Reader, guards: Guards): Outcome<Response>;
 }
 
 /** What the stage `fairness` needs to know of a request. */

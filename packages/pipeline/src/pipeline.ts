@@ -1,5 +1,6 @@
 import { Fence, KeyReads, LeaderHold, LeaderWatch } from '@tribune/replica';
 import { GrantedWaits } from './granted-waits';
+import { Guards } from './guards';
 import type { Operation } from './operation';
 import type { Outcome } from './outcome';
 import { SharedStatus } from './shared-status';
@@ -44,19 +45,26 @@ const STAGES = Stages.of<Operation>()
   .add(responseCache)
   .end(evaluation);
 
-export type Pipeline = <Response>(operation: Operation<Response>) => Outcome<Response>;
+export interface Pipeline {
+  <Response>(operation: Operation<Response>): Outcome<Response>;
+  readonly guards: Guards;
+}
 
 /** Creates the pipeline of one listener. An operation that has nothing to wait for passes it without a promise. */
 export function createPipeline(settings: PipelineSettings): Pipeline {
   const { state, view, access, clock, random } = settings;
   const hold = new LeaderHold(clock, random, settings);
   const fence = new Fence(state, view, hold);
-  return STAGES({
+  const waits = new GrantedWaits(view, access, clock);
+  const guards = new Guards(waits, clock);
+  const run = STAGES({
     ...settings,
     fence,
     status: new SharedStatus(state, view, clock),
     keyReads: new KeyReads(state, view, hold),
     leader: new LeaderWatch(state, view, fence, clock, settings),
-    waits: new GrantedWaits(view, access),
-  }) as Pipeline;
+    waits,
+    guards,
+  });
+  return Object.assign(run, { guards }) as Pipeline;
 }

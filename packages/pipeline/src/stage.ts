@@ -5,6 +5,7 @@ import type { StateApi } from '@tribune/protocol';
 import type { Fence, KeyReads, LeaderWatch, Permits, StoredAnswers } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { GrantedWaits } from './granted-waits';
+import type { Guards } from './guards';
 import type { Outcome } from './outcome';
 import type { SharedStatus } from './shared-status';
 
@@ -48,6 +49,7 @@ export interface Parts extends PipelineSettings {
   readonly keyReads: KeyReads;
   readonly leader: LeaderWatch;
   readonly waits: GrantedWaits;
+  readonly guards: Guards;
 }
 
 export type Step<Input> = (input: Input) => Outcome<unknown>;

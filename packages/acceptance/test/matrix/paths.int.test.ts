@@ -14,6 +14,7 @@ import { checkFullMemory, shrinkHeaps } from './checks/full-memory';
 import { checkOtherReads } from './checks/other-reads';
 import { checkHttpReads } from './checks/reads';
 import { reporting } from './checks/report';
+import { checkRevocation, REVOCATIONS } from './checks/revocation';
 import { checkWrites } from './checks/writes';
 import { DEFAULT, EUROPE, SHOP, type Tenant } from './fixture/tenants';
 import { World } from './fixture/world';
@@ -51,6 +52,14 @@ function testWrites(...tenants: readonly Tenant[]): void {
     reporting((report) => checkWrites(world, report, tenants)));
 }
 
+function testRevocation(): void {
+  test.each(REVOCATIONS)('every wait and stream ends when its token %s', (how) =>
+    reporting(async (report) => {
+      for (const agent of world.cluster.agents) await checkRevocation(world, report, agent, how);
+    }),
+  );
+}
+
 function testIndexes(tenant: Tenant): void {
   test('X-Consul-Index never decreases from one agent to the next', () =>
     reporting((report) => checkIndexes(world, report, tenant)));
@@ -75,6 +84,7 @@ describe('without tenancy', () => {
 
   // It reads the history often, which the writes make long.
   testIndexes(DEFAULT);
+  testRevocation();
 });
 
 describe('with tenancy', () => {
@@ -85,6 +95,7 @@ describe('with tenancy', () => {
   });
 
   testReads(...tenants);
+  testRevocation();
   describe('in default/shop', () => {
     test('the request rate applies on all paths', () => reporting((report) => checkRequestRate(world, report, SHOP)));
     testIndexes(SHOP);

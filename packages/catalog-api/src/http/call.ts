@@ -6,12 +6,16 @@ import {
   type Caller,
   type Demand,
   type GrantedRead,
+  type GuardedAccess,
+  type Guards,
   type Operation,
   type Outcome,
   type Query as ReadQuery,
   type ReadAccess,
   type Reader,
   type ReadOptions,
+  type TokenGuard,
+  type Wait,
 } from '@tribune/pipeline';
 import { announcesBody, inviteBody, type Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
@@ -83,6 +87,7 @@ export class Call implements Operation<Reply>, Demand {
   private ownSubject: string | undefined;
   private ownTenant: Tenant | undefined;
   private reader: Reader | undefined;
+  private guards: Guards | undefined;
 
   constructor(
     readonly request: IncomingMessage,
@@ -105,8 +110,9 @@ export class Call implements Operation<Reply>, Demand {
     this.hasTenants = true;
   }
 
-  handle(reader: Reader): Outcome<Reply> {
+  handle(reader: Reader, guards: Guards): Outcome<Reply> {
     this.reader = reader;
+    this.guards = guards;
     return this.decoded.route.handler(this);
   }
 
@@ -119,6 +125,16 @@ export class Call implements Operation<Reply>, Demand {
   /** Passes the stages of a read, for a handler that takes its rows from elsewhere, such as the journal. */
   admitRead(access: ReadAccess, options: ReadOptions): Promise<GrantedRead> {
     return answeredHere(this.read<GrantedRead>({ topics: [], access, evaluate: (_tables, read) => read }, options));
+  }
+
+  /** Waits for a result, which the request gets only if its token then still has the access. */
+  wait<Result>(wait: Wait<Result>): Promise<Result> {
+    return this.guards!.wait(this.caller, this.signal, wait);
+  }
+
+  /** Throws unless the token has this access, and returns the guard that a streamed body needs. */
+  guard(access: GuardedAccess): Promise<TokenGuard> {
+    return this.guards!.admit(this.caller, access);
   }
 
   get isRead(): boolean {

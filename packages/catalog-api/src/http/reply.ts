@@ -1,5 +1,5 @@
 import type { ServerResponse } from 'node:http';
-import type { Settled } from '@tribune/pipeline';
+import type { Guarded, Settled } from '@tribune/pipeline';
 import type { EncodedAnswer } from './encoded-answer';
 
 /** The answer of a route. {@link writeReply} adds `Vary`, the length, gzip, indentation and configured headers. */
@@ -22,8 +22,8 @@ export type ReplyBody =
   /** Encoded and shared by many requests, with its compressed form. */
   | { readonly kind: 'shared'; readonly bytes: SharedBody }
   /** Sent as it arrives, until the client disconnects. */
-  | { readonly kind: 'stream'; readonly chunks: AsyncIterable<string | Uint8Array> }
-  /** Sent after the headers by `begin`, which also watches how fast the client reads. Takes less memory than a stream. */
+  | { readonly kind: 'stream'; readonly chunks: Guarded<string | Uint8Array> }
+  /** Sent after the headers by `begin`, which asks its guard before each write, and watches how fast the client reads. Takes less memory than a stream. */
   | { readonly kind: 'live'; readonly begin: (response: ServerResponse) => void };
 
 /** An encoded body for many requests. Short ones are strings, which Node sends in one write with the headers. */
@@ -80,7 +80,7 @@ export function bytes(
 
 export function stream(
   contentType: string,
-  chunks: AsyncIterable<string | Uint8Array>,
+  chunks: Guarded<string | Uint8Array>,
   headers: readonly string[] = [],
 ): Reply {
   return { status: 200, headers: ['Content-Type', contentType, ...headers], body: { kind: 'stream', chunks } };

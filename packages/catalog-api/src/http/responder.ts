@@ -89,8 +89,7 @@ export class Responder {
   private tell({ method, url, socket }: IncomingMessage, elapsedMs: number): void {
     const latency = formatGoDuration(Math.round(elapsedMs * 1e6));
     const from = unmappedAddress(`${socket.remoteAddress}:${socket.remotePort}`);
-    const shown = url?.replace(/([?&]token=)[^&]*/g, '$1<hidden>');
-    this.logger.debug('Request finished', { method, url: shown, from, latency });
+    this.logger.debug('Request finished', { method, url: withoutToken(url), from, latency });
   }
 
   /** Throws, or fails later, if the answer cannot be sent. */
@@ -101,7 +100,7 @@ export class Responder {
   }
 
   fail(request: IncomingMessage, response: ServerResponse, error: unknown): void {
-    this.logger.error('request failed', { url: request.url, error: messageOf(error), stack: (error as Error)?.stack });
+    this.logger.error('request failed', { url: withoutToken(request.url), error: messageOf(error), stack: (error as Error)?.stack });
     if (response.headersSent) return void response.destroy();
     try {
       this.plain(request, response, text(500, messageOf(error)));
@@ -125,3 +124,5 @@ export class Responder {
     return this.logger.reaches?.('debug') ?? false;
   }
 }
+
+const withoutToken = (url = ''): string => url.replace(/([?&]token=)[^&]*/g, '$1<hidden>');

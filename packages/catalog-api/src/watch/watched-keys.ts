@@ -8,7 +8,7 @@ import type { Watches } from './watches';
 
 /**
  * The entries below a prefix, to be watched by this client. All share them, unless some clients have other values. When that begins or ends, the
- * watch has to be opened again: see `GrantedWaits`.
+ * watch has to be opened again: see `TokenGuard`.
  */
 export const watchedKeys = (watches: Watches, prefix: StoredName, rules: Authorizer, reader: KeyReader) =>
   hasStaged(watches.view.tables, prefix)

@@ -9,6 +9,7 @@ import {
   type Freshness,
   type Pipeline,
   type ReadOptions as Consistency,
+  type TokenGuard,
 } from '@tribune/pipeline';
 import { sleep, type Clock, type Random } from '@tribune/platform';
 import { RpcError, type StateApi } from '@tribune/protocol';
@@ -108,9 +109,10 @@ export class LocalState {
     const { clock } = this.parts;
     const waitMs = Math.min(options.MaxQueryTime / 1e6 || WAIT_MS, WAIT_MS_MAX);
     const untilMs = clock.monotonicMs() + waitMs;
-    const evaluated: DirectQuery<Evaluated<T>>['evaluate'] = (tables, { freshness }) => ({
+    const evaluated: DirectQuery<Evaluated<T> & { readonly guard: TokenGuard }>['evaluate'] = (tables, read) => ({
       ...query(tables),
-      freshness,
+      freshness: read.freshness,
+      guard: this.pipeline.guards.of(read),
       isFiltered: hasHiddenRows(tables),
     });
     let result = await this.evaluate(options.Token, evaluated, options.AllowStale ? STALE : LINEARIZABLE);
@@ -120,7 +122,7 @@ export class LocalState {
       const leftMs = untilMs - clock.monotonicMs();
       if (index > Number(options.MinQueryIndex) || leftMs <= 0 || signal.aborted)
         return { value, Index: index, KnownLeader: true, LastContact, ResultsFilteredByACLs: isFiltered };
-      await this.change(watch, leftMs, signal);
+      await this.change(watch, leftMs, signal, result.guard);
       result = await this.evaluate(options.Token, evaluated);
     }
   }
@@ -149,10 +151,22 @@ export class LocalState {
     enforce(await this.grant(secret), requirement);
   }
 
-  /** Resolves when one of the rows has changed, or when the wait is over. */
-  change(watch: readonly WatchKey[], waitMs: number, signal: AbortSignal): Promise<void> {
+  /** Returns the guard of a stream. Throws an `AccessError` for an unknown token. */
+  tokenGuard(token: string): Promise<TokenGuard> {
+    return this.evaluate(token, (_tables, read) => this.pipeline.guards.of(read));
+  }
+
+  /** Resolves when one of the rows has changed, when `guard` has ended, or when the wait is over. */
+  change(watch: readonly WatchKey[], waitMs: number, signal: AbortSignal, guard?: TokenGuard): Promise<void> {
     const { view, clock } = this.parts;
-    return sleep(clock, waitMs, signal, (wake) => view.park(watch, wake));
+    return sleep(clock, waitMs, signal, (wake) => {
+      const unpark = view.park(watch, wake);
+      guard?.watch(wake);
+      return () => {
+        guard?.release();
+        unpark();
+      };
+    });
   }
 
   /** Runs a query on the rows that the token may read. */

@@ -1,10 +1,9 @@
 import { once } from 'node:events';
 import { status, type ServerWritableStream, type UntypedServiceImplementation } from '@grpc/grpc-js';
-import { AccessError, type AccessControl } from '@tribune/acl';
-import { GrantedWaits } from '@tribune/pipeline';
+import { AccessError } from '@tribune/acl';
+import type { TokenGuard } from '@tribune/pipeline';
 import { messageOf, unmappedAddress } from '@tribune/platform';
 import type { Received, SubscribeProto } from '@tribune/protocol';
-import type { View } from '@tribune/state-store';
 import { isQualified } from '@tribune/tenancy';
 import { markedName } from '../community-guard';
 import type { ServerApi } from '../http/server-api';
@@ -23,8 +22,6 @@ const TOPICS: Readonly<Record<string, { readonly connect: boolean }>> = {
 export interface SubscriptionParts {
   readonly api: ServerApi;
   readonly state: LocalState;
-  readonly view: View;
-  readonly access: AccessControl;
   readonly datacenter: string;
 }
 
@@ -33,12 +30,7 @@ export interface SubscriptionParts {
  * answer with an empty list.
  */
 export class Subscriptions {
-  /** Ends subscriptions whose token has changed. */
-  private readonly waits: GrantedWaits;
-
-  constructor(private readonly parts: SubscriptionParts) {
-    this.waits = new GrantedWaits(parts.view, parts.access);
-  }
+  constructor(private readonly parts: SubscriptionParts) {}
 
   implementation(): UntypedServiceImplementation {
     return { subscribe: (call: SubscribeCall) => void this.serve(call) };
@@ -47,23 +39,22 @@ export class Subscriptions {
   private async serve(call: SubscribeCall): Promise<void> {
     const ender = new AbortController();
     call.on('cancelled', () => ender.abort());
-    let forget: (() => void) | undefined;
+    let guard: TokenGuard | undefined;
     try {
       const topic = TOPICS[call.request.Topic];
       if (!topic) return fail(call, status.UNIMPLEMENTED, `topic ${call.request.Topic} is not supported`);
-      const grant = await this.parts.state.evaluate(call.request.Token, (_tables, read) => read.grant);
-      forget = this.waits.add(grant, () => ender.abort());
+      guard = await this.parts.state.tokenGuard(call.request.Token);
       const subject = this.subjectOf(call.request, topic.connect);
       if (this.parts.state.guard.isActive && isQualified(subject.service))
         return fail(call, status.INVALID_ARGUMENT, markedName().message);
-      await this.follow(call, this.sightings(subject, call, ender.signal), ender.signal);
+      const events = guard.stream(ender.signal, (signal) => eventsOf(this.sightings(subject, call, signal), Number(call.request.Index)));
+      for await (const event of events) if (!call.write(event)) await once(call, 'drain', { signal: ender.signal });
     } catch (error) {
-      if (ender.signal.aborted) return;
+      if (ender.signal.aborted || guard?.hasEnded) return;
       fail(call, error instanceof AccessError ? status.PERMISSION_DENIED : status.UNAVAILABLE, messageOf(error));
     } finally {
-      if (ender.signal.aborted && !call.cancelled)
+      if (guard?.hasEnded && !call.cancelled)
         fail(call, status.ABORTED, 'the permissions of the token have changed');
-      forget?.();
     }
   }
 
@@ -78,17 +69,15 @@ export class Subscriptions {
     const isLocal = subject.datacenter === '' && subject.peer === '';
     return isLocal ? localHealth(state.for(asker.agent), subject, asker) : farHealth(api, subject, asker);
   }
+}
 
-  private async follow(call: SubscribeCall, sightings: AsyncIterable<Sighting>, signal: AbortSignal): Promise<void> {
-    const has = Number(call.request.Index);
-    let known: ReadonlyMap<string, Sight> | undefined;
-    for await (const { index, instances } of sightings) {
-      if (signal.aborted) return;
-      const next = new Map(instances.map((one) => [one.key, one]));
-      const events = known ? changes(index, known, next) : index === has ? [] : snapshot(index, next, has > 0);
-      known = next;
-      for (const event of events) if (!call.write(event)) await once(call, 'drain', { signal });
-    }
+/** `has` is the index of the instances that the client has already. */
+async function* eventsOf(sightings: AsyncIterable<Sighting>, has: number): AsyncGenerator<SubscriptionEvent> {
+  let known: ReadonlyMap<string, Sight> | undefined;
+  for await (const { index, instances } of sightings) {
+    const next = new Map(instances.map((one) => [one.key, one]));
+    yield* known ? changes(index, known, next) : index === has ? [] : snapshot(index, next, has > 0);
+    known = next;
   }
 }
 

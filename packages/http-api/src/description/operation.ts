@@ -84,6 +84,8 @@ export interface Operation extends Reach {
    * `launcher/test/permissions.slow.int.test.ts` asks each operation with and without it. @default nothing
    */
   readonly needs?: readonly Need[] | 'varies';
+  /** The response continues until the client disconnects. The generated tests revoke a token during it. */
+  readonly isStream?: boolean;
   readonly query?: readonly (SharedName | Parameter)[];
   readonly body?: Content;
   /** The body of a 200. Without it, the answer is empty. */

@@ -205,11 +205,13 @@ const process = operations(PROCESS, {
   },
   'GET /v1/agent/metrics/stream': {
     summary: 'The metrics every ten seconds, until the client disconnects',
+    isStream: true,
     needs: ['agent:read'],
     answer: json(metrics),
   },
   'GET /v1/agent/monitor': {
     summary: 'The log of the agent from now on, until the client disconnects',
+    isStream: true,
     needs: ['agent:read'],
     query: [parameter('loglevel', 'Default: `info`'), parameter('logjson', 'A JSON object in each line', flag)],
     answer: text,

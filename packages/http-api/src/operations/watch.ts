@@ -20,6 +20,7 @@ export const watch = operations(COMMON, {
       parameter('since', 'Continues after this revision. The header `Last-Event-ID` does the same', schema.uint64),
       parameter('heartbeat', 'Time between two signs of life, from `1s` to `60s`. Default: `1s`'),
     ],
+    isStream: true,
     answer: { 'text/event-stream': text['text/plain']! },
     others: { 429: { description: 'Too many streams on this agent' } },
   },

@@ -4,7 +4,7 @@ import { FRESH, type Read } from '../read';
 import type { Stage } from '../stage';
 
 /** Runs the operation's handler, and gives it the only way to the later stages. */
-export const handler: Stage<Operation, Read> = (_parts, next) => {
+export const handler: Stage<Operation, Read> = ({ guards }, next) => {
   const reader: Reader = (operation, query, options) =>
     next({
       operation,
@@ -15,5 +15,5 @@ export const handler: Stage<Operation, Read> = (_parts, next) => {
       fence: undefined,
       freshness: FRESH,
     }) as Outcome<never>;
-  return (operation) => operation.handle(reader);
+  return (operation) => operation.handle(reader, guards);
 };

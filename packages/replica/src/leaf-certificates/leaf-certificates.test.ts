@@ -112,6 +112,14 @@ describe('certificates of the services on an agent', () => {
     expect(await within(30_000, next)).toBe('ACL not found');
   });
 
+  test("the refusal of one token fails no other that has joined its request", async () => {
+    const signLeaf = authority.signLeaf.bind(authority);
+    const refusal = new ApiError({ code: 'PERMISSION_DENIED' }, 'ACL not found');
+    authority.signLeaf = (request, token) => (token === 't' ? signLeaf(request, token) : Promise.reject(refusal));
+    const outcomes = await Promise.allSettled(['deleted', 'expired', 't'].map((token) => leaves.current(web, token)));
+    expect(outcomes.map(({ status }) => status)).toEqual(['rejected', 'rejected', 'fulfilled']);
+  });
+
   test('a wait ends with its signal', async () => {
     const first = await leaves.current(web, 't');
     const abort = new AbortController();

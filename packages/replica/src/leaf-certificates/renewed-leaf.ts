@@ -30,7 +30,7 @@ export class RenewedLeaf {
   private renewAtMs = 0;
   /** Its root is no longer the active one. */
   private isReplaced = false;
-  private issuing: Promise<void> | undefined;
+  private issuing: { readonly token: string; readonly done: Promise<void> } | undefined;
   private readonly waiting = new Set<() => void>();
 
   constructor(
@@ -95,10 +95,13 @@ export class RenewedLeaf {
 
   /** While the last certificate is valid, the servers may be busy or away. */
   private async renewOr(token: string, keep: () => void): Promise<void> {
+    const attempt = (this.issuing ??= { token, done: this.issue(token).finally(() => (this.issuing = undefined)) });
     try {
-      await (this.issuing ??= this.issue(token).finally(() => (this.issuing = undefined)));
+      await attempt.done;
     } catch (thrown) {
       const isLater = thrown instanceof ApiError && RETRYABLE.has(thrown.code);
+      // The refusal of another caller's token says nothing about this one.
+      if (!isLater && attempt.token !== token) return this.renewOr(token, keep);
       if (!isLater || !this.valid) throw thrown;
       keep();
     }

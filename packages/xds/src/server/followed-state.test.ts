@@ -46,7 +46,7 @@ test('a change is used at once, and those that follow it are used together', asy
   expect(clock.pending).toBe(0);
 });
 
-test('a deleted token ends its client within ten seconds, although nothing else changes', async () => {
+test('a deleted token ends its client within a second, although nothing else changes', async () => {
   const grant = { accessor: 'a', authorizer: UNLIMITED, isCurrent: true };
   const resolve = () => {
     if (!grant.isCurrent) throw unknownToken();
@@ -56,7 +56,7 @@ test('a deleted token ends its client within ten seconds, although nothing else 
   const following = follow('a');
   await turn();
   grant.isCurrent = false;
-  clock.advance(10_000);
+  clock.advance(1_000);
   await expect(following).rejects.toThrow('ACL not found');
 });
 

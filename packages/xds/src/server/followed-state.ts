@@ -1,8 +1,9 @@
 import type { Grant } from '@tribune/acl';
+import type { GrantedRead, TokenGuard } from '@tribune/pipeline';
 import type { Clock, Timer } from '@tribune/platform';
 import { ApiError, senderOf, tokenOf, type Sender } from '@tribune/protocol';
 import type { ReadTables } from '@tribune/state-store';
-import { followersOf, type Follower, type Followers } from './followers';
+import { followersOf, type Followers } from './followers';
 import type { WatchGroup } from './shared-watches';
 import { withGrant, type GrantCollaborators } from './with-grant';
 
@@ -43,10 +44,10 @@ const PAUSE_MS = 200;
 export const WAITING_MAX = 20_000;
 
 /** The state as one token may read it, for as long as its client is connected. */
-export class FollowedState implements Follower {
+export class FollowedState {
   private readonly followers: Followers;
   private following: { readonly make: Make; readonly end: (error?: unknown) => void } | undefined;
-  private grant: Grant | undefined;
+  private guard: TokenGuard | undefined;
   private groups: readonly WatchGroup[] = [];
   private woken: WatchGroup[] = [];
   private pause: Timer | undefined;
@@ -64,7 +65,7 @@ export class FollowedState implements Follower {
 
   /** Something has changed that the result is made from. */
   readonly changed = (): void => {
-    if (!this.following || !this.grant || this.pause) return;
+    if (!this.following || !this.guard || this.pause) return;
     const { clock } = this.collaborators;
     const leftMs = this.madeMs + PAUSE_MS - clock.monotonicMs();
     if (leftMs > 0) this.pause = clock.setTimer(leftMs, this.resume);
@@ -83,6 +84,7 @@ export class FollowedState implements Follower {
     const { following, followers } = this;
     this.following = undefined;
     this.pause?.cancel();
+    this.guard?.release();
     followers.queue.remove(this.run);
     followers.watches.replace(this.wake, this.groups, []);
     followers.delete(this);
@@ -105,10 +107,6 @@ export class FollowedState implements Follower {
     });
   }
 
-  recheckToken(): void {
-    if (this.grant?.isCurrent === false) this.changed();
-  }
-
   private readonly wake = (group: WatchGroup): void => {
     this.woken.push(group);
     this.changed();
@@ -117,17 +115,26 @@ export class FollowedState implements Follower {
   private readonly run = (): void => {
     try {
       this.collaborators.admit?.();
-      const made = withGrant(this.collaborators, this.client.token, (grant) => this.make(grant));
+      const made = withGrant(this.collaborators, this.client.token, (_grant, read) => this.make(read));
       if (made instanceof Promise) made.catch(this.end);
     } catch (error) {
       this.end(error);
     }
   };
 
-  private make(grant: Grant): void {
+  /** The end of the guard makes the next result due, which the pipeline then refuses or filters anew. */
+  private watchToken(read: GrantedRead): void {
+    if (!this.following || (this.guard?.grant === read.grant && !this.guard.hasEnded)) return;
+    this.guard?.release();
+    this.guard = this.collaborators.pipeline.guards.of(read);
+    this.guard.watch(this.resume);
+  }
+
+  private make(read: GrantedRead): void {
+    const { grant } = read;
     const { followers, woken } = this;
     this.woken = [];
-    this.grant = grant;
+    this.watchToken(read);
     const { clock, charge } = this.collaborators;
     this.madeMs = clock.monotonicMs();
     const tables = followers.catalogFor(grant.authorizer, this.partition);

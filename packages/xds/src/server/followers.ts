@@ -1,16 +1,9 @@
 import { canReadCatalog, VisibleTables, type Authorizer } from '@tribune/acl';
-import type { Clock, Timer } from '@tribune/platform';
+import type { Clock } from '@tribune/platform';
 import type { ReadTables, View } from '@tribune/state-store';
 import { ANY_NAMESPACE } from '@tribune/tenancy';
 import { SharedWatches } from './shared-watches';
 import { UpdateQueue } from './update-queue';
-
-/** A token that was deleted, or has lost its access, is noticed after this time at the latest. */
-const RECHECK_MS = 10_000;
-
-export interface Follower {
-  recheckToken(): void;
-}
 
 interface VisibleCatalog {
   readonly of: ReadTables;
@@ -25,30 +18,27 @@ export class Followers {
   readonly watches: SharedWatches;
   /** This number increases with every change of the tables. */
   revision = 0;
-  private readonly all = new Set<Follower>();
+  private readonly all = new Set<object>();
   private readonly visible = new WeakMap<Authorizer, VisibleCatalog>();
-  private timer: Timer | undefined;
   private unfollow: (() => void) | undefined;
 
   constructor(
     private readonly view: View,
-    private readonly clock: Clock,
+    clock: Clock,
   ) {
     this.queue = new UpdateQueue(clock);
     this.watches = new SharedWatches(view);
   }
 
-  add(follower: Follower): void {
+  add(follower: object): void {
     if (this.all.add(follower).size > 1) return;
     this.revision++;
     this.unfollow = this.view.follow(() => void this.revision++, []);
-    this.recheckLater();
   }
 
-  delete(follower: Follower): void {
+  delete(follower: object): void {
     if (!this.all.delete(follower) || this.all.size > 0) return;
     this.unfollow?.();
-    this.timer?.cancel();
   }
 
   /**
@@ -67,13 +57,6 @@ export class Followers {
       readsAll.set(partition, canReadCatalog(authorizer, scope));
     }
     return readsAll.get(partition) ? of : filtered;
-  }
-
-  private recheckLater(): void {
-    this.timer = this.clock.setTimer(RECHECK_MS, () => {
-      this.recheckLater();
-      for (const follower of this.all) follower.recheckToken();
-    });
   }
 }
 

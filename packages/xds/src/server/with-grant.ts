@@ -1,5 +1,5 @@
 import type { Grant, LocalAccessControl } from '@tribune/acl';
-import { LOCAL, readOwnRows, type DirectQuery, type Pipeline } from '@tribune/pipeline';
+import { LOCAL, readOwnRows, type DirectQuery, type GrantedRead, type Pipeline } from '@tribune/pipeline';
 import { hasTenants, type View } from '@tribune/state-store';
 
 export interface GrantCollaborators {
@@ -12,13 +12,13 @@ export interface GrantCollaborators {
 export function withGrant<T>(
   collaborators: GrantCollaborators,
   token: string,
-  use: (grant: Grant) => T | Promise<T>,
+  use: (grant: Grant, read: GrantedRead) => T | Promise<T>,
 ): T | Promise<T> {
   const query: DirectQuery<T> = {
     topics: [],
     crossesTenants: true,
     access: { isFiltered: false },
-    evaluate: (_tables, { grant }) => use(grant),
+    evaluate: (_tables, read) => use(read.grant, read),
   };
   return readOwnRows(collaborators, {
     token,

@@ -17,6 +17,8 @@ export interface Sending {
   readonly caller: Caller;
   readonly subject: Subject;
   readonly naming: Naming;
+  /** Further members of a read over Consul's RPC. */
+  readonly rpcOptions?: object;
 }
 
 /** A read over gRPC, xDS or Consul's RPC. */
@@ -54,7 +56,7 @@ const overGrpc = readsOf(GRPC_METHODS).map(([method, twin]): OtherRead => ({
 const overRpc = readsOf(RPC_METHODS).map(([method, twin]): OtherRead => ({
   ...described(method, twin),
   isConsulRpc: true,
-  send: (sending) => sendRpc(method, { ...usualMembers(sending.subject), ...twin.request?.(sending.subject) }, sending),
+  send: (sending) => sendRpc(method, { ...usualMembers(sending.subject), ...twin.request?.(sending.subject), ...sending.rpcOptions }, sending),
 }));
 
 const nodeOf = ({ subject: { name }, naming }: Sending, suffix: string): XdsNode => ({

@@ -53,6 +53,7 @@ export class GrpcCall {
   private readonly messages: unknown[] = [];
   private readonly arriving: AsyncIterator<Buffer>;
   private error: ServiceError | undefined;
+  private isKeptOpen = false;
 
   constructor(
     readonly method: MethodDefinition<object, object>,
@@ -88,10 +89,19 @@ export class GrpcCall {
     }
   }
 
+  /** Leaves it to the server to end the call. The returned function reads it to that end. */
+  keepOpen(): () => Promise<Response> {
+    this.isKeptOpen = true;
+    return async () => {
+      while (await this.next());
+      return this.finish();
+    };
+  }
+
   /** Ends the call, and returns what has been read. */
   finish(): Response {
     const { error } = this;
-    this.stream.cancel();
+    if (!this.isKeptOpen) this.stream.cancel();
     return {
       status: error ? statusOfError(error) : statusOfResult(this.messages[0]),
       headers: {},

@@ -70,24 +70,21 @@ export class AgentSelfController {
 
   @Serves('GET /v1/agent/metrics/stream')
   async streamMetrics(call: Call): Promise<Reply> {
-    await this.access.require(call.caller, 'read');
-    const isShown = await shownMetrics(call);
-    const read = (): Promise<object> => agentMetricsJson(this.metrics, this.telemetry, isShown);
-    return { status: 200, headers: [], body: { kind: 'stream', chunks: metricsStream(read, this.clock, call.signal) } };
+    const guard = await call.guard(this.access.ofStreams);
+    const read = async (): Promise<object> => agentMetricsJson(this.metrics, this.telemetry, await shownMetrics(call));
+    const chunks = guard.stream(call.signal, (signal) => metricsStream(read, this.clock, signal));
+    return { status: 200, headers: [], body: { kind: 'stream', chunks } };
   }
 
   @Serves('GET /v1/agent/monitor')
   async monitor(call: Call): Promise<Reply> {
-    await this.access.require(call.caller, 'read');
+    const guard = await call.guard(this.access.ofStreams);
     const given = call.query.get('loglevel');
     const level = logLevelOf(given);
     if (!level) throw badRequest(`Unknown log level: ${given}`);
     const format = call.query.has('logjson') ? jsonLine : textLine;
-    return {
-      status: 200,
-      headers: [],
-      body: { kind: 'stream', chunks: logLines(this.log, level, format, call.signal) },
-    };
+    const chunks = guard.stream(call.signal, (signal) => logLines(this.log, level, format, signal));
+    return { status: 200, headers: [], body: { kind: 'stream', chunks } };
   }
 
   @Serves('PUT /v1/agent/reload')

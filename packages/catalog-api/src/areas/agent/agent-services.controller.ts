@@ -54,8 +54,6 @@ export class AgentServicesController {
     const { datacenter } = this.options;
     const { entry, hash } = await this.blocking.until(call, async () => {
       const [found] = await this.services.all((service) => service.id === id);
-      // The token may have changed while the request waited.
-      call.caller.renew();
       if (found) await call.caller.require(toRead.instance(found.service));
       else await call.caller.grant();
       const hash = found ? contentHash(found.service) : 'gone';

@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforceEnvoyCode, may, toRead, toWrite, type Requirement } from '@tribune/acl';
 import { proxyDestination, type CheckDefinition, type HealthCheck, type ServiceDefinition } from '@tribune/model';
-import type { Caller } from '@tribune/pipeline';
+import type { Caller, GuardedAccess } from '@tribune/pipeline';
 import type { AgentApi } from '@tribune/protocol';
 import { DEFAULT_NAME, inPartition, localName, withSuffix, type StoredName } from '@tribune/tenancy';
 import { HIDDEN_ROWS, isToldOfHidden } from '../../http/answers/read-access';
@@ -28,6 +28,11 @@ export class LocalAccess {
   /** The agent itself: its configuration, log and process. */
   async require(caller: Caller, permission: 'read' | 'write'): Promise<void> {
     await caller.require((permission === 'read' ? toRead : toWrite).agent(this.node));
+  }
+
+  /** What the streams of its log and metrics need. */
+  get ofStreams(): GuardedAccess {
+    return { requires: toRead.agent(this.node), isFiltered: false };
   }
 
   async requireNode(caller: Caller): Promise<void> {

@@ -1,10 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { parseGoDuration } from '@tribune/http-api';
-import type { Clock, Random } from '@tribune/platform';
+import type { Random } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Call } from '../../http/call';
 import type { CatalogApiOptions } from '../../http/options';
-import { CLOCK, OPTIONS, RANDOM } from '../../http/tokens';
+import { OPTIONS, RANDOM } from '../../http/tokens';
 import { LocalServices } from './local-services';
 
 /**
@@ -16,7 +16,6 @@ export class LocalBlocking {
   constructor(
     private readonly services: LocalServices,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
-    @Inject(CLOCK) private readonly clock: Clock,
     @Inject(RANDOM) private readonly random: Random,
   ) {}
 
@@ -24,17 +23,9 @@ export class LocalBlocking {
     const knownHash = call.query.get('hash');
     const waitMs = this.waitMs(call);
     if (knownHash === '') return read();
-    return this.services.follow(async () => {
-      const over = new AbortController();
-      call.onClose(() => over.abort());
-      const timer = this.clock.setTimer(waitMs, () => over.abort());
-      try {
-        return await this.untilOther(knownHash, read, over.signal);
-      } finally {
-        timer.cancel();
-        over.abort();
-      }
-    });
+    return this.services.follow(() =>
+      call.wait({ isFiltered: true, timeoutMs: waitMs, until: (signal) => this.untilOther(knownHash, read, signal) }),
+    );
   }
 
   private async untilOther<T extends { readonly hash: string }>(

@@ -1,8 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
-import { toWrite } from '@tribune/acl';
+import { toWrite, type Grant } from '@tribune/acl';
 import { FairRoom } from '@tribune/client-limits';
 import type { ReadOptions } from '@tribune/pipeline';
-import type { Clock } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import { LeafCertificates, type Leaf } from '@tribune/replica';
 import { localName, type StoredName } from '@tribune/tenancy';
@@ -12,7 +11,7 @@ import { tooManyQueries } from '../../http/http-error';
 import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import type { CatalogApiOptions } from '../../http/options';
-import { CLOCK, OPTIONS } from '../../http/tokens';
+import { OPTIONS } from '../../http/tokens';
 import { storedTail } from '../../http/local-tenant';
 import { byAuthority } from './authority-error';
 
@@ -25,7 +24,6 @@ export class LeafController {
 
   constructor(
     private readonly leaves: LeafCertificates,
-    @Inject(CLOCK) private readonly clock: Clock,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
@@ -43,22 +41,26 @@ export class LeafController {
     return json(leafJson(leaf), ['X-Consul-Index', String(leaf.index), 'X-Cache', ...cache]);
   }
 
-  private async next(call: Call, service: StoredName, { index, waitMs }: ReadOptions): Promise<Leaf> {
-    const { limits, defaultQueryTimeMs, maxQueryTimeMs } = this.options;
-    const grant = await call.caller.grant();
-    if (!this.room.hasRoomFor(grant, limits.blockingQueriesMax)) throw tooManyQueries();
-    const over = new AbortController();
-    const end = (): void => over.abort();
-    call.onClose(end);
-    const timer = this.clock.setTimer(Math.min(waitMs || defaultQueryTimeMs, maxQueryTimeMs), end);
+  private next(call: Call, service: StoredName, { index, waitMs }: ReadOptions): Promise<Leaf> {
+    const { defaultQueryTimeMs, maxQueryTimeMs } = this.options;
+    const { token } = call.caller;
+    return call.wait({
+      requires: toWrite.service(service),
+      isFiltered: false,
+      timeoutMs: Math.min(waitMs || defaultQueryTimeMs, maxQueryTimeMs),
+      until: (signal, grant) => this.counted(service, grant, () => this.leaves.next({ service }, { token, index, signal })),
+    });
+  }
+
+  private async counted(service: StoredName, grant: Grant, next: () => Promise<Leaf>): Promise<Leaf> {
+    if (!this.room.hasRoomFor(grant, this.options.limits.blockingQueriesMax)) throw tooManyQueries();
     const leave = this.room.enter(grant);
     this.countWaiting(service, 1);
     try {
-      return await this.leaves.next({ service }, { token: call.caller.token, index, signal: over.signal });
+      return await next();
     } finally {
       leave();
       this.countWaiting(service, -1);
-      timer.cancel();
     }
   }
 

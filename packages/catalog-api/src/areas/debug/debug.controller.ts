@@ -38,7 +38,9 @@ export class DebugController {
   async get(call: Call): Promise<Reply> {
     const refusal = await this.refusal(call);
     if (refusal) return refusal;
-    const { tail: name, signal } = call;
+    const { tail: name } = call;
+    const recorded = (until: (signal: AbortSignal) => Promise<Buffer>): Promise<Buffer> =>
+      call.wait({ requires: toRead.operator(), isFiltered: false, until });
     switch (name) {
       case '':
         return text(200, 'profile\nheap\ngoroutine\ntrace\ncmdline\n');
@@ -47,11 +49,11 @@ export class DebugController {
       case 'goroutine':
         return file(name, this.profiler.resources());
       case 'heap':
-        return file(name, await (this.heap ??= this.profiler.heap().finally(() => (this.heap = undefined))));
+        return file(name, await recorded(() => (this.heap ??= this.profiler.heap().finally(() => (this.heap = undefined)))));
       case 'profile':
-        return this.record(name, () => this.profiler.cpu(secondsOf(call), signal));
+        return this.record(name, () => recorded((signal) => this.profiler.cpu(secondsOf(call), signal)));
       case 'trace':
-        return file(name, await this.profiler.trace(secondsOf(call), signal));
+        return file(name, await recorded((signal) => this.profiler.trace(secondsOf(call), signal)));
       default:
         throw notFound('Unknown profile');
     }

@@ -21,17 +21,16 @@ export class EventWatch {
     this.logger = logger.child('event');
   }
 
-  /** Resolves at the next event, after `timeoutMs`, or when `signal` aborts. */
-  next(timeoutMs: number, signal: AbortSignal): Promise<void> {
+  /** Resolves at the next event, or when `signal` aborts. */
+  next(signal: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
       const done = (): void => {
         if (!this.waiters.delete(done)) return;
-        timer.cancel();
+        signal.removeEventListener('abort', done);
         if (this.waiters.size === 0) this.stop();
         resolve();
       };
       this.waiters.add(done);
-      const timer = this.clock.setTimer(timeoutMs, done);
       signal.addEventListener('abort', done, { once: true });
       if (!this.watching) void this.watch();
     });

@@ -1,7 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { AccessError, toRead, toWrite } from '@tribune/acl';
 import type { Caller } from '@tribune/pipeline';
-import { messageOf, type Clock, type Random } from '@tribune/platform';
+import { messageOf, type Random } from '@tribune/platform';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import type { MembershipApi, UserEvent } from '@tribune/protocol';
 import { visible, type Visible } from '../agent/local-access';
@@ -13,7 +13,7 @@ import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import type { CatalogApiOptions } from '../../http/options';
 import type { QueryResources } from '../../http/queries/query-run';
-import { CLOCK, MEMBERSHIP, OPTIONS, QUERY_RESOURCES, RANDOM } from '../../http/tokens';
+import { MEMBERSHIP, OPTIONS, QUERY_RESOURCES, RANDOM } from '../../http/tokens';
 import { eventIndex, eventJson } from './event.json';
 import { EventFilter } from './event-filter';
 import { EventWatch } from './event-watch';
@@ -32,7 +32,6 @@ export class EventController {
   constructor(
     private readonly watch: EventWatch,
     private readonly filter: EventFilter,
-    @Inject(CLOCK) private readonly clock: Clock,
     @Inject(MEMBERSHIP) private readonly membership: MembershipApi,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
     @Inject(RANDOM) private readonly random: Random,
@@ -59,20 +58,17 @@ export class EventController {
     const { index, waitMs } = blockingOptions(call);
     const given = call.query.get('index') === '' ? 0n : BigInt(call.query.get('index'));
     const name = call.query.get('name');
-    let events = await this.events(call.caller, name);
-    if (index > 0) {
-      const deadlineMs = this.clock.monotonicMs() + waitLimitMs(waitMs, this.options, this.random);
-      // An event for other agents does not end the wait.
-      while (indexOf(events.rows) === given && !call.signal.aborted) {
-        const leftMs = deadlineMs - this.clock.monotonicMs();
-        if (leftMs <= 0) break;
-        await this.watch.next(leftMs, call.signal);
-        // The token may have changed while the request waited.
-        call.caller.renew();
-        events = await this.events(call.caller, name);
+    const until = async (signal: AbortSignal): Promise<Visible<UserEvent>> => {
+      for (;;) {
+        const events = await this.events(call.caller, name);
+        // An event for other agents does not end the wait.
+        if (indexOf(events.rows) !== given || signal.aborted) return events;
+        await this.watch.next(signal);
       }
-    }
-    const { rows, headers } = events;
+    };
+    const { rows, headers } = await (index > 0
+      ? call.wait({ isFiltered: true, timeoutMs: waitLimitMs(waitMs, this.options, this.random), until })
+      : this.events(call.caller, name));
     return json(rows.map(eventJson), ['X-Consul-Index', String(indexOf(rows)), ...headers]);
   }
 

@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import type { Grant } from '@tribune/acl';
 import { FairRoom } from '@tribune/client-limits';
 import { sleep, type Clock } from '@tribune/platform';
 import type { JournalQuery } from '@tribune/protocol';
@@ -13,8 +14,6 @@ import { watchKeysOf } from '../../watch/watch-keys';
 
 /** A wait searches at most once in this time: who follows a busy cluster gets several changes with each answer. Milliseconds. */
 const ROUND_MS = 100;
-
-type Waiting = Pick<Call, 'caller' | 'signal'>;
 
 /** Blocking queries for changes. Only changes that a query finds end its wait. */
 @Injectable()
@@ -37,20 +36,21 @@ export class EventWait {
   }
 
   /** Resolves when there is a change above `index`, after `limitMs`, or when the client has left. Unless `isStale`, it rejects when the leader is lost. */
-  async above(
-    index: number,
-    query: JournalQuery,
-    limitMs: number,
-    { caller, signal }: Waiting,
-    isStale: boolean,
-  ): Promise<void> {
-    const grant = await caller.grant();
+  above(index: number, query: JournalQuery, limitMs: number, call: Call, isStale: boolean): Promise<void> {
+    const first: JournalQuery = { ...query, order: 'oldestFirst', limit: 1 };
+    return call.wait({
+      isFiltered: true,
+      timeoutMs: limitMs,
+      until: (signal, grant) =>
+        this.counted(grant, isStale, (over) => this.search(index, first, call.caller.token, AbortSignal.any([signal, over]))),
+    });
+  }
+
+  private async counted(grant: Grant, isStale: boolean, search: (over: AbortSignal) => Promise<void>): Promise<void> {
     if (!this.room.hasRoomFor(grant, this.options.limits.blockingQueriesMax)) throw tooManyQueries();
     const leave = this.room.enter(grant);
     const over = new AbortController();
     const end = (): void => over.abort();
-    const timer = this.clock.setTimer(limitMs, end);
-    signal.addEventListener('abort', end, { once: true });
     this.waits.add(end);
     let failure: Error | undefined;
     const unwatch = isStale
@@ -60,14 +60,12 @@ export class EventWait {
           end();
         });
     try {
-      await this.search(index, { ...query, order: 'oldestFirst', limit: 1 }, caller.token, over.signal);
+      await search(over.signal);
       if (failure) throw failure;
     } finally {
       unwatch?.();
       leave();
       this.waits.delete(end);
-      signal.removeEventListener('abort', end);
-      timer.cancel();
     }
   }
 

@@ -9,7 +9,7 @@ import {
   type RemoteCatalogs,
 } from '@tribune/federation';
 import { tokenAbroad } from '@tribune/pipeline/forwarding';
-import { createPipeline, GrantedWaits, keyOf, ReadDeadlines } from '@tribune/pipeline';
+import { createPipeline, keyOf, ReadDeadlines } from '@tribune/pipeline';
 import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
 import {
   KV_VALUE_BYTES_MAX,
@@ -113,7 +113,6 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
     options,
   );
   const { watches = new Watches(collaborators) } = collaborators;
-  const waits = new GrantedWaits(view, access);
   const history = new KeyHistory(fence, collaborators.journal);
   const renewals = new Renewals(state, clock);
   const leases = new Leases(writes, renewals, fence, view, random, options, membership);
@@ -125,11 +124,12 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
     isBesideServers: servers !== undefined,
     reaches: () => !asksServers(),
   });
+  const { guards } = pipeline;
   const deadlines = new ReadDeadlines(clock, options.leaderHoldMs);
   const { tenancy = tenancyOf(view), clientLimits: limits } = collaborators;
   const parts = { pipeline, deadlines, access, tenancy, view, limits };
   const own: Sender = { node: options.nodeName, address: '' };
-  const stateOf = (call: GrpcCall): PublicState => new PublicState({ leader, writes, watches, waits }, call);
+  const stateOf = (call: GrpcCall): PublicState => new PublicState({ leader, writes, watches, guards }, call);
   const catalogSources = (
     token: () => string,
     sender?: Sender,
@@ -163,7 +163,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
       pipedApi(CATALOG_METHODS, catalogSources(...client), clientOf(...client), parts),
     dnsCatalogFor(token) {
       const replica: Sources<LocalCalls<CatalogApi>>['replica'] =
-        permits && ((name, args) => replicatedWatch(view, name, args));
+        permits && ((name, args) => replicatedWatch({ view, guards }, name, args));
       return pipedApi(CATALOG_METHODS, { ...catalogSources(token), replica }, clientOf(token), parts);
     },
     readKey: (read) => readKey(read, parts),

@@ -1,5 +1,5 @@
 import type { Authorizer, Grant, Requirement } from '@tribune/acl';
-import { LINEARIZABLE, LOCAL, type Caller, type DirectQuery, type GrantedWaits } from '@tribune/pipeline';
+import { LINEARIZABLE, LOCAL, type Caller, type DirectQuery, type GrantedRead, type Guards } from '@tribune/pipeline';
 import {
   ApiError,
   invalidArgument,
@@ -29,7 +29,7 @@ export interface PublicStateCollaborators {
   readonly leader: LeaderWatch;
   readonly writes: Writes;
   readonly watches: Watches;
-  readonly waits: GrantedWaits;
+  readonly guards: Guards;
 }
 
 interface Followed<Item, Key> {
@@ -82,10 +82,14 @@ export class PublicState {
   }
 
   /** Returns the token's grant if it meets the requirement. */
-  authorize(requires?: Requirement, options = LOCAL): Promise<Grant> {
+  async authorize(requires?: Requirement, options = LOCAL): Promise<Grant> {
+    return (await this.admit(requires, options)).grant;
+  }
+
+  private admit(requires: Requirement | undefined, options: typeof LOCAL): Promise<GrantedRead> {
     const access = { requires, isFiltered: false };
     return withApiErrors(() =>
-      this.call.read({ topics: [], crossesTenants: true, access, evaluate: (_tables, { grant }) => grant }, options),
+      this.call.read({ topics: [], crossesTenants: true, access, evaluate: (_tables, read) => read }, options),
     );
   }
 
@@ -116,7 +120,7 @@ export class PublicState {
     return withApiErrors(() => this.collaborators.writes.commit(command, by));
   }
 
-  /** Ends when the token or its policies change. The client then resumes with a snapshot of what it may read. */
+  /** Ends when the token's permissions change. The client then resumes with a snapshot of what it may read. */
   watch<Item, Key>(
     name: string,
     project: (rules: Authorizer, grant: Grant) => Projection<Item, Key>,
@@ -146,40 +150,32 @@ export class PublicState {
   }
 
   private async *follow<Item, Key>(
-    { open, keys, requires }: Followed<Item, Key>,
-    { tenant = DEFAULT_TENANT, ...options }: WatchOptions & InTenant,
+    followed: Followed<Item, Key>,
+    options: WatchOptions & InTenant,
     signal: AbortSignal,
   ): AsyncGenerator<WatchEvent<Item, Key>> {
-    const { watches, waits, leader } = this.collaborators;
-    const grant = await this.authorize(requires, this.stale);
-    const leave = watches.admit(grant);
-    const changed = new AbortController();
-    const forget = waits.add(grant, () => changed.abort(), keys === undefined ? [] : [keys]);
+    const { watches, guards, leader } = this.collaborators;
+    const { keys, requires } = followed;
+    const guard = guards.of(await this.admit(requires, this.stale), keys === undefined ? undefined : [keys]);
+    const leave = watches.admit(guard.grant);
+    const over = new AbortController();
+    guard.watch(() => over.abort());
     let failure: StateError | undefined;
     const unwatch = options.isStale
       ? undefined
       : leader.add((error) => {
           failure = error;
-          changed.abort();
+          over.abort();
         });
-    const either = AbortSignal.any([signal, changed.signal]);
+    const either = AbortSignal.any([signal, over.signal]);
     try {
-      const { authorizer } = grant;
-      const staged = keys === undefined ? 1 : stagedAt(watches.view.tables);
-      // With other rules, or other values for some clients, a client has seen other items.
-      const common = staged > 1 ? `${watches.history}.${staged}` : watches.history;
-      const history = authorizer.isUnlimited ? common : `${common}@${authorizer.id}`;
-      const isKnown = (options.history ?? history) === history;
-      const asked = isKnown ? (options.fromRevision ?? 0) : 0;
-      await watches.catchUp(asked, either);
-      const fromRevision = asked < resumptionStart(watches.view.tables, tenant) ? 0 : asked;
-      const { subject, release } = await withApiErrors(() => open(grant));
+      const { history, fromRevision } = await this.startOf(followed, guard.grant, options, either);
+      const { subject, release } = await withApiErrors(() => followed.open(guard.grant));
       try {
         if (fromRevision > 0) await subject.recall(fromRevision);
+        // One write can wake thousands of watches, so this loop saves them the further generator of `guard.stream`.
         for await (const event of watchSubject(subject, fromRevision, either)) {
-          waits.endOutdated();
-          // A token can expire without any change.
-          if (changed.signal.aborted || !grant.isCurrent) break;
+          if (failure || guard.allowsOutput() !== true) break;
           yield { ...event, history };
         }
         if (failure) throw new ApiError({ code: 'UNAVAILABLE' }, failure.message, { cause: failure });
@@ -188,9 +184,27 @@ export class PublicState {
       }
     } finally {
       unwatch?.();
-      forget();
+      guard.release();
       leave();
     }
+  }
+
+  /** Returns where a watch resumes. From revision 0, it starts with a snapshot. */
+  private async startOf(
+    { keys }: Pick<Followed<unknown, unknown>, 'keys'>,
+    { authorizer }: Grant,
+    { tenant = DEFAULT_TENANT, ...options }: WatchOptions & InTenant,
+    signal: AbortSignal,
+  ): Promise<{ readonly history: string; readonly fromRevision: number }> {
+    const { watches } = this.collaborators;
+    const staged = keys === undefined ? 1 : stagedAt(watches.view.tables);
+    // With other rules, or other values for some clients, a client has seen other items.
+    const common = staged > 1 ? `${watches.history}.${staged}` : watches.history;
+    const history = authorizer.isUnlimited ? common : `${common}@${authorizer.id}`;
+    const isKnown = (options.history ?? history) === history;
+    const asked = isKnown ? (options.fromRevision ?? 0) : 0;
+    await watches.catchUp(asked, signal);
+    return { history, fromRevision: asked < resumptionStart(watches.view.tables, tenant) ? 0 : asked };
   }
 
   /** Counts this client among those that watch keys, until the returned function is called. */

@@ -1,7 +1,6 @@
 import type { Authorizer } from '@tribune/acl';
-import type { DirectQuery } from '@tribune/pipeline';
+import type { DirectQuery, Guards } from '@tribune/pipeline';
 import type { CatalogApi, Topic, Watch, WatchEvent } from '@tribune/protocol';
-import type { Permit } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import { instanceProjection } from '../../watch/projections/instances';
 import { nodeProjection } from '../../watch/projections/nodes';
@@ -10,29 +9,34 @@ import { watchedBy, type Projection } from '../../watch/projections/projection';
 /** No server has this history, so a watch that moves to a server starts with a snapshot there. */
 const HISTORY = 'replica';
 
+interface Replica {
+  readonly view: View;
+  readonly guards: Guards;
+}
+
 /**
  * Returns the query with which a client agent with ACLs serves a watch of its DNS gateway from its replica. A server then has one
  * subscription for each name instead of a gRPC stream, and the agent resumes all of them together after a failover. Every event
  * is a snapshot, and no watch ends when the leader is lost.
  */
 export function replicatedWatch(
-  view: View,
+  replica: Replica,
   method: keyof CatalogApi,
   args: readonly unknown[],
 ): DirectQuery<unknown> | undefined {
   if (method === 'watch') {
     const [service, { connect = false, kind, datacenter }, signal] = args as Parameters<CatalogApi['watch']>;
     if (service === '' || kind || datacenter) return undefined;
-    return queryOf(view, { kind: 'service', service }, (rules) => instanceProjection(service, connect, rules), signal);
+    return queryOf(replica, { kind: 'service', service }, (rules) => instanceProjection(service, connect, rules), signal);
   }
   if (method !== 'watchNodes') return undefined;
   const [{ node, datacenter }, signal] = args as Parameters<CatalogApi['watchNodes']>;
   if (!node || datacenter) return undefined;
-  return queryOf(view, { kind: 'node', node }, (rules) => nodeProjection(rules, node), signal);
+  return queryOf(replica, { kind: 'node', node }, (rules) => nodeProjection(rules, node), signal);
 }
 
 const queryOf = <Item, Key>(
-  view: View,
+  { view, guards }: Replica,
   topic: Topic,
   project: (rules: Authorizer) => Projection<Item, Key>,
   signal: AbortSignal,
@@ -42,23 +46,21 @@ const queryOf = <Item, Key>(
   crossesTenants: true,
   // DNS clients choose the names, and must not take all of the room that HTTP reads need.
   yieldsRoom: true,
-  evaluate: (_tables, { permit, grant }) => snapshots(view, permit!, project(grant.authorizer), signal),
+  // The watch ends with the permit. The caller then opens it again, and gets what the token may read by then.
+  evaluate: (_tables, read) => guards.of(read).stream(signal, (over) => snapshots(view, project(read.grant.authorizer), over)),
 });
 
-/** Ends with the permit; the caller then opens the watch again, and gets what the token may read by then. */
 async function* snapshots<Item, Key>(
   view: View,
-  permit: Permit,
   projection: Projection<Item, Key>,
   signal: AbortSignal,
 ): Watch<WatchEvent<Item, Key>> {
   let wake = (): void => undefined;
   let unpark = (): void => undefined;
   const interrupt = (): void => wake();
-  const release = permit.hold(interrupt);
   signal.addEventListener('abort', interrupt);
   try {
-    while (!signal.aborted && permit.isCurrent) {
+    while (!signal.aborted) {
       const woken = new Promise<void>((resolve) => (wake = resolve));
       unpark = view.park(watchedBy(projection, view.tables), interrupt);
       yield { kind: 'snapshot', revision: view.revision, history: HISTORY, items: projection.items(view.tables) };
@@ -67,6 +69,5 @@ async function* snapshots<Item, Key>(
   } finally {
     signal.removeEventListener('abort', interrupt);
     unpark();
-    release();
   }
 }

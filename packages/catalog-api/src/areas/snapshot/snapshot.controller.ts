@@ -21,13 +21,13 @@ export class SnapshotController {
   @Serves('GET /v1/snapshot')
   async save(call: Call): Promise<Reply> {
     const isStale = readOptions(call, 0).consistency === 'stale';
-    await call.caller.require(toWrite.acl());
+    const guard = await call.guard({ requires: toWrite.acl(), isFiltered: false });
     const { index, file } = await this.snapshots.save(isStale, call.signal, call.caller.token);
     const { leaderAddress, lastContactMs } = await this.state.status();
     const contactMs = isStale && Number.isFinite(lastContactMs) ? Math.round(lastContactMs) : 0;
     // Without a leader nothing can be remembered.
     const sent = isStale || call.query.has('pending') ? file : this.snapshots.remembered(file, call.caller);
-    return stream('application/x-gzip', sent, [
+    return stream('application/x-gzip', guard.download(call.signal, sent), [
       ...indexHeaders(index, { knownLeader: leaderAddress !== '', lastContactMs: contactMs }),
     ]);
   }

@@ -1,7 +1,9 @@
 import type { ServerResponse } from 'node:http';
-import type { Caller } from '@tribune/pipeline';
+import type { TokenGuard } from '@tribune/pipeline';
 import { Connection } from './connection';
 import type { EventStream } from './event-stream';
+
+const guard = { allowsOutput: () => true, watch: jest.fn() } as unknown as TokenGuard;
 
 test('a client that reads everything at once gets one event in each turn', () => {
   const events = ['a', 'b', 'c'];
@@ -15,7 +17,7 @@ test('a client that reads everything at once gets one event in each turn', () =>
   const written: string[] = [];
   const response = { write: (bytes: Buffer) => written.push(String(bytes)) > 0 } as unknown as ServerResponse;
   const ready = jest.fn();
-  const connection = new Connection(stream, {} as Caller, 1, { ready, authorize: () => true });
+  const connection = new Connection(stream, guard, 1, { ready, reopen: jest.fn() });
   connection.begin(response, false);
   for (let turn = 1; turn <= 3; turn++) {
     expect(ready).toHaveBeenCalledTimes(turn);
@@ -30,9 +32,9 @@ test('an event that cannot be made ends its stream only', () => {
     throw new Error('no such row');
   };
   const end = jest.fn();
-  const connection = new Connection({ topics: [], next } as unknown as EventStream, {} as Caller, 1, {
+  const connection = new Connection({ topics: [], next } as unknown as EventStream, guard, 1, {
     ready: jest.fn(),
-    authorize: () => true,
+    reopen: jest.fn(),
   });
   connection.begin({ end } as unknown as ServerResponse, false);
   connection.send(0);

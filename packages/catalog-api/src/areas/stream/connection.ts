@@ -1,6 +1,5 @@
 import type { ServerResponse } from 'node:http';
-import { UNLIMITED_GRANT, type Grant } from '@tribune/acl';
-import type { Caller } from '@tribune/pipeline';
+import type { TokenGuard } from '@tribune/pipeline';
 import { messageOf } from '@tribune/platform';
 import { withLocalNames } from '@tribune/tenancy';
 import type { Follower } from '../../watch/subject';
@@ -12,8 +11,8 @@ import type { EventStream, OpenTopic } from './event-stream';
 export interface ConnectionEvents {
   /** It has something to send, or can send again. */
   ready(connection: Connection): void;
-  /** Returns whether its topics show exactly what its token may read now. If not, it is ended or gets other topics. */
-  authorize(connection: Connection): boolean;
+  /** Its guard has ended, so it needs topics that show what its token may read now. */
+  reopen(connection: Connection): void;
 }
 
 /** An event stream and its client. */
@@ -22,21 +21,16 @@ export class Connection implements Follower {
   isQueued = false;
   /** The tick of the next heartbeat. */
   beatAt = 0;
-  /** What the token may do. */
-  grant: Grant = UNLIMITED_GRANT;
-  /** A canary value of its keys has changed since its topics were opened. */
-  hasOtherValues = false;
   /** It sends no events while its topics are being opened again. */
   isReopening = false;
   /** When the client has stopped reading. Milliseconds of the monotonic clock. */
   private stalledSinceMs: number | undefined;
   private response: ServerResponse | undefined;
   private output: EventOutput | undefined;
-  private forgetGrant: () => void = () => undefined;
 
   constructor(
     readonly stream: EventStream,
-    readonly caller: Caller,
+    public guard: TokenGuard,
     /** Ticks between two heartbeats. */
     readonly beatTicks: number,
     private readonly events: ConnectionEvents,
@@ -63,7 +57,7 @@ export class Connection implements Follower {
   send(nowMs: number): void {
     if (this.isOver || this.stalledSinceMs !== undefined) return;
     try {
-      if (!this.events.authorize(this)) return;
+      if (!this.isAllowed()) return;
       const text = this.stream.next();
       if (text === undefined) return;
       this.write(text, nowMs);
@@ -88,30 +82,35 @@ export class Connection implements Follower {
     if (!this.isOver) this.output!.end(endEvent(reason, retryMs));
   }
 
-  /** `forget` ends the wait for changes of the token. */
-  granted(forget: () => void): void {
-    this.forgetGrant();
-    this.forgetGrant = forget;
-  }
-
   /** The client may see other rows now. */
-  replace(topics: readonly OpenTopic[]): void {
+  replace(topics: readonly OpenTopic[], guard: TokenGuard): void {
     this.release();
+    this.guard = guard;
     this.stream.replace(topics);
     this.follow();
     this.events.ready(this);
   }
 
   close(): void {
-    this.forgetGrant();
     this.release();
   }
 
+  /** Runs before every event and heartbeat, and throws if the token no longer exists. */
+  private isAllowed(): boolean {
+    if (this.isReopening) return false;
+    if (this.guard.allowsOutput() === true) return true;
+    if (this.guard.refusal) throw this.guard.refusal;
+    this.events.reopen(this);
+    return false;
+  }
+
   private follow(): void {
+    this.guard.watch(() => this.changed());
     for (const { watched } of this.stream.topics) watched.subject.followers.add(this);
   }
 
   private release(): void {
+    this.guard.release();
     for (const { watched } of this.stream.topics) {
       watched.subject.followers.delete(this);
       watched.release();

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { enforce, type AccessControl, type Grant } from '@tribune/acl';
-import { GrantedWaits, type Caller } from '@tribune/pipeline';
+import { enforce, type Grant } from '@tribune/acl';
+import type { TokenGuard } from '@tribune/pipeline';
 import { messageOf, type Clock, type Logger, type Random, type Timer } from '@tribune/platform';
 import { STALLED_READER_MS } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
@@ -15,7 +15,7 @@ import type { Reply } from '../../http/reply';
 import { JournalReads } from '../journal/journal-reads';
 import { countWatcher } from '../kv/watchers/watching-clients';
 import type { CatalogApiOptions } from '../../http/options';
-import { ACCESS, CLOCK, LOGGER, OPTIONS, RANDOM, STATE } from '../../http/tokens';
+import { CLOCK, LOGGER, OPTIONS, RANDOM, STATE } from '../../http/tokens';
 import { stagedAt } from '../../watch/watched-keys';
 import { Watches } from '../../watch/watches';
 import { Connection, type ConnectionEvents } from './connection';
@@ -49,7 +49,6 @@ export interface StreamRequest {
 @Injectable()
 export class EventStreams {
   private readonly connections = new Set<Connection>();
-  private readonly waits: GrantedWaits;
   private readonly events: ConnectionEvents;
   private timer: Timer | undefined;
   private tick = 0;
@@ -61,23 +60,23 @@ export class EventStreams {
     private readonly watches: Watches,
     private readonly journal: JournalReads,
     private readonly leader: LeaderWatch,
-    @Inject(ACCESS) access: AccessControl,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(RANDOM) private readonly random: Random,
     @Inject(LOGGER) private readonly logger: Logger,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {
-    this.waits = new GrantedWaits(watches.view, access);
     const queue = new SendQueue(clock);
-    this.events = { ready: (one) => queue.ready(one), authorize: (one) => this.authorize(one) };
+    this.events = { ready: (one) => queue.ready(one), reopen: (one) => void this.reopen(one) };
   }
 
   async open(call: Call, { topics, since, heartbeatMs }: StreamRequest): Promise<Reply> {
     const { watches } = this;
-    const grant = await granted(call.caller, topics);
+    const guard = await call.guard({ isFiltered: true, keys: keysOf(topics) });
+    const { grant } = guard;
+    enforceTopics(grant, topics);
     call.onClose(admitted(watches, grant));
     if (since > watches.view.revision) await watches.catchUp(since, call.signal);
-    const opened = await this.opened(topics, grant, call.caller);
+    const opened = await this.opened(topics, guard);
     if (since > 0) for (const { watched } of opened) await watched.subject.recall(since);
     const stream = new EventStream(opened, since);
     // With other rules, other values for some clients, or an earlier namespace of this name, the client has seen other rows.
@@ -85,8 +84,8 @@ export class EventStreams {
     const staged = keysOf(topics).length > 0 ? stagedAt(tables) : 0;
     const changedAt = Math.max(grant.changedAt ?? 0, staged, resumptionStart(tables, call.tenant));
     if (since > 0 && changedAt > since) stream.reset();
-    const connection = new Connection(stream, call.caller, Math.ceil(heartbeatMs / TICK_MS), this.events);
-    this.add(connection, grant);
+    const connection = new Connection(stream, guard, Math.ceil(heartbeatMs / TICK_MS), this.events);
+    this.add(connection);
     call.onClose(() => this.remove(connection));
     call.onClose(this.leader.add(() => connection.end(noClusterLeader().message, this.retryMs())));
     for (const { keyPrefix: name } of topics)
@@ -108,12 +107,11 @@ export class EventStreams {
     return Math.round(this.random.next() * RETRY_MS);
   }
 
-  private add(connection: Connection, grant: Grant): void {
+  private add(connection: Connection): void {
     this.connections.add(connection);
     // Many can come at once.
     connection.beatAt = this.tick + 1 + (this.connections.size % connection.beatTicks);
     this.timer ??= this.nextTick();
-    this.follow(connection, grant);
   }
 
   private remove(connection: Connection): void {
@@ -124,57 +122,34 @@ export class EventStreams {
     this.timer = undefined;
   }
 
-  private follow(connection: Connection, grant: Grant): void {
-    connection.grant = grant;
-    const keys = keysOf(connection.stream.topics.map(({ topic }) => topic));
-    const wake = (hasOtherValues: boolean): void => {
-      connection.hasOtherValues ||= hasOtherValues;
-      connection.changed();
-    };
-    connection.granted(this.waits.add(grant, wake, keys));
-  }
-
-  /** Runs before every event and heartbeat, and throws if the token no longer exists. */
-  private authorize(connection: Connection): boolean {
-    if (connection.isReopening) return false;
-    this.waits.endOutdated();
-    const { caller, grant: before, hasOtherValues } = connection;
-    if (before.isCurrent && !hasOtherValues) return true;
-    caller.renew();
-    const grant = caller.grant();
-    // The same permissions must not cost a turn, or a full cache of tokens could evict the grant every time.
-    const isSame = !(grant instanceof Promise) && grant.authorizer.id === before.authorizer.id && !hasOtherValues;
-    if (isSame) this.follow(connection, grant);
-    else void this.reopen(connection);
-    return isSame;
-  }
-
   /** The token or its policies have changed, or the values of some clients. */
   private async reopen(connection: Connection): Promise<void> {
-    const { caller, stream } = connection;
-    const topics = stream.topics.map(({ topic }) => topic);
+    const topics = connection.stream.topics.map(({ topic }) => topic);
     connection.isReopening = true;
-    connection.hasOtherValues = false;
+    let guard: TokenGuard | undefined;
     try {
-      const grant = await granted(caller, topics);
-      const opened = await this.opened(topics, grant, caller);
-      if (!this.connections.has(connection)) return opened.forEach(({ watched }) => watched.release());
-      this.follow(connection, grant);
-      connection.replace(opened);
+      guard = await connection.guard.successor();
+      enforceTopics(guard.grant, topics);
+      // A canary value can change again while the topics are being opened.
+      guard.watch(() => connection.changed());
+      const opened = await this.opened(topics, guard);
+      if (this.connections.has(connection)) connection.replace(opened, guard);
+      else for (const { watched } of opened) watched.release();
     } catch (error) {
       connection.end(withLocalNames(messageOf(error)));
     } finally {
+      if (guard !== connection.guard) guard?.release();
       connection.isReopening = false;
     }
   }
 
   private async opened(
     topics: readonly Topic[],
-    { accessor, authorizer }: Grant,
-    { origin: { node, address } }: Caller,
+    { grant: { accessor, authorizer }, caller }: TokenGuard,
   ): Promise<readonly OpenTopic[]> {
     const { watches, journal, clock, logger } = this;
     const parts = { watches, journal, clock, logger };
+    const { node, address } = caller.origin;
     const reader = { node, address, accessor };
     const opened: OpenTopic[] = [];
     try {
@@ -216,10 +191,8 @@ export class EventStreams {
 
 const keysOf = (topics: readonly Topic[]): readonly StoredName[] => topics.flatMap(({ keyPrefix }) => keyPrefix ?? []);
 
-async function granted(caller: Caller, topics: readonly Topic[]): Promise<Grant> {
-  const grant = await caller.grant();
+function enforceTopics(grant: Grant, topics: readonly Topic[]): void {
   for (const { requires } of topics) if (requires) enforce(grant, requires);
-  return grant;
 }
 
 function admitted(watches: Watches, grant: Grant): () => void {

@@ -1,5 +1,6 @@
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
 import { posix } from 'node:path';
+import type { TokenGuard } from '@tribune/pipeline';
 import { messageOf, type Logger } from '@tribune/platform';
 import { headerText, sendRequest, throughProxy, type Asked } from '@tribune/platform/http';
 import { notFound } from '@tribune/platform/http-error';
@@ -31,6 +32,7 @@ export class MetricsProxy {
     // As in Consul, `?token=` is for the metrics server.
     const caller = call.caller.as(headerToken(call.headers));
     // Metrics are about all of them.
+    const guard = await call.guard({ isFiltered: true });
     await caller.requireAll('node', 'read');
     await caller.requireAll('service', 'read');
     const base = new URL(metricsProxy.baseUrl);
@@ -50,19 +52,19 @@ export class MetricsProxy {
       signal: call.signal,
     };
     try {
-      return this.replyOf(await ask(target));
+      return this.replyOf(await ask(target), guard, call.signal);
     } catch (error) {
       this.logger.error('the metrics server does not answer', { url: metricsProxy.baseUrl, reason: messageOf(error) });
       return empty(502);
     }
   }
 
-  private replyOf(response: IncomingMessage): Reply {
+  private replyOf(response: IncomingMessage, guard: TokenGuard, signal: AbortSignal): Reply {
     const headers = passedOn(response.rawHeaders, response.headers.connection);
     return {
       status: response.statusCode!,
       headers,
-      body: { kind: 'stream', chunks: bounded(response, this.bytesMax) },
+      body: { kind: 'stream', chunks: guard.download(signal, bounded(response, this.bytesMax)) },
     };
   }
 }
