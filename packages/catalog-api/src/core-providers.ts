@@ -5,6 +5,7 @@ import { Datacenters, PeerReads, Peers, PrimaryDatacenter, RemoteWrites } from '
 import { messageOf, Telemetry, type Clock, type Logger } from '@tribune/platform';
 import { EntryWrites, Fence, LeaderHold, LeaderWatch, TenancySwitch, Writes } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
+import { MeshDefault } from './http/mesh-default';
 import { RequestTokens } from './http/request-tokens';
 import { constructed } from './http/constructed';
 import { Parking } from './http/answers/parking';
@@ -107,6 +108,7 @@ const SHARED_PROVIDERS: Provider[] = [
   constructed(LeaderWatch, STATE, VIEW, Fence, CLOCK, OPTIONS),
   constructed(Writes, STATE, LeaderHold),
   constructed(EntryWrites, Writes, Fence, ACCESS),
+  constructed(MeshDefault, OPTIONS, ACCESS, VIEW),
   CatalogApiMetrics,
   {
     provide: QUERY_RESOURCES,

@@ -177,7 +177,9 @@ interface Known {
   readonly byPartition: Map<string, SharedResults>;
 }
 
-const KNOWN = { live: new WeakMap<ReadTables, Known>(), fixed: new WeakMap<ReadTables, Known>() };
+const newKnown = (): Record<'live' | 'fixed', WeakMap<ReadTables, Known>> => ({ live: new WeakMap(), fixed: new WeakMap() });
+/** The proxies of agents with different defaults for intentions share no results. */
+const KNOWN = { allowing: newKnown(), denying: newKnown() };
 const FOUNDATIONS = [CERTIFICATE_ROOT, TENANCY.kind];
 
 /** Begins a computation. Nearly every result names the trusted certificates, so all are forgotten when these change, and with the switch for tenants. */
@@ -189,7 +191,8 @@ export function readingOf(
   readonly configuration: Configuration;
 } {
   const { tables } = sources;
-  const known = sources.isLive ? KNOWN.live : KNOWN.fixed;
+  const { live, fixed } = sources.isAllowedByDefault === false ? KNOWN.denying : KNOWN.allowing;
+  const known = sources.isLive ? live : fixed;
   const index = latestEntryIndex(tables, FOUNDATIONS);
   if (known.get(tables)?.index !== index)
     known.set(tables, { index, isOn: hasTenants(tables), byPartition: new Map() });

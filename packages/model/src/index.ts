@@ -338,3 +338,4 @@ export {
   OWNER_TAG,
   REGISTRATION_DIRECTORIES,
 } from './node-components';
+export { defaultIntentionOf, isAllowedByDefault, type DefaultIntention, type IntentionSettings } from './default-intention';

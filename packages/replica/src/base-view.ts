@@ -21,6 +21,7 @@ const GAP_MS = 10_000;
 /** Common parts of full and partial views: a replica and its feed. */
 export abstract class BaseView implements FeedView {
   serverValueBytesMax: number | undefined;
+  serverIntentionPolicy: View['serverIntentionPolicy'];
   lastProgress: View['lastProgress'];
   protected readonly reader: FeedReader;
   protected readonly metrics: ReplicaMetrics;
@@ -143,6 +144,7 @@ export abstract class BaseView implements FeedView {
     this.disconnectedSinceMs = undefined;
     if (event.kind !== 'progress') return;
     this.serverValueBytesMax = event.valueBytesMax;
+    this.serverIntentionPolicy = event.intentionPolicy ?? this.serverIntentionPolicy;
     this.streamHistory = event.history ?? this.streamHistory;
     if (this.revision === event.revision && this.replica.isComplete) {
       const [atMs, { lastContactMs = Infinity }] = [this.collaborators.clock.monotonicMs(), event];

@@ -7,6 +7,7 @@ import { areDefaultKeyLimits, keyLimitHeaders } from '@tribune/protocol';
 import type { RequestBudget, StoredAnswers } from '@tribune/replica';
 import { configuredHeaders } from './agent-headers';
 import type { Call } from './call';
+import { meshDefaultHeaders } from './mesh-default';
 import type { CatalogApiOptions } from './options';
 import { StoredCopy } from './stored-copy';
 
@@ -57,13 +58,14 @@ export class Forwarder {
     const { to, datacenter } = destination;
     const translates = datacenter !== '' && reach.hasAddresses && this.options.translatesWanAddresses;
     const target = withStaleLimit(targetAfterWait(call.url, destination), call, this.options.discoveryMaxStaleMs);
+    const ofMesh = datacenter === '' && !reach.isDiscovery ? meshDefaultHeaders(this.options) : [];
     this.relayOver(to === 'server' ? servers! : agentFor(datacenter)!).pass({
       request,
       response,
       target,
       body: call.bodyRead,
       hasRead: (body) => (call.bodyRead = body),
-      headers: areDefaultKeyLimits(keyLimits) ? undefined : Object.entries(keyLimitHeaders(keyLimits)).flat(),
+      headers: areDefaultKeyLimits(keyLimits) ? ofMesh : [...ofMesh, ...Object.entries(keyLimitHeaders(keyLimits)).flat()],
       origin: caller.origin,
       token: to === 'server' ? caller.token : tokenAbroad(caller),
       sharedKey: sharedKey(call, destination),

@@ -109,8 +109,10 @@ export interface CatalogApiOptions {
   readonly dev: boolean;
   /** `connect.enabled`: servers have a certificate authority. */
   readonly connect: boolean;
-  /** `default_intention_policy`. @default that of access control */
+  /** `default_intention_policy`. @default `aclDefaultPolicy` */
   readonly defaultIntentionPolicy?: 'allow' | 'deny';
+  /** `acl.default_policy`, also while ACLs are off. @default that of access control */
+  readonly aclDefaultPolicy?: 'allow' | 'deny';
   /** `enable_central_service_config`: the agent shows its proxies with the settings of configuration entries. */
   readonly centralServiceConfig: boolean;
   readonly version: string;

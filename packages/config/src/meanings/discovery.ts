@@ -92,7 +92,7 @@ export const discoveryTopics: readonly Topic[] = [
     meanings: {
       'connect.enabled': 'Enables the [service mesh](../guides/mesh.md), on servers. It is on by default.',
       default_intention_policy:
-        '`allow` or `deny` for calls that no intention matches. The default follows `acl.default_policy`.',
+        '`allow` or `deny` for calls that no intention matches. The default follows `acl.default_policy`, even without `acl.enabled`. A `deny` on a server holds for all its proxies, and one on a client agent for the proxies there.',
       'connect.ca_provider':
         "Who holds the root of a new cluster's [CA](../guides/certificate-authority.md): `consul` (built in, the default), `vault` or `aws-pca`. Any other value gets a warning and the default.",
       'connect.ca_config':

@@ -35,6 +35,7 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
     dev: config.isDev,
     connect: config.certificateAuthority !== undefined,
     defaultIntentionPolicy: config.defaultIntentionPolicy,
+    aclDefaultPolicy: config.accessControl.defaultPolicy,
     centralServiceConfig: config.keys.enable_central_service_config,
     version: CONSUL_VERSION,
     limits: {

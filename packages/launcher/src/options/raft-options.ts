@@ -1,6 +1,8 @@
 import { join } from 'node:path';
 import { advertisedRpcHost, type AgentConfig } from '@tribune/config';
+import { defaultIntentionOf } from '@tribune/model';
 import { joinHostPort } from '@tribune/platform';
+import type { IntentionPolicy } from '@tribune/protocol';
 import type { RaftServerOptions } from '@tribune/raft-core';
 import { taggedAddressesOf, type AgentIdentity } from './identity';
 
@@ -30,7 +32,7 @@ export function raftOptionsOf(config: AgentConfig, { nodeId, dataPath }: AgentId
     featureGates: config.featureGates,
     enablesTenancy: config.enablesTenancy,
     valueBytesMax: config.keys.limits.kv_max_value_size,
-    intentionPolicy: config.certificateAuthority && (config.defaultIntentionPolicy ?? 'acl'),
+    intentionPolicy: config.certificateAuthority && announcedIntention(config),
     hasNamespaceMetrics: !config.keys.telemetry.disable_per_tenancy_usage_metrics,
     certificateAuthority: config.certificateAuthority,
     virtualNetwork: config.virtualNetwork,
@@ -50,4 +52,10 @@ function requestLimitsOf({ keys: { limits } }: AgentConfig): RaftServerOptions['
   const mode = limits.request_limits.mode.toLowerCase();
   if (mode !== 'permissive' && mode !== 'enforcing') return undefined;
   return { mode, ...(readRate >= 0 && { readRate }), ...(writeRate >= 0 && { writeRate }) };
+}
+
+/** Agents take `acl` for the default policy that is in force, which is `allow` while ACLs are off. */
+function announcedIntention(config: AgentConfig): IntentionPolicy {
+  const own = defaultIntentionOf(config);
+  return !config.defaultIntentionPolicy && (config.accessControl.isEnabled || own === 'allow') ? 'acl' : own;
 }

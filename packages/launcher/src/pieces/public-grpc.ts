@@ -1,6 +1,7 @@
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
 import { auditInterceptor, AuditLog, servePublicGrpc, type AuditSink, type CatalogApi } from '@tribune/catalog-api';
 import { sizeLimitsOf, type ListenAddress } from '@tribune/config';
+import { defaultIntentionOf } from '@tribune/model';
 import {
   DNS_SERVICE,
   dnsService,
@@ -37,6 +38,7 @@ export function publicGrpc({ config, ports, security, owner }: CompositionInput,
     servePublicGrpc(one, api, {
       nodeName,
       partition,
+      defaultIntention: defaultIntentionOf(config),
       callers: 'applications',
       discovery: discovery && { ...discovery, streams },
       tenancy: state.data.tenancy,

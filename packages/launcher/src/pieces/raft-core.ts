@@ -2,6 +2,7 @@ import { serverSecret, withRecoveryToken, type AccessControl } from '@tribune/ac
 import { fairnessOf } from '@tribune/client-limits';
 import { ownRpcAddress } from '@tribune/config';
 import type { ConsulFollower } from '@tribune/consul-rpc/follower';
+import { defaultIntentionOf, isAllowedByDefault } from '@tribune/model';
 import { createRaftServer, type Predecessor, type RaftServer } from '@tribune/raft-core';
 import { TokenUseReport } from '@tribune/replica';
 import type { Startable } from '@tribune/platform';
@@ -183,7 +184,7 @@ function consulAgentsOf(
   return consulAgents(
     {
       ...{ ...ports, ...needs, datacenter: config.datacenter, logger: ports.logger.child('consul') },
-      isAllowedByDefault: (config.defaultIntentionPolicy ?? access.defaultPolicy) !== 'deny',
+      isAllowedByDefault: isAllowedByDefault(defaultIntentionOf(config)),
       acceptHttp: (connection) => void Promise.resolve(catalog.accept(connection)).catch(() => connection.destroy()),
       findToken: (secret) => catalog.findToken(secret),
       catalogFor: (token) => catalog.api().catalogFor(token),

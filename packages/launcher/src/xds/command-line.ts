@@ -1,3 +1,4 @@
+import { defaultIntentionOf, isAllowedByDefault, type DefaultIntention, type IntentionSettings } from '@tribune/model';
 import {
   accessSpecs,
   CodedError,
@@ -61,7 +62,12 @@ export function readCommandLine(flags: Flags): CommandLine {
     servers: flags['state-address'].split(',').map((address) => address.trim()),
     admin,
     isSecondary: !['', flags.datacenter].includes(flags['primary-datacenter']),
-    isAllowedByDefault: (policy || flags['acl-default-policy']) !== 'deny',
+    isAllowedByDefault: isAllowedByDefault(defaultIntentionOf(intentionSettings(flags))),
     logLevel,
   };
 }
+
+const intentionSettings = (flags: Flags): IntentionSettings => ({
+  defaultIntentionPolicy: (flags['default-intention-policy'] || undefined) as DefaultIntention | undefined,
+  accessControl: { defaultPolicy: flags['acl-default-policy'] === 'deny' ? 'deny' : 'allow' },
+});

@@ -1,4 +1,5 @@
 import type { AgentConfig } from '@tribune/config';
+import { defaultIntentionOf } from '@tribune/model';
 import { dnsOptionsOf } from '../options/dns-options';
 
 type Flags = Readonly<Record<string, string | number | boolean>>;
@@ -12,7 +13,7 @@ export function xdsArguments(config: AgentConfig, state: string, sockets: Record
     ...{ domain, 'alt-domain': altDomain, recursors: settings.recursors.join(',') },
     datacenter: config.datacenter,
     'primary-datacenter': config.primaryDatacenter,
-    'default-intention-policy': config.defaultIntentionPolicy ?? '',
+    'default-intention-policy': defaultIntentionOf(config),
     'state-address': state,
     'grpc-address': `unix:${sockets.grpc}`,
     'tunnel-path': sockets.tunnel,

@@ -104,6 +104,7 @@ export function addProxyServices(
       {
         token: call.token,
         agentNode: call.agentNode,
+        agentDefault: call.agentDefault,
         write: (response) => call.write(responseBytes(response)),
         refuse: (code, details) => call.end({ code, details }),
       },

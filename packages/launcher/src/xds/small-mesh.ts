@@ -1,4 +1,5 @@
 import type { LocalAccessControl } from '@tribune/acl';
+import { defaultIntentionOf, isAllowedByDefault } from '@tribune/model';
 import type { Startable } from '@tribune/platform';
 import { connectAnsweringServers, GrpcServer, unavailable } from '@tribune/protocol';
 import type { CompositionInput, DataPlane } from '../composition/composition';
@@ -51,7 +52,7 @@ export class SmallMesh {
       datacenter: config.datacenter,
       dnsDomains: [domain, altDomain].filter((one) => one !== ''),
       dnsRecursors: settings.recursors,
-      isAllowedByDefault: (config.defaultIntentionPolicy ?? data.access.defaultPolicy) === 'allow',
+      isAllowedByDefault: isAllowedByDefault(defaultIntentionOf(config)),
     };
     const connected = (change: 1 | -1): void => void (this.proxies += change);
     const admit = (): void => {

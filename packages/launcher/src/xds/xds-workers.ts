@@ -69,7 +69,7 @@ export class XdsWorkers {
       const loads = this.workers.map(({ tunnel }) => tunnel.streams);
       const { server, tunnel } = this.workers[loads.length > 1 ? chosenWorker(service, loads, this.share.streams) : 0]!;
       server.component.use();
-      tunnel.open(call, { token, agentNode: senderNode(sender) }, first);
+      tunnel.open(call, { token, agentNode: senderNode(sender), agentDefault: sender.defaultIntention }, first);
       const ended = this.balance?.add({ proxy, move: () => void call.emit('error', MOVE) });
       if (ended) call.once('close', ended);
     });

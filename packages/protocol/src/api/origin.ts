@@ -14,6 +14,8 @@ export interface Origin {
 export interface Sender extends Pick<Origin, 'node' | 'address'> {
   /** The partition of that agent, which only the calls of xDS name. @default default */
   readonly partition?: string;
+  /** That agent's default for the calls that no intention matches. Only the calls of xDS name it. */
+  readonly defaultIntention?: 'allow' | 'deny' | undefined;
   /** The `kv_max_value_size` of that agent, if it has forwarded the request. */
   readonly valueBytesMax?: number;
   /** That agent has verified the token of a DNS query, for a gateway that has no tokens. */

@@ -133,7 +133,7 @@ export type FeedEvent =
       readonly history?: string;
       /** Is in the first progress of a server that follows the tokens of clients. */
       readonly defaultPolicy?: string;
-      /** It comes with `defaultPolicy`, unless the server is older or has no service mesh. */
+      /** It is in the first progress, unless the server is older or has no service mesh. */
       readonly intentionPolicy?: IntentionPolicy;
       /** `revision` includes everything that was committed before this `fence` request arrived. The first progress has 0. */
       readonly fenceId?: number;

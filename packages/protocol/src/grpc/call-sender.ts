@@ -9,6 +9,7 @@ export const SENDER_METADATA = 'x-tribune-sender-bin';
 
 const VALUE_LIMIT_METADATA = 'x-tribune-value-limit';
 const KNOWN_TOKEN_METADATA = 'x-tribune-known-token';
+const DEFAULT_INTENTION_METADATA = 'x-tribune-default-intention';
 
 const TENANT_METADATA = { partition: 'x-consul-partition', namespace: 'x-consul-namespace' } as const;
 
@@ -52,13 +53,19 @@ export function withSender(metadata: Metadata, sender: Sender | undefined): Meta
   own.set(SENDER_METADATA, Buffer.from(`${sender.address} ${senderNode(sender)}`));
   if (sender.valueBytesMax !== undefined) own.set(VALUE_LIMIT_METADATA, String(sender.valueBytesMax));
   if (sender.hasKnownToken) own.set(KNOWN_TOKEN_METADATA, '1');
+  if (sender.defaultIntention === 'deny') own.set(DEFAULT_INTENTION_METADATA, 'deny');
   return own;
 }
 
 function decoded(text: string, { metadata }: Call): Sender {
   const end = text.indexOf(' ');
   const [address, node] = [text.slice(0, end), decodedName(text.slice(end + 1))];
-  const sender = { address, node: localName(node), ...(isQualified(node) && { partition: tenantOf(node).partition }) };
+  const sender: Sender = {
+    address,
+    node: localName(node),
+    ...(isQualified(node) && { partition: tenantOf(node).partition }),
+    ...(metadata.get(DEFAULT_INTENTION_METADATA)[0] === 'deny' && { defaultIntention: 'deny' }),
+  };
   if (metadata.get(KNOWN_TOKEN_METADATA).length > 0) return { ...sender, hasKnownToken: true };
   const valueBytesMax = Number(metadata.get(VALUE_LIMIT_METADATA)[0]);
   return valueBytesMax > 0 ? { ...sender, valueBytesMax } : sender;

@@ -121,7 +121,7 @@ class Server implements RaftServer {
       options.feedHistory,
       () => this.core?.stateReplaced(),
       () => this.voters(),
-      { valueBytesMax: options.valueBytesMax, isCurrent: () => this.canCheckTokens },
+      { valueBytesMax: options.valueBytesMax, intentionPolicy: options.intentionPolicy, isCurrent: () => this.canCheckTokens },
     );
     this.members = new LanMembers(
       options.datacenter,
@@ -392,7 +392,6 @@ class Server implements RaftServer {
       limits: this.limits,
       charge: fairnessOf(this.collaborators).charge,
       readKey: this.collaborators.readKey,
-      intentionPolicy: this.options.intentionPolicy,
       get node() {
         return core().node;
       },

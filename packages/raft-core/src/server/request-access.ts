@@ -98,12 +98,11 @@ export class RequestAccess {
   /** Undefined without access control. */
   tokenSource(
     countsReads: TokenSource['countsReads'],
-    intentionPolicy?: TokenSource['intentionPolicy'],
   ): TokenSource | undefined {
     const { control, view } = this;
     if (!control.isEnabled) return undefined;
     const { defaultPolicy } = control;
-    return { defaultPolicy, intentionPolicy, view, countsReads, grantOf: this.grantOf.bind(this) };
+    return { defaultPolicy, view, countsReads, grantOf: this.grantOf.bind(this) };
   }
 
   /** Undefined: everything. */

@@ -6,7 +6,6 @@ import { rateLimited, renewAndRead, RETRY_ELSEWHERE } from '@tribune/protocol';
 import type { LeaseKey, LeaseRenewal } from '@tribune/model';
 import type {
   FenceResult,
-  IntentionPolicy,
   KeyRead,
   KeyResult,
   LeaderStatus,
@@ -55,7 +54,6 @@ export interface StateBindingParts extends ConfirmationParts {
   readonly feed: FeedHub;
   readonly charge: Charge;
   readonly readKey: RaftServerCollaborators['readKey'];
-  readonly intentionPolicy?: IntentionPolicy | undefined;
   /** Undefined: no quorum confirms that this server leads. */
   readonly renewLeases: (leases: readonly LeaseKey[]) => Promise<readonly LeaseRenewal[] | undefined>;
   /** Node name of a server, '' when gossip does not know it. */
@@ -107,11 +105,11 @@ export class StateBinding implements StateApi {
   }
 
   feed(signal: AbortSignal, token = '', address?: string): ReturnType<StateApi['feed']> {
-    const { feed, access, limits, intentionPolicy } = this.parts;
+    const { feed, access, limits } = this.parts;
     return feed.open(
       signal,
       access.visibilityOf(token),
-      access.tokenSource((topic, grant) => limits.countsReads(topic, grant), intentionPolicy),
+      access.tokenSource((topic, grant) => limits.countsReads(topic, grant)),
       this.deferred.forStream(),
       feedCharge(this.parts.charge, token, address),
     );

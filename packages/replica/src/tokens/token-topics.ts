@@ -1,6 +1,6 @@
 import { canReadTopicName, decodeTerms } from '@tribune/acl';
 import { BoundedMap, type Clock } from '@tribune/platform';
-import type { FeedEvent, FeedRequest, IntentionPolicy, Sender, Topic } from '@tribune/protocol';
+import type { FeedEvent, FeedRequest, Sender, Topic } from '@tribune/protocol';
 import { topicKey, type Replica } from '@tribune/state-store';
 import type { AgeRule } from '../age-rule';
 import { BorrowedPermit, TokenLease, TopicLease, type Permit } from './permit';
@@ -33,8 +33,6 @@ export type PermitUse = 'once' | 'stale' | 'held' | 'cached';
 export interface Permits {
   /** The current server follows the tokens of clients. */
   readonly areServed: boolean;
-  /** The latest server has announced this. It stays known during an outage. */
-  readonly intentionPolicy?: IntentionPolicy | undefined;
   /**
    * While the permit is current, the view has all rows of the topic, and unless they are borrowed, the token may read them. Undefined
    * if only a server can answer. Throws an `AccessError` if `down_policy` forbids the use of a known token.
@@ -88,7 +86,6 @@ const hasTopics = (lease: Lease): boolean => lease instanceof TokenLease && leas
 
 /** The tokens of clients and the topics that they read, on the feed of a partial view. The server decides about each of them. */
 export class TokenTopics implements Permits {
-  intentionPolicy: IntentionPolicy | undefined;
   /** In the order of creation, so a token comes before its topics. */
   private readonly leases = new Map<number, Lease>();
   private readonly tokens = new Map<string, TokenLease>();
@@ -209,8 +206,7 @@ export class TokenTopics implements Permits {
     this.feed.rule.trustsToken(this.feed.disconnectedMs()) &&
     (expiresMs === Infinity || this.feed.clock.wallMs() <= expiresMs);
 
-  private meet({ defaultPolicy, intentionPolicy }: FeedEvent & { kind: 'progress' }): void {
-    this.intentionPolicy = intentionPolicy;
+  private meet({ defaultPolicy }: FeedEvent & { kind: 'progress' }): void {
     this.server = defaultPolicy === this.options.defaultPolicy ? 'serves' : 'declines';
     for (const lease of this.leases.values()) {
       if (this.areServed) this.send(lease);

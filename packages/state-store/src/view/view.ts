@@ -18,6 +18,8 @@ export interface View {
   readonly lastProgress?: { readonly atMs: number; readonly lastContactMs: number } | undefined;
   /** A replica has the `kv_max_value_size` of its latest server, if that is below the default. */
   readonly serverValueBytesMax?: number | undefined;
+  /** A replica has the mesh's default that a server has announced last, also during an outage. `acl` means that of the ACLs. */
+  readonly serverIntentionPolicy?: 'allow' | 'deny' | 'acl' | undefined;
   /** It has the rows of the topics that are read, and no others. */
   readonly isPartial?: boolean;
   /**

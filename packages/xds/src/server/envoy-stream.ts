@@ -1,6 +1,6 @@
 import { status } from '@grpc/grpc-js';
 import { type Grant } from '@tribune/acl';
-import { partitionOfName } from '@tribune/model';
+import { isAllowedByDefault, partitionOfName, type DefaultIntention } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import type { DiscoveryProto, Received } from '@tribune/protocol';
 import { localName, readable, type StoredName } from '@tribune/tenancy';
@@ -21,6 +21,8 @@ export interface EnvoyConnection {
   readonly token: string;
   /** The stored name of the agent that Envoy is connected to. Only this service's sender has its partition. */
   readonly agentNode: StoredName;
+  /** That agent's default for the calls that no intention matches. */
+  readonly agentDefault?: DefaultIntention | undefined;
   write(response: DeltaResponse): void;
   refuse(code: status, details: string): void;
 }
@@ -63,7 +65,8 @@ export class EnvoyStream {
   }
 
   private async follow(wire: Received<DiscoveryProto['Node']>): Promise<void> {
-    const { options, collaborators, ended } = this;
+    const { collaborators, ended } = this;
+    const options = withAgentDefault(this.options, this.envoy);
     try {
       const { node, id } = await withGrant(collaborators, this.envoy.token, (grant) =>
         this.registrationOf(wire, grant),
@@ -99,4 +102,9 @@ export class EnvoyStream {
     this.close();
     this.envoy.refuse(code, details);
   }
+}
+
+function withAgentDefault(options: XdsOptions, { agentDefault }: EnvoyConnection): XdsOptions {
+  const isAllowed = isAllowedByDefault(options.isAllowedByDefault ? 'allow' : 'deny', agentDefault);
+  return isAllowed === options.isAllowedByDefault ? options : { ...options, isAllowedByDefault: isAllowed };
 }

@@ -7,6 +7,7 @@ import type { Call } from '../../http/call';
 import type { CatalogApiOptions } from '../../http/options';
 import type { QueryResources } from '../../http/queries/query-run';
 import type { Reply } from '../../http/reply';
+import { MeshDefault } from '../../http/mesh-default';
 import { RequestTokens } from '../../http/request-tokens';
 import { Serves } from '../../http/route';
 import { CLOCK, OPTIONS, QUERY_RESOURCES, RANDOM, VIEW } from '../../http/tokens';
@@ -24,6 +25,7 @@ export class ApplyController {
     readonly keyChanges: KeyChanges,
     readonly primary: PrimaryDatacenter,
     readonly tokens: RequestTokens,
+    readonly meshDefault: MeshDefault,
     @Inject(VIEW) readonly view: View,
     @Inject(CLOCK) readonly clock: Clock,
     @Inject(RANDOM) readonly random: Random,

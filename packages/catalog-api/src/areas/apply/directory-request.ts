@@ -14,7 +14,7 @@ import type { CatalogApiOptions } from '../../http/options';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { json, type Reply } from '../../http/reply';
 import type { RequestTokens } from '../../http/request-tokens';
-import { isAllowedByDefault } from '../connect/default-intention';
+import type { MeshDefault } from '../../http/mesh-default';
 import { revisionOf } from '../history/moment';
 import type { JournalReads } from '../journal/journal-reads';
 import type { KeyChanges } from '../kv/changes/key-changes';
@@ -34,6 +34,7 @@ export interface ApplyParts {
   readonly keyChanges: KeyChanges;
   readonly primary: PrimaryDatacenter;
   readonly tokens: RequestTokens;
+  readonly meshDefault: MeshDefault;
   readonly view: View;
   readonly clock: Clock;
   readonly random: Random;
@@ -141,7 +142,7 @@ export class DirectoryRequest {
       primaryDatacenter: primary.name,
       hasAcls: tokens.access.isEnabled,
       keyLimits: call.keyLimits,
-      byDefault: isAllowedByDefault(options, tokens.access) ? 'allow' : 'deny',
+      byDefault: this.parts.meshDefault.for(call).isAllowed() ? 'allow' : 'deny',
       history: options.history,
       tenantExists: (tenant) => namespaceOf(tables, tenant) !== undefined,
       limitsChanges: true,

@@ -23,13 +23,12 @@ import { chain } from '@tribune/pipeline';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import { isNameIn, malformedUuid, type ReadTables } from '@tribune/state-store';
 import { localName, type Local, type StoredName } from '@tribune/tenancy';
-import { RequestTokens } from '../../http/request-tokens';
+import { MeshDefault } from '../../http/mesh-default';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { FILTERED, needs, type ReadAccess } from '../../http/answers/read-access';
 import { readOptions } from '../../http/read-options';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
 import { connectDisabled } from '../connect/connect-disabled';
-import { isAllowedByDefault } from '../connect/default-intention';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
 import { json, type Answering, type Reply } from '../../http/reply';
@@ -49,7 +48,7 @@ export class IntentionController {
   constructor(
     private readonly intentions: IntentionService,
     private readonly reads: Reads,
-    private readonly tokens: RequestTokens,
+    private readonly meshDefault: MeshDefault,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
@@ -115,13 +114,15 @@ export class IntentionController {
     const type = query.has('source-type') ? query.get('source-type') : 'consul';
     const pair = checkedPair(call, false);
     if (type !== 'consul') throw serverError(`unsupported SourceType: ${quoteGo(type)}`);
-    return this.read(call, 'plain', needs(toRead.service(pair.destination)), (entries) => {
+    const { variant, isAllowed } = this.meshDefault.for(call);
+    const decide = (entries: StoredEntries): Answered => {
       const { isAllowed: Allowed } = decideConnection(entries.intentionsTo(pair.destination), pair, {
         ...externalIn(entries),
-        isAllowedByDefault: isAllowedByDefault(this.options, this.tokens.access),
+        isAllowedByDefault: isAllowed(),
       });
       return { content: { kind: 'json', value: { Allowed } } };
-    });
+    };
+    return this.read(call, 'plain', needs(toRead.service(pair.destination)), decide, { variant });
   }
 
   @Serves('GET /v1/connect/intentions/exact')

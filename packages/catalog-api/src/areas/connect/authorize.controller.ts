@@ -12,11 +12,9 @@ import {
 import { authorizeRequest } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import { identifiedService, partitionOfName } from '@tribune/model';
-import type { IntentionPolicy } from '@tribune/protocol';
-import type { Permits } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';
 import { localName, type StoredName } from '@tribune/tenancy';
-import { RequestTokens } from '../../http/request-tokens';
+import { MeshDefault, type AskedDefault } from '../../http/mesh-default';
 import type { Evaluated } from '../../http/answers/content';
 import { needs } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
@@ -25,15 +23,14 @@ import type { Answering } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBody } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
-import { OPTIONS, PERMITS } from '../../http/tokens';
+import { OPTIONS } from '../../http/tokens';
 import { localTenant } from '../../http/local-tenant';
 import { connectDisabled } from './connect-disabled';
-import { isAllowedByDefault } from './default-intention';
 
 interface Connection {
   readonly source: StoredName;
   readonly destination: StoredName;
-  readonly policy: IntentionPolicy;
+  readonly byDefault: AskedDefault;
 }
 
 const NOT_EXPORTED = { Authorized: false, Reason: 'The service is not exported to the partition of the client' };
@@ -43,9 +40,8 @@ const NOT_EXPORTED = { Authorized: false, Reason: 'The service is not exported t
 export class AuthorizeController {
   constructor(
     private readonly reads: Reads,
-    private readonly tokens: RequestTokens,
+    private readonly meshDefault: MeshDefault,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
-    @Inject(PERMITS) private readonly permits?: Permits | null,
   ) {}
 
   @Serves('POST /v1/agent/connect/authorize')
@@ -65,8 +61,8 @@ export class AuthorizeController {
     if (source === undefined) throw badRequest('ClientCertURI not a valid Connect identifier');
     if (source === '') throw badRequest('ClientCertURI not a valid Service identifier');
     if (this.options.server && !this.options.connect) throw connectDisabled();
-    const policy = this.permits?.intentionPolicy ?? this.options.defaultIntentionPolicy ?? 'acl';
-    const connection: Connection = { source, destination, policy };
+    const byDefault = this.meshDefault.for(call);
+    const connection: Connection = { source, destination, byDefault };
     return this.reads.serve(call, {
       // Only a server has the exports that another partition needs.
       topics: partitionOfName(source) === partitionOfName(destination) ? INTENTION_TOPICS : ENTRY_TOPICS,
@@ -76,8 +72,8 @@ export class AuthorizeController {
       alwaysCached: true,
       // An older server does not announce its policy, which can differ from this agent's.
       needsServerSettings: (tables) =>
-        policy !== this.permits?.intentionPolicy && !this.decide(new StoredEntries(tables), connection).intention,
-      variant: JSON.stringify([source, destination, policy]),
+        !this.meshDefault.announced && !this.decide(new StoredEntries(tables), connection).intention,
+      variant: JSON.stringify([source, destination, byDefault.variant]),
       evaluate: (tables) => this.evaluate(tables, connection),
     });
   }
@@ -86,20 +82,21 @@ export class AuthorizeController {
     const entries = new StoredEntries(tables);
     const { isAllowed, intention } = this.decide(entries, connection);
     const level = intention?.Permissions?.length ? 'L7' : 'L4';
-    const Reason = intention ? `Matched ${level} intention: ${intentionText(intention)}` : defaultReason(connection);
+    const Reason = intention ? `Matched ${level} intention: ${intentionText(intention)}` : this.defaultReason;
     const isExported = isUsableIn(entries, connection.destination, partitionOfName(connection.source));
     const content = { kind: 'json', value: isExported ? { Authorized: isAllowed, Reason } : NOT_EXPORTED } as const;
     return { index: entriesIndex(tables), watch: ENTRY_WATCHES, content };
   }
 
-  private decide(entries: StoredEntries, { policy, ...connection }: Connection): ConnectionDecision {
-    const defaultIntentionPolicy = policy === 'acl' ? undefined : policy;
+  private decide(entries: StoredEntries, { byDefault, ...connection }: Connection): ConnectionDecision {
     return decideConnection(entries.intentionsTo(connection.destination), connection, {
       ...externalIn(entries),
-      isAllowedByDefault: isAllowedByDefault({ defaultIntentionPolicy }, this.tokens.access),
+      isAllowedByDefault: byDefault.isAllowed(),
     });
   }
-}
 
-const defaultReason = ({ policy }: Connection): string =>
-  policy === 'acl' ? 'Default behavior configured by ACLs' : 'Default intention policy';
+  private get defaultReason(): string {
+    const policy = this.options.defaultIntentionPolicy ?? this.meshDefault.announced ?? 'acl';
+    return policy === 'acl' ? 'Default behavior configured by ACLs' : 'Default intention policy';
+  }
+}

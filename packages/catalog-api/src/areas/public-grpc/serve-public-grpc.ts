@@ -20,6 +20,8 @@ export interface PublicGrpcOptions {
   readonly nodeName: string;
   /** The partition of this agent. @default default */
   readonly partition?: string | undefined;
+  /** This agent's default for the calls that no intention matches. @default that of the server */
+  readonly defaultIntention?: Sender['defaultIntention'];
   readonly callers: Callers;
   /** What configures Envoy proxies, and answers the programs that start them. @default nothing */
   readonly discovery?: RelayOptions;
@@ -57,12 +59,12 @@ export function servePublicGrpc(server: GrpcServer, api: PublicClient, options: 
   );
 }
 
-/** A proxy that names no node runs on that of its agent, so xDS also gets the agent's partition. */
+/** A proxy that names no node runs on that of its agent, so xDS also gets the agent's partition, and its default for intentions. */
 function relayedSender(given: CallSender, service: string, options: PublicGrpcOptions): Sender {
-  const { nodeName, partition = DEFAULT_NAME, callers } = options;
+  const { nodeName, partition = DEFAULT_NAME, defaultIntention, callers } = options;
   const sender = vouchedSender(given, nodeName, callers);
   const isOwn = callers === 'applications' || !given.relayed?.node;
-  return isOwn && service === DISCOVERY_SERVICE ? { ...sender, partition } : sender;
+  return isOwn && service === DISCOVERY_SERVICE ? { ...sender, partition, defaultIntention } : sender;
 }
 
 function senderFor(given: CallSender, { nodeName, callers }: PublicGrpcOptions): Sender {

@@ -8,11 +8,10 @@ import { FILTERED, needs } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
 import { CATALOG } from '../../http/answers/discovery';
 import { GATEWAY_TOPICS } from '../config-entry/gateways';
-import { isAllowedByDefault } from '../connect/default-intention';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
 import type { Answering, Reply } from '../../http/reply';
-import { RequestTokens } from '../../http/request-tokens';
+import { MeshDefault } from '../../http/mesh-default';
 import { Serves } from '../../http/route';
 import type { CatalogApiOptions } from '../../http/options';
 import { LOGGER, OPTIONS } from '../../http/tokens';
@@ -33,7 +32,7 @@ export class UiController {
 
   constructor(
     private readonly reads: Reads,
-    private readonly tokens: RequestTokens,
+    private readonly meshDefault: MeshDefault,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
     @Inject(LOGGER) logger: Logger,
   ) {
@@ -83,25 +82,19 @@ export class UiController {
     if (!call.query.has('kind')) throw badRequest('Missing service kind');
     const kind = call.query.get('kind');
     if (!TOPOLOGY_KINDS.includes(kind)) throw badRequest(`Unsupported service kind ${quoteGo(kind)}`);
-    const { options, tokens } = this;
-    const request = {
-      service,
-      kind,
-      hasTenants: call.hasTenants,
-      datacenter: options.datacenter,
-      isAllowedByDefault: isAllowedByDefault(options, tokens.access),
-    };
-    return this.serveMesh(call, service, () => topologyQuery(request));
+    const { variant, isAllowed } = this.meshDefault.for(call);
+    const request = { service, kind, hasTenants: call.hasTenants, datacenter: this.options.datacenter };
+    return this.serveMesh(call, service, () => topologyQuery({ ...request, isAllowedByDefault: isAllowed() }), variant);
   }
 
   @Serves('GET /v1/internal/ui/mesh-calls')
   meshCalls(call: Call): Answering | Promise<Answering> {
-    const { options, tokens } = this;
-    const request = { datacenter: options.datacenter, isAllowedByDefault: isAllowedByDefault(options, tokens.access) };
+    const { variant, isAllowed } = this.meshDefault.for(call);
+    const { datacenter } = this.options;
     const { tenant, hasTenants } = call;
     const evaluate: ReadSpec['evaluate'] = (tables, { authorizer }) =>
-      wholeMesh(tables, meshCallsQuery({ ...request, authorizer, tenant, hasTenants }));
-    return this.serve(call, evaluate, { crossesTenants: true });
+      wholeMesh(tables, meshCallsQuery({ datacenter, isAllowedByDefault: isAllowed(), authorizer, tenant, hasTenants }));
+    return this.serve(call, evaluate, { variant, crossesTenants: true });
   }
 
   @Serves('GET /v1/internal/ui/gateway-services-nodes/{gateway}')
@@ -126,9 +119,10 @@ export class UiController {
     call: Call,
     service: StoredName,
     query: (grant: Grant) => CatalogQuery,
+    variant?: string,
   ): Answering | Promise<Answering> {
     const access = { ...needs(toRead.service(service)), isFiltered: true };
-    return this.serve(call, (tables, grant) => wholeMesh(tables, query(grant)), { access, crossesTenants: true });
+    return this.serve(call, (tables, grant) => wholeMesh(tables, query(grant)), { access, variant, crossesTenants: true });
   }
 
   private serve(call: Call, evaluate: ReadSpec['evaluate'], more?: Partial<ReadSpec>): Answering | Promise<Answering> {

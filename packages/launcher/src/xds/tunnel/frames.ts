@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import type { DefaultIntention } from '@tribune/model';
 import type { StoredName } from '@tribune/tenancy';
 
 /** `OPEN` carries {@link Caller} as JSON, `MESSAGE` the bytes of an xDS message, and `END` of a worker {@link Ending} as JSON. */
@@ -10,6 +11,7 @@ export type FrameType = typeof OPEN | typeof MESSAGE | typeof END;
 export interface Caller {
   readonly token: string;
   readonly agentNode: StoredName;
+  readonly agentDefault?: DefaultIntention | undefined;
 }
 
 export interface Ending {

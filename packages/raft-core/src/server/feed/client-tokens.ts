@@ -9,14 +9,13 @@ import {
 } from '@tribune/acl';
 import { INTENTION_TOPICS } from '@tribune/config-entry/stored-entries';
 import { CERTIFICATE_ROOT } from '@tribune/model';
-import type { FeedEvent, FeedRequest, IntentionPolicy, Topic } from '@tribune/protocol';
+import type { FeedEvent, FeedRequest, Topic } from '@tribune/protocol';
 import { hasStaged, serviceEntries, topicSnapshot, type Delta, type ReadTables, type View } from '@tribune/state-store';
 import type { FeedClient } from './feed-charge';
 
 /** What a server with access control knows about the tokens of clients. */
 export interface TokenSource {
   readonly defaultPolicy: string;
-  readonly intentionPolicy?: IntentionPolicy | undefined;
   readonly view: Pick<View, 'tables'>;
   /** Undefined for a token that does not exist. */
   grantOf(secret: string, isUse?: boolean): Grant | undefined;
@@ -52,10 +51,6 @@ export class ClientTokens {
 
   get defaultPolicy(): string {
     return this.source.defaultPolicy;
-  }
-
-  get intentionPolicy(): IntentionPolicy | undefined {
-    return this.source.intentionPolicy;
   }
 
   follow({ id, secret, node, address }: FeedRequest & { kind: 'token' }): FeedEvent {

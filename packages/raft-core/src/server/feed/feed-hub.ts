@@ -2,7 +2,7 @@ import { ACL_KINDS, changesAccess } from '@tribune/acl';
 import { LIMIT_KINDS } from '@tribune/config-entry';
 import { STAGED_KEY } from '@tribune/model';
 import type { Clock, Timer } from '@tribune/platform';
-import { KV_VALUE_BYTES_MAX, type FeedStream, type Topic } from '@tribune/protocol';
+import { KV_VALUE_BYTES_MAX, type FeedStream, type IntentionPolicy, type Topic } from '@tribune/protocol';
 import { extraMemoryOf, type Delta } from '@tribune/state-store';
 import { ClientTokens, type TokenSource } from './client-tokens';
 import type { StreamFences } from './deferred-fences';
@@ -32,6 +32,7 @@ export interface FeedHubOptions {
   readonly heartbeatMs: number;
   /** `kv_max_value_size` @default 512 KiB */
   readonly valueBytesMax?: number | undefined;
+  readonly intentionPolicy?: IntentionPolicy | undefined;
   /** Returns false from a restart until the server has caught up with a leader. @default true */
   readonly isCurrent?: () => boolean;
 }
@@ -96,6 +97,10 @@ export class FeedHub {
   get loweredValueLimit(): number | undefined {
     const { valueBytesMax = KV_VALUE_BYTES_MAX } = this.options;
     return valueBytesMax < KV_VALUE_BYTES_MAX ? valueBytesMax : undefined;
+  }
+
+  get intentionPolicy(): IntentionPolicy | undefined {
+    return this.options.intentionPolicy;
   }
 
   get isCurrent(): boolean {

@@ -1,5 +1,5 @@
 import { CodedError } from '@tribune/platform';
-import type { FeedEvent, FeedRequest, FeedStream, Topic } from '@tribune/protocol';
+import { type FeedEvent, type FeedRequest, type FeedStream, type IntentionPolicy, type Topic } from '@tribune/protocol';
 import { encodeDeltas, topicKey } from '@tribune/state-store';
 import type { ClientTokens } from './client-tokens';
 import type { StreamFences } from './deferred-fences';
@@ -19,6 +19,7 @@ export interface SharedFeed {
   readonly revision: number;
   readonly lineage: string | undefined;
   readonly isCurrent: boolean;
+  readonly intentionPolicy?: IntentionPolicy | undefined;
   readonly hasTenants: boolean;
   readonly loweredValueLimit: number | undefined;
   readonly history: History;
@@ -307,7 +308,7 @@ export class FeedSubscriber implements FeedStream {
       revision,
       history: history === this.sentHistory ? undefined : history,
       defaultPolicy: this.hasSentProgress ? undefined : this.tokens?.defaultPolicy,
-      intentionPolicy: this.hasSentProgress ? undefined : this.tokens?.intentionPolicy,
+      intentionPolicy: this.hasSentProgress ? undefined : this.hub.intentionPolicy,
       fenceId: this.fences?.reportAt(revision),
       valueBytesMax: this.hub.loweredValueLimit,
       sharedIndexes: this.subscriptions.has(ALL) ? undefined : this.hub.sharedIndexesAt(revision),
