@@ -339,3 +339,4 @@ export {
   REGISTRATION_DIRECTORIES,
 } from './node-components';
 export { defaultIntentionOf, isAllowedByDefault, type DefaultIntention, type IntentionSettings } from './default-intention';
+export { embeddedCheckIds, maintainedInstance, sidecarCheckIds, sidecarIdOf } from './check-ids';

@@ -3,8 +3,8 @@ import { AccessError, denied } from '../access-error';
 import type { Grant } from '../grant';
 import { toWrite, may } from './requirement';
 
-/** `envoy_public_listener_json`, `envoy_bootstrap_json_tpl` and the like, without underscores and capitals. */
-const RAW = /^envoy[a-z]*json(tpl)?$/;
+/** `envoy_public_listener_json`, `envoy_bootstrap_json_tpl` and the like, without underscores. Like Go's programs, it takes `ſ` for `s`. */
+const RAW = /^envoy[a-z]*json(tpl)?$/iu;
 const EXTENSIONS: ReadonlySet<unknown> = new Set(['builtin/lua', 'builtin/wasm']);
 /** Deeper objects are no settings of Envoy. */
 const DEPTH_MAX = 16;
@@ -31,7 +31,7 @@ export function envoyCodeIn(value: unknown, depth = 0): string | undefined {
   if (typeof value !== 'object' || value === null || depth > DEPTH_MAX) return undefined;
   for (const [key, member] of Object.entries(value)) {
     if (key === 'Name' && EXTENSIONS.has(member)) return String(member);
-    if (member && RAW.test(key.replaceAll('_', '').toLowerCase())) return key;
+    if (member && RAW.test(key.replaceAll('_', ''))) return key;
     const found = envoyCodeIn(member, depth + 1);
     if (found !== undefined) return found;
   }

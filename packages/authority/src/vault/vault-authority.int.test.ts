@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { readLimited } from '@tribune/platform';
 import { newPrivateKey, selfSign } from '@tribune/platform/x509';
 import { checkVault, renewVaultToken, vaultAuthority } from './vault-authority';
+import { loginRequest } from './vault-login';
 
 const names = { commonName: 'mesh', uri: 'spiffe://x.consul' };
 type Answer = readonly [status: number, body?: object, headers?: Record<string, string>];
@@ -42,6 +43,11 @@ describe('a Vault', () => {
     const error = await checkVault(settings).catch((thrown: Error) => thrown);
     expect(String(error)).toContain('open <private key>');
     expect(String(error)).not.toContain(KeyFile.split('\n')[1]);
+  });
+
+  it.each(['jwt', 'approle'])('gets no file that a parameter of the login %s names (CVE-2026-19017)', async (type) => {
+    const params = { path: __filename, role_id_file_path: __filename, secret_id_file_path: __filename };
+    expect((await loginRequest({ type, mountPath: type, params: { ...params } })).body).toEqual(params);
   });
 
   it('has its auth methods in one namespace and the secrets engine in another', async () => {

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
 import {
-  derivedCheckId,
+  embeddedCheckIds,
   proxyDestinationId,
   type CheckDefinition,
   type ServiceAddress,
@@ -158,11 +158,12 @@ export class Registrar {
   }
 }
 
-/** Adds the default ids (`service:<id>` or `service:<id>:<n>`) and names of a service's checks. */
+/** Adds the default ids and names of a service's checks. */
 function namedChecks({ service, checks }: ServiceDefinition): CheckDefinition[] {
+  const ids = embeddedCheckIds(service.id, checks);
   return checks.map((check, i) => ({
     ...check,
-    checkId: check.checkId || derivedCheckId('service:', service.id, checks.length > 1 ? `:${i + 1}` : ''),
+    checkId: ids[i]!,
     name: check.name || `Service '${localName(service.service)}' check`,
     serviceId: service.id,
   }));

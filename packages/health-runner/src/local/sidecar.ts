@@ -1,6 +1,7 @@
 import {
   hasIpv6Mesh,
   EMPTY_CHECK_DEFINITION,
+  sidecarIdOf,
   type CheckDefinition,
   type JsonObject,
   type ServiceDefinition,
@@ -15,8 +16,6 @@ export interface SidecarOptions {
   readonly sidecarPorts: PortRange;
   readonly node: Pick<LocalNode, 'address' | 'meta'>;
 }
-
-const sidecarIdOf = (serviceId: StoredName): StoredName => withSuffix(serviceId, '-sidecar-proxy');
 
 /**
  * The definition of a service's sidecar proxy with defaults for missing fields: id, name, tags, metadata, destination,

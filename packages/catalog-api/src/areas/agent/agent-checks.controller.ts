@@ -1,7 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { checkRecord, checkUpdate, sortedMap } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
-import type { AgentApi } from '@tribune/protocol';
+import type { AgentApi, AgentOutcome } from '@tribune/protocol';
 import { isInTenant, isQualified, localName, unscoped, type StoredName } from '@tribune/tenancy';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
@@ -48,9 +48,9 @@ export class AgentChecksController {
   @Serves('PUT /v1/agent/check/register')
   async register(call: Call): Promise<Reply> {
     const definition = await readCheckDefinition(call, this.options);
-    await this.access.checkRegistration(call.caller, definition);
     const token = definition.token || call.caller.token;
-    return outcomeReply(await this.agent.registerCheck({ ...definition, token }, call.caller.origin));
+    const register = (): Promise<AgentOutcome> => this.agent.registerCheck({ ...definition, token }, call.caller.origin);
+    return outcomeReply(await this.access.registerCheck(call.caller, definition, register));
   }
 
   @Serves('PUT /v1/agent/check/deregister/{id}')

@@ -2,7 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { toRead } from '@tribune/acl';
 import { instanceRecord, parseGoBool, sortedMap } from '@tribune/http-api';
 import { badRequest, notFound } from '@tribune/platform/http-error';
-import type { AgentApi } from '@tribune/protocol';
+import type { AgentApi, AgentOutcome } from '@tribune/protocol';
 import { isInTenant, localName } from '@tribune/tenancy';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
@@ -67,10 +67,10 @@ export class AgentServicesController {
   async register(call: Call): Promise<Reply> {
     const definition = await readServiceDefinition(call, this.options);
     const replaceExistingChecks = call.query.has(REPLACE) && parseGoBool(call.query.get(REPLACE)) !== false;
-    await this.access.registration(call.caller, definition);
     const token = definition.token || call.caller.token;
     const { origin } = call.caller;
-    return outcomeReply(await this.agent.registerService({ ...definition, token }, { replaceExistingChecks, origin }));
+    const register = (): Promise<AgentOutcome> => this.agent.registerService({ ...definition, token }, { replaceExistingChecks, origin });
+    return outcomeReply(await this.access.registerService(call.caller, definition, register));
   }
 
   @Serves('PUT /v1/agent/service/deregister/{id}')

@@ -1,12 +1,15 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforceEnvoyCode, may, toRead, toWrite, type Requirement } from '@tribune/acl';
-import { proxyDestination, type CheckDefinition, type HealthCheck, type ServiceDefinition } from '@tribune/model';
+import { embeddedCheckIds, maintainedInstance, NODE_MAINTENANCE_CHECK_ID, proxyDestination, SERF_HEALTH_CHECK_ID, sidecarCheckIds, sidecarIdOf, type CheckDefinition, type HealthCheck, type ServiceDefinition } from '@tribune/model';
 import type { Caller, GuardedAccess } from '@tribune/pipeline';
 import type { AgentApi } from '@tribune/protocol';
-import { DEFAULT_NAME, inPartition, localName, withSuffix, type StoredName } from '@tribune/tenancy';
+import { DEFAULT_NAME, inPartition, localName, unscoped, withSuffix, type StoredName } from '@tribune/tenancy';
 import { HIDDEN_ROWS, isToldOfHidden } from '../../http/answers/read-access';
 import type { CatalogApiOptions } from '../../http/options';
 import { AGENT, OPTIONS } from '../../http/tokens';
+import { IdClaims } from './id-claims';
+
+const OF_THE_NODE = [SERF_HEALTH_CHECK_ID, NODE_MAINTENANCE_CHECK_ID];
 
 type GivenInstance = Pick<ServiceDefinition['service'], 'id' | 'service' | 'kind' | 'proxy'>;
 
@@ -17,6 +20,7 @@ type GivenInstance = Pick<ServiceDefinition['service'], 'id' | 'service' | 'kind
 @Injectable()
 export class LocalAccess {
   private readonly node: StoredName;
+  private readonly claims = new IdClaims();
 
   constructor(
     @Inject(AGENT) private readonly agent: AgentApi,
@@ -39,16 +43,34 @@ export class LocalAccess {
     await caller.require(toWrite.node(this.node));
   }
 
-  /** Also for the service that it replaces, and for the one that a proxy can be found as. */
-  async registration(caller: Caller, { service, sidecar }: ServiceDefinition): Promise<void> {
+  /** Calls `register` if the token may register the service. */
+  async registerService<T>(caller: Caller, definition: ServiceDefinition, register: () => Promise<T>): Promise<T> {
+    const { service, checks, sidecar } = definition;
+    const ofSidecar = sidecar ? [sidecarIdOf(service.id), ...sidecarCheckIds(service.id, sidecar.checks)] : [];
+    const ids = [service.id, ...embeddedCheckIds(service.id, checks), ...ofSidecar];
+    await caller.require(toWrite.service(service.service));
+    return this.claims.during(caller.token, ids, () => this.registration(caller, definition).then(register));
+  }
+
+  /** Calls `register` if the token may register the check. */
+  async registerCheck<T>(caller: Caller, definition: CheckDefinition, register: () => Promise<T>): Promise<T> {
+    const { checkId, name, serviceId } = definition;
+    const ids = [checkId || name, serviceId].filter((id) => id !== '');
+    await caller.grant();
+    return this.claims.during(caller.token, ids, () => this.checkRegistration(caller, definition).then(register));
+  }
+
+  /** Also for the services and checks that it replaces, and for the service that a proxy can be found as. */
+  async registration(caller: Caller, { service, checks = [], sidecar }: ServiceDefinition): Promise<void> {
     await this.instance(caller, service);
+    await this.takeCheckIds(caller, embeddedCheckIds(service.id, checks));
     if (!sidecar) return;
-    const { service: given, token } = sidecar;
+    const { service: given, checks: ofSidecar = [], token } = sidecar;
     // It may have a token of its own.
     const owner = token === '' ? caller : caller.as(token);
     // The agent completes what is missing in the same way.
     await this.instance(owner, {
-      id: withSuffix(service.id, '-sidecar-proxy'),
+      id: sidecarIdOf(service.id),
       service: given.service || withSuffix(service.service, '-sidecar-proxy'),
       kind: given.kind || 'connect-proxy',
       proxy: {
@@ -57,42 +79,65 @@ export class LocalAccess {
       },
     });
     await owner.require(toWrite.instance(service));
+    await this.takeCheckIds(owner, sidecarCheckIds(service.id, ofSidecar));
   }
 
   private async instance(caller: Caller, { id, service, kind, proxy }: GivenInstance): Promise<void> {
     await caller.require(toWrite.service(service));
     enforceEnvoyCode(await caller.grant(), proxy, service);
-    await this.service(caller, id);
+    await this.services(caller, inAnyCase([id]));
     if (kind === 'connect-proxy') await caller.require(toWrite.service(proxyDestination({ service, proxy })));
   }
 
   /** A change of a service. The agent itself refuses unknown ones. */
-  async service(caller: Caller, id: string): Promise<void> {
-    const { authorizer } = await caller.grant();
-    if (authorizer.isUnlimited) return;
-    const known = (await this.agent.services((one) => one.id === id)).find(({ service }) => service.id === id);
-    if (known) await caller.require(toWrite.instance(known.service));
+  service(caller: Caller, id: string): Promise<void> {
+    return this.services(caller, (one) => one === id);
+  }
+
+  private async services(caller: Caller, isMeant: (id: string) => boolean): Promise<void> {
+    if ((await caller.grant()).authorizer.isUnlimited) return;
+    for (const { service } of await this.agent.services(({ id }) => isMeant(id)))
+      if (isMeant(service.id)) await caller.require(toWrite.instance(service));
   }
 
   /** Also for the check that it replaces. */
   async checkRegistration(caller: Caller, { checkId, name, serviceId }: CheckDefinition): Promise<void> {
     if (serviceId === '') await this.requireNode(caller);
     else await this.service(caller, serviceId);
-    await this.check(caller, checkId || name);
+    await this.takeCheckIds(caller, [checkId || unscoped(name)]);
+  }
+
+  /** A registration needs the permission of whoever has these IDs, or will need them for maintenance mode. */
+  private async takeCheckIds(caller: Caller, ids: readonly StoredName[]): Promise<void> {
+    if (ids.length === 0) return;
+    const isTaken = inAnyCase(ids);
+    if (OF_THE_NODE.some(isTaken)) await this.requireNode(caller);
+    const maintained = ids.flatMap((id) => maintainedInstance(id) ?? []);
+    if (maintained.length > 0) await this.services(caller, inAnyCase(maintained));
+    await this.checks(caller, isTaken);
   }
 
   /** A change of a check. */
-  async check(caller: Caller, id: string): Promise<void> {
-    const { authorizer } = await caller.grant();
-    if (authorizer.isUnlimited) return;
-    const known = (await this.agent.checks((one) => one.checkId === id)).find(({ checkId }) => checkId === id);
-    if (known) await caller.require(toWrite.check({ ...known, node: this.node }));
+  check(caller: Caller, id: string): Promise<void> {
+    return this.checks(caller, (one) => one === id);
+  }
+
+  private async checks(caller: Caller, isMeant: (id: string) => boolean): Promise<void> {
+    if ((await caller.grant()).authorizer.isUnlimited) return;
+    for (const check of await this.agent.checks(({ checkId }) => isMeant(checkId)))
+      if (isMeant(check.checkId)) await caller.require(toWrite.check({ ...check, node: this.node }));
   }
 
   /** Of the service, or of the node. */
   async visibleChecks(caller: Caller, checks: readonly HealthCheck[]): Promise<Visible<HealthCheck>> {
     return visible(caller, checks, ({ serviceName }) => toRead.check({ node: this.node, serviceName }));
   }
+}
+
+/** The agent tells IDs apart by letter case, but the catalog stores them in one row. */
+function inAnyCase(ids: readonly string[]): (id: string) => boolean {
+  const folded = new Set(ids.map((id) => id.toLowerCase()));
+  return (id) => folded.has(id.toLowerCase());
 }
 
 /** What is left of a list, and a header if something is missing. */
