@@ -180,7 +180,7 @@ function consulAgentsOf(
   needs: ConsulNeeds,
   follower: () => ConsulFollower | undefined,
 ): ConsulAgents {
-  const { access, catalog, enrolment } = needs;
+  const { catalog, enrolment } = needs;
   return consulAgents(
     {
       ...{ ...ports, ...needs, datacenter: config.datacenter, logger: ports.logger.child('consul') },

@@ -19,11 +19,11 @@ export function discoveryService(
   return {
     deltaAggregatedResources(call) {
       count(call, collaborators);
-      const { relayed: agent = { node: '', address: '' } } = senderOf(call);
+      const agent = senderOf(call).relayed;
       const envoy: EnvoyConnection = {
         token: tokenOf(call),
-        agentNode: senderNode(agent),
-        agentDefault: agent.defaultIntention,
+        agentNode: senderNode(agent ?? { node: '', address: '' }),
+        agentDefault: agent?.defaultIntention,
         write: (response) => void call.write(responseToWire(response)),
         refuse: (code, details) => void call.emit('error', { code, details }),
       };

@@ -28,6 +28,7 @@ async function openAll(sending: Sending, revoked: Caller, http: HttpConnections)
   const opened: [string, OpenWait][] = [];
   for (const read of WAITING_READS) {
     if (!isSelected(read.name) || (read.isConsulRpc && sending.agent === sending.world.cluster.client)) continue;
+require('fs').appendFileSync('/tmp/access-d.log',`${new Date().toISOString()} ${read.name}\n`); // DEBUG
     if ((await read.send({ ...sending, caller: revoked }, http)).status !== 403) continue;
     const wait = await read.open(sending, http);
     if (wait) opened.push([read.name, wait]);
@@ -47,6 +48,7 @@ export async function checkRevocation(world: World, report: Report, agent: Agent
   let isRevoked = false;
   const checks = opened.map(async ([name, { isStream, ended }]) => {
     const response = await ended;
+require('fs').appendFileSync('/tmp/access-d.log',`${new Date().toISOString()} END ${isRevoked} ${response.status} ${name}\n`); // DEBUG
     const add = (problem: string): void => report.add(name, problem, caller.name, response);
     if (!isRevoked) add('it ended before the revocation');
     else if (isStream ? response.body.startsWith('DEADLINE_EXCEEDED') : response.status !== 403) add('it outlasted its token');
@@ -58,5 +60,5 @@ export async function checkRevocation(world: World, report: Report, agent: Agent
   await cluster.manage(`PUT /v1/kv/web/${later}`, '');
   await Promise.all(checks).finally(() => http.close());
   await cluster.manage(`DELETE /v1/kv/web/${later}`);
-console.log(opened.length, opened.filter(([,w])=>w.isStream).map(([n])=>n).join()); // DEBUG
+// DEBUG
 }

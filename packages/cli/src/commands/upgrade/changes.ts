@@ -3,6 +3,7 @@ import type { UpgradeInspection } from '@tribune/launcher';
 import { hasTenants, LEVEL } from '@tribune/model';
 import type { View } from '@tribune/state-store';
 import { forwardingLimits, outageLimits } from './client-findings';
+import { newDenials, possibleDenials } from './mesh-default';
 import { narrowProxyTokens } from './proxy-tokens';
 import { isAtMost, type Running } from './running';
 import { capitalizedSettings, firstQuotas, limitedLeases, matchingSubsets, zeroWeights } from './stored-findings';
@@ -118,7 +119,12 @@ const AFTER_0_3: readonly Change[] = [
   { name: 'leased-checks', find: ({ view, local }) => limitedLeases(view.tables, local?.config) },
 ];
 
-const AFTER_0_4: readonly Change[] = [];
+const AFTER_0_4: readonly Change[] = [
+  {
+    name: 'mesh-default',
+    find: ({ running, view, local }) => newDenials({ running, tables: view.tables, config: local?.config }),
+    note: ({ running, view, local }) => possibleDenials({ running, tables: view.tables, config: local?.config }),
+  },];
 
 /** The changes by the last release that lacks them. */
 const AFTER: Readonly<Record<string, readonly Change[]>> = {

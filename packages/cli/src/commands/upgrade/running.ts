@@ -1,13 +1,23 @@
-import { LEVEL, levelOf, VERSION_TAG } from '@tribune/model';
+import { LEVEL, levelOf, VERSION_TAG, type IntentionSettings } from '@tribune/model';
 import { BUILD } from '@tribune/platform';
 import { withContext } from '../../errors/command-error';
 import type { HttpClient } from '../../http/http-client';
+
+/** The settings of one agent that decide the mesh's default. */
+export interface MeshAgent extends IntentionSettings {
+  readonly nodeName: string;
+  readonly isServer: boolean;
+}
 
 /** What the API of a running datacenter tells about its versions and settings. */
 export interface Running {
   readonly datacenter: string;
   /** Undefined without ACLs. */
   readonly defaultPolicy: 'allow' | 'deny' | undefined;
+  /** The agent that was asked. */
+  readonly agent?: MeshAgent;
+  /** The servers' verdict on a call between unknown services. Undefined without a mesh, and without ACLs, where any agent responds. */
+  readonly isUnnamedCallAllowed?: boolean | undefined;
   /** The lowest level that a server announces. */
   readonly level: number;
   /** The version of each member, by name. It is undefined for the agents of this build, and for those of Consul. */
@@ -39,13 +49,28 @@ export const inspectRunning = (client: HttpClient): Promise<Running> =>
       throw new Error('it has servers of Consul: use "tribune migrate check"');
     const servers = members.filter(({ tags }) => tags['role'] === 'consul');
     if (servers.length === 0) throw new Error('the agent knows no server, or the token may not read their nodes');
-    const { ACLResolverSettings: acl } = self.DebugConfig as {
+    const { ACLResolverSettings: acl, DefaultIntentionPolicy } = self.DebugConfig as {
+      readonly DefaultIntentionPolicy?: 'allow' | 'deny' | '';
       readonly ACLResolverSettings?: { readonly ACLDefaultPolicy?: 'allow' | 'deny' };
     };
+    const hasAcls = servers.some(({ tags }) => tags['acls'] === '1');
     return {
       datacenter: self.Config.Datacenter,
-      defaultPolicy: servers.some(({ tags }) => tags['acls'] === '1') ? (acl?.ACLDefaultPolicy ?? 'deny') : undefined,
+      agent: {
+        nodeName: self.Config.NodeName,
+        isServer: self.Config.Server,
+        defaultIntentionPolicy: DefaultIntentionPolicy || undefined,
+        accessControl: { defaultPolicy: acl?.ACLDefaultPolicy ?? 'allow' },
+      },
+      isUnnamedCallAllowed: hasAcls ? await checkUnnamedCall(client) : undefined,
+      defaultPolicy: hasAcls ? (acl?.ACLDefaultPolicy ?? 'deny') : undefined,
       level: Math.min(...servers.map(({ tags }) => levelOf(tags))),
       versions: new Map(members.map(({ name, tags }) => [name, versionOf(tags)])),
     };
   });
+
+const checkUnnamedCall = (client: HttpClient): Promise<boolean | undefined> =>
+  client.ask('GET /v1/connect/intentions/check', { source: 'upgrade-check', destination: 'upgrade-check' }).then(
+    ({ Allowed }) => Allowed,
+    () => undefined,
+  );
