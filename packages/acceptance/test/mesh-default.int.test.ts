@@ -17,7 +17,11 @@ afterEach(() => Promise.all(agents.splice(0).map((agent) => agent.dispose())));
 
 async function ask({ ports }: AgentProcess, line: string, body?: object): Promise<any> {
   const [method, path] = line.split(' ');
-  const response = await fetch(`http://127.0.0.1:${ports.http}/v1${path}`, { method, body: JSON.stringify(body), headers: { 'X-Consul-Token': ROOT } });
+  const response = await fetch(`http://127.0.0.1:${ports.http}/v1${path}`, {
+    method,
+    body: JSON.stringify(body),
+    headers: { 'X-Consul-Token': ROOT },
+  });
   const text = await response.text();
   if (!response.ok) throw new Error(`${line}: ${text}`);
   return text && JSON.parse(text);
@@ -44,7 +48,10 @@ async function listenerAt({ ports }: AgentProcess): Promise<Buffer> {
   const stream = client.deltaAggregatedResources!(Metadata.fromHttp2Headers({ 'x-consul-token': ROOT }));
   try {
     stream.on('error', () => undefined);
-    stream.write({ node: { id: 'api-sidecar-proxy' }, typeUrl: 'type.googleapis.com/envoy.config.listener.v3.Listener' });
+    stream.write({
+      node: { id: 'api-sidecar-proxy' },
+      typeUrl: 'type.googleapis.com/envoy.config.listener.v3.Listener',
+    });
     const [{ resources }] = await once(stream, 'data');
     return resources[0].resource.value;
   } finally {
@@ -84,6 +91,8 @@ test.each([
       const [proxy] = await ask(server, 'GET /catalog/connect/web');
       return proxy?.ServiceProxy.Upstreams.length === length + 1;
     });
-    expect([await verdictsAt(server), await verdictsAt(client)]).toEqual([atServer, atClient].map((one) => Array(5).fill(one)));
+    expect([await verdictsAt(server), await verdictsAt(client)]).toEqual(
+      [atServer, atClient].map((one) => Array(5).fill(one)),
+    );
   }
 });

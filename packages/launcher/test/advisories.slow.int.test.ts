@@ -7,12 +7,17 @@ import { eventually } from '@tribune/testkit';
 import { ComposedAgent } from '../src/testing/composed-agent';
 
 const [ROOT, WEB, DB, UNKNOWN] = [1, 2, 3, 4].map((at) => `5e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a0${at}`);
-const acl = (tokens: string): string => `acl { enabled = true default_policy = "deny" tokens { agent = "${ROOT}" ${tokens} } }`;
+const acl = (tokens: string): string =>
+  `acl { enabled = true default_policy = "deny" tokens { agent = "${ROOT}" ${tokens} } }`;
 const agents = {} as Record<'server' | 'client', ComposedAgent>;
 
 async function send(at: ComposedAgent, token: string, line: string, body?: unknown) {
   const [method, path] = line.split(' ');
-  const response = await fetch(`http://${at.address}/v1${path}`, { method, body: JSON.stringify(body), headers: { 'X-Consul-Token': token } });
+  const response = await fetch(`http://${at.address}/v1${path}`, {
+    method,
+    body: JSON.stringify(body),
+    headers: { 'X-Consul-Token': token },
+  });
   return { status: response.status, text: await response.text() };
 }
 
@@ -23,7 +28,8 @@ async function manage(line: string, body?: unknown, at = agents.server): Promise
 }
 
 const ttl = (CheckID: string): object => ({ CheckID, TTL: '1h' });
-const externalNode = (): Promise<unknown> => Promise.all([manage('GET /catalog/node/far'), manage('GET /health/node/far')]);
+const externalNode = (): Promise<unknown> =>
+  Promise.all([manage('GET /catalog/node/far'), manage('GET /health/node/far')]);
 
 beforeAll(async () => {
   agents.server = new ComposedAgent(acl(`initial_management = "${ROOT}"`), '-dev', '-node=server');
@@ -93,36 +99,42 @@ describe.each(['server', 'client'] as const)('at a %s', (role) => {
     const line = 'GET /agent/connect/ca/leaf/db';
     await eventually('the certificate', async () => (await as(DB, line)).status === 200);
     for (const token of ['', UNKNOWN, WEB])
-      for (const query of ['', '?cached', '?index=1']) expect(await as(token, line + query)).toMatchObject({ status: 403 });
+      for (const query of ['', '?cached', '?index=1'])
+        expect(await as(token, line + query)).toMatchObject({ status: 403 });
   });
 
-  test.each(['envoy_public_listener_json', 'ENVOY_Cluster_JSON', 'envoy_public_li\u017ftener_j\u017fon', 'envoy_extra_stats_sin\u212as_json'])(
-    'CVE-2026-105608: %s needs mesh:write',
-    async (key) => {
-      const Proxy = { DestinationServiceName: 'web', Config: { [key]: '{}' } };
-      const proxy = { Kind: 'connect-proxy', Port: 1, Proxy };
-      const Service = { ...proxy, Service: 'web-sidecar-proxy' };
-      for (const { text } of [
-        await register(WEB, { ...proxy, Name: 'web-sidecar-proxy' }),
-        await register(WEB, { Name: 'web', Connect: { SidecarService: { Proxy } } }),
-        await as(WEB, 'PUT /catalog/register', { Node: 'far', SkipNodeUpdate: true, Service }),
-        await as(WEB, 'PUT /txn', [{ Service: { Verb: 'set', Node: 'far', Service } }]),
+  test.each([
+    'envoy_public_listener_json',
+    'ENVOY_Cluster_JSON',
+    'envoy_public_li\u017ftener_j\u017fon',
+    'envoy_extra_stats_sin\u212as_json',
+  ])('CVE-2026-105608: %s needs mesh:write', async (key) => {
+    const Proxy = { DestinationServiceName: 'web', Config: { [key]: '{}' } };
+    const proxy = { Kind: 'connect-proxy', Port: 1, Proxy };
+    const Service = { ...proxy, Service: 'web-sidecar-proxy' };
+    for (const { text } of [
+      await register(WEB, { ...proxy, Name: 'web-sidecar-proxy' }),
+      await register(WEB, { Name: 'web', Connect: { SidecarService: { Proxy } } }),
+      await as(WEB, 'PUT /catalog/register', { Node: 'far', SkipNodeUpdate: true, Service }),
+      await as(WEB, 'PUT /txn', [{ Service: { Verb: 'set', Node: 'far', Service } }]),
+    ])
+      expect(text).toContain('mesh:write');
+  });
+
+  test.each(['set', 'cas', 'delete', 'delete-cas'])(
+    'GH-23560: %s in a transaction is authorized by the stored owner of an ID',
+    async (Verb) => {
+      const before = await externalNode();
+      for (const operation of [
+        { Service: { Verb, Node: 'far', Service: { ID: 'db', Service: 'web' } } },
+        { Service: { Verb, Node: 'far', Service: { ID: 'db', Service: 'consul' } } },
+        { Check: { Verb, Check: { Node: 'far', CheckID: 'db-up', ServiceID: 'web', ServiceName: 'web' } } },
+        { Check: { Verb, Check: { Node: 'far', CheckID: 'new', ServiceID: 'db', ServiceName: 'web' } } },
       ])
-        expect(text).toContain('mesh:write');
+        expect((await as(WEB, 'PUT /txn', [operation])).text).toContain('Permission denied');
+      expect(await externalNode()).toEqual(before);
     },
   );
-
-  test.each(['set', 'cas', 'delete', 'delete-cas'])('GH-23560: %s in a transaction is authorized by the stored owner of an ID', async (Verb) => {
-    const before = await externalNode();
-    for (const operation of [
-      { Service: { Verb, Node: 'far', Service: { ID: 'db', Service: 'web' } } },
-      { Service: { Verb, Node: 'far', Service: { ID: 'db', Service: 'consul' } } },
-      { Check: { Verb, Check: { Node: 'far', CheckID: 'db-up', ServiceID: 'web', ServiceName: 'web' } } },
-      { Check: { Verb, Check: { Node: 'far', CheckID: 'new', ServiceID: 'db', ServiceName: 'web' } } },
-    ])
-      expect((await as(WEB, 'PUT /txn', [operation])).text).toContain('Permission denied');
-    expect(await externalNode()).toEqual(before);
-  });
 
   test('CVE-2026-87107, CVE-2026-135251: no write can name the rows of a peer', async () => {
     const before = await externalNode();
@@ -153,7 +165,11 @@ describe.each(['server', 'client'] as const)('at a %s', (role) => {
 function statusOfHugeBody(at: ComposedAgent, line: string): Promise<number> {
   const [method, path] = line.replace(/\{\w+\}/g, UNKNOWN).split(' ');
   return new Promise((resolve, reject) => {
-    const sent = request(`http://${at.address}${path}`, { method, agent: false, headers: { 'Content-Length': 2 ** 30 } });
+    const sent = request(`http://${at.address}${path}`, {
+      method,
+      agent: false,
+      headers: { 'Content-Length': 2 ** 30 },
+    });
     sent.on('error', reject).on('response', ({ statusCode }) => {
       resolve(statusCode!);
       sent.destroy();

@@ -177,7 +177,10 @@ interface Known {
   readonly byPartition: Map<string, SharedResults>;
 }
 
-const newKnown = (): Record<'live' | 'fixed', WeakMap<ReadTables, Known>> => ({ live: new WeakMap(), fixed: new WeakMap() });
+const newKnown = (): Record<'live' | 'fixed', WeakMap<ReadTables, Known>> => ({
+  live: new WeakMap(),
+  fixed: new WeakMap(),
+});
 /** The proxies of agents with different defaults for intentions share no results. */
 const KNOWN = { allowing: newKnown(), denying: newKnown() };
 const FOUNDATIONS = [CERTIFICATE_ROOT, TENANCY.kind];

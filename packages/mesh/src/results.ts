@@ -139,7 +139,8 @@ export class SharedResults {
   }
 }
 
-export type ReadSources = Pick<Sources, 'tables' | 'access' | 'remote' | 'revision' | 'isLive'> & Partial<Pick<Sources, 'isAllowedByDefault'>>;
+export type ReadSources = Pick<Sources, 'tables' | 'access' | 'remote' | 'revision' | 'isLive'> &
+  Partial<Pick<Sources, 'isAllowedByDefault'>>;
 
 /** Records what one computation reads, and reuses the results of earlier ones whose reads have not changed. */
 export class Recorder {

@@ -10,12 +10,16 @@ export const sidecarIdOf = (serviceId: StoredName): StoredName => withSuffix(ser
 
 /** Returns the IDs of the checks in a service's definition. The default is `service:<id>` or `service:<id>:<n>`. */
 export const embeddedCheckIds = (serviceId: StoredName, checks: GivenChecks): readonly StoredName[] =>
-  checks.map(({ checkId }, i) => checkId || derivedCheckId('service:', serviceId, checks.length > 1 ? `:${i + 1}` : ''));
+  checks.map(
+    ({ checkId }, i) => checkId || derivedCheckId('service:', serviceId, checks.length > 1 ? `:${i + 1}` : ''),
+  );
 
 /** The same for the sidecar in that definition. */
 export function sidecarCheckIds(serviceId: StoredName, checks: GivenChecks): readonly StoredName[] {
   const id = sidecarIdOf(serviceId);
-  return checks.length > 0 ? embeddedCheckIds(id, checks) : SIDECAR_CHECK_SUFFIXES.map((suffix) => derivedCheckId('service:', id, suffix));
+  return checks.length > 0
+    ? embeddedCheckIds(id, checks)
+    : SIDECAR_CHECK_SUFFIXES.map((suffix) => derivedCheckId('service:', id, suffix));
 }
 
 /** Returns the ID of the instance whose maintenance mode uses this check ID, in any letter case. */

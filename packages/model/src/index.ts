@@ -338,5 +338,10 @@ export {
   OWNER_TAG,
   REGISTRATION_DIRECTORIES,
 } from './node-components';
-export { defaultIntentionOf, isAllowedByDefault, type DefaultIntention, type IntentionSettings } from './default-intention';
+export {
+  defaultIntentionOf,
+  isAllowedByDefault,
+  type DefaultIntention,
+  type IntentionSettings,
+} from './default-intention';
 export { embeddedCheckIds, maintainedInstance, sidecarCheckIds, sidecarIdOf } from './check-ids';

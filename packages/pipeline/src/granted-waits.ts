@@ -55,7 +55,8 @@ export class GrantedWaits {
     this.isScheduled = false;
     const changed = [...this.changedKeys];
     this.changedKeys.clear();
-    const sees = ({ keys }: Wait): boolean => keys?.some((start) => changed.some((key) => coversKey(start, key))) ?? false;
+    const sees = ({ keys }: Wait): boolean =>
+      keys?.some((start) => changed.some((key) => coversKey(start, key))) ?? false;
     for (const wait of this.waits) {
       const hasOtherValues = sees(wait);
       if (hasOtherValues || !wait.grant.isCurrent) wait.outdated(hasOtherValues);

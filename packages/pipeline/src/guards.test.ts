@@ -48,7 +48,11 @@ describe.each([false, true])('with tokens that are resolved remotely: %s', (isRe
 
   test('a silent wait ends after its token has expired, and leaves no timer', async () => {
     const { guards, caller, become, clock } = scene();
-    const waiting = guards.wait(caller, CONNECTED, { ...OPERATOR, timeoutMs: 60_000, until: (signal) => sleep(clock, 90_000, signal) });
+    const waiting = guards.wait(caller, CONNECTED, {
+      ...OPERATOR,
+      timeoutMs: 60_000,
+      until: (signal) => sleep(clock, 90_000, signal),
+    });
     await turn();
     become(undefined);
     clock.advance(1_000);
@@ -58,7 +62,9 @@ describe.each([false, true])('with tokens that are resolved remotely: %s', (isRe
 
   test('a filtered wait starts again with other permissions, but not with equal ones, and keeps its deadline', async () => {
     const { guards, caller, become, clock } = scene();
-    const until = jest.fn((signal: AbortSignal, { authorizer }: Grant) => sleep(clock, 90_000, signal).then(() => authorizer.id));
+    const until = jest.fn((signal: AbortSignal, { authorizer }: Grant) =>
+      sleep(clock, 90_000, signal).then(() => authorizer.id),
+    );
     const waiting = guards.wait(caller, CONNECTED, { isFiltered: true, timeoutMs: 3_000, until });
     for (const id of ['first', 'second', 'second']) {
       await turn();
@@ -69,21 +75,24 @@ describe.each([false, true])('with tokens that are resolved remotely: %s', (isRe
     expect(until).toHaveBeenCalledTimes(2);
   });
 
-  test.each(['stream', 'download'])('a %s lasts as long as its permission, and then closes its source', async (kind) => {
-    const { guards, caller, become, resolve } = scene();
-    const source = (async function* () {
-      yield* [1, 2, 3, 4];
-    })();
-    const guard = await guards.admit(caller, OPERATOR);
-    const items = kind === 'stream' ? guard.stream(CONNECTED, () => source) : guard.download(CONNECTED, source);
-    become(grantWith('second'));
-    expect([(await items.next()).value, (await items.next()).value]).toEqual([1, 2]);
-    expect(resolve).toHaveBeenCalledTimes(2);
-    become(undefined);
-    const last = await items.next().catch((error: Error) => error.message);
-    expect(last).toEqual(kind === 'stream' ? { done: true } : 'ACL not found');
-    expect(await source.next()).toEqual({ done: true });
-  });
+  test.each(['stream', 'download'])(
+    'a %s lasts as long as its permission, and then closes its source',
+    async (kind) => {
+      const { guards, caller, become, resolve } = scene();
+      const source = (async function* () {
+        yield* [1, 2, 3, 4];
+      })();
+      const guard = await guards.admit(caller, OPERATOR);
+      const items = kind === 'stream' ? guard.stream(CONNECTED, () => source) : guard.download(CONNECTED, source);
+      become(grantWith('second'));
+      expect([(await items.next()).value, (await items.next()).value]).toEqual([1, 2]);
+      expect(resolve).toHaveBeenCalledTimes(2);
+      become(undefined);
+      const last = await items.next().catch((error: Error) => error.message);
+      expect(last).toEqual(kind === 'stream' ? { done: true } : 'ACL not found');
+      expect(await source.next()).toEqual({ done: true });
+    },
+  );
 
   test('during an outage, the token is fetched once for each poll, and not for each output', async () => {
     const { guards, caller, become, resolve, clock } = scene();

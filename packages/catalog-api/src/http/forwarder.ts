@@ -65,7 +65,9 @@ export class Forwarder {
       target,
       body: call.bodyRead,
       hasRead: (body) => (call.bodyRead = body),
-      headers: areDefaultKeyLimits(keyLimits) ? ofMesh : [...ofMesh, ...Object.entries(keyLimitHeaders(keyLimits)).flat()],
+      headers: areDefaultKeyLimits(keyLimits)
+        ? ofMesh
+        : [...ofMesh, ...Object.entries(keyLimitHeaders(keyLimits)).flat()],
       origin: caller.origin,
       token: to === 'server' ? caller.token : tokenAbroad(caller),
       sharedKey: sharedKey(call, destination),

@@ -9,7 +9,10 @@ const DENYING: readonly string[] = [HEADER, 'deny'];
 
 type Settings = Pick<CatalogApiOptions, 'defaultIntentionPolicy' | 'aclDefaultPolicy'>;
 
-const ownDefault = ({ defaultIntentionPolicy, aclDefaultPolicy }: Settings, otherwise: DefaultIntention): DefaultIntention =>
+const ownDefault = (
+  { defaultIntentionPolicy, aclDefaultPolicy }: Settings,
+  otherwise: DefaultIntention,
+): DefaultIntention =>
   defaultIntentionOf({ defaultIntentionPolicy, accessControl: { defaultPolicy: aclDefaultPolicy ?? otherwise } });
 
 /** Returns the headers that tell a server the default of the agent that forwards a request. */

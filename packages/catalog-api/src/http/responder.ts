@@ -100,7 +100,11 @@ export class Responder {
   }
 
   fail(request: IncomingMessage, response: ServerResponse, error: unknown): void {
-    this.logger.error('request failed', { url: withoutToken(request.url), error: messageOf(error), stack: (error as Error)?.stack });
+    this.logger.error('request failed', {
+      url: withoutToken(request.url),
+      error: messageOf(error),
+      stack: (error as Error)?.stack,
+    });
     if (response.headersSent) return void response.destroy();
     try {
       this.plain(request, response, text(500, messageOf(error)));

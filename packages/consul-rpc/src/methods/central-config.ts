@@ -1,4 +1,4 @@
-import { toRead } from '@tribune/acl';
+import { enforce, toRead } from '@tribune/acl';
 import {
   entriesIn,
   KIND_NAMES,
@@ -56,8 +56,10 @@ export const centralConfigMethods: Methods = {
     serviceConfigRequest,
     sealed(serviceConfigResponse),
     async (request, { state, signal }) => {
-      await state.require(request.Token, toRead.service(inDefaultTenant(request.Name)));
-      const { value, ...meta } = await state.read(request, signal, (tables) => centralConfig(tables, request));
+      const { value, ...meta } = await state.read(request, signal, (tables, grant) => {
+        enforce(grant, toRead.service(inDefaultTenant(request.Name)));
+        return centralConfig(tables, request);
+      });
       return [{ ...value, ...meta }];
     },
   ),

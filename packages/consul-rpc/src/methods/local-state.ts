@@ -100,17 +100,20 @@ export class LocalState {
     return this.parts.view.revision;
   }
 
-  /** The query runs on the rows that the token may read, and again when they change while the client waits. */
+  /**
+   * The query runs on the rows that the token may read, and again when they or the token change while the client waits. It must
+   * therefore check further permissions itself, with the grant that it gets.
+   */
   async read<T>(
     options: Pick<ReadOptions, 'Token' | 'AllowStale' | 'MinQueryIndex' | 'MaxQueryTime'>,
     signal: AbortSignal,
-    query: (tables: ReadTables) => Indexed<T>,
+    query: (tables: ReadTables, grant: Grant) => Indexed<T>,
   ): Promise<Meta & { readonly value: T }> {
     const { clock } = this.parts;
     const waitMs = Math.min(options.MaxQueryTime / 1e6 || WAIT_MS, WAIT_MS_MAX);
     const untilMs = clock.monotonicMs() + waitMs;
     const evaluated: DirectQuery<Evaluated<T> & { readonly guard: TokenGuard }>['evaluate'] = (tables, read) => ({
-      ...query(tables),
+      ...query(tables, read.grant),
       freshness: read.freshness,
       guard: this.pipeline.guards.of(read),
       isFiltered: hasHiddenRows(tables),
@@ -133,7 +136,7 @@ export class LocalState {
   }
 
   /** Throws an `AccessError` for an unknown token. */
-  async grant(secret: string): Promise<Grant> {
+  private async grant(secret: string): Promise<Grant> {
     const { access, findToken } = this.parts;
     this.guard.checkToken(secret);
     try {
@@ -147,6 +150,7 @@ export class LocalState {
     }
   }
 
+  /** This check is for methods that do not wait. */
   async require(secret: string, requirement: Requirement): Promise<void> {
     enforce(await this.grant(secret), requirement);
   }

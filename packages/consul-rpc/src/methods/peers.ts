@@ -49,13 +49,14 @@ export const peerMethods: Methods = {
     partitionSpecificRequest,
     indexedPeeredServiceList,
     async (request, { state, signal }) => {
-      const { authorizer } = await state.grant(request.Token);
-      if (!authorizer.allowsAny('service', 'write', DEFAULT_TENANT)) throw forbidden();
-      const { value, ...meta } = await state.read(request, signal, (tables) => ({
-        index: Math.max(1, latestEntryIndex(tables, [PEER_ADDRESS])),
-        watch: [`entries/${PEER_ADDRESS}`],
-        value: entriesOfKind(tables, PEER_ADDRESS).map(({ name }) => name),
-      }));
+      const { value, ...meta } = await state.read(request, signal, (tables, { authorizer }) => {
+        if (!authorizer.allowsAny('service', 'write', DEFAULT_TENANT)) throw forbidden();
+        return {
+          index: Math.max(1, latestEntryIndex(tables, [PEER_ADDRESS])),
+          watch: [`entries/${PEER_ADDRESS}`],
+          value: entriesOfKind(tables, PEER_ADDRESS).map(({ name }) => name),
+        };
+      });
       const Services = value.map((name) => {
         const slash = name.indexOf('/');
         return { Peer: name.slice(0, slash), ServiceName: { Name: name.slice(slash + 1) } };

@@ -1,5 +1,6 @@
 import {
   ACL_KINDS,
+  enforce,
   flatPolicyJson,
   ifOwnedBy,
   policyWithId,
@@ -47,15 +48,17 @@ const batch = <Request extends ReadOptions>(
   { kind, needs, ids, find, shape, member }: Batch<Request>,
 ) =>
   method(request, answer, async (given, { state, signal }) => {
-    await state.require(given.Token, needs);
-    const { value, ...meta } = await state.read(given, signal, (tables) => ({
-      index: Math.max(1, latestEntryIndex(tables, [kind])),
-      watch: [`entries/${kind}`],
-      value: (ids(given) ?? []).flatMap((id) => {
-        const row = ifOwnedBy(DEFAULT_TENANT, find(tables, id));
-        return row ? [shape(tables, row, hasTenants(tables))] : [];
-      }),
-    }));
+    const { value, ...meta } = await state.read(given, signal, (tables, grant) => {
+      enforce(grant, needs);
+      return {
+        index: Math.max(1, latestEntryIndex(tables, [kind])),
+        watch: [`entries/${kind}`],
+        value: (ids(given) ?? []).flatMap((id) => {
+          const row = ifOwnedBy(DEFAULT_TENANT, find(tables, id));
+          return row ? [shape(tables, row, hasTenants(tables))] : [];
+        }),
+      };
+    });
     return { [member]: value, ...meta };
   });
 

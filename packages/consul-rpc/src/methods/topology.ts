@@ -1,4 +1,4 @@
-import { toRead, may } from '@tribune/acl';
+import { enforce, may, toRead } from '@tribune/acl';
 import {
   Decisions,
   entryOf,
@@ -62,11 +62,10 @@ function upstreamsOf(
 
 const upstreams = (isAllowedByDefault: boolean, wantsDestinations: boolean): Method =>
   method(serviceSpecificRequest, indexedServiceList, async (request, { state, signal }) => {
-    const { authorizer } = await state.grant(request.Token);
-    const { value, ...meta } = await state.read(request, signal, (tables) =>
-      upstreamsOf(tables, request.ServiceName, isAllowedByDefault, wantsDestinations),
-    );
-    const visible = value.filter((name) => may(authorizer, toRead.service(name)));
+    const { value: visible, ...meta } = await state.read(request, signal, (tables, { authorizer }) => {
+      const all = upstreamsOf(tables, request.ServiceName, isAllowedByDefault, wantsDestinations);
+      return { ...all, value: all.value.filter((name) => may(authorizer, toRead.service(name))) };
+    });
     return { Services: visible.map((name) => ({ Name: name })), ...meta };
   });
 
@@ -89,8 +88,10 @@ export const topologyMethods = (isAllowedByDefault: boolean): Methods => ({
   'Internal.IntentionUpstreamsDestination': upstreams(isAllowedByDefault, true),
   'Internal.ServiceGateways': method(serviceSpecificRequest, indexedCheckServiceNodes, async (request, call) => {
     const { state, signal } = call;
-    await state.require(request.Token, toRead.service(inDefaultTenant(request.ServiceName)));
-    const { value, ...meta } = await state.read(request, signal, (tables) => gatewaysTo(tables, request.ServiceName));
+    const { value, ...meta } = await state.read(request, signal, (tables, grant) => {
+      enforce(grant, toRead.service(inDefaultTenant(request.ServiceName)));
+      return gatewaysTo(tables, request.ServiceName);
+    });
     return { Nodes: value.map(healthRecord), ...meta };
   }),
 });

@@ -47,14 +47,15 @@ export class Subscriptions {
       const subject = this.subjectOf(call.request, topic.connect);
       if (this.parts.state.guard.isActive && isQualified(subject.service))
         return fail(call, status.INVALID_ARGUMENT, markedName().message);
-      const events = guard.stream(ender.signal, (signal) => eventsOf(this.sightings(subject, call, signal), Number(call.request.Index)));
+      const events = guard.stream(ender.signal, (signal) =>
+        eventsOf(this.sightings(subject, call, signal), Number(call.request.Index)),
+      );
       for await (const event of events) if (!call.write(event)) await once(call, 'drain', { signal: ender.signal });
     } catch (error) {
       if (ender.signal.aborted || guard?.hasEnded) return;
       fail(call, error instanceof AccessError ? status.PERMISSION_DENIED : status.UNAVAILABLE, messageOf(error));
     } finally {
-      if (guard?.hasEnded && !call.cancelled)
-        fail(call, status.ABORTED, 'the permissions of the token have changed');
+      if (guard?.hasEnded && !call.cancelled) fail(call, status.ABORTED, 'the permissions of the token have changed');
     }
   }
 

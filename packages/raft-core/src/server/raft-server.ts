@@ -121,7 +121,11 @@ class Server implements RaftServer {
       options.feedHistory,
       () => this.core?.stateReplaced(),
       () => this.voters(),
-      { valueBytesMax: options.valueBytesMax, intentionPolicy: options.intentionPolicy, isCurrent: () => this.canCheckTokens },
+      {
+        valueBytesMax: options.valueBytesMax,
+        intentionPolicy: options.intentionPolicy,
+        isCurrent: () => this.canCheckTokens,
+      },
     );
     this.members = new LanMembers(
       options.datacenter,

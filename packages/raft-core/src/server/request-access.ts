@@ -96,9 +96,7 @@ export class RequestAccess {
   }
 
   /** Undefined without access control. */
-  tokenSource(
-    countsReads: TokenSource['countsReads'],
-  ): TokenSource | undefined {
+  tokenSource(countsReads: TokenSource['countsReads']): TokenSource | undefined {
     const { control, view } = this;
     if (!control.isEnabled) return undefined;
     const { defaultPolicy } = control;

@@ -112,7 +112,7 @@ describe('certificates of the services on an agent', () => {
     expect(await within(30_000, next)).toBe('ACL not found');
   });
 
-  test("the refusal of one token fails no other that has joined its request", async () => {
+  test('the refusal of one token fails no other that has joined its request', async () => {
     const signLeaf = authority.signLeaf.bind(authority);
     const refusal = new ApiError({ code: 'PERMISSION_DENIED' }, 'ACL not found');
     authority.signLeaf = (request, token) => (token === 't' ? signLeaf(request, token) : Promise.reject(refusal));

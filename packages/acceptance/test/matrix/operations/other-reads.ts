@@ -56,7 +56,12 @@ const overGrpc = readsOf(GRPC_METHODS).map(([method, twin]): OtherRead => ({
 const overRpc = readsOf(RPC_METHODS).map(([method, twin]): OtherRead => ({
   ...described(method, twin),
   isConsulRpc: true,
-  send: (sending) => sendRpc(method, { ...usualMembers(sending.subject), ...twin.request?.(sending.subject), ...sending.rpcOptions }, sending),
+  send: (sending) =>
+    sendRpc(
+      method,
+      { ...usualMembers(sending.subject), ...twin.request?.(sending.subject), ...sending.rpcOptions },
+      sending,
+    ),
 }));
 
 const nodeOf = ({ subject: { name }, naming }: Sending, suffix: string): XdsNode => ({

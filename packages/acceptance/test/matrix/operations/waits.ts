@@ -24,8 +24,11 @@ export interface WaitingRead {
 
 const FAR_INDEX = 2 ** 31 - 1;
 
-/** These accept an index, and respond at once. */
-const NEVER_WAITING: readonly RegExp[] = [];
+/** These reads share their route or their form with blocking queries, but respond at once. */
+const NEVER_WAITING = /\?(history|revision|at=|watchers|explain)|^PreparedQuery\.Ex|^Txn\.Read$/;
+
+/** An RPC response that can block has this member, or is packed twice, which hides it. */
+const BLOCKING_RPC = /KnownLeader|^\{"type":"Buffer"/;
 
 /** Returns the parameters that make a route wait, given its current response. */
 function waitQuery({ route }: HttpRead, { headers }: Response): string {
@@ -69,9 +72,12 @@ class KeptStream extends GrpcConnections {
 function overOthers({ name, isConsulRpc, send }: OtherRead): WaitingRead {
   const open: WaitingRead['open'] = async (sending) => {
     const grpc = new KeptStream(sending.world.grpc);
-    const { body } = await send({ ...sending, world: Object.create(sending.world, { grpc: { value: grpc } }) as World });
+    const { body } = await send({
+      ...sending,
+      world: Object.create(sending.world, { grpc: { value: grpc } }) as World,
+    });
     if (grpc.rest) return { isStream: true, ended: grpc.rest() };
-    if (!isConsulRpc || !body.includes('"KnownLeader"')) return undefined;
+    if (!isConsulRpc || !BLOCKING_RPC.test(body)) return undefined;
     return { isStream: false, ended: send({ ...sending, rpcOptions: { MinQueryIndex: FAR_INDEX } }) };
   };
   return { name, isConsulRpc, send, open };
@@ -84,4 +90,4 @@ const canWait = ({ route }: HttpRead): boolean =>
 export const WAITING_READS: readonly WaitingRead[] = [
   ...HTTP_READS.filter(canWait).map(overHttp),
   ...OTHER_READS.map(overOthers),
-].filter(({ name }) => !NEVER_WAITING.some((pattern) => pattern.test(name)));
+].filter(({ name }) => !NEVER_WAITING.test(name));

@@ -49,7 +49,8 @@ export class AgentChecksController {
   async register(call: Call): Promise<Reply> {
     const definition = await readCheckDefinition(call, this.options);
     const token = definition.token || call.caller.token;
-    const register = (): Promise<AgentOutcome> => this.agent.registerCheck({ ...definition, token }, call.caller.origin);
+    const register = (): Promise<AgentOutcome> =>
+      this.agent.registerCheck({ ...definition, token }, call.caller.origin);
     return outcomeReply(await this.access.registerCheck(call.caller, definition, register));
   }
 

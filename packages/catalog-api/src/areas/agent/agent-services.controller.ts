@@ -69,7 +69,8 @@ export class AgentServicesController {
     const replaceExistingChecks = call.query.has(REPLACE) && parseGoBool(call.query.get(REPLACE)) !== false;
     const token = definition.token || call.caller.token;
     const { origin } = call.caller;
-    const register = (): Promise<AgentOutcome> => this.agent.registerService({ ...definition, token }, { replaceExistingChecks, origin });
+    const register = (): Promise<AgentOutcome> =>
+      this.agent.registerService({ ...definition, token }, { replaceExistingChecks, origin });
     return outcomeReply(await this.access.registerService(call.caller, definition, register));
   }
 

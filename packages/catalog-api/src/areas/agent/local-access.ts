@@ -1,6 +1,17 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforceEnvoyCode, may, toRead, toWrite, type Requirement } from '@tribune/acl';
-import { embeddedCheckIds, maintainedInstance, NODE_MAINTENANCE_CHECK_ID, proxyDestination, SERF_HEALTH_CHECK_ID, sidecarCheckIds, sidecarIdOf, type CheckDefinition, type HealthCheck, type ServiceDefinition } from '@tribune/model';
+import {
+  embeddedCheckIds,
+  maintainedInstance,
+  NODE_MAINTENANCE_CHECK_ID,
+  proxyDestination,
+  SERF_HEALTH_CHECK_ID,
+  sidecarCheckIds,
+  sidecarIdOf,
+  type CheckDefinition,
+  type HealthCheck,
+  type ServiceDefinition,
+} from '@tribune/model';
 import type { Caller, GuardedAccess } from '@tribune/pipeline';
 import type { AgentApi } from '@tribune/protocol';
 import { DEFAULT_NAME, inPartition, localName, unscoped, withSuffix, type StoredName } from '@tribune/tenancy';

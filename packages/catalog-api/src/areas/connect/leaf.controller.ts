@@ -48,7 +48,8 @@ export class LeafController {
       requires: toWrite.service(service),
       isFiltered: false,
       timeoutMs: Math.min(waitMs || defaultQueryTimeMs, maxQueryTimeMs),
-      until: (signal, grant) => this.counted(service, grant, () => this.leaves.next({ service }, { token, index, signal })),
+      until: (signal, grant) =>
+        this.counted(service, grant, () => this.leaves.next({ service }, { token, index, signal })),
     });
   }
 

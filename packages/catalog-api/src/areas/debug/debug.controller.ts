@@ -49,7 +49,10 @@ export class DebugController {
       case 'goroutine':
         return file(name, this.profiler.resources());
       case 'heap':
-        return file(name, await recorded(() => (this.heap ??= this.profiler.heap().finally(() => (this.heap = undefined)))));
+        return file(
+          name,
+          await recorded(() => (this.heap ??= this.profiler.heap().finally(() => (this.heap = undefined)))),
+        );
       case 'profile':
         return this.record(name, () => recorded((signal) => this.profiler.cpu(secondsOf(call), signal)));
       case 'trace':

@@ -42,7 +42,9 @@ export class EventWait {
       isFiltered: true,
       timeoutMs: limitMs,
       until: (signal, grant) =>
-        this.counted(grant, isStale, (over) => this.search(index, first, call.caller.token, AbortSignal.any([signal, over]))),
+        this.counted(grant, isStale, (over) =>
+          this.search(index, first, call.caller.token, AbortSignal.any([signal, over])),
+        ),
     });
   }
 

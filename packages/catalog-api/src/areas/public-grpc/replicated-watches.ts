@@ -27,7 +27,12 @@ export function replicatedWatch(
   if (method === 'watch') {
     const [service, { connect = false, kind, datacenter }, signal] = args as Parameters<CatalogApi['watch']>;
     if (service === '' || kind || datacenter) return undefined;
-    return queryOf(replica, { kind: 'service', service }, (rules) => instanceProjection(service, connect, rules), signal);
+    return queryOf(
+      replica,
+      { kind: 'service', service },
+      (rules) => instanceProjection(service, connect, rules),
+      signal,
+    );
   }
   if (method !== 'watchNodes') return undefined;
   const [{ node, datacenter }, signal] = args as Parameters<CatalogApi['watchNodes']>;
@@ -47,7 +52,8 @@ const queryOf = <Item, Key>(
   // DNS clients choose the names, and must not take all of the room that HTTP reads need.
   yieldsRoom: true,
   // The watch ends with the permit. The caller then opens it again, and gets what the token may read by then.
-  evaluate: (_tables, read) => guards.of(read).stream(signal, (over) => snapshots(view, project(read.grant.authorizer), over)),
+  evaluate: (_tables, read) =>
+    guards.of(read).stream(signal, (over) => snapshots(view, project(read.grant.authorizer), over)),
 });
 
 async function* snapshots<Item, Key>(

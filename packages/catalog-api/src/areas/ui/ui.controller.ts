@@ -93,7 +93,10 @@ export class UiController {
     const { datacenter } = this.options;
     const { tenant, hasTenants } = call;
     const evaluate: ReadSpec['evaluate'] = (tables, { authorizer }) =>
-      wholeMesh(tables, meshCallsQuery({ datacenter, isAllowedByDefault: isAllowed(), authorizer, tenant, hasTenants }));
+      wholeMesh(
+        tables,
+        meshCallsQuery({ datacenter, isAllowedByDefault: isAllowed(), authorizer, tenant, hasTenants }),
+      );
     return this.serve(call, evaluate, { variant, crossesTenants: true });
   }
 
@@ -122,7 +125,11 @@ export class UiController {
     variant?: string,
   ): Answering | Promise<Answering> {
     const access = { ...needs(toRead.service(service)), isFiltered: true };
-    return this.serve(call, (tables, grant) => wholeMesh(tables, query(grant)), { access, variant, crossesTenants: true });
+    return this.serve(call, (tables, grant) => wholeMesh(tables, query(grant)), {
+      access,
+      variant,
+      crossesTenants: true,
+    });
   }
 
   private serve(call: Call, evaluate: ReadSpec['evaluate'], more?: Partial<ReadSpec>): Answering | Promise<Answering> {

@@ -124,7 +124,8 @@ const AFTER_0_4: readonly Change[] = [
     name: 'mesh-default',
     find: ({ running, view, local }) => newDenials({ running, tables: view.tables, config: local?.config }),
     note: ({ running, view, local }) => possibleDenials({ running, tables: view.tables, config: local?.config }),
-  },];
+  },
+];
 
 /** The changes by the last release that lacks them. */
 const AFTER: Readonly<Record<string, readonly Change[]>> = {

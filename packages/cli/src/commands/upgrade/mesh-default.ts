@@ -30,7 +30,9 @@ export function possibleDenials(mesh: Mesh): readonly string[] {
     return mesh.running.defaultPolicy ? [] : [`Like Envoy, "connect proxy" at a client agent will refuse ${CALLS}.`];
   const names = [...(isOpen ? [] : ['a server']), ...unseenClients(mesh)];
   if (names.length === 0) return [];
-  return [`The proxies of an agent whose default_intention_policy, or else acl.default_policy, is "deny" will refuse ${CALLS}. Run this check on ${listed(names)}, too.`];
+  return [
+    `The proxies of an agent whose default_intention_policy, or else acl.default_policy, is "deny" will refuse ${CALLS}. Run this check on ${listed(names)}, too.`,
+  ];
 }
 
 function ignoredDenials(mesh: Mesh): readonly string[] {
@@ -49,14 +51,18 @@ function ignoredDenials(mesh: Mesh): readonly string[] {
 function ofUnseenClients(mesh: Mesh): readonly string[] {
   const names = unseenClients(mesh);
   if (mesh.running.defaultPolicy !== 'deny' || !serversAllow(mesh) || names.length === 0) return [];
-  return [`The proxies of ${listed(names)} will refuse ${CALLS}, unless these agents have default_intention_policy = "allow" like the servers.`];
+  return [
+    `The proxies of ${listed(names)} will refuse ${CALLS}, unless these agents have default_intention_policy = "allow" like the servers.`,
+  ];
 }
 
 /** Without ACLs, a client agent has authorized connections by its own default alone. */
 function ofNativeServices(mesh: Mesh): readonly string[] {
   if (mesh.running.defaultPolicy || serversAllow(mesh) !== false) return [];
   const names = clientsWith(mesh, ({ connectNative }) => connectNative);
-  return names.length === 0 ? [] : [`Because the servers deny by default, the native services of ${listed(names)} will refuse ${CALLS}.`];
+  return names.length === 0
+    ? []
+    : [`Because the servers deny by default, the native services of ${listed(names)} will refuse ${CALLS}.`];
 }
 
 /** Returns the default that proxies have now, or undefined if nothing that the check has seen tells. */
@@ -76,7 +82,9 @@ function seenAgents({ running: { agent }, config }: Mesh): readonly MeshAgent[] 
 
 function unseenClients(mesh: Mesh): readonly string[] {
   const seen = seenAgents(mesh).map(({ nodeName }) => nodeName);
-  return clientsWith(mesh, ({ kind, connectNative }) => kind !== '' || connectNative).filter((name) => !seen.includes(name));
+  return clientsWith(mesh, ({ kind, connectNative }) => kind !== '' || connectNative).filter(
+    (name) => !seen.includes(name),
+  );
 }
 
 function clientsWith(mesh: Mesh, isMeant: (instance: ServiceInstance) => boolean): readonly string[] {
@@ -95,7 +103,9 @@ function hasCatchAll(tables: ReadTables): boolean {
   const row = tables.entries.named('service-intentions', unscoped('*'));
   if (!row || hasTenants(tables) || tables.entries.ofKind('exported-services').length > 0) return false;
   const { Sources } = JSON.parse(row.value) as { readonly Sources?: readonly { Name: string; Peer?: string }[] };
-  const hasRequestRules = tables.entries.ofKind('service-intentions').some(({ value }) => value.includes('"Permissions":[{'));
+  const hasRequestRules = tables.entries
+    .ofKind('service-intentions')
+    .some(({ value }) => value.includes('"Permissions":[{'));
   return !hasRequestRules && (Sources ?? []).some(({ Name, Peer }) => Name === '*' && !Peer);
 }
 
