@@ -9,13 +9,13 @@ const SIDECAR_CHECK_SUFFIXES = [':1', ':2'];
 export const sidecarIdOf = (serviceId: StoredName): StoredName => withSuffix(serviceId, '-sidecar-proxy');
 
 /** Returns the IDs of the checks in a service's definition. The default is `service:<id>` or `service:<id>:<n>`. */
-export const embeddedCheckIds = (serviceId: StoredName, checks: GivenChecks): readonly StoredName[] =>
+export const embeddedCheckIds = (serviceId: StoredName, checks: GivenChecks = []): readonly StoredName[] =>
   checks.map(
     ({ checkId }, i) => checkId || derivedCheckId('service:', serviceId, checks.length > 1 ? `:${i + 1}` : ''),
   );
 
 /** The same for the sidecar in that definition. */
-export function sidecarCheckIds(serviceId: StoredName, checks: GivenChecks): readonly StoredName[] {
+export function sidecarCheckIds(serviceId: StoredName, checks: GivenChecks = []): readonly StoredName[] {
   const id = sidecarIdOf(serviceId);
   return checks.length > 0
     ? embeddedCheckIds(id, checks)

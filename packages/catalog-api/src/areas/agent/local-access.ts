@@ -72,11 +72,11 @@ export class LocalAccess {
   }
 
   /** Also for the services and checks that it replaces, and for the service that a proxy can be found as. */
-  async registration(caller: Caller, { service, checks = [], sidecar }: ServiceDefinition): Promise<void> {
+  async registration(caller: Caller, { service, checks, sidecar }: ServiceDefinition): Promise<void> {
     await this.instance(caller, service);
     await this.takeCheckIds(caller, embeddedCheckIds(service.id, checks));
     if (!sidecar) return;
-    const { service: given, checks: ofSidecar = [], token } = sidecar;
+    const { service: given, checks: ofSidecar, token } = sidecar;
     // It may have a token of its own.
     const owner = token === '' ? caller : caller.as(token);
     // The agent completes what is missing in the same way.
