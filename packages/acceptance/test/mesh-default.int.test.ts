@@ -10,7 +10,7 @@ const IDLE_ACL = { acl: { default_policy: 'deny' } };
 const [ALLOW, DENY] = ['allow', 'deny'].map((policy) => ({ default_intention_policy: policy }));
 
 /** The encoded filters without policies: an empty deny list admits everybody, and an empty allow list nobody. */
-const [OPEN, CLOSED] = ['connect_authz\n\x02\x08\x01', 'connect_authz\n\x00'];
+const [OPEN, CLOSED] = ['\n\x02\x08\x01\x1a\rconnect_authz', '\n\x00\x1a\rconnect_authz'];
 
 const agents: AgentProcess[] = [];
 afterEach(() => Promise.all(agents.splice(0).map((agent) => agent.dispose())));

@@ -5,7 +5,7 @@ import { management, type Caller } from '../fixture/callers';
 import { DEFAULT } from '../fixture/tenants';
 import type { World } from '../fixture/world';
 import type { Sending } from '../operations/other-reads';
-import { WAITING_READS, type OpenWait } from '../operations/waits';
+import { WAITING_READS, type OpenWait, type WaitingRead } from '../operations/waits';
 import { HttpConnections } from '../transports/http';
 import type { Agent } from '../transports/messages';
 import { isAllSelected, isSelected, type Report } from './report';
@@ -15,6 +15,9 @@ type Revocation = (typeof REVOCATIONS)[number];
 
 /** These show that the generated list is not empty. */
 const AT_LEAST = ['GET /v1/agent/connect/ca/leaf/{service}', 'GET /v1/agent/monitor', 'xDS of $-proxy'];
+
+/** One token has this many waits, so that a busy machine opens the last one before the first has timed out. */
+const READS_PER_TOKEN = 25;
 
 interface RevocableToken extends Caller {
   revoke(): Promise<unknown>;
@@ -30,28 +33,47 @@ async function createToken({ cluster }: World, how: Revocation): Promise<Revocab
   return { ...management, name: `a token that ${how}`, token: SecretID, revoke };
 }
 
-/** Opens every wait and stream that a token cannot open any more after the revocation. */
-async function openAll(sending: Sending, revoked: Caller, http: HttpConnections): Promise<[string, OpenWait][]> {
+/** Revokes a token during every wait and stream at an agent. Each wait must be refused, and each stream must end. */
+export async function checkRevocation(world: World, report: Report, agent: Agent, how: Revocation): Promise<void> {
+  const revoked = await createToken(world, how);
+  await revoked.revoke();
+  const sending: Sending = { world, agent, caller: revoked, subject: world.of(DEFAULT).web, naming: {} };
+  const reads = WAITING_READS.filter(({ name, isConsulRpc }) => isSelected(name) && (agent.isServer || !isConsulRpc));
+  const names: string[] = [];
+  while (reads.length > 0) {
+    const http = new HttpConnections();
+    const caller = await createToken(world, how);
+    await world.cluster.settle();
+    const opened = await openRefused(reads.splice(0, READS_PER_TOKEN), sending, caller, http);
+    names.push(...opened.map(([name]) => name));
+    await revokeDuring(opened, world, report, caller).finally(() => http.close());
+  }
+  const expected = agent.isServer ? [...AT_LEAST, 'ConfigEntry.ResolveServiceConfig'] : AT_LEAST;
+  if (isAllSelected) expect(names).toEqual(expect.arrayContaining(expected));
+}
+
+/** Opens for `caller` the waits and streams that are refused to a token after its revocation. */
+async function openRefused(
+  reads: readonly WaitingRead[],
+  revoked: Sending,
+  caller: Caller,
+  http: HttpConnections,
+): Promise<[string, OpenWait][]> {
   const opened: [string, OpenWait][] = [];
-  for (const read of WAITING_READS) {
-    if (!isSelected(read.name) || (read.isConsulRpc && sending.agent === sending.world.cluster.client)) continue;
-    if ((await read.send({ ...sending, caller: revoked }, http)).status !== 403) continue;
-    const wait = await read.open(sending, http);
+  for (const read of reads) {
+    if ((await read.send(revoked, http)).status !== 403) continue;
+    const wait = await read.open({ ...revoked, caller }, http);
     if (wait) opened.push([read.name, wait]);
   }
   return opened;
 }
 
-/** Revokes a token during all its waits and streams at an agent. Each wait must be refused, and each stream must end. */
-export async function checkRevocation(world: World, report: Report, agent: Agent, how: Revocation): Promise<void> {
-  const { cluster } = world;
-  const http = new HttpConnections();
-  const [caller, revoked] = [await createToken(world, how), await createToken(world, how)];
-  await revoked.revoke();
-  await cluster.settle();
-  const opened = await openAll({ world, agent, caller, subject: world.of(DEFAULT).web, naming: {} }, revoked, http);
-  const expected = agent.isServer ? [...AT_LEAST, 'ConfigEntry.ResolveServiceConfig'] : AT_LEAST;
-  if (isAllSelected) expect(opened.map(([name]) => name)).toEqual(expect.arrayContaining(expected));
+async function revokeDuring(
+  opened: readonly [string, OpenWait][],
+  { cluster }: World,
+  report: Report,
+  caller: RevocableToken,
+): Promise<void> {
   const later = randomUUID();
   const overdue = sleep(systemClock, WAIT_MAX_MS);
   let isRevoked = false;
@@ -68,6 +90,6 @@ export async function checkRevocation(world: World, report: Report, agent: Agent
   isRevoked = true;
   await caller.revoke();
   await cluster.manage(`PUT /v1/kv/web/${later}`, '');
-  await Promise.all(checks).finally(() => http.close());
+  await Promise.all(checks);
   await cluster.manage(`DELETE /v1/kv/web/${later}`);
 }

@@ -27,6 +27,9 @@ const FAR_INDEX = 2 ** 31 - 1;
 /** These reads share their route or their form with blocking queries, but respond at once. */
 const NEVER_WAITING = /\?(history|revision|at=|watchers|explain)|^PreparedQuery\.Ex|^Txn\.Read$/;
 
+/** Anybody may read the root certificates, so their wait ends without a refusal. */
+const PUBLIC = /\/connect\/ca\/roots$|^ConnectCA\.Roots$/;
+
 /** An RPC response that can block has this member, or is packed twice, which hides it. */
 const BLOCKING_RPC = /KnownLeader|^\{"type":"Buffer"/;
 
@@ -90,4 +93,4 @@ const canWait = ({ route }: HttpRead): boolean =>
 export const WAITING_READS: readonly WaitingRead[] = [
   ...HTTP_READS.filter(canWait).map(overHttp),
   ...OTHER_READS.map(overOthers),
-].filter(({ name }) => !NEVER_WAITING.test(name));
+].filter(({ name }) => !NEVER_WAITING.test(name) && !PUBLIC.test(name));
