@@ -51,6 +51,39 @@ server:
     requests: { cpu: 250m, memory: 512Mi }
     limits: { memory: 1Gi }
 
+# Runs each component of the servers in its own container, with TLS, gossip encryption, default-deny ACLs and the web UI.
+components:
+  # This is chosen when the release is installed. `tls` stays disabled, because the certificates are in the Secret below.
+  enabled: false
+  # Name of your own Secret with the keys that the README lists. If empty, the chart generates RELEASE-secrets.
+  secret: ""
+  # Each `image` overrides fields of the one above, for example `{ repository: tribune/gossip, tag: 1.2.3 }`.
+  # raft-core has `server.resources`.
+  raft-core:
+    image: {}
+  gossip:
+    image: {}
+    resources:
+      requests: { cpu: 50m, memory: 96Mi }
+      limits: { memory: 256Mi }
+  health-runner:
+    image: {}
+    resources:
+      requests: { cpu: 50m, memory: 96Mi }
+      limits: { memory: 384Mi }
+  catalog-api:
+    image: {}
+    # Each server has one. These further pods belong to no server, and have the Service RELEASE-replicas.
+    replicas: 0
+    resources:
+      requests: { cpu: 100m, memory: 256Mi }
+      limits: { memory: 1Gi }
+  dns-gateway:
+    image: {}
+    resources:
+      requests: { cpu: 50m, memory: 96Mi }
+      limits: { memory: 256Mi }
+
 # An agent on each node, for applications that register services and checks. They reach the one on their node as `tribune-client`.
 client:
   enabled: false
@@ -69,7 +102,7 @@ client:
     limits: { memory: 384Mi }
 
 dns:
-  # Pods that only answer DNS, beside the agents.
+  # Pods that only answer DNS, beside the agents. With `components.enabled`, the servers have no DNS port, and 0 means two.
   gateways: 0
   # A free address of the cluster's service network; chosen by Kubernetes if empty.
   clusterIP: ""

@@ -47,6 +47,12 @@ const ALL_VALUES = [
   'server.storage.storageClassName=fast',
   'tls.enabled=true',
 ];
+const COMPONENT_VALUES = [
+  ...ALL_VALUES,
+  'tls.enabled=false',
+  'components.enabled=true',
+  'components.catalog-api.replicas=2',
+];
 
 function run(command, argv, options = {}) {
   const { status, stdout, stderr, error } = spawnSync(command, argv, { encoding: 'utf8', ...options });
@@ -141,6 +147,7 @@ function checkKubernetes(folder) {
   run(helm, ['lint', '--strict', CHART, ...KUBERNETES_VERSION]);
   validate('chart', renderChart(helm, 'tribune', []), folder);
   validate('chart with all options', renderChart(helm, 'other', set(ALL_VALUES)), folder);
+  validate('chart with separate components', renderChart(helm, 'other', set(COMPONENT_VALUES)), folder);
   for (const overlay of OVERLAYS) validate(overlay, run(kustomize, ['build', join(KUBERNETES, overlay)]), folder);
   validate('client-handover', readFileSync(join(KUBERNETES, 'client-handover/client.yaml'), 'utf8'), folder);
   validate('coredns', readFileSync(join(KUBERNETES, 'coredns.yaml'), 'utf8'), folder);

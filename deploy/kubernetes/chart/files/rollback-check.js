@@ -32,11 +32,11 @@ function objectionTo(target, installed, servers) {
 }
 
 /** Earlier charts do not record what is installed. */
-async function main({ RELEASE, NAMESPACE, TARGET, INSTALLED = TARGET }) {
+async function main({ RELEASE, NAMESPACE, TARGET, INSTALLED = TARGET, SERVERS = `${RELEASE}-server` }) {
   const [target, installed] = [JSON.parse(TARGET), JSON.parse(INSTALLED)];
   // One more name finds the pods of `kubectl scale`.
   const length = Math.max(installed.replicas, target.replicas + 1);
-  const servers = await Promise.all(Array.from({ length }, (_, index) => serverAt(`${RELEASE}-server-${index}.${RELEASE}-server`)));
+  const servers = await Promise.all(Array.from({ length }, (_, index) => serverAt(`${SERVERS}-${index}.${SERVERS}`)));
   const objection = objectionTo(target, installed, servers);
   if (!objection) process.exit(0);
   console.error(`This rollback would ${objection}, which can end the quorum. Nothing was changed.

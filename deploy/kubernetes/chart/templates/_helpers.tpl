@@ -25,7 +25,7 @@ volumeMounts:
     mountPath: /tribune/data
   - name: tmp
     mountPath: /tmp
-  {{- if .root.Values.tls.enabled }}
+  {{- if include "tribune.hasTls" .root }}
   - name: tls
     mountPath: /tribune/tls
     readOnly: true
@@ -49,11 +49,15 @@ readinessProbe:
 sleep 5
 {{- end }}
 
+{{- define "tribune.hasTls" -}}
+{{- if or .Values.tls.enabled (.Values.components).enabled }}true{{ end }}
+{{- end }}
+
 {{/* 0 without TLS. */}}
 {{- define "tribune.tlsStage" -}}
 {{- $stage := toString (ternary 3 .Values.tls.stage (kindIs "invalid" .Values.tls.stage)) }}
 {{- if not (has $stage (list "1" "2" "3")) }}{{ fail (printf "tls.stage is %s, but must be 1, 2 or 3" $stage) }}{{ end }}
-{{- if .Values.tls.enabled }}{{ $stage }}{{ else }}0{{ end }}
+{{- if (.Values.components).enabled }}3{{ else if .Values.tls.enabled }}{{ $stage }}{{ else }}0{{ end }}
 {{- end }}
 
 {{/* Only agents with certificates connect, and only servers act as servers. Applications need none. */}}
@@ -74,7 +78,8 @@ tls:
 {{- define "tribune.serverConfig" -}}
 {{- $ports := dict "grpc" 8502 "serf_wan" -1 }}
 {{- $config := dict "server" true "datacenter" .Values.datacenter "client_addr" "0.0.0.0" "ports" $ports "retry_interval" "5s" "skip_leave_on_interrupt" false }}
-{{- if .Values.tls.enabled }}{{ $config = mergeOverwrite $config (include "tribune.serverTls" . | fromYaml) }}{{ end }}
+{{- if include "tribune.hasTls" . }}{{ $config = mergeOverwrite $config (include "tribune.serverTls" . | fromYaml) }}{{ end }}
+{{- if (.Values.components).enabled }}{{ $config = mergeOverwrite $config (include "tribune.componentDefaults" . | fromYaml) }}{{ end }}
 {{- mergeOverwrite $config (deepCopy .Values.server.config) | toJson }}
 {{- end }}
 
@@ -102,10 +107,31 @@ tls:
     sources:
       - configMap:
           name: {{ .name }}
+      {{- if (.root.Values.components).enabled }}
+      {{- include "tribune.secretFiles" (dict "root" .root "keys" (list "gossip.json" "tokens.json")) | nindent 6 }}
+      {{- end }}
       {{- with .root.Values.configSecret }}
       - secret:
           name: {{ . }}
       {{- end }}
 - name: tmp
   emptyDir: {}
+{{- end }}
+
+{{/* Stops the process that has a server's data. The command `drain` runs first. */}}
+{{- define "tribune.serverLifecycle" -}}
+lifecycle:
+  preStop:
+    exec:
+      command:
+        - sh
+        - -c
+        - |
+          {{ .drain }}
+          # The server leaves. The SIGTERM that follows this hook would interrupt that.
+          if grep -qx true /tribune/pod/leave; then kill -INT 1; sleep 20; fi
+          {{- if not .config.leave_on_terminate }}
+          # The pod returns, so the server's node keeps its health and its sessions meanwhile.
+          kill -QUIT 1
+          {{- end }}
 {{- end }}

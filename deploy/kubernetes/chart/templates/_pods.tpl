@@ -54,7 +54,7 @@ imagePullSecrets:
 {{- end }}
 
 {{- define "tribune.container" -}}
-{{- $image := .root.Values.image -}}
+{{- $image := merge (deepCopy (.image | default dict)) .root.Values.image -}}
 image: {{ $image.repository }}:{{ $image.tag | default .root.Chart.AppVersion }}
 imagePullPolicy: {{ $image.pullPolicy }}
 securityContext:

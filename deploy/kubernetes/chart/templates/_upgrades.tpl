@@ -28,6 +28,21 @@
 {{- end }}
 {{- end }}
 
+{{/* The two layouts have different keys, certificates and tokens, so their servers could not form a quorum. */}}
+{{- define "tribune.checkLayout" -}}
+{{- $isApart := not (empty (.Values.components).enabled) }}
+{{- with include "tribune.runningServers" . | fromYaml }}
+  {{- $wasApart := false }}
+  {{- range .spec.template.spec.containers }}{{ if eq .name "raft-core" }}{{ $wasApart = true }}{{ end }}{{ end }}
+  {{- if ne $isApart $wasApart }}
+    {{- fail (printf "components.enabled cannot change in an installed release, because its agents would no longer trust each other. Keep --set components.enabled=%t, or install a second release and move to it, as the chart's README shows under \"Change the layout\"." $wasApart) }}
+  {{- end }}
+{{- end }}
+{{- if and $isApart .Values.tls.enabled }}
+  {{- fail "components.enabled includes TLS. Leave tls.enabled unset, and put certificates of your own into components.secret." }}
+{{- end }}
+{{- end }}
+
 {{/* Fails while a workload has pods of an earlier template. */}}
 {{- define "tribune.requireRolledOut" -}}
 {{- if . }}

@@ -4,6 +4,8 @@
 {{- $config := dict "server" false "datacenter" .Values.datacenter "client_addr" "0.0.0.0" "ports" $ports "retry_interval" "5s" }}
 {{- $usesTls := ge (int (include "tribune.tlsStage" .)) 2 }}
 {{- if $usesTls }}{{ $config = mergeOverwrite $config (include "tribune.clientTls" . | fromYaml) }}{{ end }}
+{{- $isApart := (.Values.components).enabled }}
+{{- if $isApart }}{{ $config = merge $config (pick (include "tribune.componentDefaults" . | fromYaml) "acl") }}{{ end }}
 {{- $config = mergeOverwrite $config (deepCopy .Values.client.config) }}
 {{- $handover := include "tribune.handover" . }}
 {{- $keepsData := ne $handover "none" }}
@@ -190,9 +192,9 @@ spec:
             {{- toYaml .Values.client.resources | nindent 12 }}
       volumes:
         {{- include "tribune.configVolume" (dict "root" . "name" $name) | nindent 8 }}
-        {{- if .Values.tls.enabled }}
+        {{- if include "tribune.hasTls" . }}
         - name: tls
-          secret: { secretName: {{ .Values.tls.secret }}, items: [{ key: ca.crt, path: ca.crt }] }
+          secret: { secretName: {{ if $isApart }}{{ include "tribune.secretName" . }}{{ else }}{{ .Values.tls.secret }}{{ end }}, items: [{ key: ca.crt, path: ca.crt }] }
         {{- end }}
         {{- if $usesSecret }}
         - name: api

@@ -1,4 +1,4 @@
-{{- if gt (int .Values.dns.gateways) 0 }}
+{{- if and (gt (int .Values.dns.gateways) 0) (not (.Values.components).enabled) }}
 {{- $name := printf "%s-dns-gateway" .Release.Name }}
 {{- $pod := dict "root" . "role" .Values.dns }}
 {{- $usesTls := ge (int (include "tribune.tlsStage" .)) 2 }}

@@ -48,6 +48,9 @@ spec:
             - { name: RELEASE, value: {{ quote .Release.Name }} }
             - { name: NAMESPACE, value: {{ quote .Release.Namespace }} }
             - { name: TARGET, value: {{ quote $revision }} }
+            {{- if (.Values.components).enabled }}
+            - { name: SERVERS, value: {{ .Release.Name }}-catalog-api }
+            {{- end }}
             - name: INSTALLED
               valueFrom:
                 configMapKeyRef: { name: {{ $name }}, key: installed, optional: true }

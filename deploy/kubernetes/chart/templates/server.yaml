@@ -1,6 +1,8 @@
 {{- $name := printf "%s-server" .Release.Name }}
 {{- $pod := dict "root" . "role" .Values.server }}
 {{- $config := include "tribune.serverConfig" . | fromJson }}
+{{- $isApart := (.Values.components).enabled }}
+{{- include "tribune.checkLayout" . }}
 {{- include "tribune.checkTlsChange" (dict "root" . "config" $config) }}
 apiVersion: v1
 kind: ConfigMap
@@ -40,11 +42,11 @@ metadata:
 spec:
   selector:
     {{- include "tribune.selector" . | nindent 4 }}
-    app.kubernetes.io/component: server
+    app.kubernetes.io/component: {{ if $isApart }}catalog-api{{ else }}server{{ end }}
   ports:
     - { name: http, port: 8500, targetPort: http }
     - { name: grpc, port: 8502, targetPort: grpc }
-    {{- if .Values.tls.enabled }}
+    {{- if include "tribune.hasTls" . }}
     - { name: https, port: 8501, targetPort: https }
     - { name: grpc-tls, port: 8503, targetPort: grpc-tls }
     {{- end }}
@@ -92,8 +94,10 @@ spec:
         app.kubernetes.io/component: server
       annotations:
         checksum/config: {{ toJson $config | sha256sum }}
+        {{- if not $isApart }}
         prometheus.io/scrape: "true"
         prometheus.io/port: "8500"
+        {{- end }}
     spec:
       {{- include "tribune.pod" $pod | nindent 6 }}
       terminationGracePeriodSeconds: 60
@@ -124,6 +128,9 @@ spec:
             matchLabels:
               {{- include "tribune.selector" . | nindent 14 }}
               app.kubernetes.io/component: server
+      {{- if $isApart }}
+      {{- include "tribune.serverComponents" . | nindent 6 }}
+      {{- else }}
       containers:
         - name: agent
           # The node's name is the pod's, its id is in the data folder: a pod that returns with another address is the same server.
@@ -141,20 +148,7 @@ spec:
           {{- include "tribune.agentContainer" $pod | nindent 10 }}
             - { name: pod, mountPath: /tribune/pod, readOnly: true }
           {{- include "tribune.readiness" . | nindent 10 }}
-          lifecycle:
-            preStop:
-              exec:
-                command:
-                  - sh
-                  - -c
-                  - |
-                    {{ include "tribune.drain" . }}
-                    # The server leaves. The SIGTERM that follows this hook would interrupt that.
-                    if grep -qx true /tribune/pod/leave; then kill -INT 1; sleep 20; fi
-                    {{- if not $config.leave_on_terminate }}
-                    # The pod returns, so the server's node keeps its health and its sessions meanwhile.
-                    kill -QUIT 1
-                    {{- end }}
+          {{- include "tribune.serverLifecycle" (dict "config" $config "drain" (include "tribune.drain" .)) | nindent 10 }}
           ports:
             {{- include "tribune.ports" . | nindent 12 }}
             - { name: rpc, containerPort: 8300 }
@@ -170,6 +164,7 @@ spec:
         - name: tls
           secret: { secretName: {{ .Values.tls.secret }}, defaultMode: 0440 }
         {{- end }}
+      {{- end }}
         - name: pod
           downwardAPI:
             items: [{ path: leave, fieldRef: { fieldPath: "metadata.annotations['tribune/leave']" } }]

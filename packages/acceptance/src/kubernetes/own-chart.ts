@@ -34,8 +34,8 @@ export async function managementShell(kubernetes: Kubernetes, pod = 'tribune-ser
   return { run: (script) => kubernetes.shell('tribune', pod).run(`export CONSUL_HTTP_TOKEN=${token}\n${script}`) };
 }
 
-export async function createApplicationToken(kubernetes: Kubernetes): Promise<string> {
-  const shell = await managementShell(kubernetes);
+export async function createApplicationToken(kubernetes: Kubernetes, pod?: string): Promise<string> {
+  const shell = await managementShell(kubernetes, pod);
   return shell.run(`tribune acl policy create -name application -rules '${APPLICATION_RULES}' > /dev/null
     tribune acl token create -policy-name application -format json | jq -j .SecretID`);
 }
