@@ -79,7 +79,7 @@ export class ComposeProject {
 
   /** Another container takes the address that is free now, and keeps it. */
   private async takeAddress(): Promise<void> {
-    const sleep = ['--entrypoint', 'sleep', IDLE, 'infinity'];
+    const sleep = ['--no-healthcheck', '--entrypoint', 'sleep', IDLE, 'infinity'];
     this.others.push(await engine('run', '--detach', '--network', this.network, ...sleep));
   }
 
@@ -90,6 +90,10 @@ export class ComposeProject {
 
   async container(service: string): Promise<Container> {
     return new Container(await this.compose('ps', '--all', '--quiet', service));
+  }
+
+  async containers(service: string): Promise<readonly Container[]> {
+    return (await this.compose('ps', '--quiet', service)).split('\n').map((id) => new Container(id));
   }
 
   compose(...args: readonly string[]): Promise<string> {

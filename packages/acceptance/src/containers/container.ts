@@ -1,3 +1,4 @@
+import { Resolver } from 'node:dns/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, HttpClient } from '@tribune/testkit';
 import { engine, logsOf } from './engine';
@@ -46,6 +47,12 @@ export class Container {
 
   async http(port = '8500'): Promise<HttpClient> {
     return new HttpClient(await this.port(port));
+  }
+
+  async resolver(): Promise<Resolver> {
+    const resolver = new Resolver({ timeout: 10_000 });
+    resolver.setServers([`127.0.0.1:${await this.port('8600/udp')}`]);
+    return resolver;
   }
 
   exec(...command: readonly string[]): Promise<string> {

@@ -1,11 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { text } from 'node:stream/consumers';
 import { eventually, TRIBUNE } from '@tribune/testkit';
 import { ComposeProject } from '../../src/containers/compose-project';
+import { httpsRequest } from '../../src/containers/https-request';
 
 const certificates = mkdtempSync(join(tmpdir(), 'tribune-certificates-'));
 
@@ -21,16 +20,8 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(certificates, { recursive: true }));
 
-/** The answer to a request whose server has a certificate of the authority. */
-async function ask(port: number, method: string, path: string, body = ''): Promise<string> {
-  const ca = readFileSync(join(certificates, 'consul-agent-ca.pem'));
-  const options = { host: '127.0.0.1', port, method, path, ca, servername: 'localhost', agent: false };
-  return new Promise((resolve, reject) => {
-    request(options, (answer) => void text(answer).then(resolve, reject))
-      .on('error', reject)
-      .end(body);
-  });
-}
+const ask = (port: number, method: string, path: string, body = ''): Promise<string> =>
+  httpsRequest({ port, ca: readFileSync(join(certificates, 'consul-agent-ca.pem'), 'utf8') }, method, path, body);
 
 describe.each([
   ['cluster', 'server-1', 'client'],
@@ -49,6 +40,14 @@ describe.each([
     expect(await ask(port, 'GET', '/v1/kv/a?raw')).toBe('b');
     // Ready only when it has its certificate and the state.
     await (await project.container(last)).healthy();
+  });
+
+  it('reloads', async () => {
+    const port = await (await project.container(server)).port('8501');
+    await eventually('a reload', async () => {
+      expect(await ask(port, 'PUT', '/v1/agent/reload')).toBe('');
+      return true;
+    });
   });
 
   it('lets nobody without a certificate change the cluster', async () => {

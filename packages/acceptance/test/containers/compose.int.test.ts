@@ -1,13 +1,6 @@
-import { Resolver } from 'node:dns/promises';
 import { eventually, type HttpClient } from '@tribune/testkit';
 import { ComposeProject } from '../../src/containers/compose-project';
 import { Container } from '../../src/containers/container';
-
-async function resolverOf(container: Container): Promise<Resolver> {
-  const resolver = new Resolver({ timeout: 10_000 });
-  resolver.setServers([`127.0.0.1:${await container.port('8600/udp')}`]);
-  return resolver;
-}
 
 describe('deploy/compose/cluster.yaml', () => {
   const project = new ComposeProject(['deploy/compose/cluster.yaml']);
@@ -31,7 +24,7 @@ describe('deploy/compose/cluster.yaml', () => {
   });
 
   it('finds the web service while it answers its check', async () => {
-    const resolver = await resolverOf(await project.container('client'));
+    const resolver = await (await project.container('client')).resolver();
     const addresses = () => resolver.resolve4('web.service.consul').catch(({ code }) => code as string);
     await eventually('an address', async () => Array.isArray(await addresses()));
     await project.compose('stop', '--timeout', '1', 'web');
@@ -115,7 +108,7 @@ describe('deploy/compose/pieces.yaml', () => {
     await http.put('/v1/agent/service/register', { Name: 'web', Address: '10.1.2.3', Port: 8080 });
     http.close();
     for (const service of ['dns-gateway-1', 'dns-gateway-2']) {
-      const resolver = await resolverOf(await project.container(service));
+      const resolver = await (await project.container(service)).resolver();
       expect(await eventually(service, () => resolver.resolve4('web.service.consul'))).toEqual(['10.1.2.3']);
     }
   });
@@ -127,7 +120,7 @@ describe('deploy/compose/pieces.yaml', () => {
     await http.serves();
     expect(await http.put('/v1/kv/a', 'b')).toBe('true');
     http.close();
-    const resolver = await resolverOf(await project.container('dns-gateway-1'));
+    const resolver = await (await project.container('dns-gateway-1')).resolver();
     expect(await eventually('an answer', () => resolver.resolve4('web.service.consul'))).toEqual(['10.1.2.3']);
   });
 });

@@ -100,6 +100,14 @@ describe('the commands of the guides, with the ports that they name', () => {
     expect(await run(`${manager}\ntribune snapshot restore backup.snap`)).toContain('Restored');
   });
 
+  it('start three servers as components, and scale them', async () => {
+    const file = 'export COMPOSE_FILE=deploy/compose/components.yaml\n';
+    await prints(blocks.claim('components', 'npm run images'), /server-3 +raft-core +ready/);
+    await prints(file + blocks.claim('components', 'management.token'), /^192\.0\.2\.1$/m);
+    await prints('curl -sf --cacert ca.pem https://localhost:8501/ui/', /name="settings"/);
+    await prints(file + blocks.claim('components', '--scale'), /^127\.0\.0\.1:\d+$/m);
+  });
+
   it('start the components, swap a DNS gateway, and swap it back', async () => {
     const compose = 'docker compose -f deploy/compose/pieces.yaml';
     const image = `docker inspect --format '{{.Config.Image}}' $(${compose} ps --quiet dns-gateway-2)`;
@@ -110,7 +118,7 @@ describe('the commands of the guides, with the ports that they name', () => {
         ${compose} exec -T catalog-api tribune reload`);
 
     // On a busy machine, `--wait` can give up before the containers are healthy.
-    await prints(blocks.claim('components', 'npm run images'), /172\.30\.85\.2\n172\.30\.85\.2\n$/);
+    await prints(blocks.claim('components', '/v1/agent/service/register'), /172\.30\.85\.2\n172\.30\.85\.2\n$/);
     await reload(30);
     for (const port of [8600, 8601]) await hasTtl(port, 30);
 
@@ -132,5 +140,5 @@ describe('the commands of the guides, with the ports that they name', () => {
 it('the Compose files are separate projects, so that none inherits the network of another', async () => {
   const name = (file: string): Promise<string> =>
     run(`unset COMPOSE_PROJECT_NAME; docker compose -f deploy/compose/${file}.yaml config | grep '^name:'`);
-  expect(new Set(await Promise.all(['cluster', 'pieces', 'mesh'].map(name))).size).toBe(3);
+  expect(new Set(await Promise.all(['cluster', 'components', 'pieces', 'mesh'].map(name))).size).toBe(4);
 });

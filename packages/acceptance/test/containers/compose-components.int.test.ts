@@ -1,0 +1,209 @@
+import { eventually } from '@tribune/testkit';
+import { Application } from '../../src/containers/application';
+import { ComposeProject } from '../../src/containers/compose-project';
+import { Container } from '../../src/containers/container';
+import { engine } from '../../src/containers/engine';
+import { httpsRequest } from '../../src/containers/https-request';
+
+interface Inspection {
+  readonly Config: { readonly Image: string };
+  readonly HostConfig: {
+    readonly ReadonlyRootfs: boolean;
+    readonly PortBindings: Record<string, { HostIp: string }[]>;
+  };
+  readonly Mounts: readonly { readonly Type: string; readonly RW: boolean; readonly Destination: string }[];
+}
+
+const SERVERS = [1, 2, 3];
+const GRACE_MS = 30_000;
+const SLOWLY = { pauseMs: 1000 };
+const project = new ComposeProject(['deploy/compose/components.yaml']);
+let credentials: { readonly ca: string; readonly token: string };
+let client: Container | undefined;
+let application: Application;
+
+/** Runs a script with the command line and all secrets. */
+const admin = (script: string): Promise<string> =>
+  project.compose('run', '--rm', '--no-deps', '--no-TTY', '--entrypoint', 'sh', 'tokens', '-ec', script);
+
+async function send(
+  service: string,
+  method: string,
+  path: string,
+  body?: object,
+  token = credentials.token,
+): Promise<string> {
+  const port = await (await project.container(service)).port('8501');
+  return httpsRequest({ port, ca: credentials.ca, token }, method, path, JSON.stringify(body));
+}
+
+/** Repeats a request until its response is JSON, which an error is not. */
+const json = <T>(method: string, path: string, body?: object, service = 'catalog-api-1'): Promise<T> =>
+  eventually(path, async () => JSON.parse(await send(service, method, path, body)) as T, SLOWLY);
+
+const passes = (what: string, assertion: () => Promise<void>): Promise<boolean> =>
+  eventually(what, () => assertion().then(() => true), SLOWLY);
+
+const resolves = (gateway: Container, name: string, address: string): Promise<boolean> =>
+  passes(name, async () => expect(await (await gateway.resolver()).resolve4(`${name}.consul`)).toEqual([address]));
+
+const isWhole = (replicas = 2): Promise<boolean> =>
+  passes('a whole cluster', async () => {
+    const components = await json<object[]>('GET', '/v1/operator/components');
+    expect(components).toEqual(Array(15 + replicas).fill(expect.objectContaining({ State: 'ready' })));
+    expect(await json('GET', '/v1/operator/autopilot/health')).toMatchObject({ Healthy: true, FailureTolerance: 1 });
+  });
+
+async function leaderNumber(): Promise<string> {
+  const { Servers } = await json<{ Servers: { Node: string; Leader: boolean }[] }>(
+    'GET',
+    '/v1/operator/raft/configuration',
+  );
+  return Servers.find(({ Leader }) => Leader)!.Node.slice(-1);
+}
+
+const newToken = async (grants: object): Promise<string> =>
+  (await json<{ SecretID: string }>('PUT', '/v1/acl/token', grants)).SecretID;
+
+async function startClient(): Promise<Container> {
+  const agent = await newToken({ NodeIdentities: [{ NodeName: 'client', Datacenter: 'dc1' }] });
+  const settings = `${await admin('cat gossip.hcl')}
+    retry_join = ["gossip-1", "gossip-2", "gossip-3"]
+    auto_encrypt { tls = true }
+    tls { internal_rpc { ca_file = "/tmp/ca.pem", verify_outgoing = true, verify_server_hostname = true } }
+    acl { enabled = true, default_policy = "deny", tokens { agent = "${agent}" } }`;
+  return Container.run('tribune/agent', {
+    command: ['sh', '-c', 'echo "$CA" >/tmp/ca.pem; exec docker-entrypoint.sh agent -client=0.0.0.0 -hcl="$SETTINGS"'],
+    environment: { CA: credentials.ca, SETTINGS: settings },
+    options: ['--network', project.network, '--hostname', 'client'],
+  });
+}
+
+async function stopClient(): Promise<void> {
+  application?.stop();
+  await client?.remove();
+  client = undefined;
+}
+
+beforeAll(async () => {
+  await project.up();
+  credentials = { ca: await admin('cat consul-agent-ca.pem'), token: await admin('cat management.token') };
+  await isWhole();
+  client = await startClient();
+  const Rules =
+    'service "web" { policy = "write" } key "web" { policy = "write" } session "client" { policy = "write" }';
+  await json('PUT', '/v1/acl/policy', { Name: 'web', Rules: `${Rules} node_prefix "" { policy = "read" }` });
+  application = new Application('web', await client.http(), await newToken({ Policies: [{ Name: 'web' }] }));
+  await application.start();
+});
+afterAll(async () => {
+  await stopClient();
+  await project.down();
+});
+
+describe('deploy/compose/components.yaml', () => {
+  it('serves the web UI over TLS, encrypts gossip, and lets no token of its own write a key', async () => {
+    expect(await send('catalog-api-1', 'GET', '/ui/')).toContain('name="settings"');
+    expect(await json('GET', '/v1/agent/self')).toMatchObject({ Stats: { serf_lan: { encrypted: 'true' } } });
+    for (const token of ['', ...(await admin('cat ../owner-1/agent.token ../owner-1/dns.token')).split('\n')])
+      await passes('a denial', async () =>
+        expect(await send('catalog-api', 'PUT', '/v1/kv/a', {}, token)).toContain('Permission denied'),
+      );
+  });
+
+  it('lets only raft-core write to a disk, and publishes ports only on loopback', async () => {
+    const ids = (await project.compose('ps', '--quiet')).split('\n');
+    expect(ids).toHaveLength(17);
+    for (const { Config, HostConfig, Mounts } of JSON.parse(await engine('inspect', ...ids)) as Inspection[]) {
+      const writable = Mounts.filter(({ Type, RW }) => RW && Type !== 'tmpfs').map(({ Destination }) => Destination);
+      expect(writable).toEqual(Config.Image.includes('raft-core') ? ['/tribune/data'] : []);
+      expect(HostConfig.ReadonlyRootfs).toBe(true);
+      for (const { HostIp } of Object.values(HostConfig.PortBindings).flat()) expect(HostIp).toBe('127.0.0.1');
+    }
+  });
+
+  it("keeps the servers' secrets from the DNS gateways", async () => {
+    const secrets = await admin(
+      `cut -d'"' -f2 gossip.hcl server.hcl management.token ../owner-1/agent.token; sed -n 2p ../server/key.pem`,
+    );
+    const readable = await (await project.container('dns-gateway-1')).exec('grep', '-r', '', '/tribune');
+    expect(readable).toContain('PRIVATE KEY');
+    for (const secret of secrets.split('\n')) expect(readable).not.toContain(secret);
+  });
+
+  it('reloads and saves a snapshot, and the owners write scheduled snapshots and the audit log', async () => {
+    await passes('a reload', async () => expect(await admin('tribune reload')).toContain('reload triggered'));
+    await passes('a snapshot', async () =>
+      expect(await admin('tribune snapshot save /tmp/a')).toContain('Saved and verified'),
+    );
+    const owners = await Promise.all(SERVERS.map((n) => project.container(`raft-core-${n}`)));
+    const atOwners = async (...command: string[]): Promise<string> =>
+      (await Promise.all(owners.map((owner) => owner.exec(...command)))).join('\n');
+    await passes('a scheduled snapshot', async () =>
+      expect(await atOwners('ls', 'data/saved-snapshots')).toMatch(/\.snap$/m),
+    );
+    for (const path of ['/v1/agent/reload', '/v1/kv/a'])
+      await passes('an audit record', async () =>
+        expect(await atOwners('grep', '-r', '--include=audit*', '', 'data')).toContain(path),
+      );
+  });
+
+  it.each(['dns-gateway', 'catalog-api', 'health-runner', 'gossip', 'raft-core'])(
+    "loses nothing when the leader's %s is killed, and replaced at another address",
+    async (kind) => {
+      const n = await eventually('a leader', leaderNumber, SLOWLY);
+      const [service, api] = [`${kind}-${n}`, `catalog-api-${n}`];
+      const local = { Name: kind, Address: '192.0.2.2', Check: { TTL: '1h', Status: 'passing' } };
+      await passes('a registration', async () =>
+        expect(await send(api, 'PUT', '/v1/agent/service/register', local)).toBe(''),
+      );
+      const { ID } = await json<{ ID: string }>('PUT', '/v1/session/create', {}, api);
+      const address = await (await project.container(service)).address();
+
+      const killedMs = performance.now();
+      await project.compose('kill', service);
+      await project.move(service);
+      const replacement = await project.container(service);
+      await eventually('readiness', () => replacement.exec('healthcheck.js'), SLOWLY);
+      const wasInTime = performance.now() - killedMs < GRACE_MS;
+      expect(await replacement.address()).not.toBe(address);
+      await isWhole();
+
+      const gateway = await project.container(`dns-gateway-${n}`);
+      await resolves(gateway, `${kind}.service`, '192.0.2.2');
+      await resolves(gateway, `server-${n}.node`, await (await project.container(`gossip-${n}`)).address());
+      await resolves(await project.container('dns-gateway'), 'web.service', '192.0.2.1');
+      expect(await json('GET', '/v1/agent/services', undefined, api)).toHaveProperty(kind);
+      // A busy machine can take longer than the grace period, which rightly ends the sessions of that server.
+      if (wasInTime) expect(await json('GET', `/v1/session/info/${ID}`)).toHaveLength(1);
+      await application.retag(kind);
+      expect([...application.counts]).toEqual([1]);
+      expect(await application.holdsLock()).toBe(true);
+    },
+  );
+
+  it('scales catalog-api and dns-gateway', async () => {
+    await project.compose('up', '--detach', '--scale', 'catalog-api=2', '--scale', 'dns-gateway=2');
+    await isWhole(4);
+    for (const gateway of await project.containers('dns-gateway')) await resolves(gateway, 'web.service', '192.0.2.1');
+    for (const api of await project.containers('catalog-api')) {
+      const target = { ...credentials, port: await api.port('8501') };
+      await passes('a read', async () => expect(await httpsRequest(target, 'GET', '/v1/kv/web?raw')).toBe('{}'));
+    }
+  });
+
+  it('keeps its secrets and its data across down and up', async () => {
+    const secrets = await admin('sha256sum /secrets/*/*');
+    await stopClient();
+    await project.compose('down');
+    await project.up();
+    await isWhole();
+    expect(await admin('sha256sum /secrets/*/*')).toBe(secrets);
+    expect(await json('GET', '/v1/kv/web?raw')).toEqual({});
+    for (const n of SERVERS) {
+      const gateway = await project.container(`dns-gateway-${n}`);
+      await resolves(gateway, 'health-runner.service', '192.0.2.2');
+      await resolves(gateway, `server-${n}.node`, await (await project.container(`gossip-${n}`)).address());
+    }
+  });
+});
