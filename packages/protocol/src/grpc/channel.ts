@@ -43,6 +43,8 @@ const CHANNEL_OPTIONS: ChannelOptions = {
   'grpc.max_reconnect_backoff_ms': 1000,
   // A container that is replaced keeps its name, and gets another address.
   'grpc.dns_min_time_between_resolutions_ms': 1000,
+  // grpc-js would otherwise query a TXT record with each lookup, and take retry policies from whoever answers.
+  'grpc.service_config_disable_resolution': 1,
   'grpc.keepalive_time_ms': 30_000,
   'grpc.keepalive_timeout_ms': 20_000,
   'grpc.max_receive_message_length': -1,

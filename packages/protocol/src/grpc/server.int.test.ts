@@ -1,3 +1,4 @@
+import { promises as dns } from 'node:dns';
 import { once, type EventEmitter } from 'node:events';
 import { connect } from 'node:net';
 import { silentLogger } from '@tribune/platform';
@@ -20,6 +21,19 @@ describe('a gRPC server', () => {
     const watch = (client as Client & { watch(request: object): EventEmitter }).watch({ service: 'x'.repeat(1_000) });
     await expect(once(watch, 'data')).rejects.toThrow(/name is too long/);
     client.close();
+  });
+
+  it('is reached by name without a query for TXT records', async () => {
+    const resolveTxt = jest.spyOn(dns, 'resolveTxt').mockResolvedValue([]);
+    const address = `localhost:${server.port}`;
+    const client = openClient<Client>('grpc.health.v1.Health', { security: 'plain', address });
+    try {
+      await expect(callUnary(client, 'check', { service: '' })).resolves.toEqual({ status: 'SERVING' });
+      expect(resolveTxt).not.toHaveBeenCalled();
+    } finally {
+      client.close();
+      resolveTxt.mockRestore();
+    }
   });
 });
 
