@@ -10,7 +10,7 @@ x-components:
   - &component
     read_only: true
     restart: unless-stopped
-    healthcheck: { start_period: 5m } # Many containers start at once.
+    healthcheck: { start_period: 5m, interval: 30s } # All of them share one machine.
     depends_on: { secrets: &done { condition: service_completed_successfully } }
     volumes:
       - &config ./components:/tribune/config:ro

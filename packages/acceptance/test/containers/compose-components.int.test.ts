@@ -183,7 +183,7 @@ describe('deploy/compose/components.yaml', () => {
   );
 
   it('scales catalog-api and dns-gateway', async () => {
-    await project.compose('up', '--detach', '--scale', 'catalog-api=2', '--scale', 'dns-gateway=2');
+    await project.compose('up', '--detach', '--no-recreate', '--scale', 'catalog-api=2', '--scale', 'dns-gateway=2');
     await isWhole(4);
     for (const gateway of await project.containers('dns-gateway')) await resolves(gateway, 'web.service', '192.0.2.1');
     for (const api of await project.containers('catalog-api')) {
