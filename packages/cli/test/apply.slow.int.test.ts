@@ -253,7 +253,7 @@ test('an apply with keys that need approval is proposed by one token, and writte
   const rule = { Kind: 'key-rules', Name: 'guarded', Keys: 'guarded/', NeedsApproval: true };
   const root = directory('guarded', { 'config/rule.json': rule, 'kv/guarded/a': '1', 'kv/guarded/b': '1' });
   await tribune(0, 'apply', root);
-  directory('guarded', { 'kv/guarded/a': '2', 'kv/guarded/b': undefined, 'kv/free': '2' });
+  directory('guarded', { 'kv/guarded/a': '2', 'kv/guarded/c': '2', 'kv/free': '2' });
   const plan = await tribune(2, 'plan', '-prune', root);
   expect(plan).toContain('update key guarded/a (needs approval)\n  -1\n  +2\n');
   const words = ['-prune', /-plan=\S+/.exec(plan)![0], root];
@@ -261,9 +261,24 @@ test('an apply with keys that need approval is proposed by one token, and writte
     expect(await tribune(1, 'apply', ...words)).toContain('2 keys need approval');
   expect([await valueOf('free'), (await read('key-changes')).length]).toEqual(['', 2]);
   await tribune(0, 'apply', `-token=${SECOND}`, ...words);
-  expect(await Promise.all(['free', 'guarded/a', 'guarded/b'].map((key) => valueOf(key)))).toEqual(['2', '2', '']);
+  expect(await Promise.all(['free', 'guarded/a', 'guarded/c'].map((key) => valueOf(key)))).toEqual(['2', '2', '2']);
   expect(await read('key-changes')).toEqual([]);
   expect(await tribune(1, 'apply', '-undo=last', root)).toContain('2 keys need approval');
+  await tribune(0, 'apply', `-token=${SECOND}`, '-undo=last', root);
+  expect(await valueOf('guarded/c')).toBe('');
+});
+
+test('a prune neither proposes nor approves a deletion', async () => {
+  const rule = { Kind: 'key-rules', Name: 'kept', Keys: 'kept/', NeedsApproval: true };
+  await tribune(0, 'apply', directory('kept', { 'config/rule.json': rule, 'kv/kept/a': '1' }));
+  const root = directory('kept', { 'kv/kept/a': undefined });
+  expect(await tribune(1, 'apply', '-prune', root)).toMatch(/fails until the key is deleted.*cannot delete "kept\/a"/s);
+  expect(await read('key-changes')).toEqual([]);
+  await tribune(0, 'kv', 'propose', `-token=${SECOND}`, '-delete', 'kept/a');
+  expect(await tribune(1, 'apply', '-prune', root)).toContain('keeps the waiting proposal');
+  expect(await valueOf('kept/a')).toBe('1');
+  await tribune(0, 'kv', 'approve', 'kept/a');
+  expect(await tribune(0, 'apply', '-prune', root)).toBe('No changes.\n');
 });
 
 test('an undo changes nothing if it cannot revert everything', async () => {
@@ -283,7 +298,7 @@ test('an undo changes nothing if it cannot revert everything', async () => {
   expect(await valueOf('undo/a')).toBe('2');
 });
 
-test('two exports with one name do not prune each other, and no other write changes their record', async () => {
+test('two exports with one name do not prune each other, and a restore of their keys keeps their record', async () => {
   for (const team of ['a', 'b']) {
     await agent.put(`/v1/kv/team-${team}/setting`, '1');
     await tribune(0, 'export', '-only=kv', `-prefix=team-${team}/`, agent.path(`${team}/same`));
@@ -297,24 +312,37 @@ test('two exports with one name do not prune each other, and no other write chan
   writeFileSync(agent.path('a/same/kv/team-a/setting'), '2');
   await tribune(0, 'apply', agent.path('a/same'));
   const record = await read(`kv/${key}`);
-  writeFileSync(
-    agent.path('all.json'),
-    JSON.stringify([
-      { key, value: '' },
-      { key: 'imported', value: btoa('1') },
-    ]),
-  );
-  expect(await tribune(0, 'kv', 'import', `@${agent.path('all.json')}`)).toMatch(
-    /Imported: imported\n.*Skipped: tribune/s,
-  );
-  expect(await tribune(1, 'kv', 'put', key, '{}')).toContain("only 'tribune apply' writes");
-  expect(await agent.put(`/v1/kv/${key}?restore=${first}`)).toContain("only 'tribune apply' writes");
   await agent.put(`/v1/kv/t?recurse&restore=${first}`);
   expect([await valueOf('team-a/setting'), await read(`kv/${key}`)]).toEqual(['1', record]);
 
   await tribune(0, 'kv', 'delete', key);
   await tribune(0, 'apply', '-prune', agent.path('b/same'));
   expect(await valueOf('team-a/setting')).toBe('1');
+});
+
+test('a forged record steers no prune, undo, conflict or identity, even after an apply', async () => {
+  const root = directory('forged', { 'kv/forged/own': '1' });
+  await agent.put('/v1/kv/forged/victim', '1');
+  const listed = { key: ['forged/own', 'forged/victim'] };
+  const record = JSON.stringify({ Serial: 1, ID: 'other', Managed: listed, Changed: listed, Final: {} });
+  for (const name of ['forged', 'rival']) await tribune(0, 'kv', 'put', `tribune/apply/${name}`, record);
+  expect(await tribune(1, 'apply', '-undo=last', root)).toContain('written as an ordinary key');
+  expect(await tribune(0, 'apply', '-prune', root)).toContain('ordinary key lists them:\n  key forged/victim\n');
+  await tribune(0, 'apply', '-undo=last', root);
+  await tribune(0, 'apply', '-prune', root);
+  await tribune(0, 'apply', '-prune', directory('forged', { 'kv/forged/own': undefined }));
+  expect(await read('kv/forged/?keys')).toEqual(['forged/victim']);
+});
+
+test('an imported record holds for the keys that were restored with it, and not for those that its deletion released', async () => {
+  await tribune(0, 'apply', directory('wiped', { 'kv/tribune/wiped': '1', 'kv/released': '1' }));
+  const token = await tokenWith('wiper', 'key_prefix "" { policy = "write" }');
+  const backup = await tribune(0, 'kv', 'export', token, 'tribune/');
+  await tribune(0, 'kv', 'delete', token, '-recurse', 'tribune/');
+  await tribune(0, 'kv', 'import', token, backup);
+  expect(await tribune(0, 'kv', 'export', token, 'tribune/')).toBe(backup);
+  await tribune(0, 'apply', '-prune', directory('wiped', { 'kv/tribune/wiped': undefined, 'kv/released': undefined }));
+  expect([await valueOf('tribune/wiped'), await valueOf('released')]).toEqual(['', '1']);
 });
 
 test('a token cannot make a directory manage an object that it may not write', async () => {
@@ -367,7 +395,7 @@ test('a pipeline gets JSON without secrets, and can repeat an undo', async () =>
       'kv/ci/password': `hunter${n}`,
     });
   const root = version(1);
-  expect(await json(0, 'plan', '-offline', root)).toEqual({ Problems: [], Objects: 1 });
+  expect(await json(0, 'plan', '-offline', root)).toEqual({ Problems: [], Objects: 1, Ignored: [] });
   const { ID } = await json(2, 'plan', root);
   expect(await json(0, 'apply', `-plan=${ID}`, root)).toMatchObject({ Changed: 1, Changes: [{ IsMasked: true }] });
   const { Revision } = await json(0, 'apply', version(2));
@@ -399,7 +427,10 @@ test('ignored files declare nothing, but a backup that was applied earlier stays
     'kv/tidy/color~': 'red',
     'kv/tidy/old.bak': '1',
   });
-  await tribune(0, 'apply', '-prune', root);
+  for (const words of [['plan', '-offline'], ['apply', '-prune'], ['plan']])
+    expect(await tribune(0, ...words, root)).toMatch(
+      /Ignored as backups.*\n {2}config\/a.hcl~\n {2}kv\/tidy\/color~\n/,
+    );
   expect(await read('kv/tidy/?keys')).toEqual(['tidy/color', 'tidy/old.bak']);
   await tribune(0, 'export', '-only=kv', '-prefix=tidy/', agent.path('tidy-again'));
   expect(await tribune(0, 'plan', '-offline', agent.path('tidy-again'))).toContain('2 objects');
@@ -529,9 +560,10 @@ describe('with namespaces', () => {
     await tribune(0, 'plan', '-offline', root);
   });
 
-  test('a restored namespace has the records of its directories', async () => {
+  test('a restored namespace has the records of its directories, and a forged one gains no claim', async () => {
     const root = directory('back', { 'tribune.hcl': 'name = "back"\nnamespace = "team"', 'kv/own': '1' });
     await tribune(0, 'apply', root);
+    await agent.put('/v1/kv/tribune/apply/copy?ns=team', await valueOf('tribune/apply/back', '&ns=team'));
     await tribune(0, 'namespace', 'delete', 'team');
     await tribune(0, 'namespace', 'restore', 'team');
     rmSync(join(root, 'kv/own'));

@@ -1,6 +1,6 @@
 /**
  * Each `tribune apply` writes a key that lists what its directory manages. As a key, this record has a tenant and a history, and
- * survives a rollback to Consul. Unlike other keys, only a batch can write it.
+ * survives a rollback to Consul. Anybody who may write keys can write it, so it has authority only with the leader's seal.
  */
 import { decodedName, localName, type StoredName } from '@tribune/tenancy';
 import { BATCH_KINDS } from './entry-kinds';

@@ -11,6 +11,7 @@ import { OVERRIDE_KINDS } from './override';
 import { DELETED_PEERING, PEER_EXPORTS, PEER_INSTANCES, PEER_MESH, PEER_STREAMS, PEERING } from './peering';
 import { PREPARED_QUERY } from './prepared-query';
 import { PROXY_REJECTION } from './proxy-rejection';
+import { RECORD_SEAL, SEALS_REQUIRED } from './record-seal';
 import { KEY_RULES_OBEYED } from './released-levels';
 import { CHANGE_TIMES, COPIED_KEYS, REPLICATION_STATUS, SYNCED_KEYS } from './replication';
 import { NAMESPACE, PARTITION, TENANCY, TENANCY_LEVEL } from './tenancy';
@@ -132,6 +133,10 @@ const OTHER_KINDS: Readonly<Record<string, EntryKind>> = {
   [SYNCED_KEYS]: internal('servers'),
   [CHANGE_TIMES.kind]: internal('servers', { read: 'public' }),
   [COPIED_KEYS.kind]: internal('servers', { read: 'public' }),
+
+  // Older servers store and ignore these, so an import of keys also works while the level is held.
+  [RECORD_SEAL]: internal('leader'),
+  [SEALS_REQUIRED.kind]: internal('leader'),
 
   [CLUSTER_ID.kind]: internal('leader'),
   [ANY_CASE.kind]: internal('leader', { since: 3 }),

@@ -345,3 +345,4 @@ export {
   type IntentionSettings,
 } from './default-intention';
 export { embeddedCheckIds, maintainedInstance, sidecarCheckIds, sidecarIdOf } from './check-ids';
+export { RECORD_SEAL, sealDigest, SEALS_REQUIRED } from './record-seal';

@@ -169,3 +169,12 @@ export { totalBytesIn, usageIn } from './tenancy/tenant-usage';
 export { IndexReads } from './queries/index-reads';
 export { sharedIndexes } from './view/topics';
 export { extraMemoryOf, memoryOf } from './view/memory';
+export {
+  isConfirmed,
+  isSealed,
+  orphanedSeals,
+  recordRows,
+  requiresSeals,
+  sealedAt,
+  sealOf,
+} from './queries/directory-records';

@@ -68,7 +68,7 @@ function testIndexes(tenant: Tenant): void {
 function testSettings(tenant: Tenant): void {
   test('kv_max_value_size applies on all paths', () => reporting((report) => checkValueLimit(world, report, tenant)));
 
-  test('the record of a directory is no ordinary key on any path', () =>
+  test('the record of a directory can be written as a key on all paths, and then has no authority', () =>
     reporting((report) => checkRecords(world, report, tenant)));
 
   onLinux('further loopback addresses').test('each client gets its own canary value on all paths', () =>

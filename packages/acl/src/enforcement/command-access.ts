@@ -14,7 +14,7 @@ import { enforce, type Grant } from '../grant';
 import { enforceNode, enforceOverride, enforceRegistration, vetDeregistration, vetLeaseEnd } from './catalog-writes';
 import { enforceEntry, queryName } from './entry-access';
 import { enforceKeyWrite } from './key-writes';
-import { enforceRecordDeletion, vetRecord } from './record-access';
+import { vetRecord } from './record-access';
 import { toWrite } from './requirement';
 import { enforceKey, transactionErrors } from './transaction-access';
 
@@ -61,7 +61,7 @@ function writesNothing(command: Command, tables: ReadTables): boolean {
 /** Each part needs the permissions that it needs alone. */
 function vetBatch(grant: Grant, { operations, entries }: BatchCommand, tables: ReadTables): Outcome | undefined {
   if (entries.length === 0 && isReadOnlyTxn(operations)) return { kind: 'error', message: 'the batch writes nothing' };
-  for (const operation of operations) enforceKey(grant, operation, tables);
+  for (const operation of operations) enforceKey(grant, operation);
   for (const entry of entries) {
     const outcome = vetCommand(grant, entry, tables);
     if (outcome) return outcome;
@@ -95,8 +95,7 @@ function enforceCommand(
 ): void {
   switch (command.type) {
     case 'kv':
-      enforceKeyWrite(grant, command.operation);
-      return enforceRecordDeletion(grant, command.operation, tables);
+      return enforceKeyWrite(grant, command.operation);
     case 'register':
       return enforceRegistration(grant, command, tables);
     case 'override':

@@ -6,31 +6,20 @@ import {
   KEY_KIND,
   NO_RECORD,
   PREPARED_QUERY,
-  RECORD_PREFIX,
   type DirectoryRecord,
   type ObjectId,
 } from '@tribune/model';
-import type { BatchOperation, KvOperation, Outcome, ReadTables } from '@tribune/state-store';
-import { localName, qualifyLike, tenantOf } from '@tribune/tenancy';
+import { isConfirmed, type BatchOperation, type Outcome, type ReadTables } from '@tribune/state-store';
+import { tenantOf } from '@tribune/tenancy';
 import { forbidden } from '../access-error';
 import { enforce, type Grant } from '../grant';
 import { enforceEntry } from './entry-access';
 import { toWrite } from './requirement';
 
-/** Without its record, a directory forgets objects of all kinds. */
-export function enforceRecordDeletion(grant: Grant, operation: KvOperation, tables: ReadTables): void {
-  if (deletesRecord(operation, tables)) enforce(grant, toWrite.acl(tenantOf(operation.key)));
-}
-
-function deletesRecord({ verb, key }: KvOperation, { kv }: ReadTables): boolean {
-  if (verb !== 'delete-tree') return (verb === 'delete' || verb === 'delete-cas') && isRecordKey(key);
-  const coversAll = RECORD_PREFIX.startsWith(localName(key));
-  return (coversAll || isRecordKey(key)) && kv.withPrefix(coversAll ? qualifyLike(key, RECORD_PREFIX) : key).length > 0;
-}
-
 /**
  * A token must be allowed to write each object whose owner it changes. The record is compared with the stored one, so an operation
- * that expects another version has the outcome of a failed comparison.
+ * that expects another version has the outcome of a failed comparison. An unconfirmed record owns nothing, so whoever confirms
+ * it must be allowed to write all objects.
  */
 export function vetRecord(grant: Grant, { operation }: BatchOperation, tables: ReadTables): Outcome | undefined {
   if (operation.verb !== 'cas' || !isRecordKey(operation.key)) return undefined;
@@ -38,7 +27,8 @@ export function vetRecord(grant: Grant, { operation }: BatchOperation, tables: R
   if (operation.index !== (row?.modifyIndex ?? 0)) return { kind: 'done', ok: false };
   const record = decodeRecord(operation.value);
   if (!record) throw forbidden('this is not the record of a directory');
-  for (const id of concerned((row && decodeRecord(row.value)) ?? NO_RECORD, record)) enforceWrite(grant, id, tables);
+  const before = (row && isConfirmed(tables, row) && decodeRecord(row.value)) || NO_RECORD;
+  for (const id of concerned(before, record)) enforceWrite(grant, id, tables);
   return undefined;
 }
 

@@ -4,7 +4,6 @@ import type { Authorizer } from '../authorizer';
 import { enforce, type Grant } from '../grant';
 import { enforceCheck, enforceInstance, enforceNode } from './catalog-writes';
 import { enforceKeyWrite } from './key-writes';
-import { enforceRecordDeletion } from './record-access';
 import { toRead, toWrite, may } from './requirement';
 import { canReadRow } from './row-access';
 
@@ -41,7 +40,7 @@ function isVisible(authorizer: Authorizer, result: TxnResult): boolean {
 }
 
 function enforceOperation(grant: Grant, operation: TxnOperation, tables: ReadTables): void {
-  if (operation.kind === 'kv') return enforceKey(grant, operation, tables);
+  if (operation.kind === 'kv') return enforceKey(grant, operation);
   if (operation.verb === 'get') return;
   switch (operation.kind) {
     case 'node':
@@ -58,7 +57,7 @@ function enforceOperation(grant: Grant, operation: TxnOperation, tables: ReadTab
   }
 }
 
-export function enforceKey(grant: Grant, { operation }: Operation<'kv'>, tables: ReadTables): void {
+export function enforceKey(grant: Grant, { operation }: Operation<'kv'>): void {
   switch (operation.verb) {
     case 'get':
     case 'get-or-empty':
@@ -71,7 +70,6 @@ export function enforceKey(grant: Grant, { operation }: Operation<'kv'>, tables:
     case 'check-not-exists':
       return enforce(grant, toWrite.key(operation.key));
     default:
-      enforceKeyWrite(grant, operation);
-      return enforceRecordDeletion(grant, operation, tables);
+      return enforceKeyWrite(grant, operation);
   }
 }

@@ -88,6 +88,10 @@ const plan = schema.titled(
     Calls: schema.described('The calls in the mesh whose verdict changes', schema.list(call)),
     OmittedCalls: schema.integer,
     Unpruned: schema.described('What `prune` would delete', schema.list(schema.object(named, tenantMembers))),
+    Unconfirmed: schema.described(
+      'What only a record lists that was written as an ordinary key. The directory does not manage or prune it',
+      schema.list(schema.object(named, tenantMembers)),
+    ),
     HandedOver: schema.described('What the directory no longer holds, and leaves to another one', schema.list(claim)),
     Conflicts: schema.described(
       'What the directory holds, although it belongs to another one. A change of such an object is among the `Problems`',

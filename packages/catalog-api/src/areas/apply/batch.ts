@@ -4,6 +4,7 @@ import {
   CONFIG_ENTRY_KINDS,
   encodeRecord,
   KEY_PROPOSAL,
+  RECORD_SEAL,
   STAGED_KEY,
   TENANCY,
   type DirectoryRecord,
@@ -29,7 +30,7 @@ const BYTES_MAX = COMMAND_BYTES_MAX - 16_384;
 export function batchOf(draft: Draft): BatchCommand | undefined {
   if (draft.isUndoneAlready) return undefined;
   const isSame = draft.changes.length === 0 && lasting(draft.record) === lasting(recordAfter(draft));
-  return isSame ? undefined : commandOf(draft, [...draft.steps.values()]);
+  return isSame && !draft.unconfirmed ? undefined : commandOf(draft, [...draft.steps.values()]);
 }
 
 /** Returns what a record says beyond its last apply, in a form that can be compared. */
@@ -54,7 +55,8 @@ function commandOf(draft: Draft, steps: readonly Step[]): BatchCommand {
   const [keys, entries] = [steps.filter(({ id }) => id.kind === KEY), steps.filter(({ id }) => id.kind !== KEY)];
   // A write of a key ends its canary and its proposal, which the plan must have shown.
   const ofKeys = keys.some(({ before, after }) => before !== after) ? [STAGED_KEY, KEY_PROPOSAL] : [];
-  const kinds = [...new Set([TENANCY.kind, ...ofKeys, ...entries.flatMap(relatedKinds)])];
+  const ofRecord = draft.unconfirmed ? [RECORD_SEAL] : [];
+  const kinds = [...new Set([TENANCY.kind, ...ofKeys, ...ofRecord, ...entries.flatMap(relatedKinds)])];
   return {
     type: 'batch',
     unchanged: { kinds, since: latestEntryIndex(tables, kinds) },
@@ -90,8 +92,7 @@ function recordAfter(draft: Draft): DirectoryRecord {
   const { record, changes, undone, stored } = draft;
   return {
     serial: record.serial + 1,
-    // An undo has no objects that could show whose record this is.
-    id: undone > 0 ? record.id : draft.surroundings.id,
+    id: draft.id,
     managed: [...draft.managed.values()],
     borrowed: [...draft.borrowed.values()],
     secrets: keptSecrets(draft),

@@ -4,7 +4,7 @@ import { isObject } from '@tribune/http-api';
 import { ACL_KINDS } from '@tribune/model';
 import { DECLARATIONS } from './declarations';
 import type { Draft } from './draft';
-import { checkIdentity, checkSameDirectory } from './identity';
+import { checkIdentity, checkSameDirectory, isRecognizable } from './identity';
 import { idText, isBuiltInRow, type ObjectId } from './objects';
 import { claimsOn } from './ownership';
 import { checkSecrets } from './secrets';
@@ -13,7 +13,7 @@ type List = keyof typeof DECLARATIONS;
 export type Directory = { readonly [Name in List]?: readonly JsonObject[] };
 
 /** The name of each object is in the log entry of an apply, also if it does not change. */
-const OBJECTS_MAX = 5_000;
+export const OBJECTS_MAX = 5_000;
 export const REQUEST_BYTES_MAX = 4 << 20;
 
 export function sizeProblemOf(count: number, bytes: number): string | undefined {
@@ -27,7 +27,7 @@ export function sizeProblemOf(count: number, bytes: number): string | undefined 
 export function* directorySteps(draft: Draft, directory: unknown, prunes: boolean): Generator<void> {
   const problem = shapeProblem(directory);
   if (problem !== undefined) return draft.refuse('', problem);
-  if (!checkIdentity(draft)) return;
+  if (!isRecognizable(draft) && !checkIdentity(draft)) return;
   const { Roles = [], ...others } = directory as Directory;
   const isRole = ({ kind }: ObjectId): boolean => kind === ACL_KINDS.role;
   const { managed } = draft.record;

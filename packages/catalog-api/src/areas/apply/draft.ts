@@ -4,10 +4,11 @@ import { DecodeError } from '@tribune/http-api';
 import { decodeRecord, NO_RECORD, RECORD_PREFIX, type DirectoryRecord } from '@tribune/model';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import type { KeyLimits } from '@tribune/protocol';
-import { frozenTables, hasTenants, type ReadTables, type Tables } from '@tribune/state-store';
+import { frozenTables, hasTenants, isConfirmed, type ReadTables, type Tables } from '@tribune/state-store';
 import { qualify, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { CatalogApiOptions } from '../../http/options';
 import { described, enforceRead, idText, isKey, isSame, StoredObjects, type ObjectId, type Row } from './objects';
+import { trustedRecord } from './trusted-record';
 
 /** What a plan depends on, besides the objects of its directory. */
 export interface Surroundings {
@@ -83,6 +84,10 @@ export class Draft {
   undone = 0;
   readonly recordKey: StoredName;
   readonly record: DirectoryRecord;
+  /** What the stored record claims, if it was written as an ordinary key. The apply then replaces it with a confirmed one. */
+  readonly unconfirmed: DirectoryRecord | undefined;
+  /** The ID that the record has afterwards. */
+  id: string;
 
   constructor(readonly surroundings: Surroundings) {
     const { tables, tenant, name } = surroundings;
@@ -91,9 +96,11 @@ export class Draft {
     this.hasTenants = hasTenants(tables);
     this.recordKey = qualify(tenant, RECORD_PREFIX + name);
     const row = tables.kv.get(this.recordKey);
-    const record = row ? decodeRecord(row.value) : NO_RECORD;
+    const record = row ? trustedRecord(this.stored, row) : NO_RECORD;
     if (!record) this.refuse('', `the key ${RECORD_PREFIX}${name} is not the record of a directory: delete it`);
     this.record = record ?? NO_RECORD;
+    this.unconfirmed = row && !isConfirmed(tables, row) ? (decodeRecord(row.value) ?? NO_RECORD) : undefined;
+    this.id = this.record.id;
     this.secrets = new Set([...surroundings.secrets, ...this.record.secrets]);
   }
 

@@ -1,9 +1,13 @@
 /** Decides whether the record under the name of a directory is that directory's own. */
 import { RECORD_PREFIX } from '@tribune/model';
 import type { Draft } from './draft';
-import { idText, KEY, type ObjectId } from './objects';
+import { isExportId, selects } from './export-id';
+import { idText, type ObjectId } from './objects';
+import { resemblesRecord } from './resemblance';
 
 const NAME = /^[A-Za-z0-9][\w.-]{0,63}$/;
+/** Version 0.4.0 gave each export such an ID. */
+const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 const ADVICE = 'use at most 64 letters, digits, dots, dashes and underscores';
 
 export const nameProblem = (name: string): string | undefined =>
@@ -20,22 +24,36 @@ export function checkIdentity(draft: Draft): boolean {
   return false;
 }
 
-/**
- * A record without an ID can be told apart only by its objects. A directory gives it an ID only if that leaves nothing to prune.
- * A directory without an ID is taken for another one if it holds objects, and none of them resembles those of the record.
- */
+/** Two directories can both have no ID, or that of the same export. */
+const isUnique = (id: string): boolean => id !== '' && !isExportId(id);
+
+/** Whether the objects can show that this is the record's directory, although the IDs differ. Each version's export has its own ID. */
+export const isRecognizable = ({ record, surroundings: { id } }: Draft): boolean =>
+  isExportId(id) ? UUID.test(record.id) : isExportId(record.id);
+
+/** Refuses a directory whose objects show that the record may be another one's. Otherwise it chooses the ID of the next record. */
 export function checkSameDirectory(draft: Draft): void {
-  const { record, declared, unpruned, changes, surroundings } = draft;
-  const left = [...unpruned, ...changes.filter(({ after }) => !after).map(({ id }) => id)];
-  if (record.id !== '' || left.length === 0) return;
-  if (surroundings.id !== '') return refuseName(draft, 'apply it once with -prune and without its id');
-  const known = new Set(record.managed.map(placeOf));
-  if (declared.length > 0 && !declared.some(({ id }) => known.has(placeOf(id))))
-    refuseName(draft, 'keep one of its earlier objects for this apply');
+  const { record, declared, unpruned, changes } = draft;
+  const { id } = draft.surroundings;
+  const left = [...unpruned, ...changes.filter(({ after }) => !after).map((step) => step.id)];
+  const listed = new Set(record.managed.map(idText));
+  const adopts = declared.some((step) => !listed.has(idText(step.id)));
+  if (isUnique(record.id)) {
+    if (adopts || left.length > 0) checkIdentity(draft);
+    return;
+  }
+  if (left.length > 0) checkLeftBehind(draft, left);
+  // A backup of a directory does not take the record from it. With further objects it must, or else that directory would prune them.
+  if (adopts || isUnique(id)) draft.id = id;
 }
 
-/** Keys resemble each other if they are in the same folder. */
-const placeOf = (id: ObjectId): string => (id.kind === KEY ? idText(id).replace(/[^/]*$/, '') : idText(id));
+function checkLeftBehind(draft: Draft, left: readonly ObjectId[]): void {
+  const { id } = draft.surroundings;
+  if (!checkIdentity(draft)) return;
+  if (id !== draft.record.id && !left.every((one) => selects(id, one)))
+    refuseName(draft, 'apply it once with -prune and without its id');
+  else if (!resemblesRecord(draft, left)) refuseName(draft, 'keep one of its earlier objects for this apply');
+}
 
 function refuseName(draft: Draft, remedy: string): void {
   const name = JSON.stringify(draft.surroundings.name);

@@ -19,10 +19,13 @@ export function keyEffects(draft: Draft, step: Step): Effect[] {
   // Without the approval, the apply must propose its own value, and a key has one change at a time.
   const isBlocked =
     running.length > 0 && needsApproval(draft, step.id) && !running.some((one) => isWrittenBy(step, one));
+  // The leader refuses to prune such a key, whatever was proposed.
+  const isRefused = !step.after && draft.undone === 0 && needsApproval(draft, step.id);
+  const onOthers = isBlocked ? 'blocks' : 'ends';
   const effects = running.map((one): Effect => ({
     Kind: one === staged ? 'canary' : 'proposal',
     ID: idOf(one.row),
-    Effect: isWrittenBy(step, one) ? 'completes' : isBlocked ? 'blocks' : 'ends',
+    Effect: isRefused ? 'keeps' : isWrittenBy(step, one) ? 'completes' : onOthers,
   }));
   if (entry?.session) effects.push({ Kind: 'lock', ID: entry.session, Effect: step.after ? 'keeps' : 'ends' });
   return effects;

@@ -13,6 +13,7 @@ import { planJson, type PlanJson } from './plan.json';
 
 export { declaredForm, isBuiltIn, whyNotDeclared } from './declared-form';
 export { RECORD_PREFIX } from '@tribune/model';
+export { exportId } from './export-id';
 export { idProblem, nameProblem } from './identity';
 export { isMarked, masked } from './secrets';
 export { sizeProblemOf, type Directory, type PlanJson };

@@ -1,42 +1,32 @@
 /**
- * An object belongs to the directory that has applied it first. Another directory can hold the same object, but not change it, and
- * becomes its owner when the first one no longer holds it.
+ * An object belongs to the directory that has applied it first. Another directory can hold the same object, and create it if it is
+ * missing, but not change it. It becomes its owner when the first one no longer holds it.
  */
 import { may, toRead } from '@tribune/acl';
-import { decodeRecord, NAMESPACE, namespaceOfEntry, NO_RECORD, PARTITION, RECORD_PREFIX } from '@tribune/model';
-import type { ReadTables } from '@tribune/state-store';
-import { DEFAULT_TENANT, displayName, qualify, tenant, type StoredName } from '@tribune/tenancy';
+import { NO_RECORD, RECORD_PREFIX } from '@tribune/model';
+import { recordRows } from '@tribune/state-store';
+import { displayName } from '@tribune/tenancy';
 import type { Claim, Draft } from './draft';
 import { described, idText, type ObjectId } from './objects';
+import { trustedRecord } from './trusted-record';
 
 /** Returns a claim for each of these objects that another directory lists, and prefers that of an owner. */
 export function* claimsOn(draft: Draft, ids: readonly ObjectId[]): Generator<void, ReadonlyMap<string, Claim>> {
   const { tables } = draft.stored;
   const wanted = new Map(ids.map((id) => [idText(id), id]));
   const claims = new Map<string, Claim>();
-  for (const prefix of recordPrefixes(tables)) {
-    for (const { key: recordKey, value } of tables.kv.withPrefix(prefix)) {
-      const record = (recordKey !== draft.recordKey && decodeRecord(value)) || NO_RECORD;
-      const borrowed = new Set(record.borrowed.map(idText));
-      for (const text of record.managed.map(idText)) {
-        const id = wanted.get(text);
-        if (id && !claims.get(text)?.isOwner) claims.set(text, { id, recordKey, isOwner: !borrowed.has(text) });
-      }
-      yield;
+  // A directory can hold objects of other tenants, so the records of all tenants count.
+  for (const row of recordRows(tables)) {
+    const recordKey = row.key;
+    const record = (recordKey !== draft.recordKey && trustedRecord(draft.stored, row)) || NO_RECORD;
+    const borrowed = new Set(record.borrowed.map(idText));
+    for (const text of record.managed.map(idText)) {
+      const id = wanted.get(text);
+      if (id && !claims.get(text)?.isOwner) claims.set(text, { id, recordKey, isOwner: !borrowed.has(text) });
     }
     yield;
   }
   return claims;
-}
-
-/** A directory can hold objects of other tenants, so the records of all tenants count. */
-function recordPrefixes({ entries }: ReadTables): ReadonlySet<StoredName> {
-  const tenants = [
-    DEFAULT_TENANT,
-    ...entries.ofKind(PARTITION).map(({ name }) => tenant(name)),
-    ...entries.ofKind(NAMESPACE).map(({ name }) => namespaceOfEntry(name)),
-  ];
-  return new Set(tenants.map((one) => qualify(one, RECORD_PREFIX)));
 }
 
 /** Refuses the changes of objects that belong to other directories. Version 0.3.0 let several own one object, and those still do. */
@@ -50,7 +40,7 @@ export function* checkOwners(draft: Draft): Generator<void> {
     const step = steps.get(text);
     if (step) draft.conflicts.push(claim);
     if (owned.has(text)) continue;
-    if (step && step.before !== step.after) draft.refuse(step.place, conflictText(draft, claim));
+    if (step?.before && step.before !== step.after) draft.refuse(step.place, conflictText(draft, claim));
     else draft.borrowed.set(text, claim.id);
   }
 }

@@ -5,6 +5,7 @@ import { KEY_RULES, PREPARED_QUERY } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import { displayName, qualifyLike, readable, shownName, tenantOf } from '@tribune/tenancy';
 import { tenantJson } from '../../http/tenant-json';
+import { OBJECTS_MAX } from './directory-steps';
 import type { Claim, Draft, Step } from './draft';
 import { keyEffects, needsApproval } from './key-effects';
 import { formOf, idText, isKeptWhole, isKey, KEY, type ObjectId, type Row } from './objects';
@@ -22,6 +23,7 @@ const NOTHING = {
   Calls: [],
   OmittedCalls: 0,
   Unpruned: [],
+  Unconfirmed: [],
   HandedOver: [],
   Conflicts: [],
   Adopted: 0,
@@ -43,12 +45,19 @@ export function planJson({ draft, id, effects }: Plan): PlanJson {
     })),
     OmittedCalls: effects.omitted,
     Unpruned: draft.unpruned.map((one) => idJson(draft, one)),
+    Unconfirmed: unconfirmedIds(draft).map((one) => idJson(draft, one)),
     HandedOver: draft.handedOver.map((claim) => claimJson(draft, claim)),
     Conflicts: draft.conflicts.map((claim) => claimJson(draft, claim)),
     Undoes: draft.undone,
     Adopted: [...draft.steps].filter(([text, { before, after }]) => before === after && !known.has(text)).length,
     Schemas: schemasJson(draft),
   };
+}
+
+/** These names come from the record, which the token may read. Whether the objects exist is not revealed. */
+function unconfirmedIds({ unconfirmed, record, steps }: Draft): readonly ObjectId[] {
+  const known = new Set([...record.managed.map(idText), ...steps.keys()]);
+  return (unconfirmed?.managed ?? []).filter((id) => !known.has(idText(id))).slice(0, OBJECTS_MAX);
 }
 
 const idJson = ({ hasTenants }: Draft, { kind, name }: ObjectId) => ({

@@ -5,6 +5,7 @@ import { encodeCommand, StateMachine, type Command } from '@tribune/state-store'
 import { DEFAULT_TENANT } from '@tribune/tenancy';
 import { directorySteps } from './directory-steps';
 import { Draft, type Surroundings } from './draft';
+import { exportId } from './export-id';
 import { finished, planOf } from './plan';
 import { planJson } from './plan.json';
 
@@ -97,6 +98,9 @@ const problem = (text: string) => ({ Problems: [{ Message: expect.stringContaini
 const earlierRecord = (name: string, ...key: string[]) =>
   setKey(`tribune/apply/${name}`, JSON.stringify({ Serial: 1, Managed: { key }, Changed: {}, Final: {} }));
 
+const ofExport = (prefix: string, part = 'kv'): string => exportId([part], prefix);
+const RANDOM = '11111111-2222-4333-8444-555555555555';
+
 describe('two directories with one name', () => {
   test.each([
     ['one', 'two', { 'a/x': '1' }],
@@ -104,12 +108,42 @@ describe('two directories with one name', () => {
     ['', 'two', { 'a/x': '1' }],
     ['', 'two', {}],
     ['', '', { 'b/x': '1' }],
+    ['', '', { 'b/x': '1', 'b/y': '2' }],
+    ['', ofExport('a/x'), { 'a/x': '1' }],
+    ['', ofExport('', 'config'), {}],
+    [ofExport('a/'), '', { 'a/x': '1' }],
+    [ofExport('a/'), ofExport('a/x'), { 'a/x': '1' }],
+    [ofExport(''), ofExport(''), { 'b/x': '1' }],
+    [RANDOM, ofExport('a/'), { 'a/x': '1' }],
+    [RANDOM, ofExport(''), { 'a/x': '1', 'a/y': '1', more: '1' }],
   ])('do not share a record, with the IDs %j and %j and the keys %j', (first, second, values) => {
     const { apply, valueOf } = cluster();
     apply(keys({ 'a/x': '1', 'a/y': '1' }), { id: first });
     for (const prunes of [false, true])
       expect(apply(keys(values), { id: second }, prunes)).toMatchObject(problem('another directory has the name "d"'));
     expect(valueOf('a/y')).toBe('1');
+  });
+
+  test.each([
+    ['', '', { 'b/x': '1', 'b/y': '1' }],
+    ['', ofExport('a/'), { 'a/x': '2' }],
+    [ofExport('a/'), ofExport('a/'), { 'a/z': '2' }],
+    [ofExport('a/'), '', { 'a/x': '2', 'a/y': '1' }],
+    [RANDOM, ofExport('a/'), { 'a/x': '2', 'a/y': '1' }],
+  ])('are one directory, with the IDs %j and %j and the keys %j', (first, second, values: Record<string, string>) => {
+    const { apply, valueOf } = cluster();
+    const original = keys({ 'a/x': '1', 'a/y': '1' });
+    apply(original, { id: first });
+    expect(apply(keys(values), { id: second }).Problems).toEqual([]);
+    for (const key of ['a/x', 'a/y', ...Object.keys(values)]) expect(valueOf(key)).toBe(values[key]);
+    expect(apply(original, { id: first }).Problems).toEqual([]);
+  });
+
+  test('do not prune what a larger export has added to the record', () => {
+    const { apply } = cluster();
+    apply(keys({ 'a/x': '1' }));
+    apply(keys({ 'a/x': '1', 'b/x': '1' }), { id: ofExport('') });
+    expect(apply(keys({ 'a/x': '1' }))).toMatchObject(problem('another directory has the name'));
   });
 
   test('an earlier directory renames its keys, and then gets an ID', () => {
@@ -147,6 +181,16 @@ describe('an object of another directory', () => {
     expect(valueOf('k')).toBe('1');
     apply({}, FIRST);
     expect(valueOf('k')).toBeUndefined();
+  });
+
+  test('can be brought back after a deletion, and keeps its owner', () => {
+    const { write, apply, valueOf } = cluster();
+    apply(keys({ k: '1' }), FIRST);
+    write({ type: 'kv', operation: { verb: 'delete', key: 'k' } });
+    apply(keys({ k: '1' }), SECOND);
+    expect(apply(keys({ k: '2' }), SECOND)).toMatchObject(problem('conflict'));
+    apply({}, SECOND);
+    expect(valueOf('k')).toBe('1');
   });
 
   test('is found in another tenant', () => {

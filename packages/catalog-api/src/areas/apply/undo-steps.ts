@@ -51,6 +51,8 @@ function add(objects: Map<string, Versions>, change: Delta): void {
 }
 
 export function* undoSteps(draft: Draft, past: PastApply): Generator<void> {
+  if (draft.unconfirmed)
+    return draft.refuse('', 'its record was written as an ordinary key: apply the directory first');
   if (!checkIdentity(draft)) return;
   draft.undone = past.revision;
   for (const secret of [...past.record.secrets, ...past.earlierRecord.secrets]) draft.secrets.add(secret);
@@ -64,7 +66,8 @@ export function* undoSteps(draft: Draft, past: PastApply): Generator<void> {
   }
   const [earlier, later] = [past.earlierRecord, past.record].map(({ managed }) => new Set(managed.map(idText)));
   for (const id of draft.record.managed) if (earlier!.has(idText(id)) || !later!.has(idText(id))) draft.manage(id);
-  for (const id of past.earlierRecord.managed) if (!later!.has(idText(id))) draft.manage(id);
+  // The earlier record may have been written as an ordinary key, so it counts only for the objects that the undo brings back.
+  for (const id of past.earlierRecord.managed) if (draft.steps.get(idText(id))?.after) draft.manage(id);
 }
 
 /** Leaves the directory as its last apply, which was an undo, has left it. */

@@ -11,7 +11,7 @@ import {
 } from '@tribune/model';
 import { serverError } from '@tribune/platform/http-error';
 import type { AppliedOutcome } from '@tribune/replica';
-import { bytesOfKey, type Change, type Command, type EntryRow, type View } from '@tribune/state-store';
+import { bytesOfKey, isConfirmed, type Change, type Command, type EntryRow, type View } from '@tribune/state-store';
 import { localName } from '@tribune/tenancy';
 
 /** Says why rows of a kind stay deleted. Their number is added to each text. */
@@ -86,14 +86,14 @@ export class Restoration {
   /** A session releases its keys before they are deleted, unless they are meant to end with it. */
   private async addKey(row: KvEntry): Promise<void> {
     if (row.session !== '') return this.lose('sessionKey');
-    if (isRecordKey(row.key)) return this.restoreRecord(row);
+    if (isRecordKey(row.key) && isConfirmed(this.view.tables, row)) return this.restoreRecord(row);
     const bytes = bytesOfKey(row);
     if (this.keys.length === KEYS_PER_WRITE || this.keyBytes + bytes > BYTES_PER_WRITE) await this.writeKeys();
     this.keys.push(row);
     this.keyBytes += bytes;
   }
 
-  /** Only a batch can write the record of a directory. */
+  /** A record keeps its authority only if a batch writes it. */
   private async restoreRecord({ key, value, flags }: KvEntry): Promise<void> {
     const outcome = await this.write({
       type: 'batch',

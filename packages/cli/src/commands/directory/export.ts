@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -50,7 +49,8 @@ export const exportDirectory = command({
         );
       const problem = directories().sizeProblemOf(files.count, files.requestBytes);
       if (problem !== undefined) throw new CommandError(`Nothing was exported: ${problem} with -prefix and -only`);
-      const identity = [IDENTITY_FILE, identityText({ name, id: randomUUID(), tenancy })] as const;
+      const id = directories().exportId(parts, flags.prefix);
+      const identity = [IDENTITY_FILE, identityText({ name, id, tenancy })] as const;
       for (const [file, content] of [...files.all(), identity])
         await withContext(`Error writing ${join(root, file)}`, () => write(join(root, file), content));
       for (const line of files.leftOut) terminal.printError(oneLine(`Left out: ${line}`));

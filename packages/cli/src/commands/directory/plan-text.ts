@@ -5,8 +5,12 @@ import { oneLine } from '../../output/printable';
 import { tenantPath } from '../../tenancy/tenancy';
 import type { Terminal } from '../../terminal/terminal';
 import { sideOf, type Side } from '../kv/value-difference';
+import { IGNORE_FILE } from './ignored-files';
 import { readableJson } from './readable-json';
 import { differenceLines, lineEndingNotes } from './value-lines';
+
+/** A plan with the files that the command has left out, because they look like backups. */
+export type ShownPlan = PlanJson & { readonly Ignored: readonly string[] };
 
 type Change = PlanJson['Changes'][number];
 type Effect = Change['Effects'][number];
@@ -17,20 +21,28 @@ const VERDICTS = { allow: 'allowed', deny: 'denied', conditional: 'depends on th
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** Returns the paragraphs of a plan, with its summary last. */
-export function planText(plan: PlanJson, terminal: Terminal): string {
+export function planText(plan: ShownPlan, terminal: Terminal): string {
   const { Changes, Calls, OmittedCalls, Unpruned, HandedOver, Conflicts, Adopted, Undoes } = plan;
   const calls = [...Calls.map(callLine), ...(OmittedCalls > 0 ? [`and ${OmittedCalls} more`] : [])];
   return [
-    ...Changes.map((change) => `${heading(change)}\n${difference(change, terminal)}`),
+    ...Changes.map((change) => `${heading(change, Undoes > 0)}\n${difference(change, terminal)}`),
     ...list('Calls in the mesh (* stands for all other services):', calls),
     ...list('No longer in the directory; -prune deletes them:', Unpruned.map(named)),
     ...list('No longer in the directory; they stay, because another one holds them:', HandedOver.map(claimLine)),
     ...list('Conflicts; these objects belong to another directory:', Conflicts.map(claimLine)),
+    ...list(
+      'Not managed, because only a record that was written as an ordinary key lists them:',
+      plan.Unconfirmed.map(named),
+    ),
+    ...ignoredParagraphs(plan),
     ...(Adopted > 0 ? [`After an apply, the directory also manages ${counted(Adopted, 'unchanged object')}.`] : []),
     ...(Undoes > 0 && Changes.length === 0 ? [`Nothing of revision ${Undoes} is left to undo.`] : []),
     summary(Changes),
   ].join('\n\n');
 }
+
+export const ignoredParagraphs = ({ Ignored }: ShownPlan): readonly string[] =>
+  list(`Ignored as backups; a line "!FILE" in ${IGNORE_FILE} includes one:`, Ignored);
 
 const list = (title: string, lines: readonly string[]): readonly string[] =>
   lines.length === 0 ? [] : [[title, ...lines.map((line) => `  ${oneLine(line)}`)].join('\n')];
@@ -43,9 +55,11 @@ const claimLine = (claim: PlanJson['Conflicts'][number]): string =>
 
 const actionOf = ({ Before, After }: Change): string => (!Before ? 'create' : After ? 'update' : 'delete');
 
-function heading(change: Change): string {
+function heading(change: Change, isUndo: boolean): string {
+  const isPruned = !change.After && !isUndo;
   const notes = [
     change.NeedsApproval && ' (needs approval)',
+    change.NeedsApproval && isPruned && " (fails until the key is deleted: see 'tribune kv propose -delete')",
     change.IsFinal && ` (${change.IsUnrecorded ? 'has no history' : 'has a secret'}, so the apply cannot be undone)`,
     ...change.Effects.map((effect) => ` (${oneLine(effectText(effect))})`),
   ];

@@ -3,7 +3,7 @@ import { CommandError, withContext } from '../../errors/command-error';
 import { optionalText, toggle } from '../../flags/flag';
 import { command } from '../command';
 import { Output, planMembers } from './output';
-import { counted, planText } from './plan-text';
+import { counted, ignoredParagraphs, planText } from './plan-text';
 import { directoryOf, planAtServers, planningFlags, planOffline } from './planning';
 
 const HAS_CHANGES = 2;
@@ -45,9 +45,10 @@ export const plan = command({
         ? await planOffline(root, base, prune)
         : (await planAtServers(root, flags, client(), terminal)).plan;
       if (isOffline && base === undefined) {
-        output.report(
-          { Problems: [], Objects: made.Changes.length },
-          () => `The directory is valid: ${counted(made.Changes.length, 'object')}.`,
+        output.report({ Problems: [], Objects: made.Changes.length, Ignored: made.Ignored }, () =>
+          [...ignoredParagraphs(made), `The directory is valid: ${counted(made.Changes.length, 'object')}.`].join(
+            '\n\n',
+          ),
         );
         return 0;
       }

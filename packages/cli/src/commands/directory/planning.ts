@@ -13,6 +13,7 @@ import type { Terminal } from '../../terminal/terminal';
 import { directories } from './directories';
 import { InvalidDirectory } from './files';
 import { IDENTITY_FILE, readIdentity, type DirectoryIdentity } from './identity';
+import type { ShownPlan } from './plan-text';
 import { DirectoryContents } from './read-directory';
 import { schemaProblems } from './schemas';
 
@@ -33,7 +34,7 @@ export function directoryOf(args: readonly string[]): string {
 }
 
 export interface Planned {
-  readonly plan: PlanJson;
+  readonly plan: ShownPlan;
   /** An apply sends the same. */
   readonly parameters: { readonly name: string };
   readonly body: string | undefined;
@@ -66,8 +67,15 @@ export async function planAtServers(
     throw new CommandError(
       ['The apply cannot be undone:', ...plan.Problems.map(({ Message }) => Message)].join('\n  '),
     );
-  return { plan, parameters, body: contents?.body };
+  return { plan: shown(plan, contents), parameters, body: contents?.body };
 }
+
+/** The plans of servers up to 0.4.0 lack `Unconfirmed`. */
+const shown = (plan: PlanJson, contents: DirectoryContents | undefined): ShownPlan => ({
+  ...plan,
+  Unconfirmed: plan.Unconfirmed ?? [],
+  Ignored: contents?.backups ?? [],
+});
 
 /** Version 0.3.0 applied files that look like backups. They stay in the directory, or else the next prune would delete their keys. */
 async function planFiles(
@@ -104,7 +112,7 @@ function refuseOtherTenant(own: Tenancy, asked: Tenancy): void {
 }
 
 /** Plans a directory for a cluster that holds nothing, or only the objects of `base`. */
-export async function planOffline(root: string, base: string | undefined, prunes: boolean): Promise<PlanJson> {
+export async function planOffline(root: string, base: string | undefined, prunes: boolean): Promise<ShownPlan> {
   const { tenancy, secrets } = readIdentity(root);
   const [own, earlier] = [new DirectoryContents(root), base === undefined ? undefined : new DirectoryContents(base)];
   const { OfflineCluster } = directories();
@@ -113,7 +121,7 @@ export async function planOffline(root: string, base: string | undefined, prunes
     await refuseInvalid({ ...cluster.apply(earlier.request, false, secretsOf(earlier)), Schemas: [] }, earlier);
   const plan = cluster.apply(own.request, prunes, secrets);
   await refuseInvalid(plan, own);
-  return plan;
+  return shown(plan, own);
 }
 
 /** The directory of -base needs no identity. */

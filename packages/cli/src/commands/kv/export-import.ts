@@ -78,24 +78,12 @@ export const kvImport = command({
     const source = await readArgument(given, terminal.stdin);
     const name = given.startsWith('@') ? given.slice(1) : given === '-' ? 'standard input' : '';
     const placed = withDestinations(readEntries(source, name), flags);
-    const entries = withoutRecords(
-      placed.map((entry) => ({ ...entry, key: joinPrefix(flags.prefix, entry.key) })),
-      terminal,
-    );
+    const entries = placed.map((entry) => ({ ...entry, key: joinPrefix(flags.prefix, entry.key) }));
     if (flags['dry-run']) for (const { key } of entries) terminal.print(oneLine(`Would import: ${key}`));
     else await importAll(client(), entries, terminal);
     return 0;
   },
 });
-
-/** An export of all keys has the records of directories, which the servers accept only from an apply. */
-function withoutRecords(entries: readonly KeyEntry[], terminal: Terminal): readonly KeyEntry[] {
-  const { RECORD_PREFIX } = require('@tribune/model') as typeof import('@tribune/model');
-  const isRecord = ({ key }: KeyEntry): boolean => key.startsWith(RECORD_PREFIX);
-  for (const { key } of entries.filter(isRecord))
-    terminal.printError(oneLine(`Skipped: ${key}, which only "tribune apply" writes`));
-  return entries.filter((entry) => !isRecord(entry));
-}
 
 async function importAll(client: HttpClient, entries: readonly KeyEntry[], terminal: Terminal): Promise<void> {
   let imported = 0;

@@ -1,13 +1,15 @@
 import { ENTRIES_LEVEL } from '@tribune/model';
-import { appliedResult, type Outcome } from '@tribune/state-store';
+import { ownChange } from '@tribune/protocol';
+import { appliedResult, encodeCommand, type EntryCommand, type Outcome } from '@tribune/state-store';
 import type { ProposeOutcome } from '../../node/outcomes';
 import type { RaftNode } from '../../node/raft-node';
 import type { Stamps } from '../stamps';
 import { CHECKS, type CheckParts } from './checks';
-import type { Finding, Verdict, Write } from './write';
+import { sealedBatch } from './directory-records';
+import { Write, type Finding, type Verdict } from './write';
 import { WriteOrder } from './write-order';
 
-export interface AdmissionParts extends Omit<CheckParts, 'order'> {
+export interface AdmissionParts extends Omit<CheckParts, 'order' | 'admitOwn'> {
   readonly node: Pick<RaftNode, 'proposeWithCallback'>;
   readonly stamps: Pick<Stamps, 'add'>;
   readonly revisionOf: (logIndex: number) => number;
@@ -23,7 +25,11 @@ export class Admission {
   private readonly parts: AdmissionParts & CheckParts;
 
   constructor(parts: AdmissionParts) {
-    this.parts = { ...parts, order: new WriteOrder(parts.keyRules.approvals) };
+    this.parts = {
+      ...parts,
+      order: new WriteOrder(parts.keyRules.approvals),
+      admitOwn: (entry) => this.admitOwn(entry),
+    };
   }
 
   /**
@@ -34,11 +40,17 @@ export class Admission {
     const finding = this.findingOn(write);
     if (finding instanceof Promise) return void this.admitAfter(finding, write, answer);
     if (finding !== undefined) return this.end(write, answer, finding, 0);
-    const { node, level, stamps } = this.parts;
-    const entry = level.current < ENTRIES_LEVEL ? write.bytes : stamps.add(write.bytes, write.by);
+    const { node, level, stamps, view } = this.parts;
+    const bytes = write.kind === 'batch' ? sealedBatch(write, view.tables) : write.bytes;
+    const entry = level.current < ENTRIES_LEVEL ? bytes : stamps.add(bytes, write.by);
     node.proposeWithCallback(entry, (outcome, waitedMs) =>
       this.end(write, answer, this.verdictOf(outcome, write), waitedMs),
     );
+  }
+
+  private admitOwn(entry: EntryCommand): Promise<Verdict> {
+    const write = new Write(encodeCommand(entry), { token: undefined, origin: ownChange('', '') }, 'leader');
+    return new Promise((resolve) => this.admit(write, resolve));
   }
 
   private findingOn(write: Write): Finding {

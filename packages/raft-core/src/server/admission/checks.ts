@@ -15,6 +15,7 @@ import {
   adds,
   forEarlierServers,
   isKnownCommand,
+  type BatchCommand,
   type EntryCommand,
   type EntrySetCommand,
   type ReadTables,
@@ -28,13 +29,13 @@ import type { LeaderGate } from '../leader-gate';
 import type { RequestAccess } from '../request-access';
 import type { ServerLimits } from '../server-limits';
 import { largeCommandRefusal } from './command-size';
-import { recordRefusal } from './directory-records';
+import { batchRefusal, sealsBefore } from './directory-records';
 import type { FairShare } from './fair-share';
 import { loopbackCheckRefusal } from './loopback-checks';
 import type { MemoryGuard } from './memory-guard';
 import { checkedProposal } from './proposal-check';
 import type { TenantAdmission } from './tenancy/tenant-admission';
-import { refused, type Finding, type Write } from './write';
+import { refused, type Finding, type Verdict, type Write } from './write';
 import type { WriteOrder } from './write-order';
 
 export interface CheckParts {
@@ -48,6 +49,8 @@ export interface CheckParts {
   readonly keyRules: KeyRulesCheck;
   readonly tenants: TenantAdmission;
   readonly memory: Pick<MemoryGuard, 'isFull' | 'enter' | 'leave'>;
+  /** Admits an entry that the leader must store before it can admit a write. */
+  readonly admitOwn: (entry: EntryCommand) => Promise<Verdict>;
   /** Whether this server has caught up with a leader since its start. */
   readonly hasCaughtUp: () => boolean;
   /** Whether this server advertises a loopback address. @default false */
@@ -69,10 +72,10 @@ export const CHECKS: readonly Check[] = [
   share,
   access,
   loopback,
-  records,
   newRule,
   order,
   keyRules,
+  records,
   tenants,
 ];
 
@@ -186,10 +189,6 @@ function loopback(write: Write, parts: CheckParts): Finding {
   return parts.isOnOneMachine ? confirmed(loopbackCheckRefusal(write, parts.view.tables), parts) : undefined;
 }
 
-function records(write: Write, parts: CheckParts): Finding {
-  return confirmed(recordRefusal(write), parts);
-}
-
 /** A rule is checked before it takes its place in the order, where it makes other writes wait. */
 function newRule(write: Write, parts: CheckParts): Finding {
   return parts.keyRules.refusalOfRule(write);
@@ -201,6 +200,22 @@ function order(write: Write, parts: CheckParts): Finding {
 
 function keyRules(write: Write, parts: CheckParts): Finding {
   return confirmed(parts.keyRules.refusalOf(write), parts);
+}
+
+/** It follows `order`, because a restore can bring back a state without seals. */
+function records(write: Write, parts: CheckParts): Finding {
+  const { tables } = parts.view;
+  if (write.kind === 'batch') return confirmed(batchRefusal(write.command as BatchCommand, tables), parts);
+  const seals = sealsBefore(write, tables);
+  return seals.length === 0 || parts.level.current < ENTRIES_LEVEL ? undefined : afterStoring(seals, parts);
+}
+
+/** The waiting write is not in the log, so it can go to the next leader even if the outcome of these entries is unknown. */
+async function afterStoring(entries: readonly EntryCommand[], { admitOwn }: CheckParts): Promise<Verdict | void> {
+  for (const verdict of await Promise.all(entries.map(admitOwn))) {
+    if (typeof verdict === 'string' || verdict.kind === 'refused') return verdict;
+    if (verdict.kind !== 'applied') return 'forward';
+  }
 }
 
 /** This check must be the last, because it counts the writes that pass it as being in the log. */

@@ -1,6 +1,6 @@
 import { policyEntry, tokenEntry } from '@tribune/acl';
-import { encodeRecord, NO_RECORD, STAGED_KEY } from '@tribune/model';
-import { encodeCommand, StateMachine } from '@tribune/state-store';
+import { encodeRecord, NO_RECORD, RECORD_SEAL } from '@tribune/model';
+import { encodeCommand, isConfirmed, StateMachine } from '@tribune/state-store';
 import { SimClock } from '@tribune/testkit';
 import { testAdmission } from '../../testing/test-admission';
 
@@ -13,7 +13,7 @@ const RULES = {
 const LISTED = { kind: 'service-intentions', name: 'db' };
 const RECORD = { ...NO_RECORD, id: 'one', managed: [LISTED], secrets: ['kv/'] };
 
-/** A leader that has the record of a directory, and applies each write at once. */
+/** A leader that has a record without a seal, as earlier versions wrote it, and applies each write at once. */
 function leader() {
   const machine = new StateMachine();
   const apply = (bytes) => machine.apply(machine.revision + 1, bytes).outcome;
@@ -33,7 +33,9 @@ function leader() {
   };
   const admit = testAdmission({ node, view: machine.view, clock: new SimClock(), schemas: {} });
   const index = machine.revision;
-  return { admit, index, isUntouched: () => machine.revision === index };
+  const { tables } = machine.view;
+  const trusts = (key) => isConfirmed(tables, tables.kv.get(key));
+  return { admit, index, tables, trusts, isUntouched: () => machine.revision === index };
 }
 
 const alone = (operation) => ({ type: 'kv', operation });
@@ -45,58 +47,44 @@ const inBatch = (operation) => ({
   entries: [],
 });
 
-describe.each(['process', 'client', 'server'])('a write from a %s', (source) => {
-  test('does not change or forge a record, whatever its token may do', async () => {
-    const { admit, index, isUntouched } = leader();
-    const value = { value: encodeRecord(NO_RECORD), flags: 0n };
-    const conditions = { set: {}, cas: { index }, lock: { session: 's' }, unlock: { session: 's' } };
-    const operations = [
-      ...[KEY, `${KEY}-forged`, `${KEY}-ü`].flatMap((key) =>
-        Object.entries(conditions).map(([verb, condition]) => ({ verb, key, ...value, ...condition })),
-      ),
-    ];
-    const canary = { type: 'entry-set', kind: STAGED_KEY, name: KEY, value: '{}' };
-    for (const command of [...operations.map(alone), ...operations.map(inTxn), canary])
-      expect(await admit(command, 'operator', source)).toMatchObject({
-        reason: expect.stringContaining('tribune apply'),
-      });
-    expect(isUntouched()).toBe(true);
-  });
+const storing = (key, record) => ({ verb: 'set', key, value: encodeRecord({ ...RECORD, ...record }), flags: 0n });
 
-  test('deletes a record only with acl:write', async () => {
-    const { admit, index, isUntouched } = leader();
-    const [plain, conditional] = [
-      { verb: 'delete', key: KEY },
-      { verb: 'delete-cas', key: KEY, index },
-    ];
-    const trees = ['', 't', 'tribune/', 'tribune/apply/', 'tribune/apply/s', KEY].map((key) => ({
-      verb: 'delete-tree',
-      key,
-    }));
-    const deletions = [plain, conditional, ...trees];
-    for (const command of [...deletions.map(alone), ...deletions.map(inTxn), inBatch(plain)])
-      await admit(command, 'application', source);
-    expect(isUntouched()).toBe(true);
-    await admit(alone(plain), 'operator', source);
-    expect(await admit(alone({ verb: 'delete-tree', key: '' }), 'application', source)).toMatchObject({
-      kind: 'applied',
+describe.each(['process', 'client', 'server'])('an ordinary write from a %s', (source) => {
+  describe.each([alone, inTxn])('%p', (form) => {
+    test.each([KEY, `${KEY}-forged`, `${KEY}-ü`])('stores %s without authority, whatever its token', async (key) => {
+      for (const verb of ['set', 'cas']) {
+        const { admit, index, tables, trusts } = leader();
+        const operation = { ...storing(key, { serial: 7 }), verb, index: key === KEY ? index : 0 };
+        await admit(form(operation), 'operator', source);
+        expect(Buffer.from(tables.kv.get(key).value)).toEqual(operation.value);
+        expect([trusts(key), trusts(KEY)]).toEqual([false, key !== KEY]);
+      }
+    });
+
+    test('leaves a record confirmed if it changes nothing', async () => {
+      const { admit, trusts } = leader();
+      await admit(form(storing(KEY)), 'application', source);
+      expect(trusts(KEY)).toBe(true);
+    });
+
+    test.each([
+      ['delete', KEY],
+      ['delete-tree', ''],
+      ['delete-tree', 'tribune/apply/s'],
+    ])('needs only key:write for %s of %j', async (verb, key) => {
+      const { admit, tables } = leader();
+      await admit(form({ verb, key }), 'application', source);
+      expect(tables.kv.get(KEY)).toBeUndefined();
     });
   });
-});
 
-test('an operator can still delete all keys at once', async () => {
-  const { admit, isUntouched } = leader();
-  await admit(alone({ verb: 'delete-tree', key: '' }), 'operator');
-  expect(isUntouched()).toBe(false);
-});
-
-test('other keys are written and deleted as before', async () => {
-  const { admit } = leader();
-  for (const operation of [
-    { verb: 'set', key: `copy/${KEY}`, value: Buffer.from(KEY), flags: 0n },
-    ...['tribune/other', `${KEY}s`, 'copy/'].map((key) => ({ verb: 'delete-tree', key })),
-  ])
-    expect(await admit(alone(operation), 'application')).toMatchObject({ kind: 'applied' });
+  test('cannot make a seal', async () => {
+    const { admit, isUntouched } = leader();
+    const seal = { type: 'entry-set', kind: RECORD_SEAL, name: 'any', value: '{}' };
+    for (const command of [seal, { ...inBatch({ verb: 'delete', key: 'k' }), entries: [seal] }])
+      await admit(command, 'operator', source);
+    expect(isUntouched()).toBe(true);
+  });
 });
 
 describe('a batch', () => {
@@ -121,6 +109,27 @@ describe('a batch', () => {
     expect(await admit(command, 'application', 'client')).toMatchObject({ denied: true });
     await admit(command, 'operator', 'client');
     expect(isUntouched()).toBe(false);
+  });
+
+  test('confirms a record only with permission for all objects, and if its server knows seals', async () => {
+    const { admit, tables, trusts } = leader();
+    await admit(alone(storing(KEY, { serial: 7 })), 'application');
+    const { modifyIndex } = tables.kv.get(KEY);
+    const ofOlderServer = writing({}, modifyIndex);
+    const command = { ...ofOlderServer, unchanged: { kinds: [RECORD_SEAL], since: modifyIndex } };
+    expect(await admit(ofOlderServer, 'operator', 'server')).toMatchObject({ invalid: true });
+    expect(await admit(command, 'application')).toMatchObject({ denied: true });
+    await admit(command, 'operator');
+    expect(trusts(KEY)).toBe(true);
+  });
+
+  test('drops the oldest seals of deleted records', async () => {
+    const { admit, tables } = leader();
+    for (let at = 0; at < 1_010; at++) {
+      await admit(writing({}, 0, `${KEY}-${at}`), 'operator');
+      await admit(alone({ verb: 'delete', key: `${KEY}-${at}` }), 'operator');
+    }
+    expect(tables.entries.ofKind(RECORD_SEAL)).toHaveLength(1_002);
   });
 
   test('needs no permission for the objects that stay listed', async () => {

@@ -1,5 +1,6 @@
 import { serverSecret } from '@tribune/acl';
 import type { Ticket } from '@tribune/client-limits';
+import { isRecordKey } from '@tribune/model';
 import type { ProposeResult } from '@tribune/protocol';
 import {
   commandKind,
@@ -82,6 +83,10 @@ export function keyWritesOf(command: Command): readonly KvOperation[] {
     one.kind === 'kv' && !isReadOnlyTxn([one]) ? [one.operation as KvOperation] : [],
   );
 }
+
+/** Returns the writes of directories' records in a batch. */
+export const recordWritesOf = ({ operations }: BatchCommand): readonly Extract<KvOperation, { verb: 'cas' }>[] =>
+  operations.flatMap(({ operation }) => (operation.verb === 'cas' && isRecordKey(operation.key) ? [operation] : []));
 
 /** Whether the servers make a write that no client has asked for, such as a copy from another datacenter. */
 export function isOfServer({ source, by: { token, origin } }: Write, hasAcls: boolean, tables: ReadTables): boolean {

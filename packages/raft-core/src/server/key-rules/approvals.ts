@@ -44,6 +44,15 @@ export class Approvals {
     return `${quoteGo(key)} changes only with the approval of a second token: propose the new value with 'tribune kv propose'`;
   }
 
+  /**
+   * Why a prune may not delete a key. A pipeline prunes whatever its record lists, and one person can add a key to that. So a prune
+   * expresses nobody's consent, and counts neither as an approval nor as a proposal.
+   */
+  pruneProblem(key: StoredName): string | undefined {
+    if (!this.areNeeded(key)) return undefined;
+    return `a prune cannot delete ${quoteGo(key)}, which needs approval: delete it first with 'tribune kv propose -delete' and 'tribune kv approve'`;
+  }
+
   /** Why a proposal, or a value for some clients, may not be stored. */
   changeProblem(kind: string, name: StoredName, change: KeyChange, accessor: string): string | undefined {
     if (kind === KEY_PROPOSAL) {

@@ -1,5 +1,5 @@
 import { concernsKey } from '@tribune/config-entry';
-import { KEY_PROPOSAL, KEY_RULES, keyChangeIn, STAGED_KEY } from '@tribune/model';
+import { decodeRecord, KEY_PROPOSAL, KEY_RULES, keyChangeIn, STAGED_KEY } from '@tribune/model';
 import { quoteGo } from '@tribune/http-api';
 import {
   encodeOutcome,
@@ -10,7 +10,7 @@ import {
   type TxnOperation,
   type View,
 } from '@tribune/state-store';
-import { invalid, isOfServer, writesKeys, type Finding, type Write } from '../admission/write';
+import { invalid, isOfServer, recordWritesOf, writesKeys, type Finding, type Write } from '../admission/write';
 import type { RequestAccess } from '../request-access';
 import { Approvals } from './approvals';
 import { Comparisons, type Schemas } from './comparisons';
@@ -101,9 +101,13 @@ export class KeyRulesCheck {
   private txnRefusal(write: Write, operations: readonly TxnOperation[]): Finding {
     // A batch can change a schema together with its values, but cannot lift the need for an approval that it lacks itself.
     const schemas = this.stored.after(write.batchEntries);
+    const prunes = isApplyOfFiles(write);
     const errors = operations.flatMap((one, opIndex) => {
-      const isWrite = one.kind === 'kv' && !isReadOnlyTxn([one]);
-      const what = isWrite ? this.problemOf(write, one.operation as KvOperation, opIndex, schemas) : undefined;
+      if (one.kind !== 'kv' || isReadOnlyTxn([one])) return [];
+      const what =
+        prunes && one.operation.verb === 'delete'
+          ? this.approvals.pruneProblem(one.operation.key)
+          : this.problemOf(write, one.operation as KvOperation, opIndex, schemas);
       return what === undefined ? [] : [{ opIndex, what }];
     });
     const running = this.comparisons.get(write)?.running();
@@ -144,3 +148,7 @@ export class KeyRulesCheck {
     return this.comparisons.get(write)?.running() ?? (problem === undefined ? undefined : invalid(problem));
   }
 }
+
+/** An undo deletes keys, too, but only those that the reverted apply has created. */
+const isApplyOfFiles = ({ command }: Write): boolean =>
+  command.type === 'batch' && recordWritesOf(command).some(({ value }) => !decodeRecord(value)?.undone);

@@ -85,8 +85,8 @@ export class KeyRestore {
     if (!isPrefix && cas !== undefined && cas !== (tables.kv.get(name)?.modifyIndex ?? 0)) return 'casMismatch';
     const plan = new RestorePlan(tables, request.includesLocked);
     const run = new QueryRun(resources, () => !signal.aborted);
-    // The records of directories stay as they are, because only an apply writes them.
-    const rows = [...target.rows].filter(([key]) => !isPrefix || !isRecordKey(key));
+    // An existing record stays as it is, because an earlier version of it would have no authority.
+    const rows = [...target.rows].filter(([key]) => !isPrefix || !isRecordKey(key) || !tables.kv.get(key));
     await run.each(rows, ([key, past]) => plan.add(key, past));
     const { changes, kept } = plan;
     const command = restoreCommand(name, plan);
