@@ -1,5 +1,5 @@
 import { inspectUpgrade } from '@tribune/launcher';
-import { LEVEL } from '@tribune/model';
+import { encodeRecord, LEVEL, NO_RECORD, SEALS_REQUIRED } from '@tribune/model';
 import { BUILD } from '@tribune/platform';
 import { encodeCommand, StateMachine } from '@tribune/state-store';
 import { changesFor } from './changes';
@@ -17,6 +17,9 @@ const entry = (Kind: string, Name: string, members: object): object => ({
   value: JSON.stringify({ Kind, Name, ...members }),
 });
 
+const value = encodeRecord({ ...NO_RECORD, managed: [{ kind: 'key', name: 'prod/db' }] });
+const RECORD = { type: 'kv', operation: { verb: 'set', key: 'tribune/apply/shop', value, flags: 0n } };
+
 /** Returns the names of the findings for upgraded servers with a client agent that announces this version. */
 function findings(tribune: string | undefined, { commands = [], hcl = '' }: Cluster): readonly string[] {
   const machine = new StateMachine();
@@ -32,6 +35,16 @@ function findings(tribune: string | undefined, { commands = [], hcl = '' }: Clus
 
 test.each<[name: string, lacking: string | undefined, having: string, Cluster]>([
   ['client-limits', undefined, '0.3.0', { hcl: 'limits { rpc_rate = 10 }' }],
+  ['directories', '0.3.0', '0.4.0', { commands: [RECORD] }],
+  [
+    'prunes',
+    '0.4.0+eab2cbb2',
+    '0.5.0',
+    { commands: [RECORD, entry('key-rules', 'prod', { Keys: 'prod/', NeedsApproval: true })] },
+  ],
+  ['records', '0.4.0+eab2cbb2', '0.5.0', { commands: [RECORD, entry(SEALS_REQUIRED.kind, SEALS_REQUIRED.name, {})] }],
+  ['token-limits', '0.3.0', '0.5.0', { commands: [entry('control-plane-request-limit', 'all', { Source: 'token' })] }],
+  ['overrides', '0.3.0', '0.5.0', { commands: [entry('override/n', 'web', { node: 'n', drain: true })] }],
   ['outages', '0.3.0', '0.4.0', { hcl: 'acl { down_policy = "deny" }' }],
   [
     'proxy-config',

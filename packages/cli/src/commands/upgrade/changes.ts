@@ -4,9 +4,18 @@ import { hasTenants, LEVEL } from '@tribune/model';
 import type { View } from '@tribune/state-store';
 import { forwardingLimits, outageLimits } from './client-findings';
 import { newDenials, possibleDenials } from './mesh-default';
+import { owningDirectories, prunesUnderApproval, unconfirmedRecords } from './directory-findings';
 import { narrowProxyTokens } from './proxy-tokens';
 import { isAtMost, type Running } from './running';
-import { capitalizedSettings, firstQuotas, limitedLeases, matchingSubsets, zeroWeights } from './stored-findings';
+import {
+  capitalizedSettings,
+  firstQuotas,
+  lastingOverrides,
+  limitedLeases,
+  limitsByToken,
+  matchingSubsets,
+  zeroWeights,
+} from './stored-findings';
 
 export interface Inspected {
   readonly running: Running;
@@ -102,6 +111,7 @@ const AFTER_0_3: readonly Change[] = [
       when(hasTenants(view.tables), 'A full namespace will have some room beyond its quota for sessions and locks.'),
   },
   { name: 'proxy-config', find: ({ view }) => capitalizedSettings(view.tables) },
+  { name: 'directories', find: ({ view }) => owningDirectories(view.tables) },
   { name: 'weights', find: ({ view }) => zeroWeights(view.tables) },
   {
     name: 'removals',
@@ -125,6 +135,17 @@ const AFTER_0_4: readonly Change[] = [
     find: ({ running, view, local }) => newDenials({ running, tables: view.tables, config: local?.config }),
     note: ({ running, view, local }) => possibleDenials({ running, tables: view.tables, config: local?.config }),
   },
+  { name: 'token-limits', find: ({ view }) => limitsByToken(view.tables) },
+  { name: 'overrides', find: ({ view }) => lastingOverrides(view.tables) },
+  {
+    name: 'environment',
+    note: () => [
+      'Traffic between agents and gRPC checks will ignore http_proxy, https_proxy and grpc_proxy.',
+      'The memory limit will be the lowest hard limit of the cgroup and its parents, and instances = "auto" will fit into it.',
+    ],
+  },
+  { name: 'records', find: ({ view }) => unconfirmedRecords(view.tables) },
+  { name: 'prunes', find: ({ view }) => prunesUnderApproval(view.tables) },
 ];
 
 /** The changes by the last release that lacks them. */

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import type { AgentConfig } from '@tribune/config';
-import { NAMESPACE, namespaceOfEntry } from '@tribune/model';
+import { NAMESPACE, namespaceOfEntry, OVERRIDE_KINDS, type Override } from '@tribune/model';
 import { addressTest } from '@tribune/platform';
 import { hasFirstQuota, namespaceOf, totalBytesIn, type ReadTables, type View } from '@tribune/state-store';
 import { displayName } from '@tribune/tenancy';
@@ -75,4 +75,25 @@ export function limitedLeases({ services, nodes }: ReadTables, config: AgentConf
     if (!lease || isIP(address) === 0 || isAllowed(address)) return [];
     return `The networks of external_checks will also limit the checks of ${displayName(service)} at ${address}. Make sure that they admit it.`;
   });
+}
+
+export const limitsByToken = ({ entries }: ReadTables): readonly string[] =>
+  entries
+    .ofKind('control-plane-request-limit')
+    .filter(({ value }) => (JSON.parse(value) as { readonly Source?: string }).Source === 'token')
+    .map(
+      ({ name }) =>
+        `The rate limit ${displayName(name)} will count requests without an existing token for their address.`,
+    );
+
+export function lastingOverrides({ entries }: ReadTables): readonly string[] {
+  const nodes = [...entries.rows()]
+    .filter(({ kind }) => kind.startsWith(OVERRIDE_KINDS))
+    .map(({ value }) => JSON.parse(value) as Override)
+    .filter(({ removedAs }) => removedAs === undefined)
+    .map(({ node }) => displayName(node));
+  return [...new Set(nodes)].map(
+    (node) =>
+      `/v1/catalog/deregister and /v1/txn will no longer end the overrides on ${node}, except those of external instances.`,
+  );
 }
