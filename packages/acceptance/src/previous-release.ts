@@ -35,6 +35,14 @@ export const hasQuotas = existsSync(resolve(PREVIOUS, '../../src/commands/tenanc
 export const hasInterimRules =
   levelOfBuild(PREVIOUS) === '6' && !existsSync(resolve(PREVIOUS, '../../../replica/src/stored'));
 
+/** `tribune apply` came with 0.3.0. */
+export const hasDirectories = existsSync(resolve(PREVIOUS, '../../src/commands/directory/apply.ts'));
+
+/** The command line of 0.4.0 leaves records out of an import, and gives each export a random ID. */
+export const reservesRecords =
+  existsSync(resolve(PREVIOUS, '../../../model/src/directory-record.ts')) &&
+  !existsSync(resolve(PREVIOUS, '../../../model/src/record-seal.ts'));
+
 let asked = 0;
 
 /**

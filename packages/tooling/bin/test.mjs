@@ -2,9 +2,10 @@
 // `npm test`: builds, then runs the quick tier of each package that has changed, or that uses one; the results of the others are
 // kept. With `--full` it runs both tiers. It prints the slowest test files, and in its last line the total. `--filter=@tribune/cli`
 // tests one package, and `--force` ignores the kept results. turbo only selects the tasks and computes their hashes, since it
-// cannot divide a package into jobs.
+// cannot divide a package into jobs. `--upgrade` also tests the upgrade from the newest release.
 import { basename } from 'node:path';
 import { IS_WINDOWS } from '../install/checkout.mjs';
+import { testNewestUpgrade } from '../suites/newest-upgrade.mjs';
 import { filesOf } from '../test-runner/jobs.mjs';
 import { formatCounts, runTests, summaryOf, totalOf } from '../test-runner/run-tests.mjs';
 import { TIERS } from '../test-tiers.mjs';
@@ -45,7 +46,7 @@ clusters under faults, all generated tests, the simulator's scenarios, all of Co
 
 install('all');
 const isFull = process.argv.includes('--full');
-const options = process.argv.slice(2).filter((option) => option !== '--full');
+const options = process.argv.slice(2).filter((option) => !['--full', '--upgrade'].includes(option));
 const selected = findTasks(['test', 'test:cluster'], options);
 const tasks = selected
   .flatMap((task) => (isFull ? TIERS : ['quick']).map((tier) => ({ ...task, tier })))
@@ -55,8 +56,9 @@ const keptNote = changed.length < tasks.length ? '; the others have passed and a
 console.log(`Running ${changed.length} of ${tasks.length} test tasks${keptNote}.`);
 const built = startTasks(BUILD).then((status) => void (status === 0 || process.exit(status)));
 await runTests(changed, [], built);
+const upgrades = process.argv.includes('--upgrade') ? [await built.then(testNewestUpgrade)] : [];
 printSlowest(tasks);
-const total = totalOf(tasks.map(summaryOf));
+const total = totalOf([...tasks.map(summaryOf), ...upgrades]);
 for (const need of new Set(total.needs)) console.log(`Skipped: tests that need ${need}.`);
 if (IS_WINDOWS) console.log('These were the unit tests. The others need the signals, sockets and shell of POSIX.');
 else if (!isFull) printFullTier(selected);

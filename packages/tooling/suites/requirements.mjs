@@ -22,6 +22,9 @@ export const gitHistory = requirement('the full git history', () => {
   return stdout?.trim() === 'false';
 });
 
+export const gitCommit = (commit) =>
+  requirement('the full git history', () => succeeds('git', 'cat-file', '-e', commit));
+
 export const packetDelay = requirement(
   'netem in the kernel, or vde-switch and vde-wirefilter',
   () =>

@@ -1,102 +1,143 @@
-import { rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
+import { type AgentProcess, eventually, skipUnless, TRIBUNE } from '@tribune/testkit';
+import { EarlierJobs } from '../../src/earlier-jobs';
 import { hasCurrentLevel, hasKeyRules, PREVIOUS } from '../../src/previous-release';
 import { ServerCluster } from '../../src/server-cluster';
 
-/** Releases below level 3 cannot be returned to, and a release of the current level has no level to hold. */
-const describeRollback = hasKeyRules && !hasCurrentLevel ? describe : describe.skip;
+const raisesLevel = skipUnless(!hasCurrentLevel, 'a release of a lower cluster level');
+const MANAGEMENT = '11111111-1111-4111-8111-111111111111';
+const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: MANAGEMENT, default: MANAGEMENT } };
 const UNNUMBERED_LEVEL = 3;
 const SNAPSHOT_THRESHOLD = 40;
 
-describeRollback('three servers of the previous release', () => {
-  let cluster: ServerCluster;
-  let previousLevel: number;
-  const written: string[] = [];
+skipUnless(hasKeyRules, 'a release of cluster level 3 or higher').describe(
+  'three servers of the previous release',
+  () => {
+    let cluster: ServerCluster;
+    let jobs: EarlierJobs;
+    let previousLevel: number;
+    const written: string[] = [];
 
-  beforeAll(async () => {
-    const prepare = (servers: readonly AgentProcess[]): void => servers.forEach((server) => void server.run(PREVIOUS));
-    cluster = await ServerCluster.start(3, { prepare, configuration: { raft_snapshot_threshold: SNAPSHOT_THRESHOLD } });
-    const [member] = await cluster.servers[0]!.http.json<{ Tags: { level?: string } }[]>('/v1/agent/members');
-    previousLevel = Number(member!.Tags.level ?? UNNUMBERED_LEVEL);
-  });
-  afterAll(() => cluster.dispose());
-
-  const holdFile = ({ folder }: AgentProcess): string => join(folder, 'hold.hcl');
-
-  async function restart(server: AgentProcess, program: string, ...flags: string[]): Promise<void> {
-    await server.process.stop('SIGTERM');
-    await server
-      .run(program)
-      .start(...flags)
-      .ready();
-    await eventually('all servers are healthy', async () => {
-      return (await server.http.send('GET', '/v1/operator/autopilot/health')).status === 200;
+    beforeAll(async () => {
+      const prepare = (servers: readonly AgentProcess[]): void =>
+        servers.forEach((server) => void server.run(PREVIOUS));
+      cluster = await ServerCluster.start(3, {
+        prepare,
+        configuration: { acl, raft_snapshot_threshold: SNAPSHOT_THRESHOLD },
+      });
+      for (const server of cluster.servers) await server.accepts(MANAGEMENT);
+      await cluster.registered();
+      jobs = new EarlierJobs(cluster.servers[0]!);
+      const [member] = await cluster.servers[0]!.http.json<{ Tags: { level?: string } }[]>('/v1/agent/members');
+      previousLevel = Number(member!.Tags.level ?? UNNUMBERED_LEVEL);
     });
-  }
+    afterAll(() => cluster.dispose());
 
-  async function upgradeAndHold(): Promise<void> {
-    for (const server of cluster.servers) {
-      writeFileSync(holdFile(server), `max_cluster_level = ${previousLevel}`);
-      await restart(server, TRIBUNE, `-config-file=${holdFile(server)}`);
-    }
-  }
+    const holdFile = ({ folder }: AgentProcess): string => join(folder, 'hold.hcl');
 
-  /** It writes enough for a snapshot on each server. */
-  async function write(stage: string): Promise<void> {
-    const { http } = await cluster.leader();
-    for (let at = 0; at < 2 * SNAPSHOT_THRESHOLD; at++) {
-      await http.put(`/v1/kv/${stage}-${at}`, stage);
-      written.push(`${stage}-${at}`);
-    }
-  }
-
-  async function expectAllKeys(): Promise<void> {
-    for (const { http } of cluster.servers) expect(await http.json('/v1/kv/?keys')).toEqual(written.toSorted());
-  }
-
-  async function levelAt({ http }: AgentProcess): Promise<number> {
-    return Number(/^tribune_raft_core_cluster_level (\d+)$/m.exec((await http.send('GET', '/metrics')).text)![1]);
-  }
-
-  async function expectRefusal(server: AgentProcess): Promise<void> {
-    server.run(PREVIOUS).start();
-    await eventually('the previous release has stopped', async () => !server.isRunning);
-    expect(server.process.output).toContain('written by a newer version');
-  }
-
-  it('return to it without loss while the level is held', async () => {
-    await write('before');
-    await upgradeAndHold();
-    await write('held');
-    expect(await levelAt(await cluster.leader())).toBe(previousLevel);
-    for (const server of cluster.servers) await restart(server, PREVIOUS);
-    await write('back');
-    await expectAllKeys();
-  }, 600_000);
-
-  it('raise the level at a reload', async () => {
-    await upgradeAndHold();
-    for (const server of cluster.servers) {
-      writeFileSync(holdFile(server), '');
-      await server.http.put('/v1/agent/reload');
-    }
-    for (const server of cluster.servers)
-      await eventually('the level', async () => (await levelAt(server)) > previousLevel);
-  }, 600_000);
-
-  it('then refuse that release, from the log, from a snapshot and with an empty directory, and lose nothing', async () => {
-    const [server] = cluster.followersOf(await cluster.leader()) as [AgentProcess];
-    for (const stage of ['raised', 'compacted']) {
+    async function restart(server: AgentProcess, program: string, ...flags: string[]): Promise<void> {
       await server.process.stop('SIGTERM');
-      await expectRefusal(server);
-      await server.run(TRIBUNE).start().ready();
-      await write(stage);
+      await server
+        .run(program)
+        .start(...flags)
+        .ready();
+      await eventually('all servers are healthy', async () => {
+        return (await server.http.send('GET', '/v1/operator/autopilot/health')).status === 200;
+      });
     }
-    await server.process.stop('SIGTERM');
-    rmSync(join(server.dataFolder, 'raft'), { recursive: true });
-    await expectRefusal(server);
-    await server.run(TRIBUNE).start().ready();
-    await expectAllKeys();
-  }, 600_000);
-});
+
+    async function upgradeAndHold(servers = cluster.servers): Promise<void> {
+      for (const server of servers) {
+        writeFileSync(holdFile(server), `max_cluster_level = ${previousLevel}`);
+        await restart(server, TRIBUNE, `-config-file=${holdFile(server)}`);
+      }
+    }
+
+    /** It writes enough for a snapshot on each server. */
+    async function write(stage: string): Promise<void> {
+      const { http } = await cluster.leader();
+      for (let at = 0; at < 2 * SNAPSHOT_THRESHOLD; at++) {
+        await http.put(`/v1/kv/written/${stage}-${at}`, stage);
+        written.push(`written/${stage}-${at}`);
+      }
+    }
+
+    async function expectAllKeys(): Promise<void> {
+      for (const { http } of cluster.servers)
+        expect(await http.json('/v1/kv/written/?keys')).toEqual(written.toSorted());
+    }
+
+    async function levelAt({ http }: AgentProcess): Promise<number> {
+      return Number(/^tribune_raft_core_cluster_level (\d+)$/m.exec((await http.send('GET', '/metrics')).text)![1]);
+    }
+
+    async function expectRefusal(server: AgentProcess): Promise<void> {
+      server.run(PREVIOUS).start();
+      await eventually('the previous release has stopped', async () => !server.isRunning);
+      expect(server.process.output).toContain('written by a newer version');
+    }
+
+    async function lead(server: AgentProcess): Promise<void> {
+      const id = readFileSync(join(server.dataFolder, 'node-id'), 'utf8').trim();
+      await eventually(`${server.name} leads`, async () => {
+        const leader = await cluster.leader();
+        if (leader !== server) await leader.http.send('POST', `/v1/operator/raft/transfer-leader?id=${id}`);
+        return leader === server;
+      });
+    }
+
+    it('run its commands during and after an upgrade', async () => {
+      await write('before');
+      await jobs.begin();
+      await upgradeAndHold(cluster.servers.slice(0, 1));
+      await lead(cluster.servers[0]!);
+      await jobs.replaceFile();
+      await upgradeAndHold(cluster.servers.slice(1));
+      await jobs.runPipelines();
+      await jobs.restoreAllKeys();
+    }, 600_000);
+
+    it('return to it without loss while the level is held', async () => {
+      await write('held');
+      expect(await levelAt(await cluster.leader())).toBe(previousLevel);
+      for (const server of cluster.servers) await restart(server, PREVIOUS);
+      await write('back');
+      await jobs.replaceFile();
+      await expectAllKeys();
+    }, 600_000);
+
+    raisesLevel.test(
+      'raise the level at a reload',
+      async () => {
+        await upgradeAndHold();
+        for (const server of cluster.servers) {
+          writeFileSync(holdFile(server), '');
+          await server.http.put('/v1/agent/reload');
+        }
+        for (const server of cluster.servers)
+          await eventually('the level', async () => (await levelAt(server)) > previousLevel);
+      },
+      600_000,
+    );
+
+    raisesLevel.test(
+      'then refuse that release, from the log, from a snapshot and with an empty directory, and lose nothing',
+      async () => {
+        const [server] = cluster.followersOf(await cluster.leader()) as [AgentProcess];
+        for (const stage of ['raised', 'compacted']) {
+          await server.process.stop('SIGTERM');
+          await expectRefusal(server);
+          await server.run(TRIBUNE).start().ready();
+          await write(stage);
+        }
+        await server.process.stop('SIGTERM');
+        rmSync(join(server.dataFolder, 'raft'), { recursive: true });
+        await expectRefusal(server);
+        await server.run(TRIBUNE).start().ready();
+        await expectAllKeys();
+      },
+      600_000,
+    );
+  },
+);

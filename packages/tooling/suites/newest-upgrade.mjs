@@ -1,0 +1,31 @@
+// CI upgrades from the newest release. `npm run test:upgrade` adds all others, and the tests that run for minutes.
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../bin/installation.mjs';
+import { runJob } from '../test-runner/jest-process.mjs';
+import { totalOf } from '../test-runner/run-tests.mjs';
+import { checkout } from './release-checkout.mjs';
+import { RELEASES } from './releases.mjs';
+import { gitCommit } from './requirements.mjs';
+
+const FILES = ['stored-data', 'rollback', 'power-failure'];
+
+/** @returns {Promise<import('../test-runner/jest-process.mjs').Summary>} */
+export async function testNewestUpgrade() {
+  const { commit } = RELEASES.at(-1);
+  const missing = gitCommit(commit)();
+  if (missing) return { ...totalOf([]), skipped: FILES.length, needs: [missing] };
+  console.log(`Upgrading from ${commit}...`);
+  try {
+    process.env.TRIBUNE_PREVIOUS = checkout(commit);
+  } catch (error) {
+    console.error(`That release could not be built: ${error.message}`);
+    return { ...totalOf([]), failed: 1 };
+  }
+  const directory = join(root, 'packages/acceptance');
+  mkdirSync(join(directory, 'dist/tests/groups'), { recursive: true });
+  const paths = FILES.map((name) => join(directory, `test/upgrade/${name}.int.test.ts`));
+  const summary = await runJob({ task: { name: 'test:cluster', directory }, name: 'upgrade', paths });
+  if (summary.failed > 0) console.error(`Replay: npm run test:upgrade -- ${commit}`);
+  return summary;
+}
