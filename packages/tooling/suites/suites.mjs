@@ -35,6 +35,7 @@ export const SUITES = {
   discovery: { command: script('sim', 'discovery', '--seeds', '20'), needs: [] },
   drills: { command: script('sim', 'drills', '--seeds', '10'), needs: [] },
   agents: { command: script('sim', 'agents', '--seeds', '20'), needs: [] },
+  'matrix-apart': { command: script('test:matrix'), env: { MATRIX_LAYOUT: 'apart' }, needs: [] },
   clients: { command: script('test:clients'), needs: [] },
   mesh: { command: script('test:mesh'), needs: [envoy] },
   upgrade: { command: script('test:upgrade'), needs: [gitHistory] },
