@@ -12,7 +12,7 @@ const FILES = ['stored-data', 'rollback', 'power-failure'];
 
 /** @returns {Promise<import('../test-runner/jest-process.mjs').Summary>} */
 export async function testNewestUpgrade() {
-  const { commit } = RELEASES.at(-1);
+  const { commit } = RELEASES.findLast(({ isUnreleased }) => !isUnreleased);
   const missing = gitCommit(commit)();
   if (missing) return { ...totalOf([]), skipped: FILES.length, needs: [missing] };
   console.log(`Upgrading from ${commit}...`);

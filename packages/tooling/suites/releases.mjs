@@ -2,7 +2,7 @@
  * The builds whose data, agents and commands this version must work with, oldest first. Add each release, and each commit that
  * introduces a stored format. They are named by commit, because a clone may have no tags.
  *
- * @type {readonly { commit: string, version?: string }[]}
+ * @type {readonly { commit: string, version?: string, isUnreleased?: true }[]}
  */
 export const RELEASES = [
   { commit: '486b0c02ea10d188ad0f01a9d767695aad2ebcb8' },
@@ -28,6 +28,8 @@ export const RELEASES = [
   { commit: '959d7973167b8ebe59a089ed7ae6f187f9a3babc', version: '0.4.0' },
   // This is 0.4.0 with one more fix.
   { commit: 'eab2cbb261d06128885237c3ae3e4f9981de39b8' },
+  // From here on, the cluster level is 8, the records of directories have seals, and a node's owner keeps its components' files.
+  { commit: '77df73f7e0abf409f9cbc7d1580d259879ca1a8e', isUnreleased: true },
 ];
 
 /**
