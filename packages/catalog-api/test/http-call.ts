@@ -17,6 +17,7 @@ export function httpCall(operation, query, handler, { token = '', address = '10.
     method: route.method,
     url: `${route.pattern}?${query}`,
     headers,
+    rawHeaders: Object.entries(headers).flat(),
     socket: {},
     resume: () => undefined,
   };

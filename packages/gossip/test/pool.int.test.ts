@@ -4,9 +4,9 @@ import { createSocket } from 'node:dgram';
 import { connect } from 'node:net';
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Metrics, seededRandom } from '@tribune/platform';
+import { DiskFiles, Metrics, seededRandom } from '@tribune/platform';
 import { eventually, freePort, onLinux, RecordingLogger, skipUnless } from '@tribune/testkit';
-import { loadKeyring } from '../src/node/keyring-file';
+import { KeyringFile } from '../src/node/keyring-file';
 import { DatagramSocket } from '../src/transport/datagram-socket';
 import { addressOf, FAST, membersAre, nextEvent, startAgent, startPool, stopAgents } from './pool-of-agents';
 
@@ -239,9 +239,10 @@ describe('a pool of agents over real sockets', () => {
     expect((await again.keyring('list', ''))[0]).toMatchObject({ primaryKeys: { [KEY_B]: 1 } });
   });
 
-  it('warns if its keyring file lacks the configured key', () => {
+  it('warns if its keyring file lacks the configured key', async () => {
     const logger = new RecordingLogger();
-    for (const key of [KEY_A, KEY_A, undefined, KEY_B]) loadKeyring(join(folder, 'local.keyring'), key, logger);
+    const place = { path: join(folder, 'local.keyring'), files: new DiskFiles(), logger };
+    for (const key of [KEY_A, KEY_A, undefined, KEY_B]) await KeyringFile.load(place, key).create();
     expect(logger.messages('warn')).toEqual([expect.stringContaining('encrypt is ignored')]);
   });
 

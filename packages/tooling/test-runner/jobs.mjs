@@ -19,9 +19,10 @@ const JOB_SECONDS_MAX = 60;
 const SLOW_FILES = [
   [/^acceptance\/test\/matrix\/paths\./, 200],
   [/^acceptance\/test\/matrix\/leaks\./, 100],
+  [/^(acceptance\/test\/matrix\/sample|simulator\/src\/agents\/scenarios\/components)\./, 60],
   [/^(conformance\/test\/(consul|namespace)|simulator\/src\/agents\/(drills\/drills|.*simulate-\w+))\./, 60],
   [/^(client\/test\/package|gossip\/test\/stock-consul|nestjs\/test\/leader)\./, 40],
-  [/^(simulator\/.*\.smoke|acceptance\/test\/matrix\/sample|conformance\/test\/sample)\./, 30],
+  [/^(simulator\/.*\.smoke|conformance\/test\/sample)\./, 30],
   [/^(acceptance|bench)\/.*\.int\.|^simulator\/src\/agents\//, 10],
   [/\.slow\./, 4],
   [/\.int\./, 0.5],
