@@ -42,6 +42,18 @@ const areasOf = (profile: string): string[] => [
   ...new Set(casesOf(profile).map((name) => name.slice(0, name.indexOf(':')))),
 ];
 
+/** Ten agents of five processes each would starve one another on two cores. */
+const APART_AGENTS_MAX = 3;
+const apartRuns = new Set<Promise<Result>>();
+
+async function inTurn(layout: Layout, start: () => Promise<Result>): Promise<Result> {
+  if (layout === 'combined') return start();
+  while (apartRuns.size >= APART_AGENTS_MAX) await Promise.race(apartRuns);
+  const run = start().finally(() => apartRuns.delete(run));
+  apartRuns.add(run);
+  return run;
+}
+
 /** Asks all questions of a profile. An agent of its own answers each slow area: most of the time, the checkers wait. */
 export async function resultOf(
   profile: string,
@@ -52,7 +64,7 @@ export async function resultOf(
   const quick = areas.filter((area) => !SLOW_AREAS.includes(area));
   const slow = areas.filter((area) => SLOW_AREAS.includes(area));
   const parts = await Promise.all(
-    [quick, ...slow.map((area) => [area])].map((part) => ask(profile, part, options, layout)),
+    [quick, ...slow.map((area) => [area])].map((part) => inTurn(layout, () => ask(profile, part, options, layout))),
   );
   return {
     asked: parts.flatMap(({ asked }) => asked),

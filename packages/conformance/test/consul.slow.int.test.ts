@@ -1,4 +1,4 @@
 import { OTHERS, testProfiles } from './profiles';
 
 testProfiles(OTHERS);
-describe('with the components apart', () => testProfiles(['acl', ...OTHERS], 'apart'));
+describe.each(['acl', ...OTHERS])('with the components apart', (profile) => testProfiles([profile], 'apart'));
