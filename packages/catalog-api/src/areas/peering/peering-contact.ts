@@ -36,7 +36,9 @@ export class PeeringContact {
     const { value: wan } = await this.fence.read([{ kind: 'catalog' }], false, wanAddressesIn);
     const addresses = servers
       .filter(({ voter }) => voter)
-      .map(({ id, address }) => joinHostPort(wan.get(id) ?? splitHostPort(address)!.host, grpcPort));
+      .map(({ id, address }) =>
+        joinHostPort(wan.get(id) ?? wan.get(address) ?? splitHostPort(address)!.host, grpcPort),
+      );
     return { addresses: addresses.sort(), ...own };
   }
 
@@ -50,11 +52,11 @@ export class PeeringContact {
   }
 }
 
-/** The `advertise_addr_wan` of each server, by its ID. Other clusters may be unable to reach its Raft address. */
+/** The `advertise_addr_wan` of each server, by its ID or else its Raft address. Other clusters may be unable to reach the latter. */
 const wanAddressesIn = (tables: ReadTables): ReadonlyMap<string, string> =>
   new Map(
     serviceHealth(tables, CONSUL_SERVICE_NAME).value.map(({ node, service }) => [
-      node.id,
+      node.id || joinHostPort(node.address, service.port),
       apiAddressOf(node, service, true),
     ]),
   );
