@@ -18,12 +18,16 @@ export interface KeyringPlace {
 export class KeyringFile implements KeyStore {
   /** This is defined while a change is being saved, and rejects if that fails. No operation may be confirmed before. */
   saving: Promise<void> | undefined;
+  /** The file has this text, or is about to. Each of a server's pools repeats an operation, which must not repeat the write. */
+  private savedText: string | undefined;
 
   private constructor(
     readonly keyring: Keyring,
     private readonly place: KeyringPlace,
-    private readonly isNew: boolean,
-  ) {}
+    isNew: boolean,
+  ) {
+    if (!isNew) this.savedText = this.text;
+  }
 
   /** Takes the keys of the file, or else the configured key. Returns undefined if the pool is not encrypted. */
   static load(place: KeyringPlace, encryptKey: string | undefined): KeyringFile | undefined {
@@ -38,7 +42,7 @@ export class KeyringFile implements KeyStore {
 
   /** Creates the file if there was none. */
   async create(): Promise<void> {
-    if (this.isNew) this.save();
+    this.save();
     await this.saving;
   }
 
@@ -53,14 +57,21 @@ export class KeyringFile implements KeyStore {
     return problem;
   }
 
+  private get text(): string {
+    return JSON.stringify(this.list().keys, undefined, 2);
+  }
+
   private save(): void {
     const { path, files, logger } = this.place;
-    if (path === undefined) return;
-    const write = (): Promise<void> =>
-      files.write(path, JSON.stringify(this.list().keys, undefined, 2), { durable: true });
+    if (path === undefined || this.text === this.savedText) return;
+    this.savedText = this.text;
+    const write = (): Promise<void> => files.write(path, this.text, { durable: true });
     const saving = (this.saving = this.saving?.then(write, write) ?? write());
     void saving
-      .catch((error: unknown) => logger.error('cannot save the keyring', { path, reason: messageOf(error) }))
+      .catch((error: unknown) => {
+        this.savedText = undefined;
+        logger.error('cannot save the keyring', { path, reason: messageOf(error) });
+      })
       .then(() => this.saving === saving && (this.saving = undefined));
   }
 }
