@@ -24,6 +24,8 @@ import { nameFromText, type Name } from './wire/name';
 export interface FollowedTenancy extends Tenancy {
   /** Whether the agent has yet to learn the position of the switch. @default false */
   readonly isUndecided?: boolean;
+  /** Asks for the switch again, unless its position is current. It is needed only where changes are not pushed. */
+  refresh?(): Promise<void> | undefined;
   follow(listener: () => void): () => void;
 }
 
@@ -159,6 +161,7 @@ export class Answers implements Startable {
       sharedInstances: this.sharedInstances.lookup,
       hasTenants: this.collaborators.tenancy?.hasTenants ?? false,
       isTenancyUndecided: () => this.collaborators.tenancy?.isUndecided ?? false,
+      refreshTenancy: () => this.collaborators.tenancy?.refresh?.(),
       tenant: this.ownTenant,
       ownTenant: this.ownTenant,
       settings,

@@ -129,7 +129,10 @@ describe('the gateway', () => {
     // Known by name, but never asked for before: nothing can be said.
     expect((await ask(test.gateway.port, { name: 'api.service.consul', type: 'A' })).rcode).toBe('SERVFAIL');
     await test.catalog.register(registration('web', { node: 'n2', nodeAddress: '10.0.0.2' }));
+    for (const name of ['n2.node.consul', 'new.service.consul', 'new.web.service.consul'])
+      expect((await ask(test.gateway.port, { name, type: 'A' })).rcode).toBe('SERVFAIL');
     test.catalog.restore();
+    await replyThat(test.gateway.port, { name: 'new.service.consul', type: 'A' }, ({ rcode }) => rcode === 'NXDOMAIN');
     await replyThat(test.gateway.port, WEB, ({ answer }) => answer.length === 2);
     await replyThat(test.gateway.port, { name: 'api.service.consul', type: 'A' }, ({ rcode }) => rcode === 'NOERROR');
   });

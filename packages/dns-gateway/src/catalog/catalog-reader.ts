@@ -19,6 +19,8 @@ export type Lookup<T> =
 
 /** The catalog in memory, for resolvers. Names are case-insensitive. */
 export interface CatalogReader {
+  /** The connection to the catalog is lost, so a name that is missing from memory may exist. @default false */
+  readonly isCutOff?: boolean;
   node(name: StoredName): Lookup<Node | undefined>;
   /** Whether a node's name ends with a dot and this name: `b` with a node `a.b`. */
   isAboveNode(name: string): Lookup<boolean>;

@@ -30,6 +30,8 @@ export class FullMirror implements CatalogMirror {
   private readonly token: TokenStatus;
   /** The lists that have had no snapshot since the token was rejected. Until their next attempt, names are watched on demand. */
   private readonly denied = new Set<FirstSnapshot>();
+  /** The lists whose watch has failed, and has not resumed yet. */
+  private readonly interrupted = new Set<FirstSnapshot>();
   private aborter: AbortController | undefined;
   private watching: Promise<unknown> | undefined;
   private isReachable = true;
@@ -52,6 +54,10 @@ export class FullMirror implements CatalogMirror {
 
   get loaded(): boolean {
     return this.nodesFirst.arrived && this.namesFirst.arrived;
+  }
+
+  get isCutOff(): boolean {
+    return this.interrupted.size > 0;
   }
 
   get watchCount(): number {
@@ -120,7 +126,6 @@ export class FullMirror implements CatalogMirror {
   }
 
   private watchLists(catalog: CatalogApi, signal: AbortSignal): Promise<unknown> {
-    const disconnected = (): void => this.setReachable(false);
     const nodes: WatchHandler<Node, StoredName> = {
       name: 'nodes',
       open: (from, abort) => catalog.watchNodes(from, abort),
@@ -128,7 +133,7 @@ export class FullMirror implements CatalogMirror {
         this.nodes.apply(event);
         this.received(this.nodesFirst);
       },
-      disconnected,
+      disconnected: () => this.interrupt(this.nodesFirst),
       denied: (reason) => this.deny(this.nodesFirst, reason),
     };
     const names: WatchHandler<StoredName, StoredName> = {
@@ -138,7 +143,7 @@ export class FullMirror implements CatalogMirror {
         this.names.apply(event);
         this.received(this.namesFirst);
       },
-      disconnected,
+      disconnected: () => this.interrupt(this.namesFirst),
       denied: (reason) => this.deny(this.namesFirst, reason),
     };
     return Promise.all([
@@ -151,7 +156,13 @@ export class FullMirror implements CatalogMirror {
     this.setReachable(true);
     this.token.accepted();
     this.denied.delete(list);
+    this.interrupted.delete(list);
     list.complete();
+  }
+
+  private interrupt(list: FirstSnapshot): void {
+    this.setReachable(false);
+    this.interrupted.add(list);
   }
 
   private deny(list: FirstSnapshot, reason: string): void {
@@ -159,6 +170,7 @@ export class FullMirror implements CatalogMirror {
     this.setReachable(true);
     this.token.rejected(reason);
     this.denied.add(list);
+    this.interrupted.delete(list);
     this.changed(WHOLE_CATALOG);
   }
 

@@ -31,6 +31,8 @@ export interface ResolverContext extends DatacenterData {
   readonly hasTenants: boolean;
   /** Whether the agent has yet to learn if they can. @default never */
   readonly isTenancyUndecided?: () => boolean;
+  /** Returns what to wait for if tenants may have been enabled since the last look. */
+  readonly refreshTenancy?: () => Promise<void> | undefined;
   /** The tenant that a question is about. */
   readonly tenant: Tenant;
   /** The tenant of names that say none. */

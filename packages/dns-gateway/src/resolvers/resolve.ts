@@ -32,7 +32,9 @@ function resolveAt(name: Name, type: number, context: ResolverContext, depth: nu
   const question = inDomains({ name, type }, context.domains);
   if (!question) return { kind: 'foreign' };
   if (type === TYPE.SOA || type === TYPE.NS) return resolveZone(question, context);
-  return resolveKind(question, context, depth);
+  const resolution = resolveKind(question, context, depth);
+  const until = isNameError(resolution) ? context.refreshTenancy?.() : undefined;
+  return until ? { kind: 'awaited', until } : resolution;
 }
 
 const KINDS: ReadonlySet<string> = new Set([
@@ -146,9 +148,12 @@ function resolveIn(
   depth: number,
 ): Resolution {
   const resolution = resolveWanted(context, question, wanted, resolveName, depth);
+  if (!isNameError(resolution)) return resolution;
   // `_tcp.service` is between `service` and `_web._tcp.service`.
   const isBetween = wanted.front.length === 1 && wanted.front[0]!.startsWith('_');
-  return isBetween && isNameError(resolution) ? onlyNamesBelow(question, context) : resolution;
+  if (isBetween) return onlyNamesBelow(question, context);
+  // The name may exist by now, and after NXDOMAIN a resolver would ask no other gateway.
+  return context.catalog.isCutOff ? { kind: 'failed', reason: 'no catalog' } : resolution;
 }
 
 function resolveWanted(

@@ -18,3 +18,15 @@ test('the switch is on as soon as the catalog accepts a namespace, and is then n
   await clock.elapse(100_000);
   expect([tenancy.hasTenants, listDatacenters.mock.calls.length, listener.mock.calls.length]).toEqual([true, 3, 1]);
 });
+
+test('it is undecided until the catalog responds, and queries refresh it at most once a second', async () => {
+  const clock = new SimClock();
+  const listDatacenters = jest.fn().mockRejectedValue(new ApiError({ code: 'UNAVAILABLE' }, 'no connection'));
+  const tenancy = new ProbedTenancy(() => ({ catalogFor: () => ({ listDatacenters }) as never }), clock);
+  await Promise.all([tenancy.refresh()!, tenancy.refresh()!]);
+  expect([tenancy.isUndecided, tenancy.refresh(), listDatacenters.mock.calls.length]).toEqual([true, undefined, 1]);
+  listDatacenters.mockResolvedValue(['dc1']);
+  await clock.elapse(1_000);
+  await tenancy.refresh();
+  expect([tenancy.isUndecided, tenancy.hasTenants]).toEqual([false, true]);
+});

@@ -12,6 +12,7 @@ import {
 import type { StoredAnswers, TenancySwitch } from '@tribune/replica';
 import { catalogForDns } from '../access/dns-catalog';
 import { storedCatalog } from '../access/stored-catalog';
+import { dnsTokenOf } from '../composition/agent-token-store';
 import type { CompositionInput } from '../composition/composition';
 import { dnsOptionsOf, dnsSettingsOf } from '../options/dns-options';
 import { InlineComponent } from '../components/component';
@@ -38,8 +39,8 @@ export function dnsGatewayPiece(
   // Queries by gRPC reach a process of its own from the one that has the API.
   const callers = config.pieces.here.includes('catalog-api') ? 'applications' : 'agents';
   let gateway: DnsGateway | undefined;
-  // The program `dns-gateway` is given no address of the state.
-  const probed = tenancy ? undefined : new ProbedTenancy(api, ports.clock);
+  // A gateway that knows only the public API has no copy of the state.
+  const probed = tenancy ? undefined : new ProbedTenancy(api, ports.clock, () => dnsTokenOf(tokens));
   const probing = probed ? [new InlineComponent('tenancy', () => probed)] : [];
   const component = new InlineComponent(
     'dns-gateway',

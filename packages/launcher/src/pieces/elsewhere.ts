@@ -59,8 +59,9 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const topics = here.includes('catalog-api') && !answering ? 'all' : 'on-demand';
   const feed = { feed: (signal: AbortSignal) => state.feed(signal, token) };
   const isRead = here.includes('catalog-api') || here.includes('health-runner');
-  // DNS reads only the switch for tenants, and answers without it. The program `dns-gateway` has no address of raft-core.
-  const isStarted = isRead || (here.includes('dns-gateway') && !program);
+  // DNS reads only the switch for tenants, and answers without it. With fixed addresses it may know only the public API.
+  const knowsServer = !program && (Boolean(input.owner) || !config.pieces.hasFixedAddresses);
+  const isStarted = isRead || (here.includes('dns-gateway') && knowsServer);
   // The metrics of a copy that nobody starts would say that it has lost its servers.
   const view = createReplica({ topics }, { ...ports, state: feed, ...(!isRead && { metrics: new Metrics() }) });
   const { accessControl, datacenter, primaryDatacenter } = config;
