@@ -10,7 +10,7 @@ RUN go generate && CGO_ENABLED=0 go build -o /bin/ ./dns-gateway ./balancer
 
 FROM scratch AS dns-gateway
 COPY --from=build /bin/dns-gateway /
-ENV TRIBUNE_DNS_ADDRESS=:8600
+ENV TRIBUNE_DNS_ADDRESS=:8600 TRIBUNE_ADMIN_ADDRESS=:8601
 USER 1000:1000
 ENTRYPOINT ["/dns-gateway"]
 

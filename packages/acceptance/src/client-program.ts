@@ -103,7 +103,10 @@ export async function debianProgram(program: string, name = program): Promise<En
   });
   const libraries = join(folder, 'usr/lib');
   const folders = existsSync(libraries) ? readdirSync(libraries).map((each) => join(libraries, each)) : [];
-  return { PATH: pathWith(join(folder, 'usr/sbin'), '/usr/sbin'), LD_LIBRARY_PATH: folders.join(delimiter) };
+  return {
+    PATH: pathWith(join(folder, 'usr/sbin'), join(folder, 'usr/bin'), '/usr/sbin'),
+    LD_LIBRARY_PATH: folders.join(delimiter),
+  };
 }
 
 /** The environment in which a program runs: the installed one, or that of a package of conda-forge (`name=version`). */

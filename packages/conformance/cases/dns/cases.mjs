@@ -2,75 +2,48 @@
 // Options: ordered, tcp, twice, edns {size, subnet}, rd:false, cls, raw (hex), opcode, pick (agent chooses among many),
 // someTxt (random TXT records), maxSize, noreply (short wait).
 import { group, reused } from '../../lib/dns-cases.mjs';
+import { contractCases } from './contract.mjs';
+
+export const contract = group('dns-contract', 'dns', contractCases);
 
 export const nodes = group('dns-nodes', 'dns', [
-  ['node A', 'foo.node.consul', 'A'],
   ['node ANY', 'foo.node.consul', 'ANY', { someTxt: true }],
   ['node TXT', 'foo.node.consul', 'TXT', { someTxt: true }],
-  ['node AAAA of an IPv4 node', 'foo.node.consul', 'AAAA'],
-  ['node with datacenter', 'foo.node.dc1.consul', 'A'],
   ['node with unknown datacenter', 'foo.node.dc2.consul', 'A'],
   ['node with two datacenters', 'foo.node.dc1.dc1.consul', 'A'],
   ['node SRV', 'foo.node.consul', 'SRV'],
   ['node MX', 'foo.node.consul', 'MX'],
   ['node PTR', 'foo.node.consul', 'PTR'],
-  ['node in upper case', 'FOO.NODE.CONSUL', 'A'],
-  ['node registered in mixed case', 'mixed.node.consul', 'A'],
-  ['node with a dot', 'foo.bar.node.consul', 'A'],
   ['node with an underscore', 'under_score.node.consul', 'A'],
-  ['node AAAA', 'six.node.consul', 'AAAA'],
   ['node A of an IPv6 node', 'six.node.consul', 'A'],
   ['node ANY of an IPv6 node', 'six.node.consul', 'ANY'],
-  ['unknown node', 'nobody.node.consul', 'A'],
   ['unknown node ANY', 'nobody.node.consul', 'ANY'],
   ['unknown node TXT', 'nobody.node.consul', 'TXT'],
-  ['node with a host name A', 'named.node.consul', 'A'],
   ['node with a host name ANY', 'named.node.consul', 'ANY'],
   ['node with a host name inside consul', 'intoconsul.node.consul', 'A', { someTxt: true }],
   ['own node', 'conf-node.node.consul', 'A'],
   ['own node TXT', 'conf-node.node.consul', 'TXT', { someTxt: true }],
   ['own node ANY', 'conf-node.node.consul', 'ANY', { someTxt: true }],
-  ['no node name', 'node.consul', 'A'],
 ]);
 
 export const services = group('dns-services', 'dns', [
-  ['service A', 'db.service.consul', 'A'],
   ['service ANY', 'db.service.consul', 'ANY'],
-  ['service AAAA of an IPv4 service', 'db.service.consul', 'AAAA'],
-  ['service SRV', 'db.service.consul', 'SRV'],
   ['service TXT', 'db.service.consul', 'TXT'],
-  ['service MX', 'db.service.consul', 'MX'],
-  ['service with datacenter', 'db.service.dc1.consul', 'SRV'],
-  ['service with unknown datacenter', 'db.service.dc9.consul', 'A'],
   ['service with two datacenters', 'db.service.dc1.dc1.consul', 'A'],
-  ['service with a tag', 'primary.db.service.consul', 'SRV'],
   ['service with a shared tag', 'secondary.db.service.consul', 'SRV'],
-  ['service with an unknown tag', 'nope.db.service.consul', 'SRV'],
-  ['service with a dotted tag', 'v1.master.db.service.consul', 'SRV'],
   ['service with a wrong dotted tag', 'v1.other.db.service.consul', 'SRV'],
-  ['service in upper case', 'DB.SERVICE.CONSUL', 'SRV'],
   ['service registered in mixed case', 'uppercase.service.consul', 'SRV'],
-  ['tag registered in mixed case', 'tagcase.uppercase.service.consul', 'SRV'],
-  ['unknown service', 'nothing.service.consul', 'A'],
   ['unknown service SRV', 'nothing.service.consul', 'SRV'],
-  ['no service name', 'service.consul', 'A'],
-  ['rfc2782', '_db._tcp.service.consul', 'SRV'],
-  ['rfc2782 with a tag', '_db._primary.service.consul', 'SRV'],
   ['rfc2782 with an unknown tag', '_db._nope.service.consul', 'SRV'],
   ['rfc2782 without service label', '_db._tcp.consul', 'SRV'],
   ['rfc2782 without service label with datacenter', '_db._primary.dc1.consul', 'SRV'],
   ['rfc2782 A', '_db._tcp.service.consul', 'A'],
   ['rfc2782 A without service label', '_db._tcp.consul', 'A'],
   ['rfc2782 with datacenter', '_db._tcp.service.dc1.consul', 'SRV'],
-  ['service address A', 'addr4.service.consul', 'A'],
-  ['service address SRV', 'addr4.service.consul', 'SRV'],
   ['service address IPv6 AAAA', 'addr6.service.consul', 'AAAA'],
   ['service address IPv6 A', 'addr6.service.consul', 'A'],
   ['service address IPv6 SRV', 'addr6.service.consul', 'SRV'],
   ['service on an IPv6 node', 'v6only.service.consul', 'AAAA'],
-  ['service on an IPv6 node SRV', 'v6only.service.consul', 'SRV'],
-  ['both families A', 'dual.service.consul', 'A'],
-  ['both families AAAA', 'dual.service.consul', 'AAAA'],
   ['both families ANY', 'dual.service.consul', 'ANY'],
   ['tagged addresses A', 'tagged.service.consul', 'A'],
   ['tagged addresses AAAA', 'tagged.service.consul', 'AAAA'],
@@ -79,9 +52,6 @@ export const services = group('dns-services', 'dns', [
   ['external service A', 'ext.service.consul', 'A'],
   ['external service SRV', 'ext.service.consul', 'SRV'],
   ['external service ANY', 'ext.service.consul', 'ANY'],
-  ['service with a host name A', 'extaddr.service.consul', 'A'],
-  ['service with a host name SRV', 'extaddr.service.consul', 'SRV'],
-  ['alias into consul A', 'alias1.service.consul', 'A'],
   ['alias into consul SRV', 'alias1.service.consul', 'SRV'],
   ['alias of an alias A', 'alias2.service.consul', 'A'],
   ['alias of an alias SRV', 'alias2.service.consul', 'SRV'],
@@ -95,12 +65,9 @@ export const services = group('dns-services', 'dns', [
 
 export const many = group('dns-many', 'dns', [
   ['many over udp', 'many.service.consul', 'A', { pick: true }],
-  ['many over udp SRV', 'many.service.consul', 'SRV', { pick: true }],
   ['many over udp ANY', 'many.service.consul', 'ANY', { pick: true }],
   ['many over tcp', 'many.service.consul', 'A', { tcp: true }],
-  ['many over tcp SRV', 'many.service.consul', 'SRV', { tcp: true }],
   ['many with edns 512', 'many.service.consul', 'A', { pick: true, edns: { size: 512 }, maxSize: 512 }],
-  ['many with edns 1024', 'many.service.consul', 'A', { pick: true, edns: { size: 1024 }, maxSize: 1024 }],
   ['many with edns 1024 SRV', 'many.service.consul', 'SRV', { pick: true, edns: { size: 1024 }, maxSize: 1024 }],
   ['many with edns 4096', 'many.service.consul', 'A', { edns: { size: 4096 } }],
   ['many with edns 4096 SRV', 'many.service.consul', 'SRV', { edns: { size: 4096 } }],
@@ -108,11 +75,9 @@ export const many = group('dns-many', 'dns', [
 
 export const addresses = group('dns-addresses', 'dns', [
   ['addr IPv4', '0a0a0001.addr.consul', 'A'],
-  ['addr IPv4 with datacenter', '0a0a0001.addr.dc1.consul', 'A'],
   ['addr IPv4 ANY', '0a0a0001.addr.consul', 'ANY'],
   ['addr IPv4 SRV', '0a0a0001.addr.consul', 'SRV'],
   ['addr IPv4 AAAA', '0a0a0001.addr.consul', 'AAAA'],
-  ['addr IPv6', '20010db8000000000000000000000001.addr.consul', 'AAAA'],
   ['addr upper case', '0A0A0001.addr.consul', 'A'],
   ['addr not hex', 'zzzzzzzz.addr.consul', 'A'],
   ['addr of wrong length', '0a0a00.addr.consul', 'A'],
@@ -120,14 +85,11 @@ export const addresses = group('dns-addresses', 'dns', [
 ]);
 
 export const zone = group('dns-zone', 'dns', [
-  ['SOA', 'consul', 'SOA'],
   ['SOA of a name', 'db.service.consul', 'SOA'],
   ['NS', 'consul', 'NS'],
   ['NS of a name', 'something.node.consul', 'NS'],
-  ['apex A', 'consul', 'A'],
   ['AXFR', 'consul', 'AXFR', { tcp: true }],
   ['unknown kind of name', 'x.bogus.consul', 'A'],
-  ['datacenter only', 'dc1.consul', 'A'],
   ['name in another zone', 'www.example.com', 'A'],
   ['name that ends alike', 'foo.node.notconsul', 'A'],
   ['root', '.', 'NS'],
@@ -135,7 +97,6 @@ export const zone = group('dns-zone', 'dns', [
 
 // since 1.9: virtual addresses, names that say what their parts are, named ports
 export const modern = group('dns-modern', 'dns', [
-  ['virtual address', 'db.virtual.consul', 'A'],
   ['virtual address ANY', 'db.virtual.consul', 'ANY'],
   ['virtual address AAAA', 'db.virtual.consul', 'AAAA'],
   ['virtual address SRV', 'db.virtual.consul', 'SRV'],
@@ -144,7 +105,6 @@ export const modern = group('dns-modern', 'dns', [
   ['virtual address of a peer or datacenter', 'db.virtual.dc1.consul', 'A'],
   ['virtual address of nothing', 'nothing.virtual.consul', 'A'],
   ['virtual address without a name', 'virtual.consul', 'A'],
-  ['service with a named datacenter', 'db.service.dc1.dc.consul', 'SRV'],
   ['service with an unknown named datacenter', 'db.service.dc9.dc.consul', 'A'],
   ['service of a peer', 'db.service.east.peer.consul', 'A'],
   ['service of a peer in a datacenter', 'db.service.east.peer.dc1.dc.consul', 'A'],
@@ -152,7 +112,6 @@ export const modern = group('dns-modern', 'dns', [
   ['service in a namespace', 'db.service.default.ns.consul', 'A'],
   ['node with a named datacenter', 'foo.node.dc1.dc.consul', 'A'],
   ['node of a peer', 'foo.node.east.peer.consul', 'A'],
-  ['connect with a named datacenter', 'db.connect.dc1.dc.consul', 'SRV'],
   ['ingress with a named datacenter', 'db.ingress.dc1.dc.consul', 'A'],
   ...[1, 2].flatMap((host) =>
     ['A', 'SRV'].map((type) => [
@@ -166,11 +125,9 @@ export const modern = group('dns-modern', 'dns', [
   ['query with a named datacenter', 'q-db.query.dc1.dc.consul', 'A'],
   ['several ports', 'ports.service.consul', 'SRV'],
   ['several ports A', 'ports.service.consul', 'A'],
-  ['port by name', 'ports.service.metrics.port.consul', 'SRV'],
   ['port by name rfc2782', '_ports._tcp.service.metrics.port.consul', 'SRV'],
   ['port by name and datacenter', 'ports.service.metrics.port.dc1.dc.consul', 'SRV'],
   ['port by name A', 'ports.service.metrics.port.consul', 'A'],
-  ['port by unknown name', 'ports.service.nope.port.consul', 'SRV'],
   ['port by name of a service with one port', 'db.service.http.port.consul', 'SRV'],
 ]);
 

@@ -1,35 +1,21 @@
 // What is registered over HTTP before the queries, per profile. Each entry is [method path, body].
+import { contractFixtures } from './contract.mjs';
+
 const node = (Node, Address, more = {}) => ['PUT /v1/catalog/register', { Node, Address, ...more }];
 const svc = (Node, Address, Service, more = {}) => node(Node, Address, { Service, ...more });
 const chk = (CheckID, ServiceID, Status) => ({ CheckID, Name: CheckID, ServiceID, Status });
 const query = (body) => ['POST /v1/query', body];
 
 const common = [
+  ...contractFixtures,
   node('foo', '10.10.0.1', {
     NodeMeta: { key: 'value', 'rfc1035-00': 'plain text', equal: 'a=b', tick: 'x`y' },
     TaggedAddresses: { lan: '10.10.0.1', wan: '20.20.0.1' },
   }),
-  node('six', '2001:db8::1'),
-  node('foo.bar', '10.10.0.2'),
-  node('Mixed', '10.10.0.3'),
   node('under_score', '10.10.0.4'),
-  node('named', 'www.example.com'),
   node('intoconsul', 'foo.node.consul'),
   // services on nodes with ip addresses
-  svc(
-    'foo',
-    '10.10.0.1',
-    { ID: 'db1', Service: 'db', Tags: ['primary', 'v1.master'], Port: 5432 },
-    { SkipNodeUpdate: true },
-  ),
-  svc('foo', '10.10.0.1', { ID: 'db2', Service: 'db', Tags: ['secondary'], Port: 5433 }, { SkipNodeUpdate: true }),
-  svc('foo', '10.10.0.1', { ID: 'db3', Service: 'db', Tags: ['secondary'], Port: 5433 }, { SkipNodeUpdate: true }),
-  svc('six', '2001:db8::1', { Service: 'v6only', Port: 1 }),
-  svc('foo', '10.10.0.1', { Service: 'addr4', Address: '10.20.0.1', Port: 81 }, { SkipNodeUpdate: true }),
   svc('foo', '10.10.0.1', { Service: 'addr6', Address: '2607:20:4005:808::200e', Port: 82 }, { SkipNodeUpdate: true }),
-  svc('six', '2001:db8::1', { Service: 'dual', Port: 1 }),
-  svc('foo', '10.10.0.1', { Service: 'dual', Port: 1 }, { SkipNodeUpdate: true }),
-  svc('foo', '10.10.0.1', { Service: 'UpperCase', Tags: ['TagCase'], Port: 83 }, { SkipNodeUpdate: true }),
   svc(
     'foo',
     '10.10.0.1',
@@ -48,8 +34,6 @@ const common = [
   svc('foo', '10.10.0.1', { Service: 'portless' }, { SkipNodeUpdate: true }),
   // names
   svc('extnode', 'www.example.com', { Service: 'ext', Port: 443 }),
-  svc('foo', '10.10.0.1', { Service: 'extaddr', Address: 'www.example.com', Port: 444 }, { SkipNodeUpdate: true }),
-  svc('foo', '10.10.0.1', { Service: 'alias1', Address: 'addr4.service.consul', Port: 90 }, { SkipNodeUpdate: true }),
   svc('foo', '10.10.0.1', { Service: 'alias2', Address: 'alias1.service.consul', Port: 91 }, { SkipNodeUpdate: true }),
   svc('loopnode', 'loop.service.consul', { Service: 'loop', Address: 'loop.service.consul', Port: 92 }),
   svc(
@@ -63,33 +47,8 @@ const common = [
   svc('extnode2', 'www2.example.com', { Service: 'twonames', Port: 96 }),
   svc('extnode2', 'www2.example.com', { ID: 'twonames2', Service: 'twonames', Port: 97 }),
   // health
-  svc(
-    'h1',
-    '10.11.0.1',
-    { ID: 'w1', Service: 'webapp', Port: 80, Weights: { Passing: 10, Warning: 2 } },
-    { Check: chk('w1', 'w1', 'passing') },
-  ),
-  svc(
-    'h2',
-    '10.11.0.2',
-    { ID: 'w2', Service: 'webapp', Port: 80, Weights: { Passing: 10, Warning: 2 } },
-    { Check: chk('w2', 'w2', 'warning') },
-  ),
-  svc('h3', '10.11.0.3', { ID: 'w3', Service: 'webapp', Port: 80 }, { Check: chk('w3', 'w3', 'critical') }),
-  svc('h4', '10.11.0.4', { ID: 'w4', Service: 'webapp', Port: 80 }, { Check: chk('n4', '', 'critical') }),
-  svc('h3', '10.11.0.3', { ID: 'dead', Service: 'dead', Port: 80 }, { Check: chk('dead', 'dead', 'critical') }),
   svc('h2', '10.11.0.2', { ID: 'warn', Service: 'warned', Port: 80 }, { Check: chk('warn', 'warn', 'warning') }),
-  // many instances
-  ...Array.from({ length: 20 }, (_, i) =>
-    svc(`many-${100 + i}`, `10.30.0.${100 + i}`, { Service: 'many', Port: 7000 }),
-  ),
   // connect
-  svc(
-    'foo',
-    '10.10.0.1',
-    { Kind: 'connect-proxy', ID: 'dbp', Service: 'db-proxy', Port: 20000, Proxy: { DestinationServiceName: 'db' } },
-    { SkipNodeUpdate: true },
-  ),
   svc('foo', '10.10.0.1', { Service: 'native', Port: 85, Connect: { Native: true } }, { SkipNodeUpdate: true }),
   svc(
     'foo',
@@ -101,30 +60,16 @@ const common = [
     'PUT /v1/config',
     { Kind: 'ingress-gateway', Name: 'igw', Listeners: [{ Port: 8888, Protocol: 'tcp', Services: [{ Name: 'db' }] }] },
   ],
-  svc(
-    'foo',
-    '10.10.0.1',
-    {
-      Service: 'ports',
-      Ports: [
-        { Name: 'http', Port: 8080, Default: true },
-        { Name: 'metrics', Port: 9102 },
-      ],
-    },
-    { SkipNodeUpdate: true },
-  ),
   // prepared queries
   ...[1, 2].map((host) => [
     'PUT /v1/catalog/register',
     { Node: `near${host}`, Address: `10.77.0.${host}`, Service: { Service: 'nearby', Port: 80 } },
   ]),
   query({ Name: 'q-near', Service: { Service: 'nearby', Near: '_ip' } }),
-  query({ Name: 'q-db', Service: { Service: 'db' } }),
   query({ Name: 'q.with.dots', Service: { Service: 'addr4' } }),
   query({ Name: 'q-ttl', Service: { Service: 'addr4' }, DNS: { TTL: '7s' } }),
   query({ Name: 'q-passing', Service: { Service: 'webapp', OnlyPassing: true } }),
   query({ Name: 'q-none', Service: { Service: 'nothing' } }),
-  query({ Name: 'q-tag', Service: { Service: 'db', Tags: ['primary'] } }),
   query({ Name: 'q-many', Service: { Service: 'many' } }),
   query({ Name: 'tpl-', Template: { Type: 'name_prefix_match' }, Service: { Service: '${name.suffix}' } }),
 ];

@@ -14,6 +14,10 @@ export const troubleshoot: Group = {
 
       $ tribune troubleshoot proxy -upstream-envoy-id db`,
   commands: {
+    'dns-gateway': leaf(
+      'Checks a DNS server against the contract of a gateway',
+      () => (require('./dns-gateway') as typeof import('./dns-gateway')).troubleshootDnsGateway,
+    ),
     ports: leaf(
       'Prints open and closed ports on the server',
       () => (require('./ports') as typeof import('./ports')).troubleshootPorts,

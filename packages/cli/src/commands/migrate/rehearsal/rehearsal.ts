@@ -10,7 +10,7 @@ import { stateOfCluster, type DatacenterState } from '../datacenter-state';
 import { ANONYMOUS, callerNamed } from './callers';
 import { NO_DNS, type ConsulServer } from './consul-server';
 import { askDns } from './dns-answers';
-import { DnsConnections } from './dns-connections';
+import { DnsConnections } from '../../../network/dns-connections';
 import { dnsQuestions } from './dns-questions';
 import { httpRespondent } from './http-answers';
 import { httpQuestions } from './http-questions';

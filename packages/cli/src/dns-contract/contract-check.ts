@@ -1,0 +1,138 @@
+import { messageOf } from '@tribune/platform/coded-error';
+import { CommandError } from '../errors/command-error';
+import { HttpFailure } from '../http/failure';
+import { CASES, type Case, type Expected, type Part } from './cases';
+import type { Endpoint } from './dns-query';
+import { check, FIXTURES, node, type Fixture } from './fixtures';
+import { isDefinite, isRefusal, observe, satisfies, shown, type Observation } from './observation';
+import type { Finding } from './report';
+import { retry, type Patience } from './retry';
+import { atSite, PREFIX_START, type Site } from './site';
+import type { TestData } from './test-data';
+
+export interface CheckOptions extends Required<Patience> {
+  /** The gateway fails unless it implements these parts. */
+  readonly required: readonly Part[];
+  readonly domain: string;
+}
+
+const ADDRESS = '10.10.0.9';
+const toWrite = (kind: string): string => `${kind}_prefix "${PREFIX_START}" { policy = "write" }`;
+const RULES: Partial<Record<Part, string>> = {
+  core: `${toWrite('node')} ${toWrite('service')}`,
+  queries: toWrite('query'),
+  tenants: `operator = "write" namespace_prefix "${PREFIX_START}" { ${toWrite('service')} }`,
+};
+
+/** Returns a node with one instance of a service that has the node's name. */
+export const loneInstance = (name: string, status = 'passing'): Fixture =>
+  node(name, ADDRESS, { Service: { Service: name }, Check: check('state', name, status) });
+
+/** Returns the case that looks up a {@link loneInstance}. */
+export const lookUp = (title: string, name: string, expected: Expected = [ADDRESS]): Case => [
+  title,
+  `${name}.service.consul`,
+  'A',
+  expected,
+];
+
+/** Registers the fixtures, asks a gateway the cases, and collects the findings. */
+export class ContractCheck {
+  readonly findings: Finding[] = [];
+  private readonly registered: Part[] = [];
+
+  constructor(
+    private readonly gateway: Endpoint,
+    private readonly site: Site,
+    readonly data: TestData,
+    readonly options: CheckOptions,
+  ) {}
+
+  /** Skips an optional part whose fixtures the cluster refuses. */
+  async register(part: Part): Promise<void> {
+    const { signal, required } = this.options;
+    try {
+      for (const fixture of FIXTURES[part]) if (!signal.aborted) await this.data.create(fixture);
+      this.registered.push(part);
+    } catch (error) {
+      const isDenied = error instanceof HttpFailure && error.status === 403;
+      const advice = isDenied ? `This command's token needs: ${RULES[part] ?? RULES.core}` : '';
+      if (required.includes(part))
+        throw new CommandError(`Error registering the test data of "${part}": ${messageOf(error)}\n${advice}`.trim());
+      this.skip(part, 'all', advice || messageOf(error));
+    }
+    signal.throwIfAborted();
+  }
+
+  skip(part: Part, title: string, detail: string): void {
+    this.findings.push({ part, title, result: 'skipped', detail });
+  }
+
+  /** Returns false if the gateway does not see the cluster, which would fail all further cases for the same reason. */
+  async checkAnswers(): Promise<boolean> {
+    // A gateway that knows this service also knows the fixtures, which are older.
+    await this.data.create(loneInstance('@changing'));
+    if (!(await this.expectSoon(lookUp('new service', '@changing')))) {
+      this.skip(
+        'core',
+        'all others',
+        `Does the gateway use this cluster and domain, and may its token read the nodes and services "${PREFIX_START}*"?`,
+      );
+      return false;
+    }
+    await this.checkChanges();
+    for (const part of this.registered)
+      this.findings.push(...(await Promise.all(CASES[part].map((one) => this.ask(part, one)))));
+    return true;
+  }
+
+  /** Records and returns whether the gateway gives the expected answer within the timeout. */
+  async expectSoon(template: Case): Promise<boolean> {
+    const one = this.localized(template);
+    const seen = await this.observeUntil(one, (result) => satisfies(one, result));
+    this.findings.push(findingOf('core', one, seen));
+    return satisfies(one, seen);
+  }
+
+  /** Records whether a gateway that may not know the answer gives either that or SERVFAIL. `graceMs` lets it notice an outage. */
+  async expectNoWrongAnswer(situation: string, template: Case, graceMs = 0): Promise<void> {
+    const one = this.localized(template);
+    const isRight = (seen: Observation): boolean => isRefusal(seen) || satisfies(one, seen);
+    const respond = (): Promise<Observation> => this.observeUntil(one, (seen) => isDefinite(seen) || isRight(seen));
+    const seen = await retry(respond, isRight, { ...this.options, timeoutMs: graceMs });
+    const [, name, type] = one;
+    const title = `${situation}: ${one[0]}`;
+    this.findings.push(findingOf('core', [title, name, type, 'SERVFAIL'], isRight(seen) ? 'SERVFAIL' : seen));
+  }
+
+  private async checkChanges(): Promise<void> {
+    await this.data.create(loneInstance('@changing', 'critical'));
+    await this.expectSoon(lookUp('failed instance', '@changing', 'NXDOMAIN'));
+    await this.data.create(loneInstance('@changing'));
+    await this.expectSoon(lookUp('recovered instance', '@changing'));
+    await this.data.removeNode('@changing');
+    await this.expectSoon(lookUp('deregistered instance', '@changing', 'NXDOMAIN'));
+  }
+
+  /** A lost packet gets another attempt, but a wrong answer does not. */
+  private async ask(part: Part, template: Case): Promise<Finding> {
+    const one = this.localized(template);
+    const isDeclined = (seen: Observation): boolean => !this.options.required.includes(part) && isRefusal(seen);
+    const seen = await this.observeUntil(one, (result) => isDefinite(result) || isDeclined(result));
+    return isDeclined(seen) ? { part, title: one[0], result: 'unsupported' } : findingOf(part, one, seen);
+  }
+
+  private observeUntil(one: Case, isFinal: (seen: Observation) => boolean): Promise<Observation> {
+    return retry(() => observe(this.gateway, this.site.domain, one), isFinal, this.options);
+  }
+
+  private localized([title, ...rest]: Case): Case {
+    return [title, ...atSite(this.site, rest)];
+  }
+}
+
+function findingOf(part: Part, one: Case, seen: Observation): Finding {
+  const [title, name, type, expected] = one;
+  if (satisfies(one, seen)) return { part, title, result: 'pass' };
+  return { part, title, result: 'FAIL', detail: `${name} ${type}: expected ${shown(expected)}, got ${shown(seen)}` };
+}
