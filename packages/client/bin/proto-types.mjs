@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import protobuf from 'protobufjs';
 
-const APIS = { catalog: 'Catalog', kv: 'KV', lease: 'Leases' };
+const APIS = { catalog: 'Catalog', kv: 'KV', lease: 'Leases', session: 'Sessions' };
 const MADE = '// Made by bin/proto-types.mjs from the files in proto/.';
 const output = fileURLToPath(new URL('../src/grpc-api/proto/', import.meta.url));
 const root = fileURLToPath(new URL('../../../', import.meta.url));

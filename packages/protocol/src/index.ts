@@ -42,6 +42,7 @@ export {
   type ForeignServerInfo,
 } from './api/state';
 export { type LeaseApi, type LeasedInstance } from './api/lease';
+export type { HeldKey, LockRequest, NewSession, PublicSession, SessionApi } from './api/session';
 export {
   MESSAGE_BYTES_MAX,
   originProblem,
@@ -104,6 +105,8 @@ export {
   type LocalCalls,
   type CatalogDeregistration,
   type CatalogRegistration,
+  type ListOptions,
+  type PageOptions,
   type InstanceKey,
   type InDatacenter,
   type InstancesQuery,
@@ -146,6 +149,7 @@ export {
   loadService,
   PROTO_ROOT,
   PROXY_SERVICES,
+  PUBLIC_SERVICES,
   type ServiceName,
 } from './grpc/load-service';
 export {
@@ -184,7 +188,7 @@ export { RefusalLog } from './grpc/refusal-log';
 export { senderOf, vouchedSender, type Callers, type CallSender } from './grpc/call-sender';
 export { httpErrorOfRpc } from './grpc/http-error';
 export { rateLimited, rateLimitReason, ABOVE_SHARE, RETRY_ELSEWHERE, RETRY_LATER } from './grpc/rate-limit';
-export { permissionDenied, permissionDeniedReason, tokenOf } from './grpc/permission';
+export { permissionDenied, permissionDeniedReason, bearerToken, tokenOf } from './grpc/permission';
 export { FOR_SERVERS, StateService, unavailable } from './grpc/state-service';
 export { MembershipService } from './grpc/membership-service';
 export { pingSlackFor } from './client/server-choice';
@@ -252,6 +256,9 @@ export {
 export { catalogService } from './grpc/catalog-service';
 export { kvService } from './grpc/kv-service';
 export { leaseService } from './grpc/lease-service';
+export { sessionService } from './grpc/session-service';
+export { entryBytes, instanceBytes, nameBytes, nodeBytes, summaryBytes } from './grpc/row-bytes';
+export { connectSessions } from './client/session-client';
 export { connectCatalog } from './client/catalog-client';
 export { connectKv } from './client/kv-client';
 export { connectLeases } from './client/lease-client';

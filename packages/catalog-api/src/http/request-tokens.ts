@@ -2,8 +2,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 import { AccessError, type AccessControl } from '@tribune/acl';
 import { Caller } from '@tribune/pipeline';
 import type { Query } from '@tribune/platform/http';
-import type { Origin } from '@tribune/protocol';
-import { ownedPart } from '@tribune/platform';
+import { bearerToken, type Origin } from '@tribune/protocol';
 
 /** Finds the token of HTTP requests, as Consul does. */
 export class RequestTokens {
@@ -25,12 +24,7 @@ export class RequestTokens {
   }
 }
 
-const BEARER = /^Bearer\s+(\S+)/i;
-
 /** `X-Consul-Token`, or `Authorization: Bearer`; '' without. */
 export function headerToken(headers: IncomingHttpHeaders): string {
-  const own = headers['x-consul-token'] as string | undefined;
-  if (own) return own;
-  const { authorization } = headers;
-  return authorization === undefined ? '' : ownedPart(BEARER.exec(authorization)?.[1] ?? '', authorization);
+  return (headers['x-consul-token'] as string | undefined) || bearerToken(headers.authorization);
 }

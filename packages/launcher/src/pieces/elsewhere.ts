@@ -11,11 +11,13 @@ import {
   connectJournal,
   connectKv,
   connectLeases,
+  connectSessions,
   connectMembership,
   connectState,
   FeedServer,
   openClient,
   openTunnel,
+  PUBLIC_SERVICES,
   type PublicClient,
 } from '@tribune/protocol';
 import { Metrics } from '@tribune/platform';
@@ -136,12 +138,7 @@ export function healthRunnerElsewhere(input: CompositionInput): HealthPiece {
 }
 
 /** What other agents ask a server for, and this process has others answer. */
-const FOR_AGENTS = [
-  'tribune.tunnel.v1.Tunnel',
-  'tribune.catalog.v1.Catalog',
-  'tribune.kv.v1.KV',
-  'tribune.lease.v1.Leases',
-] as const;
+const FOR_AGENTS = ['tribune.tunnel.v1.Tunnel', ...PUBLIC_SERVICES] as const;
 
 export function catalogApiElsewhere(input: CompositionInput): CatalogPiece {
   const { config, ports } = input;
@@ -152,6 +149,7 @@ export function catalogApiElsewhere(input: CompositionInput): CatalogPiece {
     catalogFor: (token, sender, tenant?: Partial<Tenant>) => connectCatalog({ ...settings, token, sender, tenant }),
     kvFor: (token, sender, tenant) => connectKv({ ...settings, token, sender, tenant }),
     leasesFor: (token, sender, tenant) => connectLeases({ ...settings, token, sender, tenant }),
+    sessionsFor: (token, sender, tenant) => connectSessions({ ...settings, token, sender, tenant }),
     close: () => client.close(),
   };
   const portOf = ([first]: CompositionInput['config']['http']): number => (first && 'port' in first ? first.port : 0);

@@ -16,7 +16,7 @@ export interface PublicApiNeeds {
   readonly findToken: (secret: string) => Promise<void> | undefined;
 }
 
-/** `catalog.v1`, `kv.v1` and `lease.v1`: from the state that this process has, or from the servers. */
+/** The public gRPC services: from the state that this process has, or from the servers. */
 export function ownPublicApi(
   { config, ports }: CompositionInput,
   { state: { data, clients }, peers, findToken, ...needs }: PublicApiNeeds,
@@ -29,6 +29,7 @@ export function ownPublicApi(
       ...publicApiDefaults,
       ...options,
       valueBytesMax: sizeLimitsOf(limits).kvMaxValueSize,
+      sessionTtlMinNs: config.keys.session_ttl_min * 1e6,
       checkNetworks: checkNetworksOf(config),
     },
     {

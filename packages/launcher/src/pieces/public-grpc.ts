@@ -1,5 +1,12 @@
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
-import { auditInterceptor, AuditLog, servePublicGrpc, type AuditSink, type CatalogApi } from '@tribune/catalog-api';
+import {
+  auditInterceptor,
+  AuditLog,
+  servePublicGrpc,
+  type AuditSink,
+  type CatalogApi,
+  type PublicApi,
+} from '@tribune/catalog-api';
 import { sizeLimitsOf, type ListenAddress } from '@tribune/config';
 import { defaultIntentionOf } from '@tribune/model';
 import {
@@ -8,16 +15,16 @@ import {
   MembershipService,
   PEER_STREAM_SERVICE,
   peerStreamService,
+  PUBLIC_SERVICES,
   tunnelService,
   type GrpcServer,
-  type PublicClient,
 } from '@tribune/protocol';
 import type { CompositionInput } from '../composition/composition';
 import { isOfThisMachine, publicGrpcListeners, type PublicGrpc } from './grpc-listeners';
 import type { CatalogNeeds } from './catalog-api';
 
 export interface PublicGrpcNeeds extends CatalogNeeds {
-  readonly api: PublicClient;
+  readonly api: PublicApi;
   readonly audit: AuditSink | undefined;
   /** For peered clusters. Throws before it has started. */
   readonly running: () => CatalogApi;
@@ -26,15 +33,24 @@ export interface PublicGrpcNeeds extends CatalogNeeds {
   readonly streams: { count: number };
 }
 
+/** The other services, such as DNS and xDS, work from stale data. The empty name is what balancers check by default. */
+const NEEDS_LEADER: ReadonlySet<string> = new Set(['', ...PUBLIC_SERVICES]);
+
 /** The public gRPC API at all its addresses. */
-export function publicGrpc({ config, ports, security, owner }: CompositionInput, needs: PublicGrpcNeeds): PublicGrpc {
+export function publicGrpc(
+  { config, ports, security, owner, control }: CompositionInput,
+  needs: PublicGrpcNeeds,
+): PublicGrpc {
   const { state, membership, dns, api, audit, running, connectionsMax, streams } = needs;
   const { access = NO_ACCESS_CONTROL, discovery } = state.clients;
   const { nodeName, partition } = config;
   const { all, program } = config.pieces;
   const logger = ports.logger.child('grpc');
   const members = new MembershipService({ api: membership, logger });
+  const canServe = async (service: string, patienceMs: number): Promise<boolean> =>
+    control.readiness?.().ready !== false && (!NEEDS_LEADER.has(service) || api.hasLeader(patienceMs));
   const serve = (one: GrpcServer, address: ListenAddress): void => {
+    one.health.follow(canServe);
     servePublicGrpc(one, api, {
       nodeName,
       partition,

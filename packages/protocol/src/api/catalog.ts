@@ -26,7 +26,18 @@ export interface InTenant {
 export interface Revisioned<T> {
   readonly revision: number;
   readonly value: T;
+  /** ACLs have removed rows, and the token may know that. */
+  readonly isFiltered?: true;
+  /** The value is one page of a list. The token is empty on the last page. */
+  readonly page?: { readonly nextToken: string; readonly totalSize: number };
 }
+
+export interface PageOptions {
+  /** The token is empty for the first page. @default the whole list */
+  readonly page?: { readonly size: number; readonly token: string };
+}
+
+export interface ListOptions extends ReadOptions, InDatacenter, InTenant, PageOptions {}
 
 /** A node, with at most one service and any checks, written at one revision. */
 export interface CatalogRegistration extends Reasoned {
@@ -51,7 +62,7 @@ export interface ServiceSummary {
   readonly tags: readonly string[];
 }
 
-export interface InstancesQuery extends ReadOptions, InDatacenter, InTenant {
+export interface InstancesQuery extends ListOptions {
   /** May be '' together with `address`. */
   readonly service: StoredName;
   /** All must be on the instance. */
@@ -174,8 +185,8 @@ export type LocalCalls<Api> = {
 export interface CatalogApi {
   register(registration: CatalogRegistration): Promise<{ readonly revision: number }>;
   deregister(deregistration: CatalogDeregistration): Promise<{ readonly revision: number }>;
-  listServices(options?: ReadOptions & InDatacenter & InTenant): Promise<Revisioned<readonly ServiceSummary[]>>;
-  listNodes(options?: ReadOptions & InDatacenter & InTenant): Promise<Revisioned<readonly Node[]>>;
+  listServices(options?: ListOptions): Promise<Revisioned<readonly ServiceSummary[]>>;
+  listNodes(options?: ListOptions): Promise<Revisioned<readonly Node[]>>;
   instances(query: InstancesQuery): Promise<Revisioned<readonly CheckServiceNode[]>>;
   /** Undefined: there is no such query. */
   executeQuery(execution: QueryExecution): Promise<QueryResponse>;

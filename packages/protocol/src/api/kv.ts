@@ -1,7 +1,7 @@
 import type { KvEntry } from '@tribune/model';
 import type { StoredName } from '@tribune/tenancy';
 import type { Reasoned } from './origin';
-import type { ReadOptions, Revisioned, Watch, WatchEvent, WatchOptions } from './catalog';
+import type { PageOptions, ReadOptions, Revisioned, Watch, WatchEvent, WatchOptions } from './catalog';
 import type { Stamp } from './journal';
 
 /** Bytes of one value, as in Consul. */
@@ -62,7 +62,7 @@ export interface KvHistory {
   readonly next: number | undefined;
 }
 
-export interface KvList extends ReadOptions {
+export interface KvList extends ReadOptions, PageOptions {
   readonly prefix: StoredName;
 }
 

@@ -3,6 +3,7 @@ import type { CatalogApi, LocalCalls } from '../api/catalog';
 import type { ApiCaller } from '../grpc/api-unary';
 import * as wire from '../grpc/catalog-wire';
 import { openClient } from '../grpc/channel';
+import { listFromWire, resultFromWire } from '../grpc/list-wire';
 import type { CatalogProto, Received } from '../grpc/messages';
 import { safeFromWire, type Uint64 } from '../grpc/wire-fields';
 import { readWatch } from '../grpc/watch-stream';
@@ -41,25 +42,24 @@ function callsOf(stub: Stub, caller: ApiCaller<CatalogProto['Catalog']>): LocalC
       const request = wire.listOptionsToWire(options);
       const response = await caller.read('listServices', request);
       const value = response.services.map((one) => ({ ...one, service: inDefaultTenant(one.service) }));
-      return { revision: revisionOf(response), value };
+      return listFromWire(request, response, value);
     },
     async listNodes(options = {}) {
       const request = wire.listOptionsToWire(options);
       const response = await caller.read('listNodes', request);
-      return { revision: revisionOf(response), value: response.nodes.map(wire.listedNodeFromWire) };
+      return listFromWire(request, response, response.nodes.map(wire.listedNodeFromWire));
     },
     async instances(query) {
       const request = wire.instancesQueryToWire(query);
       const response = await caller.read('instances', request);
-      return { revision: revisionOf(response), value: response.instances.map(wire.instanceFromWire) };
+      return listFromWire(request, response, response.instances.map(wire.instanceFromWire));
     },
     async executeQuery(execution) {
       const request = wire.executionToWire(execution);
       const response = await caller.read('executeQuery', request);
       const { hasNamesBelow } = response;
       return {
-        revision: revisionOf(response),
-        value: wire.queryResultFromWire(response),
+        ...resultFromWire(response, wire.queryResultFromWire(response)),
         ...(hasNamesBelow && { hasNamesBelow }),
       };
     },

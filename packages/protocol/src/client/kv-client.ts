@@ -4,6 +4,7 @@ import type { KvApi } from '../api/kv';
 import { openClient } from '../grpc/channel';
 import { consistencyToWire, safeFromWire, type Uint64 } from '../grpc/wire-fields';
 import * as wire from '../grpc/kv-wire';
+import { listFromWire, pageToWire } from '../grpc/list-wire';
 import type { KvProto } from '../grpc/messages';
 import { readWatch } from '../grpc/watch-stream';
 import { partFromWire, watchOptionsToWire } from '../grpc/watch-wire';
@@ -33,15 +34,27 @@ export function connectKv(settings: ApiClientSettings): LocalCalls<KvApi> & { cl
       const response = await caller.write('delete', wire.deleteToWire(request));
       return { revision: revisionOf(response), deleted: response.deleted };
     },
-    async list({ prefix, consistency }) {
-      const request = { prefix, keysOnly: false, separator: '', consistency: consistencyToWire(consistency) };
+    async list({ prefix, consistency, page }) {
+      const request = {
+        prefix,
+        keysOnly: false,
+        separator: '',
+        consistency: consistencyToWire(consistency),
+        ...pageToWire({ page }),
+      };
       const response = await caller.read('list', request);
-      return { revision: revisionOf(response), value: response.entries.map(wire.entryFromWire) };
+      return listFromWire(request, response, response.entries.map(wire.entryFromWire));
     },
-    async listKeys({ prefix, separator = '', consistency }) {
-      const request = { prefix, keysOnly: true, separator, consistency: consistencyToWire(consistency) };
+    async listKeys({ prefix, separator = '', consistency, page }) {
+      const request = {
+        prefix,
+        keysOnly: true,
+        separator,
+        consistency: consistencyToWire(consistency),
+        ...pageToWire({ page }),
+      };
       const response = await caller.read('list', request);
-      return { revision: revisionOf(response), value: response.keys.map(inDefaultTenant) };
+      return listFromWire(request, response, response.keys.map(inDefaultTenant));
     },
     async txn(operations, { message } = {}) {
       return wire.txnOutcomeFromWire(await caller.write('txn', { ops: operations.map(wire.txnOpToWire), message }));

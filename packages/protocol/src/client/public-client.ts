@@ -3,10 +3,12 @@ import type { CatalogApi, LocalCalls } from '../api/catalog';
 import type { KvApi } from '../api/kv';
 import type { LeaseApi } from '../api/lease';
 import type { Sender } from '../api/origin';
+import type { SessionApi } from '../api/session';
 import { connectCatalog, type ApiClientSettings } from './catalog-client';
 import { connectKv } from './kv-client';
 import { connectLeases } from './lease-client';
 import { ServersChannel, type ServersChannelOptions } from './servers-channel';
+import { connectSessions } from './session-client';
 
 /** The public API of the servers, for an agent that answers nothing from a copy of the state. */
 export interface PublicClient {
@@ -22,6 +24,7 @@ export interface PublicClient {
   ): LocalCalls<CatalogApi>;
   kvFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): LocalCalls<KvApi>;
   leasesFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): LocalCalls<LeaseApi>;
+  sessionsFor(token: () => string, sender?: Sender, tenant?: Partial<Tenant>): SessionApi;
   close(): void;
 }
 
@@ -40,6 +43,7 @@ export function connectPublicApi(options: ServersChannelOptions): PublicClient {
       retrying(() => connectCatalog({ ...settings(), token, sender, tenant })),
     kvFor: (token, sender, tenant) => retrying(() => connectKv({ ...settings(), token, sender, tenant })),
     leasesFor: (token, sender, tenant) => retrying(() => connectLeases({ ...settings(), token, sender, tenant })),
+    sessionsFor: (token, sender, tenant) => retrying(() => connectSessions({ ...settings(), token, sender, tenant })),
     close: () => channel.close(),
   };
 }

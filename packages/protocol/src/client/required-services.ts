@@ -92,7 +92,8 @@ export class RequiredServices implements Startable {
       const cancel = (): void => call.cancel();
       signal.addEventListener('abort', cancel);
       for await (const answer of answersOf(call)) {
-        if (answer === 'SERVING') changed(true);
+        // An agent without a leader is NOT_SERVING, but still answers stale reads.
+        if (answer === 'SERVING' || answer === 'NOT_SERVING') changed(true);
         if (answer === 'SERVICE_UNKNOWN' && !isWrong)
           logger.error(`${address} is not ${name}: it does not serve ${service}`);
         isWrong = answer === 'SERVICE_UNKNOWN';

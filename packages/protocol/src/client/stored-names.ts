@@ -31,9 +31,9 @@ export function withStoredNames(catalogIn: (tenant: Tenant) => LocalCalls<Catalo
       return catalogIn(tenant).deregister({ ...rest, ...ids, node: localName(node) });
     },
     async listServices({ tenant = DEFAULT_TENANT, ...options } = {}) {
-      const { revision, value } = await catalogIn(tenant).listServices(options);
+      const list = await catalogIn(tenant).listServices(options);
       const stored = ({ service, tags }: Local<ServiceSummary>) => ({ service: qualify(tenant, service), tags });
-      return { revision, value: value.map(stored) };
+      return { ...list, value: list.value.map(stored) };
     },
     listNodes: (options) => of(NO_NAME, options?.tenant).listNodes(options),
     instances: (query) => of(query.service, query.tenant).instances({ ...query, service: localName(query.service) }),

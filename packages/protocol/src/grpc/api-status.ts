@@ -55,6 +55,9 @@ export function apiErrorFromStatus(thrown: unknown, isWrite: boolean): Error {
       return fail({
         code: isWrite && !isFromServer(metadata) && !NEVER_SENT.test(message) ? 'UNKNOWN' : 'UNAVAILABLE',
       });
+    // A server of an earlier version has executed nothing, and another one may know the method.
+    case status.UNIMPLEMENTED:
+      return fail({ code: 'UNAVAILABLE' });
     default:
       return fail({ code: isWrite ? 'UNKNOWN' : 'UNAVAILABLE' });
   }
@@ -80,4 +83,11 @@ export function asAnswer(error: Partial<ServiceError>): Partial<ServiceError> {
   const metadata = error.metadata ?? new Metadata();
   metadata.set(SERVER_TRAILER, '1');
   return { ...error, metadata };
+}
+
+/** Returns the trailers of another process's error that a relay passes on. */
+export function relayedTrailers({ metadata }: ServiceError): Metadata {
+  const trailers = new Metadata();
+  for (const name of [SERVER_TRAILER, FIELD_TRAILER]) for (const value of metadata.get(name)) trailers.add(name, value);
+  return trailers;
 }

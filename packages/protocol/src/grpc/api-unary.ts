@@ -41,6 +41,8 @@ export interface CalledTenant {
 export class ApiCaller<Service> {
   readonly read: Ask<Service> = (method, request) => this.call(method, request, false);
   readonly write: Ask<Service> = (method, request) => this.call(method, request, true);
+  /** Makes a write that can wait for as long as the call that it serves. */
+  readonly wait: Ask<Service> = (method, request) => this.call(method, request, true, Infinity);
 
   constructor(
     private readonly client: Client,
@@ -75,10 +77,15 @@ export class ApiCaller<Service> {
     return call;
   }
 
-  private async call<Response>(method: string, request: unknown, isWrite: boolean): Promise<Response> {
+  private async call<Response>(
+    method: string,
+    request: unknown,
+    isWrite: boolean,
+    timeoutMs = this.timeoutMs,
+  ): Promise<Response> {
     if (this.tenant?.confirm) await this.tenant.confirm();
     try {
-      const { client, timeoutMs, sender } = this;
+      const { client, sender } = this;
       return await callUnary<unknown, Response>(client, method, request, timeoutMs, this.metadata(), sender?.call);
     } catch (thrown) {
       throw apiErrorFromStatus(thrown, isWrite);

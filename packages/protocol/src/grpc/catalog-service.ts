@@ -1,10 +1,11 @@
 import { shownName, type Tenancy } from '@tribune/tenancy';
 import type { CatalogApi, InDatacenter, LocalCalls, WatchOptions } from '../api/catalog';
-import type { CheckServiceNode, Node } from '@tribune/model';
 import { apiUnary } from './api-unary';
 import type { CallSender } from './call-sender';
 import * as wire from './catalog-wire';
+import { listToWire } from './list-wire';
 import type { CatalogProto, Implementation, Received } from './messages';
+import { instanceBytes, nameBytes, nodeBytes } from './row-bytes';
 import { serveWatch } from './watch-stream';
 import { listPartToWire, partToWire, watchOptionsFromWire, withRemovals } from './watch-wire';
 import { instanceKeyToWire } from './tenant-wire';
@@ -31,24 +32,28 @@ export function catalogService(
       apiFor(token, sender).deregister(wire.deregistrationFromWire(request)),
     ),
     listServices: apiUnary(async (request, token, sender) => {
-      const { revision, value } = await apiFor(token, sender).listServices(wire.listOptionsFromWire(request));
-      return { revision, services: value.map(({ service, tags }) => ({ service: shown(service), tags })) };
+      const list = await apiFor(token, sender).listServices(wire.listOptionsFromWire(request));
+      return {
+        ...listToWire(list),
+        services: list.value.map(({ service, tags }) => ({ service: shown(service), tags })),
+      };
     }),
     listNodes: apiUnary(async (request, token, sender) => {
-      const { revision, value } = await apiFor(token, sender).listNodes(wire.listOptionsFromWire(request));
-      return { revision, nodes: value.map(wire.listedNodeToWire) };
+      const list = await apiFor(token, sender).listNodes(wire.listOptionsFromWire(request));
+      return { ...listToWire(list), nodes: list.value.map(wire.listedNodeToWire) };
     }),
     instances: apiUnary(async (request, token, sender) => {
-      const { revision, value } = await apiFor(token, sender).instances(wire.instancesQueryFromWire(request));
-      return { revision, instances: value.map(wire.instanceToWire) };
+      const list = await apiFor(token, sender).instances(wire.instancesQueryFromWire(request));
+      return { ...listToWire(list), instances: list.value.map(wire.instanceToWire) };
     }),
     executeQuery: apiUnary(async (request, token, sender) => {
       const {
         revision,
         value,
         hasNamesBelow = false,
+        isFiltered,
       } = await apiFor(token, sender).executeQuery(wire.executionFromWire(request));
-      return { revision, hasNamesBelow, ...wire.queryResultToWire(value) };
+      return { revision, hasNamesBelow, filteredByAcls: isFiltered, ...wire.queryResultToWire(value) };
     }),
     virtualAddress: apiUnary(async ({ service, peer }, token, sender) => ({
       address: await apiFor(token, sender).virtualAddress(service, peer),
@@ -69,7 +74,7 @@ export function catalogService(
       void serveWatch(
         call,
         (request, signal, token, sender) => apiFor(token, sender).watchServices(watchOptions(request), signal),
-        (name: string) => name.length + 8,
+        nameBytes,
         (part) => listPartToWire(withRemovals(part, shown), shown),
       ),
     watchNodes: (call) =>
@@ -87,20 +92,4 @@ export function catalogService(
 function withTenantOf({ node, service }: Received<CatalogProto['RegisterRequest']>, sender: CallSender): CallSender {
   const partition = node?.partition || service?.partition || sender.tenant?.partition;
   return { ...sender, tenant: { partition, namespace: service?.namespace || sender.tenant?.namespace } };
-}
-
-const nodeBytes = (node: Node): number => 150 + mapBytes(node.meta) + mapBytes(node.taggedAddresses);
-
-const mapBytes = (map: Readonly<Record<string, string>> | null): number => {
-  let bytes = 0;
-  for (const [key, value] of Object.entries(map ?? {})) bytes += key.length + value.length * 3 + 8;
-  return bytes;
-};
-
-function instanceBytes({ node, service, checks }: CheckServiceNode): number {
-  const proxy = service.proxy ? 4096 : 0;
-  return checks.reduce(
-    (sum, check) => sum + 300 + check.output.length * 3,
-    nodeBytes(node) + 300 + mapBytes(service.meta) + proxy,
-  );
 }

@@ -15,10 +15,12 @@ import type {
   CatalogRegistration,
   InDatacenter,
   InstancesQuery,
+  ListOptions,
   QueryExecution,
   QueryResult,
   ReadOptions,
 } from '../api/catalog';
+import { pageFromWire, pageToWire } from './list-wire';
 import type { CatalogProto, Received, Sent } from './messages';
 import {
   consistencyFromWire,
@@ -199,17 +201,26 @@ export const deregistrationFromWire = (
 
 export const datacenterFromWire = (datacenter: string): InDatacenter => (datacenter === '' ? {} : { datacenter });
 
-export const listOptionsToWire = ({
-  consistency,
-  datacenter = '',
-}: ReadOptions & InDatacenter): Sent<CatalogProto['ListNodesRequest']> => ({
+type WireRead = Pick<Received<CatalogProto['ListNodesRequest']>, 'consistency' | 'datacenter'>;
+
+const readOptionsToWire = ({ consistency, datacenter = '' }: ReadOptions & InDatacenter): WireRead => ({
   consistency: consistencyToWire(consistency),
   datacenter,
 });
 
-export const listOptionsFromWire = (wire: Received<CatalogProto['ListNodesRequest']>): ReadOptions & InDatacenter => ({
+const readOptionsFromWire = (wire: WireRead): ReadOptions & InDatacenter => ({
   consistency: consistencyFromWire(wire.consistency),
   ...datacenterFromWire(wire.datacenter),
+});
+
+export const listOptionsToWire = (options: ListOptions): Sent<CatalogProto['ListNodesRequest']> => ({
+  ...readOptionsToWire(options),
+  ...pageToWire(options),
+});
+
+export const listOptionsFromWire = (wire: Received<CatalogProto['ListNodesRequest']>): ListOptions => ({
+  ...readOptionsFromWire(wire),
+  ...pageFromWire(wire),
 });
 
 export const executionToWire = (execution: QueryExecution): Sent<CatalogProto['ExecuteQueryRequest']> => ({
@@ -218,7 +229,7 @@ export const executionToWire = (execution: QueryExecution): Sent<CatalogProto['E
   connect: execution.connect ?? false,
   serviceJson: execution.serviceJson ?? '',
   clientAddress: execution.clientAddress ?? '',
-  ...listOptionsToWire(execution),
+  ...readOptionsToWire(execution),
 });
 
 export const executionFromWire = (wire: Received<CatalogProto['ExecuteQueryRequest']>): QueryExecution => ({
@@ -227,12 +238,12 @@ export const executionFromWire = (wire: Received<CatalogProto['ExecuteQueryReque
   connect: wire.connect,
   ...(wire.serviceJson === '' ? {} : { serviceJson: wire.serviceJson }),
   ...(wire.clientAddress === '' ? {} : { clientAddress: wire.clientAddress }),
-  ...listOptionsFromWire(wire),
+  ...readOptionsFromWire(wire),
 });
 
 export const queryResultToWire = (
   result: QueryResult | undefined,
-): Omit<Sent<CatalogProto['ExecuteQueryResponse']>, 'revision' | 'hasNamesBelow'> => ({
+): Omit<Sent<CatalogProto['ExecuteQueryResponse']>, 'revision' | 'hasNamesBelow' | 'filteredByAcls'> => ({
   found: result !== undefined,
   service: result?.service ?? '',
   instances: (result?.instances ?? []).map(instanceToWire),
@@ -270,6 +281,7 @@ export const instancesQueryToWire = (query: Local<InstancesQuery>): Sent<Catalog
   locality: query.locality ?? null,
   samenessGroup: query.samenessGroup ?? '',
   exportedTo: query.exportedTo ?? '',
+  ...pageToWire(query),
 });
 
 export const instancesQueryFromWire = (wire: Received<CatalogProto['InstancesRequest']>): Local<InstancesQuery> => ({
@@ -285,5 +297,6 @@ export const instancesQueryFromWire = (wire: Received<CatalogProto['InstancesReq
   ...(wire.locality && { locality: wire.locality }),
   ...(wire.samenessGroup && { samenessGroup: wire.samenessGroup }),
   ...(wire.exportedTo && { exportedTo: wire.exportedTo }),
+  ...pageFromWire(wire),
   ...datacenterFromWire(wire.datacenter),
 });

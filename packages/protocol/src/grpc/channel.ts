@@ -110,9 +110,10 @@ export function callUnary<Request, Response>(
     const own = call(
       request,
       metadata,
-      { deadline: systemClock.wallMs() + withinTimerRange(timeoutMs) },
+      { deadline: timeoutMs === Infinity ? Infinity : systemClock.wallMs() + withinTimerRange(timeoutMs) },
       (error, response) => (error ? reject(error) : resolve(response!)),
     );
-    serves?.once('cancelled', () => own.cancel());
+    if (serves?.cancelled) own.cancel();
+    else serves?.once('cancelled', () => own.cancel());
   });
 }

@@ -56,3 +56,11 @@ test('a client can build the messages from them, and reads what the contract say
   const text = Buffer.from(bytes).toString('latin1');
   expect(text).toContain('n1');
 });
+
+test('a file imports exactly the files whose types it uses', () => {
+  const files = descriptorsOf('hashicorp/consul/peerstream/peerstream.proto');
+  const { dependency } = files.find((file) => file.package === 'hashicorp.consul.internal.peerstream')!;
+  const imported = files.filter(({ name }) => dependency.includes(name)).map((file) => file.package!);
+  expect(new Set(imported)).toEqual(new Set(['google.protobuf', 'hashicorp.consul.internal.peering', 'subscribe']));
+  expect(dependency).toHaveLength(imported.length);
+});

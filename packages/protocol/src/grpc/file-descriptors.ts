@@ -1,17 +1,22 @@
 import { loadSync, type PackageDefinition } from '@grpc/proto-loader';
-import { DescriptorProto, FileDescriptorProto, type IDescriptorProto } from 'protobufjs/ext/descriptor';
+import {
+  DescriptorProto,
+  FileDescriptorProto,
+  type IDescriptorProto,
+  type IFileDescriptorProto,
+} from 'protobufjs/ext/descriptor';
 
 /**
  * `.proto` files with descriptors for clients that use reflection. Strict clients (protobuf's own libraries, so also grpcurl) do not
  * accept those of proto-loader: fields must have the names of the file, the entry of a map field `tagged_addresses` must be called
- * `TaggedAddressesEntry`, and the syntax must be proto3.
+ * `TaggedAddressesEntry`, the syntax must be proto3, and a file must import those whose types it uses.
  */
 export function describedPackage(files: readonly string[], includeDirs: readonly string[]): PackageDefinition {
   // Read together: what several of them use, such as Google's types, must be described once.
   const loaded = loadSync([...files], { includeDirs: [...includeDirs], keepCase: true });
   const repaired = new Map<Buffer, Buffer>();
   const repairOnce = (bytes: Buffer): Buffer => {
-    const known = repaired.get(bytes) ?? repairedFile(bytes);
+    const known = repaired.get(bytes) ?? repairedFile(bytes, loaded);
     repaired.set(bytes, known);
     return known;
   };
@@ -24,11 +29,41 @@ export function describedPackage(files: readonly string[], includeDirs: readonly
   ) as PackageDefinition;
 }
 
-function repairedFile(bytes: Buffer): Buffer {
+function repairedFile(bytes: Buffer, all: PackageDefinition): Buffer {
   const file = FileDescriptorProto.toObject(FileDescriptorProto.decode(bytes));
   const messages = (file.messageType as IDescriptorProto[] | undefined) ?? [];
-  const repaired = { ...file, syntax: 'proto3', messageType: messages.map(repairedMessage) };
+  const repaired = {
+    ...file,
+    syntax: 'proto3',
+    dependency: importsOf(file, all),
+    messageType: messages.map(repairedMessage),
+  };
   return Buffer.from(FileDescriptorProto.encode(FileDescriptorProto.fromObject(repaired)).finish());
+}
+
+/** proto-loader makes one file of each package, and names it after that. */
+function importsOf(
+  { package: own = '', messageType = [], service = [] }: IFileDescriptorProto,
+  all: PackageDefinition,
+): string[] {
+  const methods = service.flatMap(({ method = [] }) => method);
+  const used = [...messageType.flatMap(typesIn), ...methods.flatMap((one) => [one.inputType!, one.outputType!])];
+  const packages = new Set(used.map((type) => fullName(type, own.split('.'), all)?.replace(/\.[A-Z].*/, '') ?? own));
+  packages.delete(own);
+  return [...packages].map((name) => `${name.replaceAll('.', '_')}.proto`);
+}
+
+const typesIn = ({ field = [], nestedType = [] }: IDescriptorProto): string[] => [
+  ...field.flatMap(({ typeName }) => typeName || []),
+  ...nestedType.flatMap(typesIn),
+];
+
+/** Looks a type up from the innermost package outwards. It finds none that is nested in the message that uses it. */
+function fullName(type: string, scope: readonly string[], all: PackageDefinition): string | undefined {
+  if (type.startsWith('.')) return type.slice(1);
+  const name = [...scope, type].join('.');
+  if (name in all) return name;
+  return scope.length === 0 ? undefined : fullName(type, scope.slice(0, -1), all);
 }
 
 /** Entries of maps are looked for by the name that follows from their field's. */

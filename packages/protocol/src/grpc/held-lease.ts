@@ -5,7 +5,7 @@ import type { Local } from '@tribune/tenancy';
 import { type LocalCalls } from '../api/catalog';
 import type { LeaseApi, LeasedInstance } from '../api/lease';
 
-/** Renewals within one TTL: two can fail. */
+/** A renewal has until the next one is due, which leaves the holder a third of the TTL to move to another agent. */
 const RENEWALS_PER_TTL = 3;
 const RETRY_MS = 1_000;
 /** No further attempt can succeed. */
@@ -24,6 +24,8 @@ export class HeldLease {
   private registration: Local<LeaseRegistration> | undefined;
   private held: LeasedInstance | undefined;
   private timer: Timer | undefined;
+  private retry: Timer | undefined;
+  private isRenewing = false;
   private isOver = false;
 
   constructor(
@@ -36,7 +38,9 @@ export class HeldLease {
     const { held } = this;
     const instance = await this.api.register(held ? ofHolder(registration, held) : registration);
     this.registration = registration;
-    this.hold(instance);
+    this.held = instance;
+    this.isRenewing = false;
+    this.schedule();
     return instance;
   }
 
@@ -50,31 +54,43 @@ export class HeldLease {
   abandon(): void {
     this.isOver = true;
     this.timer?.cancel();
+    this.retry?.cancel();
   }
 
-  private hold(instance: LeasedInstance): void {
-    this.held = instance;
-    this.renewIn(instance.ttlMs / RENEWALS_PER_TTL);
-  }
-
-  private renewIn(ms: number): void {
+  private schedule(): void {
     this.timer?.cancel();
-    if (!this.isOver) this.timer = systemClock.setTimer(ms, () => void this.renew());
+    this.retry?.cancel();
+    if (!this.isOver) this.timer = systemClock.setTimer(this.held!.ttlMs / RENEWALS_PER_TTL, () => this.due());
+  }
+
+  private due(): void {
+    if (this.isRenewing)
+      return this.lose(
+        new ApiError({ code: 'UNAVAILABLE' }, 'this agent cannot renew the lease: hold it at another one'),
+      );
+    this.isRenewing = true;
+    this.schedule();
+    void this.renew();
   }
 
   private async renew(): Promise<void> {
     const held = this.held!;
     try {
       const instance = await this.api.renew(held).catch((error: unknown) => this.again(held, error));
-      if (this.held !== held) return;
-      this.hold(instance);
+      if (this.isOver || this.held !== held) return;
+      this.held = instance;
+      this.isRenewing = false;
       if (instance.address !== held.address) this.events.changed(instance);
     } catch (error) {
       if (this.isOver || this.held !== held) return;
-      if (!(error instanceof ApiError) || !FINAL.has(error.code)) return this.renewIn(RETRY_MS);
-      this.abandon();
-      this.events.lost(error);
+      if (error instanceof ApiError && FINAL.has(error.code)) this.lose(error);
+      else this.retry = systemClock.setTimer(Math.min(RETRY_MS, held.ttlMs / 10), () => void this.renew());
     }
+  }
+
+  private lose(error: ApiError): void {
+    this.abandon();
+    this.events.lost(error);
   }
 
   /** No server has heard of the lease for a whole TTL, but its holder is still there. */

@@ -5,7 +5,9 @@ import type { LocalCalls } from '../api/catalog';
 import { apiUnary } from './api-unary';
 import type { CallSender } from './call-sender';
 import * as wire from './kv-wire';
+import { listToWire, pageFromWire } from './list-wire';
 import type { Implementation, KvProto, Received, Sent } from './messages';
+import { entryBytes } from './row-bytes';
 import { serveWatch } from './watch-stream';
 import { partToWire, watchOptionsFromWire, withRemovals } from './watch-wire';
 import { consistencyFromWire, safeFromWire } from './wire-fields';
@@ -40,7 +42,7 @@ export function kvService(
         call,
         (request, signal, token, sender) =>
           apiFor(token, sender).watch(request.prefix, watchOptionsFromWire(request), signal),
-        (entry: KvEntry) => entry.value.length + entry.key.length * 3 + 80,
+        entryBytes,
         (part) =>
           partToWire(
             withRemovals(part, (key) => shownName(key, tenancy.hasTenants)),
@@ -53,14 +55,18 @@ export function kvService(
 
 async function list(
   api: LocalCalls<KvApi>,
-  { prefix, keysOnly, separator, consistency }: Received<KvProto['ListRequest']>,
+  { prefix, keysOnly, separator, consistency, ...page }: Received<KvProto['ListRequest']>,
   tenancy: Tenancy,
 ): Promise<Sent<KvProto['ListResponse']>> {
-  const query = { prefix, consistency: consistencyFromWire(consistency) };
+  const query = { prefix, consistency: consistencyFromWire(consistency), ...pageFromWire(page) };
   if (keysOnly || separator !== '') {
-    const { revision, value } = await api.listKeys({ ...query, separator });
-    return { revision, entries: [], keys: value.map((key) => shownName(key, tenancy.hasTenants)) };
+    const keys = await api.listKeys({ ...query, separator });
+    return { ...listToWire(keys), entries: [], keys: keys.value.map((key) => shownName(key, tenancy.hasTenants)) };
   }
-  const { revision, value } = await api.list(query);
-  return { revision, entries: value.map((entry) => wire.entryToWire(entry, tenancy.hasTenants)), keys: [] };
+  const entries = await api.list(query);
+  return {
+    ...listToWire(entries),
+    entries: entries.value.map((entry) => wire.entryToWire(entry, tenancy.hasTenants)),
+    keys: [],
+  };
 }

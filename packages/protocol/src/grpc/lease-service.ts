@@ -57,7 +57,7 @@ async function hold(call: HoldCall, api: LocalCalls<LeaseApi>): Promise<void> {
     }
     // A call that breaks ends first, and is cancelled in the same turn.
     await new Promise(setImmediate);
-    if (call.cancelled) return;
+    if (call.cancelled || broken.signal.aborted) return;
     await lease.release(drainMs);
     call.end();
   } catch (error) {

@@ -31,6 +31,7 @@ const FILES = {
   'tribune.catalog.v1.Catalog': 'tribune/catalog/v1/catalog.proto',
   'tribune.kv.v1.KV': 'tribune/kv/v1/kv.proto',
   'tribune.lease.v1.Leases': 'tribune/lease/v1/lease.proto',
+  'tribune.session.v1.Sessions': 'tribune/session/v1/session.proto',
   'envoy.service.discovery.v3.AggregatedDiscoveryService': 'envoy/service/discovery/v3/ads.proto',
   'hashicorp.consul.dataplane.DataplaneService': 'hashicorp/consul/dataplane/dataplane.proto',
   'hashicorp.consul.serverdiscovery.ServerDiscoveryService': 'hashicorp/consul/serverdiscovery/serverdiscovery.proto',
@@ -47,6 +48,14 @@ const FILES = {
   'grpc.health.v1.Health': 'grpc/health/v1/health.proto',
 } as const;
 export type ServiceName = keyof typeof FILES;
+
+/** The services for applications. */
+export const PUBLIC_SERVICES = [
+  'tribune.catalog.v1.Catalog',
+  'tribune.kv.v1.KV',
+  'tribune.lease.v1.Leases',
+  'tribune.session.v1.Sessions',
+] as const satisfies readonly ServiceName[];
 
 /** What Envoy proxies and gRPC clients get their configuration from. */
 export const DISCOVERY_SERVICE = 'envoy.service.discovery.v3.AggregatedDiscoveryService' satisfies ServiceName;

@@ -20,6 +20,7 @@ export type LeaseProto = import('../../messages/lease').ProtoGrpcType['tribune']
 export type MembershipProto = import('../../messages/membership').ProtoGrpcType['tribune']['membership']['v1'];
 export type NodeProto = import('../../messages/node').ProtoGrpcType['tribune']['node']['v1'];
 export type RaftProto = import('../../messages/raft').ProtoGrpcType['tribune']['raft']['v1'];
+export type SessionProto = import('../../messages/session').ProtoGrpcType['tribune']['session']['v1'];
 export type StateProto = import('../../messages/state').ProtoGrpcType['tribune']['state']['v1'];
 export type TunnelProto = import('../../messages/tunnel').ProtoGrpcType['tribune']['tunnel']['v1'];
 export type HealthProto = import('../../messages/health').ProtoGrpcType['grpc']['health']['v1'];

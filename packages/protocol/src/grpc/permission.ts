@@ -1,4 +1,5 @@
 import { status, type Metadata, type ServiceError } from '@grpc/grpc-js';
+import { ownedPart } from '@tribune/platform';
 import { RpcError } from './server';
 
 /** The metadata with the secret of a request's access token, as in Consul's gRPC API. */
@@ -14,9 +15,15 @@ export function permissionDeniedReason(thrown: unknown): string | undefined {
   return code === status.PERMISSION_DENIED ? details : undefined;
 }
 
+const BEARER = /^Bearer\s+(\S+)/i;
+
+/** Returns the token in an `Authorization` header, or '' if it has none. */
+export const bearerToken = (authorization: string | undefined): string =>
+  authorization === undefined ? '' : ownedPart(BEARER.exec(authorization)?.[1] ?? '', authorization);
+
 /** The token of a call; '' if it has none. */
 export const tokenOf = ({ metadata }: { readonly metadata: Pick<Metadata, 'get'> }): string =>
-  String(metadata.get(TOKEN_METADATA)[0] ?? '');
+  String(metadata.get(TOKEN_METADATA)[0] ?? '') || bearerToken(metadata.get('authorization')[0]?.toString());
 
 /** What metadata can hold. No existing token has other characters. */
 export const PRINTABLE = /^[\x20-\x7e]*$/;

@@ -14,7 +14,7 @@ import {
 } from '@grpc/grpc-js';
 import { unknownOutcome } from '../api/api-error';
 import type { Sender } from '../api/origin';
-import { apiErrorToStatus } from './api-status';
+import { apiErrorToStatus, relayedTrailers } from './api-status';
 import { senderOf, withSender, withTenant, type CallSender } from './call-sender';
 import { serveDirectly } from './direct-stream';
 import { rawDefinition, type ServiceName } from './load-service';
@@ -69,7 +69,9 @@ const unaryRelay =
   ({ path, requestSerialize: asIs }: Method, options: RelayOptions) =>
   (call: ServerUnaryCall<Buffer, Buffer>, answer: sendUnaryData<Buffer>): void => {
     const finished = (error: ServiceError | null, value?: Buffer): void =>
-      error ? answer({ code: error.code, details: detailsOf(path, error) }) : answer(null, value);
+      error
+        ? answer({ code: error.code, details: detailsOf(path, error), metadata: relayedTrailers(error) })
+        : answer(null, value);
     try {
       const asked = options
         .client()

@@ -17,7 +17,7 @@ let unread = 0;
 const ENDED = new Error('the watch has ended');
 
 /** Serves one watch. The next message is created after the client has read the last, so a slow client costs one message. */
-export async function serveWatch<Request, Item, Key, Wire>(
+export async function serveWatch<Request extends { readonly pageSize: number }, Item, Key, Wire>(
   call: ServerWritableStream<Request, Wire>,
   open: (request: Request, signal: AbortSignal, token: string, sender: CallSender) => Watch<WatchEvent<Item, Key>>,
   bytesOf: (item: Item) => number,
@@ -28,7 +28,7 @@ export async function serveWatch<Request, Item, Key, Wire>(
   for (const event of ['cancelled', 'close', 'error'] as const) call.on(event, abort);
   try {
     for await (const event of open(call.request, aborter.signal, tokenOf(call), senderOf(call))) {
-      for (const part of sharedParts(event, bytesOf, toWire)) {
+      for (const part of sharedParts(event, bytesOf, toWire, call.request.pageSize || Infinity)) {
         if (eventLoopTurns.isSpent) await eventLoopTurns.next();
         const startMs = systemClock.monotonicMs();
         const isTaken = call.write(part());
@@ -57,13 +57,15 @@ function* sharedParts<Item, Key, Wire>(
   event: WatchEvent<Item, Key>,
   bytesOf: (item: Item) => number,
   toWire: (part: WatchPart<Item, Key>) => Wire,
+  itemsMax: number,
 ): Generator<() => Wire> {
   const { revision, history } = event;
   const rows = event.kind === 'snapshot' ? event.items : event.upserts;
-  const known = messages.get(rows);
+  const count = rows.length + (event.kind === 'delta' ? event.removals.length : 0);
+  const known = count <= itemsMax ? messages.get(rows) : undefined;
   if (known?.revision === revision && known.history === history) return yield () => known.message as Wire;
   let isWhole = true;
-  for (const part of partsOf(event, bytesOf)) {
+  for (const part of partsOf(event, bytesOf, itemsMax)) {
     isWhole &&= !part.more;
     yield () => {
       const message = toWire(part);

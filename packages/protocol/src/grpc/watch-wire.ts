@@ -19,6 +19,7 @@ export const PART_BYTES = 1 << 16;
 export function* partsOf<Item, Key>(
   event: WatchEvent<Item, Key>,
   bytesOf: (item: Item) => number,
+  itemsMax = Infinity,
 ): Generator<WatchPart<Item, Key>> {
   const { kind, revision, history } = event;
   const all = kind === 'snapshot' ? event.items : event.upserts;
@@ -29,9 +30,10 @@ export function* partsOf<Item, Key>(
   let removed = 0;
   do {
     let to = from;
-    for (let bytes = 0; to < all.length && (to === from || bytes + bytesOf(all[to]!) <= PART_BYTES); to++)
+    const end = Math.min(all.length, from + itemsMax);
+    for (let bytes = 0; to < end && (to === from || bytes + bytesOf(all[to]!) <= PART_BYTES); to++)
       bytes += bytesOf(all[to]!);
-    const gone = removals.slice(removed, removed + removalsPerPart);
+    const gone = removals.slice(removed, removed + Math.min(removalsPerPart, itemsMax - (to - from)));
     removed += gone.length;
     const more = to < all.length || removed < removals.length;
     yield { kind, revision, items: all.slice(from, to), removals: gone, more, history };

@@ -156,6 +156,7 @@ describe('an instance with a lease', () => {
     expect(isThere()).toBe(true);
     await world.settle(1_000 + LATE_MS);
     expect(isThere()).toBe(false);
+    expect(world.lastReason).toBe('lease released');
   });
 
   it('is tried to be removed again when that failed, and can be registered again meanwhile', async () => {

@@ -180,7 +180,22 @@ export class ExpireLeases implements Duty {
   }
 
   private propose(): void {
-    while (this.overdue.size > 0 && this.commands < COMMANDS_MAX) void this.expire(this.takeOverdue());
+    while (this.overdue.size > 0 && this.commands < COMMANDS_MAX) {
+      const leases = this.takeOverdue();
+      void this.expire(
+        leases.filter((one) => !this.isReleased(one)),
+        'lease not renewed',
+      );
+      void this.expire(
+        leases.filter((one) => this.isReleased(one)),
+        'lease released',
+      );
+    }
+  }
+
+  /** Its holder has released it with a drain time, which is now over. */
+  private isReleased({ instance }: LeaseKey): boolean {
+    return this.collaborators.view.tables.services.get(leasedNodeOf(instance), instance)?.lease?.isEnding === true;
   }
 
   private takeOverdue(): LeaseKey[] {
@@ -197,13 +212,13 @@ export class ExpireLeases implements Duty {
     return leases;
   }
 
-  private async expire(leases: readonly LeaseKey[]): Promise<void> {
+  private async expire(leases: readonly LeaseKey[], reason: string): Promise<void> {
     if (leases.length === 0) return;
     const { logger, propose } = this.collaborators;
     const { term } = this;
     this.commands++;
     logger.debug('leases have ended', { leases: leases.length });
-    const result = await propose({ type: 'lease-end', leases, isExpired: true }, 'lease not renewed');
+    const result = await propose({ type: 'lease-end', leases, isExpired: true }, reason);
     if (term !== this.term || !this.unfollow) return;
     this.commands--;
     if (result.kind === 'failed') {

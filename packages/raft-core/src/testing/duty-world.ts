@@ -17,6 +17,8 @@ export class DutyWorld {
   readonly machine = new StateMachine();
   readonly pool = new FakePool();
   readonly proposed: Command[] = [];
+  /** The reason of the last proposal, for the history. */
+  lastReason: string | undefined;
   /** While set, proposals fail with this reason. */
   failing = '';
   /** Proposals wait for this promise. */
@@ -30,7 +32,7 @@ export class DutyWorld {
     view: this.machine.view,
     clock: this.clock,
     logger: silentLogger,
-    propose: (command) => this.propose(command),
+    propose: (command, reason) => this.propose(command, reason),
   };
 
   apply(command: Command): void {
@@ -52,8 +54,9 @@ export class DutyWorld {
     return this.clock.elapse(ms);
   }
 
-  private async propose(command: Command): Promise<DutyProposal> {
+  private async propose(command: Command, reason?: string): Promise<DutyProposal> {
     this.proposed.push(command);
+    this.lastReason = reason;
     await this.gate;
     if (this.failing !== '') return { kind: 'failed', reason: this.failing };
     this.apply(command);

@@ -20,6 +20,7 @@ const MARGIN_MS = 1_000;
 export class LeaderWatch {
   private readonly listeners = new Set<(error: StateError) => void>();
   private timer: Timer | undefined;
+  private probe: Promise<boolean> | undefined;
 
   constructor(
     private readonly state: Pick<StateApi, 'status'>,
@@ -34,6 +35,14 @@ export class LeaderWatch {
     this.listeners.add(lost);
     this.timer ??= this.schedule(CHECK_MS);
     return () => void this.listeners.delete(lost);
+  }
+
+  /** Resolves with whether the view follows a leader, or does so within `patienceMs`. Concurrent callers share one fence. */
+  hasLeader(patienceMs: number): Promise<boolean> {
+    this.probe ??= this.isSuspect()
+      .then((isSuspect) => !isSuspect || this.reachesLeader())
+      .finally(() => (this.probe = undefined));
+    return this.within(patienceMs, this.probe);
   }
 
   private schedule(delayMs: number): Timer {
@@ -59,14 +68,18 @@ export class LeaderWatch {
     }
   }
 
-  private async reachesLeader(): Promise<boolean> {
+  private async within(patienceMs: number, outcome: Promise<boolean>): Promise<boolean> {
     const done = new AbortController();
-    const late = sleep(this.clock, this.options.leaderHoldMs + MARGIN_MS, done.signal).then(() => false);
+    const late = sleep(this.clock, patienceMs, done.signal).then(() => false);
     try {
-      return await Promise.race([this.passFence(), late]);
+      return await Promise.race([outcome, late]);
     } finally {
       done.abort();
     }
+  }
+
+  private reachesLeader(): Promise<boolean> {
+    return this.within(this.options.leaderHoldMs + MARGIN_MS, this.passFence());
   }
 
   private async passFence(): Promise<boolean> {

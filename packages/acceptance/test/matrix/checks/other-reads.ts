@@ -42,6 +42,9 @@ async function compareAgents(
   return reference;
 }
 
+/** Like the streams of HTTP, watches do not report filtering. */
+const UNARY_GRPC = /^tribune\.[^/]+\/(?!Watch)/;
+
 async function compareWithHttp(
   world: World,
   report: Report,
@@ -60,6 +63,9 @@ async function compareWithHttp(
       response,
       overHttp,
     );
+  const isFiltered = overHttp.headers['x-consul-results-filtered-by-acls'] === 'true';
+  if (UNARY_GRPC.test(read.name) && isFiltered !== response.body.includes('"filteredByAcls":true'))
+    report.add(read.name, 'it reports filtering otherwise than HTTP', who(cell), response, overHttp);
 }
 
 /** Sends every read of gRPC, xDS and Consul's RPC about a tenant, with every token to every agent. */

@@ -27,7 +27,7 @@ export async function checkQuota(world: World, report: Report, tenant: Tenant): 
   await web.manage(`PUT ${line}`, { Quota: { Bytes: 1 } });
   await inClients(
     // A full namespace can still take its locks, so small sessions have some room beyond the quota.
-    all.filter((one) => isEntitled({ ...one, caller: team }) && one.operation !== SESSION),
+    all.filter((one) => isEntitled({ ...one, caller: team }) && !one.operation.endsWith(SESSION)),
     async ({ operation, send, isDone }) => expectRefusal(operation, await send(team), await isDone()),
   );
   const larger = {

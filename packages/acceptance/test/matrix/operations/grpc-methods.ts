@@ -11,9 +11,12 @@ const inService = (service: string, methods: Twins): Twins =>
 const key = ({ name }: Subject): object => ({ key: name });
 const prefix = ({ name }: Subject): object => ({ prefix: name });
 const service = ({ name }: Subject): object => ({ service: name });
+const onePage = (): object => ({ pageSize: 10_000 });
+const session = ({ ids }: Subject): object => ({ id: ids.session });
 const lease = ({ name, ids }: Subject): object => ({ id: `${name}-leased`, lease: ids.lease });
 const leased = ({ name }: Subject): object => ({ id: name, service: name, address: ADDRESS, ttlMs: 3_600_000 });
 
+const OF_LOCKS = 'It needs contenders, which the simulator has in `grpc-applications.test.ts`.';
 const OF_PEERS = 'Only peered clusters call it, with the secret of a peering.';
 
 /** Client agents and servers have these. */
@@ -28,7 +31,7 @@ const OF_ALL_AGENTS: Twins = {
       like('GET /v1/kv/{key}?history', key),
       like('GET /v1/kv/$/old?history', ({ name }) => ({ key: `${name}/old` })),
     ],
-    List: [like('GET /v1/kv/{key}?recurse', prefix), like('GET /v1/kv/?recurse')],
+    List: [like('GET /v1/kv/{key}?recurse', prefix), like('GET /v1/kv/?recurse'), like('GET /v1/kv/?recurse', onePage)],
     Watch: [like('GET /v1/watch?topic=kv:$', prefix)],
     Put: [does('PUT /v1/kv/{key}', ({ name, value }) => ({ key: name, value: btoa(value) }))],
     Delete: [does('DELETE /v1/kv/{key}', key)],
@@ -38,7 +41,7 @@ const OF_ALL_AGENTS: Twins = {
     ],
   }),
   ...inService('tribune.catalog.v1.Catalog', {
-    ListServices: [like('GET /v1/catalog/services')],
+    ListServices: [like('GET /v1/catalog/services'), like('GET /v1/catalog/services', onePage)],
     ListNodes: [like('GET /v1/catalog/nodes')],
     ListDatacenters: [like('GET /v1/catalog/datacenters')],
     Instances: [
@@ -64,6 +67,14 @@ const OF_ALL_AGENTS: Twins = {
     Renew: [does('PUT /v1/lease/renew/{id}', lease)],
     Release: [does('PUT /v1/lease/release/{id}', lease)],
     Hold: [does('PUT /v1/lease/register', (subject) => ({ registration: leased(subject) }))],
+  }),
+  ...inService('tribune.session.v1.Sessions', {
+    Create: [does('PUT /v1/session/create', ({ name }) => ({ node: name, ttlMs: 3_600_000 }))],
+    Renew: [does('PUT /v1/session/renew/{id}', session)],
+    Destroy: [does('PUT /v1/session/destroy/{id}', session)],
+    Get: [like('GET /v1/session/info/{id}', session)],
+    Lock: OF_LOCKS,
+    Unlock: OF_LOCKS,
   }),
   ...inService('grpc.health.v1.Health', { Check: [needing([])], Watch: [needing([])] }),
 };

@@ -68,7 +68,7 @@ const keys: Samples = {
   'PUT /v1/session/create': {
     ...session,
     given: ['node'],
-    body: ({ name }) => ({ Node: name, NodeChecks: [], Checks: [] }),
+    body: ({ name }) => ({ Node: name, NodeChecks: [], Checks: [], TTL: '1h0m0s' }),
   },
   'PUT /v1/session/renew/{id}': { given: session.given },
   'PUT /v1/session/destroy/{id}': session,

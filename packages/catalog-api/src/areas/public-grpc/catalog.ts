@@ -22,11 +22,11 @@ import {
   type InstanceKey,
   type InstancesQuery,
   type InTenant,
+  type ListOptions,
   type NodesWatchEvent,
   type QueryExecution,
   type QueryResponse,
   type QueryResult,
-  type ReadOptions,
   type Revisioned,
   type ServiceNamesWatchEvent,
   type ServiceSummary,
@@ -47,6 +47,7 @@ import {
   tenantOf,
   type StoredName,
 } from '@tribune/tenancy';
+import { isToldOfHidden } from '../../http/answers/read-access';
 import { nearestFirst } from '../catalog/row-selection';
 import { GATEWAY_TOPICS, gatewaysTo } from '../config-entry/gateways';
 import type { PreparedQueryService } from '../prepared-query/prepared-query.service';
@@ -56,8 +57,10 @@ import type { Projection } from '../../watch/projections/projection';
 import { serviceNameProjection } from '../../watch/projections/service-names';
 import { instancesOf } from '../health/instances';
 import { withApiErrors } from './api-errors';
+import type { List, RowKind } from './pages';
 import type { PublicState } from './public-state';
 import { checkDeregistration, registerCommand } from './registration';
+import { INSTANCES, NODES, SERVICES } from './row-kinds';
 import { meantCheckId } from '../catalog/registration-tenant';
 import { importProjection, sharedInstances } from './shared-instances';
 import { tablesWith } from '../catalog/imports';
@@ -96,23 +99,32 @@ export class PublicCatalog implements CatalogApi {
     return this.write({ type: 'deregister', node, serviceId, checkId, lasts: true }, message);
   }
 
-  listServices({ tenant = DEFAULT_TENANT, ...options }: ReadOptions & InTenant = {}): Promise<
-    Revisioned<readonly ServiceSummary[]>
-  > {
-    return this.collaborators.state.read(CATALOG, { ...options, tenant }, (tables) =>
+  listServices(options: ListOptions = {}): Promise<List<ServiceSummary>> {
+    return this.list(options, SERVICES, (tables) =>
       [...listServices(tables).value].map(([service, tags]) => ({ service, tags })),
     );
   }
 
-  listNodes({ tenant = DEFAULT_TENANT, ...options }: ReadOptions & InTenant = {}): Promise<
-    Revisioned<readonly Node[]>
-  > {
-    return this.collaborators.state.read(CATALOG, { ...options, tenant }, (tables) => listNodes(tables).value);
+  listNodes(options: ListOptions = {}): Promise<List<Node>> {
+    return this.list(options, NODES, (tables) => listNodes(tables).value);
   }
 
-  async instances(query: InstancesQuery): Promise<Revisioned<readonly CheckServiceNode[]>> {
-    const { revision, value } = await this.found(query);
-    return { revision, value: nearestFirst(value, query.locality ?? null, localityOf) };
+  private list<Row>(
+    options: ListOptions,
+    kind: RowKind<Row>,
+    query: (tables: ReadTables) => readonly Row[],
+  ): Promise<List<Row>> {
+    const { state } = this.collaborators;
+    const { consistency, tenant = DEFAULT_TENANT } = options;
+    return state.list(options, { kind, read: () => state.read(CATALOG, { consistency, tenant }, query) });
+  }
+
+  instances(query: InstancesQuery): Promise<List<CheckServiceNode>> {
+    const read = async (): Promise<List<CheckServiceNode>> => {
+      const found = await this.found(query);
+      return { ...found, value: nearestFirst(found.value, query.locality ?? null, localityOf) };
+    };
+    return this.collaborators.state.list(query, { kind: INSTANCES, read });
   }
 
   private async found(query: InstancesQuery): Promise<Revisioned<readonly CheckServiceNode[]>> {
@@ -148,7 +160,7 @@ export class PublicCatalog implements CatalogApi {
         'needs a service, and excludes gateways',
       );
     const servers = remote.peersFor?.(() => state.caller.token);
-    if (servers) return servers.instances(query);
+    if (servers) return servers.instances({ ...query, page: undefined });
     const { consistency } = query;
     return state.read(GATEWAY_TOPICS, { consistency }, (tables, grant) => sharedInstances(tables, grant, query));
   }
@@ -162,10 +174,14 @@ export class PublicCatalog implements CatalogApi {
     const execution = { limit, connect, near: '', clientAddress, ...elsewhere };
     if (serviceJson !== undefined) {
       const service = serviceFrom(serviceJson, hasTenants(this.collaborators.view.tables), given.tenant);
-      const { instances } = await withApiErrors(() =>
+      const { instances, isFiltered } = await withApiErrors(() =>
         queries.select({ ...service, Near: '' }, execution, isStale, state.caller),
       );
-      return { revision: view.revision, value: this.result(service.Service, instances) };
+      return {
+        revision: view.revision,
+        value: this.result(service.Service, instances),
+        ...(await this.told(isFiltered)),
+      };
     }
     if (query === '') throw invalidArgument('query', 'is empty');
     const executed = await withApiErrors(() => queries.run(query, execution, isStale, state.caller));
@@ -176,7 +192,11 @@ export class PublicCatalog implements CatalogApi {
     const { Service, DNS } = executed.query;
     const order = { isSorted, ...(Service.Near === '_ip' && { isNearClient: true as const }) };
     const found = { ...order, dnsTtl: DNS.TTL, datacenter, failovers };
-    return { ...response, value: { ...this.result(Service.Service, instances), ...found } };
+    return {
+      ...response,
+      value: { ...this.result(Service.Service, instances), ...found },
+      ...(await this.told(executed.isFiltered)),
+    };
   }
 
   async virtualAddress(service: StoredName, peer = ''): Promise<string> {
@@ -241,6 +261,11 @@ export class PublicCatalog implements CatalogApi {
     const fits = (instance: CheckServiceNode): boolean =>
       tags.every((tag) => instance.service.tags?.includes(tag)) && (!passingOnly || isAnswered(instance, true));
     return { revision: view.revision, value: all.filter(fits) };
+  }
+
+  private async told(isFiltered: boolean): Promise<Pick<QueryResponse, 'isFiltered'>> {
+    const { caller } = this.collaborators.state;
+    return isFiltered && isToldOfHidden(await withApiErrors(() => caller.grant())) ? { isFiltered } : {};
   }
 
   private result(service: string, instances: readonly CheckServiceNode[]): QueryResult {

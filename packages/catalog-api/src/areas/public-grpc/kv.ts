@@ -28,9 +28,11 @@ import {
   kvGet,
   kvKeys,
   kvList,
+  PastKeys,
   readTxn,
   type KvOperation,
   type Outcome,
+  type ReadTables,
   type TxnOperation,
 } from '@tribune/state-store';
 import { localName, type StoredName } from '@tribune/tenancy';
@@ -39,7 +41,9 @@ import type { Reader } from '../history/row-journal';
 import { entryAfter, type RowVersion } from '../history/row-version';
 import type { KeyHistory } from '../kv/history/key-history';
 import { withApiErrors } from './api-errors';
+import type { List, RowKind } from './pages';
 import type { PublicState } from './public-state';
+import { ENTRIES, KEYS } from './row-kinds';
 
 const under = (prefix: StoredName): readonly Topic[] => [{ kind: 'kvPrefix', prefix }];
 const UINT64_MAX = 2n ** 64n - 1n;
@@ -73,7 +77,7 @@ export class PublicKv implements KvApi {
 
   async put(request: KvPut): Promise<{ readonly revision: number; readonly written: boolean }> {
     checkKey('key', request.key);
-    checkValue('value', request.value, this.collaborators.valueBytesMax);
+    this.checkValue(request.value);
     checkFlags('flags', request.flags ?? 0n);
     checkCondition(request);
     const command = { type: 'kv', operation: putOperation(request) } as const;
@@ -95,23 +99,38 @@ export class PublicKv implements KvApi {
     return { revision, deleted: succeeded(outcome) };
   }
 
-  list({ prefix, ...options }: KvList): Promise<Revisioned<readonly KvEntry[]>> {
-    return this.collaborators.state.readKeys(
-      prefix,
-      options,
-      (tables) => kvList(tables, prefix).value,
-      toList.keys(prefix),
-    );
+  list(request: KvList): Promise<List<KvEntry>> {
+    return this.listed(request, ENTRIES, (tables) => kvList(tables, request.prefix).value);
   }
 
-  listKeys(request: KvList & { readonly separator?: string }): Promise<Revisioned<readonly StoredName[]>> {
-    const { prefix, separator = '', ...options } = request;
-    return this.collaborators.state.readKeys(
-      prefix,
-      options,
-      (tables) => kvKeys(tables, prefix, separator).value,
-      toList.keys(prefix),
+  listKeys(request: KvList & { readonly separator?: string }): Promise<List<StoredName>> {
+    return this.listed(request, KEYS, (tables) => kvKeys(tables, request.prefix, request.separator ?? '').value);
+  }
+
+  private listed<Row>(
+    request: KvList,
+    kind: RowKind<Row>,
+    query: (tables: ReadTables) => readonly Row[],
+  ): Promise<List<Row>> {
+    const { state } = this.collaborators;
+    const { prefix } = request;
+    const read = (past?: ReadTables): Promise<List<Row>> =>
+      state.readKeys(prefix, request, query, toList.keys(prefix), past);
+    return state.list(request, { kind, read, readAt: async (revision) => read(await this.keysAt(prefix, revision)) });
+  }
+
+  private async keysAt(prefix: StoredName, revision: number): Promise<ReadTables> {
+    const { state, history } = this.collaborators;
+    const { tables, changed } = await withApiErrors(() =>
+      history.since({ name: prefix, isPrefix: true }, { revision }, { token: state.caller.token }),
     );
+    const past = new PastKeys(tables);
+    for (const [key, { entry }] of changed) past.put(key, entry);
+    return past.tables;
+  }
+
+  checkValue(value: Uint8Array): void {
+    checkValue('value', value, this.collaborators.valueBytesMax);
   }
 
   async txn(operations: readonly KvTxnOp[], { message }: Reasoned = {}): Promise<KvTxnOutcome> {
@@ -169,8 +188,6 @@ const publicVersion = (version: RowVersion<'kv'>): KvVersion => ({
   action: actionOf(version.change),
   entry: entryAfter(version),
 });
-
-/** Only with `enable_key_list_policy`. */
 
 function putOperation({ key, value, flags = 0n, condition }: KvPut): KvOperation {
   switch (condition?.kind) {

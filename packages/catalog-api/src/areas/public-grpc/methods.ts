@@ -1,11 +1,13 @@
 import { reachOf, type KnownReach, type Reach, type RequestCategory } from '@tribune/http-api';
-import type { CatalogApi, InDatacenter, KvApi, LeaseApi, LocalCalls } from '@tribune/protocol';
+import type { CatalogApi, InDatacenter, KvApi, LeaseApi, LocalCalls, SessionApi } from '@tribune/protocol';
 
 /** What the pipeline needs to know of a gRPC method. */
 export interface Method<Args extends readonly unknown[] = never> {
   readonly reach: KnownReach;
   readonly isRead: boolean;
   readonly isWatch?: boolean;
+  /** A call can wait indefinitely, so it leaves the pipeline as soon as it has started, like a watch. */
+  readonly isWait?: boolean;
   /** Returns the size of the values that a call writes. */
   readonly bytes?: (...args: Args) => number;
   /** Returns the argument that can name another datacenter. */
@@ -50,11 +52,21 @@ export const KV_METHODS: Methods<LocalCalls<KvApi>> = {
   watch: watch(),
 };
 
-/** A client agent's copy of the state does not have all leases. */
-const OF_LEASES = write({ answeredBy: 'servers' });
+/** A client agent's copy of the state does not have all leases and sessions. */
+const AT_SERVERS = write({ answeredBy: 'servers' });
+const RENEWAL = write({ answeredBy: 'servers', isRenewal: true });
 
 export const LEASE_METHODS: Methods<LocalCalls<LeaseApi>> = {
-  register: OF_LEASES,
-  renew: write({ answeredBy: 'servers', isRenewal: true }),
-  release: OF_LEASES,
+  register: AT_SERVERS,
+  renew: RENEWAL,
+  release: AT_SERVERS,
+};
+
+export const SESSION_METHODS: Methods<SessionApi> = {
+  create: AT_SERVERS,
+  renew: RENEWAL,
+  destroy: AT_SERVERS,
+  get: { reach: reach({ answeredBy: 'servers', limitedAs: 'Session' }), isRead: true },
+  lock: { ...write({ answeredBy: 'servers', limitedAs: 'KV' }), isWait: true, bytes: ({ value }) => value.length },
+  unlock: AT_SERVERS,
 };

@@ -10,6 +10,8 @@ export interface PublicApiOptions {
   readonly leaderHoldMs: number;
   /** `limits.kv_max_value_size` @default 512 KiB */
   readonly valueBytesMax?: number;
+  /** `session_ttl_min` @default 10 s */
+  readonly sessionTtlMinNs?: number;
   /** Where servers may connect for the checks of leased instances. @default to all but the special addresses */
   readonly checkNetworks?: AddressRules;
 }

@@ -49,11 +49,12 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
       caller: new Caller(client.token(), parts.access, origin),
       named,
       hasTenants: parts.tenancy.hasTenants,
-      run: (own) => runAt(sources.here(own)),
+      run: (own) => (method.isWait ? new Waiting(runAt(sources.here(own))) : runAt(sources.here(own))),
       replicated: sources.replica?.(name, args),
     });
     const outcome = await withApiErrors(() => inTime(call, parts));
     call.caller.account?.spendMs(rowsIn(outcome) * ROW_MS);
+    if (outcome instanceof Waiting) return outcome.result;
     if (!(outcome instanceof Forward)) return outcome;
     if (outcome.to === 'server') return runAt(sources.server());
     // The other datacenter gets stored names, so the token's tenant is that of this one.
@@ -75,6 +76,11 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
 function inTime(call: GrpcCall, { pipeline, deadlines }: PipedApiParts): unknown {
   const outcome = pipeline(call);
   return call.isRead && !call.hasReadAtOnce && outcome instanceof Promise ? deadlines.limit(outcome) : outcome;
+}
+
+/** Hides a promise from the pipeline, which would count the whole wait as work in progress. */
+class Waiting {
+  constructor(readonly result: unknown) {}
 }
 
 class CallDemand implements Demand {

@@ -22,6 +22,7 @@ import {
   type MembershipApi,
   type PublicClient,
   type Sender,
+  type SessionApi,
   type StateApi,
 } from '@tribune/protocol';
 import { EntryWrites, Fence, LeaderHold, LeaderWatch, Writes, type Permits } from '@tribune/replica';
@@ -33,16 +34,19 @@ import { createQueryResources } from '../../http/queries/query-run';
 import { KeyHistory } from '../kv/history/key-history';
 import { Leases } from '../lease/leases';
 import { Renewals } from '../lease/renewals';
+import { SessionService } from '../session/session.service';
 import { Watches } from '../../watch/watches';
 import { PublicCatalog } from './catalog';
 import { readKey } from './key-reads';
 import { PublicKv } from './kv';
 import { publicLeases } from './leases';
-import { CATALOG_METHODS, KV_METHODS, LEASE_METHODS } from './methods';
+import { CATALOG_METHODS, KV_METHODS, LEASE_METHODS, SESSION_METHODS } from './methods';
 import type { PublicApiOptions } from './options';
+import { Pages } from './pages';
 import { pipedApi, type Client, type Sources } from './piped-api';
 import { PublicState } from './public-state';
 import { replicatedWatch } from './replicated-watches';
+import { PublicSessions } from './sessions';
 import type { CallTenant } from './call-tenant';
 import type { GrpcCall } from './grpc-call';
 import { catalogInTenant, kvInTenant, leasesInTenant } from './tenant-calls';
@@ -83,14 +87,20 @@ export interface PublicApiCollaborators {
 export interface PublicApi extends PublicClient {
   /** The catalog for the DNS gateway of this process. */
   dnsCatalogFor(token: () => string): CatalogApi;
+  /** Resolves with whether this agent follows a leader, or does so within `patienceMs`. */
+  hasLeader(patienceMs: number): Promise<boolean>;
   readonly readKey: NonNullable<StateApi['readKey']>;
 }
 
-/** `catalog.v1`, `kv.v1` and `lease.v1`, for applications and the DNS gateway. */
+/** The public gRPC services, for applications and the DNS gateway. */
 export function createPublicApi(options: PublicApiOptions, collaborators: PublicApiCollaborators): PublicApi {
   const { state, view, clock, random, logger, metrics, access = NO_ACCESS_CONTROL } = collaborators;
   const { membership, servers, asksServers = () => servers !== undefined, permits } = collaborators;
-  const { datacenter, valueBytesMax = KV_VALUE_BYTES_MAX } = options;
+  const {
+    datacenter,
+    valueBytesMax = KV_VALUE_BYTES_MAX,
+    sessionTtlMinNs = catalogApiDefaults.sessionTtlMinNs,
+  } = options;
   const { remote = noRemoteCatalogs(datacenter) } = collaborators;
   const hold = new LeaderHold(clock, random, options);
   const fence = new Fence(state, view, hold);
@@ -116,6 +126,8 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   const history = new KeyHistory(fence, collaborators.journal);
   const renewals = new Renewals(state, clock);
   const leases = new Leases(writes, renewals, fence, view, random, options, membership);
+  const sessions = new SessionService(state, writes, fence, random, view, { datacenter, sessionTtlMinNs });
+  const pages = new Pages(clock);
   const pipeline = createPipeline({
     ...{ datacenter, leaderHoldMs: options.leaderHoldMs, state, view, access, clock, random, permits, asksServers },
     limits: collaborators.clientLimits,
@@ -129,7 +141,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   const { tenancy = tenancyOf(view), clientLimits: limits } = collaborators;
   const parts = { pipeline, deadlines, access, tenancy, view, limits };
   const own: Sender = { node: options.nodeName, address: '' };
-  const stateOf = (call: GrpcCall): PublicState => new PublicState({ leader, writes, watches, guards }, call);
+  const stateOf = (call: GrpcCall): PublicState => new PublicState({ leader, writes, watches, guards, pages }, call);
   const catalogSources = (
     token: () => string,
     sender?: Sender,
@@ -152,6 +164,10 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
     },
   });
   const clientOf = (token: () => string, sender = own, named?: Partial<Tenant>): Client => ({ token, sender, named });
+  const valueLimitFor = (sender: Sender | undefined): number => {
+    const here = Math.min(valueBytesMax, view.serverValueBytesMax ?? Infinity);
+    return sender?.valueBytesMax === undefined ? here : valueLimitOf(sender.valueBytesMax, here);
+  };
   const gauge = metrics.gauge('tribune_catalog_api_watches', 'Watches of the public API', ['kind']);
   const collect = (): void => {
     gauge.set({ kind: 'watchers' }, watches.counts.watchers);
@@ -168,9 +184,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
     },
     readKey: (read) => readKey(read, parts),
     kvFor(token, sender, named) {
-      const ofAgent = sender?.valueBytesMax;
-      const own = Math.min(valueBytesMax, view.serverValueBytesMax ?? Infinity);
-      const limit = ofAgent === undefined ? own : valueLimitOf(ofAgent, own);
+      const limit = valueLimitFor(sender);
       const sources: Sources<LocalCalls<KvApi>> = {
         here: (call) =>
           inTenant<KvApi>(call, kvInTenant, new PublicKv({ state: stateOf(call), history, valueBytesMax: limit })),
@@ -185,6 +199,19 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
       };
       return pipedApi(LEASE_METHODS, sources, clientOf(...client), parts);
     },
+    sessionsFor(token, sender, named) {
+      const limit = valueLimitFor(sender);
+      const sources: Sources<SessionApi> = {
+        here(call) {
+          const ofCall = stateOf(call);
+          const kv = new PublicKv({ state: ofCall, history, valueBytesMax: limit });
+          return new PublicSessions(sessions, { state: ofCall, kv, view, clock, served: sender?.call }, call);
+        },
+        server: () => servers!.sessionsFor(token, sender && { ...sender, valueBytesMax: limit }, named),
+      };
+      return pipedApi(SESSION_METHODS, sources, clientOf(token, sender, named), parts);
+    },
+    hasLeader: (patienceMs) => leader.hasLeader(patienceMs),
     close() {
       if (!collaborators.watches) watches.close();
       if (!collaborators.peers) void links.stop();

@@ -1,10 +1,20 @@
 import type { Authorizer, Grant, Requirement } from '@tribune/acl';
-import { LINEARIZABLE, LOCAL, type Caller, type DirectQuery, type GrantedRead, type Guards } from '@tribune/pipeline';
+import {
+  hasHiddenRows,
+  LINEARIZABLE,
+  LOCAL,
+  rowsFor,
+  type Caller,
+  type DirectQuery,
+  type GrantedRead,
+  type Guards,
+} from '@tribune/pipeline';
 import {
   ApiError,
   invalidArgument,
   readMessage,
   type InTenant,
+  type PageOptions,
   type ReadOptions,
   type Revisioned,
   type Topic,
@@ -15,6 +25,7 @@ import type { KvEntry } from '@tribune/model';
 import type { Committed, LeaderWatch, StateError, Writes } from '@tribune/replica';
 import { resumptionStart, type Command, type ReadTables } from '@tribune/state-store';
 import { DEFAULT_TENANT, tenantOf, type StoredName } from '@tribune/tenancy';
+import { isToldOfHidden } from '../../http/answers/read-access';
 import { watcherOf } from '../kv/watchers/watching-clients';
 import type { Projection } from '../../watch/projections/projection';
 import { watchSubject } from '../../watch/watch-subject';
@@ -24,12 +35,14 @@ import type { Subject } from '../../watch/subject';
 import type { Watched, Watches } from '../../watch/watches';
 import { withApiErrors } from './api-errors';
 import type { GrpcCall } from './grpc-call';
+import type { List, Listing, Pages } from './pages';
 
 export interface PublicStateCollaborators {
   readonly leader: LeaderWatch;
   readonly writes: Writes;
   readonly watches: Watches;
   readonly guards: Guards;
+  readonly pages: Pages;
 }
 
 interface Followed<Item, Key> {
@@ -60,16 +73,17 @@ export class PublicState {
     return this.evaluate(scope, query, consistency === 'stale');
   }
 
-  /** The same for keys that begin like this, with the values that this client gets. */
+  /** The same for keys that begin like this, with the values that this client gets. `past` replaces the current state. */
   readKeys<T>(
     prefix: StoredName,
     { consistency }: ReadOptions,
     query: (tables: ReadTables) => T,
     requires: Requirement,
+    past?: ReadTables,
   ): Promise<Revisioned<T>> {
     const topics = [{ kind: 'kvPrefix', prefix } as const, ...stagedTopics(this.caller.origin.node, prefix)];
     const scope = { topics, keys: prefix, tenant: tenantOf(prefix), access: { requires, isFiltered: true } };
-    return this.evaluate(scope, query, consistency === 'stale');
+    return this.evaluate(scope, query, consistency === 'stale', past);
   }
 
   /** The query gets all rows, and must check itself what the token may read. */
@@ -79,6 +93,40 @@ export class PublicState {
     isStale = false,
   ): Promise<Revisioned<T>> {
     return this.evaluate({ topics, crossesTenants: true, access: { isFiltered: false } }, query, isStale);
+  }
+
+  /** Reads a whole list, or the page that the request names. */
+  list<Row>(request: ReadOptions & PageOptions, listing: Listing<Row>): Promise<List<Row>> {
+    if (!request.page) return listing.read();
+    const { page, consistency, ...query } = request;
+    // Each page needs the token, and a token with other permissions than before does not get the list that was kept for it.
+    return this.authorize(undefined, consistency === 'stale' ? this.stale : LINEARIZABLE).then(
+      ({ accessor, authorizer }) => {
+        const scope = JSON.stringify([listing.kind.name, query, accessor, authorizer.id, this.caller.origin]);
+        return this.collaborators.pages.read(scope, page, listing);
+      },
+    );
+  }
+
+  /** Runs a wait, which counts as a watch. It throws when the token loses the permission, or the agent its leader. */
+  async wait(requires: Requirement, left: AbortSignal, until: (signal: AbortSignal) => Promise<void>): Promise<void> {
+    const { watches, guards, leader } = this.collaborators;
+    return withApiErrors(async () => {
+      const leave = watches.admit(await this.caller.grant());
+      const leaderless = new AbortController();
+      const unwatch = leader.add((error) => leaderless.abort(error));
+      try {
+        await guards.wait(this.caller, AbortSignal.any([left, leaderless.signal]), {
+          requires,
+          isFiltered: false,
+          until,
+        });
+        leaderless.signal.throwIfAborted();
+      } finally {
+        unwatch();
+        leave();
+      }
+    });
   }
 
   /** Returns the token's grant if it meets the requirement. */
@@ -103,12 +151,14 @@ export class PublicState {
     scope: Omit<DirectQuery<never>, 'evaluate'>,
     query: (tables: ReadTables, grant: Grant) => T,
     isStale: boolean,
+    past?: ReadTables,
   ): Promise<Revisioned<T>> {
     const { view } = this.collaborators.watches;
-    const evaluate: DirectQuery<Revisioned<T>>['evaluate'] = (tables, { grant }) => ({
-      revision: view.revision,
-      value: query(tables, grant),
-    });
+    const evaluate: DirectQuery<Revisioned<T>>['evaluate'] = (current, read) => {
+      const tables = past ? rowsFor(read)(past) : current;
+      const result = { revision: view.revision, value: query(tables, read.grant) };
+      return hasHiddenRows(tables) && isToldOfHidden(read.grant) ? { ...result, isFiltered: true } : result;
+    };
     return withApiErrors(() => this.call.read({ ...scope, evaluate }, isStale ? this.stale : LINEARIZABLE));
   }
 

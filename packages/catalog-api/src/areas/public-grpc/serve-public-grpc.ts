@@ -6,6 +6,7 @@ import {
   kvService,
   leaseService,
   PROXY_SERVICES,
+  sessionService,
   vouchedSender,
   type Callers,
   type CallSender,
@@ -56,6 +57,10 @@ export function servePublicGrpc(server: GrpcServer, api: PublicClient, options: 
   server.add(
     'tribune.lease.v1.Leases',
     leaseService((...call) => api.leasesFor(...clientOf(...call))),
+  );
+  server.add(
+    'tribune.session.v1.Sessions',
+    sessionService((...call) => api.sessionsFor(...clientOf(...call))),
   );
 }
 

@@ -3,9 +3,15 @@ import type { Session, Unindexed } from '@tribune/model';
 import { isDefaultTenant, qualify, shownName, unscoped, type Local, type Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 
+/** What sessions need to know of a request, over HTTP or gRPC. */
+export type SessionCall = Pick<
+  Call,
+  'caller' | 'agentNode' | 'hasTenants' | 'tenant' | 'tenantWith' | 'qualify' | 'qualifyNode'
+>;
+
 /** Gives a new session its tenant and its stored names. The state machine finds out which of its `nodeChecks` are of services. */
 export async function sessionIn(
-  call: Call,
+  call: SessionCall,
   tenant: Tenant,
   given: Local<Unindexed<Session>>,
 ): Promise<Unindexed<Session>> {

@@ -10,6 +10,7 @@ import {
 import type { Random } from '@tribune/platform';
 import { notFound, serverError } from '@tribune/platform/http-error';
 import {
+  LEASED_NODE,
   leasedNode,
   leasedNodeOf,
   PARTITION,
@@ -30,14 +31,15 @@ import {
 } from '@tribune/state-store';
 import { DEFAULT_TENANT, isSameTenant, type StoredName } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
-import type { Call } from '../../http/call';
 import { noClusterLeader } from '../../http/http-error';
 import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS, RANDOM, STATE, VIEW } from '../../http/tokens';
-import { sessionIn } from './session-tenant';
+import { sessionIn, type SessionCall } from './session-tenant';
 
 const TOPICS = [{ kind: 'sessions' }] as const;
 const TTL_MAX_NS = 24 * 3600e9;
+
+type GivenSession = Omit<SessionRequest, 'id' | 'createIndex' | 'modifyIndex'>;
 
 /** Creates, renews and destroys sessions. The leader invalidates them when their TTL expires or a check fails. */
 @Injectable()
@@ -48,7 +50,7 @@ export class SessionService {
     private readonly fence: Fence,
     @Inject(RANDOM) private readonly random: Random,
     @Inject(VIEW) private readonly view: View,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
+    @Inject(OPTIONS) private readonly options: Pick<CatalogApiOptions, 'datacenter' | 'sessionTtlMinNs'>,
   ) {}
 
   info(tables: ReadTables, id: string, hasTenants: boolean): Evaluated {
@@ -67,7 +69,7 @@ export class SessionService {
   }
 
   /** Creates a session. Returns its id. */
-  async create(request: SessionRequest, call: Call): Promise<string> {
+  async create(request: GivenSession, call: SessionCall): Promise<string> {
     if (request.node === '') throw serverError('Must provide Node');
     const behavior = request.behavior || 'release';
     if (behavior !== 'release' && behavior !== 'delete') throw serverError(`Invalid Behavior setting '${behavior}'`);
@@ -84,6 +86,7 @@ export class SessionService {
     } as const;
     const created = await sessionIn(call, call.tenantWith(request), given);
     const placed = request.node === call.agentNode ? await this.placed(created, call) : created;
+    if (request.node === LEASED_NODE) await this.requireLeasedNode(placed, call);
     const outcome = await this.writes.propose({ type: 'session-create', session: placed }, call.caller);
     return outcome.kind === 'session' ? outcome.id : '';
   }
@@ -92,14 +95,19 @@ export class SessionService {
    * A session needs a node of its partition, but the caller's agent can be in another one. If its TTL ends the session anyway,
    * the partition's node without an agent takes the place of the agent's.
    */
-  private async placed(session: Unindexed<Session>, { caller }: Call): Promise<Unindexed<Session>> {
+  private async placed(session: Unindexed<Session>, call: SessionCall): Promise<Unindexed<Session>> {
     if (!needsOnlyTtl(session) || (await this.hasNode(session.node)) || !(await this.hasPartitions())) return session;
-    const node = leasedNode(this.options.datacenter, leasedNodeOf(session.node));
-    if (!(await this.hasNode(node.node))) {
-      await caller.require(toWrite.session({ ...session, node: node.node }));
-      await this.writes.propose({ type: 'register', node, skipNodeUpdate: true, checks: [] }, caller);
-    }
-    return { ...session, node: node.node, nodeChecks: [] };
+    const moved = { ...session, node: leasedNodeOf(session.node), nodeChecks: [] };
+    await this.requireLeasedNode(moved, call);
+    return moved;
+  }
+
+  /** The first session or instance on the node without an agent creates it. */
+  private async requireLeasedNode(session: Unindexed<Session>, { caller }: SessionCall): Promise<void> {
+    if (await this.hasNode(session.node)) return;
+    await caller.require(toWrite.session(session));
+    const node = leasedNode(this.options.datacenter, session.node);
+    await this.writes.propose({ type: 'register', node, skipNodeUpdate: true, checks: [] }, caller);
   }
 
   private async hasPartitions(): Promise<boolean> {
@@ -114,17 +122,22 @@ export class SessionService {
     });
   }
 
-  async destroy(id: string, call: Call): Promise<boolean> {
+  async destroy(id: string, call: SessionCall): Promise<boolean> {
     if (call.hasTenants && (await this.isOfOtherTenant(id, call))) return true;
     return this.writes.ask({ type: 'session-destroy', id }, call.caller);
   }
 
   /** A list with the renewed session. */
-  async renew(id: string, call: Call): Promise<unknown> {
+  async renew(id: string, call: SessionCall): Promise<unknown> {
+    return printed(await this.renewed(id, call), call);
+  }
+
+  /** The list is empty if the session has ended right after its renewal. */
+  async renewed(id: string, call: SessionCall): Promise<readonly Session[]> {
     const { outcome, rows } = await this.renewAtLeader(id, call);
     if (outcome === 'renewed') {
       const found = rows ? sessionsIn(rows) : await this.current(id);
-      if (found.every((row) => isOwn(row, call))) return printed(found, call);
+      if (found.every((row) => isOwn(row, call))) return found;
     }
     await call.caller.grant();
     throw notFound(`Session id '${id}' not found`);
@@ -136,7 +149,7 @@ export class SessionService {
   }
 
   /** A client agent with ACLs has no sessions. Resolves with undefined if only a server's HTTP API knows the response. */
-  async renewInPlaceOfServers(id: string, call: Call): Promise<unknown[] | undefined> {
+  async renewInPlaceOfServers(id: string, call: SessionCall): Promise<unknown[] | undefined> {
     try {
       const { rows } = await this.renewAtLeader(id, call);
       const found = rows && sessionsIn(rows);
@@ -149,14 +162,14 @@ export class SessionService {
   }
 
   /** An older leader ignores the tenant, so the callers check it again. */
-  private async renewAtLeader(id: string, { caller, tenant }: Call): Promise<SessionRenewal> {
+  private async renewAtLeader(id: string, { caller, tenant }: SessionCall): Promise<SessionRenewal> {
     const renewal = await renewAndRead(this.state, id, caller.token, tenant);
     if (renewal.outcome === 'noLeader') throw noClusterLeader();
     return renewal;
   }
 
   /** A session never changes its tenant, so only an unknown one needs a current view. */
-  private async isOfOtherTenant(id: string, call: Call): Promise<boolean> {
+  private async isOfOtherTenant(id: string, call: SessionCall): Promise<boolean> {
     return this.view.withTopics(TOPICS, async () => {
       if (!this.view.tables.sessions.get(id)) await this.fence.pass();
       const row = this.view.tables.sessions.get(id);
@@ -164,12 +177,17 @@ export class SessionService {
     });
   }
 
+  /** The shortest and the longest TTL that a session can have. */
+  get ttlRangeNs(): readonly [number, number] {
+    return [this.options.sessionTtlMinNs, TTL_MAX_NS];
+  }
+
   private checkTtl(ttl: string): void {
     if (ttl === '') return;
     const ns = parseGoDuration(ttl);
     if (ns === undefined) throw serverError(`Session TTL '${ttl}' invalid: ${goDurationProblem(ttl)}`);
-    const { sessionTtlMinNs: ttlMinNs } = this.options;
-    if (ns !== 0 && (ns < ttlMinNs || ns > TTL_MAX_NS)) {
+    const [ttlMinNs, ttlMaxNs] = this.ttlRangeNs;
+    if (ns !== 0 && (ns < ttlMinNs || ns > ttlMaxNs)) {
       throw serverError(`Invalid Session TTL '${ns}', must be between [${formatGoDuration(ttlMinNs)}=24h0m0s]`);
     }
   }
@@ -184,13 +202,13 @@ const needsOnlyTtl = ({ ttl, nodeChecks, serviceChecks }: Unindexed<Session>): b
 const sessionsIn = (rows: Uint8Array): readonly Session[] =>
   decodeDeltas(rows).flatMap((delta) => (delta.table === 'sessions' ? [delta.row] : []));
 
-const isOwn = ({ tenant = DEFAULT_TENANT }: Session, call: Call): boolean => isSameTenant(tenant, call.tenant);
+const isOwn = ({ tenant = DEFAULT_TENANT }: Session, call: SessionCall): boolean => isSameTenant(tenant, call.tenant);
 
-const printed = (rows: readonly Session[], { hasTenants }: Call): unknown[] =>
+const printed = (rows: readonly Session[], { hasTenants }: SessionCall): unknown[] =>
   rows.map((row) => sessionRecord.print(row, hasTenants));
 
 /** Checks of the legacy `Checks` are added, unless they are its default. An empty list means no checks. */
-function nodeChecksOf({ olderChecks: older, nodeChecks: given }: SessionRequest): readonly string[] | null {
+function nodeChecksOf({ olderChecks: older, nodeChecks: given }: GivenSession): readonly string[] | null {
   if (!older?.length) return [];
   const isDefault = older.length === 1 && older[0] === SERF_HEALTH_CHECK_ID;
   return isDefault || !given?.length ? given : [...new Set([...older, ...given])];

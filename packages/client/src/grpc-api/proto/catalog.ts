@@ -3,10 +3,13 @@
 import type { CallOptions, Given } from '../call';
 
 export interface Catalog {
+  /** Writes a node, and optionally an instance and checks. They stay until they are deregistered; applications use `lease.v1` instead. */
   register(request: Given<RegisterRequest>, options?: CallOptions): Promise<RegisterResponse>;
+  /** Removes a check, an instance, or a node with everything on it. */
   deregister(request: Given<DeregisterRequest>, options?: CallOptions): Promise<DeregisterResponse>;
   /** Names of all services with the union of their tags. */
   listServices(request: Given<ListServicesRequest>, options?: CallOptions): Promise<ListServicesResponse>;
+  /** Lists the nodes. */
   listNodes(request: Given<ListNodesRequest>, options?: CallOptions): Promise<ListNodesResponse>;
   /** Instances of one service with their node and checks. */
   instances(request: Given<InstancesRequest>, options?: CallOptions): Promise<InstancesResponse>;
@@ -159,6 +162,10 @@ export interface DeregisterResponse {
 export interface ListServicesRequest {
   readonly consistency: Consistency;
   readonly datacenter: string;
+  /** The maximum number of items in the response. 0: the whole list. */
+  readonly pageSize: number;
+  /** The `next_page_token` of the previous page. */
+  readonly pageToken: string;
 }
 
 export interface ServiceSummary {
@@ -169,16 +176,32 @@ export interface ServiceSummary {
 export interface ListServicesResponse {
   readonly revision: string;
   readonly services: readonly ServiceSummary[];
+  /** ACLs have removed items from the result. */
+  readonly filteredByAcls: boolean;
+  /** Empty on the last page. */
+  readonly nextPageToken: string;
+  /** The number of items on all pages. It is set only with a `page_size`. */
+  readonly totalSize: number;
 }
 
 export interface ListNodesRequest {
   readonly consistency: Consistency;
   readonly datacenter: string;
+  /** The maximum number of items in the response. 0: the whole list. */
+  readonly pageSize: number;
+  /** The `next_page_token` of the previous page. */
+  readonly pageToken: string;
 }
 
 export interface ListNodesResponse {
   readonly revision: string;
   readonly nodes: readonly Node[];
+  /** ACLs have removed items from the result. */
+  readonly filteredByAcls: boolean;
+  /** Empty on the last page. */
+  readonly nextPageToken: string;
+  /** The number of items on all pages. It is set only with a `page_size`. */
+  readonly totalSize: number;
 }
 
 export interface InstancesRequest {
@@ -208,11 +231,21 @@ export interface InstancesRequest {
   readonly samenessGroup: string;
   /** Returns no instances unless the service is exported to this partition, or belongs to it. */
   readonly exportedTo: string;
+  /** The maximum number of items in the response. 0: the whole list. */
+  readonly pageSize: number;
+  /** The `next_page_token` of the previous page. */
+  readonly pageToken: string;
 }
 
 export interface InstancesResponse {
   readonly revision: string;
   readonly instances: readonly Instance[];
+  /** ACLs have removed items from the result. */
+  readonly filteredByAcls: boolean;
+  /** Empty on the last page. */
+  readonly nextPageToken: string;
+  /** The number of items on all pages. It is set only with a `page_size`. */
+  readonly totalSize: number;
 }
 
 export interface ExecuteQueryRequest {
@@ -250,6 +283,8 @@ export interface ExecuteQueryResponse {
   readonly hasNamesBelow: boolean;
   /** The query's `Near` is `_ip`, so the order depends on `client_address`. */
   readonly nearClient?: boolean;
+  /** ACLs have removed items from the result. */
+  readonly filteredByAcls: boolean;
 }
 
 export interface VirtualAddressRequest {
@@ -286,6 +321,8 @@ export interface WatchRequest {
   readonly datacenter: string;
   /** Instead of `service`: all instances of this kind, such as `mesh-gateway`. */
   readonly kind: string;
+  /** The maximum number of items in one message. 0: as many as fit into about 64 KiB. */
+  readonly pageSize: number;
 }
 
 export interface WatchEvent {
@@ -324,6 +361,8 @@ export interface WatchServicesRequest {
   /** As in WatchRequest. */
   readonly history: string;
   readonly datacenter: string;
+  /** The maximum number of items in one message. 0: as many as fit into about 64 KiB. */
+  readonly pageSize: number;
 }
 
 export interface WatchServicesEvent {
@@ -345,6 +384,8 @@ export interface WatchNodesRequest {
   /** Only the node of this name. Empty: all. */
   readonly node: string;
   readonly datacenter: string;
+  /** The maximum number of items in one message. 0: as many as fit into about 64 KiB. */
+  readonly pageSize: number;
 }
 
 export interface WatchNodesEvent {

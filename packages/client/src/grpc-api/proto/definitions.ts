@@ -7,6 +7,7 @@ export const DEFINITIONS: object = {
         catalog: {
           nested: {
             v1: {
+              options: { go_package: 'tribune/catalog/v1;catalogv1' },
               nested: {
                 Catalog: {
                   methods: {
@@ -129,7 +130,12 @@ export const DEFINITIONS: object = {
                 },
                 DeregisterResponse: { fields: { revision: { type: 'uint64', id: 1 } } },
                 ListServicesRequest: {
-                  fields: { consistency: { type: 'Consistency', id: 1 }, datacenter: { type: 'string', id: 2 } },
+                  fields: {
+                    consistency: { type: 'Consistency', id: 1 },
+                    datacenter: { type: 'string', id: 2 },
+                    pageSize: { type: 'uint32', id: 3 },
+                    pageToken: { type: 'string', id: 4 },
+                  },
                 },
                 ServiceSummary: {
                   fields: { service: { type: 'string', id: 1 }, tags: { rule: 'repeated', type: 'string', id: 2 } },
@@ -138,13 +144,27 @@ export const DEFINITIONS: object = {
                   fields: {
                     revision: { type: 'uint64', id: 1 },
                     services: { rule: 'repeated', type: 'ServiceSummary', id: 2 },
+                    filteredByAcls: { type: 'bool', id: 3 },
+                    nextPageToken: { type: 'string', id: 4 },
+                    totalSize: { type: 'uint32', id: 5 },
                   },
                 },
                 ListNodesRequest: {
-                  fields: { consistency: { type: 'Consistency', id: 1 }, datacenter: { type: 'string', id: 2 } },
+                  fields: {
+                    consistency: { type: 'Consistency', id: 1 },
+                    datacenter: { type: 'string', id: 2 },
+                    pageSize: { type: 'uint32', id: 3 },
+                    pageToken: { type: 'string', id: 4 },
+                  },
                 },
                 ListNodesResponse: {
-                  fields: { revision: { type: 'uint64', id: 1 }, nodes: { rule: 'repeated', type: 'Node', id: 2 } },
+                  fields: {
+                    revision: { type: 'uint64', id: 1 },
+                    nodes: { rule: 'repeated', type: 'Node', id: 2 },
+                    filteredByAcls: { type: 'bool', id: 3 },
+                    nextPageToken: { type: 'string', id: 4 },
+                    totalSize: { type: 'uint32', id: 5 },
+                  },
                 },
                 InstancesRequest: {
                   fields: {
@@ -161,12 +181,17 @@ export const DEFINITIONS: object = {
                     locality: { type: 'Locality', id: 11 },
                     samenessGroup: { type: 'string', id: 12 },
                     exportedTo: { type: 'string', id: 13 },
+                    pageSize: { type: 'uint32', id: 14 },
+                    pageToken: { type: 'string', id: 15 },
                   },
                 },
                 InstancesResponse: {
                   fields: {
                     revision: { type: 'uint64', id: 1 },
                     instances: { rule: 'repeated', type: 'Instance', id: 2 },
+                    filteredByAcls: { type: 'bool', id: 3 },
+                    nextPageToken: { type: 'string', id: 4 },
+                    totalSize: { type: 'uint32', id: 5 },
                   },
                 },
                 ExecuteQueryRequest: {
@@ -193,6 +218,7 @@ export const DEFINITIONS: object = {
                     failovers: { type: 'uint32', id: 8 },
                     hasNamesBelow: { type: 'bool', id: 9 },
                     nearClient: { type: 'bool', id: 10, options: { proto3_optional: true } },
+                    filteredByAcls: { type: 'bool', id: 11 },
                   },
                 },
                 VirtualAddressRequest: {
@@ -214,6 +240,7 @@ export const DEFINITIONS: object = {
                     history: { type: 'string', id: 4 },
                     datacenter: { type: 'string', id: 5 },
                     kind: { type: 'string', id: 6 },
+                    pageSize: { type: 'uint32', id: 7 },
                   },
                 },
                 WatchEvent: {
@@ -254,6 +281,7 @@ export const DEFINITIONS: object = {
                     fromRevision: { type: 'uint64', id: 1 },
                     history: { type: 'string', id: 2 },
                     datacenter: { type: 'string', id: 3 },
+                    pageSize: { type: 'uint32', id: 4 },
                   },
                 },
                 WatchServicesEvent: {
@@ -272,6 +300,7 @@ export const DEFINITIONS: object = {
                     history: { type: 'string', id: 2 },
                     node: { type: 'string', id: 3 },
                     datacenter: { type: 'string', id: 4 },
+                    pageSize: { type: 'uint32', id: 5 },
                   },
                 },
                 WatchNodesEvent: {
@@ -291,6 +320,7 @@ export const DEFINITIONS: object = {
         kv: {
           nested: {
             v1: {
+              options: { go_package: 'tribune/kv/v1;kvv1' },
               nested: {
                 KV: {
                   methods: {
@@ -380,6 +410,8 @@ export const DEFINITIONS: object = {
                     keysOnly: { type: 'bool', id: 2 },
                     separator: { type: 'string', id: 3 },
                     consistency: { type: 'Consistency', id: 4 },
+                    pageSize: { type: 'uint32', id: 5 },
+                    pageToken: { type: 'string', id: 6 },
                   },
                 },
                 ListResponse: {
@@ -387,6 +419,9 @@ export const DEFINITIONS: object = {
                     revision: { type: 'uint64', id: 1 },
                     entries: { rule: 'repeated', type: 'Entry', id: 2 },
                     keys: { rule: 'repeated', type: 'string', id: 3 },
+                    filteredByAcls: { type: 'bool', id: 4 },
+                    nextPageToken: { type: 'string', id: 5 },
+                    totalSize: { type: 'uint32', id: 6 },
                   },
                 },
                 TxnRequest: {
@@ -435,6 +470,7 @@ export const DEFINITIONS: object = {
                     prefix: { type: 'string', id: 1 },
                     fromRevision: { type: 'uint64', id: 2 },
                     history: { type: 'string', id: 3 },
+                    pageSize: { type: 'uint32', id: 4 },
                   },
                 },
                 WatchEvent: {
@@ -469,6 +505,7 @@ export const DEFINITIONS: object = {
         lease: {
           nested: {
             v1: {
+              options: { go_package: 'tribune/lease/v1;leasev1' },
               nested: {
                 Leases: {
                   methods: {
@@ -553,6 +590,72 @@ export const DEFINITIONS: object = {
                 HoldRequest: {
                   fields: { registration: { type: 'Registration', id: 1 }, drainMs: { type: 'uint32', id: 2 } },
                 },
+              },
+            },
+          },
+        },
+        session: {
+          nested: {
+            v1: {
+              options: { go_package: 'tribune/session/v1;sessionv1' },
+              nested: {
+                Sessions: {
+                  methods: {
+                    Create: { requestType: 'CreateRequest', responseType: 'Session' },
+                    Renew: { requestType: 'RenewRequest', responseType: 'Session' },
+                    Destroy: { requestType: 'DestroyRequest', responseType: 'DestroyResponse' },
+                    Get: { requestType: 'GetRequest', responseType: 'GetResponse' },
+                    Lock: { requestType: 'LockRequest', responseType: 'LockResponse' },
+                    Unlock: { requestType: 'UnlockRequest', responseType: 'UnlockResponse' },
+                  },
+                },
+                Behavior: { values: { RELEASE: 0, DELETE: 1 } },
+                Session: {
+                  fields: {
+                    id: { type: 'string', id: 1 },
+                    name: { type: 'string', id: 2 },
+                    node: { type: 'string', id: 3 },
+                    ttlMs: { type: 'uint32', id: 4 },
+                    lockDelayMs: { type: 'uint32', id: 5 },
+                    behavior: { type: 'Behavior', id: 6 },
+                    checks: { rule: 'repeated', type: 'string', id: 7 },
+                  },
+                },
+                CreateRequest: {
+                  oneofs: { _lockDelayMs: { oneof: ['lockDelayMs'] } },
+                  fields: {
+                    name: { type: 'string', id: 1 },
+                    ttlMs: { type: 'uint32', id: 2 },
+                    lockDelayMs: { type: 'uint32', id: 3, options: { proto3_optional: true } },
+                    behavior: { type: 'Behavior', id: 4 },
+                    node: { type: 'string', id: 5 },
+                    checks: { rule: 'repeated', type: 'string', id: 6 },
+                  },
+                },
+                RenewRequest: { fields: { id: { type: 'string', id: 1 } } },
+                DestroyRequest: { fields: { id: { type: 'string', id: 1 } } },
+                DestroyResponse: { fields: {} },
+                GetRequest: { fields: { id: { type: 'string', id: 1 } } },
+                GetResponse: {
+                  fields: {
+                    revision: { type: 'uint64', id: 1 },
+                    session: { type: 'Session', id: 2 },
+                    filteredByAcls: { type: 'bool', id: 3 },
+                  },
+                },
+                LockRequest: {
+                  fields: {
+                    key: { type: 'string', id: 1 },
+                    session: { type: 'string', id: 2 },
+                    value: { type: 'bytes', id: 3 },
+                    noWait: { type: 'bool', id: 4 },
+                  },
+                },
+                LockResponse: {
+                  fields: { acquired: { type: 'bool', id: 1 }, fencingToken: { type: 'uint64', id: 2 } },
+                },
+                UnlockRequest: { fields: { key: { type: 'string', id: 1 }, session: { type: 'string', id: 2 } } },
+                UnlockResponse: { fields: { released: { type: 'bool', id: 1 } } },
               },
             },
           },

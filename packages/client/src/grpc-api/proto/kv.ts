@@ -3,11 +3,15 @@
 import type { CallOptions, Given } from '../call';
 
 export interface KV {
+  /** Reads one key. FAILED_PRECONDITION: the requested revision is no longer known. */
   get(request: Given<GetRequest>, options?: CallOptions): Promise<GetResponse>;
   /** The versions of a key of the last days: who changed it, when, and why. */
   history(request: Given<HistoryRequest>, options?: CallOptions): Promise<HistoryResponse>;
+  /** Writes one key. */
   put(request: Given<PutRequest>, options?: CallOptions): Promise<PutResponse>;
+  /** Deletes one key, or all keys with a prefix. */
   delete(request: Given<DeleteRequest>, options?: CallOptions): Promise<DeleteResponse>;
+  /** Lists the entries or keys with a prefix, in byte order. */
   list(request: Given<ListRequest>, options?: CallOptions): Promise<ListResponse>;
   /** Atomic: applies all operations or none. */
   txn(request: Given<TxnRequest>, options?: CallOptions): Promise<TxnResponse>;
@@ -120,6 +124,10 @@ export interface ListRequest {
   /** Cuts keys after the next separator behind the prefix; implies keys_only. */
   readonly separator: string;
   readonly consistency: Consistency;
+  /** The maximum number of items in the response. 0: the whole list. */
+  readonly pageSize: number;
+  /** The `next_page_token` of the previous page. */
+  readonly pageToken: string;
 }
 
 export interface ListResponse {
@@ -127,6 +135,12 @@ export interface ListResponse {
   readonly entries: readonly Entry[];
   /** With keys_only or separator. */
   readonly keys: readonly string[];
+  /** ACLs have removed items from the result. */
+  readonly filteredByAcls: boolean;
+  /** Empty on the last page. */
+  readonly nextPageToken: string;
+  /** The number of items on all pages. It is set only with a `page_size`. */
+  readonly totalSize: number;
 }
 
 export interface TxnRequest {
@@ -184,6 +198,8 @@ export interface WatchRequest {
    * Empty: resume by revision only, which is safe as long as the cluster keeps its data.
    */
   readonly history: string;
+  /** The maximum number of items in one message. 0: as many as fit into about 64 KiB. */
+  readonly pageSize: number;
 }
 
 export interface WatchEvent {

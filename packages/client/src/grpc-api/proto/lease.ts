@@ -3,13 +3,19 @@
 import type { CallOptions, Given } from '../call';
 
 export interface Leases {
+  /** Registers an instance, or changes it. */
   register(request: Given<Registration>, options?: CallOptions): Promise<Instance>;
+  /** Restarts the TTL. Call it after each third of the TTL. It is safe to retry. */
   renew(request: Given<Lease>, options?: CallOptions): Promise<Instance>;
+  /** Removes the instance. */
   release(request: Given<ReleaseRequest>, options?: CallOptions): Promise<ReleaseResponse>;
   /**
-   * The instance lives as long as the stream. When the client closes it, the instance is removed at once; when the connection breaks,
-   * after the TTL: open another stream to any agent, with the id and lease of the last answer. The first message registers, later
-   * ones change the registration. There is an answer to each, and another one when the instance has a new address.
+   * The agent renews the lease for as long as the stream is open. The first message registers, and later ones change the
+   * registration. Each gets a response, and another one is sent when the instance has a new address. When the client closes the
+   * stream, the instance is removed.
+   *
+   * An agent that cannot renew the lease ends the stream with UNAVAILABLE while a third of the TTL remains. Then, or when the
+   * connection breaks, open a stream to another agent and send the registration with the `id` and `lease` of the last response.
    */
   hold(request: AsyncIterable<Given<HoldRequest>>, options?: CallOptions): AsyncIterable<Instance>;
 }

@@ -1,0 +1,142 @@
+import { enforce, toWrite } from '@tribune/acl';
+import { sleep, type Clock } from '@tribune/platform';
+import { ApiError, type KvTxnOp, type LockRequest, type Sender, type Topic } from '@tribune/protocol';
+import { kvGet, session, type ReadTables, type View } from '@tribune/state-store';
+import { DEFAULT_TENANT, isSameTenant, localName, type StoredName, type Tenant } from '@tribune/tenancy';
+import type { PublicKv } from './kv';
+import type { PublicState } from './public-state';
+
+/** `tribune lock` and Consul's client libraries mark a lock with these flags, and refuse a key that has others. */
+const LOCK_FLAGS = 0x2ddccbc058a50c18n;
+/** The end of a lock delay wakes no watch. */
+const DELAY_POLL_MS = 250;
+/** A transaction fails with these errors if the state has changed since it was read. */
+const OVERTAKEN = /^(failed index check|failed to check index|invalid session)|(exists|due to lock delay)$/;
+
+export interface LockParts {
+  readonly state: PublicState;
+  readonly kv: PublicKv;
+  readonly view: View;
+  readonly clock: Clock;
+  readonly served: Sender['call'];
+}
+
+/** Why the session cannot take the lock now. */
+type Obstacle = 'ended' | 'notALock' | 'held' | 'delayed';
+
+export const sessionEnded = (id: string): ApiError =>
+  new ApiError({ code: 'NOT_FOUND' }, `The session ${JSON.stringify(id.slice(0, 64))} does not exist, or has ended`);
+
+/** Takes and frees one lock with the ordinary operations on keys. Only the state machine decides who holds it. */
+export class KeyLock {
+  private readonly topics: readonly Topic[];
+  private left: AbortController | undefined;
+
+  constructor(
+    private readonly key: StoredName,
+    private readonly holder: { readonly id: string; readonly tenant: Tenant },
+    private readonly parts: LockParts,
+  ) {
+    this.topics = [{ kind: 'kvPrefix', prefix: key }, { kind: 'sessions' }];
+  }
+
+  /** Resolves with the fencing token, or with undefined if the client does not wait or has left. */
+  async acquire({ value, noWait }: LockRequest): Promise<number | undefined> {
+    const { kv, served } = this.parts;
+    kv.checkValue(value);
+    // The transaction checks what was read, so a free lock needs no fence. Every other outcome is decided after one.
+    let found = await this.read(true).catch(() => undefined);
+    if (typeof found !== 'number') found = await this.read(false);
+    for (; !served?.cancelled; found = await this.read(false)) {
+      if (found === 'ended') throw sessionEnded(this.holder.id);
+      if (found === 'notALock')
+        throw refused(`The key ${JSON.stringify(localName(this.key))} exists and is not a lock`);
+      if (typeof found === 'number') {
+        const fencingToken = await this.take(found, value);
+        if (fencingToken !== undefined) return fencingToken;
+      } else if (noWait || !(await this.wait())) break;
+    }
+    return undefined;
+  }
+
+  async release(): Promise<boolean> {
+    const condition = { kind: 'release', session: this.holder.id } as const;
+    return (await this.parts.kv.put({ key: this.key, value: new Uint8Array(0), flags: LOCK_FLAGS, condition })).written;
+  }
+
+  private async read(isStale: boolean): Promise<Obstacle | number> {
+    const { value } = await this.parts.state.readAll(
+      this.topics,
+      (tables, grant) => {
+        enforce(grant, toWrite.key(this.key));
+        return this.inspect(tables);
+      },
+      isStale,
+    );
+    return value;
+  }
+
+  /** Returns the key's modify index if the session can take it, which is 0 for a missing key. */
+  private inspect({ kv, sessions, lockDelays }: ReadTables): Obstacle | number {
+    const [entry, own] = [kv.get(this.key), sessions.get(this.holder.id)];
+    if (!own || !isSameTenant(own.tenant ?? DEFAULT_TENANT, this.holder.tenant)) return 'ended';
+    if (entry?.session && entry.session !== own.id) return 'held';
+    if (entry && entry.flags !== LOCK_FLAGS) return 'notALock';
+    return lockDelays.get(this.key) ? 'delayed' : (entry?.modifyIndex ?? 0);
+  }
+
+  private async take(index: number, value: Uint8Array): Promise<number | undefined> {
+    const { key, holder } = this;
+    const unchanged: KvTxnOp = index === 0 ? { verb: 'check-not-exists', key } : { verb: 'check-index', key, index };
+    const lock: KvTxnOp = { verb: 'lock', key, value, flags: LOCK_FLAGS, session: holder.id };
+    const outcome = await this.parts.kv.txn([unchanged, lock]);
+    if (outcome.committed) return outcome.results.at(-1)?.modifyIndex ?? outcome.revision;
+    const { what } = outcome.errors[0]!;
+    if (what.startsWith('Permission denied')) throw new ApiError({ code: 'PERMISSION_DENIED' }, what);
+    if (!OVERTAKEN.test(what)) throw refused(what);
+    return undefined;
+  }
+
+  /** Waits while the lock is held or delayed. Resolves with whether the client is still there. */
+  private async wait(): Promise<boolean> {
+    const { state, view, served } = this.parts;
+    await state.wait(toWrite.key(this.key), this.leaving(), async (signal) =>
+      view.withTopics(this.topics, () => this.untilFree(signal)),
+    );
+    return !served?.cancelled;
+  }
+
+  private leaving(): AbortSignal {
+    if (!this.left) {
+      const left = (this.left = new AbortController());
+      this.parts.served?.once('cancelled', () => left.abort());
+    }
+    return this.left.signal;
+  }
+
+  private async untilFree(signal: AbortSignal): Promise<void> {
+    const { view, clock } = this.parts;
+    while (!signal.aborted) {
+      const found = this.inspect(view.tables);
+      if (found === 'delayed') await sleep(clock, DELAY_POLL_MS, signal);
+      else if (found === 'held') await this.nextChange(signal);
+      else return;
+    }
+  }
+
+  private nextChange(signal: AbortSignal): Promise<void> {
+    const { view } = this.parts;
+    const watched = [...kvGet(view.tables, this.key).watch, ...session(view.tables, this.holder.id).watch];
+    return new Promise((resolve) => {
+      const wake = (): void => {
+        unpark();
+        signal.removeEventListener('abort', wake);
+        resolve();
+      };
+      const unpark = view.park(watched, wake);
+      signal.addEventListener('abort', wake);
+    });
+  }
+}
+
+const refused = (reason: string): ApiError => new ApiError({ code: 'FAILED_PRECONDITION' }, reason);

@@ -1,0 +1,51 @@
+import { ApiError, invalidArgument } from '../api/api-error';
+import type { PageOptions, Revisioned } from '../api/catalog';
+import { safeFromWire, type Uint64 } from './wire-fields';
+
+/* These convert the fields that all lists have in common. */
+
+interface WirePage {
+  readonly pageSize: number;
+  readonly pageToken: string;
+}
+
+interface WireResult {
+  readonly revision: Uint64;
+  readonly filteredByAcls: boolean;
+}
+
+interface WireList extends WireResult {
+  readonly nextPageToken: string;
+  readonly totalSize: number;
+}
+
+export const pageToWire = ({ page }: PageOptions): WirePage => ({
+  pageSize: page?.size ?? 0,
+  pageToken: page?.token ?? '',
+});
+
+export function pageFromWire({ pageSize: size, pageToken: token }: WirePage): PageOptions {
+  if (size > 0) return { page: { size, token } };
+  if (token) throw invalidArgument('page_size', 'is needed with a page_token');
+  return {};
+}
+
+export const listToWire = ({ revision, isFiltered, page }: Revisioned<unknown>) => ({
+  revision,
+  filteredByAcls: isFiltered,
+  nextPageToken: page?.nextToken || undefined,
+  totalSize: page?.totalSize || undefined,
+});
+
+export function resultFromWire<T>(wire: WireResult, value: T): Revisioned<T> {
+  const revision = safeFromWire(wire.revision, 'revision');
+  return wire.filteredByAcls ? { revision, value, isFiltered: true } : { revision, value };
+}
+
+/** A server of an earlier version returns the whole list, which can stand for the first page but not for a later one. */
+export function listFromWire<T>({ pageToken }: Partial<WirePage>, wire: WireList, value: T): Revisioned<T> {
+  const { nextPageToken: nextToken, totalSize } = wire;
+  if (totalSize > 0) return { ...resultFromWire(wire, value), page: { nextToken, totalSize } };
+  if (pageToken) throw new ApiError({ code: 'FAILED_PRECONDITION' }, 'the server has a version without pages');
+  return resultFromWire(wire, value);
+}

@@ -1,0 +1,164 @@
+import { status } from '@grpc/grpc-js';
+import type { SimAgent } from '../agent';
+import type { Cluster } from '../cluster';
+import { NAMESPACE, TOKENS, withCluster } from '../outside-jest';
+
+const SERVICES = {
+  catalog: 'tribune.catalog.v1.Catalog',
+  kv: 'tribune.kv.v1.KV',
+  leases: 'tribune.lease.v1.Leases',
+  sessions: 'tribune.session.v1.Sessions',
+  health: 'grpc.health.v1.Health',
+} as const;
+const HOUR_MS = 3_600_000;
+const key = 'jobs/.lock';
+
+/** An application at one agent. A failed call resolves with its status code. */
+function applicationAt({ clients }: Cluster, agent: SimAgent, token: string = TOKENS.application) {
+  const callOf = (name: string, request?: object) => {
+    const [service, method] = name.split('.');
+    return { service: SERVICES[service], method, token, request };
+  };
+  return {
+    async call(name: string, request: object): Promise<any> {
+      const { code, text, response } = await clients.call(agent, callOf(name, request));
+      return response ?? { code, text };
+    },
+    open(name: string, request: object) {
+      const messages: any[] = [];
+      const isDuplex = name === 'leases.Hold';
+      const ended = clients.stream(
+        agent,
+        callOf(name, isDuplex ? undefined : request),
+        AbortSignal.any([]),
+        (stream) => {
+          stream.on('data', (message) => messages.push(message));
+          if (isDuplex) stream.write(request);
+        },
+      );
+      return { messages, ended };
+    },
+  };
+}
+
+async function temporaryToken(cluster: Cluster): Promise<{ secret: string; revoke(): Promise<unknown> }> {
+  const [server] = cluster.servers;
+  const body = { Namespace: NAMESPACE, Policies: [{ Name: 'application' }] };
+  const { SecretID, AccessorID } = await cluster.json(server, 'PUT /acl/token', body);
+  return { secret: SecretID, revoke: () => cluster.json(server, `DELETE /acl/token/${AccessorID}?ns=${NAMESPACE}`) };
+}
+
+async function checkLocks(cluster: Cluster): Promise<void> {
+  const { timeline, servers, clientAgents } = cluster;
+  const [a, b] = [applicationAt(cluster, servers[0]), applicationAt(cluster, clientAgents[0])];
+  const first = { key, session: (await a.call('sessions.Create', { ttlMs: HOUR_MS })).id };
+  const second = { key, session: (await b.call('sessions.Create', { ttlMs: HOUR_MS, lockDelayMs: 3_000 })).id };
+  const held = await a.call('sessions.Lock', first);
+  expect(held).toMatchObject({ acquired: true });
+  expect(await b.call('sessions.Lock', { ...second, noWait: true })).toMatchObject({ acquired: false });
+  expect(await cluster.json(servers[1], `PUT /kv/${key}?ns=${NAMESPACE}&acquire=${second.session}`)).toBe(false);
+
+  const stranger = applicationAt(cluster, clientAgents[0], TOKENS.stranger);
+  for (const method of ['sessions.Lock', 'sessions.Unlock'])
+    expect(await stranger.call(method, first)).toMatchObject({ code: status.PERMISSION_DENIED });
+  const token = await temporaryToken(cluster);
+  const revoked = applicationAt(cluster, clientAgents[0], token.secret).call('sessions.Lock', second);
+  const waiting = b.call('sessions.Lock', second);
+  // This is longer than the timeout of other forwarded calls.
+  await timeline.sleep(11_000);
+  await token.revoke();
+  expect(await revoked).toMatchObject({ code: status.UNAUTHENTICATED });
+  expect(await a.call('sessions.Unlock', first)).toEqual({ released: true });
+  expect(Number((await waiting).fencingToken)).toBeGreaterThan(Number(held.fencingToken));
+
+  await b.call('sessions.Destroy', { id: second.session });
+  expect(await a.call('sessions.Lock', { ...first, noWait: true })).toMatchObject({ acquired: false });
+  expect(await a.call('sessions.Lock', first)).toMatchObject({ acquired: true });
+  expect(await b.call('sessions.Lock', second)).toMatchObject({ code: status.NOT_FOUND });
+  expect(await b.call('sessions.Renew', { id: second.session })).toMatchObject({ code: status.NOT_FOUND });
+  expect(await b.call('sessions.Renew', { id: first.session })).toMatchObject({ ttlMs: HOUR_MS, node: 'leased' });
+  expect(await b.call('sessions.Create', { ttlMs: 1 })).toMatchObject({ code: status.INVALID_ARGUMENT });
+  await a.call('kv.Put', { key: 'data' });
+  expect(await b.call('sessions.Lock', { ...first, key: 'data' })).toMatchObject({ code: status.FAILED_PRECONDITION });
+}
+
+async function checkPages(cluster: Cluster): Promise<void> {
+  const token = await temporaryToken(cluster);
+  const all = cluster.agents.map((agent) => applicationAt(cluster, agent, token.secret));
+  const [a, b, c, client] = all;
+  for (const id of 'abc') {
+    await a.call('kv.Put', { key: `p/${id}` });
+    await a.call('leases.Register', { service: 'paged', id, ttlMs: HOUR_MS });
+  }
+  const [keys, instances] = [
+    { prefix: 'p/', pageSize: 2 },
+    { service: 'paged', pageSize: 2 },
+  ];
+  const { revision, nextPageToken: pageToken } = await client.call('kv.List', keys);
+  const rest = { ...instances, pageToken: (await a.call('catalog.Instances', instances)).nextPageToken };
+  const last = { instances: [{ service: { id: 'c' } }], nextPageToken: '', totalSize: 3 };
+  expect(await b.call('catalog.Instances', rest)).toMatchObject(last);
+
+  await a.call('kv.Txn', { ops: [{ verb: 'DELETE', key: 'p/c' }, { key: 'p/d' }] });
+  await a.call('leases.Register', { service: 'paged', id: 'bb', ttlMs: HOUR_MS });
+  for (const one of all)
+    expect(await one.call('kv.List', { ...keys, pageToken })).toMatchObject({ revision, entries: [{ key: 'p/c' }] });
+  expect(await a.call('catalog.Instances', rest)).toMatchObject(last);
+  expect(await c.call('catalog.Instances', rest)).toMatchObject({ code: status.FAILED_PRECONDITION });
+
+  const { messages } = client.open('kv.Watch', keys);
+  await cluster.until('the snapshot', () => messages.length === 2);
+  expect(messages.map(({ snapshot }) => `${snapshot.entries.length} ${snapshot.more}`)).toEqual(['2 true', '1 false']);
+  const stranger = applicationAt(cluster, cluster.agents[0], TOKENS.stranger);
+  expect(await stranger.call('catalog.Instances', rest)).toMatchObject({ code: status.FAILED_PRECONDITION });
+  await token.revoke();
+  expect(await a.call('catalog.Instances', rest)).toMatchObject({ code: status.UNAUTHENTICATED });
+}
+
+/** `fail` takes the leader away from an agent, and returns what gives it back. */
+async function checkOutage(cluster: Cluster, agent: SimAgent, fail: () => () => unknown): Promise<void> {
+  const [here, elsewhere] = [applicationAt(cluster, agent), applicationAt(cluster, await cluster.leader())];
+  const registration = { service: agent.name, ttlMs: 9_000 };
+  const createIndex = async () =>
+    (await elsewhere.call('catalog.Instances', registration)).instances[0].service.createIndex;
+  const health = here.open('health.Watch', { service: '' });
+  const reports = (wanted: string) => cluster.until(wanted, () => health.messages.at(-1)?.status === wanted);
+  const hold = here.open('leases.Hold', { registration });
+  const waiting = here.call('sessions.Lock', { key, session: (await here.call('sessions.Create', {})).id });
+  await cluster.timeline.sleep(4_000);
+  const before = await createIndex();
+
+  const repair = fail();
+  expect(await hold.ended).toMatchObject({ code: status.UNAVAILABLE });
+  await cluster.timeline.sleep(2_000);
+  elsewhere.open('leases.Hold', { registration: { ...registration, ...hold.messages[0] } });
+  await reports('NOT_SERVING');
+  expect(await here.call('health.Check', { service: SERVICES.kv })).toEqual({ status: 'NOT_SERVING' });
+  expect([status.UNAVAILABLE, status.UNKNOWN]).toContain((await waiting).code);
+  repair();
+  await reports('SERVING');
+  expect(health.messages).toHaveLength(3);
+  expect(await createIndex()).toBe(before);
+}
+
+function cutOff({ network, agents }: Cluster, { machine }: SimAgent): () => void {
+  const repairs = agents.flatMap((other) => [network.cut(machine, other.machine), network.cut(other.machine, machine)]);
+  return () => repairs.forEach((repair) => repair());
+}
+
+function killRaftCore(server): () => unknown {
+  server.component('raft-core').process.kill();
+  return () => server.replace('raft-core');
+}
+
+test.each([{}, { layout: 'apart' }] as const)('an application needs only gRPC: %j', (options) =>
+  withCluster({ seed: 1, clientAgents: 1, ...options }, async (cluster) => {
+    await checkLocks(cluster);
+    await checkPages(cluster);
+    const leader = await cluster.leader();
+    const follower = cluster.servers.find((server) => server !== leader)!;
+    if ('layout' in options) return checkOutage(cluster, follower, () => killRaftCore(follower));
+    for (const agent of [cluster.clientAgents[0], follower])
+      await checkOutage(cluster, agent, () => cutOff(cluster, agent));
+  }),
+);
