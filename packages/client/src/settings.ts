@@ -45,14 +45,13 @@ export function settingsFrom(options: TribuneOptions, environment: Environment =
   const address = options.address ?? from('HTTP_ADDR')?.split(',') ?? '127.0.0.1:8500';
   const scheme = from('HTTP_SSL') === 'true' ? 'https' : 'http';
   const tls = options.tls ?? tlsFrom(from);
-  const tokenFile = from('HTTP_TOKEN_FILE');
   const addresses = [address].flat().map((one) => originOf(one.trim(), scheme));
   if (addresses.length === 0) throw new TribuneError('INVALID', 'address: the list is empty');
   const { timeoutMs = 10_000 } = options;
   if (!(timeoutMs > 0)) throw new TribuneError('INVALID', `timeoutMs: ${timeoutMs} is not a positive number`);
   return {
     addresses,
-    token: options.token ?? (tokenFile ? readFileSync(tokenFile, 'utf8').trim() : from('HTTP_TOKEN')),
+    token: options.token ?? tokenFrom(from),
     datacenter: options.datacenter,
     namespace: (options.namespace ?? from('NAMESPACE')) || undefined,
     partition: (options.partition ?? from('PARTITION')) || undefined,
@@ -73,7 +72,12 @@ function originOf(address: string, scheme: string): string {
   return url.replace(/\/+$/, '');
 }
 
-function tlsFrom(from: (name: string) => string | undefined): TribuneOptions['tls'] {
+export function tokenFrom(from: (name: string) => string | undefined): string | undefined {
+  const file = from('HTTP_TOKEN_FILE');
+  return file ? readFileSync(file, 'utf8').trim() : from('HTTP_TOKEN');
+}
+
+export function tlsFrom(from: (name: string) => string | undefined): TribuneOptions['tls'] {
   const files = { ca: from('CACERT'), cert: from('CLIENT_CERT'), key: from('CLIENT_KEY') };
   const isUnverified = from('HTTP_SSL_VERIFY') === 'false';
   const servername = from('TLS_SERVER_NAME');

@@ -61,6 +61,19 @@ test('a signal ends streams, and rejects calls', async () => {
   await expect(grpc.catalog.instances({ service: 'web' }, { signal })).rejects.toThrow('enough');
 });
 
+test('a lock is the one that the HTTP client takes, with the same series of fencing tokens', async () => {
+  const tribune = new Tribune({ address: agent.address });
+  const session = await grpc.openSession({ ttlMs: 3_600_000 });
+  const mine = { key: 'shared', session: session.id };
+  const first = await tribune.lock('shared', { ttlMs: 3_600_000 });
+  expect(await grpc.sessions.lock({ ...mine, noWait: true })).toMatchObject({ acquired: false });
+  const [second] = await Promise.all([grpc.sessions.lock(mine), first.release()]);
+  const [third] = await Promise.all([tribune.lock('shared'), grpc.sessions.unlock(mine)]);
+  await Promise.all([third.release(), session.end()]);
+  expect(Number(second.fencingToken)).toBeGreaterThan(first.fencingToken);
+  expect(third.fencingToken).toBeGreaterThan(Number(second.fencingToken));
+});
+
 test('errors name the field', async () => {
   await expect(grpc.kv.put({})).rejects.toThrow('INVALID_ARGUMENT: key');
 });

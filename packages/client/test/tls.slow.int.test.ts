@@ -1,9 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Server, ServerCredentials } from '@grpc/grpc-js';
+import { fromJSON } from '@grpc/proto-loader';
+import { connectGrpc } from '../src/grpc-api';
+import { DEFINITIONS } from '../src/grpc-api/proto/definitions';
 import { settingsFrom } from '../src/settings';
 import { Transport } from '../src/transport/transport';
 import { TRIBUNE } from './servers';
@@ -71,4 +75,35 @@ test('the time limit holds', async () => {
 test('a server with the certificate of somebody else gets no request', async () => {
   const transport = new Transport(settingsFrom({ address, timeoutMs: Infinity, tls: { servername: 'localhost' } }, {}));
   await expect(transport.attempt('/', {})).rejects.toThrow('SELF_SIGNED_CERT_IN_CHAIN');
+});
+
+test('connectGrpc reads the same environment', async () => {
+  const agent = new Server();
+  const get = ({ metadata }, respond) => respond(null, { entry: { key: metadata.get('x-consul-token')[0] } });
+  agent.addService(fromJSON(DEFINITIONS)['tribune.kv.v1.KV'] as never, { get });
+  const [cert_chain, private_key] = ['', '-key'].map((part) => readFileSync(file(`dc1-server-consul-0${part}.pem`)));
+  const secure = ServerCredentials.createSsl(readFileSync(AUTHORITY), [{ cert_chain, private_key }], true);
+  const port = await new Promise<number>((resolve) =>
+    agent.bindAsync('127.0.0.1:0', secure, (_, bound) => resolve(bound)),
+  );
+  writeFileSync(file('token'), 'secret\n');
+  const tokenWith = async (serverName: string): Promise<string> => {
+    const environment = jest.replaceProperty(process, 'env', {
+      CONSUL_GRPC_ADDR: `127.0.0.1:${port}`,
+      CONSUL_HTTP_TOKEN_FILE: file('token'),
+      CONSUL_CACERT: AUTHORITY,
+      CONSUL_CLIENT_CERT: CLIENT.cert,
+      CONSUL_CLIENT_KEY: CLIENT.key,
+      CONSUL_TLS_SERVER_NAME: serverName,
+    });
+    const { kv, close } = connectGrpc();
+    environment.restore();
+    return (await kv.get({}).finally(close)).entry!.key;
+  };
+  try {
+    for (const name of ['', 'server.dc1.consul']) expect(await tokenWith(name)).toBe('secret');
+    for (const name of ['127.0.0.2', 'server.dc2.consul']) await expect(tokenWith(name)).rejects.toThrow('altnames');
+  } finally {
+    agent.forceShutdown();
+  }
 });

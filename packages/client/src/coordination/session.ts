@@ -11,6 +11,13 @@ export interface SessionOptions {
   readonly ttlMs: number | undefined;
 }
 
+/** How a session reaches the servers, over HTTP or gRPC. */
+export interface SessionCalls {
+  /** Rejects with the code `NOT_FOUND` if the session has ended. */
+  renew(signal: AbortSignal): Promise<unknown>;
+  destroy(): Promise<unknown>;
+}
+
 const TTL_MS = 15_000;
 /** Locks count as lost after this part of the TTL, so that there is time to stop the work that needs them. */
 const SAFE_PART = 0.8;
@@ -21,11 +28,15 @@ export class Session {
   private readonly loss = new AbortController();
   private readonly ending = new AbortController();
 
-  private constructor(
-    private readonly transport: Transport,
+  /** `createdMs` is when the request that created it was sent. */
+  constructor(
+    private readonly calls: SessionCalls,
     readonly id: string,
     private readonly ttlMs: number,
-  ) {}
+    createdMs: number,
+  ) {
+    void this.keep(createdMs);
+  }
 
   static async create(transport: Transport, options: SessionOptions, signal?: AbortSignal): Promise<Session> {
     const { name: Name, ttlMs = TTL_MS, behavior: Behavior } = options;
@@ -33,9 +44,12 @@ export class Session {
     const body = JSON.stringify({ Name, TTL: `${ttlMs}ms`, Behavior, NodeChecks: [] });
     const startMs = performance.now();
     const answer = await transport.send('/v1/session/create', { method: 'PUT', body, signal });
-    const session = new Session(transport, answer.json<{ ID: string }>().ID, ttlMs);
-    void session.keep(startMs);
-    return session;
+    const { ID: id } = answer.json<{ ID: string }>();
+    const calls: SessionCalls = {
+      renew: (limit) => sendRenewal(transport, `/v1/session/renew/${id}`, { signal: limit }),
+      destroy: () => transport.send(`/v1/session/destroy/${id}`, { method: 'PUT', isRepeatable: true }),
+    };
+    return new Session(calls, id, ttlMs, startMs);
   }
 
   /** Aborted before the servers can give its locks to others. */
@@ -43,9 +57,15 @@ export class Session {
     return this.loss.signal;
   }
 
+  /** Stops the renewals, so the session ends with its TTL. */
+  abandon(reason: unknown): void {
+    this.ending.abort();
+    this.loss.abort(reason);
+  }
+
   async end(): Promise<void> {
     this.ending.abort();
-    await this.transport.send(`/v1/session/destroy/${this.id}`, { method: 'PUT', isRepeatable: true });
+    await this.calls.destroy();
   }
 
   /** A server counts the TTL from when it gets a renewal, so never from before that was sent. */
@@ -54,7 +74,8 @@ export class Session {
     const safeMs = this.ttlMs * SAFE_PART;
     try {
       for (let endMs = createdMs + safeMs; ;) {
-        await pause(this.ttlMs / 3, ending);
+        // The time that the last request took does not delay the next one.
+        await pause(Math.max(0, endMs - safeMs + this.ttlMs / 3 - performance.now()), ending);
         const sentMs = performance.now();
         await withDeadline(endMs - sentMs, ending, (signal) => this.renew(signal));
         endMs = sentMs + safeMs;
@@ -69,7 +90,7 @@ export class Session {
   private async renew(signal: AbortSignal): Promise<void> {
     for (;;)
       try {
-        await sendRenewal(this.transport, `/v1/session/renew/${this.id}`, { signal });
+        await this.calls.renew(signal);
         return;
       } catch (error) {
         signal.throwIfAborted();

@@ -1,14 +1,13 @@
-import { Readable, type Writable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
 import {
   type Client,
-  type ClientDuplexStream,
+  type ClientReadableStream,
   type Metadata,
   type MethodDefinition,
   type ServiceError,
   status,
 } from '@grpc/grpc-js';
 import { UnsupportedError } from '../errors';
+import { type Agents, Attempts, isInterruption } from './agents';
 
 export interface CallOptions {
   /** Cancels the call. A stream then ends without an error. */
@@ -26,25 +25,68 @@ export type Method = MethodDefinition<object, object>;
 
 /** What calls have in common. */
 export interface Connection {
-  readonly client: Client;
+  readonly agents: Agents;
   readonly metadata: Metadata;
   /** Each call waits for it, and fails with it. */
-  readonly check?: (options?: CallOptions) => Promise<void>;
+  readonly check?: (client: Client, signal?: AbortSignal) => Promise<void>;
 }
 
-/** The method as a function: with one answer it returns a promise, with a stream an `AsyncIterable`. */
-export const callOf = (connection: Connection, method: Method): unknown =>
-  method.responseStream
-    ? (request: object, options?: CallOptions) => streamed(connection, method, request, options)
-    : (request: object, options?: CallOptions) => answered(connection, method, request, options);
-
-async function answered(
-  { client, metadata, check }: Connection,
-  { path, requestSerialize, responseDeserialize }: Method,
+/** Makes a unary call. It tries each agent once, but repeats a write only if that was certainly not executed. */
+export async function answered(
+  connection: Connection,
+  method: Method,
   request: object,
   { signal }: CallOptions = {},
 ): Promise<unknown> {
-  if (check) await check({ signal });
+  const { agents } = connection;
+  for (let left = agents.count; ;) {
+    const client = agents.count === 1 ? agents.current : await agents.choose(signal);
+    try {
+      return await attempt(connection, client, method, request, signal);
+    } catch (error) {
+      if (signal?.aborted || !isInterruption(error)) throw error;
+      agents.leave(client);
+      const mayBeExecuted = WRITES.test(method.path) && (error as ServiceError).code !== status.UNAVAILABLE;
+      if (--left === 0 || mayBeExecuted || agents.closed.aborted) throw error;
+    }
+  }
+}
+
+/** Waits for a lock, for as long as it takes and at whichever agent is available. */
+export async function locked(
+  connection: Connection,
+  method: Method,
+  request: { readonly noWait?: boolean },
+  options: CallOptions = {},
+): Promise<unknown> {
+  if (request.noWait) return answered(connection, method, request, options);
+  const attempts = new Attempts(connection.agents, options.signal);
+  const { signal } = attempts;
+  // The caller has a session, so it has reached the cluster before.
+  attempts.succeeded();
+  try {
+    for (; !signal.aborted; await attempts.pause()) {
+      const client = await connection.agents.choose(signal);
+      try {
+        return await attempt(connection, client, method, request, signal);
+      } catch (error) {
+        attempts.failed(client, error);
+      }
+    }
+    throw signal.reason;
+  } finally {
+    attempts.end();
+  }
+}
+
+export async function attempt(
+  { metadata, check }: Connection,
+  client: Client,
+  { path, requestSerialize, responseDeserialize }: Method,
+  request: object,
+  signal: AbortSignal | undefined,
+): Promise<unknown> {
+  if (check) await check(client, signal);
   signal?.throwIfAborted();
   let cancel = (): void => undefined;
   try {
@@ -61,6 +103,7 @@ async function answered(
   }
 }
 
+/** The calls of sessions are missing here, because they are safe to repeat. */
 const WRITES = /\/(?:Put|Delete|Txn|Register|Deregister|Release)$/;
 /** These texts of `@grpc/grpc-js` say that a request was not sent. */
 const NEVER_SENT = /^(?:No connection established|Name resolution failed)/;
@@ -75,35 +118,23 @@ function ofWrite(error: ServiceError): ServiceError {
   return Object.assign(error, { code: status.UNKNOWN, details, message: `${status.UNKNOWN} UNKNOWN: ${details}` });
 }
 
-async function* streamed(
-  { client, metadata, check }: Connection,
-  { path, requestSerialize, responseDeserialize, requestStream }: Method,
-  request: object,
-  { signal }: CallOptions = {},
-): AsyncGenerator<unknown, void, undefined> {
-  await check?.({ signal }).catch((error: unknown) => {
-    if (!signal?.aborted) throw error;
-  });
-  if (signal?.aborted) return;
-  const call = requestStream
-    ? sending(request, client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, metadata))
-    : client.makeServerStreamRequest(path, requestSerialize, responseDeserialize, request, metadata);
+/** Reads a stream, and cancels it when the signal aborts or the reader leaves. */
+export async function* messagesOf<Message>(
+  call: ClientReadableStream<object>,
+  signal: AbortSignal,
+): AsyncGenerator<Message> {
   const cancel = (): void => call.cancel();
-  signal?.addEventListener('abort', cancel);
+  call.on('error', () => undefined);
+  signal.addEventListener('abort', cancel);
   try {
+    signal.throwIfAborted();
     yield* call;
   } catch (error) {
-    if (!signal?.aborted) throw explained(error);
+    throw explained(error);
   } finally {
-    signal?.removeEventListener('abort', cancel);
+    signal.removeEventListener('abort', cancel);
     cancel();
   }
-}
-
-function sending(requests: object, call: ClientDuplexStream<object, object>): ClientDuplexStream<object, object> {
-  // An error of the requests ends the call, whose reader gets it.
-  pipeline(Readable.from(requests as AsyncIterable<object>), call as Writable).catch(() => undefined);
-  return call;
 }
 
 const explained = (error: unknown): unknown =>

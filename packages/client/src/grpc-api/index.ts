@@ -1,8 +1,11 @@
 import type * as catalog from './proto/catalog';
 import type * as kv from './proto/kv';
 import type * as lease from './proto/lease';
+import type * as session from './proto/session';
 
 export type { CallOptions, Given } from './call';
-export { connectGrpc, type GrpcApi, type GrpcApiOptions } from './connect';
+export { connectGrpc, type GrpcApi } from './connect';
+export type { OpenSession } from './open-session';
+export type { GrpcApiOptions } from './settings';
 /** The messages of each API. */
-export type { catalog, kv, lease };
+export type { catalog, kv, lease, session };

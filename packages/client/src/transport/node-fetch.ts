@@ -28,7 +28,7 @@ export function nodeFetch(given: TribuneOptions['tls'], { keepAlive }: { readonl
 }
 
 /** An IP address is never sent as server name (RFC 6066, 3), but the certificate is compared with it. */
-function expectedServer(name: string): Pick<ConnectionOptions, 'servername' | 'checkServerIdentity'> {
+export function expectedServer(name: string): Pick<ConnectionOptions, 'servername' | 'checkServerIdentity'> {
   if (name === '') return {};
   if (isIP(name) === 0) return { servername: name };
   return { servername: '', checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate) };

@@ -1,0 +1,111 @@
+import { Readable } from 'node:stream';
+import type { Client, ClientDuplexStream } from '@grpc/grpc-js';
+import { Attempts } from './agents';
+import { type CallOptions, type Connection, type Given, messagesOf, type Method } from './call';
+import type { HoldRequest, Instance } from './proto/lease';
+
+type Request = Given<HoldRequest>;
+
+/** Holds a lease, and moves it to another agent when necessary. That also happens while the caller reads no responses. */
+export async function* held(
+  connection: Connection,
+  method: Method,
+  requests: AsyncIterable<Request>,
+  { signal }: CallOptions = {},
+): AsyncGenerator<Instance> {
+  const attempts = new Attempts(connection.agents, signal);
+  const responses = new Readable({ objectMode: true, read: () => undefined });
+  const hold = new Hold(connection, method, attempts, (instance) => responses.push(instance));
+  const fail = (error: Error): void => {
+    responses.destroy(error);
+    attempts.end();
+  };
+  hold.send(requests).catch(fail);
+  hold.keep().then(() => responses.push(null), fail);
+  try {
+    yield* responses;
+  } finally {
+    attempts.end();
+  }
+}
+
+class Hold {
+  /** What a new stream has to say first. */
+  private wanted: Request = {};
+  private instance: Instance | undefined;
+  private call: ClientDuplexStream<object, object> | undefined;
+  /** It is set while a registration awaits its response. */
+  private confirm: (() => void) | undefined;
+  private isReleased = false;
+
+  constructor(
+    private readonly connection: Connection,
+    private readonly method: Method,
+    private readonly attempts: Attempts,
+    private readonly respond: (instance: Instance) => void,
+  ) {
+    attempts.signal.addEventListener('abort', () => this.confirm?.());
+  }
+
+  /** Sends each request after the response to the previous one. */
+  async send(requests: AsyncIterable<Request>): Promise<void> {
+    for await (const request of requests) {
+      if (this.attempts.signal.aborted) return;
+      this.wanted = { ...request, registration: request.registration ?? this.wanted.registration };
+      this.call?.write(request);
+      if (request.registration) await new Promise<void>((resolve) => (this.confirm = resolve));
+    }
+    this.isReleased = true;
+    this.call?.end();
+  }
+
+  /** Opens one stream after another, until the instance is released. */
+  async keep(): Promise<void> {
+    const { attempts, connection } = this;
+    for (; !attempts.signal.aborted; await attempts.pause()) {
+      const client = await connection.agents.choose(attempts.signal);
+      try {
+        await this.holdAt(client);
+        if (this.isReleased) return;
+      } catch (error) {
+        // The lease ends with its TTL anyway, so a shutdown does not wait for an outage to end.
+        if (this.isReleased) attempts.limit();
+        attempts.failed(client, error);
+      } finally {
+        this.call = undefined;
+      }
+    }
+  }
+
+  private async holdAt(client: Client): Promise<void> {
+    const { path, requestSerialize, responseDeserialize } = this.method;
+    const { signal } = this.attempts;
+    await this.connection.check?.(client, signal);
+    const call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, this.connection.metadata);
+    this.call = call;
+    let isRepeated = this.instance !== undefined && !this.confirm;
+    call.write(this.firstRequest());
+    if (this.isReleased) call.end();
+    for await (const instance of messagesOf<Instance>(call, signal)) {
+      this.received(instance, isRepeated);
+      isRepeated = false;
+    }
+  }
+
+  private firstRequest(): Request {
+    const { wanted, instance } = this;
+    return instance
+      ? { ...wanted, registration: { ...wanted.registration, id: instance.id, lease: instance.lease } }
+      : wanted;
+  }
+
+  /** The response to a repeated registration is news only if the address has changed. */
+  private received(instance: Instance, isRepeated: boolean): void {
+    if (!this.isReleased) this.attempts.succeeded();
+    if (!isRepeated || instance.address !== this.instance?.address) this.respond(instance);
+    this.instance = instance;
+    if (isRepeated) return;
+    this.confirm?.();
+    this.confirm = undefined;
+  }
+}
