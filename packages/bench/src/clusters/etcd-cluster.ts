@@ -33,7 +33,7 @@ export async function startEtcd(count: number, folder: string, binary: string): 
 
 const url = (port: number): string => `http://127.0.0.1:${port}`;
 
-function flagsOf(n: number, clientPort: number, peers: readonly string[], folder: string): string[] {
+export function flagsOf(n: number, clientPort: number, peers: readonly string[], folder: string): string[] {
   const peerUrl = peers[n]!.slice(peers[n]!.indexOf('=') + 1);
   return [
     `--name=etcd-${n}`,

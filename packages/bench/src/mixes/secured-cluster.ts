@@ -10,6 +10,13 @@ export interface SecuredCluster {
   readonly clients: readonly AgentUnderTest[];
 }
 
+export interface ClusterShape {
+  /** At most three. */
+  readonly clientCount?: number;
+  /** Returns further settings of the agent with this HTTP port. */
+  readonly settingsAt?: (port: number) => object;
+}
+
 export const DNS_TOKEN = randomUUID();
 
 /**
@@ -19,6 +26,7 @@ export const DNS_TOKEN = randomUUID();
 export async function startSecuredCluster(
   program: string,
   { folder: directory, port: first, started }: ClusterPlace,
+  { clientCount = 3, settingsAt }: ClusterShape = {},
 ): Promise<SecuredCluster> {
   const serverPorts = [first, first + 10, first + 20];
   const [node = '', ...words] = wordsOf(TRIBUNE);
@@ -28,7 +36,7 @@ export async function startSecuredCluster(
   const start = (ports: readonly number[], role: Role): Promise<AgentUnderTest[]> =>
     Promise.all(
       ports.map(async (port) => {
-        const settings = settingsOf(role, directory, secrets, serverPorts);
+        const settings = { ...settingsOf(role, directory, secrets, serverPorts), ...settingsAt?.(port) };
         const agent = await AgentUnderTest.start(`${role}-${port}`, program, directory, port, settings);
         started.push(agent);
         return agent;
@@ -37,7 +45,7 @@ export async function startSecuredCluster(
   return {
     servers: await start(serverPorts, 'server'),
     clients: await start(
-      serverPorts.map((port) => port + 30),
+      serverPorts.slice(0, clientCount).map((port) => port + 30),
       'client',
     ),
   };
