@@ -6,6 +6,7 @@ onlyBuiltDependencies:
   - '@swc/core'
 # Their scripts print hints, or build what is already there as a binary.
 ignoredBuiltDependencies:
+  - '@bufbuild/buf'
   - '@parcel/watcher'
   - esbuild
   - koffi

@@ -1,5 +1,6 @@
 import { commandsPage } from './commands-page';
 import { configurationPage } from './configuration-page';
+import { grpcApiPage } from './grpc-page';
 import { httpApiPage, httpRecordsPage, type OpenApi } from './http-pages';
 import { metricsPage } from './metrics-page';
 import { responsesOf } from './running-agent';
@@ -21,6 +22,7 @@ export async function referencePages(): Promise<Readonly<Record<string, string>>
   return {
     'commands.md': commandsPage(),
     'configuration.md': configurationPage(),
+    'grpc-api.md': grpcApiPage(),
     'http-api.md': httpApiPage(openApi),
     'http-records.md': httpRecordsPage(openApi),
     'metrics.md': metricsPage(`${ofServer[1]}\n${ofClient[0]}`),

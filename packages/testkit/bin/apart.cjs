@@ -17,16 +17,23 @@ function flagsOf(name) {
   return [`-pieces=${name}`, '-hcl', name === 'raft-core' ? pieces : `${pieces} data_dir = ""`];
 }
 
+function start(name) {
+  const child = spawn(process.execPath, [__filename, ...argv, ...flagsOf(name)], { stdio: ['ignore', 1, 2, 'ipc'] });
+  child.once('exit', (code) => code && process.exit(code));
+  child.unref();
+  child.channel.unref();
+  return child;
+}
+
 if (process.send) {
   process.once('disconnect', () => process.kill(process.pid, 'SIGKILL'));
   process.channel.unref();
 } else if (settings && (settings.server || argv.includes('-dev'))) {
-  for (const name of STATELESS) {
-    const child = spawn(process.execPath, [__filename, ...argv, ...flagsOf(name)], { stdio: ['ignore', 1, 2, 'ipc'] });
-    child.once('exit', (code) => code && process.exit(code));
-    child.unref();
-    child.channel.unref();
-  }
+  const children = Object.fromEntries(STATELESS.map((name) => [name, start(name)]));
+  // With this signal, a test kills `catalog-api` and replaces it.
+  process.on('SIGUSR2', () => {
+    children['catalog-api'].once('exit', () => (children['catalog-api'] = start('catalog-api'))).kill('SIGKILL');
+  });
   process.argv.push(...flagsOf('raft-core'));
 }
 require(resolve(process.env.TRIBUNE_BUILD ?? resolve(__dirname, '../../..'), 'packages/cli/bin/tribune.cjs'));
