@@ -16,6 +16,7 @@ const notHere = [
   ...(process.env.TRIBUNE_ENGINE === undefined ? ['<rootDir>/test/containers/'] : []),
   ...(process.env.TRIBUNE_CLIENTS === undefined ? ['<rootDir>/test/clients/'] : []),
   ...(process.env.TRIBUNE_ENVOY === undefined ? ['<rootDir>/test/mesh/'] : []),
+  ...(process.env.TRIBUNE_PROXY_SEARCH === undefined ? ['<rootDir>/test/proxies/'] : []),
   ...(process.env.TRIBUNE_PREVIOUS === undefined ? ['<rootDir>/test/upgrade/'] : []),
   ...(process.env.TRIBUNE_DATACENTERS === undefined ? ['<rootDir>/test/datacenters/'] : []),
   ...(process.env.TRIBUNE_MIGRATION === undefined ? ['<rootDir>/test/migration/'] : []),

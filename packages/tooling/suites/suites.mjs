@@ -38,6 +38,7 @@ export const SUITES = {
   'matrix-apart': { command: script('test:matrix'), env: { MATRIX_LAYOUT: 'apart' }, needs: [] },
   clients: { command: script('test:clients'), needs: [] },
   mesh: { command: script('test:mesh'), needs: [envoy] },
+  proxies: { command: script('test:proxies'), needs: [envoy] },
   upgrade: { command: script('test:upgrade'), needs: [gitHistory] },
   migration: {
     command: script('test:migration'),

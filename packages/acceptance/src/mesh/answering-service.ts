@@ -15,7 +15,7 @@ export class AnsweringService {
       this.headers = headers;
       response.end(name);
     };
-    this.server = speaksHttp2 ? createHttp2Server(answer) : createServer(answer);
+    this.server = speaksHttp2 ? createHttp2Server(answer) : createServer({ keepAliveTimeout: 0 }, answer);
     this.server.on('connection', (socket) => this.sockets.add(socket.once('close', () => this.sockets.delete(socket))));
   }
 
