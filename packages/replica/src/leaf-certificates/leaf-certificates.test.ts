@@ -93,6 +93,17 @@ describe('certificates of the services on an agent', () => {
     expect(await leaves.current(web, 't')).not.toBe(first);
   });
 
+  test.each([
+    ['had', 100],
+    ['never had', 15_000],
+  ])('a waiting proxy gets a new one after a restore without a root that the view %s', async (view, limitMs) => {
+    await authority.rotate();
+    const first = await leaves.current(web, 't');
+    if (view === 'had') await leaves.current(web, 't');
+    state.apply({ type: 'entry-delete', kind: CERTIFICATE_ROOT, name: 'root-2' });
+    expect(await within(limitMs, leaves.next(web, after(first.index)))).toMatchObject({ service: 'web' });
+  });
+
   test('while the servers are busy, the last one stays and is renewed later', async () => {
     const first = await leaves.current(web, 't');
     authority.refusal = new ApiError({ code: 'RESOURCE_EXHAUSTED' }, 'busy');

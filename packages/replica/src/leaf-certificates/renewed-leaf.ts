@@ -1,7 +1,7 @@
 import { newPrivateKey, publicKeyOf, sleep, type Clock, type Random } from '@tribune/platform';
 import { CERTIFICATE_ROOT, type CertificateRoot } from '@tribune/model';
 import { ApiError, type AuthorityApi } from '@tribune/protocol';
-import { entries, type EntryRow, type View } from '@tribune/state-store';
+import { entries, type View } from '@tribune/state-store';
 import { leafOf, type Leaf, type LeafOwner } from './leaf';
 import { renewalMs, spreadMs } from './renewal-time';
 
@@ -21,15 +21,19 @@ export interface LeafQuestion {
   readonly signal: AbortSignal;
 }
 
-/** Certificates begin a minute in the past. */
-const ROOTS_DELAY_MS = 120_000;
+/** A view gets the root of a new certificate within this time. */
+const ROOTS_DELAY_MS = 10_000;
 
 /** The certificate of one owner. It is renewed while somebody waits for the next one. */
 export class RenewedLeaf {
   private leaf: Leaf | undefined;
+  private issuedMs = 0;
   private renewAtMs = 0;
   /** Its root is no longer the active one. */
   private isReplaced = false;
+  private hasSeenRoot = false;
+  /** While its root is missing, this is when that no longer counts as a delay of the view. */
+  private rootDueMs = Infinity;
   private issuing: { readonly token: string; readonly done: Promise<void> } | undefined;
   private readonly waiting = new Set<() => void>();
 
@@ -67,30 +71,33 @@ export class RenewedLeaf {
   }
 
   private get leftMs(): number {
-    return this.renewAtMs - this.collaborators.clock.wallMs();
+    return Math.min(this.renewAtMs, this.rootDueMs) - this.collaborators.clock.wallMs();
   }
 
   /** After a new root, the renewal comes earlier. Returns what to watch. */
   private noticeRoot(): readonly string[] {
     const { view, clock, random } = this.collaborators;
     const { value, watch } = entries(view.tables, CERTIFICATE_ROOT);
-    if (!this.isReplaced && !this.isTrusted(value)) {
+    const row = value.find(({ name }) => name === this.leaf!.rootId);
+    if (!row && value.length > 0) this.noticeMissingRoot();
+    if (!row) return watch;
+    [this.hasSeenRoot, this.rootDueMs] = [true, Infinity];
+    if (!this.isReplaced && !(JSON.parse(row.value) as CertificateRoot).isActive) {
       this.isReplaced = true;
       this.renewAtMs = Math.min(this.renewAtMs, clock.wallMs() + spreadMs(random));
     }
     return watch;
   }
 
-  private isTrusted(roots: readonly EntryRow[]): boolean {
-    const { rootId, validAfter } = this.leaf!;
-    const row = roots.find(({ name }) => name === rootId);
-    if (row) return (JSON.parse(row.value) as CertificateRoot).isActive;
-    // This copy of the roots can be older than the certificate. Later, it means that a snapshot from before that root was restored.
-    return roots.length === 0 || this.collaborators.clock.wallMs() - Date.parse(validAfter) < ROOTS_DELAY_MS;
+  /** If a restore has removed the root, nobody accepts the certificate. One that was never seen can also be newer than the view. */
+  private noticeMissingRoot(): void {
+    if (this.rootDueMs !== Infinity) return;
+    this.rootDueMs = this.issuedMs + (this.hasSeenRoot ? 0 : ROOTS_DELAY_MS);
   }
 
   private postpone(): void {
     this.renewAtMs = this.collaborators.clock.wallMs() + spreadMs(this.collaborators.random);
+    if (this.rootDueMs !== Infinity) this.rootDueMs = this.renewAtMs;
   }
 
   /** While the last certificate is valid, the servers may be busy or away. */
@@ -108,7 +115,7 @@ export class RenewedLeaf {
   }
 
   private async issue(token: string): Promise<void> {
-    const { authority, random } = this.collaborators;
+    const { authority, clock, random } = this.collaborators;
     const privateKey = newPrivateKey();
     const { service, dnsNames = [] } = this.owner;
     const request = { service, dnsNames, publicKey: publicKeyOf(privateKey) };
@@ -118,8 +125,9 @@ export class RenewedLeaf {
     });
     this.renewals.succeeded++;
     this.leaf = leafOf(this.owner, issued, privateKey, this.leaf?.index ?? 0);
+    this.issuedMs = clock.wallMs();
     this.renewAtMs = renewalMs(this.leaf, random);
-    this.isReplaced = false;
+    [this.isReplaced, this.hasSeenRoot, this.rootDueMs] = [false, false, Infinity];
     for (const wake of [...this.waiting]) wake();
   }
 
