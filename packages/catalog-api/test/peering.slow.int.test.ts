@@ -192,7 +192,8 @@ test('a token has the WAN address of a server that has one', async () => {
 });
 
 test('a token has the addresses of the mesh gateways, if peers have to use them', async () => {
-  const identity = async () => ({ authorities: [], serverName: 'server.dc1.consul' });
+  let serverName = 'server.dc1.consul';
+  const identity = async () => ({ authorities: [], serverName });
   const harness = await startHarness({ datacenter: 'dc1', peering: { isEnabled: true, grpcPort: 8503, identity } });
   const ask = asking(harness);
   await ask('PUT /v1/config', { Kind: 'mesh', Peering: { PeerThroughMeshGateways: true } });
@@ -205,6 +206,8 @@ test('a token has the addresses of the mesh gateways, if peers have to use them'
   expect(JSON.parse(Buffer.from(PeeringToken, 'base64').toString())).toMatchObject({
     ServerAddresses: ['203.0.113.1:443'],
   });
+  serverName = '';
+  expect(textOf(await token())).toContain('needs ports.grpc_tls');
   await harness.stop();
 });
 

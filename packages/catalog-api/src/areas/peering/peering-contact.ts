@@ -31,7 +31,9 @@ export class PeeringContact {
       throw serverError(
         'servers are configured to PeerThroughMeshGateways, but no mesh gateway instances are registered',
       );
-    if (gateways && own.serverName !== '') return { addresses: gateways, ...own };
+    if (gateways && own.serverName === '')
+      throw serverError('PeerThroughMeshGateways needs ports.grpc_tls on the servers of this cluster');
+    if (gateways) return { addresses: gateways, ...own };
     const { servers } = await this.state.raftConfiguration();
     const { value: wan } = await this.fence.read([{ kind: 'catalog' }], false, wanAddressesIn);
     const addresses = servers

@@ -123,6 +123,10 @@ export class PeeringService {
     const { tables } = this.rows.view;
     if (!usesStreams(tables)) return false;
     const gateways = gatewaysToPeers(tables, this.options.datacenter);
+    if (gateways.length > 0 && contact.serverName === '')
+      throw serverError(
+        'PeerThroughMeshGateways needs ports.grpc_tls on the servers of the cluster that made the token',
+      );
     // They must know the way to the peer before the first connection.
     if (gateways.length > 0 && !tables.entries.get(PEER_MESH, name))
       await this.rows.write([routeTo(name, Remote, contact)]);
