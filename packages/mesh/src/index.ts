@@ -17,6 +17,7 @@ export type { GatewayState } from './gateway/gateway-state';
 export type { IngressGatewayState, IngressListener, IngressUpstream } from './ingress/ingress-gateway';
 export type { ListenerTls, SecretSource } from './gateway/listener-tls';
 export type { GatewayedService, MeshGatewayState, RemoteDatacenter } from './mesh-gateway/mesh-gateway';
+export { replicatedGateways } from './mesh-gateway/replicated-gateways';
 export type { NamedServers } from './mesh-gateway/federated-servers';
 export { nameAtPeer, type Peer } from './peering/peers';
 export { ExportedMesh } from './peering/exported-mesh';
@@ -30,7 +31,14 @@ export type { ExposedPath } from './sidecar/exposed-paths';
 export type { LocalPort } from './sidecar/local-ports';
 export type { LocalService, Sidecar } from './sidecar/sidecar';
 export type { Destination, TransparentProxy, VirtualUpstream } from './sidecar/transparent-proxy';
-export { GATEWAYS, type ProxyAccess, type RemoteDatacenters, type RemoteQuestion, type Sources } from './sources';
+export {
+  GATEWAYS,
+  type MaybeKnown,
+  type ProxyAccess,
+  type RemoteDatacenters,
+  type RemoteQuestion,
+  type Sources,
+} from './sources';
 export { failoverOrder } from './upstream/failover-order';
 export type { LambdaFunction } from './upstream/function';
 export type { Binding, BoundUpstream, Upstream, UpstreamTarget } from './upstream/upstream';

@@ -16,7 +16,7 @@ import { trustIn } from './trust';
 export type ProxyState = Sidecar | IngressGatewayState | TerminatingGatewayState | MeshGatewayState | ApiGatewayState;
 
 export interface ProxyResult {
-  /** Undefined while no proxy has this id. */
+  /** Undefined while no proxy has this id, and for a mesh gateway while the datacenters are not known. */
   readonly state: ProxyState | undefined;
   /** What was read: the result stays the same until one of these changes. */
   readonly watch: readonly WatchKey[];

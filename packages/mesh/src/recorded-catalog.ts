@@ -19,7 +19,7 @@ import {
 import { decodedName, type StoredName } from '@tribune/tenancy';
 import { registeredServices } from './gateway/registered-services';
 import type { Recorder } from './results';
-import { GATEWAYS, type RemoteQuestion, type Sources } from './sources';
+import { GATEWAYS, type MaybeKnown, type RemoteQuestion, type Sources } from './sources';
 
 export type KnownServices = Pick<RecordedCatalog, 'instances' | 'registeredService'>;
 
@@ -103,25 +103,31 @@ export class RecordedCatalog {
     return this.tables.services.byName();
   }
 
-  remoteInstances(datacenter: string, service: StoredName): readonly CheckServiceNode[] | undefined {
+  remoteInstances(datacenter: string, service: StoredName): MaybeKnown<readonly CheckServiceNode[]> {
     return withoutGateways(this.ask({ datacenter, service }));
   }
 
-  /** The services of another datacenter themselves. They have no instances until it has answered. */
-  servicesIn(datacenter: string): KnownServices {
-    const instances = (service: StoredName) => this.ask({ datacenter, service, isDirect: true }) ?? [];
-    return { instances, registeredService: (name) => this.registered(name, instances(name)) };
+  /** Derives a value from the services of another datacenter themselves. It is known once all that it reads has answered. */
+  fromServicesIn<T>(datacenter: string, derive: (services: KnownServices) => T): { value: T; isKnown: boolean } {
+    let isKnown = true;
+    const instances = (service: StoredName): readonly CheckServiceNode[] => {
+      const answer = this.ask({ datacenter, service, isDirect: true });
+      isKnown &&= answer !== undefined;
+      return answer ?? [];
+    };
+    const value = derive({ instances, registeredService: (name) => this.registered(name, instances(name)) });
+    return { value, isKnown };
   }
 
-  remoteGateways(datacenter: string): readonly CheckServiceNode[] | undefined {
+  remoteGateways(datacenter: string): MaybeKnown<readonly CheckServiceNode[]> {
     return this.ask({ datacenter, service: GATEWAYS })?.filter(({ service }) => connectsDatacenters(service));
   }
 
-  queriedInstances(datacenter: string, query: StoredName): readonly CheckServiceNode[] | undefined {
+  queriedInstances(datacenter: string, query: StoredName): MaybeKnown<readonly CheckServiceNode[]> {
     return withoutGateways(this.ask({ datacenter, service: query, isQuery: true }));
   }
 
-  private ask(question: RemoteQuestion): readonly CheckServiceNode[] | undefined {
+  private ask(question: RemoteQuestion): MaybeKnown<readonly CheckServiceNode[]> {
     return this.recorder.ask(question);
   }
 }

@@ -37,11 +37,13 @@ export interface ProxyAccess {
   readsEntry(kind: string, name: StoredName): boolean;
 }
 
+/** An input that is undefined until its source has answered. Treating that as empty would remove what a running proxy uses. */
+export type MaybeKnown<T> = T | undefined;
+
 /** What the other datacenters have answered, and prepared queries. */
 export interface RemoteDatacenters {
-  readonly names: readonly string[];
-  /** Undefined while the answer is not known. */
-  answer(question: RemoteQuestion): readonly CheckServiceNode[] | undefined;
+  readonly names: MaybeKnown<readonly string[]>;
+  answer(question: RemoteQuestion): MaybeKnown<readonly CheckServiceNode[]>;
 }
 
 /** Which instances there accept mesh traffic for a service, or are found by a prepared query, or which mesh gateways there are. */

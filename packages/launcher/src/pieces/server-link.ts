@@ -13,6 +13,7 @@ import { failWithoutServers } from './known-servers';
 import { ServerList } from '../access/server-list';
 import { InlineComponent } from '../components/component';
 import { ProxyRoute } from '../xds/proxy-route';
+import { storingRelay } from '../xds/storing-relay';
 import type { StatePiece } from './piece';
 import { withRecentStatus } from './recent-status';
 
@@ -105,7 +106,13 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
           ),
         ],
     data,
-    clients: { ...forUsers, ...answers, permits: view.permits, stored: view.stored, discovery: proxies.relay },
+    clients: {
+      ...forUsers,
+      ...answers,
+      permits: view.permits,
+      stored: view.stored,
+      discovery: storingRelay(proxies.relay, view.stored, ports.clock),
+    },
     followAnswers: (again) => servers.followAccessControl(again),
     transferLeadership: async () => ({ ok: false, reason: 'this agent is no server' }),
     close() {

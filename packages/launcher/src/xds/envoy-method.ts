@@ -4,7 +4,8 @@ export const ENVOY_PATH = `/${DISCOVERY_SERVICE}/DeltaAggregatedResources`;
 
 interface EnvoyMethod {
   requestDeserialize(bytes: Buffer): Received<DiscoveryProto['DeltaDiscoveryRequest']>;
+  responseDeserialize(bytes: Buffer): Received<DiscoveryProto['DeltaDiscoveryResponse']>;
 }
 
-/** Reads the requests of an Envoy's stream. */
+/** Reads the messages of an Envoy's stream. */
 export const envoyMethod = (): EnvoyMethod => loadService(DISCOVERY_SERVICE).definition['DeltaAggregatedResources']!;

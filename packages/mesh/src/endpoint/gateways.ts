@@ -19,11 +19,12 @@ export const acceptingHere = (name: StoredName, surroundings: Reading): Acceptin
   accepting(name, (service) => surroundings.catalog.meshInstances(service), surroundings);
 
 /** The same in another datacenter. */
-export const acceptingThere = (name: StoredName, datacenter: string, { configuration, catalog }: Reading): Accepting =>
-  accepting(name, (service) => catalog.remoteInstances(datacenter, service), {
-    configuration,
-    catalog: catalog.servicesIn(datacenter),
-  });
+export function acceptingThere(name: StoredName, datacenter: string, { configuration, catalog }: Reading): Accepting {
+  const { value, isKnown } = catalog.fromServicesIn(datacenter, (services) =>
+    accepting(name, (service) => catalog.remoteInstances(datacenter, service), { configuration, catalog: services }),
+  );
+  return isKnown ? value : { ...value, instances: undefined };
+}
 
 export const acceptingInstances = (name: StoredName, surroundings: Reading): Instances =>
   acceptingHere(name, surroundings).instances!;

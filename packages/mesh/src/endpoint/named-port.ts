@@ -22,7 +22,8 @@ export function acceptingAt(
   const found = isService || own?.length ? undefined : namedPort(name);
   if (!found) return { instances: own, service: name, port: '' };
   const port = found.port.toLowerCase();
-  return { instances: instancesOf(found.service)?.filter((one) => hasPort(one, port)), service: found.service, port };
+  const instances = instancesOf(found.service)?.filter((one) => hasPort(one, port));
+  return { instances: own && instances, service: found.service, port };
 }
 
 /** Instances of earlier versions of a service can lack it. */

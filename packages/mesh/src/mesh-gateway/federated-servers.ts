@@ -3,11 +3,11 @@ import {
   CONSUL_SERVICE_NAME,
   FEDERATION_STATE,
   serverNameOf,
-  type FederationState,
   type ServiceInstance,
 } from '@tribune/model';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import type { Surroundings } from '../surroundings';
+import { replicatedGateways } from './replicated-gateways';
 
 /** Servers that others ask for by a name. */
 export interface NamedServers {
@@ -32,8 +32,6 @@ export function federatedServers(instance: ServiceInstance, surroundings: Surrou
     node: server.node.node,
     endpoint: { ...endpointOf(server), isHealthy: true },
   }));
-  const mayRead = ({ node, service }: FederationState['gateways'][number]): boolean =>
-    configuration.mayRead(service.service) && sources.access?.readsCatalog('node', node.node) !== false;
   const here = { datacenter, isRemote: false };
   return [
     { ...here, name: nameIn(datacenter), aliases: [], endpoints: own.map(({ endpoint }) => endpoint) },
@@ -45,8 +43,7 @@ export function federatedServers(instance: ServiceInstance, surroundings: Surrou
     })),
     ...configuration
       .rows(FEDERATION_STATE)
-      .map(({ value }) => JSON.parse(value) as FederationState)
-      .map((state) => ({ ...state, gateways: state.gateways.filter(mayRead) }))
+      .map(({ name }) => ({ datacenter: name, gateways: replicatedGateways(name, sources)! }))
       .filter((state) => state.datacenter !== datacenter && state.gateways.some(connectsServers))
       .map((state) => ({
         ...{ datacenter: state.datacenter, isRemote: true },

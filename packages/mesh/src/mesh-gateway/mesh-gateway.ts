@@ -1,5 +1,5 @@
 import { serviceDefaults, serviceResolver, terminatingGateway, type ServiceResolver } from '@tribune/config-entry';
-import { VIRTUAL_ADDRESS, type CheckServiceNode, type ServiceInstance } from '@tribune/model';
+import { FEDERATION_STATE, VIRTUAL_ADDRESS, type CheckServiceNode, type ServiceInstance } from '@tribune/model';
 import { DEFAULT_NAME, lowerCased, type StoredName } from '@tribune/tenancy';
 import { endpointOf, type Endpoint } from '../endpoint/endpoint';
 import { acceptingHere } from '../endpoint/gateways';
@@ -7,10 +7,12 @@ import { instanceSubsets, type InstanceSubset } from '../endpoint/subsets';
 import { gatewayState, type GatewayState } from '../gateway/gateway-state';
 import { servedBy } from '../gateway/served';
 import type { UpstreamSettings } from '../registration/settings';
+import type { MaybeKnown } from '../sources';
 import type { Surroundings } from '../surroundings';
 import { federatedServers, type NamedServers } from './federated-servers';
 import { ownServers, type OwnServers } from './own-servers';
 import { exportedUpstreams, importedServices, type ExportedService, type ImportedService } from './peered-services';
+import { replicatedGateways } from './replicated-gateways';
 
 /** A service of the mesh that can be reached from other datacenters. */
 export interface GatewayedService {
@@ -23,7 +25,7 @@ export interface GatewayedService {
 export interface RemoteDatacenter {
   readonly name: string;
   readonly partition: string;
-  readonly gateways: readonly Endpoint[];
+  readonly gateways: MaybeKnown<readonly Endpoint[]>;
 }
 
 /**
@@ -42,12 +44,14 @@ export interface MeshGatewayState extends GatewayState {
   readonly limits: UpstreamSettings['Limits'];
 }
 
-export function meshGatewayState(instance: ServiceInstance, surroundings: Surroundings): MeshGatewayState {
+export function meshGatewayState(instance: ServiceInstance, surroundings: Surroundings): MaybeKnown<MeshGatewayState> {
   const { configuration } = surroundings;
   const common = gatewayState(instance, surroundings);
   const exported = exportedUpstreams(surroundings);
   // Servers and other datacenters belong to the default partition.
   const isFederated = configuration.partition === DEFAULT_NAME;
+  const datacenters = isFederated ? remoteDatacenters(surroundings) : [];
+  if (!datacenters) return undefined;
   return {
     kind: 'mesh-gateway',
     ...common,
@@ -55,7 +59,7 @@ export function meshGatewayState(instance: ServiceInstance, surroundings: Surrou
     services: [...configuration.rows(VIRTUAL_ADDRESS), ...linkedServices(surroundings)]
       .filter(({ name }) => configuration.isOwn(name))
       .flatMap((row) => configuration.once([row, 'gatewayed'], () => gatewayedService(row.name, surroundings)) ?? []),
-    datacenters: [...(isFederated ? remoteDatacenters(surroundings) : []), ...otherPartitions(surroundings)],
+    datacenters: [...datacenters, ...otherPartitions(surroundings)],
     exported: exported.upstreams,
     imported: importedServices(surroundings),
     servers: isFederated ? ownServers(surroundings) : undefined,
@@ -86,18 +90,29 @@ function gatewayedService(service: StoredName, surroundings: Surroundings): Gate
   return { service, resolver, subsets: instanceSubsets(instances, resolver, surroundings) };
 }
 
-const remoteDatacenters = ({ catalog, sources }: Surroundings): readonly RemoteDatacenter[] =>
-  (sources.remote?.names ?? []).flatMap((name) => reachedBy(catalog.remoteGateways(name) ?? [], name, DEFAULT_NAME));
+/** After a restart, gossip lacks the datacenters whose servers are down, while the replicated gateways still name them. */
+function remoteDatacenters({ catalog, configuration, sources }: Surroundings): MaybeKnown<readonly RemoteDatacenter[]> {
+  if (!sources.remote) return [];
+  const { names } = sources.remote;
+  if (!names) return undefined;
+  const replicated = configuration
+    .rows(FEDERATION_STATE)
+    .map(({ name }) => name)
+    .filter((name) => name !== sources.datacenter && replicatedGateways(name, sources)?.length);
+  return [...new Set([...names, ...replicated])]
+    .sort()
+    .flatMap((name) => reachedBy(catalog.remoteGateways(name), name, DEFAULT_NAME));
+}
 
 const otherPartitions = ({ catalog, configuration, sources }: Surroundings): readonly RemoteDatacenter[] =>
   configuration.otherPartitions.flatMap((one) => reachedBy(catalog.meshGateways(one), sources.datacenter, one));
 
 /** Those without a gateway cannot be reached. */
 const reachedBy = (
-  gateways: readonly CheckServiceNode[],
+  gateways: MaybeKnown<readonly CheckServiceNode[]>,
   name: string,
   partition: string,
 ): readonly RemoteDatacenter[] =>
-  gateways.length === 0
+  gateways?.length === 0
     ? []
-    : [{ name, partition, gateways: gateways.map((one) => endpointOf(one, { isRemote: true })) }];
+    : [{ name, partition, gateways: gateways?.map((one) => endpointOf(one, { isRemote: true })) }];

@@ -73,7 +73,8 @@ export const importedServices = ({ configuration }: Surroundings): readonly Impo
 
 /** Servers here connect to those of the peer through the gateway. */
 function serversOf({ servers }: Peer): readonly ImportedService[] {
-  if (!servers) return [];
+  // Version 0.4.0 has also stored peers without TLS, which have no server name.
+  if (!servers?.serverName) return [];
   const gateways = servers.addresses.flatMap((address) => {
     const { host, port } = splitHostPort(address) ?? { host: '', port: 0 };
     return port > 0 ? [{ address: host, port, isHealthy: true, weight: 1 }] : [];

@@ -3,6 +3,7 @@ import {
   Metadata,
   status,
   type Client,
+  type ClientDuplexStream,
   type ClientReadableStream,
   type MethodDefinition,
   type sendUnaryData,
@@ -42,6 +43,8 @@ export interface OfferedStream {
   readonly call: ServerDuplexStream<Buffer, Buffer>;
   readonly token: string;
   readonly sender: Sender;
+  /** Opens the same call at the other process, for a taker that passes the messages on itself. */
+  readonly forward: () => ClientDuplexStream<Buffer, Buffer>;
 }
 
 type Method = MethodDefinition<Buffer, Buffer>;
@@ -83,35 +86,44 @@ const unaryRelay =
   };
 
 const streamRelay =
-  ({ path, requestSerialize: asIs, requestStream }: Method, options: RelayOptions) =>
+  (method: Method, options: RelayOptions) =>
   (call: ServerStream): void => {
+    const { requestStream } = method;
     try {
-      if (requestStream && isTaken(path, call as OfferedStream['call'], options)) return;
-      const client = options.client();
-      const metadata = metadataOf(call, options);
-      const asked = requestStream
-        ? client.makeBidiStreamRequest(path, asIs, (bytes) => bytes, metadata)
-        : client.makeServerStreamRequest(
-            path,
-            asIs,
-            (bytes) => bytes,
-            (call as ServerWritableStream<Buffer, Buffer>).request,
-            metadata,
-          );
+      if (requestStream && isTaken(method, call as OfferedStream['call'], options)) return;
+      const asked = forwarded(method, call, options);
       const { streams } = options;
       if (streams) {
         streams.count++;
         asked.once('status', () => streams.count--);
       }
-      asked.once('status', ({ code }) => code === status.RESOURCE_EXHAUSTED && options.overloaded?.(asked.getPeer()));
       join(call, asked, requestStream);
     } catch (thrown) {
       call.emit('error', apiErrorToStatus(thrown));
     }
   };
 
-function isTaken(path: string, call: OfferedStream['call'], { take, sender = asSaid, streams }: RelayOptions): boolean {
-  if (!take?.({ path, call, token: tokenOf(call), sender: sender(senderOf(call)) })) return false;
+function forwarded(method: Method, call: ServerStream, options: RelayOptions): ClientReadableStream<Buffer> {
+  const { path, requestSerialize: asIs, requestStream } = method;
+  const client = options.client();
+  const metadata = metadataOf(call, options);
+  const asked = requestStream
+    ? client.makeBidiStreamRequest(path, asIs, (bytes) => bytes, metadata)
+    : client.makeServerStreamRequest(
+        path,
+        asIs,
+        (bytes) => bytes,
+        (call as ServerWritableStream<Buffer, Buffer>).request,
+        metadata,
+      );
+  asked.once('status', ({ code }) => code === status.RESOURCE_EXHAUSTED && options.overloaded?.(asked.getPeer()));
+  return asked;
+}
+
+function isTaken(method: Method, call: OfferedStream['call'], options: RelayOptions): boolean {
+  const { take, sender = asSaid, streams } = options;
+  const forward = (() => forwarded(method, call, options)) as OfferedStream['forward'];
+  if (!take?.({ path: method.path, call, token: tokenOf(call), sender: sender(senderOf(call)), forward })) return false;
   serveDirectly(call);
   if (streams) {
     streams.count++;

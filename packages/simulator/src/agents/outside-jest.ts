@@ -18,6 +18,7 @@ export const {
   withFormerFault,
   foundOtherCluster,
   untilApart,
+  Envoy,
   DATA_DIR,
   GATEWAY_TOKEN,
   NAMESPACE,

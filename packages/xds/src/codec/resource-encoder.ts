@@ -1,17 +1,11 @@
 import { createHash } from 'node:crypto';
 import { messageOf, ownedBuffer } from '@tribune/platform';
-import type { Kind, Resource, ResourceSet } from '../delta/messages';
+import { TYPE_NAMES, type Kind, type Resource, type ResourceSet } from '../delta/messages';
+import { withTarget } from '../delta/versions';
+import { FAILOVER_PREFIX } from '../resources/cluster/chain-clusters';
 import type { Message } from '../resources/message';
 import type { Resources } from '../resources/resources';
 import { encode } from './encode';
-
-export const TYPE_NAMES: { readonly [kind in Kind]: string } = {
-  secrets: 'envoy.extensions.transport_sockets.tls.v3.Secret',
-  clusters: 'envoy.config.cluster.v3.Cluster',
-  endpoints: 'envoy.config.endpoint.v3.ClusterLoadAssignment',
-  listeners: 'envoy.config.listener.v3.Listener',
-  routes: 'envoy.config.route.v3.RouteConfiguration',
-};
 
 interface Encoded extends Resource {
   readonly message: Message;
@@ -84,11 +78,20 @@ function isSameValue(a: unknown, b: unknown): boolean {
 function resourceOf(kind: Kind, message: Message): Encoded | string {
   try {
     const bytes = ownedBuffer(encode(TYPE_NAMES[kind], message));
-    const version = createHash('sha256').update(bytes).digest('hex').slice(0, 16);
+    const target = kind === 'clusters' ? failoverTargetOf(message) : undefined;
+    const version = target ? withTarget(hashOf(bytes), hashOf(target)) : hashOf(bytes);
     return { message, version, bytes, parts: partsOf(kind, message) };
   } catch (error) {
     return messageOf(error);
   }
+}
+
+const hashOf = (content: Uint8Array | string): string =>
+  createHash('sha256').update(content).digest('hex').slice(0, 16);
+
+function failoverTargetOf({ name, transportSocket }: Message): string | undefined {
+  const socket = transportSocket as { readonly typedConfig?: { readonly sni?: string } } | undefined;
+  return String(name).startsWith(FAILOVER_PREFIX) ? socket?.typedConfig?.sni : undefined;
 }
 
 /** The endpoints of a cluster have its name. Routes are named somewhere inside of their listener. */

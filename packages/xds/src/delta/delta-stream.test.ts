@@ -1,13 +1,13 @@
 import { DeltaStream } from './delta-stream';
 import type { DeltaRequest, DeltaResponse, Kind, Resource, ResourceSet } from './messages';
 
-/** Resources as `name@version`, or `name@version(part)`. */
+/** Resources as `name@version`, or `name@version(part)`. The version `guess` is provisional. */
 function set(given: { readonly [kind in Kind]?: string }): ResourceSet {
   const map = (text = ''): ReadonlyMap<string, Resource> =>
     new Map(
       [...text.matchAll(/(\S+)@(\w+)(?:\((\w+)\))?/g)].map(([, name, version, part]) => [
         name!,
-        { version: version!, bytes: new Uint8Array(), parts: part ? [part] : [] },
+        { version: version!, bytes: new Uint8Array(), parts: part ? [part] : [], isProvisional: version === 'guess' },
       ]),
     );
   return {
@@ -160,6 +160,65 @@ test('a resource is rejected until it is accepted or gone, whatever happens to o
   expect(envoy.rejects).toEqual(['listeners bad: Error adding listener bad: no such filter']);
   envoy.has(START).settled();
   expect(envoy.rejects).toEqual([]);
+});
+
+test.each([[[0]], [[63]], [[5, 6, 40]], [[...Array(64).keys()]]])(
+  'the invalid resources %j of a response are found without their names',
+  (bad) => {
+    const names = Array.from({ length: 64 }, (_, at) => `c${at}@${bad.includes(at) ? 'bad' : 1}`);
+    const envoy = new Envoy().ask('clusters').has({ clusters: names.join(' ') });
+    const responses: string[] = [];
+    for (let [sent] = envoy.sent(); sent; [sent] = envoy.sent()) {
+      expect(responses.push(sent)).toBeLessThan(Math.min(20 * bad.length, 80));
+      if (sent.includes('bad')) envoy.reject('clusters', 'invalid');
+      else envoy.accept('clusters');
+    }
+    const applied = responses.filter((one) => !one.includes('bad')).flatMap((one) => one.split(' +').slice(1));
+    expect(applied).toEqual(names.filter((name) => !name.includes('bad')));
+    expect(envoy.rejects).toEqual(bad.map((at) => `clusters c${at}: invalid`));
+  },
+);
+
+test('a listener is replaced in one response, whose removal is repeated after a rejection', () => {
+  const envoy = started().has({ ...START, listeners: 'new@1' });
+  expect(envoy.sent()).toEqual(['listeners +new@1 -out']);
+  expect(envoy.reject('listeners', 'invalid').sent()).toEqual(['listeners -out']);
+});
+
+test('a rejected route is offered again after a new cluster, and forgotten when Envoy gives it up', () => {
+  const envoy = started().has({ ...START, routes: 'r@2' });
+  envoy.sent();
+  envoy
+    .reject('routes', 'unknown cluster')
+    .has({ ...START, clusters: `${START.clusters} new@1`, routes: 'r@2' })
+    .sent();
+  expect(envoy.accept('clusters').sent()).toEqual(['routes +r@2']);
+  expect(envoy.reject('routes', 'invalid').ask('routes', [], { unsubscribe: ['r'] }).rejects).toEqual([]);
+});
+
+test('a reconnecting Envoy gets the endpoints of a cluster that has changed on this stream or the last', () => {
+  const had = (version: string) => ({ initialVersions: new Map([['api', version]]) });
+  const changed = new Envoy().ask('clusters', [], had('0')).has(START);
+  changed.sent();
+  for (const envoy of [changed, new Envoy().has(START)])
+    expect(envoy.ask('endpoints', ['api'], had('1')).sent()).toEqual(['endpoints +api@1']);
+});
+
+test('a provisional resource does not replace what Envoy has from an earlier stream', () => {
+  const envoy = new Envoy().ask('clusters', [], { initialVersions: new Map([['had', '1']]) });
+  expect(envoy.has({ clusters: 'had@guess new@guess' }).settled()).toEqual(['clusters +new@guess']);
+  expect(envoy.has({ clusters: 'had@1 new@1' }).settled()).toEqual(['clusters +new@1']);
+  expect(envoy.has({ clusters: 'had@guess new@1' }).settled()).toEqual(['clusters +had@guess']);
+});
+
+test.each([
+  ['dc2', 0],
+  ['dc3', 1],
+])('a failover that had the target %s gets %i provisional clusters for dc2', (target, count) => {
+  const envoy = new Envoy().ask('clusters', [], { initialVersions: new Map([['second', `1@${target}`]]) });
+  const guess = { version: 'guess-2@dc2', bytes: new Uint8Array(), parts: [], isProvisional: true };
+  envoy.stream.replace({ ...set({}), clusters: new Map([['second', guess]]) });
+  expect(envoy.stream.next()!.changed.size).toBe(count);
 });
 
 test('an Envoy that does not answer gets only the newest state afterwards', () => {

@@ -1,12 +1,12 @@
 import { KINDS, type DeltaRequest, type DeltaResponse, type Kind, type ResourceSet } from './messages';
-import { Rejections } from './rejections';
+import { culpritOf, Rejections } from './rejections';
 import { Subscription, type Changes } from './subscription';
 
 /** Envoy drops the endpoints of a cluster that it gets again, and the routes of a listener (envoyproxy/envoy#13009). */
 const PARTS: { readonly [kind in Kind]?: Kind } = { clusters: 'endpoints', listeners: 'routes' };
 
-/** What uses others goes first. */
-const REMOVALS: readonly Kind[] = ['listeners', 'routes', 'clusters', 'endpoints', 'secrets'];
+/** What uses others goes first. Listeners go with the response that has the new ones. */
+const REMOVALS: readonly Kind[] = ['routes', 'clusters', 'endpoints', 'secrets'];
 
 /**
  * The incremental protocol with one Envoy, without connections. New clusters come before the listeners that use them, and old ones
@@ -16,20 +16,34 @@ export class DeltaStream {
   readonly rejections = new Rejections();
   private readonly subscriptions = new Map<Kind, Subscription>();
   private resources: ResourceSet | undefined;
+  /** A reconnecting Envoy can report the version of endpoints or routes that it drops a moment later. */
+  private readonly droppedEarly = new Set<Kind>();
   private count = 0;
 
   /** Everything that Envoy may ask for, from now on. */
   replace(resources: ResourceSet): void {
     this.resources = resources;
+    for (const [kind, subscription] of this.subscriptions) subscription.notice(resources[kind]);
   }
 
   receive(request: DeltaRequest): void {
     const { kind, nonce, error } = request;
     const subscription = this.subscriptions.get(kind);
-    if (subscription) subscription.change(request);
-    else this.subscriptions.set(kind, new Subscription(request));
-    const answered = subscription?.answered(nonce);
-    if (answered) this.rejections.answered(kind, answered, error);
+    if (!subscription) return this.subscribe(request);
+    subscription.change(request);
+    this.rejections.delete(kind, request.unsubscribe);
+    const changes = subscription.answered(nonce);
+    if (!changes) return;
+    if (error === undefined) return this.accepted(kind, changes);
+    const culprit = culpritOf(kind, [...changes.changed.keys()], error);
+    subscription.rejected(changes, culprit);
+    if (culprit !== undefined && subscription.wants(culprit)) this.rejections.add(kind, culprit, error);
+  }
+
+  /** Offers the rejected resources again, because the reason can lie outside of them. */
+  retry(kinds: readonly Kind[] = KINDS): void {
+    for (const { kind, name } of this.rejections.all)
+      if (kinds.includes(kind)) this.subscriptions.get(kind)!.resend([name]);
   }
 
   /** Returns whether Envoy has subscribed to more names of this kind than a server keeps. */
@@ -43,13 +57,37 @@ export class DeltaStream {
     return resources && (this.nextChange(resources) ?? this.nextRemoval(resources));
   }
 
+  private subscribe(request: DeltaRequest): void {
+    const { kind, initialVersions } = request;
+    const subscription = new Subscription(request);
+    this.subscriptions.set(kind, subscription);
+    if (this.resources) subscription.notice(this.resources[kind]);
+    const clusters = this.subscriptions.get('clusters');
+    // Envoy asks for no clusters while one of the last stream still waits for its endpoints.
+    if (kind === 'endpoints' && !clusters) subscription.resend(initialVersions.keys());
+    if (!this.droppedEarly.has(kind)) return;
+    const isDropped = (name: string): boolean => this.resources![kind].has(name) && !clusters?.keeps(name);
+    subscription.dropped([...initialVersions.keys()].filter(isDropped));
+  }
+
+  private accepted(kind: Kind, { changed, removed }: Changes): void {
+    this.rejections.delete(kind, changed.keys());
+    this.rejections.delete(kind, removed);
+    // A listener or route is also invalid while its cluster is missing, or while another listener has its address.
+    if (kind === 'clusters' || (kind === 'listeners' && removed.length > 0)) this.retry(['listeners', 'routes']);
+  }
+
   private nextChange(resources: ResourceSet): DeltaResponse | undefined {
     for (const kind of KINDS) {
       // Listeners and routes may refer to clusters that are under way.
       if (kind === 'listeners' && this.isWaitingFor('clusters', 'endpoints')) return undefined;
       const response = this.response(kind, (subscription) => ({
         changed: subscription.missing(resources[kind]),
-        removed: notComing(kind, subscription.unknown(resources[kind]), resources),
+        // A new listener can have the address of an old one, which Envoy removes first.
+        removed:
+          kind === 'listeners'
+            ? subscription.surplus(resources[kind])
+            : notComing(kind, subscription.unknown(resources[kind]), resources),
       }));
       if (response) return response;
     }
@@ -80,15 +118,18 @@ export class DeltaStream {
     const nonce = (++this.count).toString(16).padStart(8, '0');
     subscription.sent(nonce, changes);
     const parts = PARTS[kind];
-    if (parts) for (const { parts: names } of changes.changed.values()) this.subscriptions.get(parts)?.dropped(names);
+    if (parts) for (const { parts: names } of changes.changed.values()) this.dropped(parts, names);
     return { kind, nonce, ...changes };
+  }
+
+  private dropped(kind: Kind, names: readonly string[]): void {
+    const subscription = this.subscriptions.get(kind);
+    if (subscription) subscription.dropped(names);
+    else if (names.length > 0) this.droppedEarly.add(kind);
   }
 }
 
-/**
- * Without the names that a cluster or listener needs: another datacenter has not answered yet. Envoy keeps the endpoints that it has,
- * or waits for them.
- */
+/** Omits the names that a cluster or listener needs, but that could not be encoded. Envoy keeps what it has of them. */
 function notComing(kind: Kind, names: readonly string[], resources: ResourceSet): readonly string[] {
   const whole = KINDS.find((one) => PARTS[one] === kind);
   if (names.length === 0 || !whole) return names;

@@ -1,5 +1,4 @@
 import type { Kind } from './messages';
-import type { Changes } from './subscription';
 
 /** A resource that Envoy has rejected. It keeps what it had before. */
 export interface Rejection {
@@ -19,18 +18,20 @@ export class Rejections {
     return [...this.known.values()];
   }
 
-  /** Envoy has answered a response, with an error if it has rejected something in it. */
-  answered(kind: Kind, { changed, removed }: Changes, error: string | undefined): void {
-    if (error === undefined && this.known.size === 0) return;
-    for (const name of [...changed.keys(), ...removed]) this.known.delete(`${kind}/${name}`);
-    if (error === undefined) return;
-    const reason = error.slice(0, REASON_LENGTH_MAX);
-    for (const name of culprits([...changed.keys()], error)) this.known.set(`${kind}/${name}`, { kind, name, reason });
+  add(kind: Kind, name: string, error: string): void {
+    this.known.set(`${kind}/${name}`, { kind, name, reason: error.slice(0, REASON_LENGTH_MAX) });
+  }
+
+  delete(kind: Kind, names: Iterable<string>): void {
+    if (this.known.size > 0) for (const name of names) this.known.delete(`${kind}/${name}`);
   }
 }
 
-/** Envoy takes over the other resources of a response. Most of its messages name those that are wrong. */
-function culprits(names: readonly string[], error: string): readonly string[] {
-  const named = names.filter((name) => error.includes(name));
-  return named.length > 0 ? named : names;
+/** Returns the invalid resource of a rejected response, if that is certain. Envoy names an invalid cluster or listener, but no route. */
+export function culpritOf(kind: Kind, names: readonly string[], error: string): string | undefined {
+  const isNamed = names.length > 1 && (kind === 'clusters' || kind === 'listeners');
+  const suspects = isNamed
+    ? names.filter((name) => error.includes(`"${name}"`) || error.includes(` ${name}: `))
+    : names;
+  return suspects.length === 1 ? suspects[0] : undefined;
 }

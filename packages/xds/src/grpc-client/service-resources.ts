@@ -33,6 +33,8 @@ export interface ServiceResources {
   /** What was read: the result stays the same until one of these changes. */
   readonly watch: readonly WatchKey[];
   readonly asked: readonly RemoteQuestion[];
+  /** These clusters have no endpoints so far, and lead to a datacenter that has not answered. */
+  readonly unknown: readonly string[];
   /** Why a part of the configuration has no effect. */
   readonly problems: readonly string[];
 }
@@ -48,9 +50,13 @@ export function serviceResources(service: StoredName, sources: ClientSources): S
   const clusters = [...chain.nodes.values()]
     .filter((node) => node.type === 'resolver')
     .map((node) => ({ node, name: clusterName(named(chain), node.target) }));
+  const unknown: string[] = [];
   const assignments = clusters.map(({ node, name }) => {
     const targets = [...(node.skipsTarget ? [] : [node.target]), ...node.failover].map((id) => reads.target(chain, id));
-    return [name, loadAssignment(name, targets, { locality: sources.locality, isHashed: isHashed(node) })] as const;
+    const known = targets.filter((target) => target !== undefined);
+    const assignment = loadAssignment(name, known, { locality: sources.locality, isHashed: isHashed(node) });
+    if (known.length < targets.length && (assignment.endpoints as readonly Message[]).length === 0) unknown.push(name);
+    return [name, assignment] as const;
   });
   const resources = {
     secrets: NOTHING,
@@ -59,7 +65,7 @@ export function serviceResources(service: StoredName, sources: ClientSources): S
     listeners: NOTHING,
     routes: new Map([[resourceName(service), routes(service, chain)]]),
   };
-  return { resources, watch: [...ENTRIES, ...reads.watch], asked: reads.asked, problems };
+  return { resources, watch: [...ENTRIES, ...reads.watch], asked: reads.asked, unknown, problems };
 }
 
 /** Entries that do not fit together have no effect: clients still find the instances. */
@@ -134,14 +140,15 @@ class InstanceReads {
 
   constructor(private readonly sources: Sources) {}
 
-  target(chain: DiscoveryChain, id: string): Target {
+  /** Returns undefined while the target's datacenter has not answered. */
+  target(chain: DiscoveryChain, id: string): Target | undefined {
     const { service, datacenter, peer, filter } = chain.targets.get(id)!;
     // They can be reached through mesh gateways only, with a proxy.
     if (peer !== '') return { instances: [], onlyPassing: false, isRemote: true };
     const isRemote = datacenter !== this.sources.datacenter;
     const instances = isRemote ? this.remote(datacenter, service) : this.own(service, partitionOfName(chain.service));
     const fits = filter.Filter === '' ? () => true : this.sources.compileFilter(filter.Filter);
-    return { instances: instances.filter(fits), onlyPassing: filter.OnlyPassing, isRemote };
+    return instances && { instances: instances.filter(fits), onlyPassing: filter.OnlyPassing, isRemote };
   }
 
   /** The client's partition sees a service of another one only if it is exported. */
@@ -153,9 +160,9 @@ class InstanceReads {
     return value;
   }
 
-  private remote(datacenter: string, service: StoredName): readonly CheckServiceNode[] {
+  private remote(datacenter: string, service: StoredName): readonly CheckServiceNode[] | undefined {
     const question = { datacenter, service, isDirect: true };
     this.asked.push(question);
-    return this.sources.remote?.answer(question) ?? [];
+    return this.sources.remote ? this.sources.remote.answer(question) : [];
   }
 }

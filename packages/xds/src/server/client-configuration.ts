@@ -26,6 +26,7 @@ export class ClientConfiguration {
   private readonly encoder = new ResourceEncoder();
   private readonly state: FollowedState;
   private readonly remote: RemoteInstances;
+  private endpoints: ResourceSet['endpoints'] = new Map();
   private problems = '';
 
   constructor(
@@ -35,8 +36,7 @@ export class ClientConfiguration {
     signal: AbortSignal,
   ) {
     this.state = new FollowedState(client, collaborators, signal);
-    const catalog = collaborators.catalogFor(() => client.token);
-    this.remote = new RemoteInstances(catalog, collaborators, signal, this.state.changed);
+    this.remote = new RemoteInstances(client.token, collaborators, signal, this.state);
   }
 
   /** The client has other targets. */
@@ -51,13 +51,25 @@ export class ClientConfiguration {
       const targets = this.client.targets().map((name) => ({ name, service: tenant.name(serviceOf(name)) }));
       const allowed = targets.filter(({ service }) => may(grant.authorizer, toRead.service(service)));
       const services = [...new Set(allowed.map(({ service }) => service))].map((one) => this.service(one, tables));
-      this.remote.follow(services.flatMap(({ asked }) => asked));
+      this.remote.follow(
+        services.flatMap(({ asked }) => asked),
+        grant.authorizer,
+      );
+      const watched = [services.flatMap(({ watch }) => watch)];
+      if (this.remote.isAwaiting) return watched;
       const listeners = new Map(allowed.map(({ name, service }) => [name, listener(name, service)]));
       const { resources, problems } = this.encoder.encode(merged(services, listeners));
       this.report([...services.flatMap((one) => one.problems), ...problems, ...hidden(targets, allowed, grant)]);
-      use(resources);
-      return [services.flatMap(({ watch }) => watch)];
+      use(this.withoutUnknown(resources, services));
+      return watched;
     });
+  }
+
+  /** A client keeps the endpoints that a response lacks, which it can have from an earlier stream. */
+  private withoutUnknown(resources: ResourceSet, services: readonly ServiceResources[]): ResourceSet {
+    const unknown = new Set(services.flatMap((one) => one.unknown).filter((name) => !this.endpoints.has(name)));
+    this.endpoints = new Map([...resources.endpoints].filter(([name]) => !unknown.has(name)));
+    return { ...resources, endpoints: this.endpoints };
   }
 
   private service(service: StoredName, tables: ReadTables): ServiceResources {

@@ -81,6 +81,9 @@ describe('the discovery service', () => {
     expect(first.resources.map(({ name }) => name)).toContain('local_app');
     const message = 'Error adding cluster local_app: wrong';
     send({ responseNonce: first.nonce, errorDetail: { message } });
+    const others = await next();
+    expect(others.resources).toEqual(first.resources.filter(({ name }) => name !== 'local_app'));
+    send({ responseNonce: others.nonce });
     await eventually('the report', async () => reports().length === 1);
     const resources = [{ kind: 'clusters', name: 'local_app', reason: message }];
     expect(reports()).toEqual([{ node: 'n1', proxy: 'web-sidecar-proxy', resources }]);

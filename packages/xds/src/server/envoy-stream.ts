@@ -1,7 +1,7 @@
 import { status } from '@grpc/grpc-js';
 import { type Grant } from '@tribune/acl';
 import { isAllowedByDefault, partitionOfName, type DefaultIntention } from '@tribune/model';
-import { messageOf } from '@tribune/platform';
+import { messageOf, type Timer } from '@tribune/platform';
 import type { DiscoveryProto, Received } from '@tribune/protocol';
 import { localName, readable, type StoredName } from '@tribune/tenancy';
 import { DeltaStream } from '../delta/delta-stream';
@@ -29,6 +29,8 @@ export interface EnvoyConnection {
 
 /** Without a reason, each abort would create an exception with a stack trace. */
 const CLOSED = new Error('the stream has ended');
+/** A port can become free, and a file can appear, without any change of the configuration. */
+const RETRY_MS = 30_000;
 
 /** The connection of one Envoy, from its first request to its end. */
 export class EnvoyStream {
@@ -36,6 +38,7 @@ export class EnvoyStream {
   private readonly ended = new AbortController();
   private proxy = '';
   private report: RejectionReport | undefined;
+  private retry: Timer | undefined;
 
   constructor(
     private readonly envoy: EnvoyConnection,
@@ -45,6 +48,7 @@ export class EnvoyStream {
 
   /** Envoy has gone away. */
   close(): void {
+    this.retry?.cancel();
     this.ended.abort(CLOSED);
   }
 
@@ -60,8 +64,19 @@ export class EnvoyStream {
     this.delta.receive(request);
     if (this.delta.wantsTooMany(request.kind))
       return this.fail(status.RESOURCE_EXHAUSTED, `the proxy has subscribed to too many ${request.kind}`);
-    if (request.nonce !== '') this.report?.replace(this.delta.rejections.all);
+    if (request.nonce !== '' || request.unsubscribe.length > 0) this.noteRejections();
     this.send();
+  }
+
+  private noteRejections(): void {
+    const { all } = this.delta.rejections;
+    this.report?.replace(all);
+    if (all.length === 0) return;
+    this.retry ??= this.collaborators.clock.setTimer(RETRY_MS, () => {
+      this.retry = undefined;
+      this.delta.retry();
+      this.send();
+    });
   }
 
   private async follow(wire: Received<DiscoveryProto['Node']>): Promise<void> {

@@ -1,5 +1,4 @@
 import { canReadEntry, enforce, may, toRead, toWrite, type Authorizer, type Grant } from '@tribune/acl';
-import type { Logger, Random } from '@tribune/platform';
 import {
   identityOf,
   proxyState,
@@ -10,7 +9,6 @@ import {
   type Sources,
 } from '@tribune/mesh';
 import { partitionOfName } from '@tribune/model';
-import type { CatalogApi } from '@tribune/protocol';
 import type { ReadTables } from '@tribune/state-store';
 import { displayName, localName, readable, type StoredName } from '@tribune/tenancy';
 import { ResourceEncoder } from '../codec/resource-encoder';
@@ -20,14 +18,11 @@ import type { ResourceLists } from '../resources/resource-lists';
 import { listsOf, named, namedEndpoints } from '../resources/resources';
 import { FollowedState, type StateCollaborators } from './followed-state';
 import { HeldCertificates, type LeafSource } from './held-certificates';
-import { RemoteInstances } from './remote-instances';
+import { withGuesses, withProvisional } from './provisional';
+import { RemoteInstances, type RemoteCollaborators } from './remote-instances';
 
-export interface XdsCollaborators extends StateCollaborators {
+export interface XdsCollaborators extends StateCollaborators, RemoteCollaborators {
   readonly leaves: LeafSource;
-  /** Also passes on questions to other datacenters. */
-  readonly catalogFor: (token: () => string) => CatalogApi;
-  readonly random: Random;
-  readonly logger: Logger;
 }
 
 export type XdsOptions = Omit<Sources, 'tables' | 'allTables' | 'access' | 'remote' | 'revision' | 'isLive'>;
@@ -41,7 +36,7 @@ export interface ProxyKey {
 }
 
 interface Update extends Pick<ProxyResult, 'watchGroups'> {
-  /** This is undefined while the proxy is not registered or a certificate is missing. */
+  /** This is undefined while the proxy is not registered, or a certificate or an answer is awaited. */
   readonly resources: ResourceSet | undefined;
 }
 
@@ -75,12 +70,7 @@ export class ProxyConfiguration {
     };
     const holder = { changed: inFull(state.changed), resume: inFull(state.resume), end: state.end };
     this.certificates = new HeldCertificates(collaborators, token, signal, holder);
-    this.remote = new RemoteInstances(
-      collaborators.catalogFor(() => token),
-      collaborators,
-      signal,
-      holder.changed,
-    );
+    this.remote = new RemoteInstances(token, collaborators, signal, holder);
   }
 
   /** Calls `use` with every new configuration. Rejects when the token may not, or no longer, act for the proxy. */
@@ -109,8 +99,12 @@ export class ProxyConfiguration {
     const readable = { tables, allTables: this.collaborators.view.tables, access: accessOf(grant.authorizer) };
     const sources = { ...options, ...readable, revision, remote, isLive: true };
     const { state, watchGroups, asked } = proxyState(sources, proxy.node, proxy.id);
-    remote.follow(asked);
-    const made = state && this.resources(state, grant);
+    const guess = asked.every((question) => remote.answer(question))
+      ? undefined
+      : proxyState({ ...sources, remote: withGuesses(remote, sources, grant.authorizer) }, proxy.node, proxy.id);
+    remote.follow(guess ? [...asked, ...guess.asked] : asked, grant.authorizer);
+    const made = state && this.resources(state, guess?.state, grant);
+    if (guess) return { resources: made?.resources, watchGroups: [...watchGroups, ...guess.watchGroups] };
     if (made) this.last = { tables, authorizer: grant.authorizer, watchGroups, endpoints: made.endpoints };
     return { resources: made?.resources, watchGroups };
   }
@@ -122,21 +116,23 @@ export class ProxyConfiguration {
     if (instance) enforce(grant, toWrite.service(identityOf(instance)));
   }
 
-  /** Returns undefined while a certificate is missing. */
+  /** Returns undefined while a certificate, the roots or an answer are awaited. */
   private resources(
     state: ProxyState,
+    guess: ProxyState | undefined,
     { authorizer }: Grant,
   ): (Pick<Update, 'resources'> & Pick<Configured, 'endpoints'>) | undefined {
     // All proxies share the certificates, so their source does not ask who may have them.
     const mayPresent = ({ service }: CertificateOwner): boolean => may(authorizer, toWrite.identity(service));
     const needed = certificatesNeeded(state);
     const certificates = this.certificates.of(needed.filter(mayPresent));
-    if (!certificates) return undefined;
+    if (!certificates || state.roots.length === 0 || this.remote.isAwaiting) return undefined;
     const refused = needed.filter((owner) => !mayPresent(owner)).map(refusal);
     const lists = listsOf(state, certificates, this.proxy.envoyVersion);
     const { resources, problems } = this.encoder.encode(named(lists));
     this.report([...state.problems, ...refused, ...problems].join('; '));
-    return { resources, endpoints: lists.endpoints };
+    const guessed = guess && named(listsOf(guess, certificates, this.proxy.envoyVersion));
+    return { resources: guessed ? withProvisional(resources, guessed) : resources, endpoints: lists.endpoints };
   }
 
   private report(problems: string): void {

@@ -1,8 +1,8 @@
 import { Writer } from 'protobufjs/minimal';
-import { TYPE_NAMES } from '../codec/resource-encoder';
 import type { DiscoveryProto, Received, Sent } from '@tribune/protocol';
 import type { Tenant } from '@tribune/tenancy';
-import { KINDS, type DeltaRequest, type DeltaResponse, type Kind } from '../delta/messages';
+import { KINDS, TYPE_NAMES, type DeltaRequest, type DeltaResponse, type Kind } from '../delta/messages';
+import { outdated } from '../delta/versions';
 import type { WholeRequest, WholeResponse } from '../grpc-client/whole-state-stream';
 
 const URL_PREFIX = 'type.googleapis.com/';
@@ -44,8 +44,26 @@ export function responseToWire({
   return { systemVersionInfo: undefined, resources, removedResources: removed, typeUrl, nonce };
 }
 
+/** Returns undefined for a type that this version does not know. */
+export function responseFromWire(wire: Received<DiscoveryProto['DeltaDiscoveryResponse']>): DeltaResponse | undefined {
+  const kind = KIND_OF[wire.typeUrl];
+  const changed = new Map(
+    wire.resources.map(({ name, version, resource }) => [name, { version, bytes: resource!.value, parts: [] }]),
+  );
+  return kind && { kind, nonce: wire.nonce, changed, removed: wire.removedResources };
+}
+
 /** The tag of a field whose value has a length. */
 const field = (number: number): number => (number << 3) | 2;
+
+/** Returns a request in which these initial versions match no resource. In protobuf, the last entry for a key counts. */
+export function withOutdated(request: Buffer, versions: ReadonlyMap<string, string>): Buffer {
+  if (versions.size === 0) return request;
+  const writer = Writer.create();
+  for (const [name, version] of versions)
+    writer.uint32(field(5)).fork().uint32(field(1)).string(name).uint32(field(2)).string(outdated(version)).ldelim();
+  return Buffer.concat([request, writer.finish()]);
+}
 
 /** Returns the bytes of {@link responseToWire}, without the two copies of the message that the generated codec needs. */
 export function responseBytes({ kind, nonce, changed, removed }: DeltaResponse): Uint8Array {

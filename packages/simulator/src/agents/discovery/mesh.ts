@@ -9,6 +9,12 @@ const SERVICE = 'gate';
 /** A resolver redirects this upstream to one of the targets. */
 const UPSTREAM = 'front';
 const TARGETS = ['blue', 'green', UPSTREAM];
+/** The proxy rejects the cluster of this upstream. */
+const INVALID = {
+  Kind: 'service-resolver',
+  Name: 'spare',
+  LoadBalancer: { Policy: 'least_request', LeastRequestConfig: { ChoiceCount: 1 } },
+};
 const CALLERS = ['cart', 'search', 'report'];
 
 /** Changes intentions and routes, and checks whom a proxy admits and where it sends its calls. */
@@ -25,9 +31,13 @@ export class Mesh {
 
   async start(agent: Agent): Promise<void> {
     const { world } = this;
-    const Upstreams = ['web', UPSTREAM].map((DestinationName, at) => ({ DestinationName, LocalBindPort: 9100 + at }));
+    const Upstreams = ['web', UPSTREAM, INVALID.Name].map((DestinationName, at) => ({
+      DestinationName,
+      LocalBindPort: 9100 + at,
+    }));
     const body = { Name: SERVICE, Port: 80, Connect: { SidecarService: { Proxy: { Upstreams } } } };
     await world.insist({ line: 'PUT /agent/service/register', body, agent });
+    await world.insist({ line: 'PUT /config', body: INVALID });
     const { text } = await world.insist({ line: 'GET /connect/ca/roots' });
     this.trustDomain = (JSON.parse(text) as { TrustDomain: string }).TrustDomain;
     const sidecar = new Sidecar(SERVICE, world.cluster.namespace);

@@ -1,6 +1,8 @@
 import type { ResolverNode } from '@tribune/config-entry';
 import { failoverOrder, type CommonState, type Upstream, type UpstreamTarget } from '@tribune/mesh';
 
+export const FAILOVER_PREFIX = 'failover-target~';
+
 /** The Envoy cluster of one target. */
 export interface TargetCluster {
   readonly name: string;
@@ -41,7 +43,7 @@ export const resolverClusters = (
       const others = upstream.isExported ? [] : failoverOrder(upstream, node, locality);
       const hasFailover = others.length > 0;
       const members = (hasFailover && node.skipsTarget ? others : [node.target, ...others]).map((id, place) => ({
-        name: hasFailover ? `failover-target~${place}~${name}` : name,
+        name: hasFailover ? `${FAILOVER_PREFIX}${place}~${name}` : name,
         target: upstream.targets.get(id)!,
       }));
       return { name, node, members, hasFailover };

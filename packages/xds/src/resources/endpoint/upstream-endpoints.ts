@@ -11,7 +11,7 @@ import { loadAssignment, nearestFirst } from './load-assignment';
 /** All callers of a service share its endpoints, whatever their own settings are. */
 const assignments = new Variants<Message>();
 
-/** The instances behind each cluster of an upstream. Envoy waits for those that are not known yet. */
+/** The instances behind each cluster of an upstream. Those that are not known yet are left out. */
 export function upstreamEndpoints(upstream: Upstream, state: CommonState): readonly Endpoints[] {
   const own = ownCluster(upstream);
   return resolverClusters(upstream, state)

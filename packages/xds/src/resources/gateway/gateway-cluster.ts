@@ -1,5 +1,5 @@
 import { isHashBased, type LoadBalancer } from '@tribune/config-entry';
-import type { Endpoint, GatewayState } from '@tribune/mesh';
+import type { Endpoint, GatewayState, MaybeKnown } from '@tribune/mesh';
 import { adsSource } from '../cluster/ads';
 import { loadBalancing } from '../cluster/load-balancer';
 import { foundByName, hasNames } from '../cluster/named-endpoints';
@@ -9,7 +9,7 @@ const CONNECT_TIMEOUT_MS = 5_000;
 
 export interface GatewayClusterOptions {
   readonly name: string;
-  readonly endpoints: readonly Endpoint[];
+  readonly endpoints: MaybeKnown<readonly Endpoint[]>;
   /** 0: as the gateway's settings say. */
   readonly connectTimeoutNs: number;
   readonly loadBalancer: LoadBalancer | null;
@@ -25,7 +25,7 @@ export function gatewayCluster(options: GatewayClusterOptions, state: GatewaySta
     connectTimeout: connectTimeoutNs > 0 ? seconds(connectTimeoutNs) : defaultConnectTimeout(state),
     outlierDetection: {},
     upstreamConnectionOptions: isRemote ? keepalive(state) : undefined,
-    ...(hasNames(endpoints)
+    ...(endpoints && hasNames(endpoints)
       ? foundByName(name, endpoints, state, state.settings.EnvoyDnsDiscoveryType)
       : foundByEnvoy(state)),
     ...loadBalancing(loadBalancer),

@@ -25,9 +25,9 @@ export function meshGatewayResources(state: MeshGatewayState): ResourceLists {
   const own = {
     ...NO_RESOURCES,
     clusters: clusters.map((one) => limitedCluster(one, state)),
-    endpoints: clusters
-      .filter(({ endpoints }) => !hasNames(endpoints))
-      .map(({ name, endpoints }) => loadAssignment(name, endpoints)),
+    endpoints: clusters.flatMap(({ name, endpoints }) =>
+      endpoints && !hasNames(endpoints) ? [loadAssignment(name, endpoints)] : [],
+    ),
     listeners: state.bindings.map((binding) => gatewayListener(binding, state)),
   };
   return together([own, ...state.exported.map((service) => exportedResources(service, state))]);

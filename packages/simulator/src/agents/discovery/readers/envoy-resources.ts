@@ -34,6 +34,13 @@ export const healthyEndpoints = (assignment: Buffer): Found[] =>
     .filter((endpoint) => valuesAt<number>(endpoint, 2)[0] === HEALTHY)
     .map((endpoint) => ({ address: textAt(endpoint, 1, 1, 1, 2), weight: valuesAt<number>(endpoint, 4, 1)[0] }));
 
+/** Reads a cluster's `eds_cluster_config`. */
+export const needsEndpoints = (cluster: Buffer): boolean => valuesAt(cluster, 3).length > 0;
+
+/** Reads `least_request_lb_config.choice_count`. */
+export const hasTooFewChoices = (cluster: Buffer): boolean =>
+  valuesAt<number>(cluster, 37, 1, 1).some((count) => count < 2);
+
 /** Reads `typed_config.value` of the `filter_chains.filters` with this name. */
 const filtersOf = (listener: Buffer, name: string): Buffer[] =>
   valuesAt(listener, 3, 3)
