@@ -13,7 +13,7 @@ export const session = scenario('session', 'dev', (t, f) => {
   t('create empty object', 'PUT /v1/session/create', { body: {}, capture: { d2: 'ID' } });
   t('info of empty object', 'GET /v1/session/info/{{d2}}');
   t('create full', 'PUT /v1/session/create', {
-    body: { Name: 'full', TTL: '30s', LockDelay: '5s', Behavior: 'delete', Checks: ['serfHealth'] },
+    body: { Name: 'full', TTL: '30m', LockDelay: '5s', Behavior: 'delete', Checks: ['serfHealth'] },
     capture: { d3: 'ID' },
   });
   t('info of full', 'GET /v1/session/info/{{d3}}');
@@ -38,7 +38,7 @@ export const session = scenario('session', 'dev', (t, f) => {
   });
   t('info of nanosecond lock delay', 'GET /v1/session/info/{{d7}}');
   t('lower case fields', 'PUT /v1/session/create', {
-    body: { name: 'low', ttl: '15s', lockdelay: '1s', behavior: 'release' },
+    body: { name: 'low', ttl: '15m', lockdelay: '1s', behavior: 'release' },
     capture: { d8: 'ID' },
   });
   t('info of lower case fields', 'GET /v1/session/info/{{d8}}');

@@ -75,7 +75,7 @@ export const agent = scenario('agent', 'dev', (t, f) => {
       TaggedAddresses: { lan: { Address: '10.5.0.1', Port: 8000 }, wan: { Address: '5.5.5.5', Port: 80 } },
       EnableTagOverride: true,
       Weights: { Passing: 7, Warning: 3 },
-      Check: { TTL: '30s', Notes: 'n', Status: 'warning' },
+      Check: { TTL: '30m', Notes: 'n', Status: 'warning' },
     },
   });
   t('service full', 'GET /v1/agent/service/full1');
@@ -89,7 +89,7 @@ export const agent = scenario('agent', 'dev', (t, f) => {
   t('service changed', 'GET /v1/agent/service/full1');
   t('checks stay after re-registration', 'GET /v1/agent/checks?filter=ServiceID%20%3D%3D%20full1');
   t('register replacing checks', `${reg}?replace-existing-checks`, {
-    body: { ID: 'full1', Name: 'full', Port: 8001, Checks: [{ CheckID: 'other', TTL: '10s' }] },
+    body: { ID: 'full1', Name: 'full', Port: 8001, Checks: [{ CheckID: 'other', TTL: '10m' }] },
   });
   t('checks were replaced', 'GET /v1/agent/checks?filter=ServiceID%20%3D%3D%20full1');
   t('several checks', reg, {
@@ -97,8 +97,8 @@ export const agent = scenario('agent', 'dev', (t, f) => {
       ID: 'multi',
       Name: 'multi',
       Port: 1,
-      Checks: [{ TTL: '10s' }, { TTL: '20s', Name: 'named' }, { CheckID: 'own-id', TTL: '30s', Notes: 'own' }],
-      Check: { TTL: '40s' },
+      Checks: [{ TTL: '10m' }, { TTL: '20m', Name: 'named' }, { CheckID: 'own-id', TTL: '30m', Notes: 'own' }],
+      Check: { TTL: '40m' },
     },
   });
   t('ids of several checks', 'GET /v1/agent/checks?filter=ServiceID%20%3D%3D%20multi', {
@@ -112,15 +112,15 @@ export const agent = scenario('agent', 'dev', (t, f) => {
       port: 5,
       enable_tag_override: true,
       tagged_addresses: { lan: { address: '1.2.3.4', port: 5 } },
-      check: { ttl: '10s', deregister_critical_service_after: '10m' },
+      check: { ttl: '10m', deregister_critical_service_after: '10m' },
     },
   });
   t('snake case registration with a field only config files know', reg, {
-    body: { name: 'snake2', check: { ttl: '10s', success_before_passing: 1 } },
+    body: { name: 'snake2', check: { ttl: '10m', success_before_passing: 1 } },
   });
   t('snake case read back', 'GET /v1/agent/service/snake');
   t('camel case check keys', reg, {
-    body: { Name: 'camel', Check: { TTL: '10s', DeregisterCriticalServiceAfter: '10m' } },
+    body: { Name: 'camel', Check: { TTL: '10m', DeregisterCriticalServiceAfter: '10m' } },
   });
   t('no name', reg, { body: { ID: 'x' } });
   t('empty body', reg, { body: '' });
@@ -136,12 +136,12 @@ export const agent = scenario('agent', 'dev', (t, f) => {
   t('tcp check without interval', reg, { body: { Name: 'x', Check: { TCP: '{{STUB}}' } } });
   t('check of no kind', reg, { body: { Name: 'x', Check: { Interval: '10s' } } });
   t('ttl with interval', reg, {
-    body: { Name: 'x', Check: { TTL: '10s', Interval: '10s', HTTP: 'http://{{STUB}}/ok' } },
+    body: { Name: 'x', Check: { TTL: '10m', Interval: '10s', HTTP: 'http://{{STUB}}/ok' } },
   });
-  t('bad check status', reg, { body: { Name: 'x', Check: { TTL: '10s', Status: 'sleepy' } } });
-  t('negative timeout', reg, { body: { Name: 'x', Check: { TTL: '10s', Timeout: '-1s' } } });
+  t('bad check status', reg, { body: { Name: 'x', Check: { TTL: '10m', Status: 'sleepy' } } });
+  t('negative timeout', reg, { body: { Name: 'x', Check: { TTL: '10m', Timeout: '-1s' } } });
   t('deregister after too short', reg, {
-    body: { Name: 'dereg-short', Check: { TTL: '10s', DeregisterCriticalServiceAfter: '1s' } },
+    body: { Name: 'dereg-short', Check: { TTL: '10m', DeregisterCriticalServiceAfter: '1s' } },
   });
   t('docker check', reg, { body: { Name: 'x', Check: { DockerContainerID: 'abc', Args: ['true'], Interval: '10s' } } });
   t('name with a dot', reg, { body: { Name: 'dot.ted' } });
@@ -214,7 +214,7 @@ export const agent = scenario('agent', 'dev', (t, f) => {
 
 export const alias = scenario('alias', 'dev', (t, f) => {
   f('aliased service', reg, {
-    body: { ID: 'svc2', Name: 'svc2', Port: 2, Check: { CheckID: 'svc2c', TTL: '60s', Status: 'passing' } },
+    body: { ID: 'svc2', Name: 'svc2', Port: 2, Check: { CheckID: 'svc2c', TTL: '60m', Status: 'passing' } },
   });
   t('alias of a service', chk, { body: { ID: 'al1', Name: 'alias', AliasService: 'svc2' } });
   t('alias follows the service', 'GET /v1/agent/checks?filter=CheckID%20%3D%3D%20al1', {

@@ -379,13 +379,13 @@ export const kinds = scenario('check-kinds', 'dev', (t, f) => {
     },
   });
   t('success before passing of a ttl', chk, {
-    body: { ID: 'ck-ttl', Name: 'ttl', TTL: '60s', SuccessBeforePassing: 2 },
+    body: { ID: 'ck-ttl', Name: 'ttl', TTL: '60m', SuccessBeforePassing: 2 },
   });
-  t('output size', chk, { body: { ID: 'ck-out', Name: 'out', TTL: '60s', OutputMaxSize: 10 } });
+  t('output size', chk, { body: { ID: 'ck-out', Name: 'out', TTL: '60m', OutputMaxSize: 10 } });
   f('long output', 'PUT /v1/agent/check/pass/ck-out?note=0123456789abcdef');
   t('output was cut to its size', one('ck-out'));
-  t('negative output size', chk, { body: { ID: 'ck-bad', Name: 'bad', TTL: '60s', OutputMaxSize: -1 } });
-  t('alias with ttl', chk, { body: { ID: 'ck-bad', Name: 'bad', AliasService: 'ck', TTL: '60s' } });
+  t('negative output size', chk, { body: { ID: 'ck-bad', Name: 'bad', TTL: '60m', OutputMaxSize: -1 } });
+  t('alias with ttl', chk, { body: { ID: 'ck-bad', Name: 'bad', AliasService: 'ck', TTL: '60m' } });
   t('snake case options', chk, {
     body: {
       id: 'ck-sn',
