@@ -21,6 +21,7 @@ export {
   renewAndRead,
 } from './api/state';
 export {
+  type DeltaStep,
   type FeedEvent,
   type FeedRequest,
   type FeedStream,

@@ -23,7 +23,7 @@ export interface WatchLimits extends SubjectLimits, SubjectsLimits {
 export const watchDefaults: WatchLimits = {
   watchesMax: 50_000,
   subjectsMax: 50_000,
-  deltasMax: 256,
+  deltasMax: 2_048,
   deltaBytesMax: 4 << 20,
   idleMs: 60_000,
   catchUpMs: 5_000,

@@ -8,6 +8,7 @@ import {
   type Sender,
   type Watch,
   type WatchEvent,
+  type WatchOptions,
 } from '@tribune/protocol';
 import { DEFAULT_TENANT, qualify } from '@tribune/tenancy';
 import type { RemoteSubject, SharedWatches } from './shared-watches';
@@ -35,33 +36,36 @@ export function otherDatacenter(
   keyOf: (what: string) => string,
 ): CatalogApi {
   if (!catalog) throw new ApiError({ code: 'NOT_FOUND' }, 'No path to datacenter');
-  /** `ids` are those of an item, and of a key. */
   const watch = <Item, Key>(
-    what: string,
-    open: RemoteSubject<Item, Key>['open'],
-    ids: Pick<RemoteSubject<Item, Key>, 'idOf' | 'idOfKey'>,
+    subject: Omit<RemoteSubject<Item, Key>, 'open'>,
+    open: (from: WatchOptions, signal: AbortSignal) => Watch<WatchEvent<Item, Key>>,
+    { fromRevision, history, isStale }: WatchOptions,
     signal: AbortSignal,
-  ): Watch<WatchEvent<Item, Key>> => watches.watch({ name: keyOf(what), open, ...ids }, signal);
+  ): Watch<WatchEvent<Item, Key>> =>
+    // A shared subscription begins with a snapshot, which suffices for DNS but not for a client that resumes.
+    fromRevision && !isStale
+      ? open({ datacenter, fromRevision, history }, signal)
+      : watches.watch({ ...subject, name: keyOf(subject.name), open: (either) => open({ datacenter }, either) }, signal);
   const shared: Pick<CatalogApi, 'watch' | 'watchServices' | 'watchNodes'> = {
-    watch: (service, { connect = false, kind, tenant }, signal) =>
+    watch: (service, { connect = false, kind, tenant, ...position }, signal) =>
       watch(
-        watchName(service, { connect, kind, tenant }),
-        (either) => catalog.watch(service, { datacenter, connect, tenant, ...(kind && { kind }) }, either),
-        INSTANCE_IDS,
+        { name: watchName(service, { connect, kind, tenant }), ...INSTANCE_IDS },
+        (from, either) => catalog.watch(service, { ...from, connect, tenant, ...(kind && { kind }) }, either),
+        position,
         signal,
       ),
-    watchServices: ({ tenant = DEFAULT_TENANT }, signal) =>
+    watchServices: ({ tenant = DEFAULT_TENANT, ...position }, signal) =>
       watch(
-        qualify(tenant, 'services'),
-        (either) => catalog.watchServices({ datacenter, tenant }, either),
-        NAME_IDS,
+        { name: qualify(tenant, 'services'), ...NAME_IDS },
+        (from, either) => catalog.watchServices({ ...from, tenant }, either),
+        position,
         signal,
       ),
-    watchNodes: ({ node, tenant = DEFAULT_TENANT }, signal) =>
+    watchNodes: ({ node, tenant = DEFAULT_TENANT, ...position }, signal) =>
       watch(
-        `node/${node?.toLowerCase() ?? qualify(tenant, '')}`,
-        (either) => catalog.watchNodes({ datacenter, tenant, ...(node !== undefined && { node }) }, either),
-        NODE_IDS,
+        { name: `node/${node?.toLowerCase() ?? qualify(tenant, '')}`, ...NODE_IDS },
+        (from, either) => catalog.watchNodes({ ...from, tenant, ...(node !== undefined && { node }) }, either),
+        position,
         signal,
       ),
   };

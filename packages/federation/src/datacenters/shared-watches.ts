@@ -12,7 +12,7 @@ export interface RemoteSubject<Item, Key> {
 }
 
 /** Changes that wait for a slow watcher. With more it gets a snapshot instead. */
-const BACKLOG_MAX = 64;
+const BACKLOG_MAX = 2_048;
 
 /** Watches of other datacenters. Those of the same thing share one subscription, which ends with the last of them. */
 export class SharedWatches {

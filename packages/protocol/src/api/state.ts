@@ -116,7 +116,14 @@ export type FeedEvent =
       readonly first: boolean;
       readonly last: boolean;
     }
-  | { readonly kind: 'deltas'; readonly id: number; readonly revision: number; readonly rows: Uint8Array }
+  | {
+      readonly kind: 'deltas';
+      readonly id: number;
+      readonly revision: number;
+      readonly rows: Uint8Array;
+      /** A subscription to `all` learns which revision has made each change. */
+      readonly steps?: readonly DeltaStep[] | undefined;
+    }
   /** The subscriber's rows of this subscription are still current. */
   | { readonly kind: 'resumed'; readonly id: number }
   /** The token exists. `terms` are its permissions, which never change: the server refuses the token instead. */
@@ -142,6 +149,12 @@ export type FeedEvent =
       /** The server's `kv_max_value_size`, if that is below the default. */
       readonly valueBytesMax?: number;
     };
+
+/** A revision, and the number of consecutive deltas that belong to it. */
+export interface DeltaStep {
+  readonly revision: number;
+  readonly count: number;
+}
 
 export interface FeedStream extends AsyncIterable<FeedEvent> {
   send(request: FeedRequest): void;

@@ -1,6 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { CodedError } from '@tribune/platform';
 import type {
+  DeltaStep,
   FeedEvent,
   FeedRequest,
   FenceResult,
@@ -158,7 +159,7 @@ export function feedEventToWire(event: FeedEvent, lastContactMs?: number): Sent<
     case 'snapshot':
       return { snapshot: { ...event, checksum: snapshotChecksum(event) } };
     case 'deltas':
-      return { deltas: event };
+      return { deltas: { id: event.id, revision: event.revision, rows: event.rows, steps: event.steps ?? [] } };
     case 'resumed':
       return { resumed: event };
     case 'granted':
@@ -185,10 +186,17 @@ export function feedEventToWire(event: FeedEvent, lastContactMs?: number): Sent<
   }
 }
 
+const stepFromWire = ({ revision, count }: Received<StateProto['DeltaStep']>): DeltaStep => ({
+  revision: indexFromWire(String(revision), 'deltas.steps.revision'),
+  count,
+});
+
 export function feedEventFromWire(wire: Received<StateProto['FeedEvent']>): FeedEvent {
   if (wire.deltas) {
     const { id, rows } = wire.deltas;
-    return { kind: 'deltas', id, rows, revision: indexFromWire(String(wire.deltas.revision), 'deltas.revision') };
+    const revision = indexFromWire(String(wire.deltas.revision), 'deltas.revision');
+    const steps = wire.deltas.steps?.length ? wire.deltas.steps.map(stepFromWire) : undefined;
+    return { kind: 'deltas', id, rows, revision, steps };
   }
   if (wire.progress) {
     const { lastContactMs, history, defaultPolicy, intentionPolicy, fenceId, sharedIndexes, valueBytesMax } =

@@ -1,5 +1,5 @@
 import { assert } from '@tribune/platform';
-import type { FeedEvent, Topic } from '@tribune/protocol';
+import type { DeltaStep, FeedEvent, Topic } from '@tribune/protocol';
 import { decodeDeltas } from '../encoding/delta-codec';
 import { putRow } from '../snapshot/restore';
 import { Tables } from '../tables/tables';
@@ -21,6 +21,8 @@ interface Subscription {
   version: number;
   /** Changes since the last progress event; the rows of a snapshot come first. */
   pending: Delta[];
+  /** The revisions of those changes (full replicas). */
+  steps: DeltaStep[];
   /** The snapshot of a full replica, collected beside the current tables. */
   staging: Tables;
   /** Ids of the rows of this subscription (partial replicas). */
@@ -71,6 +73,7 @@ export class Replica {
       isShown: false,
       version: 0,
       pending: [],
+      steps: [],
       staging: this.tables,
       held: new Set(),
     });
@@ -129,6 +132,7 @@ export class Replica {
     this.goesBack = false;
     for (const subscription of this.subscriptions.values()) {
       subscription.pending = [];
+      subscription.steps = [];
       if (this.scope === 'partial' || subscription.stage !== 'live') subscription.stage = 'waiting';
       this.track(subscription);
     }
@@ -139,7 +143,7 @@ export class Replica {
     const subscription = this.subscriptions.get(event.id);
     if (!subscription) return;
     if (event.kind === 'snapshot') this.fill(subscription, event);
-    else if (event.kind === 'deltas') this.take(subscription, decodeDeltas(event.rows));
+    else if (event.kind === 'deltas') this.take(subscription, event);
     else if (event.kind === 'resumed' && subscription.isShown) subscription.stage = 'live';
     this.received.add(subscription);
     this.track(subscription);
@@ -166,8 +170,10 @@ export class Replica {
   }
 
   /** Deltas before the last chunk of a snapshot are included in it. */
-  private take(subscription: Subscription, deltas: readonly Delta[]): void {
-    if (subscription.stage === 'filled' || subscription.stage === 'live') subscription.pending.push(...deltas);
+  private take(subscription: Subscription, { rows, steps = [] }: FeedEvent & { kind: 'deltas' }): void {
+    if (subscription.stage !== 'filled' && subscription.stage !== 'live') return;
+    subscription.pending.push(...decodeDeltas(rows));
+    subscription.steps.push(...steps);
   }
 
   private show({ revision, sharedIndexes }: FeedEvent & { kind: 'progress' }): void {
@@ -209,17 +215,29 @@ export class Replica {
 
   private showFull(revision: number): void {
     for (const subscription of this.subscriptions.values()) {
-      const { pending, staging } = subscription;
+      const { pending, steps, staging } = subscription;
       if (subscription.stage !== 'filled' && subscription.stage !== 'live') continue;
       subscription.pending = [];
-      const changes = applyAll(staging, pending);
-      if (subscription.stage === 'live') return this.view.advance(revision, changes);
+      subscription.steps = [];
+      if (subscription.stage === 'live') return this.replay(pending, steps, revision);
+      applyAll(staging, pending);
       subscription.stage = 'live';
       subscription.isShown = true;
       this.goesBack = false;
       this.tables = staging;
       this.view.replace(staging, revision);
     }
+  }
+
+  /** Shows one revision after the other, as the state machine does, so that streams get every change. */
+  private replay(deltas: readonly Delta[], steps: readonly DeltaStep[], last: number): void {
+    let at = 0;
+    for (const { revision, count } of steps) {
+      if (revision === last) break;
+      this.view.advance(revision, applyAll(this.tables, deltas.slice(at, at + count)));
+      at += count;
+    }
+    this.view.advance(last, applyAll(this.tables, deltas.slice(at)));
   }
 }
 

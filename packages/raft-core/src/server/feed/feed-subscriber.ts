@@ -333,7 +333,8 @@ export class FeedSubscriber implements FeedStream {
         : batch.rows(key, position, visible);
       if (!rows) continue;
       this.charge?.(this.tokens?.clientOf(tokenId), rows.length);
-      yield { kind: 'deltas', id, revision: batch.last, rows };
+      const steps = key === ALL ? batch.steps(position, visible) : undefined;
+      yield { kind: 'deltas', id, revision: batch.last, rows, steps };
     }
   }
 

@@ -1,4 +1,5 @@
 import { withinHeap, withinMemory } from '@tribune/platform';
+import type { DeltaStep } from '@tribune/protocol';
 import { encodeDeltas, type Delta } from '@tribune/state-store';
 import { ALL } from './topic-registry';
 
@@ -37,6 +38,14 @@ export class Batch {
     if (select || position > this.after || !this.encoded) return this.encode(topic, position, select);
     if (!this.encoded.has(topic)) this.encoded.set(topic, this.encode(topic, this.after));
     return this.encoded.get(topic);
+  }
+
+  /** Divides the {@link rows} of the whole state among their revisions. */
+  steps(position: number, select?: Select): readonly DeltaStep[] {
+    return this.revisions
+      .filter(({ revision }) => revision > position)
+      .map(({ revision, deltas }) => ({ revision, count: (select?.(deltas) ?? deltas).length }))
+      .filter(({ count }) => count > 0);
   }
 
   /** Frees the encodings. From now on, each subscriber that needs this batch has it encoded again. */
