@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import type { INestApplicationContext } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { sleep, type Startable, type Telemetry } from '@tribune/platform';
-import { unavailable, type PeerCalls } from '@tribune/protocol';
+import { unavailable, type PeerCalls, type ServedExchange } from '@tribune/protocol';
 import { Datacenters, PeerAcceptor, Peers, PeerStreams, SingleTasks, TokenLookup } from '@tribune/federation';
 import { ClientLimits } from '@tribune/client-limits';
 import { askedState, RequestBudget, TenancySwitch } from '@tribune/replica';
@@ -35,6 +35,8 @@ export interface CatalogApi extends Startable {
   readonly peerCalls: PeerCalls;
   /** Serves a connection on which another agent passes requests on. */
   accept(connection: Duplex): void;
+  /** The same for a stream of requests. */
+  serve(exchange: ServedExchange): void;
   /** Takes over what can change at run time: the limit of connections, profiles, and the configuration that is shown. */
   reload(settings: CatalogApiSettings): void;
 }
@@ -85,6 +87,9 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
     },
     accept(connection) {
       if (!relayed?.adopt(connection)) throw unavailable('the HTTP API of this server is not running');
+    },
+    serve(exchange) {
+      if (!relayed?.serve(exchange)) throw unavailable('the HTTP API of this server is not running');
     },
     async start() {
       if (server) return;

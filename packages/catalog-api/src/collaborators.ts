@@ -13,7 +13,7 @@ import type {
   Telemetry,
   TransportSecurity,
 } from '@tribune/platform';
-import type { AgentApi, AuthorityApi, JournalApi, MembershipApi, StateApi } from '@tribune/protocol';
+import type { AgentApi, AuthorityApi, JournalApi, MembershipApi, StateApi, Ways } from '@tribune/protocol';
 import type { Permits, StoredAnswers, TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { AuditSink } from './http/audit-log';
@@ -70,12 +70,12 @@ export interface CatalogApiCollaborators {
   readonly serverSecurity?: Security;
   /** Connections to servers, for an agent that answers nothing from a copy of the state. */
   readonly servers?: Agent;
-  /** Whether that is so now. @default always */
-  readonly asksServers?: () => boolean;
+  /** Counts the requests of such an agent. */
+  readonly ways?: Ways;
   /** What an agent with `servers` may answer from `view` after all. @default nothing */
   readonly permits?: Permits | undefined;
   /** What a client agent answers while no server responds. @default nothing */
   readonly stored?: StoredAnswers | undefined;
-  /** The same as `servers`, only for requests to other datacenters: a client agent does not know their servers. */
+  /** The same as `servers`, only for requests to other datacenters: a program that reads on demand does not know their servers. */
   readonly gateway?: Agent;
 }

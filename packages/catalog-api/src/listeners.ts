@@ -121,7 +121,7 @@ function sharedBy(
 function forClients(
   { router, tokens, agentFor, ...shared }: Shared,
   options: CatalogApiOptions,
-  { servers, gateway, asksServers = () => true, permits, stored, audit, clock, random }: CatalogApiCollaborators,
+  { servers, gateway, ways, permits, stored, audit, clock, random }: CatalogApiCollaborators,
   budget: RequestBudget | undefined,
 ): Dispatcher {
   const { blockEndpoints, allowWriteFrom, ui, nodeName } = options;
@@ -136,7 +136,8 @@ function forClients(
       permits,
       stored,
       isBesideServers: gateway !== undefined,
-      asksServers: servers && asksServers,
+      asksServers: servers !== undefined,
+      ways,
     }),
     forwarder: new Forwarder(options, { servers: servers ?? gateway, agentFor, budget, stored }),
     senderOf: ({ socket }) => ({ node: nodeName, address: clientAddress(socket) }),

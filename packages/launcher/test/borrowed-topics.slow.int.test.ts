@@ -70,7 +70,7 @@ afterAll(async () => {
 
 test("tokens read the topics of another one, and each gets the server's response for its own rules", async () => {
   const [first, second, limited] = [await newToken(ALL), await newToken(ALL), await newToken(SOME)];
-  for (const path of READS) await send(client, first.secret, path);
+  for (const path of [...READS, ...READS, ...READS]) await send(client, first.secret, path);
   const before = await topics();
   for (const { secret } of [second, limited])
     for (const path of READS)
@@ -83,7 +83,7 @@ test('a deleted token borrows nothing, and the deletion of the lender takes noth
   const [lender, deleted, remaining] = [await newToken(ALL), await newToken(ALL), await newToken(ALL)];
   const read = (token: { secret: string }) => send(client, token.secret, '/kv/app/shared?raw');
   await write('/kv/app/shared', 1);
-  for (const token of [lender, deleted, remaining]) expect((await read(token)).text).toBe('1');
+  for (const token of [lender, lender, lender, deleted, remaining]) expect((await read(token)).text).toBe('1');
   await deleted.remove();
   expect((await read(deleted)).status).toBe(403);
   await lender.remove();

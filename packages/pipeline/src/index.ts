@@ -16,7 +16,6 @@ export {
   type CachedQuery,
   type Consistency,
   type DirectQuery,
-  type FromKey,
   type Query,
   type ReadAccess,
   type ReadOptions,

@@ -1,4 +1,4 @@
-import { Fence, KeyReads, LeaderHold, LeaderWatch } from '@tribune/replica';
+import { Fence, LeaderHold, LeaderWatch } from '@tribune/replica';
 import { GrantedWaits } from './granted-waits';
 import { Guards } from './guards';
 import type { Operation } from './operation';
@@ -12,7 +12,6 @@ import { evaluation, responseCache } from './stages/evaluation';
 import { fairness } from './stages/fairness';
 import { forwarding } from './stages/forwarding';
 import { handler } from './stages/handler';
-import { keyBatch } from './stages/key-batch';
 import { permission } from './stages/permission';
 import { lateRateLimits, rateLimits } from './stages/rate-limits';
 import { replica } from './stages/replica';
@@ -35,7 +34,6 @@ const STAGES = Stages.of<Operation>()
   .add(handler)
   .add(lateRateLimits)
   // These choose where the rows come from, and wait until they are current.
-  .add(keyBatch)
   .add(storedRows)
   .add(replica)
   .add(deferredFence)
@@ -61,7 +59,6 @@ export function createPipeline(settings: PipelineSettings): Pipeline {
     ...settings,
     fence,
     status: new SharedStatus(state, view, clock),
-    keyReads: new KeyReads(state, view, hold),
     leader: new LeaderWatch(state, view, fence, clock, settings),
     waits,
     guards,

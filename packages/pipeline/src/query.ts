@@ -1,14 +1,13 @@
 import type { Grant, Requirement } from '@tribune/acl';
-import type { KvEntry } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
-import type { Indexed, ReadTables } from '@tribune/state-store';
+import type { ReadTables } from '@tribune/state-store';
 import type { StoredName, Tenant } from '@tribune/tenancy';
-import type { Freshness, GrantedRead } from './read';
+import type { GrantedRead } from './read';
 
 /** What a handler wants to read from the state. */
 export type Query<Response> = DirectQuery<Response> | CachedQuery<Response>;
 
-interface QueryScope<Response> {
+interface QueryScope {
   /** A partial view must have these topics. */
   readonly topics: readonly Topic[];
   readonly access: ReadAccess;
@@ -21,23 +20,16 @@ interface QueryScope<Response> {
   /** An unknown token counts as the anonymous one. */
   readonly acceptsAnyToken?: boolean | undefined;
   /**
-   * Returns whether the result depends on the servers' configuration. If so, a client agent with ACLs forwards the request, and
+   * Returns whether the result depends on the servers' configuration. If so, a client agent forwards the request, and
    * uses its own configuration only during an outage. If not, it responds itself, after a brief fence.
    */
   readonly needsServerSettings?: ((tables: ReadTables) => boolean) | undefined;
   /** The query does not take a subscription in a replica that is half full, which leaves the room to others. */
   readonly yieldsRoom?: boolean | undefined;
-  /** Makes the response from the row of `keys` alone. A query that has this can be sent to a server in a batch. */
-  readonly fromKey?: FromKey<Response> | undefined;
 }
 
-export type FromKey<Response> = (
-  found: Indexed<KvEntry | undefined>,
-  freshness: Freshness,
-) => Response | Promise<Response>;
-
 /** A query that is evaluated for each caller. */
-export interface DirectQuery<Response> extends QueryScope<Response> {
+export interface DirectQuery<Response> extends QueryScope {
   /** Its caller also needs it during an outage. Stored rows cannot serve it, so a client agent stores a server's response. */
   readonly isStoredAsResponse?: boolean;
   /** `tables` has the rows of the tenant, and with `access.isFiltered` only those that the token may read. */
@@ -45,7 +37,7 @@ export interface DirectQuery<Response> extends QueryScope<Response> {
 }
 
 /** A query whose callers share one encoded result, for which they can also wait. The interface stores it, in its own encoding. */
-export interface CachedQuery<Response, Result extends CachedResult = CachedResult> extends QueryScope<Response> {
+export interface CachedQuery<Response, Result extends CachedResult = CachedResult> extends QueryScope {
   /** Anything else than the operation's subject that the result depends on. */
   readonly variant: string;
   /** How long a blocking query waits, after the agent's default and maximum have been applied. */

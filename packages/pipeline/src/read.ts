@@ -19,7 +19,7 @@ export interface Read {
   readonly options: ReadOptions;
   /** Starts the read again. */
   readonly reader: Reader;
-  /** On a client agent with ACLs, the server's permission to read the query's topics from the replica. */
+  /** On a client agent, the server's permission to read the query's topics from the replica. */
   permit: Permit | undefined;
   /** A read that waits for a subscription asks for its fence meanwhile. */
   fence: AskedFence | undefined;

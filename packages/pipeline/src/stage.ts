@@ -1,8 +1,8 @@
 import type { AccessControl } from '@tribune/acl';
 import type { ClientLimits, Fairness } from '@tribune/client-limits';
 import type { Clock, Random } from '@tribune/platform';
-import type { StateApi } from '@tribune/protocol';
-import type { Fence, KeyReads, LeaderWatch, Permits, StoredAnswers } from '@tribune/replica';
+import type { StateApi, Ways } from '@tribune/protocol';
+import type { Fence, LeaderWatch, Permits, StoredAnswers } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { GrantedWaits } from './granted-waits';
 import type { Guards } from './guards';
@@ -29,7 +29,7 @@ export interface PipelineSettings {
   readonly limits?: ClientLimits | undefined;
   /** @default requests never wait for a share */
   readonly fairness?: Fairness | undefined;
-  /** Only a client agent with ACLs has them. */
+  /** Only a client agent has them. */
   readonly permits?: Permits | undefined;
   /** Only a client agent has them. */
   readonly stored?: StoredAnswers | undefined;
@@ -39,14 +39,15 @@ export interface PipelineSettings {
   readonly reaches?: (datacenter: string) => boolean;
   /** This process has a copy of the state, but not what else servers know. @default false */
   readonly isBesideServers?: boolean;
-  /** Whether servers must answer for this agent now, because they check tokens. @default never */
-  readonly asksServers?: (() => boolean) | undefined;
+  /** Servers answer whatever this agent has no permit for. @default false */
+  readonly asksServers?: boolean;
+  /** Only a client agent counts them. */
+  readonly ways?: Ways | undefined;
 }
 
 export interface Parts extends PipelineSettings {
   readonly fence: Fence;
   readonly status: SharedStatus;
-  readonly keyReads: KeyReads;
   readonly leader: LeaderWatch;
   readonly waits: GrantedWaits;
   readonly guards: Guards;

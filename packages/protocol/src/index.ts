@@ -18,6 +18,7 @@ export {
   COMMAND_TOO_LARGE,
   LARGE_COMMAND_BYTES_MAX,
   LEASES_PER_RENEWAL_MAX,
+  NO_ACLS,
   renewAndRead,
 } from './api/state';
 export {
@@ -27,8 +28,6 @@ export {
   type FeedStream,
   type FenceResult,
   type IntentionPolicy,
-  type KeyRead,
-  type KeyResult,
   type LeaderStatus,
   type OperatorResult,
   type ProposeResult,
@@ -192,7 +191,12 @@ export { rateLimited, rateLimitReason, ABOVE_SHARE, RETRY_ELSEWHERE, RETRY_LATER
 export { permissionDenied, permissionDeniedReason, bearerToken, tokenOf } from './grpc/permission';
 export { FOR_SERVERS, StateService, unavailable } from './grpc/state-service';
 export { MembershipService } from './grpc/membership-service';
-export { pingSlackFor } from './client/server-choice';
+export { pingSlackFor, type Connection } from './link/connection';
+export { LinkState, type LinkPhase } from './link/link-state';
+export { lineageOf, type ListedServer } from './link/own-cluster';
+export { SENDS_MAX } from './link/retry-rule';
+export { ServerLink } from './link/server-link';
+export { WAYS, type Ways } from './link/ways';
 export { ServerRotation } from './client/server-rotation';
 export { Coalesced } from './client/coalesced';
 export {
@@ -222,8 +226,8 @@ export {
 } from './grpc/peer-service';
 export { connectPeer, type PeerConnection } from './client/peer-client';
 export { status as RpcStatus } from '@grpc/grpc-js';
-export type { ResponseListener } from './link/tunnel-connection';
-export { encodeShortRequest, type ShortResponse } from './link/short-message';
+export type { ServedExchange } from './link/exchange/served-exchange';
+export { sendAsHttp, type ForwardedRequest, type ResponseListener, type ShortResponse } from './link/http-request';
 export { TunnelAgent } from './link/tunnel-agent';
 export { connectTunnel, openTunnel, type Tunnel, type TunnelOptions } from './link/tunnel-client';
 export { connectAnsweringServers, type AnsweringServers } from './client/answering-servers';
@@ -263,9 +267,7 @@ export { connectSessions } from './client/session-client';
 export { connectCatalog } from './client/catalog-client';
 export { connectKv } from './client/kv-client';
 export { connectLeases } from './client/lease-client';
-export { FeedServer, isSameServer } from './client/feed-server';
-export { ServersChannel } from './client/servers-channel';
-export { connectPublicApi, latest, type PublicClient } from './client/public-client';
+export { connectPublicApi, type PublicClient } from './client/public-client';
 export { callDirectly, serveDirectly } from './grpc/direct-stream';
 export { TlsCredentials } from './grpc/tls-credentials';
 export type {

@@ -1,5 +1,5 @@
 import type { Metrics, Readiness, Timer } from '@tribune/platform';
-import type { FeedEvent, FeedRequest, Topic } from '@tribune/protocol';
+import { LinkState, type FeedEvent, type FeedRequest, type Topic } from '@tribune/protocol';
 import type { ChangeListener, ReadTables, Replica, TableName, View, WatchKey } from '@tribune/state-store';
 import { FeedReader } from './feed-reader';
 import type { FeedView, ReplicaCollaborators, ReplicaOptions } from './feed-view';
@@ -25,8 +25,7 @@ export abstract class BaseView implements FeedView {
   lastProgress: View['lastProgress'];
   protected readonly reader: FeedReader;
   protected readonly metrics: ReplicaMetrics;
-  /** On the monotonic clock; undefined while connected. */
-  private disconnectedSinceMs: number | undefined;
+  protected readonly linkState: LinkState;
   /** The history of the visible rows, within which another server can resume them. */
   private shownHistory: string | undefined;
   private streamHistory: string | undefined;
@@ -45,7 +44,7 @@ export abstract class BaseView implements FeedView {
     protected readonly collaborators: ReplicaCollaborators,
   ) {
     this.requireTimeoutMs = requireTimeoutMs;
-    this.disconnectedSinceMs = collaborators.clock.monotonicMs();
+    this.linkState = collaborators.link?.state ?? new LinkState(collaborators.clock.monotonicMs());
     this.metrics = replicaMetrics(collaborators.metrics);
     this.reader = new FeedReader(collaborators, {
       opened: () => {
@@ -66,8 +65,7 @@ export abstract class BaseView implements FeedView {
   }
 
   get disconnectedMs(): number {
-    const { disconnectedSinceMs } = this;
-    return disconnectedSinceMs === undefined ? 0 : this.collaborators.clock.monotonicMs() - disconnectedSinceMs;
+    return this.linkState.hasFeed ? 0 : this.linkState.disconnectedAt(this.collaborators.clock.monotonicMs());
   }
 
   get isUnconfirmed(): boolean {
@@ -82,7 +80,7 @@ export abstract class BaseView implements FeedView {
   atLeast(revision: number): Promise<void> | undefined {
     if (!this.doubt) return this.replica.view.atLeast(revision);
     // Any request makes the feed reopen sooner.
-    if (this.disconnectedSinceMs !== undefined) this.reader.send({ kind: 'await', revision: 0 });
+    if (!this.linkState.hasFeed) this.reader.send({ kind: 'await', revision: 0 });
     return this.doubt.ended.then(() => this.atLeast(revision));
   }
 
@@ -111,7 +109,7 @@ export abstract class BaseView implements FeedView {
 
   readiness(): Readiness {
     if (!this.isReady) return { ready: false, reason: 'the first snapshot has not arrived yet' };
-    return this.disconnectedSinceMs === undefined
+    return this.linkState.hasFeed
       ? { ready: true }
       : { ready: false, reason: 'no server can be reached; answers may be stale' };
   }
@@ -139,9 +137,9 @@ export abstract class BaseView implements FeedView {
   protected receive(event: FeedEvent): void {
     this.replica.receive(event);
     if (event.kind === 'snapshot' && event.first) this.metrics.snapshots.inc();
-    if (this.disconnectedSinceMs !== undefined) this.metrics.connected.set(1);
+    if (!this.linkState.hasFeed) this.metrics.connected.set(1);
     this.hasGap ||= this.disconnectedMs > GAP_MS;
-    this.disconnectedSinceMs = undefined;
+    this.linkState.feedReceived();
     if (event.kind !== 'progress') return;
     this.serverValueBytesMax = event.valueBytesMax;
     this.serverIntentionPolicy = event.intentionPolicy ?? this.serverIntentionPolicy;
@@ -164,7 +162,7 @@ export abstract class BaseView implements FeedView {
   }
 
   protected lose(): void {
-    this.disconnectedSinceMs ??= this.collaborators.clock.monotonicMs();
+    this.linkState.feedLost(this.collaborators.clock.monotonicMs());
     this.lastProgress = undefined;
     this.doubt ??= newDoubt();
     this.streamHistory = undefined;
@@ -219,6 +217,10 @@ function replicaMetrics(metrics: Metrics) {
     revision: metrics.gauge('tribune_replica_revision', 'Revision of the view'),
     connected: metrics.gauge('tribune_replica_connected', '1 while the feed is open and has sent events'),
     topics: metrics.gauge('tribune_replica_topics', 'Topics of a partial view'),
+    bytes: metrics.gauge(
+      'tribune_replica_cache_bytes',
+      'Encoded size of the topics that a client agent keeps for its clients',
+    ),
     connections: metrics.counter('tribune_replica_connections_total', 'Feeds opened'),
     snapshots: metrics.counter('tribune_replica_snapshots_total', 'Snapshots received'),
   };

@@ -1,9 +1,10 @@
 import type { Clock, Logger, Metrics, Random, Readiness, Startable } from '@tribune/platform';
-import type { StateApi, Topic } from '@tribune/protocol';
+import type { ServerLink, StateApi, Topic } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import type { StoredAnswersOptions } from './stored/options';
 import type { StoredAnswers } from './stored/stored-answers';
-import type { Permits, TokenOptions } from './tokens/token-topics';
+import type { Permits } from './tokens/permits';
+import type { TokenOptions } from './tokens/token-topics';
 
 export interface ReplicaOptions {
   /** `all`: everything (servers and separate processes). `on-demand`: topics that are read (client agents). */
@@ -16,7 +17,7 @@ export interface ReplicaOptions {
   readonly requireTimeoutMs?: number;
   /** With `on-demand`: the view also follows the tokens of clients. @default it does not */
   readonly tokens?: TokenOptions | undefined;
-  /** With `on-demand`: the view stores its discovery topics for outages. @default it does not */
+  /** With `tokens`: the view stores its discovery topics for outages. @default it does not */
   readonly stored?: StoredAnswersOptions | undefined;
 }
 
@@ -28,6 +29,10 @@ export interface ReplicaCollaborators {
   readonly metrics: Metrics;
   /** The number of agents in the datacenter. The more there are, the more they spread their reconnections. @default 0 */
   readonly agentCount?: () => number;
+  /** The link whose state follows this view's feed. @default the view has a state of its own */
+  readonly link?: Pick<ServerLink, 'state' | 'ways'>;
+  /** Is told each new history of the feed. */
+  readonly met?: (history: string) => void;
 }
 
 /** A view that is kept current by a feed. It keeps its rows while no server can be reached. */

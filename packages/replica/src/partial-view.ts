@@ -44,18 +44,21 @@ export class PartialView extends BaseView {
         disconnectedMs: () => this.disconnectedMs,
         rule,
         isRebuilt: () => this.stored?.former !== undefined,
+        isStored: (topic) => this.stored?.hasRows(topic) === true,
         dropping: (id, topic) => this.stored?.recorder.dropping(id, topic),
         revoked: (secret) => this.stored?.recorder.forget(secret),
       });
     this.stored =
       options.stored &&
+      this.permits &&
       new StoredAnswers(options.stored, {
         ...collaborators,
         view: this,
         replica: this.replica,
         permits: this.permits,
         rule,
-        use: (topic) => void this.leases.use(topic),
+        linkState: this.linkState,
+        ways: collaborators.link?.ways,
         hurry: () => this.reader.send({ kind: 'await', revision: this.awaited }),
       });
   }
@@ -91,10 +94,6 @@ export class PartialView extends BaseView {
       });
     }
     return reached;
-  }
-
-  isCrowdedFor(token: string, topic: Topic): boolean {
-    return this.permits ? this.permits.isCrowdedFor(token, topic) : this.leases.isCrowdedFor(topic);
   }
 
   deferFence(): DeferredFence | undefined {
@@ -176,6 +175,7 @@ export class PartialView extends BaseView {
   private meet({ history, sharedIndexes }: FeedEvent & { kind: 'progress' }): void {
     // A server that sends shared indexes is new enough to name its cluster, as soon as that has an ID.
     if (history !== undefined || (this.stream === 'new' && sharedIndexes)) this.stored?.meet(history ?? '');
+    if (history !== undefined) this.collaborators.met?.(history);
     this.stream = 'used';
   }
 
@@ -185,8 +185,7 @@ export class PartialView extends BaseView {
     this.countTopics();
   }
 
-  private drop({ id, topic }: Lease): void {
-    this.stored?.recorder.dropping(id, topic);
+  private drop({ id }: Lease): void {
     this.replica.unsubscribe(id);
     this.reader.send({ kind: 'unsubscribe', id });
     this.countTopics();
@@ -194,6 +193,7 @@ export class PartialView extends BaseView {
 
   private countTopics(): void {
     this.metrics.topics.set(this.leases.size + (this.permits?.size ?? 0));
+    this.metrics.bytes.set(this.permits?.bytes ?? 0);
   }
 
   private scheduleSweep(): Timer {

@@ -2,6 +2,7 @@ import { BoundedMap, CodedError, type Clock } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import { topicKey, type WatchKey } from '@tribune/state-store';
 import { decodedName } from '@tribune/tenancy';
+import { BEFORE_OWN_IDS, idAfter } from './subscription-ids';
 
 export class ReplicaError extends CodedError<{ code: 'REPLICA_UNREACHABLE' } | { code: 'REPLICA_STOPPED' }> {}
 
@@ -20,7 +21,8 @@ export interface Lease {
 export class TopicLeases {
   private readonly byKey: BoundedMap<string, Lease>;
   private readonly prefixLengths = new Map<number, number>();
-  private nextId = 1;
+  private readonly ids = new Set<number>();
+  private lastId = BEFORE_OWN_IDS;
 
   constructor(
     private readonly limits: { readonly topicsMax: number; readonly idleMs: number },
@@ -42,11 +44,6 @@ export class TopicLeases {
     return [...this.byKey.values()];
   }
 
-  /** Returns whether the topic is missing while half of the room is taken. */
-  isCrowdedFor(topic: Topic): boolean {
-    return this.size >= this.limits.topicsMax / 2 && !this.byKey.has(topicKey(topic));
-  }
-
   /** Marks the topic as used now; subscribes to a new one. */
   use(topic: Topic): Lease {
     const key = topicKey(topic);
@@ -55,7 +52,8 @@ export class TopicLeases {
       lease.usedMs = this.clock.monotonicMs();
       return lease;
     }
-    lease = { id: this.nextId++, topic, usedMs: this.clock.monotonicMs(), pins: 0 };
+    this.ids.add((this.lastId = idAfter(this.lastId, this.ids)));
+    lease = { id: this.lastId, topic, usedMs: this.clock.monotonicMs(), pins: 0 };
     this.byKey.set(key, lease);
     this.countPrefix(lease, 1);
     this.events.taken(lease);
@@ -111,6 +109,7 @@ export class TopicLeases {
 
   private drop(lease: Lease): void {
     this.byKey.delete(topicKey(lease.topic));
+    this.ids.delete(lease.id);
     this.countPrefix(lease, -1);
     this.events.dropped(lease);
   }

@@ -16,7 +16,7 @@ import {
   type Security,
   type Startable,
 } from '@tribune/platform';
-import { RefusalLog } from '@tribune/protocol';
+import { RefusalLog, type ServedExchange } from '@tribune/protocol';
 import type { HttpAddress, HttpLimits } from './options';
 import { refuse, revived, statusOf, unknownMethod, type ParserError } from './broken-request';
 import type { ConnectionCap } from './connection-cap';
@@ -62,6 +62,7 @@ const BACKLOG = 4_096;
 export class HttpServer implements Startable {
   private servers: Server[] = [];
   private readonly sockets = new Set<Socket>();
+  private readonly exchanges = new Set<ServedExchange>();
   private isStopping = false;
   /** For connections that come in another way than through a listener. */
   private adopting: Server | undefined;
@@ -120,6 +121,18 @@ export class HttpServer implements Startable {
     return this.adopting.emit('connection', connection);
   }
 
+  /** The same for a stream whose messages are requests. */
+  serve(exchange: ServedExchange): boolean {
+    if (this.isStopping) return false;
+    this.exchanges.add(exchange);
+    this.track(
+      exchange.socket.once('close', () => this.exchanges.delete(exchange)),
+      closeAtOnce,
+    );
+    exchange.serve((request, response) => this.dispatcher.dispatch(request, response), this.headerBytesMax);
+    return true;
+  }
+
   /** Returns a server that does not listen: connections are handed to it. */
   private unbound(admit: (socket: Socket) => void, isChunked = true): Server {
     const server = this.create('plain', admit, isChunked);
@@ -166,6 +179,7 @@ export class HttpServer implements Startable {
         (server) => new Promise<void>((resolve) => NetServer.prototype.close.call(server, () => resolve())),
       ),
     ]);
+    for (const exchange of this.exchanges) exchange.retire();
     this.batch.flush();
     unpark();
     const idle = foregroundClock.setTimer(IDLE_SHUTDOWN_MS, () => this.closeIdle(servers));

@@ -4,7 +4,7 @@ import { httpCall, testPipeline } from '../../test/http-call';
 
 const SERVER = { reaches: (datacenter) => datacenter === 'dc2' };
 const CLIENT = { isBesideServers: true };
-const CLIENT_WITH_ACLS = { asksServers: () => true, permits: { areServed: true } };
+const CLIENT_WITH_ACLS = { asksServers: true, permits: { areServed: true } };
 
 function answers(settings, operation, query, headers) {
   const outcome = testPipeline(settings).run(httpCall(operation, query, () => 'this agent', { headers }));

@@ -39,7 +39,8 @@ export class StoredCopy implements OutageCopy {
 
   /** Returns undefined for a request that the stored answers do not concern. Throws if `down_policy` refuses the token. */
   static of(stored: StoredAnswers, call: Call): StoredCopy | undefined {
-    const isCached = call.isRead && call.query.has('cached') && stored.keepToken(call.caller);
+    const isCached = call.isRead && call.query.has('cached');
+    if (isCached) stored.keepToken(call.caller);
     return isCached || (stored.hasDiscovery && isDiscovery(call)) ? new StoredCopy(stored, call, isCached) : undefined;
   }
 
@@ -92,7 +93,7 @@ export class StoredCopy implements OutageCopy {
     if (!isEmpty) stored.former?.end(question);
     const index = indexIn(rawHeaders);
     // An empty list is the response to every name that a client invents, so in the file it only replaces another response.
-    const isVolatile = isEmpty || !this.isDurable;
+    const isVolatile = isEmpty || !(this.isDurable || (stored.hasDiscovery && question.topics.length > 0));
     stored.noteGiven(question, index, !isVolatile);
     if (!given || (isVolatile && !this.isCached && !stored.hasResponse(question))) return;
     const encode = encoder({ statusCode, statusMessage, rawHeaders }, ownedBuffer(given));

@@ -98,7 +98,10 @@ export class FederatedDatacenter {
     const api = (): StateApi => this.guardedState();
     this.service = new StateService({ api, leaderOnly: api, logger: silentLogger });
     this.grpc = new GrpcServer({ address: `127.0.0.1:${this.port}`, security: 'plain' }, silentLogger);
-    const tunnel = tunnelService((connection) => this.fixture.api.accept(connection));
+    const tunnel = tunnelService(
+      (connection) => this.fixture.api.accept(connection),
+      (exchange) => this.fixture.api.serve(exchange),
+    );
     this.grpc.add('tribune.tunnel.v1.Tunnel', tunnel);
     await this.grpc.add('tribune.state.v1.State', this.service.implementation()).start();
     this.port = this.grpc.port;

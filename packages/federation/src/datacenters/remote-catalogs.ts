@@ -4,6 +4,7 @@ import {
   INSTANCE_IDS,
   watchName,
   type CatalogApi,
+  type InDatacenter,
   type PublicClient,
   type Sender,
   type Watch,
@@ -38,14 +39,17 @@ export function otherDatacenter(
   if (!catalog) throw new ApiError({ code: 'NOT_FOUND' }, 'No path to datacenter');
   const watch = <Item, Key>(
     subject: Omit<RemoteSubject<Item, Key>, 'open'>,
-    open: (from: WatchOptions, signal: AbortSignal) => Watch<WatchEvent<Item, Key>>,
+    open: (from: WatchOptions & InDatacenter, signal: AbortSignal) => Watch<WatchEvent<Item, Key>>,
     { fromRevision, history, isStale }: WatchOptions,
     signal: AbortSignal,
   ): Watch<WatchEvent<Item, Key>> =>
     // A shared subscription begins with a snapshot, which suffices for DNS but not for a client that resumes.
     fromRevision && !isStale
       ? open({ datacenter, fromRevision, history }, signal)
-      : watches.watch({ ...subject, name: keyOf(subject.name), open: (either) => open({ datacenter }, either) }, signal);
+      : watches.watch(
+          { ...subject, name: keyOf(subject.name), open: (either) => open({ datacenter }, either) },
+          signal,
+        );
   const shared: Pick<CatalogApi, 'watch' | 'watchServices' | 'watchNodes'> = {
     watch: (service, { connect = false, kind, tenant, ...position }, signal) =>
       watch(

@@ -56,6 +56,11 @@ export class RemoteTunnel implements Tunnel {
     }
   }
 
+  exchange(): ReturnType<NonNullable<Tunnel['exchange']>> {
+    const exchange = this.lost ? Promise.reject(this.lost) : this.tunnel.exchange?.();
+    return exchange instanceof Promise ? exchange.catch(() => Promise.reject(this.lose())) : exchange;
+  }
+
   close(): void {
     this.closing.abort();
     this.tunnel.close();

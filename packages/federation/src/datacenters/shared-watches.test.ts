@@ -71,11 +71,11 @@ describe('watches of the same thing in another datacenter', () => {
     const slow = watch();
     subscription.send(snapshot(1));
     await next(slow);
-    for (let i = 2; i < 200; i++) subscription.send(delta(i, [`s${i}`]));
+    for (let i = 2; i < 2_200; i++) subscription.send(delta(i, [`s${i}`]));
     await new Promise(setImmediate);
     const event = await next(slow);
-    expect(event).toMatchObject({ kind: 'snapshot', revision: 199 });
-    expect(event.kind === 'snapshot' && event.items).toHaveLength(198);
+    expect(event).toMatchObject({ kind: 'snapshot', revision: 2_199 });
+    expect(event.kind === 'snapshot' && event.items).toHaveLength(2_198);
     await slow.return(undefined);
   });
 

@@ -5,19 +5,13 @@ import { dnsTokenOf, type AgentTokenStore } from '../composition/agent-token-sto
 const stale = <T extends WatchOptions>(options: T): T => ({ ...options, isStale: true });
 
 /** The catalog for DNS queries, which have no tokens of their own: with `acl.tokens.dns`, else with the default token. */
-export function catalogForDns(
-  catalogFor: (token: () => string) => CatalogApi,
-  tokens: AgentTokenStore,
-  /** Calls its argument when others answer than before. */
-  follow: (again: () => void) => void = () => undefined,
-): CatalogApi {
+export function catalogForDns(catalogFor: (token: () => string) => CatalogApi, tokens: AgentTokenStore): CatalogApi {
   const catalog = catalogFor(() => dnsTokenOf(tokens));
   let changed = new AbortController();
   const again = (): void => {
     changed.abort();
     changed = new AbortController();
   };
-  follow(again);
   tokens.follow((name) => {
     if (name === 'dns' || name === 'default') again();
   });

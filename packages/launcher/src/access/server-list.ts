@@ -1,7 +1,12 @@
 import { messageOf, sleep, type Clock, type Logger, type Random, type Timer } from '@tribune/platform';
 import { isOfConsul, serverOf, type Member } from '@tribune/model';
-import { ServerRotation, type MembershipApi, type MembershipEvent } from '@tribune/protocol';
-import { OwnCluster, type ListedServer } from './own-cluster';
+import {
+  LinkState,
+  ServerRotation,
+  type ListedServer,
+  type MembershipApi,
+  type MembershipEvent,
+} from '@tribune/protocol';
 
 /** Pause before the membership is watched again after it went away. */
 const RETRY_MS = 500;
@@ -15,13 +20,14 @@ const NONE_KNOWN =
 const ONLY_CONSUL =
   'the servers of this datacenter run Consul, which a Tribune client agent cannot use: migrate the servers first, or run Consul here';
 
-/** The server RPC addresses of this agent's cluster, as gossip knows them; a client agent dials them in this order. */
+/** Tells the state of a client agent's link what gossip knows about the servers, and lists the addresses of the own ones. */
 export class ServerList {
   /** The agent has run for longer than joining takes. */
   hasWaited = false;
   private hasMembers = false;
   private readonly order: ServerRotation;
-  private readonly cluster: OwnCluster;
+  readonly state: LinkState;
+  private readonly cluster: LinkState['cluster'];
   private chosen: readonly ListedServer[] = [];
   private settling: Timer | undefined;
   /** When each live server has joined, on the monotonic clock. */
@@ -38,24 +44,21 @@ export class ServerList {
       readonly clock: Clock;
       readonly random: Random;
       readonly logger: Logger;
-      /** The cluster that the agent had settled on before its start. */
-      readonly savedCluster?: string | undefined;
-      readonly saveCluster?: ((id: string) => void) | undefined;
+      /** The cluster that the agent had settled on before its start, and those that it had left. */
+      readonly savedClusters?: readonly string[];
+      readonly saveClusters?: ((ids: readonly string[]) => void) | undefined;
+      /** The server at this address runs, but belongs to another cluster than the agent does now. */
+      readonly estranged?: (address: string) => void;
     },
   ) {
     this.order = new ServerRotation(collaborators.random);
-    this.cluster = new OwnCluster(collaborators.savedCluster);
+    this.state = new LinkState(collaborators.clock.monotonicMs(), collaborators.savedClusters);
+    this.cluster = this.state.cluster;
   }
 
   /** Empty while none is known. */
   addresses(): readonly string[] {
     return this.order.addresses;
-  }
-
-  /** How long ago a live server has last joined, or undefined if none is alive. */
-  get joinedMsAgo(): number | undefined {
-    if (this.joinedMs.size === 0) return undefined;
-    return this.collaborators.clock.monotonicMs() - Math.max(...this.joinedMs.values());
   }
 
   /** The number of live agents in the datacenter, servers included. */
@@ -73,9 +76,11 @@ export class ServerList {
     this.listeners.add(listener);
   }
 
-  /** The server at this address has responded, and has a leader. */
-  heardFrom(address: string): void {
-    this.cluster.heardFrom(address);
+  /** Takes a new history of the agent's feed. */
+  meet(history: string): void {
+    const { isReplacement } = this.cluster;
+    this.cluster.meet(history);
+    if (isReplacement !== this.cluster.isReplacement) this.save();
   }
 
   start(): void {
@@ -170,26 +175,33 @@ export class ServerList {
 
   /** Lists the servers of the agent's own cluster. */
   private choose(): void {
-    const { clock } = this.collaborators;
+    const { clock, estranged } = this.collaborators;
     const chosen = this.cluster.servers();
-    for (const { name } of this.chosen) if (!chosen.some((server) => server.name === name)) this.order.delete(name);
+    const dropped = this.chosen.filter(({ name }) => !chosen.some((server) => server.name === name));
+    for (const { name } of dropped) this.order.delete(name);
     this.chosen = chosen;
     for (const { name, rpcAddress, isAlive } of chosen) this.order.put(name, rpcAddress, isAlive);
     const alive = chosen.filter(({ isAlive }) => isAlive);
     this.joinedMs = new Map(alive.map(({ name }) => [name, this.joinedMs.get(name) ?? clock.monotonicMs()]));
+    this.state.joinedMs = alive.length > 0 ? Math.max(...this.joinedMs.values()) : undefined;
+    for (const { name, rpcAddress } of dropped) if (this.cluster.names().includes(name)) estranged?.(rpcAddress);
     if (this.cluster.candidate !== undefined) this.settling ??= clock.setTimer(SETTLE_MS, () => this.settle());
   }
 
   private settle(): void {
-    const { logger, saveCluster } = this.collaborators;
     const { candidate: cluster } = this.cluster;
     this.settling = undefined;
     if (cluster === undefined) return;
     this.cluster.settle(cluster);
     this.tellingListeners(() => this.choose());
-    logger.info('this agent belongs to a cluster', { cluster });
+    this.collaborators.logger.info('this agent belongs to a cluster', { cluster });
+    this.save();
+  }
+
+  private save(): void {
+    const { logger, saveClusters } = this.collaborators;
     try {
-      saveCluster?.(cluster);
+      saveClusters?.(this.cluster.ids);
     } catch (error) {
       logger.warn('the cluster ID was not saved', { reason: messageOf(error) });
     }

@@ -146,7 +146,7 @@ export class StoredSource {
       for await (const event of watched.open(stored.hasResponse(question) ? { fromRevision: 0 } : {}, signal)) {
         // Without a feed, the agent cannot tell whether this comes from a new cluster.
         if (signal.aborted || (stored.outage.isSuspected && event.kind === 'snapshot')) return;
-        if (!items && event.kind === 'snapshot' && !this.isOfReplica(question, event))
+        if (!items && event.kind === 'snapshot' && event.history !== REPLICA)
           items = new WatchedItems(watched, () => undefined);
         items?.apply(event);
         if (items && (recording || !items.isEmpty || stored.peek(question))) {
@@ -159,10 +159,6 @@ export class StoredSource {
     } finally {
       recording?.end();
     }
-  }
-
-  private isOfReplica({ topics }: Forwarded, { history }: WatchOptions): boolean {
-    return this.stored.hasAcls ? history === REPLICA : topics.length > 0 && this.stored.areInView(topics);
   }
 
   /** Returns the index of the last change. The revision of a snapshot also rises with changes of other things. */

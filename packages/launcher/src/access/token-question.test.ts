@@ -11,9 +11,9 @@ class SilentServer extends Agent {
 
 test('a server that does not answer is not waited for longer than some seconds', async () => {
   jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
-  const outcome = askForToken(new SilentServer(), 'dc1', 'secret').catch((error: Error) => error.name);
+  const outcome = askForToken(new SilentServer(), 'dc1', 'secret').catch((error: Error) => error.message);
   await new Promise((resolve) => setImmediate(resolve));
   jest.advanceTimersByTime(10_000);
   jest.useRealTimers();
-  expect(await outcome).toBe('AbortError');
+  expect(await outcome).toMatch(/did not end in time/);
 });

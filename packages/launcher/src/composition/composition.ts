@@ -17,6 +17,7 @@ import type {
   PublicClient,
   RelayOptions,
   StateApi,
+  Ways,
 } from '@tribune/protocol';
 import type { ServerStanding } from '@tribune/raft-core';
 import type { Permits, StoredAnswers, TenancySwitch } from '@tribune/replica';
@@ -94,8 +95,6 @@ export interface DataPlane {
   readonly view: View;
   /** Whether it has only the rows that the agent's token may read. @default never */
   readonly isViewPartial?: () => boolean;
-  /** This opens feeds besides that of `view`. @default `state` */
-  readonly otherFeeds?: Pick<StateApi, 'feed'>;
   /** What resolves the tokens of requests. @default no access control */
   readonly access?: AccessControl;
   /** The switch for namespaces and admin partitions. It is absent in processes that do not need it. */
@@ -108,8 +107,7 @@ export interface ClientPlane extends DataPlane {
   /** The same, only for requests to other datacenters. */
   readonly gateway?: Agent;
   readonly publicApi?: PublicClient;
-  /** Whether they do so now. @default always */
-  readonly asksServers?: () => boolean;
+  readonly ways?: Ways;
   /** What this agent may answer in their place. */
   readonly permits?: Permits | undefined;
   /** What this agent answers while none of them responds. */

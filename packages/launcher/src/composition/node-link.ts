@@ -17,7 +17,7 @@ export interface NodeLink {
   /** This exists if other programs attach to this process. */
   readonly ownership?: Ownership;
   /** The ID of the cluster that a client agent has belonged to. */
-  savedCluster(): string | undefined;
+  savedClusters(): readonly string[];
   audit(): AuditSink | undefined;
   components(): readonly ComponentStatus[];
   /** Returns where the instances of a component in other processes serve the others, the best first. */

@@ -2,7 +2,7 @@ import { parseHostPort, type AgentConfig } from '@tribune/config';
 import { joinHostPort, messageOf, type IssuedCertificate, type Logger } from '@tribune/platform';
 import { serverOf } from '@tribune/model';
 import type { CertificateRequest, EnrolmentApi, EnrolmentCertificate, MembershipApi } from '@tribune/protocol';
-import { savedCluster } from '../host/cluster-file';
+import { savedClusters } from '../host/cluster-file';
 import { discoverAddresses } from '../host/discovery';
 import { introToken, keepReceived, type ReceivedConfig } from './auto-config';
 import { CertificateRenewal } from './certificate-renewal';
@@ -90,7 +90,7 @@ async function liveServers(
   const servers = members
     .flatMap((member) => (member.status === 'alive' && serverOf(member)) || [])
     .filter((server) => server.datacenter === datacenter);
-  const cluster = savedCluster(keys.data_dir);
+  const cluster = savedClusters(keys.data_dir).find((id) => servers.some((server) => server.cluster === id));
   const own = servers.filter((server) => cluster !== undefined && server.cluster === cluster);
   return (own.length > 0 ? own : servers).map(({ rpcAddress }) => rpcAddress);
 }

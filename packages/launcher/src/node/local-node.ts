@@ -10,7 +10,7 @@ import type { NodeLink } from '../composition/node-link';
 import { ownApi, type ApiAddress } from '../composition/own-api';
 import type { AgentSecurity } from '../composition/security';
 import { auditFiles } from '../host/audit-files';
-import { savedCluster } from '../host/cluster-file';
+import { savedClusters } from '../host/cluster-file';
 import type { AgentIdentity } from '../options/identity';
 import { componentMetric, statusesOf, type ProgramStatus } from './component-status';
 
@@ -68,8 +68,8 @@ export class LocalNode implements NodeLink, ControlApi {
     return ownApi(config, this.agent.composition().listening(), security.https);
   }
 
-  savedCluster(): string | undefined {
-    return savedCluster(this.agent.identity.dataPath);
+  savedClusters(): readonly string[] {
+    return savedClusters(this.agent.identity.dataPath);
   }
 
   audit(): AuditSink | undefined {

@@ -9,7 +9,7 @@ const USERS: readonly PieceName[] = ['catalog-api', 'dns-gateway'];
 
 type Configured = Pick<StoredAnswersOptions, 'file' | 'scope' | 'ageMsMax' | 'services' | 'node' | 'allowsUnknown'>;
 
-/** With ACLs, servers respond to some `?cached` requests, which must also work during an outage. */
+/** Servers respond to some `?cached` requests, which must also work during an outage. */
 const ONLY_CACHED = { scope: '', ageMsMax: Infinity, services: [], allowsUnknown: false };
 
 /** Returns undefined if this process stores no answers. */
@@ -18,7 +18,7 @@ export function storedAnswersOptionsOf(config: AgentConfig, { dataPath }: AgentI
   const { enabled, max_age: ageMsMax, services } = config.keys.stored_answers;
   const users = USERS.filter((name) => pieces.here.includes(name));
   if (users.length === 0) return undefined;
-  if (!enabled || config.isDev) return accessControl.isEnabled ? { ...ONLY_CACHED, node: nodeName } : undefined;
+  if (!enabled || config.isDev) return { ...ONLY_CACHED, node: nodeName };
   // Each process has a replica of its own, and so a file.
   const suffix = users.length === USERS.length ? '' : `-${users[0]}-${pieces.worker.index}`;
   return {

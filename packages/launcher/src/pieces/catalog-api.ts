@@ -60,7 +60,10 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
   const serveAgents = (grpc: GrpcServer): void => {
     // The program `raft-core` passes proxies on, too.
     const discovery = config.pieces.program && clients.discovery;
-    grpc.add('tribune.tunnel.v1.Tunnel', tunnelService(accept));
+    grpc.add(
+      'tribune.tunnel.v1.Tunnel',
+      tunnelService(accept, (exchange) => http.running.serve(exchange)),
+    );
     servePublicGrpc(grpc, api(), { nodeName: config.nodeName, callers: 'agents', discovery, tenancy: data.tenancy });
   };
   const grpc = new InlineComponent(
@@ -88,7 +91,6 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
     ],
     api,
     dnsCatalogFor: (token) => api().dnsCatalogFor(token),
-    readKey: (read) => api().readKey(read),
     serveAgents,
     serve(listener) {
       serveAgents(listener);

@@ -44,7 +44,6 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
           })
         : elsewhere().raftCoreElsewhere(input),
   );
-  const { followAnswers } = state;
   const health: HealthPiece = isHere('health-runner')
     ? (require('./health-runner') as typeof HealthModule).healthRunnerPiece(input, state.data)
     : elsewhere().healthRunnerElsewhere(input);
@@ -53,7 +52,6 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
     ? (require('./dns-gateway') as typeof DnsModule).dnsGatewayPiece(input, {
         api: () => catalog.api(),
         catalogFor: (token) => catalog.dnsCatalogFor?.(token) ?? catalog.api().catalogFor(token),
-        followAnswers,
         tenancy: state.data.tenancy,
         stored: state.clients.stored,
       })

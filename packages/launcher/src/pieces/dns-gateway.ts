@@ -23,8 +23,6 @@ export interface DnsNeeds {
   readonly api: () => PublicClient;
   /** For queries without a token of their own. */
   readonly catalogFor: (token: () => string) => CatalogApi;
-  /** Calls its argument when others answer than before. */
-  readonly followAnswers?: (again: () => void) => void;
   readonly tenancy?: TenancySwitch | undefined;
   readonly stored?: StoredAnswers | undefined;
 }
@@ -32,7 +30,7 @@ export interface DnsNeeds {
 /** DNS. Needs the public API. Provides `DnsApi`, for queries that come by gRPC. */
 export function dnsGatewayPiece(
   { config, ports, tokens }: CompositionInput,
-  { api, catalogFor, followAnswers, tenancy, stored }: DnsNeeds,
+  { api, catalogFor, tenancy, stored }: DnsNeeds,
 ): DnsPiece {
   let current = config;
   const { charge } = fairnessOf(ports);
@@ -56,11 +54,7 @@ export function dnsGatewayPiece(
             route: 'query',
             requests,
           }),
-        catalog: catalogForDns(
-          (token) => storedCatalog(catalogFor(token), token, stored, ports.clock),
-          tokens,
-          followAnswers,
-        ),
+        catalog: catalogForDns((token) => storedCatalog(catalogFor(token), token, stored, ports.clock), tokens),
         catalogFor: (token) =>
           storedCatalog(
             api().catalogFor(() => token),

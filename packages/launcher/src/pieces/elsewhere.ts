@@ -14,10 +14,10 @@ import {
   connectSessions,
   connectMembership,
   connectState,
-  FeedServer,
   openClient,
   openTunnel,
   PUBLIC_SERVICES,
+  ServerLink,
   type PublicClient,
 } from '@tribune/protocol';
 import { Metrics } from '@tribune/platform';
@@ -52,12 +52,13 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const { here, token, program } = config.pieces;
   const servers = (): readonly string[] => input.node.addressesOf('raft-core');
   const { security } = settingsAt(input, 'raft-core', servers()[0]!);
-  const toServer = { ...ports, servers, security, holdMs: config.keys.performance.rpc_hold_timeout };
-  const feedServer = new FeedServer();
-  const state = withRecentStatus(connectState({ ...toServer, feedServer }), ports.clock);
+  const options = { ...ports, servers, security, holdMs: config.keys.performance.rpc_hold_timeout };
+  const link = new ServerLink(options);
+  const toServer = { ...options, link };
+  const state = withRecentStatus(connectState(toServer), ports.clock);
   const journal = connectJournal(toServer);
   const authority = connectAuthority(toServer);
-  const answering = program?.readsOnDemand ? connectAnsweringServers({ ...toServer, feedServer }) : undefined;
+  const answering = program?.readsOnDemand ? connectAnsweringServers(toServer) : undefined;
   const topics = here.includes('catalog-api') && !answering ? 'all' : 'on-demand';
   const feed = { feed: (signal: AbortSignal) => state.feed(signal, token) };
   const isRead = here.includes('catalog-api') || here.includes('health-runner');
@@ -109,7 +110,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
     transferLeadership: () => state.transferLeadership(undefined, token),
     secret: () => serverSecret(view.tables) ?? token,
     close() {
-      for (const client of [state, journal, authority, answering, xds]) client?.close();
+      for (const client of [link, state, answering, xds]) client?.close();
     },
   };
 }

@@ -60,13 +60,10 @@ function fenced(state: DataPlane['state'], node: CompositionInput['node']): Data
   );
 }
 
-function tokenViews(
-  { config, ports }: CompositionInput,
-  { state, otherFeeds = state, isViewPartial }: DataPlane,
-): ViewOfToken {
+function tokenViews({ config, ports }: CompositionInput, { state, isViewPartial }: DataPlane): ViewOfToken {
   return (token, onRefusal) => {
     if (!config.accessControl.isEnabled && !isViewPartial?.()) return undefined;
-    const feeds = { feed: (signal: AbortSignal) => tokenFeed(otherFeeds, signal, token, onRefusal) };
+    const feeds = { feed: (signal: AbortSignal) => tokenFeed(state, signal, token, onRefusal) };
     // The agent's metrics describe its main replica.
     return createReplica({ topics: 'on-demand' }, { ...ports, state: feeds, metrics: new Metrics() });
   };

@@ -10,7 +10,7 @@ export function failWithoutServers(
   hasServers: () => boolean,
 ): DataPlane {
   const renewals = ['renewSession', 'renewAndRead', 'renewLeases'] as const;
-  const questions = ['propose', 'readFence', 'readKey', 'status', 'raftConfiguration', 'terms', ...renewals] as const;
+  const questions = ['propose', 'readFence', 'status', 'raftConfiguration', 'terms', ...renewals] as const;
   const changes = ['removePeer', 'transferLeadership'] as const;
   return {
     state: checked(state, [...questions, ...changes], hasServers),

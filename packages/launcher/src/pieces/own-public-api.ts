@@ -39,7 +39,6 @@ export function ownPublicApi(
       access: data.access ?? clients.access,
       peers: peers(),
       servers: clients.publicApi,
-      asksServers: clients.asksServers,
       permits: clients.permits,
       findToken: mode === 'server' && primaryDatacenter !== datacenter ? findToken : undefined,
     },

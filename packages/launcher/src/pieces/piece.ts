@@ -42,8 +42,6 @@ export interface StatePiece extends Piece {
   readonly data: DataPlane;
   /** The same as requests of clients use it. */
   readonly clients: ClientPlane;
-  /** Calls its argument when others answer the clients than before. */
-  readonly followAnswers?: (again: () => void) => void;
   transferLeadership(): Promise<OperatorResult>;
   /** On a server, with access control: a token with all permissions. */
   secret?(): string;
@@ -68,8 +66,6 @@ export interface CatalogPiece extends Piece {
   accept(connection: Duplex): void | Promise<void>;
   /** Asks the primary datacenter for a token that is unknown here. */
   findToken(secret: string): Promise<void> | undefined;
-  /** Only a catalog API in this process has it. */
-  readonly readKey?: DataPlane['state']['readKey'];
   listening(): Pick<Listening, 'http' | 'https' | 'grpc'>;
 }
 

@@ -63,7 +63,6 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
       federation?.serve(grpc, gossip.accept);
     },
     findToken: (secret) => catalog().findToken(secret),
-    readKey: (read) => (all.includes('catalog-api') ? catalog().readKey?.(read) : undefined),
     ...(continuesConsul(config) && !program && { predecessor: predecessorOf(input, (one) => (follower = one)) }),
     onFatal,
   });

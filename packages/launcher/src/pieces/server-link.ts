@@ -1,10 +1,18 @@
 import type { Startable } from '@tribune/platform';
-import { connectAuthority, connectJournal, connectState, FeedServer, type MembershipApi } from '@tribune/protocol';
+import {
+  connectAnsweringServers,
+  connectAuthority,
+  connectJournal,
+  connectState,
+  NO_ACLS,
+  ServerLink,
+  type MembershipApi,
+} from '@tribune/protocol';
 import { createReplica } from '@tribune/replica';
 import { AgentFeed } from '../access/agent-feed';
-import { serverAnswers } from '../access/server-answers';
+import { agentAccess } from '../access/agent-access';
 import { dnsTokenOf } from '../composition/agent-token-store';
-import { saveCluster } from '../host/cluster-file';
+import { saveClusters } from '../host/cluster-file';
 import { pingSlackOf } from '../options/ping-slack';
 import { storedAnswersOptionsOf } from '../options/stored-answers-options';
 import type { CompositionInput } from '../composition/composition';
@@ -20,58 +28,53 @@ import { withRecentStatus } from './recent-status';
 /** After a restart, gossip needs far less than this to find its former members. */
 const REJOIN_MS = 1_000;
 
-/**
- * The state on a client agent: it writes to the servers that gossip shows, and keeps copies only of what is read here. With access control,
- * the copies are of what the tokens of its clients may read, and servers answer the rest. Each process has a link of its own.
- */
+/** The state on a client agent: a bounded cache in front of one link to the servers. Each process has its own. */
 export function serverLink(input: CompositionInput, membership: MembershipApi): StatePiece {
   const { config, identity, ports, security, tokens } = input;
   const servers = new ServerList(config.datacenter, {
     ...ports,
     membership,
-    savedCluster: input.node.savedCluster(),
+    savedClusters: input.node.savedClusters(),
     // The agent's other processes make the same choice, and only read the file.
-    saveCluster: input.owner ? undefined : (id) => saveCluster(identity.dataPath, id),
+    saveClusters: input.owner ? undefined : (ids) => saveClusters(identity.dataPath, ids),
+    estranged: (address) => link.abandon(address),
   });
-  const pingSlackMs = pingSlackOf(config);
-  const toServers = { ...ports, servers: () => servers.addresses(), security: security.internalRpc, pingSlackMs };
   const agentCount = (): number => servers.agentCount;
-  const feedServer = new FeedServer((address) => servers.heardFrom(address));
-  const state = connectState({
-    ...toServers,
-    agentCount,
-    feedServer,
-    linksToLeader: true,
+  const options = {
+    ...ports,
+    servers: () => servers.addresses(),
+    security: security.internalRpc,
+    pingSlackMs: pingSlackOf(config),
     holdMs: config.keys.performance.rpc_hold_timeout,
-  });
-  // Further feeds must not tell the agent's connections which server to follow.
-  const otherFeeds = connectState({ ...toServers, agentCount });
+    agentCount,
+  };
+  const link: ServerLink = new ServerLink(options, { state: servers.state, metrics: ports.metrics });
+  const toServers = { ...options, link };
+  const state = connectState({ ...toServers, linksToLeader: true });
   const journal = connectJournal(toServers);
   const authority = connectAuthority(toServers);
-  const { answers, close } = serverAnswers(input, servers, security.internalRpc, {
-    feedServer,
-    state,
-    replica: () => view,
-  });
+  const answering = connectAnsweringServers({ ...toServers, logger: ports.logger.child('tunnel') });
   const feed = new AgentFeed(state, tokens, { ...ports, logger: ports.logger.child('acl') });
   const { isEnabled, defaultPolicy, downPolicy, tokenTtlMs } = config.accessControl;
-  const clientTokens = { defaultPolicy, offlineMs: downPolicy === 'deny' ? tokenTtlMs : Infinity };
+  const clientTokens = {
+    defaultPolicy: isEnabled ? defaultPolicy : NO_ACLS,
+    offlineMs: isEnabled && downPolicy === 'deny' ? tokenTtlMs : Infinity,
+  };
   // Servers that leave are forgotten, but the replica keeps the rows that they have sent.
   let hasMetAcls = false;
   servers.followAccessControl(() => (hasMetAcls = true));
   const storing = storedAnswersOptionsOf(config, identity);
   const stored = storing && {
     ...storing,
-    servers,
     tokens: () => [dnsTokenOf(tokens), tokens.secretOf('default')] as const,
     isUnchecked: () => !isEnabled && hasMetAcls,
   };
   const view = createReplica(
-    { topics: 'on-demand', tokens: isEnabled ? clientTokens : undefined, stored },
-    { ...ports, state: feed, agentCount },
+    { topics: 'on-demand', tokens: clientTokens, stored },
+    { ...ports, state: feed, agentCount, link, met: (history) => servers.meet(history) },
   );
   view.followGaps?.(() => feed.retryToken());
-  const link: Startable = {
+  const component: Startable = {
     async start() {
       servers.start();
       await view.start();
@@ -84,8 +87,10 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
       servers.stop();
     },
   };
-  const data = { state, journal, authority, view, otherFeeds, isViewPartial: () => servers.hasAccessControl };
-  const proxies = new ProxyRoute(() => servers.addresses(), security.internalRpc, feedServer, agentCount);
+  const data = { state, journal, authority, view, isViewPartial: () => servers.hasAccessControl };
+  const proxies = new ProxyRoute(link);
+  const access = agentAccess(input, { servers: answering.agent, linkState: link.state, state, view });
+  const answers = { servers: answering.agent, publicApi: answering.publicApi, access, ways: link.ways };
   const serverCount = (): number => servers.addresses().length;
   const own = withClientStats(state, isEnabled, serverCount);
   const forUsers = failWithoutServers(
@@ -100,7 +105,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
       : [
           new InlineComponent(
             'server-link',
-            () => link,
+            () => component,
             // A DNS gateway of its own answers from its cache during an outage.
             () => (config.pieces.here.join() === 'dns-gateway' ? { ready: true } : view.readiness()),
           ),
@@ -113,12 +118,9 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
       stored: view.stored,
       discovery: storingRelay(proxies.relay, view.stored, ports.clock),
     },
-    followAnswers: (again) => servers.followAccessControl(again),
     transferLeadership: async () => ({ ok: false, reason: 'this agent is no server' }),
     close() {
-      close();
-      proxies.close();
-      for (const client of [state, otherFeeds, journal, authority]) client.close();
+      for (const client of [link, state, answering, proxies]) client.close();
     },
   };
 }

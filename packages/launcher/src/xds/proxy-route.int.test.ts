@@ -1,6 +1,6 @@
 import { once, type EventEmitter } from 'node:events';
 import { silentLogger } from '@tribune/platform';
-import { addRelay, DISCOVERY_SERVICE, FeedServer, GrpcServer, openClient } from '@tribune/protocol';
+import { addRelay, DISCOVERY_SERVICE, GrpcServer, openClient, ServerLink } from '@tribune/protocol';
 import { ProxyRoute } from './proxy-route';
 
 const [PERMISSION_DENIED, RESOURCE_EXHAUSTED] = [7, 8];
@@ -15,7 +15,9 @@ const server = (code: number, details: string): GrpcServer =>
 
 test('the proxies of a client agent go to another server after theirs has had too many', async () => {
   const servers = [server(RESOURCE_EXHAUSTED, 'full'), server(PERMISSION_DENIED, 'other')];
-  const route = new ProxyRoute(() => servers.map(({ port }) => `127.0.0.1:${port}`), 'plain');
+  const route = new ProxyRoute(
+    new ServerLink({ servers: () => servers.map(({ port }) => `127.0.0.1:${port}`), security: 'plain' }),
+  );
   const agent = listener();
   addRelay(agent, DISCOVERY_SERVICE, route.relay);
   for (const one of [...servers, agent]) await one.start();
@@ -41,8 +43,8 @@ test('open streams end, and reach the next server, when the feed has left theirs
     listener().add(DISCOVERY_SERVICE, { deltaAggregatedResources: (call) => void call.write({ nonce: name }) });
   const servers = [greeting('leaderless'), greeting('other')];
   const addresses = () => servers.map(({ port }) => `127.0.0.1:${port}`);
-  const feedServer = new FeedServer();
-  const route = new ProxyRoute(addresses, 'plain', feedServer);
+  const link = new ServerLink({ servers: addresses, security: 'plain' });
+  const route = new ProxyRoute(link);
   const agent = listener();
   addRelay(agent, DISCOVERY_SERVICE, route.relay);
   for (const one of [...servers, agent]) await one.start();
@@ -53,10 +55,8 @@ test('open streams end, and reach the next server, when the feed has left theirs
     return { ended, server: (await once(stream, 'data'))[0].nonce };
   };
   try {
-    feedServer.confirm(addresses()[0]);
     const first = await connect();
-    feedServer.abandon();
-    feedServer.confirm(addresses()[1]);
+    link.abandon(addresses()[0]);
     await first.ended;
     expect([first.server, (await connect()).server]).toEqual(['leaderless', 'other']);
   } finally {

@@ -1,41 +1,50 @@
-import type { Security } from '@tribune/platform';
-import { FeedServer, isSameServer, ServersChannel, type RelayOptions } from '@tribune/protocol';
+import { ApiError, type Connection, type RelayOptions, type ServerLink } from '@tribune/protocol';
 
-/** Carries the proxies of a client agent to one server, and changes to another when that one has too many, or no leader. */
+/** Linux repeats a connection request after 1, 3 and 7 s, and its later pauses outlast the end of a partition by up to a minute. */
+const CONNECT_MS = 11_000;
+
+/** Carries the proxies of a client agent to the link's server. They stay there until that fails, is abandoned, or has too many. */
 export class ProxyRoute {
   readonly relay: RelayOptions = {
-    client: () => this.channel.client(),
+    client: () => this.current().stub,
     overloaded: (address) => this.avoid(address),
   };
-  private avoided = '';
-  private readonly channel: ServersChannel;
+  private connection: Connection | undefined;
+  /** The connection to another server than the link's is being established. */
+  private isDetouring = false;
 
-  /** @param servers `host:port`, in the order in which they are to be used */
-  constructor(
-    private readonly servers: () => readonly string[],
-    security: Security,
-    feedServer = new FeedServer(),
-    agentCount?: () => number,
-  ) {
-    const isAvoided = (address: string): number => Number(address === this.avoided);
-    const ordered = (): readonly string[] =>
-      feedServer.first(servers()).toSorted((a, b) => isAvoided(a) - isAvoided(b));
-    this.channel = new ServersChannel({ servers: ordered, security, agentCount });
-    feedServer.follow((_, wasLeaderless) => wasLeaderless && this.reconnect(''));
+  constructor(private readonly link: ServerLink) {
+    link.onAbandon((address) => address === this.connection?.address && this.use(undefined));
   }
 
   close(): void {
-    this.channel.close();
+    this.use(undefined);
   }
 
-  private avoid(address: string): void {
-    const server = this.servers().find((one) => isSameServer(one, address));
-    if (server !== undefined && this.servers().length > 1) this.reconnect(server);
+  private current(): Connection {
+    if (!this.connection || !(this.connection.isReady || this.isDetouring)) this.use(this.link.get('proxies'));
+    if (!this.connection) throw new ApiError({ code: 'UNAVAILABLE' }, 'no server is known');
+    return this.connection;
   }
 
-  /** The proxies of this agent follow when the old connection has closed. */
-  private reconnect(avoided: string): void {
-    this.avoided = avoided;
-    this.channel.reconnect();
+  /** gRPC may name a peer without the brackets of its IPv6 address. */
+  private avoid(peer: string): void {
+    const { connection, link } = this;
+    if (connection?.address.replace(/[[\]]/g, '') !== peer.replace(/[[\]]/g, '') || !link.hasAlternative) return;
+    this.use(link.besides(connection));
+    this.isDetouring = true;
+    void this.connection?.connect(CONNECT_MS).then(() => (this.isDetouring = false));
+  }
+
+  /** The proxies follow when the former connection has closed. */
+  private use(next: Connection | undefined): void {
+    const { connection: former, link } = this;
+    if (next === former) return;
+    this.connection = next;
+    if (next) link.hold(next);
+    next?.limitConnecting(CONNECT_MS, () => this.use(undefined));
+    if (!former) return;
+    link.retire(former);
+    link.release(former);
   }
 }

@@ -1,4 +1,5 @@
 import { Duplex } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { TunnelAgent } from '@tribune/protocol';
 import { askServer } from './ask-server';
 
@@ -18,7 +19,7 @@ async function ask(line, lost, body) {
   const question = { method, path, body, headers: ['Content-Length', String(body?.length ?? 0)] };
   const outcome = await new Promise((resolve) =>
     askServer(agent, question, {
-      answeredWhole: (answer) => resolve(answer.body.toString()),
+      answered: (answer) => resolve(text(answer)),
       failed: ({ message }) => resolve(message),
     }),
   );

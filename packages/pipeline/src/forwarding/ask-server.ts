@@ -1,25 +1,19 @@
-import { request, type Agent, type IncomingMessage } from 'node:http';
+import type { Agent, IncomingMessage } from 'node:http';
 import type { ApiPattern } from '@tribune/http-api';
 import { serverError, type HttpError } from '@tribune/platform/http-error';
 import {
-  encodeShortRequest,
   httpErrorOfRpc,
+  sendAsHttp,
+  SENDS_MAX,
   TunnelAgent,
   unknownOutcome,
+  type ForwardedRequest as Question,
   type ResponseListener,
   type ShortResponse,
 } from '@tribune/protocol';
 import { READ_VERBS } from '@tribune/state-store';
 
-/** A request as a server gets it. */
-export interface Question {
-  readonly method: string;
-  readonly path: string;
-  /** Names and values alternate. */
-  readonly headers: readonly string[];
-  /** Undefined if there is none. */
-  readonly body?: IncomingMessage | Buffer;
-}
+export type { Question };
 
 export interface Listener {
   /** The server has begun to answer. */
@@ -29,9 +23,6 @@ export interface Listener {
   /** There is no answer. */
   failed(error: HttpError): void;
 }
-
-/** Servers that are asked in turn when the connection is lost during a read. */
-const ATTEMPTS_MAX = 3;
 
 const RENEWAL: ApiPattern = '/v1/session/renew/';
 const TRANSACTION: ApiPattern = '/v1/txn';
@@ -55,7 +46,7 @@ export function askServer(agent: Agent, question: Question, listener: Listener):
   let cancel: () => void;
   let isOver = false;
   const attempt = (count: number): void => {
-    const repeats = isRepeatable(question) && count < ATTEMPTS_MAX;
+    const repeats = isRepeatable(question) && count < SENDS_MAX;
     cancel = send(agent, question, {
       repeats,
       whole: (answer) => listener.answeredWhole(answer),
@@ -82,16 +73,6 @@ export function askServer(agent: Agent, question: Question, listener: Listener):
   };
 }
 
-function send(agent: Agent, { method, path, headers, body }: Question, listener: ResponseListener): () => void {
-  const isComplete = !body || Buffer.isBuffer(body);
-  if (isComplete && agent instanceof TunnelAgent) {
-    const bytes = encodeShortRequest({ method, path, headers, body });
-    if (bytes) return agent.send(bytes, listener);
-  }
-  const sent = request({ agent, method, path, setHost: false, headers: headers as never });
-  sent.once('response', (answer) => listener.streamed(answer));
-  sent.on('error', (error) => listener.failed(error, sent.socket !== null));
-  if (isComplete) sent.end(body);
-  else body.pipe(sent);
-  return () => sent.destroy();
-}
+/** Makes one attempt. Returns a function that cancels it. */
+export const send = (agent: Agent, question: Question, listener: ResponseListener): (() => void) =>
+  agent instanceof TunnelAgent ? agent.send(question, listener) : sendAsHttp(agent, question, listener);

@@ -26,6 +26,7 @@ export const deferredFence: Stage<Read> = (parts, next) => {
     if (!result || result.index > options.index) return next(read);
     query.requireRoom(allowed.grant);
     const fence = view.deferFence!();
+    if (fence && parts.ways) parts.ways.deferred.count++;
     return fence ? block({ read: allowed, query, key, result }, parts, fence) : next(read);
   };
 };

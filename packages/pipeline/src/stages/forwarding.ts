@@ -19,12 +19,12 @@ function destinationOf(operation: Operation, parts: Parts): Forward | undefined 
   if (wanted === '' || wanted === own || !reach.dc) return needsServer(operation, parts) ? TO_SERVER : undefined;
   if (operation.hops < (isOfPrimary ? DATACENTERS_MAX : 1) && parts.reaches?.(wanted))
     return new Forward('datacenter', wanted);
-  if (parts.asksServers?.()) return new Forward('server', wanted);
+  if (parts.asksServers) return new Forward('server', wanted);
   throw serverError(NO_PATH);
 }
 
 function needsServer(operation: Operation, { asksServers, permits }: Parts): boolean {
-  if (operation.reach.answeredBy === 'agent' || !asksServers?.()) return false;
+  if (operation.reach.answeredBy === 'agent' || !asksServers) return false;
   const atAgent = permits && operation.atAgent;
   return !(atAgent === 'replica' || (atAgent === 'proposal' && permits!.areServed));
 }

@@ -7,7 +7,7 @@ import type { Read } from '../read';
 import type { Parts, Stage } from '../stage';
 import { isLinearizable } from './consistency';
 
-/** Subscribes a client agent to the query's topics. With ACLs that takes a permit, and without one a server answers. */
+/** Subscribes a client agent to the query's topics. That takes a permit, and without one a server answers. */
 export const replica: Stage<Read> = (parts, next) => (read) => {
   let isSubscribed = false;
   const outcome = subscribe(read, parts, () => {
@@ -19,11 +19,12 @@ export const replica: Stage<Read> = (parts, next) => (read) => {
   return outcome;
 };
 
-function subscribe(read: Read, { view, permits }: Parts, next: () => Outcome<unknown>): Outcome<unknown> {
+function subscribe(read: Read, { view, permits, ways }: Parts, next: () => Outcome<unknown>): Outcome<unknown> {
   if (!permits || read.operation.reach.answeredBy === 'agent') return view.withTopics(read.query.topics, next);
   return chain(permitFor(read, permits), (permit) => {
     if (!permit || lacksTenant(read, permit) || isLeftToServers(read, view)) return TO_SERVER;
     read.permit = permit;
+    if (ways) ways.cache.count++;
     return next();
   });
 }

@@ -69,17 +69,15 @@ function serve(asked: Recall): Outcome<unknown> {
 }
 
 /** The replica's rows are never older than stored ones. The first cached read of a response would wait for a fence, though. */
-const mayBeInView = ({ read: { options }, query, stored, parts }: Recall): boolean =>
-  (options.consistency === 'stale' || options.isLocal) &&
-  stored.isLiveUsable &&
-  (parts.permits !== undefined || stored.areInView(query.topics));
+const mayBeInView = ({ read: { options }, stored }: Recall): boolean =>
+  (options.consistency === 'stale' || options.isLocal) && stored.isLiveUsable;
 
 async function recall(asked: Recall): Promise<unknown> {
-  const { query, question, stored, parts } = asked;
+  const { query, question, stored } = asked;
   if (!(await stored.areNeeded(question))) return serve(asked);
   const found = stored.recall(question);
   if (found && found.ageMs <= query.storedAgeMsMax) return respond(asked, found);
-  if (parts.permits && !found) return TO_SERVER;
+  if (!found) return TO_SERVER;
   throw noServer();
 }
 

@@ -41,22 +41,8 @@ export type FenceResult = { readonly kind: 'confirmed'; readonly revision: numbe
 /** One message has at most this many reads of keys, or renewals of sessions. */
 export const BATCH_ITEMS_MAX = 256;
 
-/** The client of an agent reads one key with its token. */
-export interface KeyRead extends Sender {
-  readonly key: StoredName;
-  readonly token: string;
-  /** Otherwise the read is linearizable. */
-  readonly stale: boolean;
-  /** The agent knows that tenancy is enabled, so `key` includes its tenant. @default false */
-  readonly hasTenant?: boolean | undefined;
-}
-
-export type KeyResult =
-  /** `rows` has the key's row, or none, in the encoding of the feed. */
-  | { readonly kind: 'read'; readonly index: number; readonly rows: Uint8Array }
-  /** The key must be read in another way, which also tells why a token may not read it. */
-  | { readonly kind: 'declined' }
-  | { readonly kind: 'noLeader' };
+/** A server without ACLs sends this in the place of its default policy, and of a token's terms. */
+export const NO_ACLS = 'none';
 
 export type Topic =
   | { readonly kind: 'all' }
@@ -281,8 +267,6 @@ export interface StateApi {
   propose(command: Uint8Array, token: string, origin: Origin): Promise<ProposeResult>;
   /** A linearizable read index (R7). Synchronous where no message is needed (a single server that leads). */
   readFence(): FenceResult | Promise<FenceResult>;
-  /** Reads a key without a subscription. @default all such reads are declined */
-  readKey?(read: KeyRead): Promise<KeyResult>;
   /**
    * Opens the feed. It ends (iterator returns) when `signal` aborts and throws when the server goes away. It has only the rows that
    * the token may read; a snapshot follows when that changes. A server counts its cost for the subscriber's `address`.

@@ -1,5 +1,6 @@
 import type { Agent } from 'node:http';
 import { connectPublicApi, type PublicClient } from './public-client';
+import { linkOf } from '../link/server-link';
 import { TunnelAgent } from '../link/tunnel-agent';
 import { connectTunnel, type TunnelOptions } from '../link/tunnel-client';
 
@@ -12,17 +13,15 @@ export interface AnsweringServers {
 }
 
 export function connectAnsweringServers(options: TunnelOptions): AnsweringServers {
-  const tunnel = connectTunnel(options);
+  const [link, closeLink] = linkOf(options);
+  const tunnel = connectTunnel({ ...options, link });
   const agent = new TunnelAgent(tunnel);
-  options.feedServer?.follow((_, wasLeaderless) => {
-    // A stale blocking query would miss all changes until its wait ends.
-    if (wasLeaderless) agent.repeatOutdated();
-  });
-  const publicApi = connectPublicApi(options);
+  const publicApi = connectPublicApi({ ...options, link });
   return {
     agent,
     publicApi,
     close() {
+      closeLink();
       agent.destroy();
       tunnel.close();
       publicApi.close();

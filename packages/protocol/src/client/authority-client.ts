@@ -1,39 +1,37 @@
-import type { Clock, Security } from '@tribune/platform';
 import { ApiError } from '../api/api-error';
 import type { AuthorityApi } from '../api/authority';
 import { ApiCaller } from '../grpc/api-unary';
 import { configurationFromWire, configurationToWire } from '../grpc/authority-service';
 import type { Ask, AuthorityProto } from '../grpc/messages';
-import { askServers } from './ask-servers';
-import { ServerChoice } from './server-choice';
+import { declinedOrUnreached, linkOf, type LinkSource } from '../link/server-link';
 
-export interface AuthorityClientOptions {
-  /** `host:port` of the servers, preferred ones first; called for each choice of a server. */
-  readonly servers: () => readonly string[];
-  readonly security: Security;
-  readonly clock: Clock;
-}
-
+const SERVICE = 'tribune.authority.v1.Authority';
 /** A certificate takes a server some milliseconds, and longer while many are asked for. */
 const TIMEOUT_MS = 10_000;
 /** A new RSA key can take some seconds. */
 const CONFIGURE_TIMEOUT_MS = 60_000;
 
 /** The `authority.v1` client. Asks the next server if one does not answer. */
-export function connectAuthority(options: AuthorityClientOptions): AuthorityApi & { close(): void } {
-  const { servers, security, clock } = options;
-  const service = 'tribune.authority.v1.Authority';
-  const choice = new ServerChoice({ servers, security, forwarded: false, service }, clock);
+export function connectAuthority(options: LinkSource): AuthorityApi & { close(): void } {
+  const [link, close] = linkOf(options);
   const ask: Ask<AuthorityProto['Authority'], [token: string, timeoutMs?: number]> = (
     method,
     request,
     token,
     timeoutMs = TIMEOUT_MS,
   ) =>
-    askServers(choice, {
-      servers: servers().length,
-      ask: ({ stub }) => new ApiCaller<AuthorityProto['Authority']>(stub, timeoutMs, () => token).read(method, request),
-      isUnavailable: (thrown) => thrown instanceof ApiError && thrown.code === 'UNAVAILABLE',
+    link.call({
+      lane: 'state',
+      holdMs: 0,
+      send: (connection) =>
+        new ApiCaller<AuthorityProto['Authority']>(connection.stubOf(SERVICE), timeoutMs, () => token).read(
+          method,
+          request,
+        ),
+      failureOf: (thrown, connection) =>
+        thrown instanceof ApiError && thrown.code === 'UNAVAILABLE'
+          ? declinedOrUnreached(thrown, connection)
+          : 'refused',
     });
   return {
     async signLeaf(request, token) {
@@ -45,6 +43,6 @@ export function connectAuthority(options: AuthorityClientOptions): AuthorityApi 
     configuration: async (token) => configurationFromWire(await ask('readConfiguration', {}, token)),
     configure: async (given, token) =>
       void (await ask('configure', configurationToWire(given), token, CONFIGURE_TIMEOUT_MS)),
-    close: () => choice.close(),
+    close,
   };
 }

@@ -6,22 +6,15 @@ import {
   type requestCallback,
   type ServiceError,
 } from '@grpc/grpc-js';
-import { messageOf, systemClock, type Clock, type Security } from '@tribune/platform';
+import { messageOf, systemClock } from '@tribune/platform';
 import type { JournalApi, JournalPage, JournalQuery } from '../api/journal';
 import { pageFromWire, queryToWire } from '../grpc/journal-wire';
 import type { JournalProto, Received, Sent } from '../grpc/messages';
 import { withToken } from '../grpc/permission';
 import { RpcError } from '../grpc/server';
 import { unavailable } from '../grpc/state-service';
-import { askServers } from './ask-servers';
-import { ServerChoice, type ChosenServer } from './server-choice';
-
-export interface JournalClientOptions {
-  /** `host:port` of the servers, preferred ones first; called for each choice of a server. */
-  readonly servers: () => readonly string[];
-  readonly security: Security;
-  readonly clock: Clock;
-}
+import type { Connection } from '../link/connection';
+import { declinedOrUnreached, linkOf, type LinkSource } from '../link/server-link';
 
 type Callback = requestCallback<Received<JournalProto['ReadResponse']>>;
 type JournalStub = Client & {
@@ -33,30 +26,32 @@ type JournalStub = Client & {
   ): ClientUnaryCall;
 };
 
-type Server = ChosenServer<JournalStub>;
-
 /** A server takes a fraction of a second for a page, unless it is starting. */
 const TIMEOUT_MS = 15_000;
 
 /** The `journal.v1` client. Asks the next server if one does not answer or has no journal. */
-export function connectJournal({ servers, security, clock }: JournalClientOptions): JournalApi & { close(): void } {
-  const service = 'tribune.journal.v1.Journal';
-  const choice = new ServerChoice<JournalStub>({ servers, security, forwarded: false, service }, clock);
+export function connectJournal(options: LinkSource): JournalApi & { close(): void } {
+  const [link, close] = linkOf(options);
   return {
     async read(query, token, signal) {
-      const asked = { servers: servers().length, ask: (server: Server) => ask(server, query, token, signal) };
       try {
-        return await askServers(choice, { ...asked, isUnavailable });
+        return await link.call({
+          lane: 'requests',
+          holdMs: 0,
+          send: (connection) => ask(connection, query, token, signal),
+          failureOf: (thrown, connection) =>
+            isUnavailable(thrown) ? declinedOrUnreached(thrown, connection) : 'refused',
+        });
       } catch (thrown) {
         throw isUnavailable(thrown) ? unavailable(detailsOf(thrown)) : errorOf(thrown);
       }
     },
-    close: () => choice.close(),
+    close,
   };
 }
 
 function ask(
-  { stub, metadata }: Server,
+  connection: Connection,
   query: JournalQuery,
   token: string | undefined,
   signal: AbortSignal | undefined,
@@ -73,7 +68,8 @@ function ask(
       else resolve(pageFromWire(page!));
     };
     const options = { deadline: systemClock.wallMs() + TIMEOUT_MS };
-    const call = stub.read(queryToWire(query), withToken(metadata, token), options, done);
+    const stub = connection.stubOf<JournalStub>('tribune.journal.v1.Journal');
+    const call = stub.read(queryToWire(query), withToken(connection.metadata, token), options, done);
     signal?.addEventListener('abort', cancel, { once: true });
   });
 }

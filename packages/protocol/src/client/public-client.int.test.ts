@@ -1,15 +1,14 @@
-import { silentLogger, systemClock } from '@tribune/platform';
+import { silentLogger } from '@tribune/platform';
 import type { KvApi } from '../api/kv';
 import { kvService } from '../grpc/kv-service';
 import { GrpcServer } from '../grpc/server';
-import { FeedServer } from './feed-server';
+import { ServerLink } from '../link/server-link';
 import { connectPublicApi } from './public-client';
 
-async function serve(name: string, seen: string[], status = { lastContactMs: 0 }): Promise<GrpcServer> {
+async function serve(name: string, seen: string[]): Promise<GrpcServer> {
   const server = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
   const apiFor = (token: string): KvApi =>
     ({ get: async () => (seen.push(`${name} ${token}`), { revision: 1, value: undefined }) }) as unknown as KvApi;
-  server.add('tribune.state.v1.State', { status: (_, answer) => answer(null, status) });
   await server.add('tribune.kv.v1.KV', kvService(apiFor)).start();
   return server;
 }
@@ -49,27 +48,29 @@ it('a server that joins does not take over an open connection', async () => {
   await two.stop();
 });
 
-it('calls leave a server without a leader that the feed does not use, if that of the feed has one', async () => {
+it('host names and addresses can be mixed, and calls follow the link that they share', async () => {
   const seen = [];
-  const status = { lastContactMs: 0 };
-  const both = await Promise.all([serve('one', seen, status), serve('two', seen)]);
-  const servers = both.map(({ port }) => `127.0.0.1:${port}`);
-  const feedServer = new FeedServer();
-  let nowMs = 0;
-  const clock = { ...systemClock, monotonicMs: () => (nowMs += 5_000) };
-  const client = connectPublicApi({ servers: () => servers, security: 'plain', feedServer, clock });
-  const serverInUse = async () => {
-    for (let i = 0; i < 10; i++) await client.kvFor(() => '').get('k');
-    return seen.at(-1).trim();
-  };
-  await serverInUse();
-  feedServer.confirm(servers[1]);
-  expect(await serverInUse()).toBe('one');
-  status.lastContactMs = 6_000;
-  feedServer.abandon();
-  expect(await serverInUse()).toBe('one');
-  feedServer.confirm(servers[1]);
-  expect(await serverInUse()).toBe('two');
-  client.close();
+  const both = await Promise.all([serve('one', seen), serve('two', seen)]);
+  const options = { servers: () => [`127.0.0.1:${both[0].port}`, `localhost:${both[1].port}`], security: 'plain' };
+  const link = new ServerLink(options);
+  const kv = connectPublicApi({ ...options, link }).kvFor(() => '');
+  await kv.get('k');
+  link.failed(link.get('state'));
+  await kv.get('k');
+  expect(seen).toEqual(['one ', 'two ']);
+  link.close();
   await Promise.all(both.map((server) => server.stop()));
+});
+
+it('a connection is renewed before its stream IDs run out, and completes its calls', async () => {
+  const server = await serve('one', []);
+  const options = { servers: () => [`127.0.0.1:${server.port}`], security: 'plain' };
+  const link = new ServerLink(options);
+  const kv = connectPublicApi({ ...options, link }).kvFor(() => '');
+  const aged = link.get('calls');
+  aged.uses = 2 ** 28 - 2;
+  await Promise.all([kv.get('k'), kv.get('k'), kv.get('k')]);
+  expect([aged.isReady, link.get('calls').uses]).toEqual([false, 1]);
+  link.close();
+  await server.stop();
 });

@@ -4,10 +4,11 @@ import type { KvApi } from '../api/kv';
 import type { LeaseApi } from '../api/lease';
 import type { Sender } from '../api/origin';
 import type { SessionApi } from '../api/session';
-import { connectCatalog, type ApiClientSettings } from './catalog-client';
+import { ForwardedCalls } from '../link/forwarded-calls';
+import { linkOf, type LinkSource } from '../link/server-link';
+import { connectCatalog } from './catalog-client';
 import { connectKv } from './kv-client';
 import { connectLeases } from './lease-client';
-import { ServersChannel, type ServersChannelOptions } from './servers-channel';
 import { connectSessions } from './session-client';
 
 /** The public API of the servers, for an agent that answers nothing from a copy of the state. */
@@ -31,30 +32,15 @@ export interface PublicClient {
 /** What an agent reads for itself, such as for DNS, counts for the limits of no client. */
 const OWN: Sender = { node: '', address: '' };
 
-export function connectPublicApi(options: ServersChannelOptions): PublicClient {
-  const channel = new ServersChannel(options);
-  const settings = (): ApiClientSettings => ({
-    ...{ address: channel.target, security: options.security },
-    channel: channel.client().getChannel(),
-  });
-  const retrying = <T extends object>(connect: () => T): T => latest(connect, (call) => channel.withRetries(call));
+export function connectPublicApi(options: LinkSource): PublicClient {
+  const calls = new ForwardedCalls(...linkOf(options));
   return {
     catalogFor: (token, sender = OWN, tenant?: Partial<Tenant>) =>
-      retrying(() => connectCatalog({ ...settings(), token, sender, tenant })),
-    kvFor: (token, sender, tenant) => retrying(() => connectKv({ ...settings(), token, sender, tenant })),
-    leasesFor: (token, sender, tenant) => retrying(() => connectLeases({ ...settings(), token, sender, tenant })),
-    sessionsFor: (token, sender, tenant) => retrying(() => connectSessions({ ...settings(), token, sender, tenant })),
-    close: () => channel.close(),
+      calls.apiOf((settings) => connectCatalog({ ...settings, token, sender, tenant })),
+    kvFor: (token, sender, tenant) => calls.apiOf((settings) => connectKv({ ...settings, token, sender, tenant })),
+    leasesFor: (token, sender, tenant) =>
+      calls.apiOf((settings) => connectLeases({ ...settings, token, sender, tenant })),
+    sessionsFor: (token, sender, tenant) => calls.apiOf((settings) => connectSessions({ ...settings, token, sender, tenant })),
+    close: () => calls.close(),
   };
-}
-
-/** An object whose methods are those of what `get` returns at the time of the call. Each call passes through `run`. */
-export function latest<T extends object>(get: () => T, run = (call: () => unknown): unknown => call()): T {
-  return new Proxy({} as T, {
-    get(_, name) {
-      // Not a promise.
-      if (name === 'then') return undefined;
-      return (...args: unknown[]) => run(() => (get()[name as keyof T] as (...given: unknown[]) => unknown)(...args));
-    },
-  });
 }

@@ -52,13 +52,14 @@ test.each([
   expect(await read()).toMatchObject({ revision: 7 });
 });
 
-test('a read is retried when a new list of servers replaces its channel', async () => {
+test('a read completes when a new list of servers replaces its channel', async () => {
   const first = kv().get('k');
   servers = [`127.0.0.1:${server.port}`];
   expect(await Promise.all([first, kv().get('k')])).toMatchObject([{ revision: 7 }, { revision: 7 }]);
 });
 
 test('a read is not retried after its client was closed', async () => {
+  handle.mockImplementationOnce(dropConnections);
   const read = kv().get('k');
   servers = [`127.0.0.1:${server.port}`];
   client.close();

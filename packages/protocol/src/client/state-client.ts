@@ -1,4 +1,4 @@
-import { messageOf, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
+import { messageOf, type Clock, type Random } from '@tribune/platform';
 import { type Tenant } from '@tribune/tenancy';
 import type { OperatorResult, SessionRenewal, StateApi } from '../api/state';
 import { unknownOutcome } from '../api/api-error';
@@ -9,31 +9,16 @@ import * as wire from '../grpc/state-wire';
 import { Batcher, type Link } from '../link/batcher';
 import { LeaderRoute } from '../link/leader-route';
 import { isUnreachable } from '../link/method';
-import { DECLINED, fences, KEY_READS, RENEWALS, statuses } from '../link/methods';
+import { fences, RENEWALS, statuses } from '../link/methods';
 import { QuorumRoute } from '../link/quorum-route';
 import { noServers, SingleCalls, unlessUnreachable } from '../link/single-calls';
 import { WriteQueue } from '../link/write-queue';
-import type { FeedServer } from './feed-server';
-import { ServerChoice } from './server-choice';
+import { linkOf, ServerLink, type LinkSource } from '../link/server-link';
 import { GrpcFeedStream } from './state-feed';
 
-export interface StateClientOptions {
-  /** `host:port` of the servers, preferred ones first; called for each choice of a server. */
-  readonly servers: () => readonly string[];
-  readonly security: Security;
+export interface StateClientOptions extends LinkSource {
   readonly clock: Clock;
   readonly random: Random;
-  readonly logger: Logger;
-  /** How long a request that was not sent may wait for a server (Consul's `rpc_hold_timeout`). @default 7000 */
-  readonly holdMs?: number;
-  /** Set by servers that forward to the leader: the receiver then does not forward again. @default false */
-  readonly forwarded?: boolean;
-  /** The number of agents in the datacenter. The more there are, the longer they stay with a server that is slow or has no leader. @default 0 */
-  readonly agentCount?: () => number;
-  /** A server may take this much longer to respond to a ping. @default 0 */
-  readonly pingSlackMs?: number;
-  /** Is told which server serves the feed. @default nobody is */
-  readonly feedServer?: FeedServer;
   /** While the client is busy, it also connects to the leader. @default false */
   readonly linksToLeader?: boolean;
 }
@@ -44,33 +29,30 @@ export type StateClient = Required<Omit<StateApi, 'followLeader' | 'confirmTerm'
   close(): void;
 };
 
-/** Further reads of keys and renewals are sent in another way. */
+/** Further renewals are sent in another way. */
 const WAITING_MAX = 16_384;
 /** A renewal with a longer id and token is sent alone, which keeps batches small. */
 const RENEWAL_LENGTH_MAX = 1_024;
 
-/** The `state.v1` client: a channel to one server at a time, and to another one when it fails. */
+/** The `state.v1` client. */
 export function connectState(options: StateClientOptions): StateClient {
-  const { clock, random, servers, security, forwarded = false, holdMs = 7_000, agentCount, pingSlackMs } = options;
-  const settings = { security, forwarded, agentCount, pingSlackMs };
-  const own = new ServerChoice({ ...settings, servers }, clock);
-  const connect = (address: string): ServerChoice =>
-    new ServerChoice({ ...settings, servers: () => [address], isToLeader: true }, clock);
+  const { clock, random, servers, holdMs = 7_000, agentCount } = options;
+  const [own, closeLink] = linkOf(options);
+  const connect = (address: string): ServerLink =>
+    new ServerLink({ ...options, servers: () => [address], isToLeader: true });
   const route = options.linksToLeader ? new LeaderRoute({ own, servers, connect, clock }) : undefined;
-  return clientOf({ own, route, holdMs, agentCount, clock, random }, options);
+  own.onAbandon(() => route?.reset());
+  return clientOf({ own, route, holdMs, agentCount, clock, random, ways: own.ways }, closeLink);
 }
 
-function clientOf(link: Link, options: StateClientOptions): StateClient {
-  const { own: choice, clock, random } = link;
-  const caller = new SingleCalls(link, options.logger);
+function clientOf(link: Link, closeLink: () => void): StateClient {
+  const { own, random } = link;
+  const caller = new SingleCalls(own);
   const queues = {
     writes: new WriteQueue(link),
     renewals: new Batcher(RENEWALS, link),
     fences: new Batcher(fences(caller), link),
     statuses: new Batcher(statuses(caller), link),
-    keys: new Batcher(KEY_READS, link),
-    // Stale reads must not wait for a batch that waits for a leader.
-    staleKeys: new Batcher(KEY_READS, link),
   };
   const quorum = link.route && new QuorumRoute(link, link.route, () => queues.statuses.share());
   const operator = async (answer: Promise<Received<StateProto['OperatorResponse']>>): Promise<OperatorResult> => {
@@ -99,16 +81,12 @@ function clientOf(link: Link, options: StateClientOptions): StateClient {
   return {
     propose: (command, token, origin) => queues.writes.propose(command, token, origin),
     readFence: () => quorum?.readFence()?.then((fence) => fence ?? queues.fences.share()) ?? queues.fences.share(),
-    readKey(read) {
-      const keys = read.stale ? queues.staleKeys : queues.keys;
-      return keys.size < WAITING_MAX ? keys.send(read) : Promise.resolve(DECLINED);
-    },
     feed(signal, token) {
-      const server = choice.get();
+      const server = own.get();
       if (!server) throw noServers();
       // If thousands of agents changed servers at once during a slow election, their handshakes would prolong it.
       const patienceMs = server.patienceMs * (1 + random.next());
-      return new GrpcFeedStream(server, { choice, clock, signal, token, patienceMs, feedServer: options.feedServer });
+      return new GrpcFeedStream(server, { link: own, signal, token, patienceMs });
     },
     status: async () => (await queues.statuses.share()) ?? Promise.reject(noServers()),
     raftConfiguration: async () => wire.configurationFromWire(await caller.ask('raftConfiguration', {}, 'repeatable')),
@@ -129,7 +107,7 @@ function clientOf(link: Link, options: StateClientOptions): StateClient {
     close() {
       for (const queue of Object.values(queues)) queue.close();
       link.route?.close();
-      choice.close();
+      closeLink();
     },
   };
 }

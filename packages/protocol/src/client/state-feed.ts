@@ -1,46 +1,47 @@
 import { status, type ServiceError } from '@grpc/grpc-js';
-import type { Clock, Timer } from '@tribune/platform';
+import type { Timer } from '@tribune/platform';
 import type { FeedEvent, FeedRequest, FeedStream } from '../api/state';
 import { callDirectly } from '../grpc/direct-stream';
 import type { Received, StateProto } from '../grpc/messages';
 import { permissionDeniedReason, withToken } from '../grpc/permission';
 import { RpcError } from '../grpc/server';
 import { feedEventFromWire, feedRequestToWire } from '../grpc/state-wire';
-import type { FeedServer } from './feed-server';
-import type { ChosenServer, ServerChoice } from './server-choice';
+import { LEADERLESS_MS } from '../link/link-state';
+import type { Connection } from '../link/connection';
+import type { ServerLink } from '../link/server-link';
 
 /** Servers send at least every 5 s on a feed; after three missed messages the connection is considered dead. */
 const SILENCE_MS = 15_000;
-/** A server that has had no leader for this long, while this feed was open, may be in a minority: another server is tried. */
-const LEADERLESS_MS = 3_000;
 
 /** The feed of one server over gRPC. HTTP/2 flow control limits a server that sends faster than events are read. */
 export class GrpcFeedStream implements FeedStream {
-  private readonly call: ReturnType<ChosenServer['stub']['feed']>;
+  private readonly call: ReturnType<Connection['stub']['feed']>;
   private watchdog: Timer | undefined;
   private lastMessageMs: number;
   private closed = false;
 
   constructor(
-    private readonly server: ChosenServer,
+    private readonly server: Connection,
     private readonly ports: {
-      readonly choice: ServerChoice;
-      readonly clock: Clock;
+      readonly link: ServerLink;
       readonly signal: AbortSignal;
       readonly token?: string;
       /** The feed stays with a server that is silent or has no leader for this much longer. */
       readonly patienceMs: number;
-      readonly feedServer?: FeedServer | undefined;
     },
   ) {
-    const { clock, signal, token } = ports;
+    const { link, signal, token } = ports;
     this.call = server.stub.feed(withToken(server.metadata, token));
     // A slow response to another call must not end a feed that works.
-    ports.choice.hold(server);
-    this.call.once('status', () => ports.choice.release(server));
+    link.hold(server);
+    const unfollow = link.onAbandon((address) => address === server.address && this.close());
+    this.call.once('status', () => {
+      unfollow();
+      link.release(server);
+    });
     callDirectly(this.call);
     this.call.on('error', () => undefined); // The iterator throws it; without a listener it would end the process.
-    this.lastMessageMs = clock.monotonicMs();
+    this.lastMessageMs = link.clock.monotonicMs();
     this.watch();
     if (signal.aborted) this.close();
     signal.addEventListener('abort', this.close);
@@ -61,28 +62,34 @@ export class GrpcFeedStream implements FeedStream {
     const openedMs = this.lastMessageMs;
     try {
       for await (const message of this.call) {
-        this.lastMessageMs = this.ports.clock.monotonicMs();
+        this.lastMessageMs = this.ports.link.clock.monotonicMs();
         const event = feedEventFromWire(message as Received<StateProto['FeedEvent']>);
         yield event;
-        if (event.kind !== 'progress') continue;
-        const { lastContactMs = 0 } = event;
-        if (lastContactMs < LEADERLESS_MS) this.ports.feedServer?.confirm(this.server.address);
-        const leaderlessMs = Math.min(lastContactMs, this.lastMessageMs - openedMs);
-        if (leaderlessMs < LEADERLESS_MS + this.ports.patienceMs || !this.ports.choice.hasAlternative) continue;
-        this.ports.feedServer?.abandon();
-        this.call.cancel();
-        throw new RpcError(status.UNAVAILABLE, 'the server has no leader');
+        if (event.kind === 'progress' && !this.closed)
+          this.judge(event.lastContactMs ?? 0, this.lastMessageMs - openedMs);
       }
     } catch (error) {
       if (this.closed) return;
-      if (permissionDeniedReason(error) === undefined) this.ports.choice.failed(this.server);
+      if (permissionDeniedReason(error) === undefined) this.ports.link.failed(this.server);
       throw error;
     } finally {
       this.release();
     }
     if (this.closed) return;
-    this.ports.choice.failed(this.server);
+    this.ports.link.failed(this.server);
     throw new RpcError(status.UNAVAILABLE, 'the server ended the feed');
+  }
+
+  /** A server that has had no leader for a while, with this feed open, may be in a minority, so another one is tried. */
+  private judge(lastContactMs: number, openMs: number): void {
+    const { link, patienceMs } = this.ports;
+    const { address } = this.server;
+    if (lastContactMs < LEADERLESS_MS) for (const other of link.state.hasLeader(address)) link.abandon(other);
+    if (link.state.hasMovedFrom(address, this.lastMessageMs)) return this.close();
+    if (Math.min(lastContactMs, openMs) < LEADERLESS_MS + patienceMs || !link.hasAlternative) return;
+    link.state.lacksLeader(address);
+    this.call.cancel();
+    throw new RpcError(status.UNAVAILABLE, 'the server has no leader');
   }
 
   private release(): void {
@@ -92,8 +99,8 @@ export class GrpcFeedStream implements FeedStream {
 
   private watch(): void {
     const limitMs = SILENCE_MS + this.ports.patienceMs;
-    this.watchdog = this.ports.clock.setTimer(limitMs, () => {
-      const silentMs = this.ports.clock.monotonicMs() - this.lastMessageMs;
+    this.watchdog = this.ports.link.clock.setTimer(limitMs, () => {
+      const silentMs = this.ports.link.clock.monotonicMs() - this.lastMessageMs;
       if (silentMs < limitMs || this.call.readableLength > 0) return this.watch();
       this.call.cancel();
       this.call.destroy(

@@ -63,12 +63,13 @@ export function apiErrorFromStatus(thrown: unknown, isWrite: boolean): Error {
   }
 }
 
-/** Returns whether a read failed because its connection closed. A write that fails in this way has the code UNKNOWN instead. */
-export function isInterruptedRead(thrown: unknown): boolean {
-  if (!(thrown instanceof ApiError) || thrown.code !== 'UNAVAILABLE') return false;
-  const { code, metadata } = (thrown.cause ?? {}) as Partial<ServiceError>;
-  return code === status.UNAVAILABLE && !isFromServer(metadata) && !NEVER_SENT.test(thrown.message);
+/** Returns whether grpc-js has made the error of a call, here or in a relay, rather than the service that was called. */
+export function isLocalFailure(thrown: unknown): thrown is ApiError {
+  if (!(thrown instanceof ApiError) || (thrown.code !== 'UNAVAILABLE' && thrown.code !== 'UNKNOWN')) return false;
+  return !isFromServer((thrown.cause as Partial<ServiceError> | undefined)?.metadata);
 }
+
+export const wasNeverSent = ({ message }: ApiError): boolean => NEVER_SENT.test(message);
 
 /** Error texts of grpc-js for requests that were not sent. */
 const NEVER_SENT = /^(?:No connection established|Name resolution failed)/;

@@ -8,14 +8,7 @@ import {
 import { foregroundClock, type Logger, type Timer } from '@tribune/platform';
 import { messageOf } from '@tribune/platform';
 import { decodedNames, type Tenant } from '@tribune/tenancy';
-import {
-  BATCH_ITEMS_MAX,
-  LEASES_PER_RENEWAL_MAX,
-  renewAndRead,
-  type FeedStream,
-  type KeyRead,
-  type StateApi,
-} from '../api/state';
+import { BATCH_ITEMS_MAX, LEASES_PER_RENEWAL_MAX, renewAndRead, type FeedStream, type StateApi } from '../api/state';
 import { senderOf } from './call-sender';
 import { serveDirectly } from './direct-stream';
 import type { Implementation, Received, Sent, StateProto } from './messages';
@@ -36,9 +29,9 @@ export function unavailable(reason: string): RpcError {
 /** Without a reason, each abort would create an exception with a stack trace. */
 const FEED_ENDED = new Error('the feed has ended');
 
-type Service = Omit<Implementation<StateProto['State']>, 'stateHashes'>;
+type Service = Omit<Implementation<StateProto['State']>, 'stateHashes' | 'readKeys'>;
 type FeedCall = Parameters<Service['feed']>[0];
-type QuestionCall = Parameters<Service['readFences' | 'statuses' | 'confirmTerms' | 'readKeys' | 'renewSessions']>[0];
+type QuestionCall = Parameters<Service['readFences' | 'statuses' | 'confirmTerms' | 'renewSessions']>[0];
 type AnyCall = { metadata: Pick<Metadata, 'get'> };
 type Handler = (call: AnyCall, callback: unknown) => void;
 
@@ -70,8 +63,6 @@ export class StateService {
       feed: (call) => this.serve(call, (api) => void this.feed(call, api)),
       readFence: unary(async (_, call) => wire.fenceToWire(await this.apiFor(call).readFence())),
       readFences: (call) => this.serve(call, () => this.readFences(call)),
-      readKeys: (call) =>
-        this.serve(call, () => this.inTurn(call, ({ reads }) => readKeys(this.apiFor(call), decodedNames(reads)))),
       followLeader: (call) => this.followLeader(call),
       status: unary(async (_, call) => wire.statusToWire(await this.apiFor(call).status())),
       statuses: (call) =>
@@ -110,7 +101,7 @@ export class StateService {
         (isForwarded(call) ? deny : (handle as Handler))(call, callback);
       return [method, SERVER_METHODS.includes(method) ? deny : checked];
     });
-    return { ...denied, ...Object.fromEntries(allowed) } as UntypedServiceImplementation;
+    return { stateHashes: denied.stateHashes, ...Object.fromEntries(allowed) } as UntypedServiceImplementation;
   }
 
   /** Redirects proposers to other servers. Resolves when all pending proposals are answered, or after the timeout. */
@@ -270,11 +261,6 @@ export class StateService {
       release();
     }
   }
-}
-
-async function readKeys(api: StateApi, reads: readonly KeyRead[]): Promise<Sent<StateProto['KeyResults']>> {
-  if (!api.readKey) throw new RpcError(status.UNIMPLEMENTED, 'this server does not read single keys');
-  return { results: await eachOf(reads, (read) => api.readKey!(read).then(wire.keyResultToWire)) };
 }
 
 async function renewSessions(

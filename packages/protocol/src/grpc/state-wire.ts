@@ -5,7 +5,6 @@ import type {
   FeedEvent,
   FeedRequest,
   FenceResult,
-  KeyResult,
   LeaderStatus,
   OperatorResult,
   ProposeResult,
@@ -71,16 +70,6 @@ export function fenceToWire(result: FenceResult): Sent<StateProto['ReadFenceResp
 export function fenceFromWire(wire: Received<StateProto['ReadFenceResponse']>): FenceResult {
   if (!wire.confirmed) return { kind: 'noLeader' };
   return { kind: 'confirmed', revision: indexFromWire(String(wire.revision), 'revision') };
-}
-
-export const keyResultToWire = (result: KeyResult): Sent<StateProto['KeyResult']> =>
-  result.kind === 'read'
-    ? { index: result.index, rows: result.rows, noLeader: false }
-    : { index: 0, rows: undefined, noLeader: result.kind === 'noLeader' };
-
-export function keyResultFromWire(wire: Received<StateProto['KeyResult']>): KeyResult {
-  const index = indexFromWire(String(wire.index), 'index');
-  return index > 0 ? { kind: 'read', index, rows: wire.rows } : { kind: wire.noLeader ? 'noLeader' : 'declined' };
 }
 
 function topicToWire(topic: Topic): Sent<StateProto['Topic']> {

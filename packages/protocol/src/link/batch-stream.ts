@@ -1,6 +1,7 @@
 import type { ClientDuplexStream } from '@grpc/grpc-js';
 import type { Clock, Timer } from '@tribune/platform';
-import type { ChosenServer, ServerChoice } from '../client/server-choice';
+import type { Connection } from './connection';
+import type { ServerLink } from './server-link';
 import { callDirectly } from '../grpc/direct-stream';
 import { unavailable } from '../grpc/state-service';
 import type { Method, Pending } from './method';
@@ -33,8 +34,8 @@ export class BatchStream<Item, Result> {
   private timer: Timer | undefined;
 
   constructor(
-    readonly choice: ServerChoice,
-    readonly server: ChosenServer,
+    readonly choice: ServerLink,
+    readonly server: Connection,
     private readonly method: Method<Item, Result>,
     private readonly clock: Clock,
     private readonly events: StreamEvents<Item, Result>,

@@ -1,18 +1,22 @@
 import type { ServiceError } from '@grpc/grpc-js';
 import { messageOf, type Clock, type Random, type Timer } from '@tribune/platform';
-import { patienceAmong, type ChosenServer, type ServerChoice } from '../client/server-choice';
+import { patienceAmong, type Connection } from './connection';
+import type { ServerLink } from './server-link';
 import { BatchStream } from './batch-stream';
 import type { LeaderRoute } from './leader-route';
-import { backoffMs, isUnimplemented, isUnreachable, type Method, type Pending } from './method';
+import { isUnimplemented, isUnreachable, type Method, type Pending } from './method';
+import { backoffMs } from './retry-rule';
+import type { Ways } from './ways';
 
 /** What all methods of a link share. */
 export interface Link {
   /** This chooses the agent's own server. */
-  readonly own: ServerChoice;
+  readonly own: ServerLink;
   readonly route?: LeaderRoute | undefined;
   /** After a failure, an item that is older than this tries no further server. */
   readonly holdMs: number;
   readonly agentCount?: (() => number) | undefined;
+  readonly ways?: Ways | undefined;
   readonly clock: Clock;
   readonly random: Random;
 }
@@ -32,7 +36,7 @@ export class Batcher<Item, Result> {
   private stream: BatchStream<Item, Result> | undefined;
   private shared: Promise<Result> | undefined;
   /** A server that lacks the method is asked once. */
-  private readonly refusals = new WeakMap<ChosenServer, unknown>();
+  private readonly refusals = new WeakMap<Connection, unknown>();
   private readonly route: LeaderRoute | undefined;
   private failures = 0;
   private pause: Timer | undefined;
@@ -109,17 +113,19 @@ export class Batcher<Item, Result> {
     const stream = (this.stream ??= this.open(choice, server));
     while (queue.length > 0 && stream.hasRoom) {
       this.shared = undefined;
-      stream.send(queue.splice(0, this.method.batchSize(queue)));
+      const batch = queue.splice(0, this.method.batchSize(queue));
+      if (this.link.ways) this.link.ways[choice === this.link.own ? 'batch' : 'leader'].count += batch.length;
+      stream.send(batch);
     }
   }
 
   /** An item must not overtake those that are in flight through the agent's own server. */
-  private destination(): ServerChoice {
+  private destination(): ServerLink {
     const { stream, link } = this;
     return stream?.choice === link.own && stream.isBusy ? link.own : (this.route?.leader ?? link.own);
   }
 
-  private open(choice: ServerChoice, server: ChosenServer): BatchStream<Item, Result> {
+  private open(choice: ServerLink, server: Connection): BatchStream<Item, Result> {
     const { method, link } = this;
     const stream: BatchStream<Item, Result> = new BatchStream(choice, server, method, link.clock, {
       changed: () => this.flush(),

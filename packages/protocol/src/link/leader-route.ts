@@ -1,19 +1,19 @@
 import type { Clock, Timer } from '@tribune/platform';
-import type { ServerChoice } from '../client/server-choice';
+import type { ServerLink } from './server-link';
 import { callUnary } from '../grpc/channel';
 import type { Received, StateProto } from '../grpc/messages';
 
 export interface LeaderRoutePorts {
   /** The agent's own server reports its leader. */
-  readonly own: ServerChoice;
+  readonly own: ServerLink;
   readonly servers: () => readonly string[];
-  /** Returns a choice of only this server. */
-  readonly connect: (address: string) => ServerChoice;
+  /** Returns a link to only this server. */
+  readonly connect: (address: string) => ServerLink;
   readonly clock: Clock;
 }
 
 /** Is called when `leader` is no longer valid, with its connection unless that was the agent's own. */
-type Left = (connection: ServerChoice | undefined) => void;
+type Left = (connection: ServerLink | undefined) => void;
 
 /** A period with this many requests is busy. */
 const PERIOD_MS = 1_000;
@@ -26,8 +26,8 @@ const CLOSES_AFTER = 10;
 /** Connects a busy agent to the leader, which saves the round trip between the agent's server and the leader. */
 export class LeaderRoute {
   /** This is undefined until the leader has responded, so no request waits for the connection. */
-  leader: ServerChoice | undefined;
-  private connection: ServerChoice | undefined;
+  leader: ServerLink | undefined;
+  private connection: ServerLink | undefined;
   private reports: { cancel(): void } | undefined;
   private readonly followers: Left[] = [];
   private timer: Timer | undefined;
@@ -48,17 +48,26 @@ export class LeaderRoute {
   }
 
   /** Returns new connections to those of the addresses that gossip lists as servers. */
-  connectTo(addresses: readonly string[]): readonly ServerChoice[] {
+  connectTo(addresses: readonly string[]): readonly ServerLink[] {
     return addresses.filter((address) => this.ports.servers().includes(address)).map(this.ports.connect);
   }
 
-  failed(choice: ServerChoice): void {
+  failed(choice: ServerLink): void {
     if (choice === this.connection) this.reset();
   }
 
   close(): void {
     this.timer?.cancel();
     this.reset();
+  }
+
+  /** The route opens again after further busy periods. */
+  reset(): void {
+    const { reports } = this;
+    this.busyPeriods = 0;
+    this.reports = undefined;
+    reports?.cancel();
+    this.disconnect();
   }
 
   private endPeriod(): void {
@@ -86,21 +95,12 @@ export class LeaderRoute {
     call.on('error', () => undefined).on('status', () => call === this.reports && this.reset());
   }
 
-  private probe(connection: ServerChoice): void {
+  private probe(connection: ServerLink): void {
     this.connection = connection;
     callUnary(connection.get()!.stub, 'status', {}).then(
       () => connection === this.connection && (this.leader = connection),
       () => this.failed(connection),
     );
-  }
-
-  /** The route opens again after further busy periods. */
-  private reset(): void {
-    const { reports } = this;
-    this.busyPeriods = 0;
-    this.reports = undefined;
-    reports?.cancel();
-    this.disconnect();
   }
 
   /** The connection stays until its streams have ended. */

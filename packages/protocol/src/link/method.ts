@@ -1,10 +1,11 @@
 import { status, type ClientDuplexStream, type ServiceError } from '@grpc/grpc-js';
-import type { ChosenServer } from '../client/server-choice';
+import { messageOf } from '@tribune/platform';
+import type { Connection } from './connection';
 import { RpcError } from '../grpc/server';
 
 /** Describes a stream of `state.v1` whose messages carry batches. The items of a stream are numbered in the order of sending. */
 export interface Method<Item, Result, Response = unknown> {
-  open(server: ChosenServer): ClientDuplexStream<object, Response>;
+  open(server: Connection): ClientDuplexStream<object, Response>;
   /** Returns how many of the first items fit into one message. */
   batchSize(queue: readonly { readonly item: Item }[]): number;
   encode(items: Item[], firstId: number): object;
@@ -47,8 +48,10 @@ export const isUnimplemented = (thrown: unknown): boolean =>
 export function isUnreachable(thrown: unknown): boolean {
   if (thrown instanceof RpcError) return thrown.detail.status === status.UNAVAILABLE;
   const { code } = thrown as Partial<ServiceError>;
-  return code === status.UNAVAILABLE || code === status.DEADLINE_EXCEEDED || code === status.CANCELLED;
+  return (
+    code === status.UNAVAILABLE || code === status.DEADLINE_EXCEEDED || code === status.CANCELLED || isExhausted(thrown)
+  );
 }
 
-/** Returns the average pause after this many failed attempts. */
-export const backoffMs = (failures: number): number => Math.min(400, 25 * 2 ** failures);
+/** Returns whether a call was not sent because its connection has no stream ID left. */
+export const isExhausted = (thrown: unknown): boolean => /maximum stream ID|OUT_OF_STREAMS/.test(messageOf(thrown));

@@ -2,8 +2,6 @@ import type { Origin } from '../api/origin';
 import {
   BATCH_ITEMS_MAX,
   type FenceResult,
-  type KeyRead,
-  type KeyResult,
   type LeaderStatus,
   type ProposeResult,
   type RenewalRequest,
@@ -13,8 +11,9 @@ import {
 import type { Received, StateProto } from '../grpc/messages';
 import { RETRY_ELSEWHERE } from '../grpc/rate-limit';
 import * as wire from '../grpc/state-wire';
-import { isUnimplemented, type Method } from './method';
-import { refusalOf, RESPONSE_MS, type SingleCalls } from './single-calls';
+import type { Method } from './method';
+import { orCall } from './older-servers/single-call';
+import { RESPONSE_MS, type SingleCalls } from './single-calls';
 
 type StateMethod<Item, Result, Response extends keyof StateProto> = Method<
   Item,
@@ -62,12 +61,6 @@ const REPEATABLE = { batchSize: (): number => BATCH_ITEMS_MAX, responseMs: RESPO
 const inOrder = <Result>(sent: ReadonlyMap<number, unknown>, resultAt: (place: number) => Result): [number, Result][] =>
   [...sent.keys()].map((id, place) => [id, resultAt(place)]);
 
-/** A server that is too old for a stream gets a call instead. */
-const orCall =
-  <Result>(call: () => Promise<Result>) =>
-  (_item: void, error: unknown): Promise<Result> =>
-    isUnimplemented(error) ? call() : Promise.reject(refusalOf(error));
-
 export const fences = (calls: SingleCalls): StateMethod<void, FenceResult, 'ReadFenceResponse'> => ({
   ...REPEATABLE,
   open: ({ stub, metadata }) => stub.readFences(metadata),
@@ -85,17 +78,6 @@ export const statuses = (calls: SingleCalls): StateMethod<void, LeaderStatus | u
   unreachable: undefined,
   refused: orCall(() => calls.ask('status', {}, 'repeatable').then(wire.statusFromWire)),
 });
-
-export const DECLINED: KeyResult = { kind: 'declined' };
-
-export const KEY_READS: StateMethod<KeyRead, KeyResult, 'KeyResults'> = {
-  ...REPEATABLE,
-  open: ({ stub, metadata }) => stub.readKeys(metadata),
-  encode: (reads) => ({ reads }),
-  decode: ({ results }, sent) => inOrder(sent, (at) => (results[at] ? wire.keyResultFromWire(results[at]) : DECLINED)),
-  unreachable: { kind: 'noLeader' },
-  refused: () => DECLINED,
-};
 
 const renewalsToWire = (requests: readonly RenewalRequest[]): object => ({
   renewals: requests.map(({ id, token, tenant }) => ({ id, token, ...tenant })),

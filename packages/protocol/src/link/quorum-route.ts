@@ -1,6 +1,7 @@
 import type { FenceResult, LeaderStatus, RenewalRequest, SessionRenewal } from '../api/state';
 import { Coalesced } from '../client/coalesced';
-import type { ChosenServer, ServerChoice } from '../client/server-choice';
+import type { Connection } from './connection';
+import type { ServerLink } from './server-link';
 import type { Link } from './batcher';
 import type { LeaderRoute } from './leader-route';
 import { Quorum, type Confirmed } from './quorum';
@@ -18,7 +19,7 @@ const BEHIND = { shareMax: 0.3, weight: 0.1, pauseMs: 1_000 };
 
 /** Lets a busy agent confirm its reads and session renewals in one round trip. Without a result, they take the usual way. */
 export class QuorumRoute {
-  private formed: { readonly quorum: Quorum; readonly own: ChosenServer; isReady: boolean } | undefined;
+  private formed: { readonly quorum: Quorum; readonly own: Connection; isReady: boolean } | undefined;
   private readonly fences = new Coalesced(() => this.askForFence());
   private formedMs = -Infinity;
   private behindShare = 0;
@@ -54,7 +55,7 @@ export class QuorumRoute {
     return this.formed?.isReady === true;
   }
 
-  private async form(leader: ServerChoice): Promise<void> {
+  private async form(leader: ServerLink): Promise<void> {
     const own = this.link.own.get();
     if (!own) return;
     const formed = (this.formed = { quorum: new Quorum(this.link, leader), own, isReady: false as boolean });
@@ -81,6 +82,7 @@ export class QuorumRoute {
       const end = (confirmed?: Confirmed): void => {
         timer.cancel();
         if (!confirmed && formed === this.formed) this.dissolve();
+        if (confirmed && this.link.ways) this.link.ways.quorum.count++;
         resolve(confirmed);
       };
       const timer = this.link.clock.setTimer(RESPONSE_MS, end);

@@ -1,5 +1,5 @@
 import type { RenewalRequest, SessionRenewal, TermConfirmation } from '../api/state';
-import type { ServerChoice } from '../client/server-choice';
+import type { ServerLink } from './server-link';
 import { Batcher, type Link } from './batcher';
 import { CONFIRMATIONS } from './methods';
 
@@ -26,12 +26,12 @@ export class Quorum {
   private readonly leader: Member;
   /** The agent's own server comes first, unless it is the leader. */
   private readonly followers: Member[];
-  private readonly added = new Map<Member, ServerChoice>();
+  private readonly added = new Map<Member, ServerLink>();
   private readonly isOwnLeader: boolean;
 
   constructor(
     private readonly link: Link,
-    leader: ServerChoice,
+    leader: ServerLink,
   ) {
     this.isOwnLeader = leader === link.own;
     this.leader = this.memberAt(leader);
@@ -39,7 +39,7 @@ export class Quorum {
   }
 
   /** Keeps those of the candidates that respond first, until there is a majority. Returns whether there is one. */
-  async complete(candidates: () => readonly ServerChoice[]): Promise<boolean> {
+  async complete(candidates: () => readonly ServerLink[]): Promise<boolean> {
     const all = await this.askAll(undefined);
     const [leader] = all;
     if (!leader) return false;
@@ -73,8 +73,8 @@ export class Quorum {
     return Promise.all([this.leader.send(renewal), ...this.followers.map((member) => member.share(undefined))]);
   }
 
-  private memberAt(own: ServerChoice): Member {
-    return new Batcher(CONFIRMATIONS, { ...this.link, own, holdMs: 0 });
+  private memberAt(own: ServerLink): Member {
+    return new Batcher(CONFIRMATIONS, { ...this.link, own, holdMs: 0, ways: undefined });
   }
 
   private dismiss(member: Member): void {

@@ -5,8 +5,6 @@ import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promi
 import { silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { GrpcServer } from '../grpc/server';
 import { tunnelService } from '../grpc/tunnel-service';
-import { FeedServer } from '../client/feed-server';
-import { encodeShortRequest } from './short-message';
 import { TunnelAgent } from './tunnel-agent';
 import { connectTunnel } from './tunnel-client';
 
@@ -16,39 +14,44 @@ afterEach(async () => {
   for (const clean of cleanups.splice(0).reverse()) await clean();
 });
 
-async function serve(handle) {
+/** A server without `hasExchange` is like one of 0.4.0. */
+async function serve(handle, hasExchange = false) {
   const http = createServer(handle);
-  const connections = [];
+  const [connections, exchanges] = [[], []];
   const accept = (connection) => {
     connections.push(connection);
     http.emit('connection', connection);
   };
+  const take = (exchange) => {
+    exchanges.push(exchange);
+    exchange.serve((...both) => http.emit('request', ...both), 4_096);
+  };
   const grpc = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
-  await grpc.add('tribune.tunnel.v1.Tunnel', tunnelService(accept)).start();
+  await grpc.add('tribune.tunnel.v1.Tunnel', tunnelService(accept, hasExchange ? take : undefined)).start();
   cleanups.push(() => grpc.stop());
-  return { address: `127.0.0.1:${grpc.port}`, connections, http };
+  return { address: `127.0.0.1:${grpc.port}`, connections, exchanges, http };
 }
 
-function clientOf(servers, { idleMs = 60_000, feedServer } = {}) {
-  const tunnel = connectTunnel({ ...ports, feedServer, servers: () => servers.map(({ address }) => address) });
+function clientOf(servers, { idleMs = 60_000 } = {}) {
+  const tunnel = connectTunnel({ ...ports, acceptMs: 60_000, servers: () => servers.map(({ address }) => address) });
   const pool = new TunnelAgent(tunnel, idleMs);
   cleanups.push(() => (pool.destroy(), tunnel.close()));
-  const start = (path) => {
+  const start = (path, body) => {
     let cancel;
     const response = new Promise((resolve, reject) => {
       const failed = (error, wasSent) => reject(Object.assign(error, { wasSent }));
-      const bytes = encodeShortRequest({ method: 'GET', path, headers: ['Host', 'agent'] });
-      cancel = pool.send(bytes, { whole: resolve, streamed: resolve, failed });
+      const request = { method: body ? 'PUT' : 'GET', path, headers: ['Host', 'agent'], body };
+      cancel = pool.send(request, { repeats: !body, whole: resolve, streamed: resolve, failed });
     });
     return { response, cancel };
   };
-  const get = async (path) => {
-    const response = await start(path).response;
+  const get = async (path, sent) => {
+    const response = await start(path, sent).response;
     const body = response.body?.toString() ?? (await text(response));
     await sleep(0);
     return body;
   };
-  return { start, get };
+  return { start, get, link: tunnel.link };
 }
 
 const LONG = 'x'.repeat(1 << 20);
@@ -57,39 +60,87 @@ const FORMS = {
   '/empty': ['', (response) => response.end()],
   '/no-content': ['', (response) => response.writeHead(204).end()],
   '/long': [LONG, (response) => response.end(LONG)],
-  '/chunked': ['ab', (response) => response.write('a', () => response.end('b'))],
-  '/interim': ['late', (response) => response.writeContinue(() => response.end('late'))],
+  '/chunked': ['ab', (response) => (response.write('a'), setImmediate(() => response.end('b')))],
 };
 const inForm = ({ url }, response) => FORMS[url][1](response);
 
-test('responses of every form follow each other on one connection', async () => {
-  const server = await serve(inForm);
-  const { get } = clientOf([server]);
-  for (const first of Object.keys(FORMS))
-    for (const second of Object.keys(FORMS))
-      expect([await get(first), await get(second)]).toEqual([FORMS[first][0], FORMS[second][0]]);
-  expect(server.connections).toHaveLength(1);
-});
+describe.each([
+  ['as messages', true],
+  ['through the tunnels of an older server', false],
+])('requests %s', (_, hasExchange) => {
+  test('responses of every form follow each other on one connection', async () => {
+    const server = await serve(inForm, hasExchange);
+    const { get } = clientOf([server]);
+    for (const first of Object.keys(FORMS))
+      for (const second of Object.keys(FORMS))
+        expect([await get(first), await get(second)]).toEqual([FORMS[first][0], FORMS[second][0]]);
+    expect([server.connections.length, server.exchanges.length]).toEqual(hasExchange ? [0, 1] : [1, 0]);
+  });
 
-test('each of many concurrent requests gets its own response while others are cancelled', async () => {
-  const bodyOf = (url) => url.repeat(url.endsWith('0') ? 20_000 : 1);
-  const { get, start } = clientOf([await serve(({ url }, response) => response.end(bodyOf(url)))]);
-  const client = async (_, id) => {
-    for (let i = 0; i < 30; i++) {
-      if (i % 7 === 0) void nextTurn().then(start('/cancelled0').cancel);
-      expect(await get(`/${id}/${i}`)).toBe(bodyOf(`/${id}/${i}`));
-    }
-  };
-  await Promise.all(Array.from({ length: 16 }, client));
-});
+  test('each of many concurrent requests gets its own response while others are cancelled', async () => {
+    const bodyOf = (url) => url.repeat(url.endsWith('0') ? 20_000 : 1);
+    const { get, start } = clientOf([await serve(({ url }, response) => response.end(bodyOf(url)), hasExchange)]);
+    const client = async (_, id) => {
+      for (let i = 0; i < 30; i++) {
+        if (i % 7 === 0) void nextTurn().then(start('/cancelled0').cancel);
+        expect(await get(`/${id}/${i}`)).toBe(bodyOf(`/${id}/${i}`));
+      }
+    };
+    await Promise.all(Array.from({ length: 16 }, client));
+  });
 
-test('cancelling a completed request does not affect the next one on its connection', async () => {
-  const { get, start } = clientOf([await serve(inForm)]);
-  const first = start('/short');
-  await first.response;
-  const second = get('/short');
-  first.cancel();
-  expect(await second).toBe('short');
+  test('cancelling a completed request does not affect the next one on its connection', async () => {
+    const { get, start } = clientOf([await serve(inForm, hasExchange)]);
+    const first = start('/short');
+    await first.response;
+    const second = get('/short');
+    first.cancel();
+    expect(await second).toBe('short');
+  });
+
+  test.each([10, 65_536, 65_537, 1 << 20])('a body of %d bytes arrives whole', async (size) => {
+    const { get } = clientOf([await serve((request, response) => request.pipe(response), hasExchange)]);
+    expect(await get('/', Buffer.alloc(size, 'x'))).toBe(LONG.slice(0, size));
+  });
+
+  test.each(['before', 'after'])('a response that is aborted %s its head is an error', async (when) => {
+    const abort = (_, response) => (when === 'after' && response.write('half'), setImmediate(() => response.destroy()));
+    await expect(clientOf([await serve(abort, hasExchange)]).get('/')).rejects.toThrow(/hang up|aborted/);
+  });
+
+  test('an unread response holds up only itself, and ends on the server when it is cancelled', async () => {
+    let [sent, closed] = [0];
+    const server = await serve(({ url }, response) => {
+      if (url === '/short') return response.end('short');
+      closed = once(response, 'close');
+      return response.on('drain', () => response.write((sent++, LONG))).write(LONG);
+    }, hasExchange);
+    const { start, get } = clientOf([server]);
+    const { response, cancel } = start('/');
+    (await response).on('error', () => undefined);
+    await sleep(300);
+    expect(await get('/short')).toBe('short');
+    expect(sent).toBeLessThan(16);
+    cancel();
+    await closed;
+  });
+
+  test('a waiting read leaves an abandoned server, and a write stays', async () => {
+    const [first, second] = await Promise.all([
+      serve(() => undefined, hasExchange),
+      serve((_, response) => response.end('second'), hasExchange),
+    ]);
+    const { get, link } = clientOf([first, second]);
+    const write = get('/', Buffer.from('a'));
+    const [, waiting] = await once(first.http, 'request');
+    const read = get('/');
+    await once(first.http, 'request');
+    link.abandon(first.address);
+    await expect(read).rejects.toMatchObject({ wasSent: true });
+    expect(await get('/')).toBe('second');
+    waiting.end('first');
+    expect(await write).toBe('first');
+  });
 });
 
 test('a connection that the server closes after its response is not used again', async () => {
@@ -111,20 +162,6 @@ test('without a server, the request is known not to have been sent', async () =>
   await expect(clientOf([]).get('/')).rejects.toMatchObject({ message: 'no server is known', wasSent: false });
 });
 
-test('a server sends little more than is read, and stops when the request is cancelled', async () => {
-  let sent = 0;
-  const server = await serve((_, response) => {
-    const write = (error) => error || response.write(LONG, (sent++, write));
-    write();
-  });
-  const { response, cancel } = clientOf([server]).start('/');
-  await response;
-  await sleep(300);
-  expect(sent).toBeLessThan(16);
-  cancel();
-  await once(server.connections[0], 'close');
-});
-
 test('an unused connection is closed, and one that waits for its response is not', async () => {
   const server = await serve(({ url }, response) => url === '/fast' && response.end());
   const { get } = clientOf([server], { idleMs: 20 });
@@ -137,11 +174,16 @@ test('an unused connection is closed, and one that waits for its response is not
   expect(await slow).toBe('slow');
 });
 
-test("requests follow the agent's feed to another server", async () => {
-  const servers = await Promise.all(['a', 'b'].map((name) => serve((_, response) => response.end(name))));
-  const feedServer = new FeedServer();
-  const { get } = clientOf(servers, { feedServer });
-  expect(await get('/')).toBe('a');
-  feedServer.confirm(servers[1].address);
-  expect(await get('/')).toBe('b');
+test('a write that a stopping server has declined goes to the next one, and an open one completes', async () => {
+  const [first, second] = await Promise.all([
+    serve(() => undefined, true),
+    serve((_, response) => response.end('second'), true),
+  ]);
+  const { get } = clientOf([first, second]);
+  const open = get('/', Buffer.from('a'));
+  const [, waiting] = await once(first.http, 'request');
+  first.exchanges[0].retire();
+  expect(await get('/', Buffer.from('b'))).toBe('second');
+  waiting.end('first');
+  expect(await open).toBe('first');
 });

@@ -1,8 +1,10 @@
 import { Agent } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { systemClock, type Timer } from '@tribune/platform';
+import { Delivery } from './delivery';
+import type { ForwardedRequest, ResponseListener } from './http-request';
 import type { Tunnel } from './tunnel-client';
-import { TunnelConnection, type LentStream, type ResponseListener } from './tunnel-connection';
+import { TunnelConnection, type LentStream } from './tunnel-connection';
 
 type Connected = (error: Error | null, connection: Duplex) => void;
 
@@ -10,7 +12,7 @@ const IDLE_MS = 15_000;
 /** Further idle connections are closed, as by Node's agent. */
 const IDLE_MAX = 256;
 
-/** The pool of connections to the HTTP API of servers. It lends them to `node:http` for one request at a time. */
+/** Sends requests to the HTTP API of servers. It keeps a pool of tunnels, and lends them to `node:http` for one request at a time. */
 export class TunnelAgent extends Agent {
   private readonly connections = new Set<TunnelConnection>();
   /** The one that was used last is at the end. */
@@ -18,6 +20,7 @@ export class TunnelAgent extends Agent {
   /** This many connections at the start of `idle` were not needed since the last sweep. */
   private unused = 0;
   private sweeper: Timer | undefined;
+  private readonly waiting = new Set<Delivery>();
 
   /** @param idleMs an unused connection is closed after one to two times this duration */
   constructor(
@@ -25,28 +28,18 @@ export class TunnelAgent extends Agent {
     private readonly idleMs = IDLE_MS,
   ) {
     super({ keepAlive: true });
+    tunnel.link?.onAbandon((address) => this.waiting.forEach((delivery) => delivery.leave(address)));
   }
 
-  /**
-   * Sends a short request, for which `node:http` would cost as much CPU time as all the rest. Returns a function that cancels it.
-   *
-   * @param bytes the result of `encodeShortRequest`
-   * @param listener must not be shared with another request
-   */
-  send(bytes: Buffer, listener: ResponseListener): () => void {
-    let connection: TunnelConnection | undefined;
-    let isCancelled = false;
-    this.take(
-      (taken) => (isCancelled ? this.keep(taken) : (connection = taken).send(bytes, listener)),
-      (error) => isCancelled || listener.failed(error, false),
-    );
-    return () => {
-      isCancelled = true;
-      connection?.cancel(listener);
-    };
+  /** Returns a function that cancels the request. */
+  send(request: ForwardedRequest, listener: ResponseListener): () => void {
+    const delivery = new Delivery({ tunnel: this.tunnel, agent: this, waiting: this.waiting }, request, listener);
+    delivery.start();
+    return () => delivery.cancel();
   }
 
   override createConnection(_options: object, connected?: Connected): undefined {
+    if (this.tunnel.link) this.tunnel.link.ways.tunnel.count++;
     this.take(
       (connection) => connected!(null, connection.lend()),
       (error) => connected!(error, undefined as never),
@@ -57,12 +50,6 @@ export class TunnelAgent extends Agent {
   override keepSocketAlive(stream: Duplex): boolean {
     (stream as LentStream).isReusable = true;
     return false;
-  }
-
-  /** Moves the reads that wait at an earlier server to the current one. */
-  repeatOutdated(): void {
-    for (const { socket, isRepeatable } of this.connections)
-      if (isRepeatable && this.tunnel.isOutdated?.(socket)) socket.destroy();
   }
 
   /** Requests in progress fail. */

@@ -1,49 +1,41 @@
 import type { Duplex } from 'node:stream';
-import { Metadata } from '@grpc/grpc-js';
-import { messageOf, sleep, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
+import { Metadata, type ClientDuplexStream } from '@grpc/grpc-js';
+import { messageOf, type Clock, type Logger, type Random } from '@tribune/platform';
 import { CallConnection } from '../grpc/call-connection';
-import { openClient, type ChannelSettings, type Keepalive } from '../grpc/channel';
+import { openClient, type ChannelSettings } from '../grpc/channel';
 import { callDirectly } from '../grpc/direct-stream';
 import type { TunnelProto } from '../grpc/messages';
 import { unavailable } from '../grpc/state-service';
-import type { FeedServer } from '../client/feed-server';
-import { ServerChoice, type ChosenServer } from '../client/server-choice';
+import type { Connection } from './connection';
+import { ExchangeClient, type ExchangeCall } from './exchange/exchange-client';
+import { WithoutExchange } from './older-servers/without-exchange';
+import { linkOf, type LinkSource, type ServerLink } from './server-link';
 
 type TunnelStub = InstanceType<TunnelProto['Tunnel']>;
 
-export interface TunnelOptions {
-  /** `host:port` of the servers, in the order in which they are to be used. */
-  readonly servers: () => readonly string[];
-  readonly security: Security;
+export interface TunnelOptions extends LinkSource {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  /** How long other servers are tried. Milliseconds. @default 7000 */
-  readonly holdMs?: number;
   /** A server that does not accept a connection within this time is replaced by another. Milliseconds. @default 3000 */
   readonly acceptMs?: number;
-  readonly keepalive?: Keepalive;
-  /** The number of agents in the datacenter. @default 0 */
-  readonly agentCount?: () => number;
-  /** A server may take this much longer to respond to a ping. @default 0 */
-  readonly pingSlackMs?: number;
-  /** The tunnel uses this server while it works. @default the first one that works */
-  readonly feedServer?: FeedServer;
   /** A server could not be used. */
   readonly refused?: (server: string, error: unknown) => void;
 }
 
-/** Connections to the HTTP API of servers, over their RPC port. */
+/** Leads to the HTTP API of servers, over their RPC port. The promises reject with UNAVAILABLE when no server accepts. */
 export interface Tunnel {
-  /** Connects to a server that works. Rejects with UNAVAILABLE when none is known or none accepts. */
+  /** Opens a connection that carries HTTP. */
   open(): Promise<Duplex>;
+  /** Returns the stream for short requests, or undefined if the server has none. @default it has none */
+  exchange?(): ExchangeClient | undefined | Promise<ExchangeClient | undefined>;
   /** Returns whether new connections go to another server than this one. @default never */
   isOutdated?(connection: Duplex): boolean;
+  readonly link?: ServerLink | undefined;
   close(): void;
 }
 
-/** After every server has refused, the pause is twice as long. */
-const RETRY_MS = { min: 50, max: 1_000 };
+const SERVICE = 'tribune.tunnel.v1.Tunnel';
 const ACCEPT_MS = 3_000;
 
 /** Opens one connection over the channel of these settings, which stays open. */
@@ -51,128 +43,119 @@ export function openTunnel(
   settings: ChannelSettings & Required<Pick<ChannelSettings, 'channel'>>,
   clock: Clock,
 ): Promise<Duplex> {
-  const stub = openClient<TunnelStub>('tribune.tunnel.v1.Tunnel', settings);
-  return connect({ stub, metadata: new Metadata({ waitForReady: true }) }, clock, ACCEPT_MS);
+  const call = openClient<TunnelStub>(SERVICE, settings).connect(new Metadata({ waitForReady: true }));
+  return whenAccepted(call, clock, ACCEPT_MS, () => new CallConnection(call, () => call.cancel(), false));
 }
 
 export function connectTunnel(options: TunnelOptions): Tunnel {
-  return new ServerTunnel(options);
+  return new ServerTunnel(options, ...linkOf(options));
 }
 
-/**
- * While no server is known to accept connections, one request looks for it and the others wait for the result: hundreds that try
- * each for itself would hold up this process until working servers seem to hang, too.
- */
 class ServerTunnel implements Tunnel {
-  private readonly choice: ServerChoice<TunnelStub>;
-  /** The one that has accepted the newest connection. */
-  private accepting: ChosenServer<TunnelStub> | undefined;
+  private accepting: Connection | undefined;
   private search: Promise<Duplex> | undefined;
-  private readonly serverOf = new WeakMap<Duplex, ChosenServer<TunnelStub>>();
+  private current: ExchangeClient | undefined;
+  private opening: Promise<ExchangeClient | undefined> | undefined;
+  private readonly exchanges = new Set<ExchangeClient>();
+  private readonly older = new WithoutExchange();
+  private readonly addressOf = new WeakMap<Duplex, string>();
 
-  constructor(private readonly options: TunnelOptions) {
-    const { security, keepalive, agentCount, pingSlackMs, clock, feedServer } = options;
-    const servers = (): readonly string[] => feedServer?.first(options.servers()) ?? options.servers();
-    const service = 'tribune.tunnel.v1.Tunnel';
-    this.choice = new ServerChoice<TunnelStub>(
-      { servers, security, forwarded: false, service, keepalive, agentCount, pingSlackMs },
-      clock,
-    );
-    feedServer?.follow((address) => this.choice.prefer(address));
-  }
+  constructor(
+    private readonly options: TunnelOptions,
+    readonly link: ServerLink,
+    private readonly closeLink: () => void,
+  ) {}
 
+  /** One request looks for a server for all: hundreds of attempts would hold up this process until working servers seem to hang. */
   async open(): Promise<Duplex> {
-    for (;;) {
-      if (this.search) await this.search;
-      else if (!this.accepting || this.choice.get() !== this.accepting) return this.find();
-      else {
-        const connection = await this.attempt(this.accepting).catch(() => undefined);
-        if (connection) return connection;
-      }
-    }
+    if (this.search) await this.search;
+    const opened = this.find((connection) => this.connect(connection));
+    if (this.accepting === this.link.get('requests')) return opened;
+    return (this.search = opened.finally(() => (this.search = undefined)));
   }
 
-  isOutdated(connection: Duplex): boolean {
-    return this.serverOf.get(connection) !== this.choice.get();
+  exchange(): ExchangeClient | undefined | Promise<ExchangeClient | undefined> {
+    const { current } = this;
+    const { address } = this.link;
+    if (current?.takesRequests && current.connection.address === address) return current;
+    current?.retire();
+    if (this.older.includes(address)) return undefined;
+    return (this.opening ??= this.find((connection) => this.openExchange(connection)).finally(
+      () => (this.opening = undefined),
+    ));
+  }
+
+  isOutdated(socket: Duplex): boolean {
+    return this.addressOf.get(socket) !== this.link.address;
   }
 
   close(): void {
-    this.choice.close();
+    this.closeLink();
+    for (const exchange of this.exchanges) exchange.close();
   }
 
-  private find(): Promise<Duplex> {
-    this.search = this.tryServers().finally(() => (this.search = undefined));
-    return this.search;
-  }
-
-  private async tryServers(): Promise<Duplex> {
-    const { servers, clock, random, logger, holdMs = 7_000 } = this.options;
-    const beganMs = clock.monotonicMs();
-    const tried = new Set<string>();
-    // Twice as long if a server has not been tried yet.
-    const isOver = (): boolean => {
-      const elapsedMs = clock.monotonicMs() - beganMs;
-      return elapsedMs >= holdMs && (elapsedMs >= 2 * holdMs || servers().every((address) => tried.has(address)));
+  private find<Opened>(send: (connection: Connection) => Promise<Opened>): Promise<Opened> {
+    const { logger, refused } = this.options;
+    const failureOf = (error: unknown, { address }: Connection): 'unreached' => {
+      logger.debug('a server does not accept requests, trying another', { reason: messageOf(error) });
+      refused?.(address, error);
+      return 'unreached';
     };
-    for (let attempts = 0; ; attempts++) {
-      const server = this.choice.get();
-      if (!server) throw unavailable('no server is known');
-      try {
-        return await this.attempt(server);
-      } catch (error) {
-        tried.add(server.address);
-        if (isOver()) throw unavailable(messageOf(error));
-        logger.debug('a server does not accept requests, trying another', { reason: messageOf(error) });
-      }
-      const rounds = Math.floor(attempts / Math.max(1, servers().length));
-      await sleep(clock, Math.min(RETRY_MS.min * 2 ** rounds, RETRY_MS.max) * (0.5 + random.next()));
-    }
+    return this.link
+      .call({ lane: 'requests', send, failureOf })
+      .catch((error: unknown) => Promise.reject(unavailable(messageOf(error))));
   }
 
-  private async attempt(server: ChosenServer<TunnelStub>): Promise<Duplex> {
-    const { clock, acceptMs = ACCEPT_MS, refused } = this.options;
-    try {
-      this.choice.hold(server);
-      const connection = await connect(server, clock, acceptMs + server.patienceMs, () => this.choice.release(server));
-      this.choice.succeeded(server);
-      this.accepting = server;
-      this.serverOf.set(connection, server);
-      return connection;
-    } catch (error) {
-      this.choice.failed(server);
-      refused?.(server.address, error);
-      throw error;
-    }
+  private connect(connection: Connection): Promise<Duplex> {
+    const { link } = this;
+    const call = connection.stubOf<TunnelStub>(SERVICE).connect(connection.metadata);
+    return whenAccepted(call, link.clock, this.limitFor(connection), () => {
+      const socket = new CallConnection(call, () => call.cancel(), false);
+      link.hold((this.accepting = connection));
+      this.addressOf.set(socket, connection.address);
+      return socket.once('close', () => link.release(connection));
+    });
+  }
+
+  private openExchange(connection: Connection): Promise<ExchangeClient | undefined> {
+    const call = connection.stubOf<TunnelStub>(SERVICE).exchange(connection.metadata) as ExchangeCall;
+    return whenAccepted(call, this.link.clock, this.limitFor(connection), () => {
+      const exchange = (this.current = new ExchangeClient(call, connection, this.link));
+      this.exchanges.add(exchange);
+      call.once('status', () => this.exchanges.delete(exchange));
+      return exchange;
+    }).catch((error: unknown) => this.older.note(connection.address, error));
+  }
+
+  private limitFor({ patienceMs }: Connection): number {
+    return (this.options.acceptMs ?? ACCEPT_MS) + patienceMs;
   }
 }
 
-function connect(
-  server: Pick<ChosenServer<TunnelStub>, 'stub' | 'metadata'>,
+/** A server accepts a stream by sending its headers. Nothing is sent before, so a request is known not to have been executed. */
+function whenAccepted<Request, Response, Opened>(
+  call: ClientDuplexStream<Request, Response>,
   clock: Clock,
-  acceptMs: number,
-  closed?: () => void,
-): Promise<Duplex> {
+  limitMs: number,
+  use: () => Opened,
+): Promise<Opened> {
+  callDirectly(call);
   return new Promise((resolve, reject) => {
-    const call = server.stub.connect(server.metadata);
-    callDirectly(call);
-    const connection = new CallConnection(call, () => call.cancel(), false);
-    // Comes before that of the connection, and tells why the server was not reached.
-    call.once('error', reject);
-    const expired = (): void => void connection.destroy(new Error('the server does not answer'));
     let late: NodeJS.Immediate | undefined;
-    // If this process was held up, the answer may have arrived already.
-    const timer = clock.setTimer(acceptMs, () => (late = setImmediate(expired)));
-    call.once('metadata', () => {
+    // If this process was held up, the headers may have arrived already.
+    const timer = clock.setTimer(limitMs, () => (late = setImmediate(fail, new Error('the server does not answer'))));
+    const accept = (): void => {
       timer.cancel();
       clearImmediate(late);
-      connection.off('error', reject);
-      resolve(connection);
-    });
-    connection.once('error', reject);
-    connection.once('close', () => {
+      call.off('status', ended);
+      resolve(use());
+    };
+    const fail = (error: Error): void => {
       timer.cancel();
-      closed?.();
-      reject(new Error('the server closed the connection'));
-    });
+      reject(error);
+      call.off('metadata', accept).cancel();
+    };
+    const ended = (): void => fail(new Error('the server closed the connection'));
+    call.once('metadata', accept).once('status', ended).on('error', reject);
   });
 }

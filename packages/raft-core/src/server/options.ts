@@ -2,7 +2,7 @@ import type { AuthorizerOptions } from '@tribune/acl';
 import { type Clock, CodedError, type Logger, type Metrics, type Random, type Security } from '@tribune/platform';
 import type { JournalOptions } from '@tribune/journal';
 import type { GateChoices } from '@tribune/model';
-import type { GrpcServer, IntentionPolicy, KeyRead, KeyResult, MembershipApi } from '@tribune/protocol';
+import type { GrpcServer, IntentionPolicy, MembershipApi } from '@tribune/protocol';
 import type { SeedEntry } from '../leader-duties/seed-entries';
 import type { AutopilotSettings } from '../leader-duties/autopilot-settings';
 import type { CertificateAuthorityOptions } from '@tribune/authority';
@@ -152,8 +152,6 @@ export interface RaftServerCollaborators {
    * rejects.
    */
   readonly findToken?: (secret: string) => Promise<void> | undefined;
-  /** Sends a read from an agent's batch through the pipeline. Without a result, the agent forwards the HTTP request instead. */
-  readonly readKey?: (read: KeyRead) => Promise<KeyResult> | undefined;
   /** The server whose state this one continues. @default none */
   readonly predecessor?: Predecessor;
   /** A fatal error: this server has stopped, and its process should exit. */

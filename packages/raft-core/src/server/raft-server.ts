@@ -231,7 +231,7 @@ class Server implements RaftServer {
 
   serve(grpc: GrpcServer): void {
     const { audit } = this.replicated;
-    const state: Implementation<StateProto['State']> = {
+    const state: Omit<Implementation<StateProto['State']>, 'readKeys'> = {
       ...this.service.implementation(),
       stateHashes: unary(({ index }) => hashesAnswer(audit.hashesAt(Number(index)))),
     };
@@ -395,7 +395,6 @@ class Server implements RaftServer {
       requests: this.metrics.requests,
       limits: this.limits,
       charge: fairnessOf(this.collaborators).charge,
-      readKey: this.collaborators.readKey,
       get node() {
         return core().node;
       },

@@ -14,7 +14,7 @@ import type { TokenDirectory } from '@tribune/client-limits';
 import { permissionDenied, RpcError, type ProposeResult } from '@tribune/protocol';
 import { encodeOutcome, type Outcome, type View } from '@tribune/state-store';
 import type { Write } from './admission/write';
-import type { TokenSource } from './feed/client-tokens';
+import { WITHOUT_ACLS, type TokenSource } from './feed/client-tokens';
 import { FeedVisibility } from './feed/feed-visibility';
 
 /**
@@ -95,10 +95,9 @@ export class RequestAccess {
     }
   }
 
-  /** Undefined without access control. */
-  tokenSource(countsReads: TokenSource['countsReads']): TokenSource | undefined {
+  tokenSource(countsReads: TokenSource['countsReads']): TokenSource {
     const { control, view } = this;
-    if (!control.isEnabled) return undefined;
+    if (!control.isEnabled) return { ...WITHOUT_ACLS, view, countsReads };
     const { defaultPolicy } = control;
     return { defaultPolicy, view, countsReads, grantOf: this.grantOf.bind(this) };
   }

@@ -6,8 +6,6 @@ import { rateLimited, renewAndRead, RETRY_ELSEWHERE } from '@tribune/protocol';
 import type { LeaseKey, LeaseRenewal } from '@tribune/model';
 import type {
   FenceResult,
-  KeyRead,
-  KeyResult,
   LeaderStatus,
   OperatorResult,
   Origin,
@@ -30,7 +28,6 @@ import { DeferredFences } from './feed/deferred-fences';
 import { feedCharge } from './feed/feed-charge';
 import type { FeedHub } from './feed/feed-hub';
 import type { LeaderRouter } from './leader-router';
-import type { RaftServerCollaborators } from './options';
 import type { Proposer } from './proposer';
 import { renewAtLeader } from './session-renewals';
 import { serverStats } from './stats';
@@ -53,7 +50,6 @@ export interface StateBindingParts extends ConfirmationParts {
   readonly proposer: Proposer;
   readonly feed: FeedHub;
   readonly charge: Charge;
-  readonly readKey: RaftServerCollaborators['readKey'];
   /** Undefined: no quorum confirms that this server leads. */
   readonly renewLeases: (leases: readonly LeaseKey[]) => Promise<readonly LeaseRenewal[] | undefined>;
   /** Node name of a server, '' when gossip does not know it. */
@@ -98,10 +94,6 @@ export class StateBinding implements StateApi {
   readFence(): FenceResult | Promise<FenceResult> {
     if (this.parts.limits.refusesRead()) return Promise.reject(rateLimited(RETRY_ELSEWHERE));
     return this.parts.fence.get();
-  }
-
-  readKey(read: KeyRead): Promise<KeyResult> {
-    return this.parts.readKey?.(read) ?? Promise.resolve({ kind: 'declined' });
   }
 
   feed(signal: AbortSignal, token = '', address?: string): ReturnType<StateApi['feed']> {
@@ -327,11 +319,6 @@ export class RemoteStateBinding extends StateBinding {
   confirmTerm(renewals: readonly RenewalRequest[]): Promise<TermConfirmation | undefined> {
     this.parts.requests.count++;
     return confirmTerm(renewals, this.parts);
-  }
-
-  override readKey(read: KeyRead): Promise<KeyResult> {
-    this.parts.requests.count++;
-    return super.readKey(read);
   }
 }
 

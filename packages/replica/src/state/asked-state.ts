@@ -16,7 +16,6 @@ export function askedState(state: StateApi, budget: RequestBudget): StateApi {
   return {
     propose: (command, token, origin) => ask(() => state.propose(command, token, origin)),
     readFence: () => ask(() => state.readFence()),
-    ...(state.readKey && { readKey: (read) => ask(() => state.readKey!(read)) }),
     feed: (signal, token) => state.feed(signal, token),
     status: () => state.status(),
     raftConfiguration: () => ask(() => state.raftConfiguration()),

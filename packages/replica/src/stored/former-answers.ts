@@ -2,7 +2,8 @@ import { canReadTopicName, readsPartOfCatalog, type Grant } from '@tribune/acl';
 import type { Topic } from '@tribune/protocol';
 import { topicKey, type View } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
-import type { Applicant, TokenTopics } from '../tokens/token-topics';
+import type { Applicant } from '../tokens/permits';
+import type { TokenTopics } from '../tokens/token-topics';
 import type { Outage } from './outage';
 import type { Question } from './question';
 import { Recall, unlessRefused, type Recalled, type RecallParts } from './recall';
@@ -11,7 +12,7 @@ import { isVacant } from './stored-rows';
 
 export interface FormerAnswersParts extends RecallParts {
   readonly view: View;
-  readonly permits: TokenTopics | undefined;
+  readonly permits: TokenTopics;
   readonly outage: Outage;
   readonly current: Recall;
   readonly applicant: (secret: string) => Applicant;
@@ -63,13 +64,12 @@ export class FormerAnswers {
 
   private async grantOf(secret: string): Promise<Grant | undefined> {
     const { permits, applicant } = this.parts;
-    return permits?.get(applicant(secret), undefined, 'held');
+    return permits.get(applicant(secret), undefined, 'held');
   }
 
   private async isAnswered({ secret, topics }: Question): Promise<boolean> {
     const { view, permits, applicant } = this.parts;
     const hasRows = (): boolean => topics.some((topic) => !isVacant(view.tables, topic));
-    if (!permits) return view.withTopics(topics, hasRows);
     const grant = await this.grantOf(secret);
     if (!grant) return permits.areUnavailable;
     if (!topics.every((topic) => mayAskFor(grant, topic))) return false;

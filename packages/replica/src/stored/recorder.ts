@@ -2,7 +2,9 @@ import type { Clock, Logger, Timer } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import { hasTenants, topicKey, type Replica } from '@tribune/state-store';
 import { displayName, type StoredName } from '@tribune/tenancy';
-import { isOfToken, type Applicant, type TokenTopics } from '../tokens/token-topics';
+import { isOfToken } from '../subscription-ids';
+import type { Applicant } from '../tokens/permits';
+import type { TokenTopics } from '../tokens/token-topics';
 import { markKey, type Question } from './question';
 import { Recordings } from './recordings';
 import { FORMER, tokenKey, type EntryOptions, type StoredEntries } from './stored-entries';
@@ -22,10 +24,7 @@ export interface RecorderOptions extends Pick<EntryOptions, 'file'> {
 
 export interface RecorderParts {
   readonly replica: Replica;
-  /** Undefined without ACLs. */
-  readonly permits: TokenTopics | undefined;
-  /** Subscribes to a topic without ACLs, or marks it as used. */
-  readonly use: (topic: Topic) => void;
+  readonly permits: TokenTopics;
   readonly succession: Succession;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -56,9 +55,9 @@ export class AnswerRecorder {
     private readonly parts: RecorderParts,
   ) {
     const follow = (secret: string): void =>
-      void (this.isConnected && parts.permits?.get(this.applicant(secret), undefined, 'held'));
+      void (this.isConnected && parts.permits.get(this.applicant(secret), undefined, 'held'));
     this.responses = new Recordings(entries, { ...parts, follow });
-    this.review = parts.permits && new TokenReview(entries, parts.permits, parts.clock);
+    this.review = parts.permits.hasAcls ? new TokenReview(entries, parts.permits, parts.clock) : undefined;
   }
 
   start(): void {
@@ -106,7 +105,7 @@ export class AnswerRecorder {
   /** The server has refused a token, because it was changed or deleted. If this cluster knew it, that ends its former answers, too. */
   forget(secret: string): void {
     const key = tokenKey(secret);
-    const isKnown = this.entries.get(key) !== undefined || this.parts.permits?.termsOf(secret) !== undefined;
+    const isKnown = this.entries.get(key) !== undefined || this.parts.permits.termsOf(secret) !== undefined;
     // The terms of the anonymous token also change when an operator only prepares the cluster.
     if (isKnown && secret !== '') this.entries.delete(FORMER + key);
     this.entries.delete(key);
@@ -114,7 +113,7 @@ export class AnswerRecorder {
 
   /** Brings the entries for one question up to date, apart from its rows. */
   settle({ secret, request }: Question): void {
-    const terms = this.parts.permits?.termsOf(secret);
+    const terms = this.parts.permits.termsOf(secret);
     if (terms !== undefined && this.heardMs !== undefined) this.entries.put(tokenKey(secret), terms, this.heardMs);
     if (request !== undefined) this.responses.settle(secret, request);
   }
@@ -160,7 +159,7 @@ export class AnswerRecorder {
     const { heardMs } = this;
     if (heardMs === undefined || this.options.isUnchecked()) return;
     succession.confirm(heardMs, hasTenants(replica.view.tables));
-    for (const [secret, terms] of permits?.granted() ?? []) this.entries.put(tokenKey(secret), terms, heardMs);
+    for (const [secret, terms] of permits.granted()) this.entries.put(tokenKey(secret), terms, heardMs);
     const seen = new Set<string>();
     for (const { id, topic } of replica.shownTopics()) {
       if (!this.isStored(id, topic) || seen.has(topicKey(topic))) continue;
@@ -172,10 +171,8 @@ export class AnswerRecorder {
 
   /** With ACLs, the agent's own subscriptions lack the rows that its own token may not read. */
   private isStored(id: number, topic: Topic): boolean {
-    const { replica, permits } = this.parts;
-    return (
-      this.options.file !== undefined && isDiscoveryTopic(topic) && (!permits || isOfToken(id)) && replica.isReady(id)
-    );
+    const { replica } = this.parts;
+    return this.options.file !== undefined && isDiscoveryTopic(topic) && isOfToken(id) && replica.isReady(id);
   }
 
   private copyTopic(id: number, topic: Topic): void {
@@ -204,15 +201,14 @@ export class AnswerRecorder {
 
   private keepNamed(reports: boolean): void {
     const { services, tokens } = this.options;
-    const { permits, use } = this.parts;
+    const { permits } = this.parts;
     if (services.length === 0) return;
     const [reader, ...others] = tokens();
-    for (const secret of others) void permits?.get(this.applicant(secret), undefined, 'cached');
+    for (const secret of others) void permits.get(this.applicant(secret), undefined, 'cached');
     for (const service of services) {
       const topic = { kind: 'service', service } as const;
       if (reports) this.report(service, this.problemOf(topic));
-      if (permits) void permits.get(this.applicant(reader), topic, 'cached');
-      else use(topic);
+      void permits.get(this.applicant(reader), topic, 'cached');
     }
   }
 
@@ -220,7 +216,9 @@ export class AnswerRecorder {
     const { replica, permits } = this.parts;
     if (this.options.isUnchecked()) return 'the servers have ACLs, and this agent lacks acl.enabled';
     if (replica.shows(topic)) return isVacant(replica.view.tables, topic) ? 'it has no instances' : undefined;
-    return permits && 'the DNS token may not read all of its instances, their nodes and their proxies';
+    return permits.hasAcls
+      ? 'the DNS token may not read all of its instances, their nodes and their proxies'
+      : 'the server is of an earlier version, or counts these reads for a rate limit';
   }
 
   private report(service: StoredName, reason: string | undefined): void {

@@ -35,7 +35,7 @@ interface Pending {
 }
 
 interface RecordingsParts {
-  readonly permits: TokenTopics | undefined;
+  readonly permits: TokenTopics;
   readonly clock: Clock;
   /** Keeps the permissions of a token current. */
   readonly follow: (secret: string) => void;
@@ -61,7 +61,7 @@ export class Recordings {
 
   add(secret: string, request: string, response: RecordedResponse): Recording {
     const { permits, clock, follow } = this.parts;
-    const terms = permits ? permits.termsOf(secret) : '';
+    const terms = permits.hasAcls ? permits.termsOf(secret) : '';
     const isVolatile = response.isVolatile === true && this.pending.get(idOf(secret, request))?.isVolatile !== false;
     const one: Pending = {
       secret,
@@ -119,7 +119,7 @@ export class Recordings {
 
   private copy(one: Pending): void {
     const { secret, request, response, hasChanged, confirmedMs, revision } = one;
-    one.terms ??= this.parts.permits?.termsOf(secret);
+    one.terms ??= this.parts.permits.termsOf(secret);
     if (one.terms === undefined) return this.entries.delete(this.keyOf(secret, request));
     const key = (one.key ??= responseKey(secret, one.terms, request));
     const text = hasChanged ? response.encode() : this.entries.get(key)?.text;

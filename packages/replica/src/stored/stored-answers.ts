@@ -1,9 +1,9 @@
 import type { Timer } from '@tribune/platform';
-import type { Topic } from '@tribune/protocol';
+import type { LinkState, Topic, Ways } from '@tribune/protocol';
 import { topicKey, type View } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
 import type { StoredAnswersOptions } from './options';
-import type { Applicant } from '../tokens/token-topics';
+import type { Applicant } from '../tokens/permits';
 import type { AgeRule } from '../age-rule';
 import { FormerAnswers } from './former-answers';
 import { Outage } from './outage';
@@ -17,6 +17,8 @@ import { Succession } from './succession';
 export interface StoredAnswersParts extends Omit<RecorderParts, 'succession'> {
   readonly view: View;
   readonly rule: AgeRule;
+  readonly linkState: LinkState;
+  readonly ways: Ways | undefined;
   /** Makes the feed reconnect before those of idle agents. */
   readonly hurry: () => void;
 }
@@ -46,7 +48,7 @@ export class StoredAnswers {
   ) {
     const entries = (this.entries = new StoredEntries(options, parts));
     const succession = (this.succession = new Succession(entries, parts));
-    const outage = (this.outage = new Outage(parts.view, options.servers, parts.clock, parts.hurry));
+    const outage = (this.outage = new Outage(parts.linkState, parts.clock, parts.hurry));
     const allowsUnknown = (): boolean => options.allowsUnknown && outage.isSuspected;
     const reading = { ...parts, entries, hasAcls: this.hasAcls, allowsUnknown };
     const applicant = (secret: string): Applicant => this.recorder.applicant(secret);
@@ -62,7 +64,7 @@ export class StoredAnswers {
   }
 
   get hasAcls(): boolean {
-    return this.parts.permits !== undefined;
+    return this.parts.permits.hasAcls;
   }
 
   get hadTenants(): boolean {
@@ -84,9 +86,8 @@ export class StoredAnswers {
     return !this.outage.isSuspected || this.parts.rule.remainingMs(this.parts.view.disconnectedMs) > 0;
   }
 
-  /** Returns whether the replica has the rows of these topics. */
-  areInView(topics: readonly Topic[]): boolean {
-    return topics.every((topic) => this.parts.replica.shows(topic));
+  hasRows(topic: Topic): boolean {
+    return this.entries.get(topicKey(topic)) !== undefined;
   }
 
   /** Calls the listener when open watches must begin again: in another cluster, and when they have grown too old. */
@@ -103,13 +104,14 @@ export class StoredAnswers {
 
   /** Returns the newest answer. Throws an `AccessError` if the token has expired, or `down_policy` refuses it. */
   recall(question: Question): Recalled | undefined {
-    this.recorder.settle(question);
-    return this.former?.peek(question) ?? this.current.newest(question);
+    const found = this.newest(question);
+    if (found && this.parts.ways) this.parts.ways.stored.count++;
+    return found;
   }
 
   /** The same without throwing. */
   peek(question: Question): Recalled | undefined {
-    return unlessRefused(() => this.recall(question));
+    return unlessRefused(() => this.newest(question));
   }
 
   /** Returns the tenant of a token that no server can tell. */
@@ -118,10 +120,9 @@ export class StoredAnswers {
     return (this.outage.isSuspected ? this.current.tenantOf(secret) : undefined) ?? this.former?.tenantOf(secret);
   }
 
-  /** Keeps the permissions of a client current that relies on `?cached`. Returns false without ACLs, and throws like {@link recall}. */
-  keepToken(client: Applicant): boolean {
-    void this.parts.permits?.get(client, undefined, 'cached');
-    return this.hasAcls;
+  /** Keeps the permissions of a client current that relies on `?cached`. Throws like {@link recall}. */
+  keepToken(client: Applicant): void {
+    void this.parts.permits.get(client, undefined, 'cached');
   }
 
   record({ secret, request }: Forwarded, response: RecordedResponse): Recording | undefined {
@@ -155,7 +156,7 @@ export class StoredAnswers {
     if (!this.succession.meet(history)) return;
     this.recorder.reset();
     this.interrupt();
-    this.parts.permits?.reset();
+    this.parts.permits.reset();
   }
 
   progressed(): void {
@@ -173,6 +174,12 @@ export class StoredAnswers {
   async stop(): Promise<void> {
     this.endExpiry();
     await this.recorder.stop();
+  }
+
+  private newest(question: Question): Recalled | undefined {
+    if (this.options.isUnchecked()) return undefined;
+    this.recorder.settle(question);
+    return this.former?.peek(question) ?? this.current.newest(question);
   }
 
   private endExpiry(): void {

@@ -1,4 +1,5 @@
 import type { Clock, Logger } from '@tribune/platform';
+import { lineageOf } from '@tribune/protocol';
 import { FORMER, type StoredEntries } from './stored-entries';
 
 interface Source {
@@ -8,9 +9,6 @@ interface Source {
 }
 
 const KEY = 'cluster';
-
-/** A feed's history begins with the cluster's ID as JSON, which a recovery extends with `+`, and the index of its last restore. */
-const HISTORY = /^"([^"+]*)[^.]*\.(\d+)@/;
 
 /**
  * Knows which cluster the stored entries come from. New servers know neither its tokens nor its services, which does not mean that
@@ -36,10 +34,10 @@ export class Succession {
 
   /** Takes the history of a feed, or '' for a cluster without an ID. Returns whether the entries so far no longer count. */
   meet(history: string): boolean {
-    const [, id = '', restoredAt = '0'] = HISTORY.exec(history) ?? [];
+    const { id, isRestored } = lineageOf(history);
     const [known, former] = [this.id ?? this.source('')?.id, this.source(FORMER)];
     const isOther = Boolean(known) && known !== id;
-    const isFilled = restoredAt !== '0' || former?.id === id;
+    const isFilled = isRestored || former?.id === id;
     this.id = id;
     if (!isOther && !(former && isFilled)) return false;
     if (isFilled) this.entries.clear();

@@ -1,5 +1,5 @@
 import type { Permit } from './permit';
-import type { Permits } from './token-topics';
+import type { Permits } from './permits';
 
 type Asked = ReturnType<Permits['get']>;
 

@@ -1,47 +1,20 @@
-import { canReadTopicName, decodeTerms } from '@tribune/acl';
+import { canReadTopicName, decodeTerms, UNLIMITED, type DecodedTerms } from '@tribune/acl';
 import { BoundedMap, type Clock } from '@tribune/platform';
-import type { FeedEvent, FeedRequest, Sender, Topic } from '@tribune/protocol';
+import { NO_ACLS, type FeedEvent, type FeedRequest, type Topic } from '@tribune/protocol';
 import { topicKey, type Replica } from '@tribune/state-store';
+import { DEFAULT_TENANT } from '@tribune/tenancy';
 import type { AgeRule } from '../age-rule';
+import { BEFORE_TOKEN_IDS, idAfter } from '../subscription-ids';
+import { Admission } from './admission';
 import { BorrowedPermit, TokenLease, TopicLease, type Permit } from './permit';
+import type { Applicant, Permits, PermitUse } from './permits';
+import { TopicSizes } from './topic-sizes';
 
 export interface TokenOptions {
-  /** Responses name the default policy, so the agent answers only if the server has the same one. */
+  /** Responses name the default policy, so the agent answers only if the server has the same one. It can be `NO_ACLS`. */
   readonly defaultPolicy: string;
   /** Without a server, permits stay valid for this long. */
   readonly offlineMs: number;
-}
-
-/** Who asks for a permit. */
-export interface Applicant {
-  /** The secret; '' for the anonymous token. */
-  readonly token: string;
-  readonly origin: Sender;
-}
-
-/**
- * How a request uses its permit.
- *
- * - `once`: for one response, which the query itself filters by the token. It can borrow rows that the agent has for another token.
- * - `stale`: the same, but its client will also ask during an outage, so it borrows only if it cannot get a topic of its own.
- * - `held`: for longer, such as while it waits for a change.
- * - `cached`: its client relies on it during an outage, so it is kept for an hour.
- */
-export type PermitUse = 'once' | 'stale' | 'held' | 'cached';
-
-/** The permits of the clients of an agent with access control. */
-export interface Permits {
-  /** The current server follows the tokens of clients. */
-  readonly areServed: boolean;
-  /**
-   * While the permit is current, the view has all rows of the topic, and unless they are borrowed, the token may read them. Undefined
-   * if only a server can answer. Throws an `AccessError` if `down_policy` forbids the use of a known token.
-   *
-   * @param topic undefined for the token alone
-   */
-  get(who: Applicant, topic: Topic | undefined, use: PermitUse): Permit | undefined | Promise<Permit | undefined>;
-  /** Returns whether the permit would be a new one while half of the room is taken. @default never */
-  isCrowdedFor?(secret: string, topic?: Topic): boolean;
 }
 
 export interface TokenFeed {
@@ -54,6 +27,8 @@ export interface TokenFeed {
   disconnectedMs(): number;
   /** The cluster is new, and its tokens may still be created or restored. */
   isRebuilt(): boolean;
+  /** Returns whether rows of the topic are stored for outages. A newer response of a server would make them useless. */
+  isStored?(topic: Topic): boolean;
   /** The rows of this subscription are about to disappear. */
   dropping(id: number, topic: Topic): void;
   /** The server does not know this token, or gives it other permissions than before. */
@@ -74,17 +49,22 @@ const CACHED_KEEP_MS = 3_600_000;
 /** A refusal is not questioned for this long. */
 const REFUSED_MS = 30_000;
 const REBUILT_REFUSED_MS = 1_000;
-/** The agent's own subscriptions have the lower ids. */
-const FIRST_ID = 2 ** 31;
+/** While the cache is this small, it takes the topic of every stale read, whose client will also ask during an outage. */
+const FEW_LEASES = 64;
 
-/** Returns whether a subscription is for a client's token, and so has all rows of its topic. */
-export const isOfToken = (id: number): boolean => id >= FIRST_ID;
+const UNLIMITED_TERMS: DecodedTerms = {
+  accessor: '',
+  expiresMs: Infinity,
+  tenant: DEFAULT_TENANT,
+  authorizer: UNLIMITED,
+  hasTenants: false,
+};
 
 type Lease = TokenLease | TopicLease;
 
 const hasTopics = (lease: Lease): boolean => lease instanceof TokenLease && lease.topics.size > 0;
 
-/** The tokens of clients and the topics that they read, on the feed of a partial view. The server decides about each of them. */
+/** A client agent's cache: the tokens of clients and the topics that they read, on the feed of a partial view. The server decides about each of them. */
 export class TokenTopics implements Permits {
   /** In the order of creation, so a token comes before its topics. */
   private readonly leases = new Map<number, Lease>();
@@ -95,7 +75,9 @@ export class TokenTopics implements Permits {
   /** The end of each refusal, on the monotonic clock. */
   private readonly refused = new BoundedMap<string, number>({ sizeMax: LEASES_MAX });
   private server: 'unknown' | 'serves' | 'declines' = 'unknown';
-  private created = 0;
+  private readonly admission = new Admission();
+  private readonly sizes = new TopicSizes();
+  private lastId = BEFORE_TOKEN_IDS;
 
   constructor(
     private readonly options: TokenOptions,
@@ -110,8 +92,17 @@ export class TokenTopics implements Permits {
     return this.leases.size;
   }
 
+  get bytes(): number {
+    return this.sizes.bytes;
+  }
+
+  get hasAcls(): boolean {
+    return this.options.defaultPolicy !== NO_ACLS;
+  }
+
   get(who: Applicant, topic: Topic | undefined, use: PermitUse): ReturnType<Permits['get']> {
-    const token = this.tokens.get(who.token) ?? (this.hasRoom(use) ? this.askForToken(who) : undefined);
+    const secret = this.followedAs(who.token);
+    const token = this.tokens.get(secret) ?? (this.hasRoom(use) ? this.askForToken(secret, who) : undefined);
     const lease = token && topic ? (token.topics.get(topicKey(topic)) ?? this.newTopic(token, topic, use)) : token;
     if (!lease) return undefined;
     this.feed.rule.requireToken(this.feed.disconnectedMs());
@@ -123,18 +114,18 @@ export class TokenTopics implements Permits {
 
   isCrowdedFor(secret: string, topic?: Topic): boolean {
     if (!this.areServed || this.size < LEASES_MAX / 2) return false;
-    const token = this.tokens.get(secret);
+    const token = this.tokens.get(this.followedAs(secret));
     return !(topic ? token?.topics.has(topicKey(topic)) : token);
   }
 
-  /** Returns the encoded permissions of a token that is followed. */
+  /** Returns the encoded permissions of a token that is followed. Without ACLs, there are none. */
   termsOf(secret: string): string | undefined {
-    return this.tokens.get(secret)?.granted?.text;
+    return this.hasAcls ? this.tokens.get(secret)?.granted?.text : undefined;
   }
 
   /** Lists the secrets and the encoded permissions of all such tokens. */
   *granted(): Generator<readonly [string, string]> {
-    for (const { secret, granted } of this.tokens.values()) if (granted) yield [secret, granted.text];
+    for (const { secret, granted } of this.tokens.values()) if (granted && this.hasAcls) yield [secret, granted.text];
   }
 
   /** Asks whether a token is unchanged, without following it. Returns the id with which the server refuses it otherwise. */
@@ -146,16 +137,17 @@ export class TokenTopics implements Permits {
 
   /** Must be called before the replica gets the event. */
   receive(event: FeedEvent): void {
-    if (event.kind === 'progress' && this.server === 'unknown') return this.meet(event);
-    if (event.kind !== 'granted' && event.kind !== 'refused') return;
+    if (event.kind === 'progress') return this.server === 'unknown' ? this.meet(event) : undefined;
     const lease = this.leases.get(event.id);
-    if (!lease) return;
+    if (!lease || event.kind === 'resumed') return;
     if (event.kind === 'refused') this.refuse(lease);
+    else if (event.kind !== 'granted') this.weigh(lease as TopicLease, event);
     else if (lease instanceof TokenLease) this.grant(lease, event.terms);
   }
 
   /** The replica has made new rows visible. */
   shown(): void {
+    if (this.feed.replica.isComplete) this.sizes.measure(this.feed.replica.view.tables);
     for (const lease of this.filling) {
       if (!this.feed.replica.isReady(lease.id)) continue;
       this.filling.delete(lease);
@@ -183,7 +175,7 @@ export class TokenTopics implements Permits {
 
   /** Returns whether the server has just refused this topic to the token. */
   isRefused(secret: string, topic: Topic): boolean {
-    return this.refused.has(refusalKey(secret, topic));
+    return this.refused.has(refusalKey(this.followedAs(secret), topic));
   }
 
   /** Nothing is dropped during an outage, when it could not be fetched again. */
@@ -192,6 +184,7 @@ export class TokenTopics implements Permits {
     for (const lease of this.leases.values()) if (lease.age(passedMs) && !hasTopics(lease)) this.end(lease);
     if (this.size >= LEASES_MAX) this.evict();
     const nowMs = this.feed.clock.monotonicMs();
+    this.admission.sweep(nowMs);
     for (const [key, untilMs] of this.refused) if (untilMs <= nowMs) this.refused.delete(key);
   }
 
@@ -221,7 +214,27 @@ export class TokenTopics implements Permits {
   private newTopic(token: TokenLease, topic: Topic, use: PermitUse): TopicLease | BorrowedPermit | undefined {
     const borrowed = use === 'once' || use === 'stale' ? this.borrow(token, topic) : undefined;
     if (borrowed && use === 'once') return borrowed;
-    return (this.hasRoom(use) ? this.askForTopic(token, topic) : undefined) ?? borrowed;
+    return (this.hasRoom(use) && this.pays(token, topic, use) ? this.askForTopic(token, topic) : undefined) ?? borrowed;
+  }
+
+  /** What is watched always pays. Keys that are only read leave half of the room to that. */
+  private pays(token: TokenLease, topic: Topic, use: PermitUse): boolean {
+    if (use === 'held' || use === 'cached' || (use === 'stale' && this.size < FEW_LEASES)) return true;
+    token.keepMs = Math.max(token.keepMs, KEEP_MS);
+    token.idleMs = 0;
+    if (topic.kind === 'kvPrefix' && this.size >= LEASES_MAX / 2) return false;
+    return (
+      this.admission.admits(topicKey(topic), use, this.feed.clock.monotonicMs()) || this.feed.isStored?.(topic) === true
+    );
+  }
+
+  private weigh(lease: TopicLease, event: FeedEvent & { kind: 'snapshot' | 'deltas' }): void {
+    this.sizes.add(lease, event);
+    for (let largest = this.sizes.surplus; largest; largest = this.sizes.surplus) this.refuse(largest);
+  }
+
+  private followedAs(secret: string): string {
+    return this.hasAcls ? secret : '';
   }
 
   /** The lender has the same tenant, so the server would end its lease if this token's reads counted for a rate limit. */
@@ -232,7 +245,7 @@ export class TokenTopics implements Permits {
     return new BorrowedPermit(token, lender);
   }
 
-  private askForToken({ token: secret, origin: { node, address } }: Applicant): TokenLease | undefined {
+  private askForToken(secret: string, { origin: { node, address } }: Applicant): TokenLease | undefined {
     if (secret.length > SECRET_LENGTH_MAX || !this.mayAsk(refusalKey(secret))) return undefined;
     const lease = new TokenLease(this.nextId(), secret, { node, address }, this.isUsable);
     this.tokens.set(secret, lease);
@@ -258,7 +271,7 @@ export class TokenTopics implements Permits {
   }
 
   private nextId(): number {
-    return FIRST_ID + (this.created++ % FIRST_ID);
+    return (this.lastId = idAfter(this.lastId, this.leases));
   }
 
   private send(lease: Lease): void {
@@ -271,7 +284,7 @@ export class TokenTopics implements Permits {
     // The token may have changed while this agent changed servers.
     if (lease.granted) return lease.granted.text === text ? undefined : this.refuse(lease);
     try {
-      lease.granted = { ...decodeTerms(text), text };
+      lease.granted = { ...(this.hasAcls ? decodeTerms(text) : UNLIMITED_TERMS), text };
     } catch {
       // A newer server knows rules that this agent does not, and answers in its place.
       return this.refuse(lease);
@@ -303,6 +316,7 @@ export class TokenTopics implements Permits {
     const key = lease.token.granted && lenderKey(lease.token, lease.topic);
     if (key && this.lenders.get(key) === lease) this.lenders.delete(key);
     this.filling.delete(lease);
+    this.sizes.delete(lease);
     lease.settle('ended');
     this.feed.dropping(lease.id, lease.topic);
     this.feed.replica.unsubscribe(lease.id);

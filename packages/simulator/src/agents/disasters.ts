@@ -1,6 +1,7 @@
 import type { SimAgent } from './agent';
 import { backUp, restoreOf } from './backups';
 import type { Cluster } from './cluster';
+import { deposeLeader } from './deposed-leader';
 import type { Outage, Rollback } from './history';
 import { agentToken, createTenants, registerLocalService } from './provision';
 import { LOCAL_SERVICE, NAMESPACE } from './settings';
@@ -178,6 +179,7 @@ const DISASTERS = {
     guest.start();
     await cluster.timeline.sleep(20_000);
   },
+  'deposed-leader': deposeLeader,
   'two-clusters': (cluster, workload) => meetOtherCluster(cluster, (agent) => restartAll([agent], workload)),
 } satisfies Record<string, Disaster>;
 

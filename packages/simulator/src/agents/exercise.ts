@@ -1,6 +1,7 @@
 import { collectGarbage } from '../machine/collections';
 import type { Agent, Deployment } from './deployment';
 import { History, type Resources } from './history';
+import { writeBurst } from './workloads/bursts';
 import { takeCensus } from './workloads/census';
 import { fireEvent } from './workloads/events';
 import { fetchLeaf } from './workloads/leaves';
@@ -60,6 +61,7 @@ function startApplications(workload: Workload): Promise<void>[] {
     ...SUBJECTS.map((subject) => workload.repeat(5_000, () => writeNext(workload, subject))),
     ...[1, 2, 3].map((client) => useRegisters(workload, client)),
     ...[competeForLock, competeForLock, holdLease].map((hold) => workload.repeat(1_000, () => hold(workload))),
+    workload.repeat(10_000, () => writeBurst(workload)),
     rotateTokens(workload),
     useBriefTokens(workload),
     revokeAmidWrites(workload),

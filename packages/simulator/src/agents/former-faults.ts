@@ -64,10 +64,28 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
   'leaderless-server': {
     ...{ faults: ['minority'], seconds: 0, shows: /^majorityServes/ },
     edits: [
-      ['protocol/dist/client/feed-server.js', 'this.followers.push(moved);', ''],
-      ['protocol/dist/client/feed-server.js', 'return address !== undefined &&', 'return false &&'],
+      ['protocol/dist/client/state-feed.js', '!link.hasAlternative', 'true'],
       ['launcher/dist/xds/leaderless-drain.js', 'this.add(stream.call);', ''],
     ],
+  },
+  'skipped-changes': {
+    faults: ['pause'],
+    layout: 'apart',
+    seconds: 5,
+    shows: /^completeStreams/,
+    edits: [['state-store/dist/view/replica.js', 'revision === last', 'true']],
+  },
+  'quorum-of-one': {
+    faults: ['deposed-leader'],
+    seconds: 0,
+    shows: /^linearizableReads/,
+    edits: [['protocol/dist/link/quorum.js', 'agreeing.length > voters.length / 2', 'agreeing.length > 0']],
+  },
+  'unconfirmed-fence': {
+    faults: ['deposed-leader'],
+    seconds: 0,
+    shows: /^linearizableReads/,
+    edits: [['replica/dist/feed-fences.js', 'id <= this.passedId', 'true']],
   },
   'former-cluster': {
     ...{ faults: ['new-servers'], seconds: 0, shows: /^(linearizableReads|risingIndexes|all instances)/ },

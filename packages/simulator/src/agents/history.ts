@@ -44,6 +44,17 @@ export interface Subscription extends Reader {
   readonly readings: Reading[];
 }
 
+/** What one stream has delivered of the values that several clients wrote to a key at the same time. */
+export interface Burst {
+  readonly via: string;
+  readonly sentMs: number;
+  /** The acknowledged values. The last one was written after all others. */
+  readonly written: readonly string[];
+  readonly changes: { readonly value: string; readonly revision: number }[];
+  /** A further snapshot tells the reader that it has missed changes. */
+  snapshots: number;
+}
+
 /** The `X-Consul-Index` of a default read. */
 export interface IndexReading {
   readonly path: string;
@@ -145,6 +156,7 @@ export class History {
   readonly writes: Write[] = [];
   readonly readings: Reading[] = [];
   readonly subscriptions: Subscription[] = [];
+  readonly bursts: Burst[] = [];
   readonly indexes: IndexReading[] = [];
   readonly failures: Failure[] = [];
   readonly tokens = new Map<string, TokenLife>();

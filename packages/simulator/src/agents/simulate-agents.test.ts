@@ -1,3 +1,4 @@
+import { WAYS } from '@tribune/protocol';
 import { simulateAgents } from './outside-jest';
 
 test('a seed gives the same trace twice, with and without logs', async () => {
@@ -5,4 +6,9 @@ test('a seed gives the same trace twice, with and without logs', async () => {
   const first = await simulateAgents({ ...run, print: () => undefined });
   expect(first.trace).toEqual(expect.any(String));
   expect((await simulateAgents(run)).trace).toBe(first.trace);
+});
+
+test('the workloads take every way through a client agent', async () => {
+  const { problems, ways } = await simulateAgents({ seed: 1, seconds: 0, faults: ['deposed-leader'] });
+  expect([problems, ways!.toSorted()]).toEqual([[], WAYS.toSorted()]);
 });

@@ -20,19 +20,38 @@ export interface AgentsResult {
   /** A hash of all packets' times and sizes, all log lines and all responses. */
   readonly trace?: string;
   readonly history?: History;
+  /** The ways that requests have taken through the client agents since their last start. */
+  readonly ways?: readonly string[];
 }
+
+const METRICS = { telemetry: { prometheus_retention_time: '1m' } };
 
 /** Runs whole agents with all workloads and random faults, and checks what the applications saw. */
 export async function simulateAgents(run: AgentsRun): Promise<AgentsResult> {
   const layout = run.layout ?? (!isApartSeed(run.seed) ? 'combined' : run.seed % 2 === 0 ? 'apart' : 'all-apart');
   try {
-    return await withCluster({ ...run, layout, hasTls: true }, async (cluster) => {
+    return await withCluster({ ...run, layout, hasTls: true, settings: METRICS }, async (cluster) => {
       const history = await exercise(cluster, (workload) => disturb(cluster, workload, { ...run, layout }));
-      return { problems: withReplay(check(history), run), trace: cluster.timeline.digest, history };
+      return {
+        problems: withReplay(check(history), run),
+        trace: cluster.timeline.digest,
+        history,
+        ways: await usedWays(cluster),
+      };
     });
   } catch (error) {
     return { problems: withReplay([messageOf(error)], run) };
   }
+}
+
+async function usedWays(cluster: Cluster): Promise<readonly string[]> {
+  const pages = await Promise.all(
+    cluster.clientAgents.map((agent) => cluster.ask(agent, 'GET /agent/metrics?format=prometheus')),
+  );
+  const used = pages.flatMap(({ text }) => [
+    ...text.matchAll(/^tribune_link_requests_total\{.*way="(\w+)".*\} [1-9]/gm),
+  ]);
+  return [...new Set(used.map(([, way]) => way!))];
 }
 
 const withReplay = (problems: readonly string[], run: AgentsRun): readonly string[] =>

@@ -37,8 +37,6 @@ export interface View {
   deferFence?(): DeferredFence | undefined;
   /** Calls `wake` once, when one of these watch keys changes; the returned function cancels. See {@link WatchKey}. */
   park(keys: readonly WatchKey[], wake: () => void): () => void;
-  /** A partial view tells whether it lacks the topic for this token, and has too many others to subscribe for a single read. */
-  isCrowdedFor?(token: string, topic: Topic): boolean;
   /**
    * Calls the listener for every revision, with its deltas (often none), when it becomes visible. For caches and
    * streams; it must not throw. A listener for some tables names them: when the whole state is replaced, the others are

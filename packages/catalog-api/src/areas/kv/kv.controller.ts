@@ -95,8 +95,7 @@ export class KvController {
   private serve(call: Call, key: StoredName, read: KeyRead): Answering | Promise<Answering> {
     const topics = [...keyTopics(key), ...(isQualified(key) ? stagedTopics(this.options.nodeName, key) : this.staged)];
     const { access, evaluate } = read;
-    const fromKey = read.isPrefix ? undefined : formOf(call.query, call.hasTenants);
-    const reply = this.reads.serve(call, { topics, keys: key, family: 'kv', access, evaluate, fromKey });
+    const reply = this.reads.serve(call, { topics, keys: key, family: 'kv', access, evaluate });
     return chain(reply, (answering) => {
       if (answering instanceof Waiting)
         void countWatcher(this.watches.keyWatchers, call, { name: key, isPrefix: read.isPrefix });

@@ -25,7 +25,7 @@ export interface DecodedCall {
   readonly hasTenants: boolean;
   /** Runs the method on this agent. */
   readonly run: (call: GrpcCall) => unknown;
-  /** A client agent with ACLs answers the call with this query. */
+  /** A client agent answers the call with this query. */
   readonly replicated: DirectQuery<unknown> | undefined;
 }
 

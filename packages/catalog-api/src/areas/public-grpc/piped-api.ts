@@ -26,7 +26,7 @@ export interface Sources<Api> {
   server(): Api;
   /** Only an API whose methods can name a datacenter has this. */
   datacenter?(call: GrpcCall): Api;
-  /** Returns the query with which a client agent with ACLs answers a call itself. */
+  /** Returns the query with which a client agent answers a call itself. */
   replica?: ((name: keyof Api, args: readonly unknown[]) => DirectQuery<unknown> | undefined) | undefined;
 }
 

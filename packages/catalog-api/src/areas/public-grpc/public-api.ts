@@ -37,7 +37,6 @@ import { Renewals } from '../lease/renewals';
 import { SessionService } from '../session/session.service';
 import { Watches } from '../../watch/watches';
 import { PublicCatalog } from './catalog';
-import { readKey } from './key-reads';
 import { PublicKv } from './kv';
 import { publicLeases } from './leases';
 import { CATALOG_METHODS, KV_METHODS, LEASE_METHODS, SESSION_METHODS } from './methods';
@@ -75,9 +74,7 @@ export interface PublicApiCollaborators {
   readonly membership?: Pick<MembershipApi, 'members'>;
   /** On a client agent, the API of the servers. */
   readonly servers?: PublicClient | undefined;
-  /** Whether they answer all calls now, because they check tokens. @default if there are `servers` */
-  readonly asksServers?: (() => boolean) | undefined;
-  /** What a client agent with ACLs may answer from `view` after all. @default nothing */
+  /** What a client agent may answer from `view` after all. @default nothing */
   readonly permits?: Permits | undefined;
   /** Fetches a token that is unknown here from the primary datacenter. @default this is the primary */
   readonly findToken?: ((secret: string) => Promise<void> | undefined) | undefined;
@@ -89,13 +86,13 @@ export interface PublicApi extends PublicClient {
   dnsCatalogFor(token: () => string): CatalogApi;
   /** Resolves with whether this agent follows a leader, or does so within `patienceMs`. */
   hasLeader(patienceMs: number): Promise<boolean>;
-  readonly readKey: NonNullable<StateApi['readKey']>;
 }
 
 /** The public gRPC services, for applications and the DNS gateway. */
 export function createPublicApi(options: PublicApiOptions, collaborators: PublicApiCollaborators): PublicApi {
   const { state, view, clock, random, logger, metrics, access = NO_ACCESS_CONTROL } = collaborators;
-  const { membership, servers, asksServers = () => servers !== undefined, permits } = collaborators;
+  const { membership, servers, permits } = collaborators;
+  const asksServers = servers !== undefined;
   const {
     datacenter,
     valueBytesMax = KV_VALUE_BYTES_MAX,
@@ -133,13 +130,12 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
     limits: collaborators.clientLimits,
     fairness: fairnessOf(collaborators),
     findToken: collaborators.findToken,
-    isBesideServers: servers !== undefined,
-    reaches: () => !asksServers(),
+    reaches: () => !asksServers,
   });
   const { guards } = pipeline;
   const deadlines = new ReadDeadlines(clock, options.leaderHoldMs);
-  const { tenancy = tenancyOf(view), clientLimits: limits } = collaborators;
-  const parts = { pipeline, deadlines, access, tenancy, view, limits };
+  const { tenancy = tenancyOf(view) } = collaborators;
+  const parts = { pipeline, deadlines, access, tenancy };
   const own: Sender = { node: options.nodeName, address: '' };
   const stateOf = (call: GrpcCall): PublicState => new PublicState({ leader, writes, watches, guards, pages }, call);
   const catalogSources = (
@@ -182,7 +178,6 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
         permits && ((name, args) => replicatedWatch({ view, guards }, name, args));
       return pipedApi(CATALOG_METHODS, { ...catalogSources(token), replica }, clientOf(token), parts);
     },
-    readKey: (read) => readKey(read, parts),
     kvFor(token, sender, named) {
       const limit = valueLimitFor(sender);
       const sources: Sources<LocalCalls<KvApi>> = {

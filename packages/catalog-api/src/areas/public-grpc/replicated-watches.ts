@@ -15,7 +15,7 @@ interface Replica {
 }
 
 /**
- * Returns the query with which a client agent with ACLs serves a watch of its DNS gateway from its replica. A server then has one
+ * Returns the query with which a client agent serves a watch of its DNS gateway from its replica. A server then has one
  * subscription for each name instead of a gRPC stream, and the agent resumes all of them together after a failover. Every event
  * is a snapshot, and no watch ends when the leader is lost.
  */

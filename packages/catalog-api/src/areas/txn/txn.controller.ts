@@ -41,7 +41,7 @@ export class TxnController {
   async run(call: Call): Promise<Answering> {
     const { consistency } = readOptions(call, 0);
     const body = await this.bodyOf(call);
-    // With access control, a client agent lacks the rows. It only proposes transactions that write.
+    // A client agent lacks the rows. It only proposes transactions that write.
     if (this.permits && !MAY_WRITE.test(body.toString('latin1'))) return TO_SERVER;
     const request = this.requestIn(body, call);
     const isReadOnly = !request.some(writes);

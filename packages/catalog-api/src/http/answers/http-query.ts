@@ -1,30 +1,26 @@
 import type { Grant } from '@tribune/acl';
 import {
-  chain,
   hasHiddenRows,
   rowsFor,
   type CachedQuery,
   type DirectQuery,
-  type FromKey,
   type GrantedRead,
   type ReadAccess,
   type ReadOptions,
 } from '@tribune/pipeline';
-import type { KvEntry } from '@tribune/model';
 import type { Random } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
-import type { Indexed, ReadTables } from '@tribune/state-store';
+import type { ReadTables } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import { acceptedAgeS } from '../cache-control';
 import type { Call } from '../call';
 import { tooManyQueries } from '../http-error';
-import { indexHeaders } from '../index-headers';
 import type { CatalogApiOptions } from '../options';
 import { QueryRun, type QueryResources } from '../queries/query-run';
 import type { Reply } from '../reply';
 import { storedRequestOf } from '../stored-copy';
 import type { CachedResponse } from './cached-response';
-import { encodeContent, type Evaluated } from './content';
+import { encodeContent } from './content';
 import type { Parking } from './parking';
 import type { Evaluate } from './read-access';
 import { replyOf, type Family } from './read-replies';
@@ -32,11 +28,9 @@ import { responseOf, type SharedQuery } from './response-cache';
 import { excessBytesOf } from '../large-heads';
 
 /** How a handler describes a read whose response is cached. */
-export interface ReadSpec extends Omit<DirectQuery<never>, 'evaluate' | 'fromKey' | 'tenant' | 'yieldsRoom'> {
+export interface ReadSpec extends Omit<DirectQuery<never>, 'evaluate' | 'tenant' | 'yieldsRoom'> {
   /** Errors are sent to the client. For a blocking query it can run again after the call has ended. */
   readonly evaluate: Evaluate;
-  /** The same from the row of `keys` alone, for a read of one key. */
-  readonly fromKey?: ((found: Indexed<KvEntry | undefined>) => Evaluated) | undefined;
   readonly family: Family;
   /** The route supports `?cached`. */
   readonly cacheable?: boolean;
@@ -99,21 +93,6 @@ export class HttpQuery implements CachedQuery<Reply, CachedResponse> {
 
   get isAbandoned(): boolean {
     return this.call.isOver;
-  }
-
-  get fromKey(): FromKey<Reply> | undefined {
-    const { call, spec, parts } = this;
-    const { fromKey } = spec;
-    if (!fromKey) return undefined;
-    return (found, freshness) =>
-      chain(
-        encodeContent(fromKey(found).content, call.layout, QueryRun.of(parts.resources, call)),
-        ({ status, headers, body }): Reply => ({
-          status,
-          headers: [...headers, ...indexHeaders(found.index, freshness)],
-          body: body.length === 0 ? { kind: 'none' } : { kind: 'bytes', bytes: body },
-        }),
-      );
   }
 
   peek(key: string): CachedResponse | undefined {

@@ -91,8 +91,9 @@ export class AttachedNode extends LocalNode {
     return [new InlineComponent('attachment', () => ({ start: () => this.start(), stop: () => this.stop() }))];
   }
 
-  override savedCluster(): string | undefined {
-    return super.savedCluster() ?? (this.attachment.state?.clusterId || undefined);
+  override savedClusters(): readonly string[] {
+    const own = super.savedClusters();
+    return own.length > 0 ? own : (this.attachment.state?.clusterIds ?? []);
   }
 
   /** With fixed addresses, the audit log stays where it was, unless it cannot be written there. */

@@ -195,7 +195,7 @@ export class NodeOwner extends LocalNode {
       isFirst: !this.isFirstApi && this.roster.running('catalog-api') === program,
       hasLeader: this.agent.composition().server?.hasLeader ?? false,
       hasLeft: this.hasLeft,
-      clusterId: (config.mode === 'client' && !program.hello.isRunning && this.savedCluster()) || '',
+      clusterIds: config.mode === 'client' && !program.hello.isRunning ? [...this.savedClusters()] : [],
     };
   }
 

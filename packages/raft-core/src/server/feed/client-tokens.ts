@@ -4,16 +4,17 @@ import {
   canReadRow,
   canReadTopicName,
   secretWithHash,
+  UNLIMITED_GRANT,
   type Authorizer,
   type Grant,
 } from '@tribune/acl';
 import { INTENTION_TOPICS } from '@tribune/config-entry/stored-entries';
 import { CERTIFICATE_ROOT } from '@tribune/model';
-import type { FeedEvent, FeedRequest, Topic } from '@tribune/protocol';
+import { NO_ACLS, type FeedEvent, type FeedRequest, type Topic } from '@tribune/protocol';
 import { hasStaged, serviceEntries, topicSnapshot, type Delta, type ReadTables, type View } from '@tribune/state-store';
 import type { FeedClient } from './feed-charge';
 
-/** What a server with access control knows about the tokens of clients. */
+/** What a server knows about the tokens of clients. */
 export interface TokenSource {
   readonly defaultPolicy: string;
   readonly view: Pick<View, 'tables'>;
@@ -22,6 +23,12 @@ export interface TokenSource {
   /** Whether a token's reads of a topic count for a rate limit, so that the server must see each of them. */
   countsReads(topic: Topic, grant: Grant): boolean;
 }
+
+/** Without ACLs, every token may read everything. The other rules for what an agent may copy still hold. */
+export const WITHOUT_ACLS: Pick<TokenSource, 'defaultPolicy' | 'grantOf'> = {
+  defaultPolicy: NO_ACLS,
+  grantOf: () => ({ ...UNLIMITED_GRANT, terms: () => NO_ACLS }),
+};
 
 interface FollowedToken extends FeedClient {
   readonly terms: string;

@@ -51,7 +51,7 @@ export class FeedHub {
   readonly snapshots: SnapshotQueue;
   private readonly subscribers = new Set<FeedSubscriber>();
   private readonly awaiting = new Set<FeedSubscriber>();
-  /** Those that see only what their token may read. */
+  /** These can lose a permission, or a topic of their clients. */
   private readonly restricted = new Set<FeedSubscriber>();
   private readonly tokenUsers = new TokenUsers<FeedSubscriber>();
   private pending: Revision[] = [];
@@ -180,7 +180,7 @@ export class FeedHub {
     const subscriber: FeedSubscriber = new FeedSubscriber(this, onEnd, visibility, followed, fences, charge);
     const unwatch = visibility && watch(visibility.secret);
     this.subscribers.add(subscriber);
-    if (visibility) this.restricted.add(subscriber);
+    if (visibility ?? followed) this.restricted.add(subscriber);
     this.history.hasSubscribers = true;
     if (signal.aborted) subscriber.close();
     else signal.addEventListener('abort', onAbort);

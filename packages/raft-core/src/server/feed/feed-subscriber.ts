@@ -84,7 +84,6 @@ export class FeedSubscriber implements FeedStream {
     private readonly onEnd: () => void,
     /** Undefined: everything. */
     private readonly visibility?: FeedVisibility,
-    /** Undefined without access control. */
     private readonly tokens?: ClientTokens,
     private readonly fences?: StreamFences,
     private readonly charge?: FeedCharge,

@@ -97,6 +97,22 @@ export const noMissedChanges: Checker = function* (history) {
   }
 };
 
+/** A stream delivers each change once and in order, also across a resumption. Only amid faults may it send a snapshot instead. */
+export const completeStreams: Checker = function* ({ bursts, recoveredMs }) {
+  for (const { via, sentMs, written, changes, snapshots } of bursts) {
+    const name = `the ${via} from ${seconds(sentMs)}`;
+    const values = new Set(changes.map(({ value }) => value));
+    if (sentMs < recoveredMs && (snapshots > 1 || !values.has(written.at(-1)!))) continue;
+    const missed = written.filter((value) => !values.has(value));
+    if (missed.length > 0) yield `${name} has skipped ${missed.length} of ${written.length} changes`;
+    if (
+      values.size < changes.length ||
+      changes.some(({ revision }, at) => at > 0 && revision <= changes[at - 1]!.revision)
+    )
+      yield `${name} has repeated or reordered changes`;
+  }
+};
+
 function failsOrLags(history: History, reading: Reading): boolean {
   const { outcome, token, sentMs } = reading;
   if (typeof outcome !== 'number')

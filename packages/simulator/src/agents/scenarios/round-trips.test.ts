@@ -6,7 +6,7 @@ const ROUND_TRIPS = {
   'session renewal': [3, 1],
   'write that wakes a watcher': [3, 3],
   'default read': [2, 1],
-  'default read of a new topic': [2, 1],
+  'default read of a new topic': [2, 2],
   'forwarded default read': [2, 2],
   'stale read': [1, 0],
   'stale read of a new topic': [1, 1],

@@ -76,6 +76,29 @@ test('a client agent stays with its cluster beside a larger one, through a resta
     expect(await ownerAt(cluster, client)).toBe('other');
   }));
 
+test.each([false, true])(
+  'a client agent that has met a stray server during an outage returns (restarted: %s)',
+  (restarts) =>
+    withCluster(BARE, async (cluster) => {
+      const { servers, timeline } = cluster;
+      const client = cluster.clientAgents[0]!;
+      await cluster.json(client, 'PUT /kv/owner', 'own');
+      await timeline.sleep(3_000);
+      for (const { process } of servers) process.kill();
+      await timeline.sleep(30_000);
+      const [stray] = (await foundOtherCluster(cluster, 1, 0)) as [SimAgent];
+      await cluster.json(stray, `PUT /agent/join/${client.address}`);
+      await timeline.sleep(5_000);
+      if (restarts) await restart(cluster, client);
+      for (let count = 0; count < 4; count++) expect(await ownerAt(cluster, client)).toBe('other');
+      for (const server of servers) server.start();
+      await timeline.sleep(15_000);
+      expect(await ownerAt(cluster, client)).toBe('own');
+      await cluster.json(client, 'PUT /kv/owner', 'returned');
+      expect([await ownerAt(cluster, servers[0]!), await ownerAt(cluster, stray)]).toEqual(['returned', 'other']);
+    }),
+);
+
 test('a cluster keeps its own ID when it restores the backup of another one, also for a server that misses the restore', () =>
   withCluster({ ...BARE, clientAgents: 0 }, async (cluster) => {
     const { servers } = cluster;

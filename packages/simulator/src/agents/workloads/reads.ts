@@ -26,7 +26,7 @@ export const HTTP_PATHS: readonly (readonly [Subject, string])[] = [
   ['intention', '/connect/intentions/match?by=destination&name=shop/billing&ns=shop'],
 ];
 
-const httpRead = (subject: Subject, path: string, body?: object): Read => ({
+const httpRead = (subject: Subject, path: string, body?: object | string): Read => ({
   ...{ subject, via: `HTTP ${path}`, isLinearizable: !/stale|cached/.test(path) },
   async send(workload, agent, token) {
     const response = await workload.http(agent, { method: body ? 'PUT' : 'GET', path, token, body });
@@ -63,6 +63,8 @@ const READS: readonly Read[] = [
   httpRead('service', '/health/service/web?ns=shop&cached'),
   httpRead('service', '/catalog/service/web?ns=shop&cached'),
   httpRead('key', '/txn?ns=shop', [{ KV: { Verb: 'get', Key: KEY } }]),
+  // This body is too long for a message, so a client agent sends it through a tunnel.
+  httpRead('key', '/txn', JSON.stringify([{ KV: { Verb: 'get', Key: KEY } }]).padEnd(70_000)),
   ...grpcReads('key', KV, 'Get', { key: KEY }),
   ...grpcReads('key', KV, 'List', { prefix: 'config/' }),
   ...grpcReads('service', CATALOG, 'Instances', { service: 'web' }),
@@ -100,6 +102,10 @@ export const readByDns = (workload: Workload, agent: Agent): Promise<void> => pe
 /** A client agent answers this from its replica, so the checkers learn whether it reaches a leader while other reads hang. */
 export const pollKey = (workload: Workload, agent: Agent): Promise<void> =>
   perform(workload, agent, { ...READ_BY_TOKEN, token: TOKENS.application });
+
+/** A client agent defers the fence of this query. It must still include what was written before it began. */
+export const awaitKey = (workload: Workload, agent: Agent, index: number): Promise<void> =>
+  perform(workload, agent, { ...httpRead('key', `/kv/${KEY}?index=${index}&wait=10s`), token: TOKENS.application });
 
 /** Their rows never change, but their indexes are those of whole tables. */
 const CONSTANT_PATHS = ['/kv/missing', '/health/service/missing', '/catalog/node/missing', '/health/node/external'];

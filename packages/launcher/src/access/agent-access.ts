@@ -1,0 +1,54 @@
+import type { Agent } from 'node:http';
+import { withRecoveryToken, type AccessControl } from '@tribune/acl';
+import { sleep } from '@tribune/platform';
+import type { LinkState, StateApi } from '@tribune/protocol';
+import type { Permits } from '@tribune/replica';
+import type { View } from '@tribune/state-store';
+import type { CompositionInput } from '../composition/composition';
+import { RemoteAccess } from './remote-access';
+import { askForToken } from './token-question';
+
+interface LinkParts {
+  readonly servers: Agent;
+  readonly linkState: LinkState;
+  readonly state: Pick<StateApi, 'readFence'>;
+  readonly view: Pick<View, 'atLeast'> & { readonly permits?: Permits | undefined };
+}
+
+/** A request with a new token waits at most this long for the replica. */
+const CATCH_UP_MS = 2_000;
+
+/** Resolves the tokens of a client agent's own routes. Without ACLs, the agent only passes tokens on, as in Consul. */
+export function agentAccess(
+  { config, ports, tokens }: CompositionInput,
+  { servers, linkState, state, view }: LinkParts,
+): AccessControl | undefined {
+  const { accessControl, datacenter, nodeName } = config;
+  if (!accessControl.isEnabled) return undefined;
+  const ask = (secret: string) => askForToken(servers, datacenter, secret);
+  const isCutOff = (): boolean => !linkState.expectsServerAt(ports.clock.monotonicMs());
+  const origin = { node: nodeName, address: '' };
+  const follow = async (token: string) => {
+    const { permits } = view;
+    // Reads need the remaining room more urgently.
+    return permits?.isCrowdedFor?.(token) ? undefined : permits?.get({ token, origin }, undefined, 'held');
+  };
+  const reachFence = async (): Promise<void> => {
+    const fence = await state.readFence();
+    if (fence.kind === 'confirmed') await view.atLeast(fence.revision);
+  };
+  const catchUp = async (): Promise<void> => {
+    const waiting = new AbortController();
+    await Promise.race([reachFence().catch(() => undefined), sleep(ports.clock, CATCH_UP_MS, waiting.signal)]);
+    waiting.abort();
+  };
+  const access = new RemoteAccess(accessControl, {
+    ...ports,
+    logger: ports.logger.child('acl'),
+    ask,
+    follow,
+    isCutOff,
+    catchUp,
+  });
+  return withRecoveryToken(access, tokens, nodeName);
+}

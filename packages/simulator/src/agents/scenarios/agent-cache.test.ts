@@ -1,0 +1,64 @@
+import { withCluster } from '../outside-jest';
+
+const MIB = 1 << 20;
+
+describe.each([
+  ['with ACLs', false],
+  ['without ACLs', true],
+])("a client agent's cache %s", (_, isBare) => {
+  const settings = { telemetry: { prometheus_retention_time: '1m' } };
+  const withAgent = (run) =>
+    withCluster({ seed: 1, servers: 1, clientAgents: 1, isBare, settings }, async (cluster) => {
+      const [server, client] = cluster.agents;
+      const metric = async (name) => {
+        const { text } = await cluster.ask(client, 'GET /agent/metrics?format=prometheus');
+        return Number(
+          text
+            .split('\n')
+            .find((line) => line.startsWith(`tribune_${name} `))
+            .split(' ')[1],
+        );
+      };
+      await cluster.timeline.sleep(5_000);
+      await run(cluster, { server, client, metric });
+    });
+
+  test('takes what is read repeatedly, and what was read once stays available in an outage', () =>
+    withAgent(async (cluster, { server, client, metric }) => {
+      await cluster.json(server, 'PUT /catalog/register', {
+        Node: 'n',
+        Address: '10.1.1.1',
+        Service: { Service: 'db' },
+      });
+      const hits = () => metric('link_requests_total{way="cache"}');
+      const before = await hits();
+      for (let key = 0; key < 20; key++) await cluster.ask(client, `GET /kv/once/${key}`);
+      const instances = await cluster.json(client, 'GET /health/service/db');
+      expect(await hits()).toBe(before);
+      for (let count = 0; count < 5; count++) await cluster.ask(client, 'GET /kv/often');
+      expect(await hits()).toBe(before + 3);
+      server.process.kill();
+      await cluster.timeline.sleep(5_000);
+      client.process.kill();
+      await cluster.timeline.sleep(100);
+      client.start();
+      await cluster.timeline.sleep(5_000);
+      expect(await cluster.json(client, 'GET /health/service/db?stale')).toEqual(instances);
+    }));
+
+  test('is bounded in bytes, also when its topics grow', () =>
+    withAgent(async (cluster, { server, client, metric }) => {
+      const name = 'nested-name';
+      const lists = Array.from(name, (_, at) => `GET /kv/${name.slice(0, at + 1)}?keys&stale`);
+      for (const list of lists) await cluster.ask(client, list);
+      for (let key = 0; key < 10; key++) await cluster.json(server, `PUT /kv/${name}/${key}`, 'x'.repeat(MIB / 2));
+      await cluster.timeline.sleep(20_000);
+      for (const list of lists) expect(await cluster.json(client, list)).toHaveLength(10);
+      const bytes = await metric('replica_cache_bytes');
+      expect(bytes > 0 && bytes <= 32 * MIB).toBe(true);
+      // A topic that is large from the start is not copied at all.
+      await cluster.timeline.sleep(90_000);
+      for (const list of lists) expect(await cluster.json(client, list)).toHaveLength(10);
+      expect(await metric('replica_cache_bytes')).toBeLessThan(MIB);
+    }));
+});
