@@ -8,6 +8,8 @@ import { TRIBUNE, wordsOf } from '../agents/comparison';
 export interface SecuredCluster {
   readonly servers: readonly AgentUnderTest[];
   readonly clients: readonly AgentUnderTest[];
+  /** Starts a further client agent. */
+  addClient(): Promise<AgentUnderTest>;
 }
 
 export interface ClusterShape {
@@ -20,7 +22,7 @@ export interface ClusterShape {
 export const DNS_TOKEN = randomUUID();
 
 /**
- * Starts three servers and three client agents with default-deny ACLs, TLS and encrypted gossip. Requests without a token use
+ * Starts three servers and some client agents with default-deny ACLs, TLS and encrypted gossip. Requests without a token use
  * the management token, which is for the setup alone.
  */
 export async function startSecuredCluster(
@@ -42,12 +44,12 @@ export async function startSecuredCluster(
         return agent;
       }),
     );
+  let lastPort = serverPorts.at(-1)!;
+  const addClient = async (): Promise<AgentUnderTest> => (await start([(lastPort += 10)], 'client'))[0]!;
   return {
     servers: await start(serverPorts, 'server'),
-    clients: await start(
-      serverPorts.slice(0, clientCount).map((port) => port + 30),
-      'client',
-    ),
+    clients: await Promise.all(Array.from({ length: clientCount }, addClient)),
+    addClient,
   };
 }
 

@@ -40,7 +40,8 @@ export function connectPublicApi(options: LinkSource): PublicClient {
     kvFor: (token, sender, tenant) => calls.apiOf((settings) => connectKv({ ...settings, token, sender, tenant })),
     leasesFor: (token, sender, tenant) =>
       calls.apiOf((settings) => connectLeases({ ...settings, token, sender, tenant })),
-    sessionsFor: (token, sender, tenant) => calls.apiOf((settings) => connectSessions({ ...settings, token, sender, tenant })),
+    sessionsFor: (token, sender, tenant) =>
+      calls.apiOf((settings) => connectSessions({ ...settings, token, sender, tenant })),
     close: () => calls.close(),
   };
 }
