@@ -42,8 +42,8 @@ export interface PiecesConfig {
   readonly token: string;
   /** Pieces of `here` that this process starts as others, and how many of each. */
   readonly processes: Partial<Readonly<Record<PieceName, number>>>;
-  /** Processes that share the ports of `here`, and which of them this is. */
-  readonly worker: { readonly count: number; readonly index: number };
+  /** Processes that share the ports of `here`, and which of them this is. At `firstAt`, the first serves the others' proxies. */
+  readonly worker: { readonly count: number; readonly index: number; readonly firstAt?: string | undefined };
   /** Undefined: this process is configured by the agent's files and flags. */
   readonly program?: ProgramConfig;
 }

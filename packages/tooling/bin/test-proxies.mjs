@@ -11,19 +11,21 @@ const { values } = parseArgs({
   options: {
     seed: { type: 'string', default: String(randomInt(1_000_000)) },
     minutes: { type: 'string', default: '10' },
+    workers: { type: 'string', default: '1' },
     steps: { type: 'string' },
     bin: { type: 'string' },
   },
 });
-const [seed, minutes] = [Number(values.seed), Number(values.minutes)];
-if (!Number.isInteger(seed) || !(minutes >= 0)) {
-  console.error('--seed and --minutes take numbers.');
+const [seed, minutes, workers] = [values.seed, values.minutes, values.workers].map(Number);
+if (!Number.isInteger(seed) || !(minutes >= 0) || !(workers >= 1)) {
+  console.error('--seed, --minutes and --workers take numbers.');
   process.exit(2);
 }
 if (!values.bin) setUp();
 const search = {
   seed,
   minutes,
+  workers,
   steps: values.steps?.split(','),
   bin: values.bin && resolve(values.bin),
   envoy: envoyBinary(),

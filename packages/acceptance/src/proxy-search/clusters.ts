@@ -49,7 +49,8 @@ export class Clusters {
     return this.servers.find((server) => server.isRunning)!;
   }
 
-  async start(): Promise<void> {
+  /** @param workers the number of processes that serve the client agent's API */
+  async start(workers: number): Promise<void> {
     this.tls('ca', 'create');
     this.tls('cert', 'create', '-client', '-dc', 'dc1');
     for (const datacenter of ['dc1', 'dc2', 'east']) this.tls('cert', 'create', '-server', '-dc', datacenter);
@@ -62,7 +63,12 @@ export class Clusters {
       this.primary,
       'node "client" { policy = "write" } service_prefix "" { policy = "read" }',
     );
-    this.client = await this.add('client', { datacenter: 'dc1', servers: 0, tokens: { agent } });
+    this.client = await this.add('client', {
+      datacenter: 'dc1',
+      servers: 0,
+      tokens: { agent },
+      settings: { pieces: { 'catalog-api': { instances: workers } } },
+    });
     this.secondary = await this.add('secondary', {
       datacenter: 'dc2',
       servers: 1,

@@ -23,6 +23,7 @@ export interface SearchOptions {
   readonly steps: readonly string[];
   /** The words before a command of the binary under test. */
   readonly program: readonly string[];
+  readonly workers: number;
   readonly envoy: string;
   /** The directory for data and logs. */
   readonly directory: string;
@@ -41,7 +42,7 @@ export async function searchProxies(options: SearchOptions): Promise<readonly st
     changes: new Changes(clusters, topology, seededRandom(options.seed), print),
   };
   try {
-    await clusters.start();
+    await clusters.start(options.workers);
     await topology.start();
     await callsSucceed(scene, 3 * RECOVERY_MS);
     const results: (readonly string[])[] = [];

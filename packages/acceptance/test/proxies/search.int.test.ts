@@ -7,6 +7,7 @@ import { searchProxies, STEP_NAMES } from '../../src/proxy-search/search';
 interface Given {
   readonly seed: number;
   readonly minutes: number;
+  readonly workers: number;
   readonly steps?: readonly string[];
   readonly bin?: string;
   readonly envoy: string;
@@ -15,6 +16,7 @@ interface Given {
 const {
   seed,
   minutes,
+  workers,
   steps = STEP_NAMES,
   bin = TRIBUNE,
   envoy,
@@ -29,7 +31,7 @@ test(
     const directory = mkdtempSync(join(tmpdir(), 'tribune-proxies-'));
     const program = /\.[cm]?js$/.test(bin) ? [process.execPath, bin] : [bin];
     print(`seed ${seed}, logs in ${directory}`);
-    expect(await searchProxies({ seed, steps, durationMs, program, envoy, directory, print })).toEqual([]);
+    expect(await searchProxies({ seed, steps, workers, durationMs, program, envoy, directory, print })).toEqual([]);
     rmSync(directory, { recursive: true, maxRetries: 5 });
   },
   durationMs + 3_600_000,

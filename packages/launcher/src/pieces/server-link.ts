@@ -21,7 +21,7 @@ import { failWithoutServers } from './known-servers';
 import { ServerList } from '../access/server-list';
 import { InlineComponent } from '../components/component';
 import { ProxyRoute } from '../xds/proxy-route';
-import { storingRelay } from '../xds/storing-relay';
+import { clientXds } from './client-xds';
 import type { StatePiece } from './piece';
 import { withRecentStatus } from './recent-status';
 
@@ -89,6 +89,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   };
   const data = { state, journal, authority, view, isViewPartial: () => servers.hasAccessControl };
   const proxies = new ProxyRoute(link);
+  const xds = clientXds(input, proxies.relay, view);
   const access = agentAccess(input, { servers: answering.agent, linkState: link.state, state, view });
   const answers = { servers: answering.agent, publicApi: answering.publicApi, access, ways: link.ways };
   const serverCount = (): number => servers.addresses().length;
@@ -109,6 +110,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
             // A DNS gateway of its own answers from its cache during an outage.
             () => (config.pieces.here.join() === 'dns-gateway' ? { ready: true } : view.readiness()),
           ),
+          ...xds.components,
         ],
     data,
     clients: {
@@ -116,11 +118,11 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
       ...answers,
       permits: view.permits,
       stored: view.stored,
-      discovery: storingRelay(proxies.relay, view.stored, ports.clock),
+      discovery: xds.relay,
     },
     transferLeadership: async () => ({ ok: false, reason: 'this agent is no server' }),
     close() {
-      for (const client of [link, state, answering, proxies]) client.close();
+      for (const client of [link, state, answering, xds, proxies]) client.close();
     },
   };
 }

@@ -208,12 +208,14 @@ class AgentProcesses implements PieceProcesses {
   /** The same for all, except for what belongs to the process. Tokens that were set by the API count, too. */
   private configOf({ piece, worker }: PieceProcess): AgentConfig {
     const { accessControl, pieces, log, ...config } = this.current;
+    const sharesProxies = piece === 'catalog-api' && worker.count > 1;
+    const firstAt = sharesProxies ? `unix:${join(this.folder, 'proxies.sock')}` : undefined;
     return {
       ...config,
       // This process writes the files.
       log: { ...log, file: '', syslogFacility: undefined },
       accessControl: { ...accessControl, persistTokens: false, tokens: this.input.tokens.secrets() },
-      pieces: { ...pieces, role: 'whole', here: [piece], processes: {}, worker },
+      pieces: { ...pieces, role: 'whole', here: [piece], processes: {}, worker: { ...worker, firstAt } },
     };
   }
 }

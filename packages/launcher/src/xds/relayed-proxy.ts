@@ -1,6 +1,6 @@
 import { messageOf, sleep, type Clock } from '@tribune/platform';
 import { RpcStatus, type OfferedStream } from '@tribune/protocol';
-import type { Forwarded, Recalled, StoredAnswers } from '@tribune/replica';
+import type { FeedView, Forwarded, Recalled, StoredAnswers } from '@tribune/replica';
 import {
   DeltaStream,
   nodeNameOf,
@@ -38,6 +38,7 @@ export class RelayedProxy {
   constructor(
     private readonly envoy: OfferedStream,
     private readonly stored: StoredAnswers,
+    private readonly view: Pick<FeedView, 'isUnconfirmed'>,
     private readonly clock: Clock,
   ) {}
 
@@ -88,18 +89,20 @@ export class RelayedProxy {
       this.server.call.pause();
   }
 
-  /** The servers of a rebuilt datacenter do not know the token until the restore. */
+  /** A server without a leader can issue no certificate, and that of a rebuilt datacenter knows no token until the restore. */
   private async lost(question: Forwarded, status: Status): Promise<void> {
     const { stored } = this;
     const isDenied = status.code === RpcStatus.PERMISSION_DENIED;
     if (isDenied) this.server?.kept.drop();
     this.leaveServer();
     if (isDenied || !this.unanswered || !stored.peek(question)) return this.fail(status);
-    const found = (await stored.areNeeded(question)) ? stored.peek(question) : stored.former?.peek(question);
+    const lacksLeader = this.view.isUnconfirmed && status.code !== RpcStatus.UNAUTHENTICATED;
+    const found =
+      (await stored.areNeeded(question)) || lacksLeader ? stored.peek(question) : stored.former?.peek(question);
     if (!this.fromStore && !this.serve(found)) this.fail(status);
   }
 
-  /** An outage can also begin while a server is silent. When it ends, Envoy must reconnect to reach a server. */
+  /** A server can also be silent in an outage. As soon as one is reachable, Envoy must reconnect to try it. */
   private async watch(question: Forwarded): Promise<void> {
     const { stored, clock } = this;
     const { signal } = this.ended;
@@ -109,7 +112,9 @@ export class RelayedProxy {
         ? stored.outage.over(CHECK_MS, signal)
         : sleep(clock, CHECK_MS, signal));
       if (wasServing && !((await stored.areNeeded(question)) && stored.peek(question))) return this.fail(RECONNECT);
-      if (this.unanswered) this.serveDuringOutage(question);
+      const isNew = this.unanswered?.every(({ initialVersions }) => initialVersions.size === 0);
+      if (isNew && this.view.isUnconfirmed) this.serve(stored.peek(question));
+      else if (this.unanswered) this.serveDuringOutage(question);
       else this.server?.kept.refresh();
     }
   }

@@ -93,6 +93,17 @@ test('during an outage, a new proxy gets the last configuration of its own valid
     await cluster.until('the next change', () => restarted.has.listeners.size === 1, 120_000);
   }));
 
+test('a new proxy also gets its last configuration when the remaining server has no leader', () =>
+  withCluster({ ...SMALL, servers: 2, isBare: true }, async (cluster) => {
+    await register(cluster, 'gate', []);
+    const last = await fresh(cluster, '');
+    expect(last).toContain('public_listener');
+    // Only the server that has served the proxy has its certificate.
+    await cluster.servers.find((server) => server.hasPrinted(/small\.sock/))!.stop();
+    await cluster.timeline.sleep(15_000);
+    expect(await fresh(cluster, '')).toBe(last);
+  }));
+
 test('proxies keep a datacenter whose servers are down, when they or their own server restart', () =>
   withCluster({ ...SMALL, isBare: true }, async (cluster) => {
     const [server, client] = cluster.agents;
