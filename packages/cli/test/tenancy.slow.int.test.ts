@@ -191,3 +191,15 @@ test('Envoy is told the namespace of its proxy, and a file deregisters its own s
   await tribune('services deregister', service);
   expect(await agent.get('/v1/agent/services?ns=shop')).not.toContain('web');
 });
+
+test('an ingress gateway gets a readiness listener only with -gateway', async () => {
+  await tribune(
+    'services register',
+    file('edge.hcl', 'service { name = "edge" kind = "ingress-gateway" port = 9090 }'),
+  );
+  const listeners = async (flags: string) =>
+    (await json(`connect envoy -bootstrap -grpc-addr=127.0.0.1:1 ${flags}`)).static_resources.listeners ?? [];
+  expect(await listeners('-proxy-id=edge')).toHaveLength(0);
+  expect(await listeners('-proxy-id=edge -gateway=ingress')).toHaveLength(1);
+  await tribune('services deregister -id=edge');
+});

@@ -8,15 +8,16 @@ const router = (Destination: object): readonly [string, object] => [
   { Routes: [{ Match: { HTTP: { PathPrefix: '/other' } }, Destination }] },
 ];
 
-/** Tribune stores these entries. Envoy drops a whole response for the first two, and applies a part of it for the last. */
+/** Tribune stores these entries, and Envoy rejects a cluster, a route table or a listener for them. */
 const INVALID = [
   balancer({ Policy: 'least_request', LeastRequestConfig: { ChoiceCount: 1 } }),
   balancer({ Policy: 'ring_hash', RingHashConfig: { MinimumRingSize: 9_000_000 } }),
   router({ RequestHeaders: { Set: { 'x-search': '%NO_SUCH_FIELD%' } } }),
+  ['service-defaults', { Protocol: 'http', MaxRequestHeadersKB: 9_000 }] as const,
 ];
 
 /** What Envoy says about those entries. */
-export const EXPECTED_REJECTION = /choice_?count|minimum_?ring_?size|NO_SUCH_FIELD/i;
+export const EXPECTED_REJECTION = /choice_?count|minimum_?ring_?size|NO_SUCH_FIELD|max_?request_?headers/i;
 
 const UPSTREAMS = [
   { DestinationName: 'api' },
@@ -68,11 +69,12 @@ export class Changes {
     return this.topology.setUpstreamOfDb(upstream);
   }
 
-  invalid(): Promise<void> {
-    return this.write(this.pick(INVALID));
+  async invalid(): Promise<void> {
+    for (const entry of new Set([this.pick(INVALID), this.pick(INVALID)])) await this.write(entry);
   }
 
   async repair(): Promise<void> {
+    await this.topology.entry('service-defaults', 'spare', { Protocol: 'http' });
     for (const kind of ['service-router', 'service-resolver'])
       await ask(this.clusters.primary, `DELETE /config/${kind}/spare`);
   }

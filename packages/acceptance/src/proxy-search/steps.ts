@@ -32,7 +32,8 @@ export const STEPS: Readonly<Record<string, (scene: Scene) => Promise<void>>> = 
     await changes.invalid();
     await rejectionsAre(scene, 'listed');
     await restart(scene, topology.proxy('db'));
-    await restart(scene, topology.proxy(changes.pick(['web', 'exit', 'mesh-dc1'])));
+    for (const name of ['web', 'exit', 'front', 'door', 'mesh-dc1'])
+      if (changes.pick([true, false])) await restart(scene, topology.proxy(name));
     await intentionsArrive(scene);
     await callsSucceed(scene);
     await changes.repair();

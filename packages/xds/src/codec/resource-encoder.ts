@@ -7,7 +7,7 @@ import type { Message } from '../resources/message';
 import type { Resources } from '../resources/resources';
 import { encode } from './encode';
 
-interface Encoded extends Resource {
+export interface Encoded extends Resource {
   readonly message: Message;
 }
 
@@ -75,7 +75,7 @@ function isSameValue(a: unknown, b: unknown): boolean {
   );
 }
 
-function resourceOf(kind: Kind, message: Message): Encoded | string {
+export function resourceOf(kind: Kind, message: Message): Encoded | string {
   try {
     const bytes = ownedBuffer(encode(TYPE_NAMES[kind], message));
     const target = kind === 'clusters' ? failoverTargetOf(message) : undefined;

@@ -1,3 +1,5 @@
+import { ResourceEncoder, type Encoded } from '../codec/resource-encoder';
+import { SECTION_TRIALS } from '../codec/sections';
 import { DeltaStream } from './delta-stream';
 import type { DeltaRequest, DeltaResponse, Kind, Resource, ResourceSet } from './messages';
 
@@ -219,6 +221,40 @@ test.each([
   const guess = { version: 'guess-2@dc2', bytes: new Uint8Array(), parts: [], isProvisional: true };
   envoy.stream.replace({ ...set({}), clusters: new Map([['second', guess]]) });
   expect(envoy.stream.next()!.changed.size).toBe(count);
+});
+
+test('the invalid hosts of a route table keep no change of the others from Envoy, also after a reconnect', () => {
+  let stream: DeltaStream;
+  let applied: Encoded | undefined;
+  function connect(): void {
+    stream = new DeltaStream(SECTION_TRIALS);
+    stream.receive(
+      request('routes', { subscribe: ['r'], initialVersions: new Map(applied && [['r', applied.version]]) }),
+    );
+  }
+  /** Each word is the route of one host. Returns those that Envoy has in the end. */
+  function offer(words: string): string {
+    const virtualHosts = words
+      .split(' ')
+      .map((name, at) => ({ name: `h${at}`, domains: [`h${at}`], routes: [{ name }] }));
+    stream.replace(new ResourceEncoder().encode({ routes: new Map([['r', { name: 'r', virtualHosts }]]) }).resources);
+    for (let response = stream.next(); response; response = stream.next()) {
+      const table = response.changed.get('r') as Encoded;
+      const error = Buffer.from(table.bytes).includes('bad') ? 'invalid' : undefined;
+      if (!error) applied = table;
+      stream.receive(request('routes', { nonce: response.nonce, error }));
+    }
+    expect(stream.rejections.all).toHaveLength(Number(words.includes('bad')));
+    return (applied!.message.virtualHosts as typeof virtualHosts)
+      .map(({ routes }) => routes?.[0]!.name ?? '-')
+      .join(' ');
+  }
+  connect();
+  expect(['bad a bad', 'a a a'].map(offer)).toEqual(['- a -', 'a a a']);
+  connect();
+  expect(['a a a', 'bad bad b', 'c bad c'].map(offer)).toEqual(['a a a', 'a a b', 'c a c']);
+  connect();
+  expect(['c bad c', 'd bad c', 'd d d'].map(offer)).toEqual(['c a c', 'd - c', 'd d d']);
 });
 
 test('an Envoy that does not answer gets only the newest state afterwards', () => {

@@ -1,9 +1,12 @@
 import { KINDS, type DeltaRequest, type DeltaResponse, type Kind, type ResourceSet } from './messages';
 import { culpritOf, Rejections } from './rejections';
+import { Salvage, type TrialsOf } from './salvage';
 import { Subscription, type Changes } from './subscription';
 
 /** Envoy drops the endpoints of a cluster that it gets again, and the routes of a listener (envoyproxy/envoy#13009). */
 const PARTS: { readonly [kind in Kind]?: Kind } = { clusters: 'endpoints', listeners: 'routes' };
+
+const NO_CHANGES: Changes = { changed: new Map(), removed: [] };
 
 /** What uses others goes first. Listeners go with the response that has the new ones. */
 const REMOVALS: readonly Kind[] = ['routes', 'clusters', 'endpoints', 'secrets'];
@@ -18,7 +21,10 @@ export class DeltaStream {
   private resources: ResourceSet | undefined;
   /** A reconnecting Envoy can report the version of endpoints or routes that it drops a moment later. */
   private readonly droppedEarly = new Set<Kind>();
+  private readonly salvages: { [kind in Kind]?: Salvage } = {};
   private count = 0;
+
+  constructor(private readonly trials: { readonly [kind in Kind]?: TrialsOf } = {}) {}
 
   /** Everything that Envoy may ask for, from now on. */
   replace(resources: ResourceSet): void {
@@ -32,12 +38,16 @@ export class DeltaStream {
     if (!subscription) return this.subscribe(request);
     subscription.change(request);
     this.rejections.delete(kind, request.unsubscribe);
+    const salvage = this.salvages[kind];
+    salvage?.forget(request.unsubscribe);
     const changes = subscription.answered(nonce);
-    if (!changes) return;
+    if (!changes || salvage?.answered(error === undefined)) return;
     if (error === undefined) return this.accepted(kind, changes);
     const culprit = culpritOf(kind, [...changes.changed.keys()], error);
     subscription.rejected(changes, culprit);
-    if (culprit !== undefined && subscription.wants(culprit)) this.rejections.add(kind, culprit, error);
+    if (culprit === undefined || !subscription.wants(culprit)) return;
+    this.rejections.add(kind, culprit, error);
+    salvage?.rejected(culprit, changes.changed.get(culprit)!);
   }
 
   /** Offers the rejected resources again, because the reason can lie outside of them. */
@@ -61,6 +71,8 @@ export class DeltaStream {
     const { kind, initialVersions } = request;
     const subscription = new Subscription(request);
     this.subscriptions.set(kind, subscription);
+    const trialsOf = this.trials[kind];
+    if (trialsOf) this.salvages[kind] = new Salvage(trialsOf, initialVersions);
     if (this.resources) subscription.notice(this.resources[kind]);
     const clusters = this.subscriptions.get('clusters');
     // Envoy asks for no clusters while one of the last stream still waits for its endpoints.
@@ -73,6 +85,8 @@ export class DeltaStream {
   private accepted(kind: Kind, { changed, removed }: Changes): void {
     this.rejections.delete(kind, changed.keys());
     this.rejections.delete(kind, removed);
+    this.salvages[kind]?.accepted(changed);
+    this.salvages[kind]?.forget(removed);
     // A listener or route is also invalid while its cluster is missing, or while another listener has its address.
     if (kind === 'clusters' || (kind === 'listeners' && removed.length > 0)) this.retry(['listeners', 'routes']);
   }
@@ -89,9 +103,23 @@ export class DeltaStream {
             ? subscription.surplus(resources[kind])
             : notComing(kind, subscription.unknown(resources[kind]), resources),
       }));
-      if (response) return response;
+      const next = response ?? this.nextTrial(kind, resources);
+      if (next) return next;
     }
     return undefined;
+  }
+
+  private nextTrial(kind: Kind, resources: ResourceSet): DeltaResponse | undefined {
+    const salvage = this.salvages[kind];
+    const changed = salvage && !this.isWaitingFor(kind) && salvage.next(resources[kind]);
+    if (!changed) return undefined;
+    const nonce = this.nextNonce();
+    this.subscriptions.get(kind)!.sent(nonce, NO_CHANGES);
+    return { kind, nonce, changed, removed: [] };
+  }
+
+  private nextNonce(): string {
+    return (++this.count).toString(16).padStart(8, '0');
   }
 
   private nextRemoval(resources: ResourceSet): DeltaResponse | undefined {
@@ -115,7 +143,7 @@ export class DeltaStream {
     if (!subscription || subscription.isWaiting || subscription.isSettled(this.resources![kind])) return undefined;
     const changes = changesFor(subscription);
     if (!subscription.needs(changes)) return undefined;
-    const nonce = (++this.count).toString(16).padStart(8, '0');
+    const nonce = this.nextNonce();
     subscription.sent(nonce, changes);
     const parts = PARTS[kind];
     if (parts) for (const { parts: names } of changes.changed.values()) this.dropped(parts, names);

@@ -1,4 +1,6 @@
+import { TestMesh } from '@tribune/mesh/testing';
 import { loadAssignment } from './load-assignment';
+import { serviceResources } from './service-resources';
 
 const HERE = { region: 'eu', zone: 'a' };
 const instances = (zone, count, healthy = count) =>
@@ -24,3 +26,21 @@ test('when half of a zone has failed, the next one gets three of ten calls', () 
     [0, 'a', 7_000],
     [0, 'b', 3_000],
   ]));
+
+test('the endpoints in a datacenter are unknown until it answers, even if it then has none', () => {
+  const { tables } = new TestMesh().entry({
+    Kind: 'service-resolver',
+    Name: 'db',
+    Redirect: { Datacenter: 'dc2' },
+  }).store;
+  const sources = {
+    tables,
+    datacenter: 'dc1',
+    locality: null,
+    isAllowedByDefault: true,
+    compileFilter: () => () => true,
+  };
+  const unknown = (answer?: []) =>
+    serviceResources('db', { ...sources, remote: { names: [], answer: () => answer } }).unknown;
+  expect([unknown(), unknown([])]).toEqual([[expect.stringContaining('.dc2.')], []]);
+});

@@ -4,6 +4,7 @@ import { isAllowedByDefault, partitionOfName, type DefaultIntention } from '@tri
 import { messageOf, type Timer } from '@tribune/platform';
 import type { DiscoveryProto, Received } from '@tribune/protocol';
 import { localName, readable, type StoredName } from '@tribune/tenancy';
+import { SECTION_TRIALS } from '../codec/sections';
 import { DeltaStream } from '../delta/delta-stream';
 import type { DeltaResponse } from '../delta/messages';
 import { clientTenant } from './client-tenant';
@@ -34,7 +35,7 @@ const RETRY_MS = 30_000;
 
 /** The connection of one Envoy, from its first request to its end. */
 export class EnvoyStream {
-  private readonly delta = new DeltaStream();
+  private readonly delta = new DeltaStream(SECTION_TRIALS);
   private readonly ended = new AbortController();
   private proxy = '';
   private report: RejectionReport | undefined;
