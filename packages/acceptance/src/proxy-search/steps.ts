@@ -27,12 +27,22 @@ export const STEPS: Readonly<Record<string, (scene: Scene) => Promise<void>>> = 
     await equalsFresh(scene, changes.pick(topology.proxies));
   },
 
+  async defaults(scene) {
+    const { changes, topology } = scene;
+    // This entry concerns every listener and cluster.
+    for (const route of topology.routes) route.excuse();
+    const Config = { xds_fetch_timeout_ms: changes.pick([14_000, 15_000, 16_000]) };
+    await topology.entry('proxy-defaults', 'global', { Config });
+    await allSettle(scene);
+    await equalsFresh(scene, changes.pick(topology.proxies));
+  },
+
   async rejection(scene) {
     const { changes, topology } = scene;
     await changes.invalid();
     await rejectionsAre(scene, 'listed');
-    await restart(scene, topology.proxy('db'));
-    for (const name of ['web', 'exit', 'front', 'door', 'mesh-dc1'])
+    for (const name of ['db', 'exit']) await restart(scene, topology.proxy(name));
+    for (const name of ['web', 'front', 'door', 'mesh-dc1'])
       if (changes.pick([true, false])) await restart(scene, topology.proxy(name));
     await intentionsArrive(scene);
     await callsSucceed(scene);

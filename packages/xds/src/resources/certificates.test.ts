@@ -28,6 +28,15 @@ test('a terminating gateway leads only to the services whose certificate it may 
   expect([...clusters.keys()]).toEqual([`allowed.default.dc1.internal.${TestMesh.trustDomain}`]);
 });
 
+test('with another fetch timeout, the secrets have other names', () => {
+  const mesh = new TestMesh().sidecar('web', { Config: { xds_fetch_timeout_ms: 4_000 } });
+  const leaf = { certificate: '<certificate>', privateKey: '<key>' };
+  const { secrets, listeners } = resourcesOf(mesh.state('web-sidecar-proxy'), new Map([['web', leaf]]));
+  const names = ['callers~web~4000ms', 'leaf~web~4000ms'];
+  expect([...secrets.keys()]).toEqual(expect.arrayContaining(names));
+  for (const name of names) expect(JSON.stringify([...listeners])).toContain(name);
+});
+
 test.each([
   ['a sidecar', 'web-sidecar-proxy'],
   ['an ingress gateway', 'ingress'],

@@ -6,7 +6,7 @@ import { ingressResources } from './ingress/ingress-resources';
 import { meshGatewayResources } from './mesh-gateway/mesh-gateway-resources';
 import type { Message } from './message';
 import { forVersion } from './older-envoy';
-import { leafSecrets } from './secrets';
+import { asReferenced, leafSecrets } from './secrets';
 import { currentEndpoints, type Endpoints, type ResourceLists } from './resource-lists';
 import { sidecarResources } from './sidecar/sidecar-resources';
 import { terminatingResources } from './terminating/terminating-resources';
@@ -22,7 +22,7 @@ export const resourcesOf = (state: ProxyState, certificates: Certificates, envoy
 export function listsOf(state: ProxyState, certificates: Certificates, envoyVersion?: string): ResourceLists {
   const usual = resourceLists(withCertificates(state, certificates));
   const lists = forVersion(extendedResources(usual, state, envoyVersion), envoyVersion);
-  return { ...lists, secrets: [...lists.secrets, ...leafSecrets(certificates)] };
+  return { ...lists, secrets: asReferenced([...lists.secrets, ...leafSecrets(certificates)], state) };
 }
 
 export const named = ({ secrets, clusters, endpoints, listeners, routes }: ResourceLists): Resources => ({

@@ -14,7 +14,22 @@ export const inline = (...pems: readonly string[]): Message => ({
  * Envoy gets what is renewed as secrets, which listeners and clusters name. A changed secret holds for new connections, while a
  * changed listener or cluster would end those that are open.
  */
-export const secretNamed = (name: string, state: CommonState): Message => ({ name, sdsConfig: adsSource(state) });
+export const secretNamed = (name: string, state: CommonState): Message => ({
+  name: name + suffixOf(state),
+  sdsConfig: adsSource(state),
+});
+
+/** Envoy treats a secret with another fetch timeout as a new one, but asks for it only if its name is new, too. */
+const suffixOf = ({ settings: { XdsFetchTimeoutMs: timeout } }: CommonState): string =>
+  timeout !== null && timeout >= 0 ? `~${timeout}ms` : '';
+
+/** Gives the secrets the names that {@link secretNamed} refers to. */
+export function asReferenced(all: readonly Message[], state: CommonState): readonly Message[] {
+  const suffix = suffixOf(state);
+  return suffix === ''
+    ? all
+    : all.map((one) => secrets.of(one, suffix, () => ({ ...one, name: String(one.name) + suffix })));
+}
 
 /** The certificate of a service. */
 export const leafName = (service: string): string => `leaf~${resourceName(service)}`;
