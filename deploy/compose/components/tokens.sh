@@ -25,6 +25,8 @@ provide() {
   echo "$response" | awk '/^SecretID/ { print $2 }' >"$file.new" && sync "$file.new" && mv "$file.new" "$file"
 }
 
+# A gateway that is another program gets no token from a server.
+retry provide /secrets/gateway/dns.token -description="DNS gateways" -templated-policy=builtin/dns
 for n in 1 2 3; do
   retry provide "/secrets/owner-$n/dns.token" -description="DNS of server-$n" -templated-policy=builtin/dns
 done

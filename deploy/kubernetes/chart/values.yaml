@@ -104,6 +104,15 @@ client:
 dns:
   # Pods that only answer DNS, beside the agents. With `components.enabled`, the servers have no DNS port, and 0 means two.
   gateways: 0
+  # Runs another program that meets the DNS gateway contract in those pods.
+  replacement:
+    # Its image with the tag. If empty, the pods run Tribune's gateway.
+    image: ""
+    # Name of a Secret with its ACL token in the key `dns.token`. With `components.enabled`, the default is their Secret.
+    tokenSecret: ""
+    resources:
+      requests: { cpu: 50m, memory: 96Mi }
+      limits: { memory: 256Mi }
   # A free address of the cluster's service network; chosen by Kubernetes if empty.
   clusterIP: ""
   # Creates the ConfigMap `coredns-custom` in kube-system, which some distributions import. Needs clusterIP.

@@ -59,7 +59,7 @@ export const SUITES = {
   },
   kubernetes: {
     command: script('test:kubernetes', '^(?!hashicorp)'),
-    needs: [...kubernetesLab, gitHistory],
+    needs: [...kubernetesLab, gitHistory, program('go')],
   },
   'hashicorp-chart': {
     command: script('test:kubernetes', 'hashicorp'),

@@ -36,10 +36,13 @@ spec:
         app.kubernetes.io/component: dns-gateway
       annotations:
         checksum/config: {{ toJson $config | sha256sum }}
-        prometheus.io/scrape: "true"
+        prometheus.io/scrape: {{ empty (.Values.dns.replacement).image | quote }}
         prometheus.io/port: "8601"
     spec:
       {{- include "tribune.pod" $pod | nindent 6 }}
+      {{- if (.Values.dns.replacement).image }}
+      {{- include "tribune.replacementGateway" . | nindent 6 }}
+      {{- else }}
       containers:
         - name: dns-gateway
           args: [agent]
@@ -67,4 +70,7 @@ spec:
         {{- end }}
         - name: data
           emptyDir: {}
+      {{- end }}
+{{- else if and (.Values.dns.replacement).image (not (.Values.components).enabled) }}
+{{- fail "dns.replacement.image is set, but dns.gateways is 0" }}
 {{- end }}

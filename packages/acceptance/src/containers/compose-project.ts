@@ -39,8 +39,19 @@ export class ComposeProject {
 
   /** Creates and starts these services, or all; also again after a change. */
   async up(...services: readonly string[]): Promise<void> {
+    await this.configure(this.paths);
+    await this.compose('up', '--detach', ...services);
+  }
+
+  /** Recreates one service as these further files describe it, or without them. The others go on. */
+  async override(service: string, ...paths: readonly string[]): Promise<void> {
+    await this.configure([...this.paths, ...paths]);
+    await this.compose('up', '--detach', '--no-deps', service);
+  }
+
+  private async configure(paths: readonly string[]): Promise<void> {
     const { images = {}, certificates = '' } = this.options;
-    const files = this.paths.flatMap((path) => ['--file', join(ROOT, path)]);
+    const files = paths.flatMap((path) => ['--file', join(ROOT, path)]);
     const text = await engine('compose', '--project-name', this.name, ...files, 'config', '--format', 'json');
     const configuration = JSON.parse(
       text
@@ -52,7 +63,6 @@ export class ComposeProject {
       for (const port of service.ports ?? []) delete port.published;
     }
     writeFileSync(this.file, JSON.stringify(configuration));
-    await this.compose('up', '--detach', ...services);
   }
 
   /** Recreates one service from another image, as an upgrade does. The others go on. */

@@ -4,6 +4,8 @@ import { eventually, HttpClient } from '@tribune/testkit';
 import { engine, logsOf } from './engine';
 
 export interface RunOptions {
+  /** Publishes only this port, on loopback. For all addresses, Docker can choose ports that it has already published there. */
+  readonly port?: number;
   /** After the image's name. */
   readonly command?: readonly string[];
   readonly environment?: Readonly<Record<string, string>>;
@@ -26,10 +28,11 @@ export class Container {
 
   static async run(
     image: string,
-    { command = [], environment = {}, options = [] }: RunOptions = {},
+    { command = [], environment = {}, options = [], port }: RunOptions = {},
   ): Promise<Container> {
     const variables = Object.entries(environment).flatMap(([name, value]) => ['--env', `${name}=${value}`]);
-    const id = await engine('run', '--detach', '--publish-all', ...variables, ...options, image, ...command);
+    const publish = port ? `--publish=127.0.0.1::${port}` : '--publish-all';
+    const id = await engine('run', '--detach', publish, ...variables, ...options, image, ...command);
     return new Container(id.split('\n').at(-1)!);
   }
 

@@ -2,8 +2,10 @@ import { eventually } from '@tribune/testkit';
 import { Application } from '../../src/containers/application';
 import { ComposeProject } from '../../src/containers/compose-project';
 import { Container } from '../../src/containers/container';
-import { engine } from '../../src/containers/engine';
+import { answers, underDnsLoad } from '../../src/containers/dns-load';
+import { build, engine } from '../../src/containers/engine';
 import { httpsRequest } from '../../src/containers/https-request';
+import { expectNoFailedQuery } from '../../src/dns-load';
 
 interface Inspection {
   readonly Config: { readonly Image: string };
@@ -17,7 +19,8 @@ interface Inspection {
 const SERVERS = [1, 2, 3];
 const GRACE_MS = 30_000;
 const SLOWLY = { pauseMs: 1000 };
-const project = new ComposeProject(['deploy/compose/components.yaml']);
+const EXAMPLE = 'tribune-test/go-gateway';
+const project = new ComposeProject(['deploy/compose/components.yaml'], { images: { 'examples/dns-gateway': EXAMPLE } });
 let credentials: { readonly ca: string; readonly token: string };
 let client: Container | undefined;
 let application: Application;
@@ -76,6 +79,7 @@ async function startClient(): Promise<Container> {
     command: ['sh', '-c', 'echo "$CA" >/tmp/ca.pem; exec docker-entrypoint.sh agent -client=0.0.0.0 -hcl="$SETTINGS"'],
     environment: { CA: credentials.ca, SETTINGS: settings },
     options: ['--network', project.network, '--hostname', 'client'],
+    port: 8500,
   });
 }
 
@@ -93,7 +97,11 @@ beforeAll(async () => {
   const Rules =
     'service "web" { policy = "write" } key "web" { policy = "write" } session "client" { policy = "write" }';
   await json('PUT', '/v1/acl/policy', { Name: 'web', Rules: `${Rules} node_prefix "" { policy = "read" }` });
-  application = new Application('web', await client.http(), await newToken({ Policies: [{ Name: 'web' }] }));
+  const [http, token] = [await client.http(), await newToken({ Policies: [{ Name: 'web' }] })];
+  // The agent denies every token until it has reached a server.
+  const read = () => http.send('GET', '/v1/acl/token/self', undefined, { 'X-Consul-Token': token });
+  await eventually('the token at the client agent', async () => (await read()).status === 200, SLOWLY);
+  application = new Application('web', http, token);
   await application.start();
 });
 afterAll(async () => {
@@ -146,6 +154,28 @@ describe('deploy/compose/components.yaml', () => {
       await passes('an audit record', async () =>
         expect(await atOwners('grep', '-r', '--include=audit*', '', 'data')).toContain(path),
       );
+  });
+
+  it('swaps a DNS gateway for the example and back, fails no query, and restarts nothing else', async () => {
+    await build('deploy/examples/Dockerfile', EXAMPLE, '--target', 'dns-gateway');
+    const swapped = await project.container('dns-gateway');
+    const others = (await project.compose('ps', '--quiet')).split('\n').filter((id) => id !== swapped.id);
+    const starts = (): Promise<string> =>
+      engine('inspect', '--format', '{{.State.Status}} {{.State.StartedAt}}', ...others);
+    const before = await starts();
+    const addresses = [await swapped.address(), await (await project.container('dns-gateway-1')).address()];
+    const swap = async (...files: readonly string[]): Promise<string> => {
+      await project.override('dns-gateway', ...files);
+      await answers(`${addresses[0]}:8600`);
+      return admin('tribune troubleshoot dns-gateway -dns-addr=dns-gateway:8600');
+    };
+    const report = await underDnsLoad(project.network, addresses, async () => {
+      expect(await swap('deploy/compose/components-gateway.yaml')).toMatch(/^core +pass.*\naliases +unsupported/m);
+      expect(await swap()).toMatch(/^core +pass.*\naliases +pass/m);
+    });
+    expectNoFailedQuery(report);
+    expect(await starts()).toBe(before);
+    await isWhole();
   });
 
   it.each(['dns-gateway', 'catalog-api', 'health-runner', 'gossip', 'raft-core'])(

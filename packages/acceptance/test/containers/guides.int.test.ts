@@ -100,15 +100,18 @@ describe('the commands of the guides, with the ports that they name', () => {
     expect(await run(`${manager}\ntribune snapshot restore backup.snap`)).toContain('Restored');
   });
 
-  it('start three servers as components, and scale them', async () => {
+  it('start three servers as components, scale them, and swap a DNS gateway', async () => {
     const file = 'export COMPOSE_FILE=deploy/compose/components.yaml\n';
     await prints(blocks.claim('components', 'npm run images'), /server-3 +raft-core +ready/);
     await prints(file + blocks.claim('components', 'management.token'), /^192\.0\.2\.1$/m);
     await prints('curl -sf --cacert ca.pem https://localhost:8501/ui/', /name="settings"/);
     await prints(file + blocks.claim('components', '--scale'), /^127\.0\.0\.1:\d+$/m);
+    await prints(file + blocks.claim('components', 'components-gateway.yaml'), /^core +pass.*\naliases +unsupported/m);
+    await run(file + blocks.claim('components', '--wait --no-deps'));
+    expect(await run(`${file}docker compose ps dns-gateway`)).toContain('tribune/dns-gateway');
   });
 
-  it('start the components, swap a DNS gateway, and swap it back', async () => {
+  it('reload the components of pieces.yaml, also while one gateway is another program', async () => {
     const compose = 'docker compose -f deploy/compose/pieces.yaml';
     const image = `docker inspect --format '{{.Config.Image}}' $(${compose} ps --quiet dns-gateway-2)`;
     const hasTtl = (port: number, ttl: number): Promise<unknown> =>
@@ -118,21 +121,22 @@ describe('the commands of the guides, with the ports that they name', () => {
         ${compose} exec -T catalog-api tribune reload`);
 
     // On a busy machine, `--wait` can give up before the containers are healthy.
-    await prints(blocks.claim('components', '/v1/agent/service/register'), /172\.30\.85\.2\n172\.30\.85\.2\n$/);
+    await prints(
+      `${compose} up --detach --wait; ${compose} exec -T catalog-api tribune services register -name=web`,
+      /Registered/,
+    );
     await reload(30);
     for (const port of [8600, 8601]) await hasTtl(port, 30);
 
-    const [swap, query] = blocks.claim('components', 'swap.yaml <<').split(/(?=^dig )/m);
-    await run(swap!);
-    await prints(query!, /^172\.30\.85\.2\n$/);
+    await run(`docker build -f deploy/examples/Dockerfile --target dns-gateway -t examples/dns-gateway .
+      echo 'services: {dns-gateway-2: {image: examples/dns-gateway}}' > swap.yaml
+      ${compose} -f swap.yaml up --detach --wait --no-deps dns-gateway-2`);
+    await hasTtl(8601, 0);
     expect(await run(image)).toBe('examples/dns-gateway\n');
     await reload(40);
     await hasTtl(8600, 40);
 
-    await prints(
-      `${blocks.claim('components', 'yaml up --detach --wait --no-deps')}${image}`,
-      /^tribune\/dns-gateway$/m,
-    );
+    await prints(`${compose} up --detach --wait --no-deps dns-gateway-2; ${image}`, /^tribune\/dns-gateway$/m);
     await hasTtl(8601, 40);
   });
 });

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { Application } from '../../src/kubernetes/application';
+import { exampleImage, expectSeamlessSwap } from '../../src/kubernetes/gateway-swap';
 import {
   createApplicationToken,
   managementShell,
@@ -27,7 +28,7 @@ let application: Application;
 beforeAll(async () => {
   const { archive, names } = await agentImage();
   const image = { archive, names: [...names, `${REGISTRY}/tribune/agent:NEW`] };
-  kubernetes = await Kubernetes.start({ nodes: 1, images: [image] });
+  kubernetes = await Kubernetes.start({ nodes: 1, images: [image, await exampleImage()] });
   await kubernetes.operate(`kubectl create namespace tribune
     kubectl label namespace tribune pod-security.kubernetes.io/enforce=restricted\n${INSTALL}`);
   operator = await managementShell(kubernetes, API_POD);
@@ -87,6 +88,9 @@ test('new images of catalog-api and dns-gateway restart no raft-core, and fail n
   await application.expectLockAndInstance();
   await expectWatch();
 });
+
+test('a swap of the DNS gateways for the example and back fails no query, and restarts nothing else', () =>
+  expectSeamlessSwap(kubernetes, operator));
 
 test('a rollout of the servers fails no request, and keeps their sessions, the lock and the watch', async () => {
   await application.recovers();

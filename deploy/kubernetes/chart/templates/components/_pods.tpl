@@ -46,6 +46,7 @@ metadata:
 
 {{/* The objects of `count` pods of catalog-api or dns-gateway. With `findOwner`, each belongs to the server with its ordinal. */}}
 {{- define "tribune.frontEnd" -}}
+{{- $isReplaced := and (eq .kind "dns-gateway") (.root.Values.dns.replacement).image }}
 {{- $name := printf "%s-%s" .root.Release.Name .name -}}
 apiVersion: v1
 kind: ConfigMap
@@ -83,7 +84,7 @@ spec:
         {{- include "tribune.frontEndLabels" . | nindent 8 }}
       annotations:
         checksum/config: {{ toJson .config | sha256sum }}
-        prometheus.io/scrape: "true"
+        prometheus.io/scrape: {{ not $isReplaced | quote }}
         prometheus.io/port: {{ ternary "8601" "8500" (eq .kind "dns-gateway") | quote }}
     spec:
       {{- include "tribune.pod" . | nindent 6 }}
@@ -96,6 +97,9 @@ spec:
                 labelSelector:
                   matchLabels:
                     {{- include "tribune.frontEndLabels" . | nindent 20 }}
+      {{- if $isReplaced }}
+      {{- include "tribune.replacementGateway" .root | nindent 6 }}
+      {{- else }}
       containers:
         - {{ include "tribune.component" . | indent 10 | trim }}
           lifecycle:
@@ -104,6 +108,7 @@ spec:
                 command: [sh, -c, {{ include "tribune.drain" . }}]
       volumes:
         {{- include "tribune.componentVolumes" (dict "root" .root "kind" .kind "configMap" $name) | nindent 8 }}
+      {{- end }}
 {{- end }}
 
 {{/* A replica has the servers' configuration without what needs a node. It needs an address even while the servers pause. */}}

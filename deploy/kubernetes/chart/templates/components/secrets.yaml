@@ -19,6 +19,7 @@
   {{- $server := genSignedCertWithKey (first $hosts) (list "127.0.0.1") $hosts $days $ca (genPrivateKey "ecdsa") }}
   {{- $client := genSignedCertWithKey (print "client." $domain) nil (list (print "client." $domain)) $days $ca (genPrivateKey "ecdsa") }}
   {{- $management := uuidv4 }}
+  {{- $dns := uuidv4 }}
   {{- $data = dict }}
   {{- range $key, $text := dict
     "ca.crt" $ca.Cert "ca.key" $ca.Key
@@ -27,7 +28,8 @@
     "gossip.json" (printf `{"encrypt": %q}` (randBytes 32))
     "pieces.json" (printf `{"pieces": {"token": %q}}` (randAlphaNum 43))
     "gateway.json" (printf `{"pieces": {"dns-gateway": {"token": %q}}}` (randAlphaNum 43))
-    "tokens.json" (printf `{"acl": {"tokens": {"agent": %q, "dns": %q}}}` uuidv4 uuidv4)
+    "tokens.json" (printf `{"acl": {"tokens": {"agent": %q, "dns": %q}}}` uuidv4 $dns)
+    "dns.token" $dns
     "management.json" (printf `{"acl": {"tokens": {"initial_management": %q}}}` $management)
     "management.token" $management
   }}
