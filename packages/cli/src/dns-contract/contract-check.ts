@@ -55,8 +55,7 @@ export class ContractCheck {
       for (const fixture of FIXTURES[part]) if (!signal.aborted) await this.data.create(fixture);
       this.registered.push(part);
     } catch (error) {
-      const isDenied = error instanceof HttpFailure && error.status === 403;
-      const advice = isDenied ? `This command's token needs: ${RULES[part] ?? RULES.core}` : '';
+      const advice = adviceFor(part, error);
       if (required.includes(part))
         throw new CommandError(`Error registering the test data of "${part}": ${messageOf(error)}\n${advice}`.trim());
       this.skip(part, 'all', advice || messageOf(error));
@@ -129,6 +128,12 @@ export class ContractCheck {
   private localized([title, ...rest]: Case): Case {
     return [title, ...atSite(this.site, rest)];
   }
+}
+
+function adviceFor(part: Part, error: unknown): string {
+  const status = error instanceof HttpFailure ? error.status : undefined;
+  if (status === 404 && part === 'tenants') return 'Namespaces are not enabled in this cluster.';
+  return status === 403 ? `This command's token needs: ${RULES[part] ?? RULES.core}` : '';
 }
 
 function findingOf(part: Part, one: Case, seen: Observation): Finding {

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isSea } from 'node:sea';
 import { issue, newPrivateKey, selfSign } from '@tribune/platform/x509';
 import { validFor } from '../commands/tls/pem-files';
 import { HttpClient } from '../http/http-client';
@@ -49,7 +50,9 @@ export class TestServer {
     await this.writeCertificates();
     this.write('dns.token', this.gatewayToken.SecretID);
     this.write('server.json', JSON.stringify(this.configuration()));
-    const argv = [process.execPath, process.argv[1]!, 'agent', '-dev', `-config-file=${this.pathOf('server.json')}`];
+    // The single executable needs no script.
+    const program = isSea() ? [process.execPath] : [process.execPath, process.argv[1]!];
+    const argv = [...program, 'agent', '-dev', `-config-file=${this.pathOf('server.json')}`];
     const output = programs.start('temporary server', argv, { TRIBUNE_CLOUD_METADATA: 'off' });
     if (!(await retry(() => this.isReady().catch(() => false), Boolean, patience)))
       throw new Error(`the temporary server did not get ready\n${output()}`);
