@@ -25,11 +25,11 @@ export class KeptConfiguration {
   received(request: DeltaRequest): ReadonlyMap<string, string> {
     const { applied, stored, question } = this;
     const lacking = applied.inherit(request);
-    applied.received(request);
+    const isAnswer = applied.received(request);
     // The first part of a configuration must not replace a whole one.
     const mayRecord = this.recording || applied.isComplete || !stored.hasResponse(question);
     if (applied.isTooLarge) this.drop();
-    else if (request.nonce !== '' && mayRecord) this.record();
+    else if (isAnswer && mayRecord) this.record();
     return lacking;
   }
 

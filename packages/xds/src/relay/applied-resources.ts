@@ -82,7 +82,8 @@ export class AppliedResources {
     return lacking;
   }
 
-  received({ kind, nonce, error, unsubscribe }: DeltaRequest): void {
+  /** Returns whether the request answers a response. */
+  received({ kind, nonce, error, unsubscribe }: DeltaRequest): boolean {
     const response = this.awaited.get(kind);
     if (response?.nonce === nonce) {
       this.awaited.delete(kind);
@@ -90,6 +91,7 @@ export class AppliedResources {
       if (error === undefined) this.apply(response);
     }
     for (const name of unsubscribe) this.put(kind, name, undefined);
+    return response?.nonce === nonce;
   }
 
   private isClusterGuessed(name: string): boolean {
