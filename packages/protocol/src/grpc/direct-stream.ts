@@ -6,7 +6,7 @@
  *
  * grpc-js has no way to ask for that stream, so this reads private fields. Where they are not found, the call stays as it is.
  */
-import type { ClientDuplexStream, ServerDuplexStream } from '@grpc/grpc-js';
+import type { ClientDuplexStream, ClientReadableStream, ServerDuplexStream, ServerWritableStream } from '@grpc/grpc-js';
 import type { Http2Stream, ServerHttp2Stream } from 'node:http2';
 import type { Readable, Writable } from 'node:stream';
 import { isBrokenInvariant } from '@tribune/platform';
@@ -39,8 +39,8 @@ interface Attempt {
 }
 
 /** One end of a call, with what grpc-js would use for its messages. */
-interface End {
-  readonly call: Readable & Writable;
+interface End<Call> {
+  readonly call: Call;
   readonly stream: Http2Stream;
   readonly codec: Codec;
   /** Ends the call with the status for what was thrown. */
@@ -48,17 +48,21 @@ interface End {
 }
 
 /** For the server's side, before anything is read or written. */
-export function serveDirectly<Request, Response>(call: ServerDuplexStream<Request, Response>): void {
+export function serveDirectly<Request, Response>(
+  call: ServerDuplexStream<Request, Response> | ServerWritableStream<Request, Response>,
+): void {
   const inner = (call as unknown as { readonly call?: ServerCall }).call;
   if (!inner?.stream || inner.incomingEncoding !== 'identity') return;
   const { stream, handler: codec } = inner;
-  const end: End = { call, stream, codec, fail: (thrown) => call.emit('error', toServiceError(thrown)) };
-  readDirectly(end, inner.maxReceiveMessageSize);
+  const end = { call, stream, codec, fail: (thrown: unknown) => call.emit('error', toServiceError(thrown)) };
+  if ('read' in call) readDirectly({ ...end, call }, inner.maxReceiveMessageSize);
   writeDirectly(end, () => stream.headersSent);
 }
 
 /** For the client's side, when the call is made. The server must not compress. */
-export function callDirectly<Request, Response>(call: ClientDuplexStream<Request, Response>): void {
+export function callDirectly<Response>(
+  call: ClientReadableStream<Response> | ClientDuplexStream<never, Response>,
+): void {
   const fail = (thrown: unknown): void => {
     const { code, details } = toServiceError(thrown);
     call.call!.cancelWithStatus(code!, details!);
@@ -69,15 +73,16 @@ export function callDirectly<Request, Response>(call: ClientDuplexStream<Request
     const attempt = retrying?.underlyingCalls?.at(-1);
     if (!attempt?.call.child) return;
     const { http2Stream: stream, decoder } = attempt.call.child;
-    const end: End = { call, stream, codec: call as unknown as Codec, fail };
+    const end = { call, stream, codec: call as unknown as Codec, fail };
     call.once('status', () => stream.removeAllListeners('data'));
     readDirectly(end, decoder.maxReadMessageLength);
-    writeDirectly(end, () => attempt.nextMessageToSend === retrying!.getNextBufferIndex());
+    if ('write' in call)
+      writeDirectly({ ...end, call }, () => attempt.nextMessageToSend === retrying!.getNextBufferIndex());
   });
 }
 
 /** @param bytesMax of a message; -1 for no limit */
-function readDirectly({ call, stream, codec, fail }: End, bytesMax: number): void {
+function readDirectly({ call, stream, codec, fail }: End<Readable>, bytesMax: number): void {
   const frames = new MessageFrames(bytesMax < 0 ? Infinity : bytesMax, (bytes) => {
     if (call.destroyed) return;
     const message = codec.deserialize(bytes);
@@ -101,7 +106,7 @@ function readDirectly({ call, stream, codec, fail }: End, bytesMax: number): voi
  *
  * @param mayBegin grpc-js holds nothing that a message could overtake
  */
-function writeDirectly({ call, stream, codec, fail }: End, mayBegin: () => boolean): void {
+function writeDirectly({ call, stream, codec, fail }: End<Writable>, mayBegin: () => boolean): void {
   let waiting: (() => void) | undefined;
   const goOn = (): void => {
     const done = waiting;

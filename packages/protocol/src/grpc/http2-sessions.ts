@@ -4,9 +4,13 @@ import { foregroundClock, reportMissingInternal } from '@tribune/platform';
 
 /** Shows each new connection of a server to `use`. grpc-js has no way to ask for them. */
 export function followSessions(server: Server, use: (session: ServerHttp2Session) => void): void {
+  for (const one of http2ServersOf(server)) one.on('session', use);
+}
+
+export function http2ServersOf(server: Server): Iterable<Http2Server> {
   const { http2Servers } = server as unknown as { readonly http2Servers?: ReadonlyMap<Http2Server, unknown> };
   if (!http2Servers) reportMissingInternal("grpc-js's http2Servers", "gRPC connections keep that library's own limits");
-  for (const one of http2Servers?.keys() ?? []) one.on('session', use);
+  return http2Servers?.keys() ?? [];
 }
 
 /** The options with which grpc-js creates its HTTP/2 servers. If they are not found, changes of the result have no effect. */

@@ -118,6 +118,7 @@ function load(name: ServiceName): Loaded {
 function methodDefinition(service: ServiceName, method: ServiceMethod): MethodDefinition<object, object> {
   const request = codecOf(() => method.request);
   const response = codecOf(() => method.response);
+  const isPublicWatch = method.name.startsWith('Watch') && PUBLIC_SERVICES.some((name) => name === service);
   return {
     path: `/${service}/${method.name}`,
     originalName: method.name.charAt(0).toLowerCase() + method.name.slice(1),
@@ -126,7 +127,7 @@ function methodDefinition(service: ServiceName, method: ServiceMethod): MethodDe
     requestSerialize: request.serialize,
     requestDeserialize: request.deserialize,
     responseSerialize: method.name.startsWith('Watch') ? encodedOnce(response.serialize) : response.serialize,
-    responseDeserialize: response.deserialize,
+    responseDeserialize: isPublicWatch ? decodedOnce(response.deserialize) : response.deserialize,
   };
 }
 
@@ -142,6 +143,15 @@ function codecOf(typeOf: () => MessageType) {
       const type = (known ??= typeOf());
       return type.toObject(type.decode(bytes), CONVERSION);
     },
+  };
+}
+
+/** A client agent receives one change for many watchers in a row. */
+function decodedOnce(deserialize: (bytes: Buffer) => object): (bytes: Buffer) => object {
+  let last: { readonly bytes: Buffer; readonly message: object } | undefined;
+  return (bytes) => {
+    if (!last?.bytes.equals(bytes)) last = { bytes, message: deserialize(bytes) };
+    return last.message;
   };
 }
 

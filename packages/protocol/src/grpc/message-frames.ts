@@ -2,7 +2,7 @@
 import type { Writable } from 'node:stream';
 import { status } from '@grpc/grpc-js';
 import { noteBuffer } from '@tribune/platform';
-import { RpcError } from './server';
+import { RpcError } from './rpc-error';
 
 const HEAD_BYTES = 5;
 /** A longer message is not copied behind its head. */

@@ -14,11 +14,9 @@ import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
 import {
   ClientConnections,
-  CodedError,
   foregroundClock,
   joinHostPort,
   listenDualStack,
-  messageOf,
   splitHostPort,
   withinTimerRange,
   type FastCounter,
@@ -30,6 +28,7 @@ import {
 } from '@tribune/platform';
 import { ConnectionGate, type Caller } from './connection-gate';
 import type { Keepalive } from './channel';
+import { serveUnaryDirectly, type UnaryMethod } from './direct-unary';
 import { AuthorityConnection, mayLackAuthority, nameClients } from './empty-authority';
 import { peek } from './first-bytes';
 import { allowCancellations, limitHandshakes, widenConnections, widenStreams } from './http2-sessions';
@@ -37,14 +36,10 @@ import { HealthService } from './health';
 import { listenAt } from './port-listeners';
 import { addReflection } from './reflection';
 import { RefusalLog } from './refusal-log';
-import { loadService, rawDefinition, type ServiceName } from './load-service';
+import { loadService, PUBLIC_SERVICES, rawDefinition, type ServiceName } from './load-service';
+import { RpcError, toServiceError } from './rpc-error';
 
-/** A failure with the gRPC status to answer. Anything else that is thrown becomes INTERNAL. */
-export class RpcError extends CodedError<{ code: 'RPC_FAILED'; status: status }> {
-  constructor(grpcStatus: status, message: string) {
-    super({ code: 'RPC_FAILED', status: grpcStatus }, message);
-  }
-}
+export { RpcError, toServiceError };
 
 export interface GrpcServerOptions {
   /** `host:port`, or `unix:/path`; port 0 lets the system choose, see {@link GrpcServer.port}. */
@@ -94,6 +89,7 @@ export interface Access {
   readonly isRaw?: boolean;
 }
 
+const MESSAGE_BYTES_MAX = 4 << 20;
 /** Anybody can be a stranger: they may send a request for a certificate, and nothing larger. */
 const STRANGER_MESSAGE_BYTES_MAX = 64 << 10;
 const STRANGER_CALLS_MAX = 16;
@@ -276,13 +272,28 @@ export class GrpcServer implements Startable {
     const injector = server.createConnectionInjector(ServerCredentials.createInsecure());
     nameClients(server);
     limitHandshakes(server, SETTINGS_MS);
-    const { windowBytes } = this.options;
+    const { windowBytes, interceptors = [], messageBytesMax = MESSAGE_BYTES_MAX } = this.options;
+    if (interceptors.length === 0 && isOfCluster(caller))
+      serveUnaryDirectly(server, this.publicUnaryMethods(caller), messageBytesMax);
     if (windowBytes && isOfCluster(caller)) widenConnections(server, windowBytes);
     return injector;
   }
 
+  private publicUnaryMethods(caller: Caller): ReadonlyMap<string, UnaryMethod> {
+    const methods = new Map<string, UnaryMethod>();
+    for (const name of PUBLIC_SERVICES) {
+      const implementation = this.services[caller].get(name);
+      if (!implementation || this.raw.has(name)) continue;
+      for (const definition of Object.values(loadService(name).definition)) {
+        const handle = implementation[definition.originalName!] as unknown as UnaryMethod['handle'] | undefined;
+        if (handle && !definition.responseStream) methods.set(definition.path, { definition, handle });
+      }
+    }
+    return methods;
+  }
+
   private serverFor(caller: Caller): Server {
-    const { messageBytesMax = 4 << 20, keepalive, interceptors = [], reflection = true } = this.options;
+    const { messageBytesMax = MESSAGE_BYTES_MAX, keepalive, interceptors = [], reflection = true } = this.options;
     const isStranger = caller === 'stranger';
     const server = new Server({
       'grpc.max_receive_message_length': isStranger ? STRANGER_MESSAGE_BYTES_MAX : messageBytesMax,
@@ -382,10 +393,4 @@ export function unary<Request, Response>(
         (thrown: unknown) => callback(toServiceError(thrown)),
       );
   };
-}
-
-/** The status and text that go on the wire for anything thrown. */
-export function toServiceError(thrown: unknown): Partial<ServiceError> {
-  const code = thrown instanceof RpcError ? thrown.detail.status : status.INTERNAL;
-  return { code, details: messageOf(thrown), message: messageOf(thrown) };
 }

@@ -5,6 +5,7 @@ import { ApiError } from '../api/api-error';
 import type { Watch, WatchEvent } from '../api/catalog';
 import { apiErrorFromStatus, apiErrorToStatus, asAnswer } from './api-status';
 import { senderOf, type CallSender } from './call-sender';
+import { callDirectly, serveDirectly } from './direct-stream';
 import { tokenOf } from './permission';
 import { PartAssembler, partsOf, type WatchPart } from './watch-wire';
 
@@ -23,6 +24,7 @@ export async function serveWatch<Request extends { readonly pageSize: number }, 
   bytesOf: (item: Item) => number,
   toWire: (part: WatchPart<Item, Key>) => NoInfer<Wire>,
 ): Promise<void> {
+  serveDirectly(call);
   const aborter = new AbortController();
   const abort = (): void => aborter.abort(ENDED);
   for (const event of ['cancelled', 'close', 'error'] as const) call.on(event, abort);
@@ -92,20 +94,26 @@ export async function drained(call: NodeJS.EventEmitter, signal: AbortSignal): P
   }
 }
 
+/** A client agent receives the same message for many watchers, which then share its rows and their encoding. */
+const parts = new WeakMap<object, unknown>();
+
 /** The client side: assembles events from messages. Ends when `signal` aborts; throws ApiError if the connection is lost. */
-export async function* readWatch<Item, Key, Wire>(
+export async function* readWatch<Item, Key, Wire extends object>(
   open: () => ClientReadableStream<Wire>,
   fromWire: (wire: Wire) => WatchPart<Item, Key>,
   signal: AbortSignal,
 ): AsyncGenerator<WatchEvent<Item, Key>> {
   if (signal.aborted) return;
   const call = open();
+  callDirectly(call);
   const cancel = (): void => call.cancel();
   signal.addEventListener('abort', cancel, { once: true });
   const assembler = new PartAssembler<Item, Key>();
   try {
     for await (const wire of call as AsyncIterable<Wire>) {
-      const event = assembler.add(fromWire(wire));
+      const part = (parts.get(wire) as WatchPart<Item, Key> | undefined) ?? fromWire(wire);
+      parts.set(wire, part);
+      const event = assembler.add(part);
       if (event) yield event;
     }
   } catch (thrown) {

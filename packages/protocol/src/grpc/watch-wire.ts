@@ -52,22 +52,26 @@ export const withRemovals = <Item, Key, Other>(
 
 /** Assembles an event from its parts. */
 export class PartAssembler<Item, Key> {
-  private items: Item[] = [];
-  private removals: Key[] = [];
+  private readonly items: Item[] = [];
+  private readonly removals: Key[] = [];
 
   /** The event, after its last part. */
   add(part: WatchPart<Item, Key>): WatchEvent<Item, Key> | undefined {
+    if (!part.more && this.items.length + this.removals.length === 0) return eventOf(part);
     this.items.push(...part.items);
     this.removals.push(...part.removals);
-    if (part.more) return undefined;
-    const { items, removals } = this;
-    this.items = [];
-    this.removals = [];
-    return part.kind === 'snapshot'
-      ? { kind: 'snapshot', revision: part.revision, items, history: part.history }
-      : { kind: 'delta', revision: part.revision, upserts: items, removals, history: part.history };
+    return part.more ? undefined : eventOf({ ...part, items: this.items.splice(0), removals: this.removals.splice(0) });
   }
 }
+
+const eventOf = <Item, Key>({
+  kind,
+  revision,
+  items,
+  removals,
+  history,
+}: WatchPart<Item, Key>): WatchEvent<Item, Key> =>
+  kind === 'snapshot' ? { kind, revision, items, history } : { kind, revision, upserts: items, removals, history };
 
 /** The two-case form that Catalog.Watch and KV.Watch share; `list` names the items in a snapshot. */
 export interface WireWatchEvent<WireItem, WireKey, List extends string> {

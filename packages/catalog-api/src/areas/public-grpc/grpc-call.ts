@@ -1,6 +1,8 @@
 import type { KnownReach } from '@tribune/http-api';
 import {
   answeredHere,
+  chain,
+  Forward,
   LOCAL,
   type Caller,
   type Demand,
@@ -13,6 +15,9 @@ import {
 import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
 import { callTenant, type CallTenant } from './call-tenant';
 
+/** A handler on a client agent throws this if it has changed nothing, and a server must answer. */
+export const LEFT_TO_SERVERS = new Error('only a server can answer this call');
+
 /** What has been decoded of a call. */
 export interface DecodedCall {
   readonly reach: KnownReach;
@@ -23,6 +28,8 @@ export interface DecodedCall {
   /** The parts of a tenant that an application names. The agent's own calls have stored names, and none. */
   readonly named: Partial<Tenant> | undefined;
   readonly hasTenants: boolean;
+  /** How a client agent tries to answer the call before it asks a server. */
+  readonly atAgent?: Operation['atAgent'];
   /** Runs the method on this agent. */
   readonly run: (call: GrpcCall) => unknown;
   /** A client agent answers the call with this query. */
@@ -44,6 +51,7 @@ export class GrpcCall implements Operation {
   readonly rejection = undefined;
   /** The latest query had nothing to wait for. */
   hasReadAtOnce = false;
+  hasProposed = false;
   private reader: Reader | undefined;
 
   constructor(private readonly decoded: DecodedCall) {
@@ -78,11 +86,11 @@ export class GrpcCall implements Operation {
   }
 
   get needsServers(): boolean {
-    return this.reach.answeredBy === 'servers';
+    return this.reach.answeredBy === 'servers' && !this.atAgent;
   }
 
   get atAgent(): Operation['atAgent'] {
-    return this.decoded.replicated && 'replica';
+    return this.decoded.replicated ? 'replica' : this.decoded.atAgent;
   }
 
   handle(reader: Reader): Outcome<unknown> {
@@ -95,6 +103,11 @@ export class GrpcCall implements Operation {
   read<Response>(query: DirectQuery<Response>, options: ReadOptions): Promise<Response> {
     const outcome = this.reader!(this, query, options);
     this.hasReadAtOnce = !(outcome instanceof Promise);
-    return answeredHere(outcome);
+    return answeredHere(this.decoded.atAgent ? chain(outcome, unlessForwarded) : outcome);
   }
+}
+
+function unlessForwarded<T>(outcome: T): T {
+  if (outcome instanceof Forward) throw LEFT_TO_SERVERS;
+  return outcome;
 }

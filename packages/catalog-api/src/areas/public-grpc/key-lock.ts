@@ -3,6 +3,7 @@ import { sleep, type Clock } from '@tribune/platform';
 import { ApiError, type KvTxnOp, type LockRequest, type Sender, type Topic } from '@tribune/protocol';
 import { kvGet, session, type ReadTables, type View } from '@tribune/state-store';
 import { DEFAULT_TENANT, isSameTenant, localName, type StoredName, type Tenant } from '@tribune/tenancy';
+import { LEFT_TO_SERVERS } from './grpc-call';
 import type { PublicKv } from './kv';
 import type { PublicState } from './public-state';
 
@@ -42,11 +43,11 @@ export class KeyLock {
 
   /** Resolves with the fencing token, or with undefined if the client does not wait or has left. */
   async acquire({ value, noWait }: LockRequest): Promise<number | undefined> {
-    const { kv, served } = this.parts;
+    const { kv, view, served } = this.parts;
     kv.checkValue(value);
     // The transaction checks what was read, so a free lock needs no fence. Every other outcome is decided after one.
     let found = await this.read(true).catch(() => undefined);
-    if (typeof found !== 'number') found = await this.read(false);
+    if (typeof found !== 'number' || view.tables.kv.get(this.key)?.session) found = await this.read(false);
     for (; !served?.cancelled; found = await this.read(false)) {
       if (found === 'ended') throw sessionEnded(this.holder.id);
       if (found === 'notALock')
@@ -57,6 +58,17 @@ export class KeyLock {
       } else if (noWait || !(await this.wait())) break;
     }
     return undefined;
+  }
+
+  /** A client agent has no sessions, so it only takes a lock that is free, and leaves everything else to a server. */
+  async acquireAtAgent({ value }: LockRequest): Promise<number> {
+    const { kv } = this.parts;
+    const known = await kv.get(this.key, { consistency: 'stale' }).catch(() => undefined);
+    const { value: entry } = known && !known.value?.session ? known : await kv.get(this.key);
+    const isFree = !entry || (entry.session === '' && entry.flags === LOCK_FLAGS);
+    const fencingToken = isFree ? await this.take(entry?.modifyIndex ?? 0, value) : undefined;
+    if (fencingToken === undefined) throw LEFT_TO_SERVERS;
+    return fencingToken;
   }
 
   async release(): Promise<boolean> {

@@ -169,14 +169,8 @@ export class PublicKv implements KvApi {
     });
   }
 
-  async *watch(prefix: StoredName, options: WatchOptions, signal: AbortSignal): Watch<KvWatchEvent> {
-    const { state } = this.collaborators;
-    const forget = await state.watchesKeys(prefix);
-    try {
-      yield* state.watchKeys(prefix, options, signal, toList.keys(prefix));
-    } finally {
-      forget();
-    }
+  watch(prefix: StoredName, options: WatchOptions, signal: AbortSignal): Watch<KvWatchEvent> {
+    return this.collaborators.state.watchKeys(prefix, options, signal, toList.keys(prefix));
   }
 }
 

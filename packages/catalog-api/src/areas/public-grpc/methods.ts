@@ -1,4 +1,5 @@
 import { reachOf, type KnownReach, type Reach, type RequestCategory } from '@tribune/http-api';
+import type { Operation } from '@tribune/pipeline';
 import type { CatalogApi, InDatacenter, KvApi, LeaseApi, LocalCalls, SessionApi } from '@tribune/protocol';
 
 /** What the pipeline needs to know of a gRPC method. */
@@ -8,6 +9,8 @@ export interface Method<Args extends readonly unknown[] = never> {
   readonly isWatch?: boolean;
   /** A call can wait indefinitely, so it leaves the pipeline as soon as it has started, like a watch. */
   readonly isWait?: boolean;
+  /** Returns how a client agent can answer a call without the API of a server, as it does over HTTP. */
+  readonly atAgent?: (...args: Args) => Operation['atAgent'];
   /** Returns the size of the values that a call writes. */
   readonly bytes?: (...args: Args) => number;
   /** Returns the argument that can name another datacenter. */
@@ -22,6 +25,7 @@ export type Methods<Api> = {
 const reach = (given: Reach): KnownReach => reachOf('GET', { summary: '', ...given });
 const write = (given: Reach = {}) => ({ reach: reach(given), isRead: false });
 const read = (limitedAs: RequestCategory) => ({ reach: reach({ limitedAs }), isRead: true });
+const proposal = () => 'proposal' as const;
 const watch = () => ({ ...read('Subscribe'), isWatch: true });
 
 export const CATALOG_METHODS: Methods<LocalCalls<CatalogApi>> = {
@@ -39,12 +43,15 @@ export const CATALOG_METHODS: Methods<LocalCalls<CatalogApi>> = {
 };
 
 export const KV_METHODS: Methods<LocalCalls<KvApi>> = {
-  get: read('KV'),
+  get: {
+    ...read('KV'),
+    atAgent: (_key, options) => (options?.revision || options?.consistency === 'stale' ? undefined : 'replica'),
+  },
   list: read('KV'),
   listKeys: read('KV'),
   history: read('KV'),
-  put: { ...write(), bytes: ({ value }) => value.length },
-  delete: write(),
+  put: { ...write(), atAgent: proposal, bytes: ({ value }) => value.length },
+  delete: { ...write(), atAgent: proposal },
   txn: {
     ...write({ limitedAs: 'Txn' }),
     bytes: (operations) => operations.reduce((sum, one) => sum + ('value' in one ? one.value.length : 0), 0),
@@ -67,6 +74,11 @@ export const SESSION_METHODS: Methods<SessionApi> = {
   renew: RENEWAL,
   destroy: AT_SERVERS,
   get: { reach: reach({ answeredBy: 'servers', limitedAs: 'Session' }), isRead: true },
-  lock: { ...write({ answeredBy: 'servers', limitedAs: 'KV' }), isWait: true, bytes: ({ value }) => value.length },
-  unlock: AT_SERVERS,
+  lock: {
+    ...write({ answeredBy: 'servers', limitedAs: 'KV' }),
+    isWait: true,
+    atAgent: proposal,
+    bytes: ({ value }) => value.length,
+  },
+  unlock: { ...AT_SERVERS, atAgent: proposal },
 };

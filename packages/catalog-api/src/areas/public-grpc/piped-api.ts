@@ -1,9 +1,17 @@
 import type { AccessControl } from '@tribune/acl';
-import { Caller, Forward, type Demand, type DirectQuery, type Pipeline, type ReadDeadlines } from '@tribune/pipeline';
-import type { Sender } from '@tribune/protocol';
+import {
+  Caller,
+  Forward,
+  TO_SERVER,
+  type Demand,
+  type DirectQuery,
+  type Pipeline,
+  type ReadDeadlines,
+} from '@tribune/pipeline';
+import { ApiError, type Sender } from '@tribune/protocol';
 import type { Tenancy, Tenant } from '@tribune/tenancy';
 import { withApiErrors } from './api-errors';
-import { GrpcCall } from './grpc-call';
+import { GrpcCall, LEFT_TO_SERVERS } from './grpc-call';
 import type { Method, Methods } from './methods';
 
 export interface PipedApiParts {
@@ -24,6 +32,8 @@ export interface Client {
 export interface Sources<Api> {
   here(call: GrpcCall): Api;
   server(): Api;
+  /** A client agent itself tries the calls whose values have at most this size. @default it tries none */
+  readonly agentBytesMax?: number | undefined;
   /** Only an API whose methods can name a datacenter has this. */
   datacenter?(call: GrpcCall): Api;
   /** Returns the query with which a client agent answers a call itself. */
@@ -41,20 +51,24 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
   const origin = { node: sender.node, address: sender.address, message: '' };
   const invoke = async (name: keyof Api, method: AnyMethod, args: readonly unknown[]): Promise<unknown> => {
     const runAt = (api: Api): unknown => (api[name] as (...given: readonly unknown[]) => unknown)(...args);
+    const demand = new CallDemand(name as string, method, args, sender);
+    const atAgent = demand.bodyBytes <= (sources.agentBytesMax ?? -1) ? method.atAgent?.(...args) : undefined;
     const call = new GrpcCall({
-      demand: new CallDemand(name as string, method, args, sender),
+      demand,
+      atAgent,
       reach: sender.isComponent ? { ...method.reach, limitedAs: 'none' } : method.reach,
       isRead: method.isRead,
       datacenter: method.place?.(...args)?.datacenter ?? '',
       caller: new Caller(client.token(), parts.access, origin),
       named,
       hasTenants: parts.tenancy.hasTenants,
-      run: (own) => (method.isWait ? new Waiting(runAt(sources.here(own))) : runAt(sources.here(own))),
+      run: (own) => (method.isWait && !atAgent ? new Detached(runAt(sources.here(own))) : runAt(sources.here(own))),
       replicated: sources.replica?.(name, args),
     });
-    const outcome = await withApiErrors(() => inTime(call, parts));
+    const running = withApiErrors(() => inTime(call, parts));
+    const outcome = await (atAgent ? running.catch((thrown: unknown) => afterFailure(call, thrown)) : running);
     call.caller.account?.spendMs(rowsIn(outcome) * ROW_MS);
-    if (outcome instanceof Waiting) return outcome.result;
+    if (outcome instanceof Detached) return outcome.result;
     if (!(outcome instanceof Forward)) return outcome;
     if (outcome.to === 'server') return runAt(sources.server());
     // The other datacenter gets stored names, so the token's tenant is that of this one.
@@ -63,13 +77,37 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
   };
   const piped = (name: keyof Api, method: AnyMethod): ((...args: unknown[]) => unknown) =>
     method.isWatch
-      ? async function* (...args) {
-          yield* (await invoke(name, method, args)) as AsyncIterable<unknown>;
-        }
+      ? (...args) => openedLater(() => invoke(name, method, args) as Promise<AsyncIterable<unknown>>)
       : (...args) => invoke(name, method, args);
   const api: Partial<Record<keyof Api, unknown>> = {};
   for (const name in methods) api[name] = piped(name, methods[name] as AnyMethod);
   return api as Api;
+}
+
+/** A client agent that lacks something for a call, such as its token's tenant, leaves it to a server. */
+function afterFailure({ hasProposed, hasTenants }: GrpcCall, thrown: unknown): Forward {
+  const code = thrown instanceof ApiError ? thrown.code : undefined;
+  // The agent may not know yet that tenants are enabled, and that the token belongs to one.
+  if (thrown === LEFT_TO_SERVERS || (code === 'PERMISSION_DENIED' && !hasTenants)) return TO_SERVER;
+  if (!hasProposed && code !== 'UNAVAILABLE' && code !== 'RESOURCE_EXHAUSTED') return TO_SERVER;
+  throw thrown;
+}
+
+/** Opens a watch at its first read. Unlike a generator, this adds no promises to each event of thousands of watchers. */
+function openedLater(open: () => Promise<AsyncIterable<unknown>>): AsyncIterableIterator<unknown> {
+  let events: AsyncIterator<unknown> | undefined;
+  let opening: Promise<AsyncIterator<unknown>> | undefined;
+  const opened = () => (opening ??= open().then((watch) => (events = watch[Symbol.asyncIterator]())));
+  return {
+    next: () => events?.next() ?? opened().then((own) => own.next()),
+    async return() {
+      await opening?.catch(() => undefined);
+      return events?.return?.() ?? { done: true, value: undefined };
+    },
+    [Symbol.asyncIterator]() {
+      return this;
+    },
+  };
 }
 
 /** Sends a call through the pipeline, where a read that waits has a deadline. */
@@ -79,7 +117,7 @@ function inTime(call: GrpcCall, { pipeline, deadlines }: PipedApiParts): unknown
 }
 
 /** Hides a promise from the pipeline, which would count the whole wait as work in progress. */
-class Waiting {
+class Detached {
   constructor(readonly result: unknown) {}
 }
 

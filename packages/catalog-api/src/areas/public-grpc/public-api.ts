@@ -12,6 +12,7 @@ import { tokenAbroad } from '@tribune/pipeline/forwarding';
 import { createPipeline, keyOf, ReadDeadlines } from '@tribune/pipeline';
 import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
 import {
+  COMMAND_BYTES_MAX,
   KV_VALUE_BYTES_MAX,
   valueLimitOf,
   type CatalogApi,
@@ -183,6 +184,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
       const sources: Sources<LocalCalls<KvApi>> = {
         here: (call) =>
           inTenant<KvApi>(call, kvInTenant, new PublicKv({ state: stateOf(call), history, valueBytesMax: limit })),
+        agentBytesMax: permits && Math.min(limit, COMMAND_BYTES_MAX),
         server: () => servers!.kvFor(token, sender && { ...sender, valueBytesMax: limit }, named),
       };
       return pipedApi(KV_METHODS, sources, clientOf(token, sender, named), parts);
@@ -202,6 +204,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
           const kv = new PublicKv({ state: ofCall, history, valueBytesMax: limit });
           return new PublicSessions(sessions, { state: ofCall, kv, view, clock, served: sender?.call }, call);
         },
+        agentBytesMax: permits && Math.min(limit, COMMAND_BYTES_MAX),
         server: () => servers!.sessionsFor(token, sender && { ...sender, valueBytesMax: limit }, named),
       };
       return pipedApi(SESSION_METHODS, sources, clientOf(token, sender, named), parts);

@@ -166,6 +166,7 @@ export class PublicState {
   commit(command: Command, reason = ''): Promise<Committed> {
     const read = readMessage(reason);
     if ('problem' in read) throw invalidArgument('message', read.problem);
+    this.call.hasProposed = true;
     const by = { token: this.caller.token, origin: { ...this.caller.origin, ...read } };
     return withApiErrors(() => this.collaborators.writes.commit(command, by));
   }
@@ -208,6 +209,10 @@ export class PublicState {
     const { keys, requires } = followed;
     const guard = guards.of(await this.admit(requires, this.stale), keys === undefined ? undefined : [keys]);
     const leave = watches.admit(guard.grant);
+    const forget =
+      keys === undefined
+        ? undefined
+        : watches.keyWatchers.add({ name: keys, isPrefix: true }, watcherOf(this.caller, guard.grant));
     const over = new AbortController();
     guard.watch(() => over.abort());
     let failure: StateError | undefined;
@@ -234,6 +239,7 @@ export class PublicState {
       }
     } finally {
       unwatch?.();
+      forget?.();
       guard.release();
       leave();
     }
@@ -255,11 +261,5 @@ export class PublicState {
     const asked = isKnown ? (options.fromRevision ?? 0) : 0;
     await watches.catchUp(asked, signal);
     return { history, fromRevision: asked < resumptionStart(watches.view.tables, tenant) ? 0 : asked };
-  }
-
-  /** Counts this client among those that watch keys, until the returned function is called. */
-  async watchesKeys(prefix: StoredName): Promise<() => void> {
-    const watcher = watcherOf(this.caller, await this.authorize());
-    return this.collaborators.watches.keyWatchers.add({ name: prefix, isPrefix: true }, watcher);
   }
 }

@@ -82,7 +82,8 @@ export class PublicSessions implements SessionApi {
   }
 
   lock(request: LockRequest): Promise<number | undefined> {
-    return this.lockOf(request).acquire(request);
+    const lock = this.lockOf(request);
+    return this.grpc.atAgent ? lock.acquireAtAgent(request) : lock.acquire(request);
   }
 
   unlock(held: HeldKey): Promise<boolean> {
