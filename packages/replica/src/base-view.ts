@@ -101,6 +101,10 @@ export abstract class BaseView implements FeedView {
     this.reader.start();
   }
 
+  retry(): void {
+    this.reader.retry();
+  }
+
   async stop(): Promise<void> {
     await this.reader.stop();
     const error = new ReplicaError({ code: 'REPLICA_STOPPED' }, 'the view is stopped');

@@ -34,6 +34,7 @@ export class FeedReader {
   /** A reader has needed the stream since it was lost. */
   private isAwaited = false;
   private hurry: (() => void) | undefined;
+  private endBackoff: (() => void) | undefined;
 
   constructor(
     private readonly collaborators: FeedReaderCollaborators,
@@ -63,6 +64,10 @@ export class FeedReader {
     this.stream?.close();
   }
 
+  retry(): void {
+    this.endBackoff?.();
+  }
+
   private async read(): Promise<void> {
     const { clock, random, logger } = this.collaborators;
     const { signal } = this.abort;
@@ -74,7 +79,10 @@ export class FeedReader {
       }
       this.stream = undefined;
       this.events.lost();
-      await sleep(clock, this.backoffMs * (0.5 + random.next()), signal);
+      await sleep(clock, this.backoffMs * (0.5 + random.next()), signal, (wake) => {
+        this.endBackoff = wake;
+        return () => (this.endBackoff = undefined);
+      });
       if (!this.isAwaited) await this.letOthersGoFirst(signal);
       this.isAwaited = false;
       this.backoffMs = Math.min(BACKOFF_MAX_MS, this.backoffMs * 2);

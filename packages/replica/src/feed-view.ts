@@ -43,6 +43,8 @@ export interface FeedView extends View, Startable {
   readonly stored?: StoredAnswers | undefined;
   /** Subscribes to these topics; undefined when their rows are here. Only {@link View.withTopics} keeps them. */
   require(topics: readonly Topic[]): Promise<void> | undefined;
+  /** Ends the pause before the next attempt to open the feed. */
+  retry(): void;
   readiness(): Readiness;
   /** Resolves when the first rows are available (partial views: when the feed is open). */
   whenReady(): Promise<void>;

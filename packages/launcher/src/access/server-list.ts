@@ -47,6 +47,8 @@ export class ServerList {
       /** The cluster that the agent had settled on before its start, and those that it had left. */
       readonly savedClusters?: readonly string[];
       readonly saveClusters?: ((ids: readonly string[]) => void) | undefined;
+      /** Gossip knows a live server, after it knew none. */
+      readonly found?: () => void;
       /** The server at this address runs, but belongs to another cluster than the agent does now. */
       readonly estranged?: (address: string) => void;
     },
@@ -175,7 +177,7 @@ export class ServerList {
 
   /** Lists the servers of the agent's own cluster. */
   private choose(): void {
-    const { clock, estranged } = this.collaborators;
+    const { clock, found, estranged } = this.collaborators;
     const chosen = this.cluster.servers();
     const dropped = this.chosen.filter(({ name }) => !chosen.some((server) => server.name === name));
     for (const { name } of dropped) this.order.delete(name);
@@ -183,6 +185,7 @@ export class ServerList {
     for (const { name, rpcAddress, isAlive } of chosen) this.order.put(name, rpcAddress, isAlive);
     const alive = chosen.filter(({ isAlive }) => isAlive);
     this.joinedMs = new Map(alive.map(({ name }) => [name, this.joinedMs.get(name) ?? clock.monotonicMs()]));
+    if (alive.length > 0 && this.state.joinedMs === undefined) found?.();
     this.state.joinedMs = alive.length > 0 ? Math.max(...this.joinedMs.values()) : undefined;
     for (const { name, rpcAddress } of dropped) if (this.cluster.names().includes(name)) estranged?.(rpcAddress);
     if (this.cluster.candidate !== undefined) this.settling ??= clock.setTimer(SETTLE_MS, () => this.settle());

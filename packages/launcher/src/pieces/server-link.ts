@@ -31,12 +31,13 @@ const REJOIN_MS = 1_000;
 /** The state on a client agent: a bounded cache in front of one link to the servers. Each process has its own. */
 export function serverLink(input: CompositionInput, membership: MembershipApi): StatePiece {
   const { config, identity, ports, security, tokens } = input;
-  const servers = new ServerList(config.datacenter, {
+  const servers: ServerList = new ServerList(config.datacenter, {
     ...ports,
     membership,
     savedClusters: input.node.savedClusters(),
     // The agent's other processes make the same choice, and only read the file.
     saveClusters: input.owner ? undefined : (ids) => saveClusters(identity.dataPath, ids),
+    found: () => view.retry(),
     estranged: (address) => link.abandon(address),
   });
   const agentCount = (): number => servers.agentCount;

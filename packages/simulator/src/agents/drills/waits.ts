@@ -60,7 +60,7 @@ export const fullReplica: Drill = {
     await cluster.timeline.sleep(1_000);
     let count = 0;
     const scan = async (): Promise<void> => {
-      while (count < NAMES) await cluster.json(agent, `GET /health/service/invented-${count++}`);
+      while (count < NAMES) await cluster.json(agent, `GET /health/service/invented-${count++}?cached`);
     };
     await Promise.all(Array.from({ length: CONCURRENT_READS }, scan));
     await register(2);
