@@ -33,6 +33,10 @@ export function agentAccess(
     // Reads need the remaining room more urgently.
     return permits?.isCrowdedFor?.(token) ? undefined : permits?.get({ token, origin }, undefined, 'held');
   };
+  const followed = (token: string) => {
+    const permit = view.permits?.get({ token, origin }, undefined, 'held');
+    return permit instanceof Promise ? undefined : permit;
+  };
   const reachFence = async (): Promise<void> => {
     const fence = await state.readFence();
     if (fence.kind === 'confirmed') await view.atLeast(fence.revision);
@@ -47,6 +51,7 @@ export function agentAccess(
     logger: ports.logger.child('acl'),
     ask,
     follow,
+    followed,
     isCutOff,
     catchUp,
   });

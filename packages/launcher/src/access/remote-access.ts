@@ -32,6 +32,8 @@ export interface RemoteAccessCollaborators {
   readonly isCutOff?: () => boolean;
   /** Subscribes to the token: the result is current until it changes, or undefined if no server reports that. @default none does */
   readonly follow?: (secret: string) => Promise<Pick<Grant, 'isCurrent'> | undefined>;
+  /** Returns the permissions of a token that the agent already follows, such as a proxy's. @default none */
+  readonly followed?: (secret: string) => Grant | undefined;
   /** Brings the agent's replica up to date, or gives up after a short time. Never rejects. @default nothing */
   readonly catchUp?: () => Promise<unknown>;
   readonly clock: Clock;
@@ -117,7 +119,7 @@ export class RemoteAccess implements AccessControl {
     if (downPolicy === 'allow' || downPolicy === 'deny') return this.unknown(downPolicy);
     const known = this.known.get(secret);
     if (known?.hasExpired) throw unknownToken();
-    return known ?? this.unknown(defaultPolicy);
+    return known ?? this.collaborators.followed?.(secret) ?? this.unknown(defaultPolicy);
   }
 
   private unknown(policy: 'allow' | 'deny'): Grant {

@@ -86,6 +86,10 @@ test('during an outage, a new proxy gets the last configuration of its own valid
       .require<typeof import('node:fs')>('node:fs')
       .readFileSync(`${DATA_DIR}/stored-answers`, 'utf8');
     expect(file).not.toContain('response/');
+    // `connect envoy` reads the registration, with a token that this run of the agent has seen only over xDS.
+    const read = async (token: string) =>
+      (await cluster.clients.http(client, { path: `/agent/service/${SIDECAR}?ns=${NAMESPACE}`, token })).status;
+    expect(await Promise.all([changed.SecretID, deleted.SecretID].map(read))).toEqual([200, 403]);
     await timeline.sleep(45_000);
     expect([await fresh(cluster, changed.SecretID), envoy.configuration]).toEqual(['', last]);
     server.start();
