@@ -2,6 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { Latencies } from '../measure';
 import { PREFIX, VALUE, type Application } from './application';
 
+/** A new watch of etcd takes over 100 ms. */
+const OPENED_AT_ONCE = 20;
 const TURN_MS = 50;
 const WARM_UP_PART = 0.4;
 
@@ -37,8 +39,10 @@ async function prepareWatchers(application: Application, count: number): Promise
   const key = newKey();
   const closers: (() => void)[] = [];
   let received: ((bytes: Buffer) => void) | undefined;
+  const open = (): Promise<unknown> =>
+    new Promise((opened) => closers.push(application.watch(key, (bytes) => (received ?? opened)(bytes))));
   while (closers.length < count)
-    await new Promise((opened) => closers.push(application.watch(key, (bytes) => (received ?? opened)(bytes))));
+    await Promise.all(Array.from({ length: Math.min(OPENED_AT_ONCE, count - closers.length) }, open));
   return {
     run() {
       const value = newValue();
