@@ -60,7 +60,7 @@ export class ForwardedCalls {
           return run(connection);
         throw new NotConnected(
           { code: 'UNAVAILABLE' },
-          `no connection to the server ${connection.address} was established`,
+          `no connection was established to ${connection.address}`,
         );
       },
       failureOf,

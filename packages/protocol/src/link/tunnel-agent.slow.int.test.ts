@@ -109,7 +109,8 @@ describe.each([
   });
 
   test('an unread response holds up only itself, and ends on the server when it is cancelled', async () => {
-    let [sent, closed] = [0];
+    let sent = 0;
+    let closed: Promise<unknown> | undefined;
     const server = await serve(({ url }, response) => {
       if (url === '/short') return response.end('short');
       closed = once(response, 'close');

@@ -107,7 +107,8 @@ export const GRPC_METHODS: Twins = {
   [XDS_OF_ENVOY]: 'It takes several messages, which `other-reads.ts` sends.',
   [XDS_OF_GRPC_CLIENTS]: 'It takes several messages, which `other-reads.ts` sends.',
   'tribune.tunnel.v1.Tunnel/Connect': OF_PEERS,
-  'tribune.tunnel.v1.Tunnel/Exchange': 'The public port does not implement it. The paths through a client agent use it.',
+  'tribune.tunnel.v1.Tunnel/Exchange':
+    'The public port does not implement it. The paths through a client agent use it.',
   ...inService('hashicorp.consul.internal.peerstream.PeerStreamService', {
     StreamResources: OF_PEERS,
     ExchangeSecret: OF_PEERS,
