@@ -58,10 +58,7 @@ export class ForwardedCalls {
         this.remember(connection);
         if (connection.isReady || (await connection.connect(link.hasAlternative ? CONNECT_MS : ONLY_CONNECT_MS)))
           return run(connection);
-        throw new NotConnected(
-          { code: 'UNAVAILABLE' },
-          `no connection was established to ${connection.address}`,
-        );
+        throw new NotConnected({ code: 'UNAVAILABLE' }, `no connection was established to ${connection.address}`);
       },
       failureOf,
     };

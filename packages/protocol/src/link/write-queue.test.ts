@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { systemClock } from '@tribune/platform';
 import { WriteQueue } from './write-queue';
-import { WINDOW_BYTES } from './sender-windows';
+import { SenderWindows, WINDOW_BYTES } from './sender-windows';
 
 const LARGE = new Uint8Array(400_000);
 const IN_WINDOW = Math.ceil(WINDOW_BYTES / LARGE.length);
@@ -50,4 +50,16 @@ test('writes that are held back when the queue closes are certainly not executed
   call.emit('end');
   const kinds = (await Promise.all(flood)).map(({ kind }) => kind);
   expect(kinds).toEqual(kinds.map((_, at) => (at < IN_WINDOW ? 'unknown' : 'noLeader')));
+});
+
+test.each([
+  ['just now', 1_900, 32],
+  ['long ago', 0, 128],
+])('a flood of small writes after another token has written %s (at %d ms) has %d in flight', (_, otherMs, expected) => {
+  const windows = new SenderWindows(true);
+  const enter = (token, sinceMs) =>
+    windows.enter({ command: Buffer.alloc(1), token, origin: { node: 'n', address: 'a' }, sinceMs });
+  enter('other', otherMs);
+  expect(Array.from({ length: 128 }, () => enter('flood', 2_000)).filter(Boolean)).toHaveLength(expected);
+  expect(enter('other', 2_000)).toBe(true);
 });

@@ -12,11 +12,13 @@ export class WriteQueue {
   /** This many writes wait or are in flight. */
   depth = 0;
   private bytes = 0;
-  private readonly windows = new SenderWindows();
+  private readonly windows: SenderWindows;
   private readonly batcher: Batcher<Proposal, ProposeResult>;
   private isClosed = false;
 
   constructor(private readonly link: Link) {
+    // Only a client agent's link has a route. A server's carries many tokens all the time.
+    this.windows = new SenderWindows(link.route !== undefined);
     this.batcher = new Batcher(WRITES, link);
   }
 

@@ -50,7 +50,7 @@ const CACHED_KEEP_MS = 3_600_000;
 const REFUSED_MS = 30_000;
 const REBUILT_REFUSED_MS = 1_000;
 /** While the cache is this small, it takes the topic of every stale read, whose client will also ask during an outage. */
-const FEW_LEASES = 64;
+const FEW_LEASES = 128;
 
 const UNLIMITED_TERMS: DecodedTerms = {
   accessor: '',
@@ -224,7 +224,7 @@ export class TokenTopics implements Permits {
     token.idleMs = 0;
     if (topic.kind === 'kvPrefix' && this.size >= LEASES_MAX / 2) return false;
     return (
-      this.admission.admits(topicKey(topic), use, this.feed.clock.monotonicMs()) || this.feed.isStored?.(topic) === true
+      this.admission.admits(topicKey(topic), this.feed.clock.monotonicMs()) || this.feed.isStored?.(topic) === true
     );
   }
 

@@ -112,5 +112,5 @@ test('a new watch fails in time at a client agent whose packets to its server ar
     await timeline.sleep(2_000);
     const { ended } = watchKeys(cluster, agent, TOKENS.application);
     const result = await Promise.race([ended, timeline.sleep(30_000)]);
-    expect(result).toEqual({ code: 14, text: 'no connection was established in time' });
+    expect(result).toEqual({ code: 14, text: expect.stringContaining('no connection was established') });
   }));

@@ -1,6 +1,17 @@
 import { reachOf, type KnownReach, type Reach, type RequestCategory } from '@tribune/http-api';
 import type { Operation } from '@tribune/pipeline';
-import type { CatalogApi, InDatacenter, KvApi, LeaseApi, LocalCalls, SessionApi } from '@tribune/protocol';
+import type {
+  CatalogApi,
+  InDatacenter,
+  InstancesQuery,
+  KvApi,
+  LeaseApi,
+  LocalCalls,
+  PageOptions,
+  ReadOptions,
+  SessionApi,
+} from '@tribune/protocol';
+import type { Local } from '@tribune/tenancy';
 
 /** What the pipeline needs to know of a gRPC method. */
 export interface Method<Args extends readonly unknown[] = never> {
@@ -28,12 +39,26 @@ const read = (limitedAs: RequestCategory) => ({ reach: reach({ limitedAs }), isR
 const proposal = () => 'proposal' as const;
 const watch = () => ({ ...read('Subscribe'), isWatch: true });
 
+/** The client of a stale list relies on it during an outage. Servers keep the lists that are paged. */
+const ifStale = ({ consistency, page }: ReadOptions & PageOptions): Operation['atAgent'] =>
+  consistency === 'stale' && !page ? 'replica' : undefined;
+
+const isOfOneService = (query: Local<InstancesQuery>): boolean =>
+  query.service !== '' &&
+  !query.ingress &&
+  !query.apiGateway &&
+  (query.peer ?? query.samenessGroup ?? query.exportedTo) === undefined;
+
 export const CATALOG_METHODS: Methods<LocalCalls<CatalogApi>> = {
   register: { ...write(), place: ({ node }) => node },
   deregister: { ...write(), place: (deregistration) => deregistration },
   listServices: { ...read('Catalog'), place: (options) => options },
   listNodes: { ...read('Catalog'), place: (options) => options },
-  instances: { ...read('Health'), place: (query) => query },
+  instances: {
+    ...read('Health'),
+    place: (query) => query,
+    atAgent: (query) => (isOfOneService(query) ? ifStale(query) : undefined),
+  },
   executeQuery: { ...read('PreparedQuery'), place: (execution) => execution },
   virtualAddress: read('Catalog'),
   listDatacenters: read('Catalog'),
@@ -45,10 +70,10 @@ export const CATALOG_METHODS: Methods<LocalCalls<CatalogApi>> = {
 export const KV_METHODS: Methods<LocalCalls<KvApi>> = {
   get: {
     ...read('KV'),
-    atAgent: (_key, options) => (options?.revision || options?.consistency === 'stale' ? undefined : 'replica'),
+    atAgent: (_key, options) => (options?.revision ? undefined : 'replica'),
   },
-  list: read('KV'),
-  listKeys: read('KV'),
+  list: { ...read('KV'), atAgent: ifStale },
+  listKeys: { ...read('KV'), atAgent: ifStale },
   history: read('KV'),
   put: { ...write(), atAgent: proposal, bytes: ({ value }) => value.length },
   delete: { ...write(), atAgent: proposal },

@@ -151,6 +151,8 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
         new PublicCatalog(datacenter, { view, fence, state: stateOf(call), queries, peers, remote }),
       ),
     server: () => servers!.catalogFor(token, sender, named),
+    // The agent's own calls, such as those for DNS, have the stored answers instead.
+    agentBytesMax: permits && named && 0,
     datacenter: (call) => {
       const there = remote.catalogFor(call.datacenter, () => tokenAbroad(call.caller), sender);
       return inTenant(

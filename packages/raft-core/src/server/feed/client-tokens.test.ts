@@ -305,7 +305,7 @@ describe('a second token', () => {
     }
     expect(receivedKeys()).toEqual(['app/a']);
     await settle(20_000);
-    expect([await read('once'), await read('once')]).toEqual([undefined, undefined]);
+    expect(await read('once')).toBeUndefined();
     expect(await read('once')).toMatchObject({ accessor: 'b', isCurrent: true });
     expect(receivedKeys()).toEqual(['app/a', 'app/a']);
   });

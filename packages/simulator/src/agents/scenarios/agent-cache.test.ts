@@ -1,4 +1,4 @@
-import { withCluster } from '../outside-jest';
+import { TOKENS, withCluster } from '../outside-jest';
 
 const MIB = 1 << 20;
 
@@ -36,9 +36,13 @@ describe.each([
       const instances = await cluster.json(client, 'GET /health/service/db');
       expect(await hits()).toBe(before);
       for (let count = 0; count < 5; count++) await cluster.ask(client, 'GET /kv/often');
-      expect(await hits()).toBe(before + 3);
+      expect(await hits()).toBe(before + 4);
+      const request = { service: 'consul', consistency: 'STALE' };
+      const call = { service: 'tribune.catalog.v1.Catalog', method: 'Instances', token: TOKENS.operator, request };
+      await cluster.clients.call(client, call);
       server.process.kill();
       await cluster.timeline.sleep(5_000);
+      expect((await cluster.clients.call(client, call)).response.instances).toHaveLength(1);
       client.process.kill();
       await cluster.timeline.sleep(100);
       client.start();
