@@ -41,11 +41,13 @@ export class MembershipRules {
   }
 
   /** Adds or updates this member: the only `alive` that is never refuted. */
-  announceSelf(meta: Uint8Array, nowMs: number, finished?: () => void): void {
+  announceSelf(meta: Uint8Array, nowMs: number, finished?: () => void): Alive {
     const { config, table } = this.context;
     const incarnation = next(table.get(config.name)?.incarnation ?? 0);
     const { name: node, host, port, versions } = config;
-    this.accept({ kind: 'alive', incarnation, node, host, port, meta, versions }, nowMs, finished);
+    const alive: Alive = { kind: 'alive', incarnation, node, host, port, meta, versions };
+    this.accept(alive, nowMs, finished);
+    return alive;
   }
 
   /** Marks this member as left; from now on it refutes nothing. */

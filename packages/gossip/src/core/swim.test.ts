@@ -26,6 +26,16 @@ describe('SWIM', () => {
     expect(() => swim.advance(ready)).toThrow(/advance confirms/);
   });
 
+  it('sends new metadata to its witnesses without waiting for gossip', () => {
+    const { sim } = pool(['a', 'b', 'c']);
+    sim.run(3000);
+    const { swim } = sim.node('a');
+    swim.updateMeta(Buffer.from('new'), sim.nowMs, undefined, ['a', 'c', 'unknown']);
+    expect(swim.ready()!.packets).toMatchObject([
+      { to: { host: '10.0.0.3' }, messages: [{ kind: 'alive', node: 'a' }] },
+    ]);
+  });
+
   it('keeps the metadata of a member, but not the memory around it', () => {
     const { sim } = pool(['a', 'b']);
     sim.node('b').swim.updateMeta(Buffer.alloc(65_536, 'x').subarray(0, 200), sim.nowMs);

@@ -134,9 +134,16 @@ export class Swim {
     for (const state of states) this.rules.merge(state, nowMs);
   }
 
-  /** Announces new metadata; `finished` is called when the announcement was sent often enough. */
-  updateMeta(meta: Uint8Array, nowMs: number, finished?: () => void): void {
-    this.rules.announceSelf(meta, nowMs, finished);
+  /**
+   * Announces new metadata; `finished` is called when the announcement was sent often enough. Gossip picks its recipients at
+   * random and can miss a member, so the `witnesses` also get the announcement directly.
+   */
+  updateMeta(meta: Uint8Array, nowMs: number, finished?: () => void, witnesses: readonly string[] = []): void {
+    const alive = this.rules.announceSelf(meta, nowMs, finished);
+    for (const name of witnesses) {
+      const member = this.table.get(name);
+      if (member && name !== alive.node) this.disseminator.sendAlone(member, [alive], member);
+    }
   }
 
   leave(nowMs: number): void {

@@ -1,5 +1,5 @@
 import { CodedError, joinHostPort, messageOf, type Logger, type Startable } from '@tribune/platform';
-import { isConsulAgent, type Member } from '@tribune/model';
+import { isConsulAgent, RESTART_TAG, type Member } from '@tribune/model';
 import type { Coordinate } from '@tribune/protocol';
 import type { Endpoint } from '../core/messages';
 import type { Ready, StreamPing } from '../core/ready';
@@ -180,7 +180,10 @@ export class PoolNode implements Startable {
     this.tags = tags;
     if (this.state !== 'running') return;
     const swim = this.runningSwim();
-    const spread = new Promise<void>((resolve) => swim.updateMeta(encodeTags(tags), this.now(), resolve));
+    // A leader that has missed the announcement of a restart would end this member's sessions.
+    const restarts = RESTART_TAG in tags && this.options.pool === 'lan';
+    const servers = restarts ? this.members().flatMap((one) => (one.tags.role === 'consul' ? [one.name] : [])) : [];
+    const spread = new Promise<void>((resolve) => swim.updateMeta(encodeTags(tags), this.now(), resolve, servers));
     const hasOthers = this.serf.hasOthersAlive();
     this.pump();
     if (hasOthers) await this.within(this.serfConfig().broadcastTimeoutMs, spread);
