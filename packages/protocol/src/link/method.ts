@@ -53,5 +53,8 @@ export function isUnreachable(thrown: unknown): boolean {
   );
 }
 
+/** The pattern is anchored, because a server's error can quote a user's text. */
+const EXHAUSTED = /^13 INTERNAL: Received RST_STREAM with code \d+ triggered by internal client error: No stream ID/;
+
 /** Returns whether a call was not sent because its connection has no stream ID left. */
-export const isExhausted = (thrown: unknown): boolean => /maximum stream ID|OUT_OF_STREAMS/.test(messageOf(thrown));
+export const isExhausted = (thrown: unknown): boolean => EXHAUSTED.test(messageOf(thrown));
