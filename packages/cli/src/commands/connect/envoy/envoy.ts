@@ -139,7 +139,7 @@ async function configOf(
   );
   if (token === '') await warnWithoutToken(client, terminal);
   const registered = await readProxy(client, id, flags['node-name']);
-  const { Service, Datacenter = '', Proxy } = registered;
+  const { Kind, Service, Datacenter = '', Proxy } = registered;
   const { Namespace = 'default', Partition = 'default' } = tenancyOf(registered);
   const service = Proxy?.DestinationServiceName || Service;
   return bootstrap({
@@ -158,7 +158,7 @@ async function configOf(
     settings: new ProxySettings(flags['no-central-config'] ? {} : (Proxy?.Config ?? {})),
     omitsDeprecatedTags: flags['omit-deprecated-tags'],
     prometheus: prometheusOf(flags),
-    readyAddress: readyAddress(flags),
+    readyAddress: readyAddress(flags, Kind ?? ''),
     env: terminal.env,
   });
 }
@@ -186,10 +186,10 @@ function prometheusOf(flags: Flags): BootstrapOptions['prometheus'] {
 }
 
 /** The check of an ingress gateway connects to its port before it has any other listener. */
-function readyAddress(flags: Flags): string {
+function readyAddress(flags: Flags, kind: string): string {
   const { 'envoy-ready-bind-address': host, 'envoy-ready-bind-port': port } = flags;
   if (host !== '' && port !== 0) return `${host.includes(':') ? `[${host}]` : host}:${port}`;
-  if (flags.gateway !== 'ingress') return '';
+  if (flags.gateway !== 'ingress' && (kind !== 'ingress-gateway' || flags.address === '')) return '';
   const { host: own, port: ownPort } = gatewayAddress('address', flags.address);
   return `${own.includes(':') ? `[${own}]` : own || '127.0.0.1'}:${ownPort}`;
 }
