@@ -30,6 +30,8 @@ export const RELEASES = [
   { commit: 'eab2cbb261d06128885237c3ae3e4f9981de39b8' },
   // From here on, the cluster level is 8, the records of directories have seals, and a node's owner keeps its components' files.
   { commit: '77df73f7e0abf409f9cbc7d1580d259879ca1a8e', isUnreleased: true },
+  // From here on, an agent keeps the IDs of its former clusters in a file.
+  { commit: 'dba2cfd748690a93e9e8402a565665742d01b577', isUnreleased: true },
 ];
 
 /**
