@@ -131,12 +131,12 @@ export function http2Of(owner: SimProcess): object {
     },
     createServer(options: http2.ServerOptions): http2.Http2Server {
       const { listen, address, close } = TcpServer.prototype;
-      const server = http2.createServer(options).on('session', ({ socket }) => {
+      const server = http2.createServer(options).on('session', (session) => {
+        const { socket } = session.prependListener('stream', withoutDate);
         // Node wraps a socket that is not its own, and the wrapper does not know the peer.
         const { remoteAddress, remotePort } = (socket as unknown as { readonly stream: TcpSocket }).stream;
         Object.assign(socket, { _peername: { address: remoteAddress, port: remotePort } });
       });
-      server.on('stream', withoutDate);
       return Object.assign(server, { owner, allowHalfOpen: false, listen, address, close });
     },
   });
