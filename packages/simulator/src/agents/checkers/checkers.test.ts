@@ -37,6 +37,10 @@ const voters = (nodes: string[], sentMs: number) => ({
   receivedMs: sentMs,
   nodes,
 });
+const burst = (...revisions: number[]) => ({
+  ...{ via: 'watch', sentMs: 20, written: ['1', '2', '3'], snapshots: 1 },
+  changes: revisions.map((revision) => ({ revision, value: `${revision}` })),
+});
 const held = (timers: number) => ({ agent: 'a', before: { timers: 50, sockets: 5 }, after: { timers, sockets: 5 } });
 const kept = (place: string, count: number) => ({
   ...held(50),
@@ -92,6 +96,9 @@ const BROKEN: [keyof typeof CHECKERS, string, (history: History) => unknown][] =
     (h) => withLeader(h).subscriptions.push(subscription(31_000, false)),
   ],
   ['noMissedChanges', 'a lagging read there', (h) => withLeader(h).readings.push(reading(1, 31_000, stale))],
+  ['completeStreams', 'a skipped change', (h) => h.bursts.push(burst(1, 3))],
+  ['completeStreams', 'a repeated change', (h) => h.bursts.push(burst(1, 2, 2, 3))],
+  ['completeStreams', 'reordered changes', (h) => h.bursts.push(burst(2, 1, 3))],
   ['noHangs', 'a read that takes too long', (h) => h.readings.push(reading('failed', 20, { receivedMs: 31_000 }))],
   [
     'noFalseAnswers',
@@ -134,6 +141,7 @@ test('what the manual allows is no finding', () => {
     h.readings.push(reading(1, 109), reading(1, 5_000, stale), reading('failed', 20));
     h.readings.push(reading(1, 61, { token: TEMPORARY, ...stale }), reading('denied', 55, { token: TEMPORARY }));
     h.indexes.push(index(9, 0), index(8, 4));
+    h.bursts.push(burst(1, 2, 3), burst(1), { ...burst(3), snapshots: 2 });
     h.subscriptions.push(subscription(29_000), subscription(90_000, false));
     h.tenures.push(tenure(0, { endedMs: 101 }), tenure(101, { unlockedMs: 110 }), tenure(111));
     h.outages.push({ agent: 'b', kind: 'lost disk', fromMs: 10, toMs: 30 });
