@@ -12,6 +12,7 @@ type Difference = 'content' | RegExp;
  */
 const DIFFERENCES: readonly (readonly [operations: RegExp, Difference, reason: string])[] = [
   [/agent\/(host|metrics|monitor|self)|GET \/(metrics|readyz)/, 'content', 'It reports measurements of this moment.'],
+  [/^grpc\.health/, /NOT_(?=SERVING)/g, 'As with /readyz, an agent that is busy at this moment is not ready.'],
   [
     /autopilot\/(health|state)|raft\/servers|Operator\.(AutopilotState|ServerHealth)/,
     'content',
