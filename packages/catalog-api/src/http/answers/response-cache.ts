@@ -39,6 +39,8 @@ interface Entry {
   readonly response: CachedResponse;
   readonly indexes: IndexReads;
   readonly unpark: () => void;
+  /** The revision at which the response was cached. */
+  readonly firstRevision: number;
   /** The revision at which the reported index was last compared with the tables. */
   revision: number;
   /** It was requested since the last call of {@link ResponseCache.dropUnused}. */
@@ -84,7 +86,7 @@ export class ResponseCache {
     entry.isUsed = true;
     const { revision } = this.view;
     // The view goes back when its cluster was replaced, and the response has an index of the former one.
-    if (entry.revision > revision) return void this.supersede(entry);
+    if (Math.max(entry.firstRevision, entry.revision) > revision) return void this.supersede(entry);
     if (entry.revision < revision) this.updateIndex(entry);
     return entry.response;
   }
@@ -197,7 +199,8 @@ export class ResponseCache {
     const replaced = this.entries.get(query.key);
     if (replaced) this.supersede(replaced);
     const unpark = this.view.park(evaluated.watch, () => this.supersede(entry));
-    const entry: Entry = { query, response, indexes, unpark, revision: -1, isUsed: true };
+    const firstRevision = this.view.revision;
+    const entry: Entry = { query, response, indexes, unpark, firstRevision, revision: -1, isUsed: true };
     const bytes = response.byteLength + (query.heldBytes ?? 0);
     // Blocking queries can wait only at a cached response, so even one that fills the cache is kept.
     this.entries.set(query.key, entry, Math.min(bytes, this.limits.answerBytesMax));
