@@ -47,6 +47,7 @@ const SAMPLES: Readonly<Record<string, readonly [rest: string, prints: RegExp]>>
   lock: ['job echo locked', /locked/],
   'operator autopilot set-config': ['', /updated/],
   'snapshot agent': ['-local-path=FOLDER/backups -lock-key=own -service=own', /Saved snapshot/],
+  'troubleshoot dns-gateway': ['-dns-addr=DNS', /dnscheck-/],
 };
 
 /** Returns a configuration with all durations of the schema, and those inside the blocks that it does not describe. */
@@ -147,7 +148,9 @@ describe.each(['720h', '87600h'])('durations of %s', (long) => {
     const [rest, prints] = SAMPLES[command]!;
     const port = String(await freePort());
     const words = [command, ...flags.map((flag) => `-${flag}=${long}`), rest].join(' ').trim().split(' ');
-    const argv = words.map((word) => word.replace('PORT', port).replace('FOLDER', authority.folder));
+    const argv = words.map((word) =>
+      word.replace('DNS', `127.0.0.1:${client.ports.dns}`).replace('PORT', port).replace('FOLDER', authority.folder),
+    );
     const child = new Child(command, [TRIBUNE, ...argv], { CONSUL_HTTP_ADDR: `127.0.0.1:${client.ports.http}` });
     children.push(child);
     await child.prints(prints);
