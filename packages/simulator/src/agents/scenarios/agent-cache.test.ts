@@ -37,12 +37,14 @@ describe.each([
       expect(await hits()).toBe(before);
       for (let count = 0; count < 5; count++) await cluster.ask(client, 'GET /kv/often');
       expect(await hits()).toBe(before + 4);
-      const request = { service: 'consul', consistency: 'STALE' };
+      // With tenancy, the calls name the namespace of the applications.
+      const request = { service: isBare ? 'consul' : 'local', consistency: 'STALE' };
       const call = { service: 'tribune.catalog.v1.Catalog', method: 'Instances', token: TOKENS.operator, request };
-      await cluster.clients.call(client, call);
+      const { response } = await cluster.clients.call(client, call);
+      expect(response.instances).not.toEqual([]);
       server.process.kill();
       await cluster.timeline.sleep(5_000);
-      expect((await cluster.clients.call(client, call)).response.instances).toHaveLength(1);
+      expect((await cluster.clients.call(client, call)).response.instances).toEqual(response.instances);
       client.process.kill();
       await cluster.timeline.sleep(100);
       client.start();
