@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { install, root } from '../../tooling/bin/installation.mjs';
 import { DOCS, linksOf, sections } from '../site/pages.mjs';
+import { writeRedirects } from '../site/redirects.mjs';
 
 const MANUAL = join(root, 'packages/manual');
 const { values } = parseArgs({ options: { build: { type: 'boolean' }, port: { type: 'string', default: '4173' } } });
@@ -32,5 +33,6 @@ install('all');
 copyPages();
 const { build } = await import('vitepress');
 await build(join(MANUAL, 'site'));
+writeRedirects(join(MANUAL, 'dist/site'));
 if (values.build) console.log('Built: packages/manual/dist/site');
 else await serve(Number(values.port));

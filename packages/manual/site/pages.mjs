@@ -14,7 +14,7 @@ function itemOf(line) {
   return group === undefined ? linksIn(line)[0] : { text: group, items: linksIn(line) };
 }
 
-/** Returns the four kinds of pages, in the form of VitePress's sidebar. */
+/** Returns the kinds of pages, in the form of VitePress's sidebar. */
 export function sections() {
   const [, ...parts] = readFileSync(join(DOCS, 'README.md'), 'utf8').split(/^## /m);
   return parts.map((part) => {

@@ -10,7 +10,7 @@ const pages = readdirSync(DOCS, { recursive: true, encoding: 'utf8' })
   .filter((path) => path.endsWith('.md'));
 const written = pages.filter((path) => !read(path).startsWith(GENERATED));
 
-test.each(['get-started', 'concepts', 'guides', 'reference'])(
+test.each(['get-started', 'concepts', 'guides', 'reference', 'maintainers'])(
   'docs/README.md lists all of %s under its heading',
   (kind) => {
     const section = read('README.md')

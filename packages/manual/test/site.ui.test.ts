@@ -58,14 +58,23 @@ test.each([
   expect(page.url().slice(site.length, site.length + expected.length)).toBe(expected);
 });
 
-test('the navigation has the four kinds of pages, and a link leads to its section', async () => {
+test('the navigation has all kinds of pages, and a link leads to its section', async () => {
   await page.goto(site, { waitUntil: 'networkidle' });
   const kinds = await page.locator('.VPNavBarMenuLink').allInnerTexts();
-  expect(kinds).toEqual(['Get started', 'Concepts', 'Guides', 'Reference']);
+  expect(kinds).toEqual(['Get started', 'Concepts', 'Guides', 'Reference', 'Maintainers']);
   await page.locator('.VPSidebar').getByRole('link', { name: 'Production checklist' }).click();
   await page.getByRole('link', { name: 'necessary ports' }).click();
   expect(await page.locator('#ports-and-firewall').innerText()).toContain('Ports and firewall');
 });
+
+test.each(['architecture.html#cluster-level', 'decisions.html', 'requests.html#on-a-client-agent'])(
+  'the old address concepts/%s leads to the same place',
+  async (path) => {
+    await page.goto(`${site}/concepts/${path}`, { waitUntil: 'commit' });
+    await page.waitForURL((url) => !url.pathname.startsWith('/concepts/'));
+    expect(page.url()).toBe(`${site}/maintainers/${path}`);
+  },
+);
 
 test('a page shows the files of deploy/ that it links to', async () => {
   await page.goto(`${site}/get-started/cluster.html`);
@@ -73,7 +82,7 @@ test('a page shows the files of deploy/ that it links to', async () => {
   expect(await page.locator('pre').allTextContents()).toContain(file.trimEnd());
 });
 
-test.each(['get-started/production', 'guides/applications', 'guides/kubernetes', 'concepts/architecture'])(
+test.each(['get-started/production', 'guides/applications', 'guides/kubernetes', 'maintainers/architecture'])(
   'no code block of %s scrolls sideways',
   async (path) => {
     await page.goto(`${site}/${path}.html`);

@@ -4,6 +4,7 @@ import { dirname, join, posix } from 'node:path';
 import MarkdownIt from 'markdown-it';
 import { repositoryLinks, slugify } from '../../manual/site/markdown.mjs';
 import { DOCS, linksOf, sections } from '../../manual/site/pages.mjs';
+import { writeRedirects } from '../../manual/site/redirects.mjs';
 
 const htmlPathOf = (path) => path.replace(/(README|index)\.md(?=#|$)/, 'index.md').replace(/\.md(?=#|$)/, '.html');
 
@@ -40,5 +41,6 @@ export async function buildManual(directory) {
     await mkdir(dirname(target), { recursive: true });
     await writeFile(target, htmlOf(page, await readFile(join(DOCS, page), 'utf8')));
   }
+  writeRedirects(directory);
   await copyFile(new URL('../src/styles/manual.css', import.meta.url), join(directory, 'manual.css'));
 }

@@ -1,6 +1,6 @@
 import type { Count, Metrics } from '@tribune/platform';
 
-/** The ways of a request through a client agent. docs/concepts/requests.md explains them. */
+/** The ways of a request through a client agent. docs/maintainers/requests.md explains them. */
 export const WAYS = ['cache', 'stored', 'message', 'tunnel', 'call', 'batch', 'leader', 'quorum', 'deferred'] as const;
 
 export type Ways = Readonly<Record<(typeof WAYS)[number], Count>>;
