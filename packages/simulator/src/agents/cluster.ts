@@ -14,7 +14,7 @@ import { provision } from './provision';
 import { APPLICATIONS_ADDRESS, PORTS, settingsOf, TOKENS, type AgentPlace } from './settings';
 
 const CLI = join(dirname(require.resolve('@tribune/cli')), 'run.js');
-const TLS_DIRECTORY = '/tmp';
+export const TLS_DIRECTORY = '/tmp';
 
 /** With `apart`, the servers' components are separate programs. With `all-apart`, so are those of the first client agent. */
 export const LAYOUTS = ['combined', 'apart', 'all-apart'] as const;
@@ -43,6 +43,26 @@ export interface ClusterOptions {
   readonly print?: (line: string) => void;
 }
 
+/** A cluster's place among several that share a network and the applications' machine. */
+export interface Site {
+  /** Its datacenter is `dc<number>`. */
+  readonly number: number;
+  readonly applications: SimProcess;
+}
+
+/** Starts the applications' machine in a new network. */
+export function applicationsOn(timeline: Timeline): SimProcess {
+  const machine = new Machine('apps', APPLICATIONS_ADDRESS, timeline, new Network(timeline));
+  // The applications count as running beside their agents, which the checkers blame for every delay.
+  machine.network.lossless = machine;
+  const applications = machine.spawn();
+  const { createServer } = applications.require<typeof Http>('node:http');
+  createServer({})
+    .on('request', (_request, response) => response.end())
+    .listen({ port: PORTS.application });
+  return applications;
+}
+
 /** Production agents on simulated machines, and a further machine for the applications that use them. */
 export class Cluster extends Deployment<SimAgent> {
   readonly network: Network;
@@ -55,16 +75,15 @@ export class Cluster extends Deployment<SimAgent> {
   constructor(
     timeline: Timeline,
     private readonly options: ClusterOptions,
+    private readonly site?: Site,
   ) {
-    super(timeline, !options.isBare);
-    this.network = new Network(timeline);
+    super(timeline, !options.isBare, `dc${site?.number ?? 1}`);
+    this.applications = site?.applications ?? applicationsOn(timeline);
+    this.network = this.applications.machine.network;
     const { servers = 3, clientAgents = 2, isIpv6 = false } = options;
-    const places = [...placesOf(servers, true, isIpv6), ...placesOf(clientAgents, false, isIpv6)];
+    const places = [...placesOf(servers, true, isIpv6, site), ...placesOf(clientAgents, false, isIpv6, site)];
     const divided = { combined: 0, apart: servers, 'all-apart': servers + 1 }[options.layout ?? 'combined'];
     this.agents = places.map((_, place) => this.agentOf(places, place, place < divided));
-    this.applications = new Machine('apps', APPLICATIONS_ADDRESS, timeline, this.network).spawn();
-    // The applications count as running beside their agents, which the checkers blame for every delay.
-    this.network.lossless = this.applications.machine;
     this.clients = new Clients(this.applications, this.namespace);
   }
 
@@ -74,10 +93,6 @@ export class Cluster extends Deployment<SimAgent> {
 
   async start(): Promise<void> {
     const { isBare, hasTls } = this.options;
-    const { createServer } = this.applications.require<typeof Http>('node:http');
-    createServer({})
-      .on('request', (_request, response) => response.end())
-      .listen({ port: PORTS.application });
     if (hasTls) await this.distributeCertificates();
     for (const agent of this.agents) agent.start();
     if (!isBare) return provision(this);
@@ -173,6 +188,7 @@ export class Cluster extends Deployment<SimAgent> {
       this.timeline,
       this.network,
     );
+    machine.site = this.site && this.datacenter;
     const settings = this.settingsOf(places, place);
     return isDivided
       ? new DividedAgent(machine, isServer, settings, address)
@@ -186,10 +202,10 @@ export class Cluster extends Deployment<SimAgent> {
   }
 }
 
-const placesOf = (count: number, isServer: boolean, isIpv6: boolean): AgentPlace[] =>
+const placesOf = (count: number, isServer: boolean, isIpv6: boolean, site?: Site): AgentPlace[] =>
   Array.from({ length: count }, (_, at) => ({
-    name: `${isServer ? 'server' : 'client'}-${at + 1}`,
-    address: isIpv6 ? `fd00::${isServer ? 1 : 2}:${at + 1}` : `10.0.${isServer ? 0 : 1}.${at + 1}`,
+    name: `${site ? `dc${site.number}-` : ''}${isServer ? 'server' : 'client'}-${at + 1}`,
+    address: isIpv6 ? `fd00::${isServer ? 1 : 2}:${at + 1}` : `10.${site?.number ?? 0}.${isServer ? 0 : 1}.${at + 1}`,
     isServer,
   }));
 

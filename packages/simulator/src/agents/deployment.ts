@@ -37,6 +37,7 @@ export abstract class Deployment<A extends Agent = Agent> {
   constructor(
     readonly timeline: Timeline,
     readonly hasAcls = true,
+    readonly datacenter = 'dc1',
   ) {}
 
   /** The namespace of the applications. A cluster without ACLs has no tenants either. */

@@ -8,3 +8,4 @@ export { resourcesOf } from './exercise';
 export { withFormerFault } from './former-faults';
 export { foundOtherCluster, untilApart } from './two-clusters';
 export { GATEWAY_TOKEN, PIECES_TOKEN } from './divided-agent';
+export { createToken, REPLICATION_TOKEN, withFederation } from './federation/federation';

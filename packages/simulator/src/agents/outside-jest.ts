@@ -11,6 +11,9 @@ const realRequire = realProcess.getBuiltinModule('node:module').createRequire(__
  */
 export const {
   withCluster,
+  withFederation,
+  createToken,
+  REPLICATION_TOKEN,
   simulateAgents,
   simulateDiscovery,
   runDrill,

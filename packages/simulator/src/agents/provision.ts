@@ -18,9 +18,9 @@ export const applicationToken = (secret: string, Namespace = NAMESPACE): object 
 });
 
 /** The body that creates the token with which the agent at a place registers its node. */
-export const agentToken = (place: number, NodeName: string): object => ({
+export const agentToken = (place: number, NodeName: string, Datacenter = 'dc1'): object => ({
   ...{ SecretID: agentTokenOf(place), AccessorID: accessorOf(agentTokenOf(place)) },
-  NodeIdentities: [{ NodeName, Datacenter: 'dc1' }],
+  NodeIdentities: [{ NodeName, Datacenter }],
 });
 
 export const accessorOf = (secret: string): string => `a${secret.slice(1)}`;
@@ -47,7 +47,8 @@ export async function createNamespace(cluster: Deployment, Namespace: string, se
 /** Also creates the tokens of the agents and of DNS. */
 export async function createTenants(cluster: Deployment): Promise<void> {
   const put = writerOf(cluster);
-  for (const [place, { name }] of cluster.agents.entries()) await put('/acl/token', agentToken(place, name));
+  for (const [place, { name }] of cluster.agents.entries())
+    await put('/acl/token', agentToken(place, name, cluster.datacenter));
   await put('/operator/tenancy', { Enabled: true });
   await createNamespace(cluster, NAMESPACE, TOKENS.application);
   await createNamespace(cluster, OTHER_NAMESPACE, TOKENS.stranger);

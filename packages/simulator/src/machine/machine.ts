@@ -15,6 +15,10 @@ export class Machine {
   readonly env: Record<string, string> = { TRIBUNE_CLOUD_METADATA: 'off' };
   /** A computer is its own host. */
   readonly host: Machine;
+  /** The datacenter of a computer. One without a site is near all others. */
+  site: string | undefined;
+  /** Other sites reach it even where they are firewalled. */
+  isPublic = false;
   disk: Disk;
   isOn = true;
   /** When it last got power, on the timeline. */

@@ -2,6 +2,7 @@ import { isIPv4, isIPv6 } from 'node:net';
 import { systemError } from './errors';
 import type { Machine } from './machine';
 import type { Timeline } from './timeline';
+import { Wan } from './wan';
 
 /** A port of a machine. The address of a Unix socket is the machine's, and its port is the path. */
 export interface Endpoint {
@@ -37,6 +38,7 @@ export class Network {
   loss = 0;
   /** Its packets are never among them. */
   lossless: Machine | undefined;
+  readonly wan = new Wan();
   readonly tcp = new Ports<object>();
   readonly udp = new Ports<object>();
   private readonly machines = new Map<string, Machine>();
@@ -77,6 +79,7 @@ export class Network {
   carries(from: Machine, to: Machine, bytes = 0): boolean {
     if (!from.isOn || !to.isOn || !from.host.isOn || !to.host.isOn) return false;
     if (from === to) return true;
+    if (!this.wan.carries(from, to)) return false;
     // A cut between two computers also separates their containers.
     const isLocal = from.host === to.host;
     const covers = (end: Machine, one: Machine): boolean => end === one || (!isLocal && end === one.host);

@@ -30,6 +30,7 @@ export class TcpSocket extends Duplex {
   private peer: TcpSocket | undefined;
   private readonly outbox: Segment[] = [];
   private isSending = false;
+  private wanDelayMs = 0;
   private hasSentFin = false;
   /** The machine lost power, and with it all knowledge of this connection. */
   private isForgotten = false;
@@ -61,6 +62,7 @@ export class TcpSocket extends Duplex {
     const { machine } = this.owner;
     const target = machine.network.machineAt(host, machine);
     this.connecting = true;
+    if (target) this.wanDelayMs = machine.network.wan.delayMs(machine, target);
     const isAnswered = (): boolean =>
       !!target && machine.network.carries(machine, target) && machine.network.carries(target, machine);
     this.persist(RETRY.synMs, RETRY.synLimitMs, isAnswered, () => this.reach(target!, port, host));
@@ -120,6 +122,7 @@ export class TcpSocket extends Duplex {
       return this.break(systemError('ECONNREFUSED', 'connect', `${target.address}:${port}`));
     const accepted = new TcpSocket(acceptor.owner, acceptor.allowHalfOpen);
     [this.peer, accepted.peer] = [accepted, this];
+    accepted.wanDelayMs = this.wanDelayMs;
     if (typeof port === 'number') {
       this.localPort = accepted.remotePort = target.network.freePort();
       this.remotePort = accepted.localPort = port;
@@ -184,7 +187,7 @@ export class TcpSocket extends Duplex {
     const { timeline, machine } = this.owner;
     const endMs = timeline.nowMs + limitMs;
     const attempt = (pauseMs: number): void => {
-      if (getsThrough()) timeline.after(machine.network.latencyMs(), arrived);
+      if (getsThrough()) timeline.after(machine.network.latencyMs() + this.wanDelayMs, arrived);
       else if (timeline.nowMs >= endMs) this.break(systemError('ETIMEDOUT', this.connecting ? 'connect' : 'read'));
       else timeline.after(pauseMs, () => attempt(Math.min(2 * pauseMs, RETRY.pauseMsMax)));
     };

@@ -4,7 +4,7 @@ import { Duplex } from 'node:stream';
 import { checkServerIdentity, type ConnectionOptions, type SecureContextOptions, type TlsOptions } from 'node:tls';
 import { only } from './errors';
 import type { SimProcess } from './process';
-import type { TcpSocket } from './tcp-socket';
+import { TcpSocket } from './tcp-socket';
 import { Timeout } from './timers';
 
 /** Each message of a handshake begins like a record of TLS, by which listeners tell it from plain text. */
@@ -47,6 +47,10 @@ function problemOf(chain: readonly X509Certificate[], ca: unknown, nowMs: number
   return 'UNABLE_TO_VERIFY_LEAF_SIGNATURE';
 }
 
+/** Returns the server name that the first bytes of a connection ask for. */
+export const serverNameIn = (bytes: Buffer): string =>
+  (JSON.parse(bytes.toString('utf8', HEAD_BYTES, HEAD_BYTES + bytes.readUInt32BE(1))) as Greeting).servername ?? '';
+
 const failure = (code: string): Error => Object.assign(new Error(code), { code });
 
 /**
@@ -70,7 +74,7 @@ class TlsSocket extends Duplex {
     super({ allowHalfOpen: false });
     raw.on('data', (bytes: Buffer) => this.takeData(bytes)).on('error', (error) => this.destroy(error));
     raw.on('end', () => this.takeEnd()).on('close', () => raw.readableEnded || this.destroy());
-    raw.resume();
+    raw.on('timeout', () => this.emit('timeout')).resume();
   }
 
   get remoteAddress(): string | undefined {
@@ -89,6 +93,11 @@ class TlsSocket extends Duplex {
   readonly setKeepAlive = (): this => this;
   readonly ref = (): this => this;
   readonly unref = (): this => this;
+
+  setTimeout(ms: number, listener?: () => void): this {
+    this.raw.setTimeout(ms);
+    return listener ? this.once('timeout', listener) : this;
+  }
 
   getPeerX509Certificate(): X509Certificate | undefined {
     return this.chain[0];
@@ -159,7 +168,8 @@ class TlsSocket extends Duplex {
 function connect(owner: SimProcess, options: ConnectionOptions): TlsSocket {
   const { ca, cert } = (options.secureContext as SecureContextOptions | undefined) ?? options;
   const { servername = '', rejectUnauthorized = true, checkServerIdentity: checkName = checkServerIdentity } = options;
-  const socket = new TlsSocket(owner, options.socket as TcpSocket);
+  const raw = (options.socket as TcpSocket | undefined) ?? new TcpSocket(owner).connect(options.port!, options.host!);
+  const socket = new TlsSocket(owner, raw);
   socket.greet({ servername, protocols: options.ALPNProtocols as string[] });
   socket.expect(({ chain, protocols, wantsCertificate }) => {
     socket.alpnProtocol = protocols?.[0] ?? false;

@@ -54,7 +54,7 @@ export class UdpSocket extends EventEmitter {
     if (!target || !network.carries(machine, target, packet.length)) return;
     if (this.icmp !== undefined) return isEchoRequest(this.icmp, packet) ? this.echo(target, packet) : undefined;
     const [copy, from] = [Buffer.from(packet), { ...this.address(), size: packet.length }];
-    timeline.after(network.latencyMs(), () => {
+    timeline.after(network.latencyMs() + network.wan.delayMs(machine, target), () => {
       const receiver = network.udp.at({ address: target.address, port, host }) as UdpSocket | undefined;
       receiver?.owner.enter(() => receiver.unbind && receiver.emit('message', copy, from));
       if (!receiver && this.peer)

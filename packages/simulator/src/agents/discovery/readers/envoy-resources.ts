@@ -34,6 +34,20 @@ export const healthyEndpoints = (assignment: Buffer): Found[] =>
     .filter((endpoint) => valuesAt<number>(endpoint, 2)[0] === HEALTHY)
     .map((endpoint) => ({ address: textAt(endpoint, 1, 1, 1, 2), weight: valuesAt<number>(endpoint, 4, 1)[0] }));
 
+/** Reads the same endpoints' `socket_address`, with its `port_value`. */
+export const healthyTargets = (assignment: Buffer): { readonly host: string; readonly port: number }[] =>
+  valuesAt(assignment, 2, 2)
+    .filter((endpoint) => valuesAt<number>(endpoint, 2)[0] === HEALTHY)
+    .map((endpoint) => ({ host: textAt(endpoint, 1, 1, 1, 2), port: valuesAt<number>(endpoint, 1, 1, 1, 3)[0]! }));
+
+/** Reads `filter_chain_match.server_names`. A mesh gateway's last chain leads to the cluster that has the server name. */
+export function clusterFor(listener: Buffer, serverName: string): string {
+  const matches = (name: string): boolean =>
+    name.startsWith('*') ? serverName.endsWith(name.slice(1)) : serverName === name;
+  const chain = valuesAt(listener, 3).find((one) => valuesAt(one, 1, 11).map(String).some(matches));
+  return chain ? textAt(chain, 3, 4, 2, 2) : serverName;
+}
+
 /** Reads a cluster's `eds_cluster_config`. */
 export const needsEndpoints = (cluster: Buffer): boolean => valuesAt(cluster, 3).length > 0;
 
