@@ -1,5 +1,6 @@
 packages:
   - packages/*
+  - packages/nestjs/test/nest-11
   - deploy/examples/shop
 onlyBuiltDependencies:
   - classic-level
@@ -16,7 +17,7 @@ ignoredBuiltDependencies:
 confirmModulesPurge: false
 patchedDependencies:
   # Nest makes the date format of its logger, which is not used here, while it is loaded: 27 ms of an agent's start.
-  '@nestjs/common@11.2.10': packages/tooling/patches/@nestjs__common@11.2.10.patch
+  '@nestjs/common@12.8.0': packages/tooling/patches/@nestjs__common@12.8.0.patch
 # Without shell scripts around them, which take 8 ms of each call.
 preferSymlinkedExecutables: true
 # Otherwise the agent would get the optional parts of Nest that only `packages/nestjs` uses.

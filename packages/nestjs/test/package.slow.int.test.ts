@@ -17,19 +17,25 @@ import { Applications } from './applications';
 const PACKAGE = resolve(__dirname, '..');
 const COMPILER = resolve(PACKAGE, '../../node_modules/typescript/bin/tsc');
 /** What the application in the README uses beside the two packages. */
-const OTHERS = ['common', 'core', 'microservices', 'platform-express', 'terminus'].map((name) => `@nestjs/${name}`);
-OTHERS.push('@grpc/grpc-js', '@grpc/proto-loader', 'croner', 'reflect-metadata', 'rxjs', 'zod');
+const NEST = ['common', 'core', 'microservices', 'platform-express', 'terminus'].map((name) => `@nestjs/${name}`);
+const OTHERS = ['@grpc/grpc-js', '@grpc/proto-loader', 'croner', 'reflect-metadata', 'rxjs', 'zod'];
+/** Each major version of the peer range. Since 12, Nest has only ES modules, which TypeScript requires only with `node20` or later. */
+const VERSIONS = [
+  { major: 11, installedIn: join(__dirname, 'nest-11'), module: 'node16' },
+  { major: 12, installedIn: PACKAGE, module: 'node20' },
+];
 
 const readme = readFileSync(join(PACKAGE, 'README.md'), 'utf8');
 const FILES = [...readme.matchAll(/```ts\n\/\/ (\S+)\n(.*?)```/gs)];
 
-const applications = new Applications();
+let applications: Applications;
 const project = mkdtempSync(join(tmpdir(), 'tribune-nestjs-'));
 let application: ChildProcess;
 
 function link(target: string, name: string): void {
   const path = join(project, 'node_modules', name);
   mkdirSync(dirname(path), { recursive: true });
+  rmSync(path, { force: true });
   symlinkSync(target, path);
 }
 
@@ -50,24 +56,28 @@ function install(name: string, directory: string, ...options: string[]): void {
   execFileSync('tar', ['--extract', '--file', tarball, '--directory', folder, '--strip-components=1']);
 }
 
-beforeAll(async () => {
-  await applications.startAgent();
+beforeAll(() => {
   install('client', copyOfClient(), '--ignore-scripts');
   install('nestjs', PACKAGE);
   for (const name of OTHERS) link(join(PACKAGE, 'node_modules', name), name);
   link(resolve(PACKAGE, '../../node_modules/@types/node'), '@types/node');
   for (const [, name, code] of FILES) writeFileSync(join(project, name!), code!);
 });
-afterAll(async () => {
+beforeEach(async () => {
+  applications = new Applications();
+  await applications.startAgent();
+});
+afterEach(async () => {
   application?.kill('SIGKILL');
   await applications.agent.stop();
-  rmSync(project, { recursive: true });
 });
+afterAll(() => rmSync(project, { recursive: true }));
 
-it('the application in the README works with the published packages', async () => {
+it.each(VERSIONS)("the README's application works with the packages and Nest $major", async (version) => {
+  for (const name of NEST) link(join(version.installedIn, 'node_modules', name), name);
   const decorators = { experimentalDecorators: true, emitDecoratorMetadata: true };
   const compilerOptions = {
-    module: 'node16',
+    module: version.module,
     target: 'es2023',
     strict: true,
     outDir: 'out',

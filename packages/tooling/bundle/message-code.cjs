@@ -75,7 +75,7 @@ function typesOf(service) {
   return found;
 }
 
-/** The generated functions find the types of their fields in `types`, by the position of the field. */
+/** The generated functions find the types of their fields in `types`, by the position of the field, and their constructor in `C`. */
 function codeOfType({ Enum, Type, encoder, decoder, converter }, type, nameOf) {
   if (type instanceof Enum) return `({ values: ${JSON.stringify(type.valuesById)} })`;
   const functions = {
@@ -86,7 +86,7 @@ function codeOfType({ Enum, Type, encoder, decoder, converter }, type, nameOf) {
     toObject: withQuickLongs(converter.toObject(type).toString()),
   };
   const withTypes = (code) =>
-    code.replace(/\btypes\[(\d+)\]/g, (_, i) => `${nameOf(type.fieldsArray[i].resolvedType)}()`);
+    code.replace(/\b(new|instanceof) C\b/g, '$1 this.ctor').replace(/\bnew (types\[\d+\])/g, 'new ($1)').replace(/\btypes\[(\d+)\]/g, (_, i) => `${nameOf(type.fieldsArray[i].resolvedType)}()`);
   return `({${Object.entries(functions)
     .map(([name, code]) => `${name}: ${withTypes(code.toString())}`)
     .join(',\n')}})`;

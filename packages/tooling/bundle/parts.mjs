@@ -9,6 +9,7 @@ const PARTS = {
   age: /^age-encryption$/,
   cloud: /^@tribune\/cloud$/,
   asn1: /^asn1js$/,
+  xml: /^@xmldom\/xmldom$/,
   pprof: /^pprof-format$/,
   'envoy-types': /^\.\/definitions\.json$/,
   reflection: /^(@grpc\/(proto-loader|reflection)|protobufjs(\/ext\/descriptor)?)$/,

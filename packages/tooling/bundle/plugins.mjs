@@ -74,10 +74,7 @@ export const reflection = {
   },
 };
 
-/**
- * Nest reads the types of constructor parameters at run time. esbuild does not keep them, swc does. Nest itself is required, not
- * imported: for each import of a CommonJS module, esbuild makes an object with an accessor for each of its exports.
- */
+/** Nest reads the types of constructor parameters at run time. esbuild does not keep them, swc does. */
 export const decorators = {
   name: 'decorators',
   setup(context) {
@@ -86,12 +83,10 @@ export const decorators = {
       if (!source.includes("from '@nestjs/common'")) return undefined;
       const options = { ...swcOptions, filename: path, sourceMaps: 'inline', module: { type: 'es6' } };
       const { code } = await transform(source, options);
-      return { contents: code.replace(NEST_IMPORT, "const {$1} = require('$2')"), loader: 'js' };
+      return { contents: code, loader: 'js' };
     });
   },
 };
-
-const NEST_IMPORT = /^import \{([\w\s,]+)\} from '(@nestjs\/\w+)'/gm;
 
 /** Puts generated code in the place of the module that reads `.proto` files. */
 export const messages = (protoFolder, folder) => ({

@@ -1,7 +1,7 @@
 import { createHmac } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { systemClock } from '@tribune/platform';
-import { elementsIn, textOf, withRetries, type Environment } from '@tribune/platform/remote';
+import { textsIn, xmlOf, textOf, withRetries, type Environment } from '@tribune/platform/remote';
 import { allPages, urlOf } from '../api';
 import { AZURE_CLOUDS, azureCloud, azureToken } from '../credentials/azure';
 import { contentHeaders, sendWithFile, type Bucket } from './bucket';
@@ -55,8 +55,9 @@ export function azureContainer(settings: AzureContainerSettings, env: Environmen
     delete: async (key) => void (await send('DELETE', urlAt(key.split('/')))).resume(),
     list: (prefix) =>
       allPages(async (marker) => {
-        const xml = await textOf(await send('GET', urlAt([], { restype: 'container', comp: 'list', prefix, marker })));
-        return { rows: elementsIn(xml, 'Name'), next: elementsIn(xml, 'NextMarker')[0] };
+        const response = await send('GET', urlAt([], { restype: 'container', comp: 'list', prefix, marker }));
+        const xml = xmlOf(await textOf(response), 'the listing');
+        return { rows: textsIn(xml, 'Name'), next: textsIn(xml, 'NextMarker')[0] };
       }),
   };
 }

@@ -1,5 +1,5 @@
 import { FORM } from '@tribune/platform/aws';
-import { elementsIn } from '@tribune/platform/remote';
+import { elementsIn, textsIn, xmlOf, type Xml } from '@tribune/platform/remote';
 import { allPages } from '../api';
 import type { Arguments } from '../discovery/query';
 
@@ -7,12 +7,15 @@ import type { Arguments } from '../discovery/query';
 export type AwsApi = (headers: Readonly<Record<string, string>>, body: string) => Promise<string>;
 
 /** An instance has its primary addresses as members of its own, and all others within its network interfaces. */
-const withoutInterfaces = (xml: string): string => xml.replace(/<networkInterfaceSet>.*?<\/networkInterfaceSet>/gs, '');
+const primary = (xml: Xml, name: string): readonly string[] =>
+  elementsIn(xml, name, 'item')
+    .filter(({ parentNode }) => parentNode?.parentNode?.nodeName === 'instancesSet')
+    .map(({ textContent }) => textContent ?? '');
 
-const READERS: Readonly<Record<string, (xml: string) => readonly string[]>> = {
-  private_v4: (xml) => elementsIn(withoutInterfaces(xml), 'privateIpAddress'),
-  public_v4: (xml) => elementsIn(withoutInterfaces(xml), 'ipAddress'),
-  public_v6: (xml) => elementsIn(xml, 'ipv6Address'),
+const READERS: Readonly<Record<string, (xml: Xml) => readonly string[]>> = {
+  private_v4: (xml) => primary(xml, 'privateIpAddress'),
+  public_v4: (xml) => primary(xml, 'ipAddress'),
+  public_v6: (xml) => textsIn(xml, 'ipv6Address'),
 };
 
 export const ADDRESS_TYPES: readonly string[] = Object.keys(READERS);
@@ -31,7 +34,8 @@ export function instanceAddresses(
     'Filter.2.Value.1': 'running',
   };
   return allPages(async (NextToken) => {
-    const xml = await ask(FORM, new URLSearchParams({ ...call, ...(NextToken && { NextToken }) }).toString());
-    return { rows: READERS[addr_type || 'private_v4']!(xml).filter(Boolean), next: elementsIn(xml, 'nextToken')[0] };
+    const text = await ask(FORM, new URLSearchParams({ ...call, ...(NextToken && { NextToken }) }).toString());
+    const xml = xmlOf(text, 'the response of EC2');
+    return { rows: READERS[addr_type || 'private_v4']!(xml).filter(Boolean), next: textsIn(xml, 'nextToken')[0] };
   });
 }

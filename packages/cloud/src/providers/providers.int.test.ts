@@ -37,8 +37,10 @@ describe('aws', () => {
   const instance = (n) => `<item><privateIpAddress>10.0.0.${n}</privateIpAddress><ipAddress>192.0.2.${n}</ipAddress>
     <networkInterfaceSet><item><privateIpAddress>10.9.9.9</privateIpAddress>
     <ipv6AddressesSet><item><ipv6Address>2001:db8::${n}</ipv6Address></item></ipv6AddressesSet></item></networkInterfaceSet></item>`;
+  const pageOf = (n, next) => `<DescribeInstancesResponse><reservationSet><item>
+    <instancesSet>${instance(n)}</instancesSet></item></reservationSet>${next}</DescribeInstancesResponse>`;
   const ec2 = ({ fields }) =>
-    fields.NextToken === 'a&b' ? instance(2) : `${instance(1)}<nextToken>a&amp;b</nextToken>`;
+    fields.NextToken === 'a&b' ? pageOf(2, '') : pageOf(1, '<nextToken>a&amp;b</nextToken>');
 
   test.each([
     ['', ['10.0.0.1', '10.0.0.2']],

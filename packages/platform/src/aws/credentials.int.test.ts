@@ -38,7 +38,7 @@ const sts = createServer((request, response) => {
     const expiry = new Date(Date.now() + lifeMs).toISOString();
     response.statusCode = lifeMs === 0 ? 403 : 200;
     response.end(
-      `<AccessKeyId>${form.RoleArn}</AccessKeyId><SecretAccessKey>x</SecretAccessKey><Expiration>${expiry}</Expiration>`,
+      `<Credentials><AccessKeyId>${form.RoleArn}</AccessKeyId><SecretAccessKey>x</SecretAccessKey><Expiration>${expiry}</Expiration></Credentials>`,
     );
   });
 });

@@ -4,7 +4,7 @@ import type { IncomingMessage } from 'node:http';
 import { textOf } from '../remote/request';
 import { withRetries } from '../remote/retries';
 import type { Temporary } from '../remote/temporary-secrets';
-import { elementsIn } from '../remote/xml-text';
+import { textsIn, xmlOf } from '../remote/xml';
 import { regionalEndpoint } from './partitions';
 import { askAws } from './request';
 import { askSigned, FORM } from './signed-request';
@@ -50,8 +50,8 @@ export async function roleCredentials(
 }
 
 async function issuedIn(response: IncomingMessage): Promise<Temporary<AwsCredentials>> {
-  const xml = await textOf(response);
-  const member = (name: string): string => elementsIn(xml, name)[0] ?? '';
+  const xml = xmlOf(await textOf(response), 'the response of STS');
+  const member = (name: string): string => textsIn(xml, name)[0] ?? '';
   return {
     value: {
       accessKeyId: member('AccessKeyId'),

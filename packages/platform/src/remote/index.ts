@@ -6,4 +6,4 @@ export { askMetadata, type MetadataRequest } from './metadata';
 export { askRemote, jsonOf, textOf, type Environment, type RemoteRequest } from './request';
 export { withRetries } from './retries';
 export { TemporarySecrets, type Temporary } from './temporary-secrets';
-export { decodedXml, elementIn, elementsIn } from './xml-text';
+export { elementsIn, textsIn, xmlOf, type Xml } from './xml';

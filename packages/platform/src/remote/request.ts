@@ -6,7 +6,7 @@ import { sendRequest } from '../http/send-request';
 import { throughGuard } from '../http/through-guard';
 import type { AddressGuard } from '../network/address-guard';
 import { readLimited } from '../network/read-limited';
-import { elementIn } from './xml-text';
+import { textsIn, xmlOf } from './xml';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -47,9 +47,19 @@ export async function askRemote(request: RemoteRequest): Promise<IncomingMessage
   if (status >= 200 && status < 300) return response;
   const text = (await textOf(response)).replace(/\s+/g, ' ');
   const region = response.headers['x-amz-bucket-region'];
-  const reason = (elementIn(text, 'Message') ?? text).slice(0, ERROR_TEXT_MAX);
+  const reason = reasonIn(text).slice(0, ERROR_TEXT_MAX);
   const hint = region ? ` (the bucket is in the region ${String(region)})` : '';
   throw Object.assign(new Error(`${method} ${url.origin}${url.pathname}: ${status} ${reason}${hint}`), { status });
+}
+
+/** Amazon and Azure explain a failure in XML, and other services in any format. */
+function reasonIn(text: string): string {
+  if (!text.trimStart().startsWith('<')) return text;
+  try {
+    return textsIn(xmlOf(text, 'the response'), 'Message')[0] ?? text;
+  } catch {
+    return text;
+  }
 }
 
 export const textOf = async (response: IncomingMessage): Promise<string> =>

@@ -8,6 +8,7 @@ import {
 } from '@grpc/grpc-js';
 import type { PackageDefinition } from '@grpc/proto-loader';
 import type { IConversionOptions } from 'protobufjs';
+import { BufferReader } from 'protobufjs/minimal';
 import type * as FileDescriptors from './file-descriptors';
 import { methodsOf, type MessageType, type ServiceMethod } from './service-methods';
 
@@ -131,6 +132,13 @@ function methodDefinition(service: ServiceName, method: ServiceMethod): MethodDe
   };
 }
 
+/** protobufjs writes a lone surrogate as invalid UTF-8, and refuses to read that. One such text must not end a stream for everybody. */
+class LenientReader extends BufferReader {
+  override stringVerify(): string {
+    return this.string();
+  }
+}
+
 /** @param typeOf the bundle makes a type when it is first used */
 function codecOf(typeOf: () => MessageType) {
   let known: MessageType | undefined;
@@ -141,7 +149,7 @@ function codecOf(typeOf: () => MessageType) {
     },
     deserialize(bytes: Buffer) {
       const type = (known ??= typeOf());
-      return type.toObject(type.decode(bytes), CONVERSION);
+      return type.toObject(type.decode(new LenientReader(bytes)), CONVERSION);
     },
   };
 }

@@ -1,5 +1,5 @@
 import { Enum, Type } from 'protobufjs';
-import { PROTO_ROOT } from './load-service';
+import { loadService, PROTO_ROOT } from './load-service';
 import { methodsOf, type MessageType } from './service-methods';
 
 const { messageCode } = require('../../../tooling/bundle/message-code.cjs');
@@ -53,7 +53,9 @@ test.each([
     ] as const) {
       const bytes = encode(type, sampleOf(type as Type));
       expect(encode(other, sampleOf(type as Type))).toEqual(bytes);
-      expect(other.toObject(other.decode(bytes), OPTIONS)).toEqual(type.toObject(type.decode(bytes), OPTIONS));
+      // A valid message has only one field of each oneof.
+      const valid = type.encode(type.decode(bytes)).finish();
+      expect(other.toObject(other.decode(valid), OPTIONS)).toEqual(type.toObject(type.decode(bytes), OPTIONS));
       expect(other.toObject(other.decode(new Uint8Array()), OPTIONS)).toEqual(
         type.toObject(type.decode(new Uint8Array()), OPTIONS),
       );
@@ -69,3 +71,8 @@ test.each(['0', '4294967295', '4294967296', '9007199254740991', '900719925474099
     expect(response.toObject(response.decode(bytes), OPTIONS)).toMatchObject({ revision });
   },
 );
+
+test('a text with a lone surrogate does not make its message unreadable', () => {
+  const { requestSerialize, requestDeserialize } = loadService('tribune.kv.v1.KV').definition.Get!;
+  expect(requestDeserialize(requestSerialize({ key: 'a\ud800b' })).key).toMatch(/^a\ufffd+b$/);
+});

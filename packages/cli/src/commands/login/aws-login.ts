@@ -10,7 +10,7 @@ import {
   type AwsCredentials,
   type SignatureScope,
 } from '@tribune/platform/aws';
-import { elementIn } from '@tribune/platform/remote';
+import { textsIn, xmlOf } from '@tribune/platform/remote';
 import { CommandError } from '../../errors/command-error';
 import type { AwsFlags } from './aws-flags';
 
@@ -64,7 +64,9 @@ async function detailsRequest(sts: URL, signer: Signer, own: Headers, endpoint: 
   const asked = { method: 'POST', url: sts, headers: { ...signed(sts, query, {}, signer), ...length }, body: query };
   const answer = (await readLimited(await askAws(asked), ANSWER_MAX)).toString();
   const [, kind, name] =
-    /:(user|assumed-role|role)\/(?:.*\/)?([^/]+)$/.exec(roleArn(elementIn(answer, 'Arn') ?? '')) ?? [];
+    /:(user|assumed-role|role)\/(?:.*\/)?([^/]+)$/.exec(
+      roleArn(textsIn(xmlOf(answer, 'the response of STS'), 'Arn')[0] ?? ''),
+    ) ?? [];
   if (name === undefined) throw new CommandError('Error logging in: AWS names neither a role nor a user');
   const standard = iamEndpoint(signer.scope.region);
   const iam = new URL(endpoint || standard.url);

@@ -13,7 +13,7 @@ import {
   type AwsCredentials,
   type AwsRole,
 } from '@tribune/platform/aws';
-import { decodedXml, elementIn, textOf, withRetries } from '@tribune/platform/remote';
+import { textOf, textsIn, withRetries, xmlOf } from '@tribune/platform/remote';
 import { objectUrl, type BucketAddress } from './s3-url';
 import { snapshotNames, type SnapshotStore } from './snapshot-store';
 
@@ -77,11 +77,10 @@ export class S3Store implements SnapshotStore {
         delimiter: '/',
         ...(next !== '' && { 'continuation-token': next }),
       };
-      const xml = await textOf(await this.send('GET', '', { query }));
-      for (const [, key] of xml.matchAll(/<Key>([^<]*)<\/Key>/g))
-        keys.push(decodedXml(key!).slice(this.keyOf('').length));
-      const token = elementIn(xml, 'NextContinuationToken');
-      next = elementIn(xml, 'IsTruncated') === 'false' || !token ? undefined : decodedXml(token);
+      const xml = xmlOf(await textOf(await this.send('GET', '', { query })), 'the listing');
+      for (const key of textsIn(xml, 'Key')) keys.push(key.slice(this.keyOf('').length));
+      const [token] = textsIn(xml, 'NextContinuationToken');
+      next = textsIn(xml, 'IsTruncated')[0] === 'false' || !token ? undefined : token;
     }
     return snapshotNames(keys);
   }

@@ -1,4 +1,4 @@
-import { decodedXml } from '@tribune/platform/remote';
+import { elementsIn, textsIn, xmlOf, type Xml } from '@tribune/platform/remote';
 
 /** A role or user of Amazon's IAM, as its answers name it. */
 export interface AwsEntity {
@@ -8,12 +8,8 @@ export interface AwsEntity {
   readonly account: string;
 }
 
-/** The texts of all elements with this name that contain nothing else. Texts cannot contain `<`. */
-export const textsIn = (xml: string, name: string): readonly string[] =>
-  [...xml.matchAll(new RegExp(`<${name}>([^<]*)</${name}>`, 'g'))].map(([, text]) => decodedXml(text!));
-
 /** Throws unless there is exactly one. */
-export function textIn(xml: string, name: string): string {
+function textIn(xml: Xml, name: string): string {
   const texts = textsIn(xml, name);
   if (texts.length !== 1) throw new Error(`the answer of Amazon has ${texts.length} elements ${name}, expected 1`);
   return texts[0]!;
@@ -37,7 +33,8 @@ export function namedBy(arn: string): {
 }
 
 /** Who has signed a request for `GetCallerIdentity`. */
-export function callerIn(xml: string): AwsEntity {
+export function callerIn(response: string): AwsEntity {
+  const xml = xmlOf(response, 'the response of STS');
   const { name, canonical } = namedBy(textIn(xml, 'Arn'));
   // Behind the colon is the name of a session.
   const [id = ''] = textIn(xml, 'UserId').split(':');
@@ -52,9 +49,9 @@ export interface AwsDetails {
 }
 
 /** What `GetRole` or `GetUser` tells. */
-export function detailsIn(xml: string, type: 'user' | 'role'): AwsDetails {
-  const [, list = ''] = /<Tags>([^]*?)<\/Tags>/.exec(xml) ?? [];
-  const tags = [...list.matchAll(/<member>([^]*?)<\/member>/g)].map(([, member]) => member!);
+export function detailsIn(response: string, type: 'user' | 'role'): AwsDetails {
+  const xml = xmlOf(response, 'the response of IAM');
+  const tags = elementsIn(xml, 'member', 'Tags');
   return {
     arn: textIn(xml, 'Arn'),
     id: textIn(xml, type === 'user' ? 'UserId' : 'RoleId'),
