@@ -3,6 +3,7 @@
 // run sim -- gossip [experiment…]`: gossip pools of up to 10,000 members. `npm run sim -- agents`: whole agents.
 // `npm run sim -- drills`: scripted situations with whole agents. `npm run sim -- discovery`: whole agents against a model of
 // the world. `npm run sim -- mutants`: random faults in the code, which measure the checkers.
+// `npm run sim -- federation`: a primary, a secondary and a peer.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { root, setUp } from './setup.mjs';
@@ -13,10 +14,11 @@ const directory = {
   gossip: 'gossip',
   agents: 'agents',
   discovery: 'agents',
+  federation: 'agents',
   drills: 'agents/drills',
   mutants: 'mutants',
 }[first];
-if (first === 'discovery') rest.push('--discovery');
+if (first === 'discovery' || first === 'federation') rest.push(`--${first}`);
 const hasOwnMain = directory !== undefined;
 const script = join(root, 'packages/simulator/dist', hasOwnMain ? `${directory}/main.js` : 'main.js');
 const argv = ['--max-old-space-size=12000', script, ...(hasOwnMain ? rest : process.argv.slice(2))];

@@ -10,3 +10,14 @@ export function oneOf<T extends string>(names: readonly T[], what: string, given
   if (!name) throw new Error(`${what} ${given} must be one of ${names.join(', ')}`);
   return name;
 }
+
+/** Reads a list with commas, which may be empty. */
+export const someOf = <T extends string>(
+  names: readonly T[],
+  what: string,
+  given: string | undefined,
+): T[] | undefined =>
+  given
+    ?.split(',')
+    .filter(Boolean)
+    .map((name) => oneOf(names, what, name));

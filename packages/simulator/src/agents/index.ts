@@ -9,3 +9,4 @@ export { withFormerFault } from './former-faults';
 export { foundOtherCluster, untilApart } from './two-clusters';
 export { GATEWAY_TOKEN, PIECES_TOKEN } from './divided-agent';
 export { createToken, REPLICATION_TOKEN, withFederation } from './federation/federation';
+export { simulateFederation } from './federation/simulate-federation';

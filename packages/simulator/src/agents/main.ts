@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
-import { integer, oneOf, say } from './arguments';
+import { integer, oneOf, say, someOf } from './arguments';
 import { LAYOUTS } from './cluster';
 import { DISASTER_NAMES } from './disasters';
 import { INCIDENT_NAMES } from './discovery/simulate-discovery';
 import { FAULT_NAMES } from './faults';
+import { EVENT_NAMES } from './federation/simulate-federation';
 import { FORMER_FAULTS, withFormerFault } from './former-faults';
 import { SearchJournal, type Searched } from './journal';
 import { replayOf, simulate, type Run } from './run';
@@ -20,6 +21,8 @@ sim agents --seed 42 [--log]         replays one; --log prints the faults and th
 sim discovery --seeds 100            holds discovery against a model of the world; --first, --seed, --log, --layout and --journal as above
     --seconds 30                     how long the cluster is left alone at first
     --incidents outage,restore       these in this order, of: ${INCIDENT_NAMES.join(', ')}
+sim federation --seeds 100           the same for a primary, a secondary and a peer
+    --events rebuilt-primary         these in this order, of: ${EVENT_NAMES.join(', ')}
 sim agents --calibrate all           puts former faults back, and searches each in --seeds 10, of: ${Object.keys(FORMER_FAULTS).join(', ')}
 `;
 
@@ -33,6 +36,8 @@ const OPTIONS = {
   faults: text,
   discovery: { type: 'boolean' },
   incidents: text,
+  federation: { type: 'boolean' },
+  events: text,
   calibrate: text,
   journal: text,
   log: { type: 'boolean' },
@@ -52,15 +57,13 @@ async function main(): Promise<void> {
   if (count === undefined) return void process.stdout.write(USAGE);
   const first = integer('seed', values.seed ?? values.first) ?? 1;
   const faults = values.faults?.split(',').map((name) => oneOf(NAMES, 'fault', name));
-  const incidents = values.incidents
-    ?.split(',')
-    .filter(Boolean)
-    .map((name) => oneOf(INCIDENT_NAMES, 'incident', name));
   const shared = {
     seconds: integer('seconds', values.seconds),
     layout: values.layout === undefined ? undefined : oneOf(LAYOUTS, 'layout', values.layout),
     faults,
-    incidents,
+    incidents: someOf(INCIDENT_NAMES, 'incident', values.incidents),
+    events: someOf(EVENT_NAMES, 'event', values.events),
+    isFederation: values.federation,
     isDiscovery: values.discovery,
     print: values.log ? say : undefined,
   };

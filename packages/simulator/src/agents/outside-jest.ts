@@ -16,6 +16,7 @@ export const {
   REPLICATION_TOKEN,
   simulateAgents,
   simulateDiscovery,
+  simulateFederation,
   runDrill,
   resourcesOf,
   withFormerFault,

@@ -1,8 +1,14 @@
 import * as discovery from './discovery/simulate-discovery';
+import * as federation from './federation/simulate-federation';
 import * as agents from './simulate-agents';
 
-/** A seed of `sim agents`, or one of `sim discovery`. */
-export type Run = agents.AgentsRun & discovery.DiscoveryRun & { readonly isDiscovery?: boolean | undefined };
+/** A seed of `sim agents`, `sim discovery` or `sim federation`. */
+export type Run = agents.AgentsRun &
+  discovery.DiscoveryRun &
+  federation.FederationRun & {
+    readonly isDiscovery?: boolean | undefined;
+    readonly isFederation?: boolean | undefined;
+  };
 
 /** A fault that Tribune has had, and how to put it back. */
 export interface FormerFault extends Omit<Run, 'seed' | 'print'> {
@@ -12,7 +18,12 @@ export interface FormerFault extends Omit<Run, 'seed' | 'print'> {
   readonly shows: RegExp;
 }
 
-export const simulate = (run: Run): Promise<Pick<agents.AgentsResult, 'problems' | 'trace'>> =>
-  run.isDiscovery ? discovery.simulateDiscovery(run) : agents.simulateAgents(run);
+export function simulate(run: Run): Promise<Pick<agents.AgentsResult, 'problems' | 'trace'>> {
+  if (run.isFederation) return federation.simulateFederation(run);
+  return run.isDiscovery ? discovery.simulateDiscovery(run) : agents.simulateAgents(run);
+}
 
-export const replayOf = (run: Run): string => (run.isDiscovery ? discovery : agents).replayOf(run);
+export function replayOf(run: Run): string {
+  if (run.isFederation) return federation.replayOf(run);
+  return (run.isDiscovery ? discovery : agents).replayOf(run);
+}

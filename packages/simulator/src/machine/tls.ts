@@ -170,6 +170,8 @@ function connect(owner: SimProcess, options: ConnectionOptions): TlsSocket {
   const { servername = '', rejectUnauthorized = true, checkServerIdentity: checkName = checkServerIdentity } = options;
   const raw = (options.socket as TcpSocket | undefined) ?? new TcpSocket(owner).connect(options.port!, options.host!);
   const socket = new TlsSocket(owner, raw);
+  // What is written before the end of the handshake waits for it.
+  socket.cork();
   socket.greet({ servername, protocols: options.ALPNProtocols as string[] });
   socket.expect(({ chain, protocols, wantsCertificate }) => {
     socket.alpnProtocol = protocols?.[0] ?? false;
@@ -181,6 +183,7 @@ function connect(owner: SimProcess, options: ConnectionOptions): TlsSocket {
     if (error) [socket.authorized, socket.authorizationError] = [false, error.message];
     if (error && rejectUnauthorized) return void socket.destroy(error);
     socket.greet({ chain: wantsCertificate ? (cert as string | undefined) : undefined });
+    socket.uncork();
     socket.emit('secureConnect');
   });
   return socket;

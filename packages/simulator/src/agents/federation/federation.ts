@@ -32,6 +32,8 @@ export interface FederationOptions extends Omit<ClusterOptions, 'hasTls' | 'isIp
   readonly secondaryAcl?: object;
   /** The peer is started. @default true */
   readonly hasPeer?: boolean;
+  /** @default one combined server */
+  readonly peer?: Partial<ClusterOptions>;
 }
 
 /**
@@ -55,7 +57,7 @@ export class Federation {
     this.authority = this.newAuthority();
     this.primary = this.place(1);
     this.secondary = this.place(2);
-    this.peer = this.place(PEER_SITE, { servers: 1, clientAgents: 0, layout: 'combined' });
+    this.peer = this.place(PEER_SITE, { servers: 1, clientAgents: 0, layout: 'combined', ...options.peer });
   }
 
   async start(): Promise<void> {

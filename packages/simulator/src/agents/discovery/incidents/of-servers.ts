@@ -58,7 +58,7 @@ const isolatedLeader: Incident = async (world, cluster) => {
 };
 
 /** A server that was cut off takes all others for failed, and can spread that rumor. */
-function mayFailAll(world: World, { clientAgents }: Cluster): void {
+export function mayFailAll(world: World, { clientAgents }: Cluster): void {
   for (const { name } of clientAgents) {
     const { state } = world.node(name);
     state.add({ values: ['failed'], fromMs: world.nowMs });

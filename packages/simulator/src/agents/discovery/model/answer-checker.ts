@@ -43,6 +43,8 @@ export class AnswerChecker {
   constructor(
     private readonly disturbances: Disturbances,
     private readonly instances: readonly InstanceModel[],
+    /** A read that is no default read may lag by this time. */
+    private readonly lagMs: number = BOUNDS.copy,
   ) {}
 
   /** @param request from when the request was sent until its response arrived */
@@ -90,7 +92,7 @@ export class AnswerChecker {
   /** The moments whose state an answer may show. A disturbed copy can lag, but not behind the reader's earlier answers. */
   private spanOf(reader: Reader, request: Span): Span {
     if (reader.consistency === 'default') return request;
-    const span = { ...request, fromMs: request.fromMs - BOUNDS.copy };
+    const span = { ...request, fromMs: request.fromMs - this.lagMs };
     if (this.disturbances.isCalm(span, reader.agent)) this.currentMs.set(reader, span.fromMs);
     return { ...request, fromMs: this.currentMs.get(reader) ?? 0 };
   }

@@ -21,3 +21,13 @@ export const BOUNDS = {
   /** The same from the end of an outage or a partition. */
   recovery: 45_000,
 } as const;
+
+/** The same between datacenters, from "How soon a change arrives" in `docs/guides/datacenters.md`. */
+export const WAN_BOUNDS = {
+  /** From a change to the other datacenters' copies, imports, DNS and failover queries. */
+  copy: 3_000,
+  /** From a revocation to a secondary whose replication is broken: `acl.token_ttl`. */
+  revocation: 30_000,
+  /** From the end of a fault until these bounds apply again. */
+  recovery: 90_000,
+} as const;

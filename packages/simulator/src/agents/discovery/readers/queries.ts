@@ -25,7 +25,7 @@ export const foundIn = (rows: readonly HealthRow[]): Found[] =>
 const usableIn = (rows: readonly HealthRow[]): Found[] =>
   foundIn(rows.filter(({ Checks }) => Checks.every(({ Status }) => Status !== 'critical')));
 
-function overHttp<T>(service: string, selection: Selection, path: string, read: (body: T) => Found[]): Query[] {
+export function overHttp<T>(service: string, selection: Selection, path: string, read: (body: T) => Found[]): Query[] {
   return ['', '&stale', '&cached'].map((mode) => ({
     ...{ via: `HTTP ${path}${mode}`, services: [service], selection, consistency: mode ? 'stored' : 'default' },
     async ask(clients, agent, token) {
@@ -58,7 +58,7 @@ export function httpQueries(service: string, namespace: string): Query[] {
   ];
 }
 
-function overGrpc(service: string, selection: Selection, method: string, fields: object): Query[] {
+export function overGrpc(service: string, selection: Selection, method: string, fields: object): Query[] {
   return ['LINEARIZABLE', 'STALE'].map((mode) => ({
     ...{ via: `gRPC ${method} ${service} ${mode}`, services: [service], selection },
     consistency: mode === 'STALE' ? 'stale' : 'default',
@@ -82,7 +82,7 @@ function foundInRecord(record: DnsRecord): Found[] {
   return [{ address: Buffer.from(record.data.target.slice(0, 8), 'hex').join('.'), weight: record.data.weight }];
 }
 
-const overDns = (service: string, type: 'A' | 'SRV', name: string): Query => ({
+export const overDns = (service: string, type: 'A' | 'SRV', name: string): Query => ({
   ...{ via: `DNS ${type} ${name}`, services: [service], selection: 'usable', consistency: 'stored' },
   async ask(clients, agent) {
     const { code, records } = await clients.lookUp(agent, { type, name }, true);

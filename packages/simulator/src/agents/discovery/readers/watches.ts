@@ -15,10 +15,10 @@ export interface Watch extends Pick<InstanceReader, 'via' | 'services' | 'select
 }
 
 /** Checks the copy when it changes, which may be too early, and also while it does not, which may be too late. */
-export function keepWatching(world: World, agent: Agent, watch: Watch): void {
+export function keepWatching(world: World, agent: Agent, watch: Watch, checker = world.checker): void {
   const reader: InstanceReader = { ...watch, agent: agent.name, consistency: 'stale' };
   let copy: Answer = 'no response';
-  const see = (answer: Answer): void => world.report(world.checker.check(reader, world.since(), (copy = answer)));
+  const see = (answer: Answer): void => world.report(checker.check(reader, world.since(), (copy = answer)));
   world.repeat(async () => {
     see(await watch.follow(world, agent, see));
     await world.pause(1_000);

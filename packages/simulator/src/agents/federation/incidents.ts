@@ -1,0 +1,134 @@
+import { restoreOf } from '../backups';
+import type { Cluster } from '../cluster';
+import { disturbServers, isolate, restart } from '../discovery/incidents/incident';
+import { mayFailAll } from '../discovery/incidents/of-servers';
+import { BOUNDS, WAN_BOUNDS } from '../discovery/model';
+import { accessorOf } from '../provision';
+import { TOKENS } from '../settings';
+import type { Copy } from './copies';
+import { REPLICATION_TOKEN } from './federation';
+import type { Path, Worlds } from './worlds';
+
+type Incident = (worlds: Worlds, copies: readonly Copy[]) => Promise<unknown>;
+type Strike = (worlds: Worlds, cluster: Cluster, copies: readonly Copy[]) => Promise<unknown>;
+
+const ROLES = ['primary', 'secondary', 'peer'] as const;
+/** Several tokens lose their permissions in this time, and are used for longer than their TTL afterwards. */
+const BROKEN_MS = 3 * WAN_BOUNDS.revocation;
+
+/** Suspends the bounds within a cluster, and on its paths to the others. */
+const ofServers =
+  (strike: Strike): Strike =>
+  (worlds, cluster, copies) =>
+    worlds.disturb(worlds.pathsOf(cluster), () =>
+      disturbServers(worlds.of(cluster), BOUNDS.recovery, () => strike(worlds, cluster, copies)),
+    );
+
+const partitioned: Strike = (worlds, cluster) =>
+  worlds.disturb(worlds.pathsOf(cluster), async () => {
+    const { federation, primary: world } = worlds;
+    const links = federation.clusters.filter((one) => one !== cluster).map((one) => federation.link(cluster, one));
+    for (const link of links) link.isCut = true;
+    await world.pause(3_000, world.timeline.pick([20_000, 200_000]));
+    for (const link of links) link.isCut = false;
+  });
+
+const restarted = ofServers(async ({ primary: world }, { servers }) => {
+  for (const server of servers) await world.pause(2_000, 4_000).then(() => restart(server));
+});
+
+const crashed = ofServers(async ({ primary: world }, { servers }) => {
+  for (const { machine } of servers) machine.losePower();
+  await world.pause(5_000, 60_000);
+  for (const server of servers) server.start();
+});
+
+/** One server loses its own cluster, while the other datacenters still reach it. */
+const split = ofServers((worlds, cluster) => {
+  const world = worlds.of(cluster);
+  mayFailAll(world, cluster);
+  return isolate(cluster, world.timeline.pick(cluster.servers), () => world.pause(10_000, 50_000));
+});
+
+/** Answers along these paths can go back to a backup. The secondary's copies follow a restore of the primary exactly. */
+const pathsBack = (worlds: Worlds, cluster: Cluster): readonly Path[] =>
+  cluster === worlds.federation.primary ? ['forwarding', 'peering'] : worlds.pathsOf(cluster);
+
+/** Saves a snapshot, and changes the cluster's originals afterwards. Returns what restores it. */
+async function backUp(worlds: Worlds, cluster: Cluster, copies: readonly Copy[]): Promise<() => Promise<unknown>> {
+  const { text } = await cluster.insist({ path: '/snapshot', token: TOKENS.operator, encoding: 'latin1' });
+  const undos = await Promise.all(copies.filter((one) => one.original.source === cluster).map((one) => one.change()));
+  for (const copy of copies) if (copy.original.reader === cluster) await copy.changeAndRest();
+  await worlds.primary.pause(5_000, 20_000);
+  return () =>
+    worlds.blank(pathsBack(worlds, cluster), () => {
+      const restored = cluster.insist(restoreOf(Buffer.from(text, 'latin1')), cluster.servers[0]);
+      return Promise.all([restored, ...undos.map((undo) => undo(restored))]);
+    });
+}
+
+const restored = ofServers(async (worlds, cluster, copies) => (await backUp(worlds, cluster, copies))());
+
+/** The servers start empty, and get the backup only after a while. The others must keep their copies meanwhile. */
+const rebuilt = ofServers(async (worlds, cluster, copies) => {
+  const restore = await backUp(worlds, cluster, copies);
+  await worlds.blank(pathsBack(worlds, cluster), async () => {
+    await startEmpty(cluster);
+    await worlds.primary.pause(20_000, 70_000);
+    await restore();
+  });
+});
+
+export async function startEmpty(cluster: Cluster): Promise<void> {
+  for (const { machine } of cluster.servers) machine.replaceDisk();
+  await cluster.timeline.sleep(cluster.timeline.between(500, 15_000));
+  for (const server of cluster.servers) server.start();
+  await cluster.leader();
+}
+
+/** Gives the secondary's servers this replication token. */
+async function setReplicationToken({ federation: { secondary } }: Worlds, Token: string): Promise<void> {
+  for (const server of secondary.servers) await secondary.json(server, 'PUT /agent/token/replication', { Token });
+}
+
+/** Replication is broken by `act`, and repaired by the configured token. */
+const withoutReplication =
+  (act: (worlds: Worlds) => Promise<unknown>, repair?: (worlds: Worlds) => Promise<unknown>): Incident =>
+  async (worlds) => {
+    const { primary, options } = worlds.federation;
+    if (!primary.hasAcls) return;
+    await worlds.disturb(['replication'], async () => {
+      await act(worlds);
+      await worlds.primary.pause(BROKEN_MS);
+      await repair?.(worlds);
+      await setReplicationToken(worlds, options.replicationToken ?? REPLICATION_TOKEN);
+    });
+  };
+
+const AccessorID = accessorOf(REPLICATION_TOKEN);
+
+const deletedToken = withoutReplication(
+  async (worlds) => {
+    await setReplicationToken(worlds, REPLICATION_TOKEN);
+    await worlds.primary.insist({ line: `DELETE /acl/token/${AccessorID}`, token: TOKENS.operator });
+  },
+  ({ primary }) => {
+    const body = { AccessorID, SecretID: REPLICATION_TOKEN, Policies: [{ Name: 'replication' }] };
+    return primary.insist({ line: 'PUT /acl/token', body, token: TOKENS.operator });
+  },
+);
+
+const STRIKES = { partitioned, restarted, crashed, split, restored, rebuilt };
+
+export const INCIDENTS: Readonly<Record<string, Incident>> = {
+  'deleted-token': deletedToken,
+  'missing-token': withoutReplication((worlds) => setReplicationToken(worlds, '')),
+  ...Object.fromEntries(
+    Object.entries(STRIKES).flatMap(([name, strike]) =>
+      ROLES.map((role): [string, Incident] => [
+        `${name}-${role}`,
+        (worlds, copies) => strike(worlds, worlds.federation[role], copies),
+      ]),
+    ),
+  ),
+};

@@ -1,0 +1,3 @@
+import type { Federation } from './federation';
+
+export const PROCEDURES: Readonly<Record<string, (federation: Federation) => Promise<void>>> = {};

@@ -1,0 +1,121 @@
+import { messageOf } from '@tribune/platform';
+import { isApartSeed, type ClusterOptions } from '../cluster';
+import { WAN_BOUNDS } from '../discovery/model';
+import { TOKENS } from '../settings';
+import { copiesOf, KEY_REPLICATION, type Copy } from './copies';
+import { withFederation, type Federation, type FederationOptions } from './federation';
+import { INCIDENTS } from './incidents';
+import { PROCEDURES } from './procedures';
+import { directionsOf, prepareFailover, readServices, runApplications } from './remote-services';
+import { createSubjects, deleteToken, useToken } from './revocations';
+import { Worlds } from './worlds';
+
+export const EVENT_NAMES: readonly string[] = Object.keys({ ...INCIDENTS, ...PROCEDURES });
+
+const INCIDENTS_PER_RUN = 2;
+/** The agents of all clusters have their tokens, certificates and nodes by then. */
+const SETTLING_MS = 15_000;
+
+export interface FederationRun extends Pick<ClusterOptions, 'seed' | 'print' | 'layout'> {
+  /** How long the clusters are left alone at first. @default 35 */
+  readonly seconds?: number | undefined;
+  /** Incidents in their order, and at most one procedure, which ends the run. @default as the seed chooses */
+  readonly events?: readonly string[] | undefined;
+  /** Only such a finding ends the run. @default any */
+  readonly shows?: RegExp;
+}
+
+export interface FederationResult {
+  /** The first promise that was broken, followed by the command that replays the run. */
+  readonly problems: readonly string[];
+  readonly trace?: string;
+  readonly certainAnswers?: number;
+}
+
+/** Runs a primary, a secondary and a peer, and holds what each says about the others against the model of what is true. */
+export async function simulateFederation(run: FederationRun): Promise<FederationResult> {
+  try {
+    return await withFederation(optionsOf(run), async (federation) => {
+      const { timeline } = federation;
+      await timeline.sleep(SETTLING_MS);
+      const events = run.events ?? eventsOf(federation);
+      const worlds = new Worlds(federation, run.shows);
+      worlds.primary.spawn(async () => disturb(worlds, await inhabit(worlds), { ...run, events }));
+      await new Promise((resolve) => worlds.primary.ended.addEventListener('abort', resolve));
+      if (worlds.finding !== undefined) throw new Error(worlds.finding);
+      await conclude(federation, events);
+      return { problems: [], trace: timeline.digest, certainAnswers: worlds.certainAnswers };
+    });
+  } catch (error) {
+    return { problems: [messageOf(error), replayOf(run)] };
+  }
+}
+
+export function replayOf({ seed, seconds, events, layout }: FederationRun): string {
+  const given = Object.entries({ seconds, events: events?.join(), layout }).filter(([, value]) => value !== undefined);
+  return `replay: npm run sim -- federation --seed ${seed}${given.map((one) => ` --${one.join('=')}`).join('')} --log`;
+}
+
+/** The divisors have no common factor, so the seeds have every combination. */
+function optionsOf({
+  seed,
+  print,
+  layout = isApartSeed(seed) ? 'apart' : 'combined',
+}: FederationRun): FederationOptions {
+  return {
+    ...{ seed, print, layout, secondarySettings: KEY_REPLICATION },
+    // Mesh gateways connect only servers whose components share a process.
+    hasGateways: seed % 3 === 0 && layout === 'combined',
+    replicatesTokens: seed % 2 === 1,
+    isBare: seed % 7 === 0,
+    // The initial management token also works in a primary that has started empty.
+    ...(seed % 5 === 1 && { replicationToken: TOKENS.operator }),
+    peer: { clientAgents: 1 },
+  };
+}
+
+const eventsOf = ({ timeline }: Federation): readonly string[] => [
+  ...Array.from({ length: INCIDENTS_PER_RUN }, () => timeline.pick(Object.keys(INCIDENTS))),
+  timeline.pick(Object.keys(PROCEDURES)),
+];
+
+async function inhabit(worlds: Worlds): Promise<readonly Copy[]> {
+  const { clusters, primary } = worlds.federation;
+  const [copies, directions] = [copiesOf(worlds), directionsOf(worlds)];
+  for (const cluster of clusters) await runApplications(worlds, cluster);
+  for (const direction of directions) await prepareFailover(worlds, direction);
+  for (const copy of copies) await copy.change();
+  const subjects = primary.hasAcls ? await createSubjects(worlds) : [];
+  await worlds.primary.pause(WAN_BOUNDS.copy);
+  for (const direction of directions) readServices(worlds, direction);
+  for (const copy of copies) copy.follow();
+  for (const subject of subjects) useToken(worlds, subject);
+  if (primary.hasAcls) worlds.primary.repeat(() => deleteToken(worlds));
+  return copies;
+}
+
+async function disturb(
+  worlds: Worlds,
+  copies: readonly Copy[],
+  { seconds = 35, events = [] }: FederationRun,
+): Promise<void> {
+  const { primary: world } = worlds;
+  await world.pause(1_000 * seconds);
+  for (const name of events.filter((one) => one in INCIDENTS)) {
+    world.timeline.log('fault', `${name} begins`);
+    await INCIDENTS[name]!(worlds, copies);
+    world.timeline.log('fault', `${name} is over`);
+    await world.until(() => worlds.isCalm);
+    await world.pause(20_000);
+  }
+  world.end();
+}
+
+async function conclude(federation: Federation, events: readonly string[]): Promise<void> {
+  const name = events.find((one) => one in PROCEDURES);
+  if (name === undefined) return;
+  federation.timeline.log('fault', `${name} begins`);
+  await PROCEDURES[name]!(federation).catch((error: unknown) => {
+    throw new Error(`${name}: ${messageOf(error)}`, { cause: error });
+  });
+}
