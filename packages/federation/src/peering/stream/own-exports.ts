@@ -1,4 +1,4 @@
-import { exportsOf, resolvedExports } from '@tribune/config-entry';
+import { exportsOf, resolvedExports, type Entries } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import { ExportedMesh } from '@tribune/mesh';
 import type { Clock } from '@tribune/platform';
@@ -26,7 +26,11 @@ export function namedExports(
   peer: StoredName,
   services: readonly StoredName[] = [],
 ): readonly StoredName[] {
-  const all = resolvedExports(new StoredEntries(tables), partitionOfName(peer), services);
+  return exportedIn(new StoredEntries(tables), peer, services);
+}
+
+function exportedIn(entries: Entries, peer: StoredName, services: readonly StoredName[]): readonly StoredName[] {
+  const all = resolvedExports(entries, partitionOfName(peer), services);
   return all.filter(({ Consumers }) => Consumers.Peers?.includes(localName(peer))).map(({ Service }) => Service);
 }
 
@@ -86,7 +90,9 @@ export class Exporter {
           ...{ TrustDomain: trustDomain, RootPEMs: roots.map(withNewline), ExportedPartition: partition },
         }),
       );
-    const names = namedExports(tables, this.peer, hasWildcard(tables, partition) ? allServices(mesh) : []);
+    // Entries are read only through `mesh`, which records what to watch.
+    const { entries } = mesh.configuration;
+    const names = exportedIn(entries, this.peer, exportsAll(entries, partition) ? allServices(mesh) : []);
     const watch = names.map((name) => `service/${name.toLowerCase()}`);
     for (const name of names) {
       const index = serviceIndex(tables, name, { connect: false, checks: true });
@@ -95,7 +101,7 @@ export class Exporter {
         return PEER_RESOURCES.ExportedService.encode({ Nodes: instances.map(exportedInstance) });
       });
     }
-    const changesAfterMs = this.untrustedMs(tables, before.size === 0);
+    const changesAfterMs = this.untrustedMs(mesh, before.size === 0);
     if (trustDomain !== '' && changesAfterMs === 0) this.addMesh(mesh, names, trustDomain, keep);
     keep('ExportedServiceList', 'exported-service-list', [names.join('\n')], () =>
       PEER_RESOURCES.ExportedServiceList.encode({ Services: names.map(exportedName) }),
@@ -108,8 +114,8 @@ export class Exporter {
   }
 
   /** For how long proxies of the peer would be refused; undefined as long as its authorities are unknown. */
-  private untrustedMs(tables: ReadTables, isFirst: boolean): number | undefined {
-    if (!tables.entries.get(PEER_MESH, this.peer)) return undefined;
+  private untrustedMs({ configuration }: ExportedMesh, isFirst: boolean): number | undefined {
+    if (!configuration.row(PEER_MESH, this.peer)) return undefined;
     const nowMs = this.clock.monotonicMs();
     this.trustedMs ??= isFirst ? nowMs - TRUST_MS : nowMs;
     return Math.max(0, this.trustedMs + TRUST_MS - nowMs);
@@ -157,7 +163,10 @@ export class Exporter {
 const isTooLarge = ({ length }: Buffer): boolean => length > RESOURCE_BYTES_MAX;
 
 export const hasWildcard = (tables: ReadTables, partition: string): boolean =>
-  (exportsOf(new StoredEntries(tables), partition)?.Services ?? []).some(({ Name }) => isWildcard(Name));
+  exportsAll(new StoredEntries(tables), partition);
+
+const exportsAll = (entries: Entries, partition: string): boolean =>
+  (exportsOf(entries, partition)?.Services ?? []).some(({ Name }) => isWildcard(Name));
 
 /** Those of the catalog, and those that only entries define. */
 const allServices = (mesh: ExportedMesh): readonly StoredName[] => [

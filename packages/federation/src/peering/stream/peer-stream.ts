@@ -11,8 +11,8 @@ import { PeerSession, type HeardResource, type OwnResource, type Role, type Sent
 const TICK_MS = 1_000;
 /** Between two looks at what has changed: a service with many instances changes often, and is sent as a whole. */
 const EXPORT_PAUSE_MS = 200;
-/** Addresses of servers are no rows. */
-const EXPORT_MS_MAX = 15_000;
+/** No row says which servers vote, so their addresses are polled. */
+const SERVERS_MS = 15_000;
 /** For the other side to read that the peering is deleted. */
 const FAREWELL_MS = 2_000;
 
@@ -41,6 +41,7 @@ export class PeerStream {
   private readonly closing = new AbortController();
   private readonly imports = new Imports();
   private readonly session: PeerSession;
+  private exported: readonly OwnResource[] = [];
   private isDeleted = false;
   private isAnswered = false;
 
@@ -55,10 +56,11 @@ export class PeerStream {
 
   /** Until the stream ends. Rejects if it fails. */
   async run(): Promise<StreamEnd> {
+    const unfollow = this.followRestores();
     try {
       this.send(this.session.begin());
       void this.beat();
-      void this.export();
+      for (const loop of [this.export(), this.pollServers()]) loop.catch((error: Error) => this.abandon(error));
       for (;;) {
         const message = await this.messages.next();
         if (!message) return this.isTold ? 'deleted' : 'ended';
@@ -70,6 +72,7 @@ export class PeerStream {
       if (this.isTold) return 'deleted';
       throw error;
     } finally {
+      unfollow();
       this.closing.abort();
     }
   }
@@ -136,20 +139,45 @@ export class PeerStream {
   private async export(): Promise<void> {
     const { clock, exports, servers } = this.ports;
     const { signal } = this.closing;
-    try {
-      while (!signal.aborted && !this.isDeleted) {
-        const further = await servers();
-        const { resources, watch, changesAfterMs = EXPORT_MS_MAX } = exports();
-        const changed = this.change(watch, Math.min(changesAfterMs, EXPORT_MS_MAX));
-        this.send(this.session.export([...further, ...resources]));
-        // A peer that reads slowly gets fewer changes, not more and more of them later.
-        if (this.call.writableNeedDrain) await once(this.call, 'drain', { signal });
-        await sleep(clock, EXPORT_PAUSE_MS, signal);
-        await changed;
-      }
-    } catch (error) {
-      if (!signal.aborted) this.fail(error as Error);
+    while (!signal.aborted && !this.isDeleted) {
+      const further = await servers();
+      const { resources, watch, changesAfterMs = Infinity } = exports();
+      const changed = this.change(watch, changesAfterMs);
+      this.exported = resources;
+      this.publish(further);
+      // A peer that reads slowly gets fewer changes, not more and more of them later.
+      if (this.call.writableNeedDrain) await once(this.call, 'drain', { signal });
+      await sleep(clock, EXPORT_PAUSE_MS, signal);
+      await changed;
     }
+  }
+
+  private async pollServers(): Promise<void> {
+    const { clock, servers } = this.ports;
+    const { signal } = this.closing;
+    for (;;) {
+      await sleep(clock, SERVERS_MS, signal);
+      if (signal.aborted || this.isDeleted) return;
+      this.publish(await servers());
+    }
+  }
+
+  private publish(servers: readonly OwnResource[]): void {
+    this.send(this.session.export([...servers, ...this.exported]));
+  }
+
+  /** The other side sends each resource once, so only a new stream replaces the imports that a backup has brought. */
+  private followRestores(): () => void {
+    const { view } = this.ports;
+    const { floor } = view.tables.indexes;
+    const check = (): void => {
+      if (view.tables.indexes.floor !== floor) this.abandon(new Error('a backup was restored here'));
+    };
+    return view.follow(check, ['indexes']);
+  }
+
+  private abandon(problem: Error): void {
+    if (!this.closing.signal.aborted) this.fail(problem);
   }
 
   /** Resolves after the next change of these rows, or after this time. */
