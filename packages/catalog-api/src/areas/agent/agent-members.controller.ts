@@ -100,7 +100,9 @@ export class AgentMembersController {
     const partition = this.namedPartition(call) ?? this.ownPartition;
     if (partition !== this.ownPartition && !this.options.server) throw this.notHere('remove node in', partition);
     const node = call.qualifyNode(call.tail, { partition, namespace: DEFAULT_NAME });
-    const result = await this.membership.forceLeave(poolOf(call), node, call.query.has('prune'));
+    // As in Consul, `wan` needs no value here.
+    const pool = call.query.has('wan') ? 'wan' : 'lan';
+    const result = await this.membership.forceLeave(pool, node, call.query.has('prune'));
     if (result === 'unknown') throw serverError(`agent: No node found with name '${call.tail}'`);
     return empty(200);
   }
