@@ -26,6 +26,7 @@ import { createReplica, TokenUseReport } from '@tribune/replica';
 import { type Tenant } from '@tribune/tenancy';
 import type { CompositionInput } from '../composition/composition';
 import { heldAccess } from '../access/held-access';
+import type * as TokenFinderModule from '../access/token-finder';
 import { InlineComponent } from '../components/component';
 import { trustIssued } from '../enrolment/trust-issued';
 import { settingsAt, withPiecesToken } from '../composition/piece-channel';
@@ -153,6 +154,7 @@ export function catalogApiElsewhere(input: CompositionInput): CatalogPiece {
     sessionsFor: (token, sender, tenant) => connectSessions({ ...settings, token, sender, tenant }),
     close: () => client.close(),
   };
+  let finder: TokenFinderModule.TokenFinder | undefined;
   const portOf = ([first]: CompositionInput['config']['http']): number => (first && 'port' in first ? first.port : 0);
   return {
     components: [],
@@ -165,10 +167,14 @@ export function catalogApiElsewhere(input: CompositionInput): CatalogPiece {
       // Each end closes the other one, and needs no further care.
       pipeline(connection, other, connection, () => undefined);
     },
-    // It looks for the tokens of its own requests.
-    findToken: () => undefined,
+    findToken(secret) {
+      if (config.primaryDatacenter === config.datacenter) return undefined;
+      const { TokenFinder } = require('../access/token-finder') as typeof TokenFinderModule;
+      return (finder ??= new TokenFinder(() => openTunnel(settings, ports.clock))).find(secret);
+    },
     listening: () => ({ http: portOf(config.http), https: portOf(config.https), grpc: portOf(config.grpc) }),
     close() {
+      finder?.close();
       client.close();
     },
   };

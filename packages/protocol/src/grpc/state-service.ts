@@ -46,6 +46,8 @@ export interface StateServiceCollaborators {
   readonly api: () => StateApi;
   /** For servers that forward: answers `noLeader` unless this server leads. */
   readonly leaderOnly: () => StateApi;
+  /** For the writes of front ends that have a server's certificate, or need none. @default `api` */
+  readonly ofComponents?: () => StateApi;
   readonly logger: Logger;
 }
 
@@ -57,9 +59,10 @@ export class StateService {
 
   constructor(private readonly collaborators: StateServiceCollaborators) {}
 
-  implementation(): Service {
+  implementation(forWrites = this.collaborators.ofComponents): Service {
     return {
-      propose: (call) => this.serve(call, (api) => this.propose(call, api)),
+      propose: (call) =>
+        this.serve(call, (api) => this.propose(call, forWrites && !isForwarded(call) ? forWrites() : api)),
       feed: (call) => this.serve(call, (api) => void this.feed(call, api)),
       readFence: unary(async (_, call) => wire.fenceToWire(await this.apiFor(call).readFence())),
       readFences: (call) => this.serve(call, () => this.readFences(call)),
@@ -95,7 +98,7 @@ export class StateService {
   /** For agents without a server's certificate: they cannot change the group of servers, nor call in the name of a server. */
   forAgents(): UntypedServiceImplementation {
     const denied = refused('tribune.state.v1.State', FOR_SERVERS);
-    const allowed = Object.entries(this.implementation()).map(([method, handle]) => {
+    const allowed = Object.entries(this.implementation(this.collaborators.api)).map(([method, handle]) => {
       const deny = denied[method] as Handler;
       const checked = (call: AnyCall, callback: unknown): void =>
         (isForwarded(call) ? deny : (handle as Handler))(call, callback);

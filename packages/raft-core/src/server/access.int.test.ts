@@ -233,8 +233,16 @@ describe('three servers that deny by default', () => {
         kind: 'done',
         ok: true,
       });
-      await write(follower().state, { type: 'entry-delete', kind, name: 'a' }, secret);
+      // A `catalog-api` that runs apart sends them over gRPC.
+      expect(await write(client, { type: 'entry-delete', kind, name: 'a' }, secret)).toEqual({
+        kind: 'done',
+        ok: true,
+      });
     }
+    const forged = encodeCommand({ type: 'entry-set', kind: 'connect-ca', name: 'a', value: '{}' });
+    expect(await client.propose(forged, MANAGEMENT, ORIGIN)).toMatchObject({
+      reason: expect.stringContaining('only servers'),
+    });
   });
 
   it('work together with the tokens of another datacenter after its backup was restored', async () => {

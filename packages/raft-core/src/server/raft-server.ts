@@ -50,7 +50,13 @@ import { ServerLimits } from './server-limits';
 import { serverJournal, waitUntilApplied } from './server-journal';
 import type { ServerStanding } from './server-standing';
 import { countDatacenters } from './stats';
-import { LeaderOnlyBinding, RemoteStateBinding, StateBinding, type StateBindingParts } from './state-binding';
+import {
+  ComponentBinding,
+  LeaderOnlyBinding,
+  RemoteStateBinding,
+  StateBinding,
+  type StateBindingParts,
+} from './state-binding';
 
 export interface RaftServer extends Startable, ServerStanding {
   /** In-process binding. Throws SERVER_NOT_STARTED before `start`. */
@@ -438,12 +444,14 @@ class Server implements RaftServer {
   private stateService(parts: StateBindingParts): StateService {
     const remote = new RemoteStateBinding(parts);
     const leaderOnly = new LeaderOnlyBinding(parts);
+    const ofComponents = new ComponentBinding(parts);
     const requireStarted = (binding: StateApi): StateApi => {
       if (this.serving) return binding;
       throw unavailable('the server is starting or stopping');
     };
     return new StateService({
       api: () => requireStarted(remote),
+      ofComponents: () => requireStarted(ofComponents),
       leaderOnly: () => requireStarted(leaderOnly),
       logger: this.collaborators.logger.child('state'),
     });

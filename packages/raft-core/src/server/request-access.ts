@@ -2,6 +2,7 @@ import {
   AccessError,
   GATEWAY_GRANT,
   enforce,
+  serverSecret,
   tokenDirectory,
   vetCommand,
   visibleResults,
@@ -37,14 +38,19 @@ export class RequestAccess {
     return tokenDirectory(this.control);
   }
 
+  /** Whether this is the token with which servers make their own writes. Without ACLs, any token is. */
+  isOfServers(token: string): boolean {
+    return !this.control.isEnabled || isSameSecret(token, serverSecret(this.view.tables) ?? '');
+  }
+
   /** Waits for a token that this datacenter does not have yet. Undefined if there is nothing to wait for. */
   lookUp(token: string): Promise<void> | undefined {
     if (!this.findToken || token === '' || !this.control.isEnabled) return undefined;
     try {
       this.control.resolve(token);
       return undefined;
-    } catch {
-      return this.findToken(token);
+    } catch (error) {
+      return error instanceof AccessError && error.code === 'DENIED' ? undefined : this.findToken(token);
     }
   }
 

@@ -322,6 +322,14 @@ export class RemoteStateBinding extends StateBinding {
   }
 }
 
+/** For processes that have a server's certificate, such as a `catalog-api` that runs apart and replicates. */
+export class ComponentBinding extends StateBinding {
+  override propose(command: Uint8Array, token: string, origin: Origin): Promise<ProposeResult> {
+    this.parts.requests.count++;
+    return this.parts.proposer.propose(new Write(command, { token, origin }, 'client', true));
+  }
+}
+
 /** For servers that forward to this one as their leader: never forwards again. */
 export class LeaderOnlyBinding extends StateBinding {
   override propose(command: Uint8Array, token: string, origin: Origin): Promise<ProposeResult> {

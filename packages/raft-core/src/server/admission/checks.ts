@@ -87,10 +87,12 @@ export const TOO_MANY = refused('too many pending writes', true);
 const NOT_YET = refused('not possible before all servers have been upgraded to this version', false);
 
 /** Other processes can send anything, and only some commands are for them. */
-function sender(write: Write): Finding {
+function sender(write: Write, { access }: CheckParts): Finding {
   const { source } = write;
   if (!write.isNew || source === 'leader' || source === 'process') return undefined;
-  const proposal = checkedProposal(write.bytes, write.by.origin, source);
+  let proposal = checkedProposal(write.bytes, write.by.origin, source);
+  if ('problem' in proposal && write.mayBeComponent && access.isOfServers(write.by.token ?? ''))
+    proposal = checkedProposal(write.bytes, write.by.origin, 'server');
   if ('problem' in proposal) return refused(proposal.problem, false);
   write.command = proposal.command;
   return undefined;

@@ -39,6 +39,8 @@ export class Write {
     public bytes: Uint8Array,
     readonly by: Proponent,
     readonly source: Source,
+    /** The other process could be a server, by its certificate. */
+    readonly mayBeComponent = false,
   ) {}
 
   get command(): Command {
