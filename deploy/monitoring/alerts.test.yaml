@@ -99,3 +99,17 @@ tests:
             exp_annotations:
               summary: 1 nodes of t have no health-runner
               description: The command "tribune operator components" shows the state and the version of each component.
+
+  - name: a primary that has started empty
+    interval: 30s
+    input_series:
+      - { series: 'tribune_replication_paused{job="t", instance="a", source="dc1"}', values: "1x10" }
+      - { series: 'tribune_replication_paused{job="t", instance="a", source="dc3/app/"}', values: "0x10" }
+    alert_rule_test:
+      - alertname: TribuneReplicationPaused
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: t, source: dc1 }
+            exp_annotations:
+              summary: t has paused replication from dc1, which has become another cluster
+              description: Restore the source's backup. See "Losing the primary" in docs/guides/datacenters.md.

@@ -130,6 +130,14 @@ groups:
           summary: "{{ $labels.job }} is {{ $value | humanizeDuration }} behind {{ $labels.source }}"
           description: GET /v1/internal/replication tells why. See "Replication lag" in docs/guides/datacenters.md.
 
+      - alert: TribuneReplicationPaused
+        expr: max by (job, source) (tribune_replication_paused) == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.job }} has paused replication from {{ $labels.source }}, which has become another cluster"
+          description: Restore the source's backup. See "Losing the primary" in docs/guides/datacenters.md.
+
       - alert: TribuneDiskNearlyFull
         expr: tribune_raft_disk_free_bytes < 2 * tribune_raft_disk_required_bytes
         for: 1m

@@ -130,3 +130,7 @@ export { tokenDirectory } from './resolution/token-directory';
 export { withRecoveryToken } from './resolution/recovery-token';
 export { TokenResolver, type ResolverOptions } from './resolution/token-resolver';
 export { GATEWAY_GRANT } from './resolution/gateway-grant';
+export { entryKey, policySet } from './resolution/policy-set';
+
+export { distrustIn, type Distrust } from './copies/distrust';
+export { fingerprintOf, FINGERPRINTS_MAX, verdictOn, type CopyVerdict } from './copies/fingerprint';

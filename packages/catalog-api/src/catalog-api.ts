@@ -4,7 +4,16 @@ import type { INestApplicationContext } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { sleep, type Startable, type Telemetry } from '@tribune/platform';
 import { unavailable, type PeerCalls, type ServedExchange } from '@tribune/protocol';
-import { Datacenters, PeerAcceptor, Peers, PeerStreams, SingleTasks, TokenLookup } from '@tribune/federation';
+import {
+  CopyReview,
+  Datacenters,
+  PeerAcceptor,
+  Peers,
+  PeerStreams,
+  PrimaryDatacenter,
+  SingleTasks,
+  TokenLookup,
+} from '@tribune/federation';
 import { ClientLimits } from '@tribune/client-limits';
 import { askedState, RequestBudget, TenancySwitch } from '@tribune/replica';
 import { Parking } from './http/answers/parking';
@@ -110,9 +119,13 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
       await context.get(CoordinateSender).start();
       if (!options.server) await context.get(WatcherAnswers).start();
       await context.get(SingleTasks).start();
+      const hasAclCopies = options.server && collaborators.access?.isEnabled && !context.get(PrimaryDatacenter).isHere;
+      if (hasAclCopies) await context.get(CopyReview).start();
     },
     async stop() {
-      const background = [SingleTasks, CoordinateSender, WatcherAnswers].map((part) => context?.get(part).stop());
+      const background = [SingleTasks, CopyReview, CoordinateSender, WatcherAnswers].map((part) =>
+        context?.get(part).stop(),
+      );
       // Without a leader, what they have asked takes seconds.
       await Promise.race([Promise.all(background), sleep(given.clock, BACKGROUND_MS)]);
       context?.get(LastHour).stop();

@@ -45,3 +45,8 @@ export { FROM_PRIMARY, type PrimaryStatus } from './replication/primary/status';
 export { statusNamed, type ReplicationStatus } from './replication/status-record';
 export { SinglePass } from './replication/kv/single-pass';
 export { nameIn, ruleId, type ReplicationRule } from './replication/kv/rule';
+export { CopyComparison } from './replication/acl/copy-comparison';
+export { CopyReview } from './replication/acl/copy-review';
+export { CopyTrust } from './replication/acl/copy-trust';
+export { TokenCopier } from './replication/acl/token-copier';
+export { ReplicationPaused, Source } from './replication/source/source';

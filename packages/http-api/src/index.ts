@@ -101,7 +101,7 @@ export { namespaceRecord, partitionRecord, quotaRecord, type GivenNamespace } fr
 export { overrideRequest, type OverrideRequest } from './requests/override';
 export { tokenRequest, establishRequest, introduction } from './requests/peering';
 export { serviceQuery, preparedQuery, type PreparedQuery, type ServiceQuery } from './requests/query';
-export { keyRuleRequest } from './requests/replication';
+export { fingerprintsRequest, keyRuleRequest } from './requests/replication';
 export { newSession, sessionRecord, sessionRequest, type SessionRequest } from './records/session';
 export { formatGoDuration, goDurationProblem, parseGoDuration } from './text/go-duration';
 export { quoteGo } from './text/quote-go';

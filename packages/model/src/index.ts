@@ -109,7 +109,14 @@ export {
   type PeerService,
 } from './peering';
 export { ownTrust, recognizedPeers, type Trust } from './trust';
-export { CHANGE_TIMES, COPIED_KEYS, REPLICATION_STATUS, SYNCED_KEYS } from './replication';
+export {
+  ACL_CONFIRMATION,
+  ACL_DISTRUST,
+  CHANGE_TIMES,
+  COPIED_KEYS,
+  REPLICATION_STATUS,
+  SYNCED_KEYS,
+} from './replication';
 export { PREPARED_QUERY } from './prepared-query';
 export {
   CHOSEN_ADDRESSES,

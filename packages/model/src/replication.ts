@@ -11,3 +11,9 @@ export const SYNCED_KEYS = 'synced-keys';
 
 /** Entries of this kind tell how far something has been copied from another datacenter. Their value is JSON. */
 export const REPLICATION_STATUS = 'replication-status';
+
+/** In a secondary datacenter, this entry holds the time at which the primary last confirmed the copies of its ACL objects. */
+export const ACL_CONFIRMATION = { kind: REPLICATION_STATUS, name: unscoped('acl/confirmation') } as const;
+
+/** This entry exists only while some of these copies must not be used. */
+export const ACL_DISTRUST = { kind: REPLICATION_STATUS, name: unscoped('acl/distrust') } as const;

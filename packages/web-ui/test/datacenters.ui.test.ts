@@ -1,10 +1,13 @@
+import { eventually } from '@tribune/testkit';
 import { Servers } from './harness/servers';
 import { TestBrowser } from './harness/test-browser';
 
 let both: readonly Servers[];
 let browser: TestBrowser;
 beforeAll(async () => {
-  both = (['dc1', 'dc2'] as const).map((datacenter) => new Servers({ count: 1, datacenter }));
+  both = (['dc1', 'dc2'] as const).map(
+    (datacenter) => new Servers({ count: 1, datacenter, hcl: 'primary_datacenter = "dc1"' }),
+  );
   for (const servers of both) await servers.leader();
   await both[0]!.joinWan(both[1]!);
   browser = await TestBrowser.launch();
@@ -32,4 +35,22 @@ test('the datacenter menu leads to the same place in another datacenter, which i
   await page.locator('[data-row]', { hasText: 'later' }).waitFor();
   // It would be registered at the agent that serves the page.
   expect(await page.getByRole('button', { name: 'Register a service' }).count()).toBe(0);
+});
+
+test('the overview says that replication is paused, until an operator resumes it', async () => {
+  const [former, secondary] = both as [Servers, Servers];
+  const status = async () => (await fetch(`${secondary.url(0)}/v1/internal/replication`)).json();
+  await eventually('the first replication', async () => Boolean((await status())[0]?.LastSuccess));
+  await former.close();
+  const empty = new Servers({ count: 1 });
+  both = [empty, secondary];
+  await empty.leader();
+  await empty.joinWan(secondary);
+  const page = await (await browser.window()).newPage();
+  await page.goto(`${secondary.url(0)}/ui/dc2/overview`);
+  const alert = page.getByRole('alert').filter({ hasText: 'Replication is paused. dc1 has become another cluster' });
+  await alert.waitFor({ timeout: 60_000 });
+  const resumed = await fetch(`${secondary.url(0)}/v1/operator/replication/resume/dc1`, { method: 'PUT' });
+  expect(await resumed.json()).toBe(true);
+  await alert.waitFor({ state: 'detached', timeout: 30_000 });
 });

@@ -56,6 +56,21 @@ async function addServer({ lab }, number, settings, datacenter) {
   return host;
 }
 
+async function addSecondary(cluster, prometheus) {
+  await cluster.first.run('cd certificates; tribune tls cert create -server -dc=dc2');
+  const settings = {
+    bootstrap_expect: 1,
+    primary_datacenter: 'dc1',
+    retry_join_wan: [cluster.first.address],
+    client_addr: '0.0.0.0',
+    acl: { enable_token_replication: true, tokens: { replication: MANAGEMENT_TOKEN } },
+  };
+  const secondary = await addServer(cluster, 4, settings, 'dc2');
+  await prometheus.scrape(`${secondary.address}:8500`, { job: 'dc2', __scheme__: 'http' });
+  await prints(secondary, 'curl -s http://127.0.0.1:8500/v1/acl/replication', /"ReplicatedTokenIndex":[1-9]/);
+  return secondary;
+}
+
 const scheduleSnapshots = ({ servers }) =>
   Promise.all(servers.map((server) => server.write('/etc/tribune.d/snapshots.json', SNAPSHOTS)));
 
@@ -120,18 +135,7 @@ situation(
   ],
   async (cluster, prometheus) => {
     const { first, servers, web } = cluster;
-    await first.run('cd certificates; tribune tls cert create -server -dc=dc2');
-    const acl = { enable_token_replication: true, tokens: { replication: MANAGEMENT_TOKEN } };
-    const settings = {
-      bootstrap_expect: 1,
-      primary_datacenter: 'dc1',
-      retry_join_wan: [first.address],
-      client_addr: '0.0.0.0',
-      acl,
-    };
-    const secondary = await addServer(cluster, 4, settings, 'dc2');
-    await prometheus.scrape(`${secondary.address}:8500`, { job: 'dc2', __scheme__: 'http' });
-    await prints(secondary, 'curl -s http://127.0.0.1:8500/v1/acl/replication', /"ReplicatedTokenIndex":[1-9]/);
+    const secondary = await addSecondary(cluster, prometheus);
     await secondary.run(dropping(8300));
     await first.run('tribune operator autopilot set-config -cleanup-dead-servers=false');
     await servers[2].cutLink();
@@ -142,6 +146,12 @@ situation(
   },
   delayFailures,
 );
+
+situation('the servers of the primary start empty', ['TribuneReplicationPaused'], async (cluster, prometheus) => {
+  await addSecondary(cluster, prometheus);
+  for (const server of cluster.servers) await server.run('systemctl stop tribune; rm -r /var/lib/tribune/*');
+  await Promise.all(cluster.servers.map((server) => server.run('systemctl start tribune')));
+});
 
 const IN_THE_PAST =
   'LD_PRELOAD=/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1 FAKETIME=-62h DONT_FAKE_MONOTONIC=1';

@@ -4,9 +4,17 @@ import { hasTenants, namespaceOf, type Delta, type EntryRow, type ReadTables, ty
 import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
 import { unknownToken } from '../access-error';
 import { UNLIMITED, type Authorizer } from '../authorizer';
+import { requireTrusted } from '../copies/distrust';
 import type { AuthorizerOptions } from '../decisions/create-authorizer';
 import type { AccessControl, Grant, Place, TokenUse } from '../grant';
-import { ACL_KINDS, ANONYMOUS_ACCESSOR, ANONYMOUS_SECRET, BOOTSTRAP_SETTING, SERVER_TOKEN_SETTING } from '../kinds';
+import {
+  ACL_KINDS,
+  ANONYMOUS_ACCESSOR,
+  ANONYMOUS_SECRET,
+  BOOTSTRAP_SETTING,
+  isDistrust,
+  SERVER_TOKEN_SETTING,
+} from '../kinds';
 import { AccessorIndex } from '../objects/accessor-index';
 import { authMethodNamed, methodOfToken } from '../objects/auth-methods';
 import { secretName } from '../objects/hash';
@@ -259,6 +267,7 @@ export class TokenResolver implements AccessControl {
     // A secondary datacenter can have copied the token from its primary without having its tenant.
     if (!namespaceOf(tables, tenant)) throw unknownToken();
     const rules = this.rules.of(tables, token);
+    if (this.options.isSecondary) requireTrusted(tables, row, rules);
     const changedAt = Math.max(row.modifyIndex, rules.changedAt);
     const { AccessorID: accessor, SecretID: secret, Description: description, Local: isLocal } = token;
     const facts = { accessor, description, secret, name: row.name, tenant, expiresMs, isLocal, changedAt };
@@ -293,6 +302,7 @@ export class TokenResolver implements AccessControl {
     else if (kind === ACL_KINDS.authMethod && delta.op === 'delete') this.grants.endAll();
     else if (kind === ACL_KINDS.policy || kind === ACL_KINDS.role || kind === NAMESPACE)
       this.rules.changed(entryKey(kind, name));
+    else if (isDistrust(delta.row)) this.grants.endAll();
     else if (kind === TENANCY.kind) {
       this.grants.endAll();
       this.rules.endAll();

@@ -153,8 +153,10 @@ export interface CatalogApiOptions {
   readonly dataDir?: string;
   /** A replica belongs to no node, and `nodeName` only names it. @default false */
   readonly isReplica?: boolean;
-  /** `acl.down_policy`, as the answers about tokens show it. */
+  /** `acl.down_policy` */
   readonly downPolicy: string;
+  /** How long a secondary trusts its copies of ACL objects without a confirmation. @default 30000 */
+  readonly aclCopyTtlMs?: number;
   /** `acl.enable_token_replication`. @default false */
   readonly replicatesTokens?: boolean;
   /** `kv_replication`. @default none */

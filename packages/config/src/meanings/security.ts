@@ -7,8 +7,11 @@ export const securityTopics: readonly Topic[] = [
       'acl.enabled': 'Enables [access control](../concepts/acls.md). Set it on all agents.',
       'acl.default_policy': '`allow` or `deny` for requests that no rule matches.',
       'acl.down_policy':
-        'What a client agent does with a token while no server responds: `extend-cache` and `async-cache` use its last known permissions, `allow` and `deny` decide for all.',
-      'acl.token_ttl': "How long at most a client agent caches a token's permissions for `/v1/agent`.",
+        'What a client agent does with a token while no server responds: `extend-cache` and `async-cache` use its last known permissions, `allow` and `deny` decide for all. It also applies to a [secondary without its primary](../guides/datacenters.md#revocation).',
+      'acl.token_ttl':
+        "How long at most a client agent caches a token's permissions for `/v1/agent`, and a secondary [trusts its copies](../guides/datacenters.md#revocation).",
+      'acl.policy_ttl': 'Takes the place of `acl.token_ttl` for the copies of a secondary, if it is shorter.',
+      'acl.role_ttl': 'The same, unless it is zero.',
       'acl.enable_key_list_policy': 'Requires the `list` permission, not only `read`, to list a prefix.',
       'acl.enable_service_envoy_overrides':
         'Accepts [Lua, Wasm and raw Envoy JSON](../concepts/security.md#code-and-configuration-for-envoy) without `mesh:write`.',

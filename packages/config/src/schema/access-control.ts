@@ -3,8 +3,6 @@ import { group, ignored, retired } from './field';
 import { ENTERPRISE, GONE } from './unsupported-fields';
 import type { GivenAgent } from './agent-fields';
 
-const CACHED_WITH_TOKENS = 'policies and roles are cached only with their tokens, for acl.token_ttl';
-
 /** Access control lists, with the names that the keys had before Consul 1.4 and 1.11. */
 export const accessControlFields = {
   acl: group({
@@ -16,8 +14,8 @@ export const accessControlFields = {
     enable_token_persistence: bool(false),
     enable_token_replication: bool(false),
     token_ttl: duration('30s'),
-    policy_ttl: ignored(duration('30s'), CACHED_WITH_TOKENS),
-    role_ttl: ignored(duration('0s'), CACHED_WITH_TOKENS),
+    policy_ttl: duration('30s'),
+    role_ttl: duration('0s'),
     tokens: group({
       initial_management: secret(),
       agent: secret(),

@@ -67,5 +67,16 @@ export function unsupportedWarnings(given: DecodedAgent): readonly string[] {
     if (support.kind !== 'ignored' || support.isOff(value)) continue;
     ignored.set(support.why, [...(ignored.get(support.why) ?? []), path.join('.')]);
   }
+  const ttls = ignoredTtls(given);
+  if (ttls.length > 0) ignored.set(CACHED_WITH_TOKENS, ttls);
   return [...ignored].map(([why, keys]) => `${keys.join(', ')}: ignored, ${why}`);
+}
+
+const CACHED_WITH_TOKENS = 'policies and roles are cached only with their tokens, for acl.token_ttl';
+
+/** Only the servers of a secondary datacenter have copies of policies and roles. */
+function ignoredTtls({ server, datacenter, primary_datacenter, acl }: DecodedAgent): string[] {
+  if (server && !['', datacenter.toLowerCase()].includes(primary_datacenter.toLowerCase())) return [];
+  const keys = ['policy_ttl', 'role_ttl'] as const;
+  return keys.filter((key) => acl[key] !== agentFields.acl.fields[key].default).map((key) => `acl.${key}`);
 }

@@ -1,5 +1,6 @@
 import { messageOf, Metrics, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
 import {
+  lineageOf,
   permissionDeniedReason,
   type FeedEvent,
   type FeedStream,
@@ -18,6 +19,8 @@ const HOLD_MS = 7_000;
 /** For the first rows. While some arrive, there is no other limit: there can be many, and the way can be long. */
 const FILL_MS_MAX = 24 * 3_600_000;
 
+const OTHER_HISTORY = 'the other datacenter was restored or replaced, or the token has other permissions there';
+
 /** The keys of one datacenter. */
 export interface KeyStore {
   readonly datacenter: string;
@@ -29,8 +32,12 @@ export interface KeyStore {
 /** The state of another datacenter: a copy of the rows that are read, and writes. */
 export class RemoteState {
   readonly view: FeedView;
+  /** The other side has refused the token. */
+  isDenied = false;
   private problem = 'no server can be reached';
-  private isDenied = false;
+  /** All rows belong to this history: one cluster, one restore, and one set of permissions. */
+  private history: string | undefined;
+  private hasOtherHistory = false;
   private readonly writes: Writes;
 
   constructor(
@@ -46,6 +53,11 @@ export class RemoteState {
       { topics: 'on-demand', requireTimeoutMs: FILL_MS_MAX },
       { ...ports, state, metrics: new Metrics() },
     );
+  }
+
+  /** The cluster whose rows these are. Its ID is empty before its first leader has stored one, and up to 0.2.0. */
+  get lineage(): ReturnType<typeof lineageOf> {
+    return lineageOf(this.history ?? '');
   }
 
   /**
@@ -89,7 +101,7 @@ export class RemoteState {
   }
 
   /** Waits until the copy has everything that was written before this call. */
-  private async catchUp(): Promise<void> {
+  async catchUp(): Promise<void> {
     const fence = await this.client.readFence();
     if (fence.kind === 'noLeader') throw new Error('the other datacenter has no leader');
     await this.view.atLeast(fence.revision);
@@ -98,6 +110,7 @@ export class RemoteState {
   /** Rejects when the other side refuses the token, or cannot be reached for some time. */
   private async interruption(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
+      if (this.hasOtherHistory) throw new Error(OTHER_HISTORY);
       if (this.isDenied || this.view.disconnectedMs > SILENCE_MS_MAX) throw new Error(this.problem);
       await sleep(this.ports.clock, CHECK_MS, signal);
     }
@@ -118,10 +131,21 @@ export class RemoteState {
 
   private async *observed(stream: FeedStream): AsyncGenerator<FeedEvent> {
     try {
-      yield* stream;
+      let history = '';
+      for await (const event of stream) {
+        if (event.kind === 'progress') this.requireHistory((history = event.history ?? history));
+        yield event;
+      }
     } catch (error) {
       throw this.failed(error);
     }
+  }
+
+  /** Rows become visible with a progress event, so those of another history never do. */
+  private requireHistory(history: string): void {
+    this.history ??= history;
+    this.hasOtherHistory ||= history !== this.history;
+    if (this.hasOtherHistory) throw new Error(OTHER_HISTORY);
   }
 
   private failed(error: unknown): unknown {

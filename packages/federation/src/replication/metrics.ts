@@ -2,6 +2,11 @@ import type { Metrics } from '@tribune/platform';
 
 export type ReplicationMetrics = ReturnType<typeof replicationMetrics>;
 
+interface Progress {
+  readonly lagSeconds: number;
+  readonly isPaused: boolean;
+}
+
 /** Of the server that copies; others have no values. `source`: where from, a datacenter and for keys also their prefix. */
 export function replicationMetrics(metrics: Metrics) {
   const lag = metrics.gauge(
@@ -13,20 +18,27 @@ export function replicationMetrics(metrics: Metrics) {
     'source',
   ]);
   const failures = metrics.counter('tribune_replication_failures_total', 'Interruptions of replication', ['source']);
-  const readers = new Map<string, () => number>();
+  const paused = metrics.gauge('tribune_replication_paused', '1 while the source is another cluster than before', [
+    'source',
+  ]);
+  const readers = new Map<string, () => Progress>();
   const collect = (): void => {
-    for (const [source, read] of readers) lag.set({ source }, read());
+    for (const [source, read] of readers) {
+      const { lagSeconds, isPaused } = read();
+      lag.set({ source }, lagSeconds);
+      paused.set({ source }, Number(isPaused));
+    }
   };
-  Object.assign(lag, { collect });
+  for (const gauge of [lag, paused]) Object.assign(gauge, { collect });
   return {
     wrote: (source: string, count: number) => writes.inc({ source }, count),
     failed: (source: string) => failures.inc({ source }),
-    /** `read` returns the lag in seconds, until the result is called. */
-    follow(source: string, read: () => number): () => void {
+    /** The gauges show what `read` returns, until the result is called. */
+    follow(source: string, read: () => Progress): () => void {
       readers.set(source, read);
       return () => {
         readers.delete(source);
-        lag.remove({ source });
+        for (const gauge of [lag, paused]) gauge.remove({ source });
       };
     },
   };

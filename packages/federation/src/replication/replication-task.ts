@@ -1,9 +1,11 @@
 import { eventLoopTurns, messageOf, sleep, SLICE_MS, type Clock, type Logger, type Random } from '@tribune/platform';
 import type { SingleTask } from './single-tasks';
 import type { ReplicationMetrics } from './metrics';
+import { ReplicationPaused, type Source } from './source/source';
 import type { ReplicationStatus, StatusRecord } from './status-record';
 
 export interface ReplicationPorts<S extends ReplicationStatus> {
+  readonly origin: Source;
   readonly status: StatusRecord<S>;
   readonly metrics: ReplicationMetrics;
   readonly clock: Clock;
@@ -32,16 +34,19 @@ export abstract class ReplicationTask<S extends ReplicationStatus> implements Si
   protected abstract connect(signal: AbortSignal): Promise<void>;
 
   async run(signal: AbortSignal): Promise<void> {
-    const { clock, random, logger, metrics, status } = this.ports;
+    const { clock, random, logger, metrics, status, origin } = this.ports;
     this.currentAtMs = clock.monotonicMs() - status.ageMs;
     this.failure = '';
-    const unfollow = metrics.follow(this.source, () => (clock.monotonicMs() - this.currentAtMs) / 1_000);
+    const unfollow = metrics.follow(this.source, () => ({
+      lagSeconds: (clock.monotonicMs() - this.currentAtMs) / 1_000,
+      isPaused: origin.isPaused,
+    }));
     logger.info('replication started', { source: this.source });
     for (let delayMs = RETRY_MS_MIN; !signal.aborted; delayMs = Math.min(RETRY_MS_MAX, delayMs * 2)) {
       const startedMs = clock.monotonicMs();
-      await this.connect(signal).catch((error: unknown) => this.failed(messageOf(error)));
+      await this.connect(signal).catch((error: unknown) => (signal.aborted ? undefined : this.failed(error)));
       if (clock.monotonicMs() - startedMs > 2 * RETRY_MS_MAX) delayMs = RETRY_MS_MIN;
-      await sleep(clock, delayMs * (0.5 + random.next()), signal);
+      await sleep(clock, delayMs * (0.5 + random.next()), signal, (wake) => origin.follow(wake));
     }
     unfollow();
   }
@@ -70,11 +75,14 @@ export abstract class ReplicationTask<S extends ReplicationStatus> implements Si
     await status.succeeded(details);
   }
 
-  private async failed(reason: string): Promise<void> {
+  private async failed(error: unknown): Promise<void> {
+    const reason = messageOf(error);
     const { logger, metrics, status } = this.ports;
     metrics.failed(this.source);
     // Once for each reason, not for each attempt.
-    if (reason !== this.failure) logger.warn('replication failed, retrying', { source: this.source, reason });
+    if (reason !== this.failure && error instanceof ReplicationPaused)
+      logger.error('replication is paused', { source: this.source, reason });
+    else if (reason !== this.failure) logger.warn('replication failed, retrying', { source: this.source, reason });
     this.failure = reason;
     await status.failed(reason);
   }

@@ -9,6 +9,7 @@ import { IntermediateAuthority } from './primary/intermediate-authority';
 import { PrimaryReplication, type PrimaryReplicationCollaborators } from './primary/primary-replication';
 import { FROM_PRIMARY, nothingFrom } from './primary/status';
 import type { SingleTask } from './single-tasks';
+import { Source } from './source/source';
 import { StatusRecord } from './status-record';
 
 export interface ReplicationOptions {
@@ -23,8 +24,8 @@ export interface ReplicationOptions {
   readonly connect: boolean;
 }
 
-type Ports = Omit<PrimaryReplicationCollaborators, 'status'> &
-  Omit<KeyReplicationCollaborators, 'status' | 'copied'> & { readonly datacenters: Datacenters };
+type Ports = Omit<PrimaryReplicationCollaborators, 'status' | 'origin'> &
+  Omit<KeyReplicationCollaborators, 'status' | 'origin' | 'copied'> & { readonly datacenters: Datacenters };
 
 /** What one server of a datacenter copies from others. */
 export function replicationTasks(
@@ -37,12 +38,13 @@ export function replicationTasks(
   const tokens = replicatesTokens ? 'all' : 'known';
   const fromPrimary = (): SingleTask => {
     const status = new StatusRecord(FROM_PRIMARY, nothingFrom(primaryDatacenter), ports);
-    return new PrimaryReplication({ primaryDatacenter, hasAccessControl, tokens }, { ...ports, status });
+    const origin = new Source(primaryDatacenter, ports);
+    return new PrimaryReplication({ primaryDatacenter, hasAccessControl, tokens }, { ...ports, status, origin });
   };
   const ofKeys = (rule: ReplicationRule): SingleTask => {
     const initial = { source: ruleName(rule), index: 0, isDryRun: rule.dryRun };
     const status = new StatusRecord<KeyStatus>(`kv/${ruleId(rule)}`, initial, ports);
-    return new KeyReplication(datacenter, rule, { ...ports, status, copied });
+    return new KeyReplication(datacenter, rule, { ...ports, status, copied, origin: new Source(rule.source, ports) });
   };
   return [
     new ChangeTimesTask(ports),

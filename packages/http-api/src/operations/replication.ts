@@ -1,7 +1,7 @@
 import { schema } from '../description/json-schema';
 import { serviceHealthRecord } from '../records/health';
 import { json, operations } from '../description/operation';
-import { keyRuleRequest } from '../requests/replication';
+import { fingerprintsRequest, keyRuleRequest } from '../requests/replication';
 
 const federationState = schema.object({
   Datacenter: schema.string,
@@ -27,9 +27,27 @@ export const replication = operations(COMMON, {
           LastSuccess: schema.nullable(schema.string),
           LastError: schema.nullable(schema.string),
           LastErrorMessage: schema.string,
+          Paused: schema.boolean,
         }),
       ),
     ),
+  },
+  'PUT /v1/operator/replication/resume/{datacenter}': {
+    hasHistory: false,
+    tenancy: 'none',
+    summary:
+      'Accepts the cluster that has replaced a source of replication. False if replication from it is not paused',
+    needs: ['acl:write'],
+    query: ['dc'],
+    answer: json(schema.boolean),
+  },
+  'POST /v1/internal/acl/compare': {
+    hasHistory: false,
+    tenancy: 'none',
+    summary: 'Tells a secondary whether each of at most 1,024 copies is `current`, `changed` or `missing` here',
+    query: ['dc'],
+    body: json(fingerprintsRequest.schema()),
+    answer: json(schema.list(schema.string)),
   },
   'GET /v1/internal/federation-states': {
     summary: 'Where the mesh gateways of all datacenters are, and since when that is known',

@@ -9,3 +9,5 @@ export const keyRuleRequest = record('KeyRule', {
   Conflict: preset(text, 'newest'),
   DryRun: bool,
 });
+
+export const fingerprintsRequest = list(record('Fingerprint', { Kind: text, ID: text, Version: text }));

@@ -31,6 +31,7 @@ describe('configuration that Consul accepts', () => {
       ],
     ],
     ['primary_datacenter = "dc0"', []],
+    ['server = true primary_datacenter = "dc0" acl { policy_ttl = "5s" }', []],
     [
       'acl { policy_ttl = "1m" role_ttl = "1m" }',
       [

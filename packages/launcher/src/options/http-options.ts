@@ -29,6 +29,7 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
     dataDir: config.keys.data_dir || undefined,
     isReplica: config.pieces.role === 'replica',
     downPolicy: config.accessControl.downPolicy,
+    aclCopyTtlMs: Math.min(config.keys.acl.token_ttl, config.keys.acl.policy_ttl, config.keys.acl.role_ttl || Infinity),
     replicatesTokens: config.accessControl.replicateTokens,
     keyRules: config.kvReplication,
     copy: worker,

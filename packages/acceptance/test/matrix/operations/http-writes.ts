@@ -65,6 +65,7 @@ const keys: Samples = {
     needs: ['key:write'],
     whyOnlyDenied: 'It needs a second datacenter.',
   },
+  'PUT /v1/operator/replication/resume/{datacenter}': { parts: { datacenter: 'dc2' } },
   'PUT /v1/session/create': {
     ...session,
     given: ['node'],

@@ -1,6 +1,13 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toRead } from '@tribune/acl';
-import { FROM_PRIMARY, ruleId, SinglePass, type ReplicationRule, type ReplicationStatus } from '@tribune/federation';
+import {
+  FROM_PRIMARY,
+  ReplicationPaused,
+  ruleId,
+  SinglePass,
+  type ReplicationRule,
+  type ReplicationStatus,
+} from '@tribune/federation';
 import { keyRuleRequest } from '@tribune/http-api';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import { REPLICATION_STATUS } from '@tribune/model';
@@ -12,6 +19,7 @@ import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS } from '../../http/tokens';
+import { Sources } from './sources';
 
 /** Each key is compared with all of them. */
 const EXCLUDED_MAX = 100;
@@ -24,6 +32,7 @@ export class KeyReplicationController {
   constructor(
     private readonly pass: SinglePass,
     private readonly fence: Fence,
+    private readonly sources: Sources,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
@@ -42,12 +51,16 @@ export class KeyReplicationController {
     return json(
       present.map(({ name, value }) => {
         const status = JSON.parse(value) as ReplicationStatus;
+        const source = this.sources.named(status.source.split('/')[0]!);
         return {
           Type: name.split('/')[0],
           Source: status.source,
           LastSuccess: status.lastSuccess ?? null,
           LastError: status.lastError ?? null,
-          LastErrorMessage: status.lastErrorMessage ?? '',
+          LastErrorMessage: source.isPaused
+            ? new ReplicationPaused(source.datacenter).message
+            : (status.lastErrorMessage ?? ''),
+          Paused: source.isPaused,
         };
       }),
     );

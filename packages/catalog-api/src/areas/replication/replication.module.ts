@@ -1,6 +1,9 @@
 import type { ModuleMetadata } from '@nestjs/common';
 import type { AccessControl } from '@tribune/acl';
 import {
+  CopyComparison,
+  CopyReview,
+  CopyTrust,
   Datacenters,
   PeerDialer,
   PrimaryDatacenter,
@@ -9,6 +12,7 @@ import {
   ServerWrites,
   SinglePass,
   SingleTasks,
+  TokenCopier,
   TokenLookup,
 } from '@tribune/federation';
 import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
@@ -32,14 +36,26 @@ import {
 import { FederationController } from './federation.controller';
 import { KeyReplicationController } from './key-replication.controller';
 import { ReplicationController } from './replication.controller';
+import { SourceController } from './source.controller';
+import { Sources } from './sources';
 
 /** What one server copies from other datacenters. */
 export const replicationArea: ModuleMetadata = {
-  controllers: [FederationController, KeyReplicationController, ReplicationController],
+  controllers: [FederationController, KeyReplicationController, ReplicationController, SourceController],
   providers: [
     constructed(ServerWrites, Writes, VIEW, OPTIONS),
     constructed(SinglePass, OPTIONS, VIEW, Fence, Writes, ServerWrites, Datacenters),
-    constructed(TokenLookup, PrimaryDatacenter, Datacenters, ServerWrites, REPLICATION_TOKEN, CLOCK, LOGGER),
+    Sources,
+    {
+      provide: TokenCopier,
+      inject: [Sources, PrimaryDatacenter],
+      useFactory: (sources: Sources, { name }: PrimaryDatacenter) =>
+        new TokenCopier(sources.named(name), sources.view, sources.writes),
+    },
+    constructed(TokenLookup, PrimaryDatacenter, TokenCopier, CLOCK, LOGGER),
+    constructed(CopyTrust, OPTIONS, VIEW, ServerWrites, CLOCK),
+    constructed(CopyComparison, TokenCopier, VIEW, ServerWrites),
+    constructed(CopyReview, OPTIONS, CopyTrust, CopyComparison, Fence, CLOCK, RANDOM, LOGGER),
     {
       provide: SingleTasks,
       inject: [
@@ -56,6 +72,7 @@ export const replicationArea: ModuleMetadata = {
         METRICS,
         PeerDialer,
         CONTROL,
+        CopyTrust,
       ],
       useFactory: (
         options: CatalogApiOptions,
@@ -71,10 +88,11 @@ export const replicationArea: ModuleMetadata = {
         metrics: Metrics,
         dialer: PeerDialer,
         control: AgentControl,
+        trust: CopyTrust,
       ) => {
         const logger = parent.child('replication');
         const ports = {
-          ...{ view, writes, datacenters, token, clock, random, logger },
+          ...{ view, writes, datacenters, token, trust, clock, random, logger },
           metrics: replicationMetrics(metrics),
         };
         const tasks = options.server ? [...replicationTasks(options, access.isEnabled, ports), dialer] : [];

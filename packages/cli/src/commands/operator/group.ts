@@ -120,6 +120,20 @@ const components = leaf(
   () => (require('./components') as typeof import('./components')).components,
 );
 
+const replication: Group = {
+  kind: 'group',
+  synopsis: 'Resumes replication from another datacenter',
+  usage: 'operator replication <subcommand> [options]',
+  about: `  Replication pauses when its source has become another cluster, for example
+  because its servers have started empty.`,
+  commands: {
+    resume: leaf(
+      'Accept the cluster that has replaced a source',
+      () => (require('./replication') as typeof import('./replication')).replicationResume,
+    ),
+  },
+};
+
 export const operator: Group = {
   kind: 'group',
   synopsis: 'Provides cluster-level tools for operators',
@@ -130,5 +144,5 @@ export const operator: Group = {
 
   Requests are forwarded to the leader if required, so this can be run against
   any agent of a cluster.`,
-  commands: { autopilot, components, feature, gossip, raft, tenancy, usage },
+  commands: { autopilot, components, feature, gossip, raft, replication, tenancy, usage },
 };

@@ -45,6 +45,12 @@ test.each<[name: string, lacking: string | undefined, having: string, Cluster]>(
   ['records', '0.4.0+eab2cbb2', '0.5.0', { commands: [RECORD, entry(SEALS_REQUIRED.kind, SEALS_REQUIRED.name, {})] }],
   ['token-limits', '0.3.0', '0.5.0', { commands: [entry('control-plane-request-limit', 'all', { Source: 'token' })] }],
   ['overrides', '0.3.0', '0.5.0', { commands: [entry('override/n', 'web', { node: 'n', drain: true })] }],
+  [
+    'secondaries',
+    '0.3.0',
+    '0.5.0',
+    { hcl: 'server = true primary_datacenter = "dc0" acl { enabled = true down_policy = "deny" }' },
+  ],
   ['outages', '0.3.0', '0.4.0', { hcl: 'acl { down_policy = "deny" }' }],
   [
     'proxy-config',

@@ -3,6 +3,7 @@ import type { UpgradeInspection } from '@tribune/launcher';
 import { hasTenants, LEVEL } from '@tribune/model';
 import type { View } from '@tribune/state-store';
 import { forwardingLimits, outageLimits } from './client-findings';
+import { deniedCopies } from './secondary-findings';
 import { newDenials, possibleDenials } from './mesh-default';
 import { owningDirectories, prunesUnderApproval, unconfirmedRecords } from './directory-findings';
 import { narrowProxyTokens } from './proxy-tokens';
@@ -134,6 +135,13 @@ const AFTER_0_4: readonly Change[] = [
     name: 'mesh-default',
     find: ({ running, view, local }) => newDenials({ running, tables: view.tables, config: local?.config }),
     note: ({ running, view, local }) => possibleDenials({ running, tables: view.tables, config: local?.config }),
+  },
+  {
+    name: 'secondaries',
+    find: ({ local }) => deniedCopies(local?.config),
+    note: () => [
+      "A secondary datacenter's servers will apply their down_policy while the primary is away, and the anonymous token's policies even without token replication.",
+    ],
   },
   { name: 'token-limits', find: ({ view }) => limitsByToken(view.tables) },
   { name: 'overrides', find: ({ view }) => lastingOverrides(view.tables) },

@@ -19,7 +19,7 @@ export const copierCollaborators = (
   const { view } = destination;
   return {
     stores: { source: remote.keys(rule.source, writes.origin(copiedFrom(destination.datacenter))), destination },
-    synced: new SyncedKeys(ruleId(rule), lastRestores(remote.view, view), view, writes),
+    synced: new SyncedKeys(ruleId(rule), lastRestores(remote.view, view), view, writes, remote.lineage.id),
     readable: new ReadableKeys(datacenters, rule.source, remote.token),
   } satisfies KeyCopierCollaborators;
 };

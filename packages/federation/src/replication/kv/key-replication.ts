@@ -7,6 +7,7 @@ import type { Datacenters } from '../../datacenters/datacenters';
 import type { KeyStore, RemoteState } from '../../datacenters/remote-state';
 import { ReplicationTask, type ReplicationPorts } from '../replication-task';
 import type { ServerWrites } from '../server-writes';
+import { requireLineage } from '../source/source';
 import type { ReplicationStatus } from '../status-record';
 import { ChangedKeys } from './changed-keys';
 import { copiedKeys, type CopiedKeysRecord } from './copied-keys-record';
@@ -52,9 +53,14 @@ export class KeyReplication extends ReplicationTask<KeyStatus> {
   }
 
   protected async connect(signal: AbortSignal): Promise<void> {
-    const { datacenters, token } = this.collaborators;
-    const remote = datacenters.stateOf(this.rule.source, this.rule.token || token());
-    await remote.follow(topicsOf(this.rule), signal, (connected) => this.follow(remote, connected));
+    const { datacenters, token, origin } = this.collaborators;
+    const secret = this.rule.token || token();
+    const identity = await origin.verify(secret, signal);
+    const remote = datacenters.stateOf(this.rule.source, secret);
+    await remote.follow(topicsOf(this.rule), signal, (connected) => {
+      requireLineage(remote, identity);
+      return this.follow(remote, connected);
+    });
   }
 
   private async follow(remote: RemoteState, signal: AbortSignal): Promise<void> {

@@ -6,6 +6,8 @@ import type { ServerWrites } from '../server-writes';
 
 interface StoredPart {
   readonly restored: string;
+  /** The source's cluster ID. Versions up to 0.4.0 store none. */
+  readonly cluster?: string;
   readonly keys: Readonly<Record<string, string>>;
 }
 
@@ -24,6 +26,8 @@ export class SyncedKeys {
     private readonly restored: string,
     private readonly view: Pick<View, 'tables'>,
     private readonly writes: ServerWrites,
+    /** Another cluster has had nothing in common with this one, so the keys that it lacks were not deleted. */
+    private readonly cluster = '',
   ) {}
 
   get(name: string): string | undefined {
@@ -44,7 +48,7 @@ export class SyncedKeys {
     for (const id of this.changed) {
       const where = { kind: SYNCED_KEYS, name: unscoped(`${this.rule}/${id}`) };
       const part = this.part(id);
-      const stored: StoredPart = { restored: this.restored, keys: Object.fromEntries(part) };
+      const stored: StoredPart = { restored: this.restored, cluster: this.cluster, keys: Object.fromEntries(part) };
       const value = JSON.stringify(stored);
       await this.writes.ask(
         part.size === 0 ? { type: 'entry-delete', ...where } : { type: 'entry-set', ...where, value },
@@ -58,7 +62,9 @@ export class SyncedKeys {
     if (!part) {
       const row = this.view.tables.entries.get(SYNCED_KEYS, unscoped(`${this.rule}/${id}`));
       const stored = row && (JSON.parse(row.value) as StoredPart);
-      part = new Map(Object.entries(stored?.restored === this.restored ? stored.keys : {}));
+      const isValid = stored?.restored === this.restored && (!stored.cluster || stored.cluster === this.cluster);
+      part = new Map(Object.entries(isValid ? stored.keys : {}));
+      if (isValid && stored.cluster !== this.cluster) this.changed.add(id);
       this.parts.set(id, part);
     }
     return part;

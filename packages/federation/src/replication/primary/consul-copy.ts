@@ -83,12 +83,12 @@ export class ConsulCopy {
   private async refresh(part: Part, signal: AbortSignal): Promise<void> {
     const kinds = part.name === 'config' ? REPLICATED_CONFIG.map((kind) => `&kind=${kind}`).join('') : '';
     const { items, index } = await this.ask(`${part.name}?index=${part.index}&wait=${WAIT}${kinds}`, signal);
+    if (index < part.index) throw new Error('the primary datacenter was restored or replaced');
     const next = new Map<string, Item>();
     const changed: string[] = [];
     for (const item of items) {
       const known = part.isListedWhole ? item : part.items.get(item.id);
-      // After a restore in the primary, an index can stand for another content.
-      if (known?.index === item.index && (part.isListedWhole || index >= part.index)) next.set(item.id, known);
+      if (known?.index === item.index) next.set(item.id, known);
       else changed.push(item.id);
     }
     for (let first = 0; first < changed.length; first += BATCH_IDS) {

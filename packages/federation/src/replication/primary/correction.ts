@@ -1,4 +1,4 @@
-import { ACL_KINDS } from '@tribune/acl';
+import { ACL_KINDS, ANONYMOUS_SECRET, secretName } from '@tribune/acl';
 import { decodeEntry, KIND_NAMES, kindNamed } from '@tribune/config-entry';
 import { messageOf } from '@tribune/platform';
 import { CERTIFICATE_ROOT, FEDERATION_STATE, NAMESPACE, TENANCY, type CertificateRoot } from '@tribune/model';
@@ -37,6 +37,9 @@ export const replicatedKinds = (hasAccessControl: boolean): readonly string[] =>
   FEDERATION_STATE,
 ];
 
+/** No request fetches this token, so it is always copied. */
+const ANONYMOUS = secretName(ANONYMOUS_SECRET);
+
 const NONE: Correction = { kind: 'none' };
 
 /** The write is done only if the entry here is still the compared one. */
@@ -52,7 +55,7 @@ export function correctionOf(
   const where = { kind, name, cas: present?.modifyIndex ?? 0 };
   if (!source && kind === CERTIFICATE_ROOT) return formerRoot(present!);
   if (!source) return { kind: 'write', command: { type: 'entry-delete', ...where } };
-  if (!present && kind === ACL_KINDS.token && rules.tokens === 'known') return NONE;
+  if (!present && kind === ACL_KINDS.token && rules.tokens === 'known' && name !== ANONYMOUS) return NONE;
   if (!isWritableIn(primary, own, source)) return { kind: 'later' };
   const problem = problemOf(source);
   if (problem !== undefined) return { kind: 'skip', reason: problem };
@@ -84,7 +87,8 @@ function formerRoot({ kind, name, value, modifyIndex }: EntryRow): Correction {
 }
 
 /** Without parsing all tokens, of which logins create very many. Inside of a text, the quotation marks would have backslashes. */
-const isLocal = ({ kind, value }: EntryRow): boolean => kind === ACL_KINDS.token && value.includes('"Local":true');
+export const isLocal = ({ kind, value }: EntryRow): boolean =>
+  kind === ACL_KINDS.token && value.includes('"Local":true');
 
 const global = (row: EntryRow | undefined): EntryRow | undefined => (row && isLocal(row) ? undefined : row);
 

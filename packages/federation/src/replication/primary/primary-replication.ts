@@ -3,8 +3,10 @@ import { NAMESPACE, TENANCY, VIRTUAL_ADDRESS_POOL } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import type { ReadTables, View } from '@tribune/state-store';
 import type { Datacenters } from '../../datacenters/datacenters';
+import type { CopyTrust } from '../acl/copy-trust';
 import { ReplicationTask, type ReplicationPorts } from '../replication-task';
 import type { ServerWrites } from '../server-writes';
+import { requireLineage } from '../source/source';
 import { ChangedEntries, type EntryName } from './changed-entries';
 import type * as ConsulCopyModule from './consul-copy';
 import { correctionOf, replicatedKinds, type ReplicationRules } from './correction';
@@ -21,6 +23,7 @@ export interface PrimaryReplicationOptions extends ReplicationRules {
 export interface PrimaryReplicationCollaborators extends ReplicationPorts<PrimaryStatus> {
   readonly view: View;
   readonly writes: ServerWrites;
+  readonly trust: CopyTrust;
   readonly datacenters: Pick<Datacenters, 'stateOf' | 'agentFor' | 'isOfConsul'>;
   /** `acl.tokens.replication` */
   readonly token: () => string;
@@ -31,6 +34,8 @@ interface PrimaryCopy {
   readonly view: Pick<View, 'tables' | 'follow'>;
   readonly token: string;
   isCurrent(): boolean;
+  /** Resolves once the primary's leader has responded, and its earlier changes are in the view. */
+  catchUp(): Promise<unknown>;
   /** Throws if the token sees only a part of the rows. */
   verify(): void;
 }
@@ -62,46 +67,67 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
   }
 
   protected async connect(signal: AbortSignal): Promise<void> {
-    const { datacenters, token } = this.collaborators;
+    const { datacenters, token, origin } = this.collaborators;
     const secret = token();
     if (this.options.hasAccessControl && secret === '') throw new Error('it needs a token: acl.tokens.replication');
-    if (datacenters.isOfConsul(this.source)) return this.followConsul(secret, signal);
+    const identity = await origin.verify(secret, signal);
+    if (identity.cluster === undefined) return this.followConsul(secret, signal);
     const remote = datacenters.stateOf(this.source, secret);
     const isCurrent = (): boolean => remote.view.disconnectedMs === 0;
-    const primary = { view: remote.view, token: secret, isCurrent, verify: () => requireAllRows(remote.view.tables) };
+    const verify = (): void => {
+      requireLineage(remote, identity);
+      requireAllRows(remote.view.tables);
+    };
+    const primary = { view: remote.view, token: secret, isCurrent, verify, catchUp: () => remote.catchUp() };
     await remote.follow(this.topics, signal, (connected) => this.follow(primary, connected));
   }
 
   private async followConsul(secret: string, signal: AbortSignal): Promise<void> {
-    const { datacenters, clock } = this.collaborators;
+    const { datacenters, clock, origin } = this.collaborators;
     const agent = datacenters.agentFor(this.source);
     if (!agent) throw new Error(`no server of ${this.source} is known`);
     // Only a migration has such a primary.
     const { ConsulCopy } = require('./consul-copy') as typeof ConsulCopyModule;
     const copy = new ConsulCopy(agent, secret, this.kinds, clock);
+    // Its blocking queries share the connection of this request.
+    const catchUp = (): Promise<unknown> => origin.verifyAcls();
     // The copy ends by itself when it is incomplete or outdated.
-    const primary = { view: copy.view, token: secret, isCurrent: () => true, verify: () => undefined };
+    const primary = { view: copy.view, token: secret, isCurrent: () => true, verify: () => undefined, catchUp };
     await copy.follow(signal, (connected) => this.follow(primary, connected));
   }
 
-  /** Ends when there is another token. */
+  /** Ends when there is another token, and after a restore here. */
   private async follow(remote: PrimaryCopy, signal: AbortSignal): Promise<void> {
-    const { view, clock, token } = this.collaborators;
+    const { view, clock, token, trust } = this.collaborators;
     const changed = new ChangedEntries(this.kinds, [remote.view, view]);
+    const { floor } = view.tables.indexes;
     let waiting: readonly EntryName[] = [];
     try {
-      while (!signal.aborted && token() === remote.token) {
+      while (!signal.aborted && token() === remote.token && view.tables.indexes.floor === floor) {
         remote.verify();
+        const provenMs = await this.prove(remote);
         const later: EntryName[] = [];
         await this.correctAll([...waiting, ...changed.drain()], remote, signal, later);
         waiting = later;
+        if (provenMs !== undefined && !signal.aborted) await trust.confirm(provenMs);
         if (!signal.aborted && remote.isCurrent()) await this.succeeded(indexesOf(remote.view.tables));
-        await changed.next(clock, INTERVAL_MS, signal);
+        await changed.next(clock, Math.min(INTERVAL_MS, trust.periodMs), signal);
         await sleep(clock, GATHER_MS, signal);
       }
     } finally {
       changed.close();
     }
+  }
+
+  /** An open connection does not prove that the rows are current. Returns the wall time of a proof, if one is due and succeeds. */
+  private async prove(remote: PrimaryCopy): Promise<number | undefined> {
+    const { trust, clock } = this.collaborators;
+    if (!this.options.hasAccessControl || trust.ageMs < trust.periodMs) return undefined;
+    const startedMs = clock.wallMs();
+    return remote.catchUp().then(
+      () => startedMs,
+      () => undefined,
+    );
   }
 
   /** The switch comes before the namespaces, and these before their entries. A failure of one step does not prevent the others. */

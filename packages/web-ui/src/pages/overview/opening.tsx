@@ -10,6 +10,7 @@ import { isFirstRun, isOut, nodeState, serviceState } from '../../live/row-state
 import { useAutopilot } from '../../live/autopilot';
 import { useComponents } from '../../live/components';
 import styles from './overview.module.css';
+import { PausedReplication } from './paused-replication';
 import { sentence } from './sentence';
 import { calmMs } from './trouble';
 import { useTrouble } from './use-trouble';
@@ -90,6 +91,7 @@ export function Opening({ services, nodes, pulses, problem: unknownOthers }: Ope
         )}
         {unknownOthers && ` Other namespaces could not be read: ${unknownOthers.message}`}
       </p>
+      <PausedReplication />
     </header>
   );
 }

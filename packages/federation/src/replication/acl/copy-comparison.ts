@@ -1,0 +1,121 @@
+import {
+  ACL_KINDS,
+  ANONYMOUS_SECRET,
+  builtinPolicy,
+  entryKey,
+  fingerprintOf,
+  FINGERPRINTS_MAX,
+  policySet,
+  tokenOf,
+  tokenWithSecret,
+  type CopyVerdict,
+} from '@tribune/acl';
+import { NAMESPACE } from '@tribune/model';
+import { eventLoopTurns } from '@tribune/platform';
+import type { EntryRow, View } from '@tribune/state-store';
+import { copiedFrom } from '../kv/copier-collaborators';
+import { isLocal } from '../primary/correction';
+import type { ServerWrites } from '../server-writes';
+import type { TokenCopier } from './token-copier';
+
+const KINDS = [ACL_KINDS.token, ACL_KINDS.role, ACL_KINDS.policy, NAMESPACE];
+const COMPARISONS_AT_ONCE = 8;
+const TOKENS_AT_ONCE = 64;
+/** A token can lose its link to the policy for which it was fetched. Another one is tried then. */
+const PASSES_MAX = 3;
+
+/** Makes the ACL copies of a secondary like their originals, without replication. */
+export class CopyComparison {
+  constructor(
+    private readonly copier: TokenCopier,
+    private readonly view: View,
+    private readonly writes: ServerWrites,
+  ) {}
+
+  /** Returns the copies that still differ, such as a changed policy that no global token has. */
+  async run(): Promise<readonly EntryRow[]> {
+    await this.copier.primary.verifyAcls();
+    if (!tokenWithSecret(this.view.tables, ANONYMOUS_SECRET)) await this.copier.copy([ANONYMOUS_SECRET]);
+    let differing = await this.compare(KINDS.flatMap((kind) => this.copiesOf(kind)));
+    for (let pass = 0; differing?.length && pass < PASSES_MAX; pass++) {
+      const tokens = await this.tokensFor(differing);
+      if (tokens.length === 0) break;
+      await this.fetch(tokens);
+      differing = await this.compare(this.present(differing));
+    }
+    return differing ?? this.fetch(this.copiesOf(ACL_KINDS.token));
+  }
+
+  private copiesOf(kind: string): readonly EntryRow[] {
+    return this.view.tables.entries.ofKind(kind).filter((row) => !isLocal(row) && !builtinPolicy(row.name));
+  }
+
+  private present(rows: readonly EntryRow[]): readonly EntryRow[] {
+    return rows.flatMap(({ kind, name }) => this.view.tables.entries.get(kind, name) ?? []);
+  }
+
+  /** Deletes the copies whose originals are gone, and returns those that differ. Consul and 0.4.0 cannot compare any. */
+  private async compare(rows: readonly EntryRow[]): Promise<readonly EntryRow[] | undefined> {
+    if (this.copier.primary.remote.isOfConsul) return undefined;
+    const verdicts: CopyVerdict[] = [];
+    for (const batches of batchesOf(batchesOf(rows, FINGERPRINTS_MAX), COMPARISONS_AT_ONCE))
+      for (const answer of await Promise.all(batches.map((batch) => this.verdictsOn(batch)))) {
+        if (!answer) return undefined;
+        verdicts.push(...answer);
+      }
+    const having = (verdict: CopyVerdict): readonly EntryRow[] => rows.filter((_, at) => verdicts[at] === verdict);
+    return [...having('changed'), ...(await this.delete(having('missing')))];
+  }
+
+  private async verdictsOn(rows: readonly EntryRow[]): Promise<readonly CopyVerdict[] | undefined> {
+    await eventLoopTurns.next();
+    const body = rows.map((row) => fingerprintOf(this.view.tables, row));
+    const answer = await this.copier.primary.remote.ask({
+      method: 'POST',
+      path: '/v1/internal/acl/compare',
+      token: '',
+      body,
+    });
+    // A primary that refuses the request, for whatever reason, still lets each token read itself.
+    return answer.status === 200 ? (JSON.parse(answer.body) as CopyVerdict[]) : undefined;
+  }
+
+  /** Returns the global tokens whose responses contain these objects: one for each, if there is any. */
+  private async tokensFor(rows: readonly EntryRow[]): Promise<readonly EntryRow[]> {
+    const chosen = new Set(rows.filter(({ kind }) => kind === ACL_KINDS.token));
+    const wanted = new Set(rows.filter((row) => !chosen.has(row)).map(({ kind, name }) => entryKey(kind, name)));
+    for (const tokens of batchesOf(this.copiesOf(ACL_KINDS.token), FINGERPRINTS_MAX)) {
+      if (wanted.size === 0) break;
+      for (const token of tokens)
+        for (const key of policySet(this.view.tables, tokenOf(token), '').dependsOn)
+          if (wanted.delete(key)) chosen.add(token);
+      await eventLoopTurns.next();
+    }
+    return [...chosen];
+  }
+
+  /** Fetches these tokens again, and returns those that are still here although the primary lacks them. */
+  private async fetch(tokens: readonly EntryRow[]): Promise<readonly EntryRow[]> {
+    const kept: EntryRow[] = [];
+    for (const batch of batchesOf(tokens, TOKENS_AT_ONCE)) {
+      const exists = await this.copier.copy(batch.map((row) => tokenOf(row).SecretID));
+      kept.push(...(await this.delete(batch.filter((_, at) => !exists[at]))));
+    }
+    return kept;
+  }
+
+  /** Returns the objects that stay, because this datacenter had them before it became a secondary. */
+  private async delete(rows: readonly EntryRow[]): Promise<readonly EntryRow[]> {
+    if (rows.length === 0) return [];
+    const { primary } = this.copier;
+    await primary.verifyAcls();
+    const remove = ({ kind, name, modifyIndex: cas }: EntryRow): Promise<boolean> =>
+      this.writes.ask({ type: 'entry-delete', kind, name, cas }, copiedFrom(primary.datacenter));
+    const copies = rows.filter((row) => primary.hasSent(row));
+    for (const batch of batchesOf(copies, TOKENS_AT_ONCE)) await Promise.all(batch.map(remove));
+    return rows.filter((row) => !primary.hasSent(row));
+  }
+}
+
+const batchesOf = <T>(items: readonly T[], size: number): readonly (readonly T[])[] =>
+  Array.from({ length: Math.ceil(items.length / size) }, (_, at) => items.slice(at * size, (at + 1) * size));

@@ -1,0 +1,91 @@
+import { messageOf, sleep, type Clock, type Logger, type Random, type Startable } from '@tribune/platform';
+import type { Fence } from '@tribune/replica';
+import { ReplicationPaused } from '../source/source';
+import type { CopyComparison } from './copy-comparison';
+import type { CopyTrust } from './copy-trust';
+
+const PAUSE_MS_MAX = 1_000;
+
+/**
+ * Compares the ACL copies with the primary when replication has not confirmed them for half of their TTL. Every server of a secondary
+ * runs it, so one that reaches the primary is enough. If none does, `down_policy` decides.
+ */
+export class CopyReview implements Startable {
+  private stopping = new AbortController();
+  private running = Promise.resolve();
+  private lastWarning = '';
+  /** Servers with different policies must not undo each other's decision again and again. */
+  private hasTakenOver = false;
+  private readonly logger: Logger;
+
+  constructor(
+    private readonly options: { readonly downPolicy: string },
+    private readonly trust: CopyTrust,
+    private readonly comparison: CopyComparison,
+    private readonly fence: Fence,
+    private readonly clock: Clock,
+    private readonly random: Random,
+    logger: Logger,
+  ) {
+    this.logger = logger.child('replication');
+  }
+
+  async start(): Promise<void> {
+    this.stopping = new AbortController();
+    this.running = this.run(this.stopping.signal);
+  }
+
+  async stop(): Promise<void> {
+    this.stopping.abort();
+    await this.running;
+  }
+
+  private get isDue(): boolean {
+    return this.trust.ageMs >= this.trust.ttlMs / 2;
+  }
+
+  private async run(signal: AbortSignal): Promise<void> {
+    const { trust, clock, random, logger } = this;
+    while (!signal.aborted) {
+      if (!this.isDue && !trust.refusesAny) this.lastWarning = '';
+      if (this.isDue)
+        await this.review().catch((error: unknown) =>
+          logger.debug('ACL copies not reviewed', { reason: messageOf(error) }),
+        );
+      // The servers wake at different times, so the first one usually spares the others the work.
+      await sleep(clock, Math.min(PAUSE_MS_MAX, trust.periodMs / 2) * (0.5 + random.next()), signal);
+    }
+  }
+
+  private async review(): Promise<void> {
+    await this.fence.pass();
+    if (!this.isDue) return;
+    const startedMs = this.clock.wallMs();
+    const outdated = await this.comparison.run().catch((error: unknown) => this.applyDownPolicy(error));
+    if (!outdated) return;
+    await this.trust.confirm(startedMs, outdated);
+    if (outdated.length > 0)
+      this.warn('the tokens of outdated ACL objects are refused until replication works', { objects: outdated.length });
+  }
+
+  private async applyDownPolicy(error: unknown): Promise<undefined> {
+    const {
+      trust,
+      options: { downPolicy },
+    } = this;
+    if (trust.ageMs < trust.ttlMs) return;
+    const event =
+      error instanceof ReplicationPaused ? 'replication is paused' : 'the primary datacenter does not respond';
+    this.warn(`${event}, so down_policy applies to the copies of its ACL objects`, {
+      downPolicy,
+      reason: messageOf(error),
+    });
+    if (downPolicy === 'deny' || !this.hasTakenOver) await trust.setExpired(downPolicy === 'deny');
+    this.hasTakenOver = true;
+  }
+
+  private warn(message: string, fields: Parameters<Logger['warn']>[1]): void {
+    if (message !== this.lastWarning) this.logger.warn(message, fields);
+    this.lastWarning = message;
+  }
+}

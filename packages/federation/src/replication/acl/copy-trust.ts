@@ -1,0 +1,69 @@
+import { distrustIn, entryKey, type Distrust } from '@tribune/acl';
+import { ACL_CONFIRMATION, ACL_DISTRUST } from '@tribune/model';
+import type { Clock } from '@tribune/platform';
+import type { EntryRow, View } from '@tribune/state-store';
+import type { ServerWrites } from '../server-writes';
+
+const TTL_MS = 30_000;
+/** A shorter TTL would keep the log and the WAN busy. */
+const TTL_MS_MIN = 1_000;
+/** The list must fit into one entry. */
+const OUTDATED_MAX = 4_096;
+
+const EXPIRED = 'the primary datacenter cannot confirm the token, and down_policy is deny';
+const TOO_MANY = `replication is broken, and more than ${OUTDATED_MAX} ACL objects differ in the primary datacenter`;
+
+/** The age of a secondary's ACL copies, and which of them are refused. Both are in the log, so all its processes agree. */
+export class CopyTrust {
+  readonly ttlMs: number;
+  /** Replication confirms the copies this often. */
+  readonly periodMs: number;
+  private seen: { readonly index: number; readonly atMs: number } | undefined;
+
+  constructor(
+    { aclCopyTtlMs = TTL_MS }: { readonly aclCopyTtlMs?: number },
+    private readonly view: View,
+    private readonly writes: ServerWrites,
+    private readonly clock: Clock,
+  ) {
+    this.ttlMs = Math.max(TTL_MS_MIN, aclCopyTtlMs);
+    this.periodMs = this.ttlMs / 4;
+  }
+
+  /** The time since the last confirmation. Its server's clock may be ahead, so the time since its arrival counts, too. */
+  get ageMs(): number {
+    const { view, clock } = this;
+    const row = view.tables.entries.get(ACL_CONFIRMATION.kind, ACL_CONFIRMATION.name);
+    if (!row || row.modifyIndex < view.tables.indexes.floor) return Infinity;
+    if (this.seen?.index !== row.modifyIndex) this.seen = { index: row.modifyIndex, atMs: clock.monotonicMs() };
+    return Math.max(clock.wallMs() - Number(row.value), clock.monotonicMs() - this.seen.atMs);
+  }
+
+  get refusesAny(): boolean {
+    return distrustIn(this.view.tables) !== undefined;
+  }
+
+  /** All copies except these were like their originals at this wall time. */
+  async confirm(atMs: number, except: readonly EntryRow[] = []): Promise<void> {
+    const outdated = Object.fromEntries(
+      except.map(({ kind, name, modifyIndex }) => [entryKey(kind, name), modifyIndex]),
+    );
+    await this.distrust(except.length > OUTDATED_MAX ? { ofAll: TOO_MANY, outdated: {} } : { outdated });
+    await this.writes.ask({ type: 'entry-set', ...ACL_CONFIRMATION, value: String(Math.floor(atMs)) });
+  }
+
+  /** Refuses all copies until the next confirmation, or takes that back. */
+  async setExpired(isExpired: boolean): Promise<void> {
+    const { ofAll, outdated = {} } = distrustIn(this.view.tables) ?? {};
+    if (ofAll !== TOO_MANY) await this.distrust({ ofAll: isExpired ? EXPIRED : undefined, outdated });
+  }
+
+  private async distrust(distrust: Distrust): Promise<void> {
+    const isEmpty = distrust.ofAll === undefined && Object.keys(distrust.outdated).length === 0;
+    const value = isEmpty ? undefined : JSON.stringify(distrust);
+    if (value === this.view.tables.entries.get(ACL_DISTRUST.kind, ACL_DISTRUST.name)?.value) return;
+    await this.writes.ask(
+      value ? { type: 'entry-set', ...ACL_DISTRUST, value } : { type: 'entry-delete', ...ACL_DISTRUST },
+    );
+  }
+}

@@ -1,0 +1,74 @@
+import { ANONYMOUS_SECRET, type Token } from '@tribune/acl';
+import { parseTime } from '@tribune/http-api';
+import { activeRoot } from '@tribune/mesh';
+import { CERTIFICATE_ROOT } from '@tribune/model';
+import { askJson } from '@tribune/pipeline/forwarding';
+import type { EntryRow } from '@tribune/state-store';
+import type { Datacenters } from '../../datacenters/datacenters';
+import type { Identity } from './identity';
+
+type Question = Parameters<typeof askJson>[1];
+
+/** `consul-rpc` translates this path, which the HTTP API does not have. */
+const CONSUL_ROOTS = '/v1/internal/replication/roots' as Question['path'];
+
+/** Asks the servers that respond for another datacenter now. */
+export class RemoteSource {
+  constructor(
+    readonly datacenter: string,
+    private readonly datacenters: Pick<Datacenters, 'stateOf' | 'agentFor' | 'isOfConsul'>,
+  ) {}
+
+  get isKnown(): boolean {
+    return this.datacenters.agentFor(this.datacenter) !== undefined;
+  }
+
+  get isOfConsul(): boolean {
+    return this.datacenters.isOfConsul(this.datacenter);
+  }
+
+  async ask(question: Question): ReturnType<typeof askJson> {
+    const agent = this.datacenters.agentFor(this.datacenter);
+    if (!agent) throw new Error(`no server of ${this.datacenter} is known`);
+    return askJson(agent, question);
+  }
+
+  async identity(token: string, signal: AbortSignal): Promise<Identity> {
+    if (!this.isOfConsul) return this.identityOfTribune(token, signal);
+    return { aclsSince: await this.aclsSince(), trustDomain: await this.trustDomainOfConsul() };
+  }
+
+  async aclsSince(): Promise<number | undefined> {
+    const { status, body } = await this.ask({ method: 'GET', path: '/v1/acl/token/self', token: ANONYMOUS_SECRET });
+    if (status === 200) return Math.floor((parseTime((JSON.parse(body) as Token).CreateTime) ?? 0) / 1_000);
+    if (status === 403 || body.includes('ACL support disabled')) return undefined;
+    throw new Error(body);
+  }
+
+  async trustDomainOfConsul(): Promise<string | undefined> {
+    const { status, body } = await this.ask({ method: 'GET', path: CONSUL_ROOTS, token: '' });
+    if (status === 200) return trustDomainOf((JSON.parse(body) as { row: EntryRow }[]).map(({ row }) => row));
+    if (body.includes('Connect must be enabled')) return undefined;
+    throw new Error(body);
+  }
+
+  private async identityOfTribune(token: string, signal: AbortSignal): Promise<Identity> {
+    const remote = this.datacenters.stateOf(this.datacenter, token);
+    let identity: Identity | undefined;
+    try {
+      await remote.follow([{ kind: 'entries', of: CERTIFICATE_ROOT }], signal, async () => {
+        const { id: cluster, isRestored } = remote.lineage;
+        const trustDomain = trustDomainOf(remote.view.tables.entries.ofKind(CERTIFICATE_ROOT));
+        identity = { cluster, isRestored, aclsSince: await this.aclsSince(), trustDomain };
+      });
+    } catch (error) {
+      // An empty cluster does not know the token.
+      if (remote.isDenied && token !== '') return this.identityOfTribune('', signal);
+      throw error;
+    }
+    signal.throwIfAborted();
+    return identity!;
+  }
+}
+
+export const trustDomainOf = (roots: readonly EntryRow[]): string | undefined => activeRoot(roots)?.clusterId;
