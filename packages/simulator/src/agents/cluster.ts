@@ -151,14 +151,18 @@ export class Cluster extends Deployment<SimAgent> {
     return leader!;
   }
 
-  /** Runs `tribune` with these words against an agent, with the operator's token. */
-  async command(agent: Agent, line: string): Promise<{ readonly code: number; readonly printed: string }> {
+  /** Runs `tribune` with these words against an agent, by default with the operator's token. */
+  async command(
+    agent: Agent,
+    line: string,
+    token = TOKENS.operator,
+  ): Promise<{ readonly code: number; readonly printed: string }> {
     let printed = '';
     const write = (text: string): void => void (printed += text);
     const print = (text: string): void => write(`${text}\n`);
     const env = {
       CONSUL_HTTP_ADDR: `${agent.apiAddress ?? agent.address}:${PORTS.http}`,
-      CONSUL_HTTP_TOKEN: TOKENS.operator,
+      CONSUL_HTTP_TOKEN: token,
     };
     const { run } = this.applications.require<{ run(words: string[], terminal: object): Promise<number> }>(CLI);
     const code = await run(line.split(' '), { env, write, print, printError: print });

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { editModule } from '../machine/module-registry';
 import { DISCOVERY_FAULTS } from './discovery/former-faults';
+import { FEDERATION_FAULTS } from './federation/former-faults';
 import type { FormerFault } from './run';
 
 const PACKAGES = resolve(__dirname, '../../..');
@@ -119,6 +120,7 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
     edits: [[`${DUTIES}/reconcile-members.js`, 'this.isFormerServer(change)', 'false']],
   },
   ...DISCOVERY_FAULTS,
+  ...FEDERATION_FAULTS,
 };
 
 /** Runs `work` while simulated agents have the fault again. No file is changed. */

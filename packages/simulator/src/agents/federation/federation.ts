@@ -9,7 +9,7 @@ import { agentTokenOf, secretOf, TOKENS } from '../settings';
 import { MESH_GATEWAY_RULES, MESH_GATEWAY_TOKEN, MeshGateway } from './mesh-gateway';
 
 export const REPLICATION_TOKEN = secretOf(6);
-const REPLICATION_RULES = `
+export const REPLICATION_RULES = `
   acl = "write"
   operator = "write"
   service_prefix "" { policy = "read" intentions = "read" }
@@ -135,6 +135,9 @@ export class Federation {
     await cluster.leader();
     // Without replication, the secondary gets neither the namespaces nor a CA.
     if (this.options.replicationToken === '') return;
+    await cluster.until('the first replication', async () =>
+      /"LastSuccess": ?"/.test((await cluster.ask(cluster.servers[0]!, 'GET /internal/replication')).text),
+    );
     if (cluster.hasAcls) for (const agent of cluster.agents) await registerLocalService(cluster, agent);
     await this.gateways.get(cluster)?.start();
   }

@@ -1,0 +1,25 @@
+import type { FormerFault } from '../run';
+
+const REPLICATION = 'federation/dist/replication';
+const STREAM = 'federation/dist/peering/stream';
+const isFederation = true;
+
+/** The former faults that only several datacenters show. */
+export const FEDERATION_FAULTS: Readonly<Record<string, FormerFault>> = {
+  'unreviewed-copies': {
+    ...{ isFederation, events: ['deleted-token'], seconds: 1, shows: /^revocation: .* says "true"/ },
+    edits: [[`${REPLICATION}/acl/copy-review.js`, 'get isDue() {', 'get isDue() { return false;']],
+  },
+  'wiped-secondary': {
+    ...{ isFederation, events: ['rebuilt-primary'], seconds: 1, shows: /^trueCopies: .(kv|config).* says "missing"/ },
+    edits: [[`${REPLICATION}/source/identity.js`, 'continues(known, now) {', 'continues(known, now) { return true;']],
+  },
+  'late-exports': {
+    ...{ isFederation, events: [], seconds: 120, shows: /^trueCopies: .*peer=/ },
+    edits: [[`${STREAM}/own-exports.js`, '[...mesh.watch, ...watch]', 'watch']],
+  },
+  'restored-imports': {
+    ...{ isFederation, events: ['restored-peer'], seconds: 1, shows: /^trueCopies: .*peer=dc1/ },
+    edits: [[`${STREAM}/peer-stream.js`, 'view.tables.indexes.floor !== floor', 'false']],
+  },
+};

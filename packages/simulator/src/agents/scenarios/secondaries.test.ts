@@ -1,0 +1,114 @@
+import { createToken, TOKENS, withFederation, withFormerFault } from '../outside-jest';
+
+const SMALL = { seed: 1, servers: 1, clientAgents: 0, hasPeer: false };
+const WRITES = 'key_prefix "" { policy = "write" }';
+const [FIRST, SECOND] = ['1', '2'].map((digit) => `00000000-0000-4000-8000-00000000009${digit}`);
+
+const statusOf = async ({ clients, agents }, token, method = 'PUT', path = '/kv/a') =>
+  (await clients.http(agents.at(-1), { method, path, token })).status;
+const jsonAt = (cluster) => (line, body?) => cluster.json(cluster.servers[0], line, body);
+
+const CANNOT_COMPARE = [['federation/dist/replication/acl/copy-comparison.js', 'internal/acl/compare', 'none']];
+
+test.each([
+  ['compares copies', []],
+  ['cannot compare them', CANNOT_COMPARE],
+])('without a replication token, revocations arrive within the shortest TTL from a primary that %s', (_name, edits) => {
+  const options = { ...SMALL, replicationToken: '', replicatesTokens: false, secondaryAcl: { policy_ttl: '2s' } };
+  return withFormerFault({ edits }, () =>
+    withFederation(options, async (federation) => {
+      const { primary, secondary, timeline } = federation;
+      const json = jsonAt(primary);
+      const statuses = () => Promise.all([FIRST, SECOND, ''].map((token) => statusOf(secondary, token)));
+      await createToken(primary, 'deleted', WRITES, FIRST);
+      await createToken(primary, 'narrowed', WRITES, SECOND);
+      const { ID } = await json('PUT /acl/policy', { Name: 'anonymous', Rules: WRITES });
+      await json('PUT /acl/token/00000000-0000-0000-0000-000000000002', { Policies: [{ ID }] });
+      await timeline.sleep(3_000);
+      expect(await statuses()).toEqual([200, 200, 200]);
+      await json(`DELETE /acl/token/a${FIRST.slice(1)}`);
+      await json(`PUT /acl/policy/${(await json('GET /acl/policy/name/narrowed')).ID}`, { Name: 'narrowed' });
+      await json(`DELETE /acl/policy/${ID}`);
+      await timeline.sleep(2_000);
+      expect(await statuses()).toEqual([403, 403, 403]);
+      // A token that has been used outlasts a long outage.
+      expect(await statusOf(secondary, TOKENS.operator)).toBe(200);
+      federation.link(primary, secondary).isCut = true;
+      secondary.servers[0].machine.skewClock(86_400_000);
+      await timeline.sleep(15_000);
+      expect(await statusOf(secondary, TOKENS.operator)).toBe(200);
+    }),
+  );
+});
+
+test('down_policy deny refuses all copies while the primary is away, but not a local management token', () =>
+  withFederation({ ...SMALL, clientAgents: 1, secondaryAcl: { down_policy: 'deny' } }, async (federation) => {
+    const { primary, secondary, timeline } = federation;
+    const local = (SecretID, Name) =>
+      jsonAt(secondary)('PUT /acl/token', { SecretID, Local: true, Policies: [{ Name }] });
+    await Promise.all([local(FIRST, 'global-management'), local(SECOND, 'dns')]);
+    const read = (token) => statusOf(secondary, token, 'GET', '/health/service/local?ns=shop&stale');
+    const statuses = () => Promise.all([TOKENS.application, SECOND, FIRST, ''].map(read));
+    await timeline.sleep(40_000);
+    federation.link(primary, secondary).isCut = true;
+    for (let count = 0; count < 4; count++, await timeline.sleep(5_000))
+      expect(await statuses()).toEqual([200, 200, 200, 200]);
+    await timeline.sleep(12_000);
+    expect(await statuses()).toEqual([403, 403, 200, 200]);
+    expect(await statusOf(secondary, TOKENS.operator, 'GET', '/agent/self')).toBe(403);
+    federation.link(primary, secondary).isCut = false;
+    await secondary.until('the copies are trusted', async () => (await statuses()).every((status) => status === 200));
+  }));
+
+test('a default policy that a namespace loses is revoked while replication is broken', () =>
+  withFederation(SMALL, async ({ primary, secondary, timeline }) => {
+    const json = jsonAt(primary);
+    await json('PUT /acl/policy', { Name: 'shared', Rules: `namespace "shop" { ${WRITES} }` });
+    await json('PUT /namespace/shop', { Name: 'shop', ACLs: { PolicyDefaults: [{ Name: 'shared' }] } });
+    await json('PUT /acl/token?ns=shop', { SecretID: FIRST });
+    expect(await statusOf(secondary, FIRST)).toBe(200);
+    await jsonAt(secondary)('PUT /agent/token/replication', { Token: '' });
+    await timeline.sleep(3_000);
+    await json('PUT /namespace/shop', { Name: 'shop', ACLs: { PolicyDefaults: [] } });
+    await timeline.sleep(30_000);
+    expect([await statusOf(secondary, FIRST), await statusOf(secondary, TOKENS.application)]).toEqual([403, 200]);
+  }));
+
+test('a datacenter that names a primary by mistake keeps its own tokens, unless it replicates', () =>
+  withFederation({ ...SMALL, replicationToken: '' }, async ({ secondary, timeline }) => {
+    const [server] = secondary.servers;
+    const restartUnder = async (primary_datacenter) => {
+      await server.stop();
+      const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: FIRST } };
+      server.configure({ primary_datacenter, acl });
+      server.start();
+      await timeline.sleep(20_000);
+    };
+    server.machine.replaceDisk();
+    await restartUnder('dc2');
+    const body = { SecretID: SECOND, Policies: [{ Name: 'global-management' }] };
+    await secondary.insist({ method: 'PUT', path: '/acl/token', token: FIRST, body });
+    await restartUnder('dc1');
+    expect(await statusOf(secondary, SECOND)).toBe(403);
+    await restartUnder('dc2');
+    expect(await statusOf(secondary, SECOND)).toBe(200);
+  }));
+
+test('keys that are replicated both ways return to an empty source, once an operator accepts it', () => {
+  const secondarySettings = { kv_replication: { source: 'dc1', prefix: 'a', both_ways: true } };
+  return withFederation({ ...SMALL, isBare: true, secondarySettings }, async ({ primary, secondary, timeline }) => {
+    const statuses = () => Promise.all([primary, secondary].map((cluster) => statusOf(cluster, '', 'GET')));
+    const resume = (name) => secondary.command(secondary.servers[0], `operator replication resume ${name}`);
+    await statusOf(primary, '');
+    await timeline.sleep(5_000);
+    primary.servers[0].machine.replaceDisk();
+    primary.servers[0].start();
+    await timeline.sleep(60_000);
+    expect(await statuses()).toEqual([404, 200]);
+    expect(await resume('dcl')).toEqual({ code: 1, printed: expect.stringContaining('is not paused') });
+    expect((await resume('dc1')).code).toBe(0);
+    await timeline.sleep(5_000);
+    expect(await statuses()).toEqual([200, 200]);
+    expect(await statusOf(secondary, '', 'PUT', '/agent/force-leave/dc1-server-1.dc1?wan')).toBe(200);
+  });
+});
