@@ -1201,6 +1201,9 @@ importers:
       dns-packet:
         specifier: 5.6.1
         version: 5.6.1
+      koffi:
+        specifier: 3.3.4
+        version: 3.3.4
 
   packages/state-store:
     dependencies:

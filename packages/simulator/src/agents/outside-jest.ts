@@ -17,6 +17,7 @@ export const {
   simulateAgents,
   simulateDiscovery,
   simulateFederation,
+  simulateYears,
   runDrill,
   resourcesOf,
   withFormerFault,
