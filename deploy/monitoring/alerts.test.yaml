@@ -34,6 +34,7 @@ tests:
       - { series: 'tribune_raft_core_unhealthy_servers{job="t", instance="a"}', values: "1x200" }
       - { series: 'tribune_raft_core_protected_services{job="t", instance="a"}', values: "1x200" }
       - { series: 'tribune_raft_core_authority_expiry_timestamp_seconds{job="t", instance="a"}', values: "86400x200" }
+      - { series: 'tribune_raft_core_authority_expiry_timestamp_seconds{job="t", instance="b"}', values: "9000000x200" }
       - { series: 'tribune_launcher_certificate_source_expiry_timestamp_seconds{job="t", instance="a", source="ca_file"}', values: "86400x200" }
       - { series: 'tribune_launcher_certificate_source_expiry_timestamp_seconds{job="t", instance="a", source="issued"}', values: "3600x200" }
       - { series: 'tribune_raft_core_log_incomplete{job="t", instance="a"}', values: "1x200" }

@@ -46,11 +46,11 @@ groups:
           description: Answers keep the instances that were healthy last (ProtectionThreshold). The web UI marks the services; "tribune health explain SERVICE" tells what their checks say.
 
       - alert: TribuneCertificateAuthorityExpires
-        expr: (max by (job) (tribune_raft_core_authority_expiry_timestamp_seconds) > 0) - time() < 30 * 86400
+        expr: (tribune_raft_core_authority_expiry_timestamp_seconds > 0) - time() < 30 * 86400
         labels: { severity: warning }
         annotations:
-          summary: "The certificate authority of {{ $labels.job }} expires in {{ $value | humanizeDuration }}"
-          description: Services get no certificates after that. Replace the root as in "Root rotation" in docs/guides/certificate-authority.md; if it belongs to Vault, the log of the leader says why it was not renewed.
+          summary: "The certificate authority of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          description: Services get no certificates after that. Replace the root as in "Root rotation" in docs/guides/certificate-authority.md; with Vault or in a secondary datacenter, the leader's log says why the intermediate was not renewed.
 
       - alert: TribuneCertificateExpires
         expr: tribune_launcher_certificate_source_expiry_timestamp_seconds{source!="issued"} - time() < 14 * 86400

@@ -38,6 +38,8 @@ export interface AuthorityCollaborators {
   readonly random: Random;
   /** Counts a certificate for the request rate of a namespace, and says why it is refused. @default no rates */
   readonly refusalByRate?: (tenant: Tenant) => string | undefined;
+  /** Whether servers of other datacenters are in the WAN pool. */
+  readonly isFederated: () => Promise<boolean>;
   /** Writes in the name of this server. False if the condition of the command does not hold. */
   readonly ask: (command: Command, message: string) => Promise<boolean>;
 }

@@ -1,6 +1,6 @@
 import { createPublicKey, type KeyObject } from 'node:crypto';
 import { formatTime, quoteGo } from '@tribune/http-api';
-import { TransportSecurity, type Clock, type Random, type Security } from '@tribune/platform';
+import { messageOf, TransportSecurity, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
 import type { CertificateContent } from '@tribune/platform/x509';
 import {
   agentIdentity,
@@ -35,14 +35,16 @@ import {
 } from '@tribune/tenancy';
 import { IssuingChains, withIntermediates, type IssuingChain } from './issuing-chain';
 import { CLOCK_SKEW_MS, meshCertificate, newSerialNumber } from './mesh-certificate';
-import { isRoot } from './root-id';
+import { remoteProvider, type RootNames } from './remote-authority';
 import { requestedIdentity, type RequestedIdentity } from './requested-identity';
 import { coversServerName } from './server-name';
+import { signingAuthority } from './signing-authority';
 import { SigningLimits } from './signing-limits';
 import { storedConfiguration } from './stored-configuration';
 
 export interface SignerOptions {
   readonly datacenter: string;
+  readonly isSecondary: boolean;
   /** Until one is stored. */
   readonly initial: AuthorityConfiguration;
 }
@@ -52,10 +54,13 @@ export interface SignerCollaborators {
   readonly security: Security;
   readonly clock: Clock;
   readonly random: Random;
+  readonly logger: Logger;
 }
 
 /** Names in one certificate. */
 const NAMES_MAX = 100;
+export const NO_SECONDARIES =
+  "the CA's chain has the path length 0, so it cannot sign for secondary datacenters: configure a root with at least 1 in the primary";
 
 /** Signs what others ask for, as the configuration says. */
 export class CertificateSigner {
@@ -70,9 +75,12 @@ export class CertificateSigner {
     this.limits = new SigningLimits(collaborators.clock);
   }
 
-  /** When the authority expires. Unix time in milliseconds; 0 while there is none. */
+  /** The earliest end of the chain as a Unix time in milliseconds. It is now if the chain is invalid, and 0 without an authority. */
   get expiryMs(): number {
-    return this.chains.get()?.untilMs ?? 0;
+    const { view, clock } = this.collaborators;
+    const chain = this.chains.get();
+    if (chain && chain.problem === undefined) return chain.untilMs;
+    return signingAuthority(view) ? clock.wallMs() : 0;
   }
 
   async signLeaf(request: LeafRequest): Promise<IssuedLeaf> {
@@ -115,23 +123,52 @@ export class CertificateSigner {
   }
 
   async signIntermediate({ datacenter, publicKey }: IntermediateRequest): Promise<IssuedIntermediate> {
-    const { clock, random } = this.collaborators;
+    keyIn(publicKey);
     const chain = this.chain();
     const { clusterId } = chain.root;
+    const commonName = `${datacenter}.consul.ca.${clusterId.slice(0, 8)}.consul`;
+    const names = { commonName, uri: `spiffe://${trustDomainOf(chain.root)}`, clusterId };
+    const certificate = await this.signByProvider(names, publicKey, chain);
+    return { clusterId, certificate: certificate ?? (await this.signAuthority(names, publicKey, chain)) };
+  }
+
+  /** Returns nothing if the servers' own CA is to sign instead. */
+  private async signByProvider(
+    names: RootNames,
+    publicKey: string,
+    { root, pathLength }: IssuingChain,
+  ): Promise<string | undefined> {
+    const { view, clock, logger } = this.collaborators;
+    const { initial } = this.options;
+    const { provider: name, config } = storedConfiguration(view, initial).configuration;
+    const provider = this.options.isSecondary ? undefined : remoteProvider(name);
+    if (!provider) return undefined;
+    const { secondaryCertificate } = require('./secondary-certificate') as typeof import('./secondary-certificate');
+    try {
+      return await secondaryCertificate(provider, { names, publicKey, root, config, initial }, clock);
+    } catch (error) {
+      const reason = `${provider.title} has not signed the CA of a secondary datacenter: ${messageOf(error)}`;
+      if (pathLength < 1) throw new ApiError({ code: 'FAILED_PRECONDITION' }, reason);
+      logger.warn("signing with the servers' intermediate CA instead of the root", { reason });
+      return undefined;
+    }
+  }
+
+  private async signAuthority({ commonName, uri }: RootNames, publicKey: string, chain: IssuingChain): Promise<string> {
+    const { clock, random } = this.collaborators;
+    if (chain.pathLength < 1) throw new ApiError({ code: 'FAILED_PRECONDITION' }, NO_SECONDARIES);
     const fromMs = clock.wallMs() - CLOCK_SKEW_MS;
     const content = {
-      commonName: `${datacenter}.consul.ca.${clusterId.slice(0, 8)}.consul`,
+      commonName,
       serialNumber: newSerialNumber(random),
       notBefore: new Date(fromMs),
       notAfter: new Date(fromMs + this.settings.intermediateTtlMs),
-      uris: [`spiffe://${trustDomainOf(chain.root)}`],
+      uris: [uri],
       isAuthority: true,
       // It issues certificates for services and agents only.
       pathLength: 0,
     };
-    const { certificate } = chain.authority;
-    const signed = await this.sign(content, publicKey, chain);
-    return { clusterId, certificate: isRoot(certificate) ? signed : signed + certificate };
+    return (await this.sign(content, publicKey, chain)) + chain.belowRoot;
   }
 
   private get settings(): AuthoritySettings {
@@ -141,12 +178,13 @@ export class CertificateSigner {
   private sign(
     content: CertificateContent,
     publicKey: string,
-    { authority }: IssuingChain,
+    { authority, untilMs }: IssuingChain,
     name: StoredName = NO_NAME,
   ): Promise<string> {
     const key = keyIn(publicKey);
     const { issue } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
-    return this.limits.run(this.settings.rates, () => issue(content, key, authority), qualify(tenantOf(name), ''));
+    const limited = { ...content, notAfter: new Date(Math.min(content.notAfter.getTime(), untilMs)) };
+    return this.limits.run(this.settings.rates, () => issue(limited, key, authority), qualify(tenantOf(name), ''));
   }
 
   private withChain(issued: string, chain: IssuingChain): string {
@@ -172,7 +210,9 @@ export class CertificateSigner {
   private chain(): IssuingChain {
     const chain = this.chains.get();
     if (!chain) throw new ApiError({ code: 'UNAVAILABLE' }, 'CA is uninitialized and unable to sign certificates yet');
-    if (chain.untilMs < this.collaborators.clock.wallMs()) {
+    if (chain.problem !== undefined)
+      throw new ApiError({ code: 'UNAVAILABLE' }, `the certificate authority is not valid: ${chain.problem}`);
+    if (chain.untilMs <= this.collaborators.clock.wallMs()) {
       const end = formatTime(chain.untilMs);
       throw new ApiError(
         { code: 'FAILED_PRECONDITION' },

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { quoteGo } from '@tribune/http-api';
-import { messageOf, sleep, type Clock } from '@tribune/platform';
+import { messageOf, sleep, type Clock, type Random } from '@tribune/platform';
 import {
   AUTHORITY_CONFIGURATION,
   AUTHORITY_PROVIDERS,
@@ -10,20 +10,22 @@ import {
   CERTIFICATE_ROOT,
   SIGNING_AUTHORITY,
   type AuthorityConfiguration,
-  type CertificateRoot,
   vaultSettings,
 } from '@tribune/model';
 import { ApiError, type GivenConfiguration, type ShownConfiguration } from '@tribune/protocol';
 import type { Command, View } from '@tribune/state-store';
+import { NO_SECONDARIES } from './certificate-signer';
 import { hideSecrets, restoreSecrets } from './hidden-secrets';
-import { rootOfAuthority } from './issuing-chain';
-import { remoteProvider } from './remote-authority';
+import { judgedBy, rootOfAuthority, storedRoots } from './issuing-chain';
 import { signingAuthority } from './signing-authority';
 import { storedConfiguration } from './stored-configuration';
+import { tryAuthority } from './trial';
 
 export interface ConfigurationCollaborators {
   readonly view: View;
   readonly clock: Clock;
+  readonly random: Random;
+  readonly isFederated: () => Promise<boolean>;
   readonly ask: (command: Command, message: string) => Promise<boolean>;
 }
 
@@ -32,6 +34,8 @@ const WATCHED = [SIGNING_AUTHORITY.kind, CERTIFICATE_ROOT].map((kind) => `entrie
 const IN_USE_MS = 30_000;
 const NO_CROSS_SIGNING =
   'The current CA Provider does not support cross-signing. You can try again with ForceWithoutCrossSigningSet but this may cause disruption - see documentation for more.';
+const NOT_IN_USE =
+  'the leader has not created a CA with this configuration, and its log says why; the previous configuration stays';
 
 /** Reads and changes the configuration of the certificate authority. The leader does what it demands. */
 export class ConfigurationChanges {
@@ -52,30 +56,70 @@ export class ConfigurationChanges {
     if (given.modifyIndex !== 0 && given.modifyIndex !== row?.modifyIndex)
       throw refused('ModifyIndex did not match existing');
     const config = restoreSecrets(given.config, present.config);
-    if (given.provider === present.provider && isDeepStrictEqual(config, present.config)) return;
-    const next = this.next({ ...given, config }, present);
-    if (!this.options.isSecondary) await reach(next);
-    const value = JSON.stringify(next);
-    const command = { type: 'entry-set', ...AUTHORITY_CONFIGURATION, value, cas: row?.modifyIndex ?? 0 } as const;
-    const isWritten = await this.collaborators.ask(command, 'configuration of the certificate authority');
-    if (!isWritten) throw refused('could not atomically update roots and config');
-    await this.inUse(next);
+    const wanted = { ...given, config };
+    checkProvider(wanted);
+    const hasNewRoot = !this.options.isSecondary && (await this.prove(wanted));
+    if (!hasNewRoot && given.provider === present.provider && isDeepStrictEqual(config, present.config)) return;
+    const next = this.next(wanted, present, hasNewRoot);
+    if (!(await this.write(next, row?.modifyIndex))) throw refused('could not atomically update roots and config');
+    if (!(await this.comesIntoUse(next))) throw await this.undo(next, present);
+  }
+
+  /** Rejects if a trial fails. Resolves to whether it has found another root than the active one. */
+  private async prove(given: GivenConfiguration): Promise<boolean> {
+    const { view, clock, random, isFederated } = this.collaborators;
+    const active = storedRoots(view).find(({ isActive }) => isActive);
+    try {
+      const root = await tryAuthority(given, active?.clusterId, { clock, random, initial: this.options.initial });
+      if (!root || root.certificate.trim() === active?.certificate.trim()) return false;
+      // The other datacenters may have CAs of their own, so an operator who accepts disruptions can insist.
+      if (judgedBy(root, root.certificate).pathLength < 1 && !given.forceWithoutCrossSigning && (await isFederated()))
+        throw new Error(`${NO_SECONDARIES}, or set ForceWithoutCrossSigning if there are none`);
+      return true;
+    } catch (error) {
+      throw refused(`error configuring provider: ${messageOf(error)}`);
+    }
+  }
+
+  /** Restores the previous configuration if it had a CA, and nobody has stored another meanwhile. Returns the error to report. */
+  private async undo(failed: AuthorityConfiguration, previous: AuthorityConfiguration): Promise<ApiError> {
+    const { row } = this.stored;
+    const canUndo = row?.value === JSON.stringify(failed) && signingAuthority(this.collaborators.view) !== undefined;
+    const isUndone = canUndo && (await this.write(previous, row.modifyIndex));
+    return refused(
+      isUndone ? NOT_IN_USE : 'the configuration is stored, but there is no new certificate authority yet',
+    );
+  }
+
+  private write(configuration: AuthorityConfiguration, cas = 0): Promise<boolean> {
+    const command = {
+      type: 'entry-set',
+      ...AUTHORITY_CONFIGURATION,
+      value: JSON.stringify(configuration),
+      cas,
+    } as const;
+    return this.collaborators.ask(command, 'configuration of the certificate authority');
   }
 
   private get stored() {
     return storedConfiguration(this.collaborators.view, this.options.initial);
   }
 
-  private next(given: GivenConfiguration, present: AuthorityConfiguration): AuthorityConfiguration {
+  private next(
+    given: GivenConfiguration,
+    present: AuthorityConfiguration,
+    hasNewRoot: boolean,
+  ): AuthorityConfiguration {
     const { provider, config, forceWithoutCrossSigning } = given;
-    checkProvider(given);
     const before = authoritySettings(present.config);
-    const needsKey = this.keyOf(given) !== this.keyOf(present);
+    const needsKey = hasNewRoot || this.keyOf(given) !== this.keyOf(present);
     if (needsKey && !this.options.isSecondary && !before.canCrossSign && !forceWithoutCrossSigning)
       throw refused(NO_CROSS_SIGNING);
+    // The trial has run on this server. A new intermediate proves that the leader can use the provider, too.
+    const isRemote = provider !== 'consul' && !this.options.isSecondary;
     return {
       ...{ provider, config, forceWithoutCrossSigning },
-      generation: present.generation + (needsKey ? 1 : 0),
+      generation: present.generation + (needsKey || isRemote ? 1 : 0),
       isCrossSigned: before.canCrossSign && !forceWithoutCrossSigning,
       issuedUntilMs: Math.max(present.issuedUntilMs ?? 0, this.collaborators.clock.wallMs() + before.leafTtlMs),
     };
@@ -92,15 +136,16 @@ export class ConfigurationChanges {
     return JSON.stringify([keyType, keyBits, provider, address, rootNamespace, rootPath]);
   }
 
-  /** Resolves when there is an authority for this configuration. */
-  private async inUse({ generation }: AuthorityConfiguration): Promise<void> {
+  /** Resolves to whether there is an authority for this configuration in time. */
+  private async comesIntoUse({ generation }: AuthorityConfiguration): Promise<boolean> {
     const { clock } = this.collaborators;
     const untilMs = clock.monotonicMs() + IN_USE_MS;
     while (!this.isActive(generation)) {
       const leftMs = untilMs - clock.monotonicMs();
-      if (leftMs <= 0) throw refused('the configuration is stored, but there is no new certificate authority yet');
+      if (leftMs <= 0) return false;
       await this.nextWrite(leftMs);
     }
+    return true;
   }
 
   private isActive(generation: number): boolean {
@@ -108,7 +153,7 @@ export class ConfigurationChanges {
     const authority = signingAuthority(view);
     if (!authority || (authority.generation ?? 0) < generation) return false;
     if (this.options.isSecondary) return true;
-    const roots = view.tables.entries.ofKind(CERTIFICATE_ROOT).map(({ value }) => JSON.parse(value) as CertificateRoot);
+    const roots = storedRoots(view);
     const active = roots.filter(({ isActive }) => isActive);
     return active.length === 1 && active[0] === rootOfAuthority(authority, roots);
   }
@@ -124,15 +169,6 @@ function checkProvider({ provider, config }: GivenConfiguration): void {
     throw refused(`could not initialize provider: unknown CA provider ${quoteGo(provider)}`);
   const problem = authorityProblem({ provider, config });
   if (problem !== undefined) throw refused(`error configuring provider: ${problem}`);
-}
-
-/** Before anything is changed. */
-async function reach({ provider, config }: AuthorityConfiguration): Promise<void> {
-  await remoteProvider(provider)
-    ?.check(config)
-    .catch((error: unknown) => {
-      throw refused(`error configuring provider: ${messageOf(error)}`);
-    });
 }
 
 const refused = (sentence: string): ApiError => new ApiError({ code: 'FAILED_PRECONDITION' }, sentence);

@@ -3,9 +3,10 @@
  * @packageDocumentation
  */
 export { CertificateAuthority, type ServerAuthority } from './certificate-authority';
-export { issuingChain, rootOfAuthority } from './issuing-chain';
+export { issuingChain, judgedBy, rootOfAuthority, storedRoots } from './issuing-chain';
 export { initialConfiguration, type CertificateAuthorityOptions } from './options';
-export { isRoot } from './root-id';
+export { rootId } from './root-id';
 export { isServerName } from './server-name';
 export { signingAuthority } from './signing-authority';
 export { storedConfiguration } from './stored-configuration';
+export { tryAuthority } from './trial';

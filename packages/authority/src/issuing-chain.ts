@@ -1,16 +1,15 @@
 import { X509Certificate } from 'node:crypto';
 import { certificatesIn, leadsTo } from '@tribune/platform';
-import { CERTIFICATE_ROOT, type CertificateRoot, type SigningAuthority } from '@tribune/model';
+import type { JudgedChain } from '@tribune/platform/x509';
+import { CERTIFICATE_ROOT, trustDomainOf, type CertificateRoot, type SigningAuthority } from '@tribune/model';
 import type { EntryRow, View } from '@tribune/state-store';
 import { isRoot, rootId } from './root-id';
 import { signingAuthority } from './signing-authority';
 
 /** What is needed to issue certificates that everybody in the mesh trusts. */
-export interface IssuingChain {
+export interface IssuingChain extends JudgedChain {
   readonly authority: SigningAuthority;
   readonly root: CertificateRoot;
-  /** When the authority can issue no more. Unix time in milliseconds. */
-  readonly untilMs: number;
   /** Between a new certificate and a root: that of a secondary datacenter's authority, and those of a recent rotation. */
   readonly intermediates: readonly { readonly certificate: string; readonly untilMs: number }[];
 }
@@ -54,9 +53,18 @@ function chainOf(authority: SigningAuthority, rows: readonly EntryRow[]): Issuin
   );
   if (!root) return undefined;
   const own = isRoot(authority.certificate) ? [] : certificatesIn(authority.certificate);
-  const untilMs = Math.min(...[root.certificate, ...own].map((one) => withEnd(one).untilMs));
-  return { authority, root, untilMs, intermediates: [...own, ...(root.intermediates ?? [])].map(withEnd) };
+  const intermediates = [...new Set([...own, ...(root.intermediates ?? [])])].map(withEnd);
+  return { ...judgedBy(root, authority.certificate), authority, root, intermediates };
 }
+
+/** Judges a CA's chain together with its root. */
+export function judgedBy(root: CertificateRoot, certificate: string): JudgedChain {
+  const { judgeChain } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+  return judgeChain(certificate, root.certificate, trustDomainOf(root));
+}
+
+export const storedRoots = ({ tables }: Pick<View, 'tables'>): readonly CertificateRoot[] =>
+  tables.entries.ofKind(CERTIFICATE_ROOT).map(({ value }) => JSON.parse(value) as CertificateRoot);
 
 /** The root of which the authority has its certificate. */
 export function rootOfAuthority(
@@ -64,7 +72,11 @@ export function rootOfAuthority(
   roots: readonly CertificateRoot[],
 ): CertificateRoot | undefined {
   const id = rootId(certificate);
-  return roots.find((root) => root.id === id) ?? roots.find((root) => leadsTo(certificate, root.certificate));
+  // A root that was issued again for the same key fits, too.
+  const bestFirst = roots.toSorted(
+    (a, b) => Number(b.isActive) - Number(a.isActive) || Date.parse(b.notAfter) - Date.parse(a.notAfter),
+  );
+  return roots.find((root) => root.id === id) ?? bestFirst.find((root) => leadsTo(certificate, root.certificate));
 }
 
 const withEnd = (certificate: string) => ({

@@ -8,22 +8,42 @@ export interface RootNames {
   readonly clusterId: string;
 }
 
-/** An authority whose root belongs to another program, which has signed its certificate. */
-export interface RemoteAuthority {
-  readonly privateKey: string;
-  /** PEM: that of the new authority, and those between it and the root. */
-  readonly certificate: string;
-  readonly root: string;
+export interface SigningOrder extends RootNames {
+  /** PKCS #10, in PEM. */
+  readonly csr: string;
+  readonly ttlMs: number;
+  /** How many CAs may follow the new one. */
+  readonly pathLength: number;
 }
+
+/** A CA whose key another program keeps. */
+export interface RemoteRoot {
+  /** PEM: its certificate, followed by its issuers as far as the program knows them. */
+  readonly certificate: string;
+  /** Returns the certificate of an intermediate CA, in PEM. */
+  readonly sign: (order: SigningOrder) => Promise<string>;
+}
+
+export interface RemoteAccess {
+  /** A root is created if there is none. */
+  readonly mayCreate: boolean;
+  /** What the server's own files configure. Unlike the stored configuration, no token can change it. */
+  readonly initial?: Pick<AuthorityConfiguration, 'provider' | 'config'> | undefined;
+}
+
+/** The program can be used, but has no root, and none was to be created. */
+export class MissingRoot extends Error {}
 
 /** Another program that keeps the key of the root. */
 export interface RemoteProvider {
   readonly name: NonNullable<SigningAuthority['provider']>;
   /** In the names of its roots. */
   readonly title: string;
-  readonly create: (config: AuthorityConfiguration['config'], names: RootNames) => Promise<RemoteAuthority>;
-  /** Rejects if it cannot be used as configured. */
-  readonly check: (config: AuthorityConfiguration['config']) => Promise<void>;
+  readonly open: (
+    config: AuthorityConfiguration['config'],
+    names: RootNames,
+    access: RemoteAccess,
+  ) => Promise<RemoteRoot>;
 }
 
 /** Each is loaded when it is needed. Undefined: the servers keep the root themselves. */

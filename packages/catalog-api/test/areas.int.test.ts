@@ -361,7 +361,7 @@ describe('Connect CA roots', () => {
   const root = {
     id: 'ab:cd',
     clusterId: 'c1',
-    serialNumber: '18446744073709551615',
+    serialNumber: String(2n ** 159n - 1n),
     certificate: 'PEM\n',
     notAfter: new Date(Date.now() + 10.5 * 86_400_000).toISOString(),
     isActive: true,

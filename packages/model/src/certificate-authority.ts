@@ -10,14 +10,14 @@ export interface CertificateRoot {
   readonly name: string;
   /** Decimal: it may have more digits than a number holds. */
   readonly serialNumber: string;
-  /** The certificate's subject key identifier, as hexadecimal pairs with colons. */
+  /** The subject key identifier of the CA that signs in the primary datacenter, as hexadecimal pairs with colons. */
   readonly signingKeyId: string;
   /** Names the trust domain: `<cluster id>.consul`. */
   readonly clusterId: string;
   /** RFC 3339, in UTC. */
   readonly notBefore: string;
   readonly notAfter: string;
-  /** PEM. */
+  /** PEM. A company's intermediate is followed by its issuers, as far as they are known. */
   readonly certificate: string;
   /** PEM: this root, signed by the one before it. Who trusts only that one accepts certificates that come with it. */
   readonly intermediates?: readonly string[];
@@ -29,6 +29,10 @@ export interface CertificateRoot {
   readonly keyType: string;
   readonly keyBits: number;
 }
+
+/** Consul's formats have only the lowest 64 bits, whereas Vault's serial numbers have 160. */
+export const shortSerialNumber = ({ serialNumber }: CertificateRoot): bigint =>
+  BigInt.asUintN(64, BigInt(serialNumber));
 
 /** The entry with the private key. Only servers hold it: client agents subscribe to no entries of this kind. */
 export const SIGNING_AUTHORITY = { kind: 'connect-ca', name: unscoped('consul') } as const;

@@ -81,7 +81,7 @@ export {
   type SigningRates,
 } from './definitions/authority-settings';
 export { awsAuthoritySettings, type AwsAuthoritySettings } from './definitions/aws-settings';
-export { vaultSettings, type VaultLogin, type VaultSettings } from './definitions/vault-settings';
+export { loginFilesOf, vaultSettings, type VaultLogin, type VaultSettings } from './definitions/vault-settings';
 export { RPC_METHODS } from './rpc-methods';
 export { PROXY_REJECTION, rejectionName, type ProxyRejection, type RejectedResource } from './proxy-rejection';
 export {
@@ -168,6 +168,7 @@ export {
   type AuthorityProvider,
   AUTHORITY_CONFIGURATION,
   CERTIFICATE_ROOT,
+  shortSerialNumber,
   SIGNING_AUTHORITY,
   type AuthorityConfiguration,
   type CertificateRoot,

@@ -15,6 +15,7 @@ export {
   type Clock,
   type Timer,
 } from './clock/clock';
+export { wallAlarm } from './clock/wall-alarm';
 export { Stopwatch } from './clock/stopwatch';
 export { timeLimit, withTimeLimit } from './clock/time-limit';
 export { firstEvent } from './event-loop/first-event';

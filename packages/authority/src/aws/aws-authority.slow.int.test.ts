@@ -2,14 +2,23 @@ import { X509Certificate } from 'node:crypto';
 import { createServer, type Server } from 'node:http';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
-import { readLimited } from '@tribune/platform';
+import { readLimited, systemClock, systemRandom } from '@tribune/platform';
 import { issue, newPrivateKey, readRequest, selfSign } from '@tribune/platform/x509';
-import { awsAuthority, checkAws } from './aws-authority';
+import { createAuthority } from '../root';
+import { tryAuthority } from '../trial';
 
 const CLUSTER = '11111111-2222-3333-4444-555555555555';
 const ARN = 'arn:aws:acm-pca:eu-west-1:123456789012:certificate-authority/abc';
-const names = { commonName: 'pri-x.consul.ca.11111111.consul', uri: `spiffe://${CLUSTER}.consul`, clusterId: CLUSTER };
+const ports = { clock: systemClock, random: systemRandom };
 type Members = Record<string, any>;
+
+const checkAws = (config: Members, mayCreate = true) =>
+  tryAuthority({ provider: 'aws-pca', config }, CLUSTER, { ...ports, mayCreate });
+
+async function awsAuthority(config: Members): Promise<{ root: string; certificate: string }> {
+  const { root, authority } = await createAuthority({ provider: 'aws-pca', config, generation: 0 }, CLUSTER, ports);
+  return { root: root.certificate, certificate: authority.certificate };
+}
 
 /** Answers as the API reference of AWS Private CA says. */
 class PrivateCa {
@@ -105,17 +114,17 @@ describe('a private authority of AWS', () => {
     await aws.exist();
     const config = { ExistingARN: ARN };
     await checkAws(config);
-    const { root, certificate } = await awsAuthority(config, names);
+    const { root, certificate } = await awsAuthority(config);
     const [own, parent] = [new X509Certificate(certificate), new X509Certificate(root)];
     expect([parent.subject, own.checkIssued(parent), own.ca]).toEqual(['CN=theirs', true, true]);
-    expect(own.subjectAltName).toBe(`URI:${names.uri}`);
+    expect(own.subjectAltName).toBe(`URI:spiffe://${CLUSTER}.consul`);
     expect(Date.parse(own.validTo)).toBeLessThan(Date.parse(parent.validTo));
     expect(aws.seen).not.toContain('CreateCertificateAuthority');
   });
 
   it.each([
     [{ UsageMode: 'SHORT_LIVED_CERTIFICATE' }, 'its UsageMode is SHORT_LIVED_CERTIFICATE'],
-    [{ pathLength: 0 }, 'its certificate has the path length 0'],
+    [{ pathLength: 0 }, 'has the path length 0'],
   ])('with %j cannot sign an intermediate CA', async (properties, cause) => {
     await aws.exist(properties);
     await expect(checkAws({ ExistingARN: ARN })).rejects.toThrow(cause);
@@ -126,7 +135,7 @@ describe('a private authority of AWS', () => {
     [2, 1],
   ])('with the path length %s is asked for the path length %s', async (pathLength, below) => {
     await aws.exist({ pathLength });
-    await awsAuthority({ ExistingARN: ARN }, names);
+    await awsAuthority({ ExistingARN: ARN });
     expect(aws.template).toContain(`SubordinateCACertificate_PathLen${below}/`);
   });
 
@@ -138,8 +147,9 @@ describe('a private authority of AWS', () => {
   });
 
   it('is created once', async () => {
-    const { root } = await awsAuthority({}, names);
-    expect((await awsAuthority({}, names)).root).toBe(root);
+    await expect(checkAws({}, false)).rejects.toThrow('set ExistingARN');
+    const { root } = await awsAuthority({});
+    expect((await awsAuthority({})).root).toBe(root);
     expect(aws.seen.filter((one) => one === 'CreateCertificateAuthority')).toHaveLength(1);
   });
 
@@ -147,6 +157,6 @@ describe('a private authority of AWS', () => {
     [{ ExistingARN: 'arn:aws:acm-pca:evil.example/:1:certificate-authority/x' }, 'ExistingARN is not that'],
     [{ PrivateKeyBits: 384 }, 'only supports P256'],
   ])('%j is refused', async (config, reason) => {
-    await expect(awsAuthority(config, names)).rejects.toThrow(reason);
+    await expect(awsAuthority(config)).rejects.toThrow(reason);
   });
 });

@@ -1,15 +1,18 @@
-import { X509Certificate } from 'node:crypto';
-import { certificatesIn, systemClock } from '@tribune/platform';
+import { certificatesIn } from '@tribune/platform';
 import { environmentOf } from '@tribune/platform/aws';
-import { newAuthorityKey, pathLengthOf, requestFor } from '@tribune/platform/x509';
 import {
   authoritySettings,
   awsAuthoritySettings,
   type AuthorityConfiguration,
   type AuthoritySettings,
 } from '@tribune/model';
-import { isRoot } from '../root-id';
-import type { RemoteAuthority, RemoteProvider, RootNames } from '../remote-authority';
+import {
+  MissingRoot,
+  type RemoteAccess,
+  type RemoteProvider,
+  type RemoteRoot,
+  type RootNames,
+} from '../remote-authority';
 import { PcaClient } from './pca-client';
 
 type Config = AuthorityConfiguration['config'];
@@ -33,44 +36,31 @@ interface Described {
 const DAY_MS = 86_400_000;
 const USABLE: readonly string[] = ['ACTIVE', 'PENDING_CERTIFICATE'];
 
-/**
- * A new authority with a certificate of a private authority of AWS, whose key never leaves AWS. The servers sign certificates of services
- * themselves, so that AWS is needed only once in a while.
- */
-export async function awsAuthority(config: Config, names: RootNames): Promise<RemoteAuthority> {
-  const settings = authoritySettings(config);
-  const pca = await authorityFor(config, settings, names);
+async function open(config: Config, names: RootNames, { mayCreate }: RemoteAccess): Promise<RemoteRoot> {
+  const pca = await authorityFor(config, names, mayCreate);
   const { described, chain } = await inspect(pca);
-  const root = chain.at(-1);
-  if (root === undefined || !isRoot(root)) throw new Error(`${pca.arn} has no root certificate`);
-  const privateKey = await newAuthorityKey(settings);
-  const csr = await requestFor(privateKey, { commonName: names.commonName, uris: [names.uri] });
-  // Only a root CA can allow further CAs below the servers' one, and only within its own path length.
-  const pathLength = described.Type === 'ROOT' ? Math.min(3, pathLengthOf(chain[0]!) - 1) : 0;
-  const template = `SubordinateCACertificate_PathLen${pathLength}`;
-  const untilMs = Date.parse(new X509Certificate(chain[0]!).validTo);
-  const ttlMs = Math.min(settings.intermediateTtlMs, untilMs - systemClock.wallMs() - DAY_MS);
-  const certificate = await sign(pca, { csr, template, ttlMs, described });
-  return { privateKey, certificate: [certificate, ...chain.slice(0, -1)].join(''), root };
+  if (chain.length === 0) throw new Error(`${pca.arn} has no root certificate`);
+  return {
+    certificate: chain.join(''),
+    sign({ csr, ttlMs, pathLength }) {
+      // Only a root CA can allow further CAs below the servers' one.
+      const template = `SubordinateCACertificate_PathLen${described.Type === 'ROOT' ? Math.min(3, pathLength) : 0}`;
+      return sign(pca, { csr, template, ttlMs, described });
+    },
+  };
 }
 
-/** Rejects if AWS cannot be used as configured. */
-export async function checkAws(config: Config): Promise<void> {
-  const { existing } = awsAuthoritySettings(config);
-  if (existing) await inspect({ arn: existing.arn, client: new PcaClient(existing.region) });
-  else await new PcaClient(ownRegion()).ask('ListCertificateAuthorities', { MaxResults: 1 });
-}
-
-export const awsProvider: RemoteProvider = { name: 'aws-pca', title: 'AWS', create: awsAuthority, check: checkAws };
+export const awsProvider: RemoteProvider = { name: 'aws-pca', title: 'AWS', open };
 
 const ownRegion = (): string => environmentOf(process.env, '').region;
 
-async function authorityFor(config: Config, settings: AuthoritySettings, names: RootNames): Promise<Pca> {
+async function authorityFor(config: Config, names: RootNames, mayCreate: boolean): Promise<Pca> {
   const { existing } = awsAuthoritySettings(config);
   if (existing) return { arn: existing.arn, client: new PcaClient(existing.region) };
   const client = new PcaClient(ownRegion());
-  const arn = (await createdBefore(client, names)) ?? (await create(client, settings, names));
-  return { arn, client };
+  const arn = await createdBefore(client, names);
+  if (arn === undefined && !mayCreate) throw new MissingRoot('AWS has no private CA of this cluster: set ExistingARN');
+  return { arn: arn ?? (await create(client, authoritySettings(config), names)), client };
 }
 
 /** What leads to the authority of this cluster: the end of its name. Those that Consul has created are named alike. */
@@ -134,7 +124,6 @@ async function inspect(pca: Pca): Promise<{ readonly described: Described; reado
   if (described.UsageMode === 'SHORT_LIVED_CERTIFICATE')
     throw refusal('its UsageMode is SHORT_LIVED_CERTIFICATE, not GENERAL_PURPOSE');
   const chain = described.Status === 'ACTIVE' ? await chainOf(pca) : [];
-  if (chain[0] !== undefined && pathLengthOf(chain[0]) === 0) throw refusal('its certificate has the path length 0');
   return { described, chain };
 }
 

@@ -1,12 +1,17 @@
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { readLimited } from '@tribune/platform';
 import { newPrivateKey, selfSign } from '@tribune/platform/x509';
-import { checkVault, renewVaultToken, vaultAuthority } from './vault-authority';
+import { renewVaultToken, vaultProvider } from './vault-authority';
+import { authoritiesIn, readCredential } from './vault-files';
 import { loginRequest } from './vault-login';
 
-const names = { commonName: 'mesh', uri: 'spiffe://x.consul' };
+const names = { commonName: 'mesh', uri: 'spiffe://x.consul', clusterId: 'x' };
+const open = (config: Record<string, unknown>, mayCreate = false) => vaultProvider.open(config, names, { mayCreate });
 type Answer = readonly [status: number, body?: object, headers?: Record<string, string>];
 
 /** Answers as the API documentation of Vault says. Requests for which there is no answer get 404. */
@@ -40,21 +45,18 @@ describe('a Vault', () => {
   it('does not repeat a private key that is given as the name of its file', async () => {
     const KeyFile = newPrivateKey();
     const settings = { Address: await start(), Token: 't', RootPKIPath: 'pki', KeyFile };
-    const error = await checkVault(settings).catch((thrown: Error) => thrown);
+    const error = await open(settings).catch((thrown: Error) => thrown);
     expect(String(error)).toContain('open <private key>');
     expect(String(error)).not.toContain(KeyFile.split('\n')[1]);
-  });
-
-  it.each(['jwt', 'approle'])('gets no file that a parameter of the login %s names (CVE-2026-19017)', async (type) => {
-    const params = { path: __filename, role_id_file_path: __filename, secret_id_file_path: __filename };
-    expect((await loginRequest({ type, mountPath: type, params: { ...params } })).body).toEqual(params);
   });
 
   it('has its auth methods in one namespace and the secrets engine in another', async () => {
     answers['POST auth/approle/login'] = [[200, { auth: { client_token: 't' } }]];
     const AuthMethod = { Type: 'approle', Params: { role_id: 'r' } };
     const places = { Namespace: 'team', RootPKINamespace: 'security' };
-    await checkVault({ Address: await start(), AuthMethod, RootPKIPath: 'pki', ...places });
+    await expect(open({ Address: await start(), AuthMethod, RootPKIPath: 'pki', ...places })).rejects.toThrow(
+      'no CA at pki',
+    );
     expect(seen.slice(0, 2)).toEqual(['POST auth/approle/login  team', 'GET pki/cert/ca_chain t security']);
   });
 
@@ -74,7 +76,7 @@ describe('a Vault', () => {
   it('that redirects in a circle is an error', async () => {
     const Address = await start();
     answers['GET auth/token/lookup-self'] = [[307, {}, { Location: '/v1/auth/token/lookup-self' }]];
-    await expect(checkVault({ Address, Token: 't', RootPKIPath: 'pki' })).rejects.toThrow('307');
+    await expect(open({ Address, Token: 't', RootPKIPath: 'pki' })).rejects.toThrow('307');
     expect(seen).toHaveLength(6);
   });
 
@@ -83,12 +85,44 @@ describe('a Vault', () => {
     const root = await selfSign({ commonName: 'root', isAuthority: true, ...validity }, newPrivateKey());
     answers['GET pki/cert/ca_chain'] = [[200, { data: { certificate: '' } }]];
     answers['GET pki/cert/ca'] = [[200, { data: { certificate: root } }]];
-    answers['POST pki/root/sign-intermediate'] = [[200, { data: { certificate: root } }]];
     const config = { Address: await start(), Token: 't', RootPKIPath: 'pki' };
-    expect((await vaultAuthority(config, names)).root).toBe(root);
+    expect((await open(config, true)).certificate).toBe(root);
     answers['GET pki/cert/ca'] = [[400]];
     answers['POST sys/mounts/pki'] = [[400, { errors: ['path is already in use at pki/'] }]];
     answers['POST pki/root/generate/internal'] = [[200, { data: { certificate: root } }]];
-    expect((await vaultAuthority(config, names)).root).toBe(root);
+    expect((await open(config, true)).certificate).toBe(root);
   });
+});
+
+describe('a file that the configuration names (CVE-2026-19017)', () => {
+  let folder: string;
+  const at = (name: string): string => `${folder}/${name}`;
+  beforeAll(() => {
+    folder = mkdtempSync(join(tmpdir(), 'vault-files-'));
+    mkdirSync(at('vault'));
+    for (const name of ['vault/id', 'vault-other']) writeFileSync(at(name), `${name}\n`);
+    symlinkSync(at('vault/id'), at('vault/inside'));
+    symlinkSync(at('vault-other'), at('vault/outside'));
+  });
+  afterAll(() => rmSync(folder, { recursive: true }));
+
+  it.each(['vault/id', 'vault/inside'])('is read in the directory for credentials: %s', async (name) => {
+    expect(await readCredential(at(name), [], [at('vault')])).toBe('vault/id');
+  });
+
+  it.each(['vault-other', 'vault/../vault-other', 'vault/outside', 'missing'])('is refused elsewhere: %s', (name) =>
+    expect(readCredential(at(name), [], [at('vault')])).rejects.toThrow('must be in'),
+  );
+
+  it("is sent by an AppRole login if the server's own configuration names it, and never by another login", async () => {
+    const params = { path: at('vault-other'), role_id_file_path: at('vault-other'), secret_id: 's' };
+    const bodyOf = async (type: string, own: string[]) =>
+      (await loginRequest({ type, mountPath: type, params }, own)).body;
+    expect(await bodyOf('approle', [params.path])).toEqual({ role_id: 'vault-other', secret_id: 's' });
+    await expect(bodyOf('approle', [])).rejects.toThrow('must be in /run/secrets/vault');
+    expect(await bodyOf('jwt', [params.path])).toEqual(params);
+  });
+
+  it('is not named by an error about CAPath', () =>
+    expect(authoritiesIn(folder)).rejects.toEqual(new Error(`CAPath ${folder} has no readable certificate`)));
 });

@@ -1,47 +1,45 @@
 import { certificatesIn } from '@tribune/platform';
 import { RemoteError } from '@tribune/platform/remote-json';
-import { newAuthorityKey, requestFor } from '@tribune/platform/x509';
-import { authoritySettings, vaultSettings, type AuthorityConfiguration, type AuthoritySettings } from '@tribune/model';
-import type { RemoteAuthority, RemoteProvider, RootNames } from '../remote-authority';
-import { isRoot } from '../root-id';
+import {
+  authoritySettings,
+  loginFilesOf,
+  vaultSettings,
+  type AuthorityConfiguration,
+  type AuthoritySettings,
+} from '@tribune/model';
+import {
+  MissingRoot,
+  type RemoteAccess,
+  type RemoteProvider,
+  type RemoteRoot,
+  type RootNames,
+} from '../remote-authority';
 import { VaultClient } from './vault-client';
 
 type Config = AuthorityConfiguration['config'];
 
 type Names = Omit<RootNames, 'clusterId'>;
 
-/**
- * A new authority with a certificate of Vault's root, whose key never leaves Vault. The servers sign certificates of services themselves, so
- * that Vault is needed only once in a while.
- */
-export async function vaultAuthority(config: Config, names: Names): Promise<RemoteAuthority> {
-  const settings = authoritySettings(config);
+/** Logs in, and reads the default issuer of the secrets engine. */
+async function open(config: Config, names: Names, { mayCreate, initial }: RemoteAccess): Promise<RemoteRoot> {
   const { rootPath } = vaultSettings(config);
-  const vault = await VaultClient.connect(vaultSettings(config));
-  const chain = (await rootChain(vault, rootPath)) ?? (await createRoot(vault, { rootPath, settings, names }));
-  const root = chain.at(-1);
-  if (root === undefined || !isRoot(root)) throw new Error(`Vault knows no root certificate for ${rootPath}`);
-  const privateKey = await newAuthorityKey(settings);
-  const { certificate } = await vault.write(`${rootPath}/root/sign-intermediate`, {
-    ...contentOf(names),
-    csr: await requestFor(privateKey),
-    ttl: seconds(settings.intermediateTtlMs),
-  });
-  return { privateKey, certificate: [...certificatesIn(String(certificate)), ...chain.slice(0, -1)].join(''), root };
+  const ownFiles = initial?.provider === 'vault' ? [...loginFilesOf(vaultSettings(initial.config).login).values()] : [];
+  const vault = await VaultClient.connect(vaultSettings(config), ownFiles);
+  const found = await rootChain(vault, rootPath);
+  if (!found && !mayCreate) throw new MissingRoot(`Vault has no CA at ${rootPath}`);
+  const chain = found ?? (await createRoot(vault, { rootPath, settings: authoritySettings(config), names }));
+  return {
+    certificate: chain.join(''),
+    async sign({ csr, ttlMs, pathLength, ...own }) {
+      // Vault derives every other path length from its issuer's.
+      const limit = pathLength === 0 ? { max_path_length: 0 } : {};
+      const request = { ...contentOf(own), csr, ttl: seconds(ttlMs), ...limit };
+      return String((await vault.write(`${rootPath}/root/sign-intermediate`, request))['certificate']);
+    },
+  };
 }
 
-/** Rejects if Vault cannot be used as configured. */
-export async function checkVault(config: Config): Promise<void> {
-  const settings = vaultSettings(config);
-  await rootChain(await VaultClient.connect(settings), settings.rootPath);
-}
-
-export const vaultProvider: RemoteProvider = {
-  name: 'vault',
-  title: 'Vault',
-  create: vaultAuthority,
-  check: checkVault,
-};
+export const vaultProvider: RemoteProvider = { name: 'vault', title: 'Vault', open };
 
 /** Keeps the token valid, if it is one that can be renewed. Returns for how many seconds; 0: without end, or there is none to keep. */
 export async function renewVaultToken(config: Config): Promise<number> {

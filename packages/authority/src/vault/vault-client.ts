@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { fileErrorText, sleep, systemClock } from '@tribune/platform';
 import { RemoteError, RemoteJson, type RemoteRequest } from '@tribune/platform/remote-json';
 import type { VaultSettings } from '@tribune/model';
+import { authoritiesIn } from './vault-files';
 import { loginRequest } from './vault-login';
 
 type Members = Readonly<Record<string, unknown>>;
@@ -21,8 +22,8 @@ export class VaultClient {
     private readonly token: string,
   ) {}
 
-  /** Rejects if the token is not valid. */
-  static async connect(settings: VaultSettings): Promise<VaultClient> {
+  /** Rejects if the token is not valid. `ownFiles` are the credentials that the server's own configuration names. */
+  static async connect(settings: VaultSettings, ownFiles: readonly string[] = []): Promise<VaultClient> {
     const remote = new RemoteJson(await tlsOptions(settings));
     const { login, token } = settings;
     if (!login) {
@@ -30,7 +31,7 @@ export class VaultClient {
       await client.read('auth/token/lookup-self');
       return client;
     }
-    const { path, body } = await loginRequest(login);
+    const { path, body } = await loginRequest(login, ownFiles);
     const { auth } = await new VaultClient(settings, remote, '').ask(path, body);
     return new VaultClient(settings, remote, String((auth as Members | null)?.['client_token'] ?? ''));
   }
@@ -101,7 +102,7 @@ async function tlsOptions({ tls, serverName, skipsVerification }: VaultSettings)
     [tls.caFile, tls.certFile, tls.keyFile].map(async (path) => (path === '' ? '' : readPem(path))),
   );
   return {
-    ca,
+    ca: tls.caFile === '' && tls.caPath !== '' ? await authoritiesIn(tls.caPath) : ca,
     ...(cert ? { cert, key } : {}),
     ...(serverName === '' ? {} : { servername: serverName }),
     ...(skipsVerification ? { rejectUnauthorized: false } : {}),

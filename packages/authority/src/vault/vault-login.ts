@@ -1,24 +1,34 @@
 import { readFile } from 'node:fs/promises';
 import { quoteGo } from '@tribune/http-api';
-import type { VaultLogin } from '@tribune/model';
+import { loginFilesOf, type VaultLogin } from '@tribune/model';
+import { readCredential } from './vault-files';
 
 /** Where Kubernetes puts the token of the service account. */
 const SERVICE_ACCOUNT_TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 /** Their path ends with the name of the user. */
 const WITH_USER: readonly string[] = ['ldap', 'okta', 'radius', 'userpass'];
-const WITH_PARAMETERS: readonly string[] = ['approle', 'cert', 'github', 'jwt', 'kerberos'];
+const WITH_PARAMETERS: readonly string[] = ['cert', 'github', 'jwt', 'kerberos'];
 
-/**
- * How to log in. Parameters are sent as they are: who may change the configuration of the certificate authority could otherwise send files of
- * the servers to an address of his choice.
- */
-export async function loginRequest({ type, mountPath, params }: VaultLogin): Promise<{ path: string; body: object }> {
+/** Returns the request that logs in. `ownFiles` are the credentials that the server's own configuration names. */
+export async function loginRequest(
+  login: VaultLogin,
+  ownFiles: readonly string[],
+): Promise<{ path: string; body: object }> {
+  const { type, mountPath, params } = login;
   const path = `auth/${mountPath}/login`;
+  if (type === 'approle') return { path, body: await appRoleIds(login, ownFiles) };
   if (WITH_PARAMETERS.includes(type)) return { path, body: params };
   if (WITH_USER.includes(type)) return { path: `${path}/${encodeURIComponent(userIn(params))}`, body: params };
   if (type === 'kubernetes')
     return { path, body: { jwt: (await readFile(SERVICE_ACCOUNT_TOKEN, 'utf8')).trim(), ...params } };
   throw new Error(`auth method ${quoteGo(type)} is not supported`);
+}
+
+async function appRoleIds(login: VaultLogin, ownFiles: readonly string[]): Promise<object> {
+  const { role_id, secret_id } = login.params;
+  const ids: Record<string, unknown> = { role_id, secret_id };
+  for (const [name, path] of loginFilesOf(login)) ids[name] = await readCredential(path, ownFiles);
+  return ids;
 }
 
 function userIn({ username }: VaultLogin['params']): string {

@@ -3,6 +3,7 @@ import {
   AUTHORITY_CONFIGURATION,
   authoritySettings,
   CERTIFICATE_ROOT,
+  shortSerialNumber,
   SIGNING_AUTHORITY,
   type AuthorityConfiguration,
   type CertificateRoot,
@@ -53,7 +54,8 @@ export function* authorityRecords({ entries }: ReadTables): Generator<Exported> 
   }
   const configuration = stored ? (JSON.parse(stored.value) as Configuration) : defaultConfiguration(active);
   const isBuiltIn = configuration.provider === 'consul' && signer !== undefined;
-  const intermediate = isBuiltIn && !isSelfSigned(signer.certificate) ? signer.certificate : undefined;
+  const isRootItself = signer?.certificate.trim() === active.certificate.trim();
+  const intermediate = isBuiltIn && !isRootItself && !isSelfSigned(signer.certificate) ? signer.certificate : undefined;
   yield* roots.map((row) => rootRecord(row, intermediate));
   if (isBuiltIn) {
     yield recordOf(CERTIFICATE_RECORD.provider, providerForm, {
@@ -89,7 +91,7 @@ function rootRecord(row: EntryRow, intermediate?: string): Buffer {
   return recordOf(CERTIFICATE_RECORD.root, rootForm, {
     ID: root.id,
     Name: root.name,
-    SerialNumber: BigInt.asUintN(64, BigInt(root.serialNumber)),
+    SerialNumber: shortSerialNumber(root),
     SigningKeyID: root.isActive && intermediate ? subjectKeyIdOf(intermediate) : root.signingKeyId,
     ExternalTrustDomain: root.clusterId,
     NotBefore: root.notBefore,

@@ -83,7 +83,7 @@ export const secondaryMethods = (authority: AuthorityApi): Methods => ({
   'ConnectCA.SignIntermediate': method(caSignRequest, text, async ({ CSR, Token }, { agent }) => {
     const { readRequest } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
     const { publicKey } = readRequest(CSR);
-    const request = { datacenter: agent.datacenter ?? 'secondary', publicKey };
+    const request = { datacenter: agent.datacenter ?? 'secondary', publicKey: publicKey + CSR };
     return (await authority.signIntermediate(request, Token)).certificate;
   }),
   'FederationState.Apply': method(federationStateRequest, flag, async ({ Op, State, Token }, { state, agent }) => {

@@ -20,8 +20,13 @@ export interface VaultSettings {
   readonly namespace: string;
   /** Of the secrets engine. */
   readonly rootNamespace: string;
-  /** Files in PEM; '' for none. */
-  readonly tls: { readonly caFile: string; readonly certFile: string; readonly keyFile: string };
+  /** Files in PEM, and a directory of them; '' for none. */
+  readonly tls: {
+    readonly caFile: string;
+    readonly caPath: string;
+    readonly certFile: string;
+    readonly keyFile: string;
+  };
   readonly serverName: string;
   readonly skipsVerification: boolean;
 }
@@ -43,10 +48,24 @@ export function vaultSettings(config: AuthorityConfiguration['config']): VaultSe
     rootPath,
     namespace: values.text('Namespace'),
     rootNamespace: values.text('RootPKINamespace') || values.text('Namespace'),
-    tls: { caFile: values.text('CAFile'), certFile: values.text('CertFile'), keyFile: values.text('KeyFile') },
+    tls: {
+      caFile: values.text('CAFile'),
+      caPath: values.text('CAPath'),
+      certFile: values.text('CertFile'),
+      keyFile: values.text('KeyFile'),
+    },
     serverName: values.text('TLSServerName'),
     skipsVerification: values.flag('TLSSkipVerify'),
   };
+}
+
+/** Returns the files from which an AppRole login reads parameters, by parameter. As in Consul, given values take precedence. */
+export function loginFilesOf(login: VaultLogin | undefined): ReadonlyMap<string, string> {
+  if (login?.type !== 'approle') return new Map();
+  const values = new SettingValues(login.params);
+  const missing = ['role_id', 'secret_id'].filter((name) => values.text(name) === '');
+  const files = missing.map((name) => [name, values.text(`${name}_file_path`).trim()] as const);
+  return new Map(files.filter(([, path]) => path !== ''));
 }
 
 function loginOf(method: Readonly<Record<string, unknown>>): VaultLogin {

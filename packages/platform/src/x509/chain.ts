@@ -4,9 +4,11 @@ import { X509Certificate } from 'node:crypto';
 export const certificatesIn = (pem: string): readonly string[] =>
   pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g)?.map((one) => `${one}\n`) ?? [];
 
-/** Whether the last certificate is one of this authority, or that of the authority itself. */
+/** Whether this authority has signed a certificate of the chain. */
 export function leadsTo(chain: string, authority: string): boolean {
-  const last = new X509Certificate(certificatesIn(chain).at(-1) ?? chain);
   const issuer = new X509Certificate(authority);
-  return last.checkIssued(issuer) && last.verify(issuer.publicKey);
+  return certificatesIn(chain).some((member) => isIssuer(issuer, new X509Certificate(member)));
 }
+
+export const isIssuer = (issuer: X509Certificate, of: X509Certificate): boolean =>
+  of.checkIssued(issuer) && of.verify(issuer.publicKey);

@@ -11,7 +11,7 @@ export const SUBJECT_ALT_NAME = '2.5.29.17';
 /** PKCS #9: extensions that the certificate should have. */
 export const REQUESTED_EXTENSIONS = '1.2.840.113549.1.9.14';
 export const BASIC_CONSTRAINTS = '2.5.29.19';
-const NAME_CONSTRAINTS = '2.5.29.30';
+export const NAME_CONSTRAINTS = '2.5.29.30';
 const EXTENDED_KEY_USAGE = '2.5.29.37';
 
 /** RFC 5280, 4.2.1.3. The first bit is the highest. */
@@ -25,7 +25,7 @@ const KEY_USAGES = {
 } as const;
 export type KeyUsage = keyof typeof KEY_USAGES;
 
-const PURPOSES = { serverAuth: '1.3.6.1.5.5.7.3.1', clientAuth: '1.3.6.1.5.5.7.3.2' } as const;
+export const PURPOSES = { serverAuth: '1.3.6.1.5.5.7.3.1', clientAuth: '1.3.6.1.5.5.7.3.2' } as const;
 export type Purpose = keyof typeof PURPOSES;
 
 const OF_AUTHORITY: readonly KeyUsage[] = ['digitalSignature', 'certificateSigning', 'revocationSigning'];

@@ -1,5 +1,6 @@
 /** Certificates. Apart from the rest, because few processes issue any. */
 export type { CertificateContent, Issuer } from './content';
-export { crossSign, issue, pathLengthOf, requestFor, selfSign, subjectKeyIdOf } from './issue';
+export { crossSign, issue, requestFor, selfSign, subjectKeyIdOf } from './issue';
+export { judgeChain, renewalMsOf, type JudgedChain, type Renewal } from './judged-chain';
 export { keyKindOf, newAuthorityKey, newPrivateKey, publicKeyOf, type KeyKind } from './private-key';
 export { readRequest, type RequestedCertificate } from './read-request';

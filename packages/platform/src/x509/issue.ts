@@ -1,11 +1,10 @@
 import { createPrivateKey, createPublicKey, sign, X509Certificate, type KeyObject } from 'node:crypto';
 import { promisify } from 'node:util';
-import { bytesOf, childrenOf, isOid, numberOf, octetsOf, parse, tagOf } from './ber';
+import { bytesOf, childrenOf, isOid, octetsOf, parse, tagOf, type Element } from './ber';
 import type { CertificateContent, Issuer } from './content';
 import { bits, integer, nothing, oid, sequence, set, tagged, text, time, type Der } from './der';
 import {
   AUTHORITY_KEY_ID,
-  BASIC_CONSTRAINTS,
   authorityKeyExtension,
   extensionsOf,
   keyId,
@@ -69,12 +68,12 @@ export function crossSign(
 export const subjectKeyIdOf = (certificate: string): string =>
   [...partsOf(certificate).subjectKeyId].map((byte) => byte.toString(16).padStart(2, '0')).join(':');
 
-/** Returns how many CAs may follow this CA in a chain; `Infinity` if its certificate sets no limit. */
-export function pathLengthOf(certificate: string): number {
+/** Returns the members of an extension's value, and none if the certificate lacks it. */
+export function extensionOf(certificate: string, id: string): readonly Element[] {
   const extension = partsOf(certificate)
     .extensions.map(childrenOf)
-    .find(([id]) => isOid(id, BASIC_CONSTRAINTS));
-  return (extension && numberOf(childrenOf(parse(octetsOf(extension.at(-1))))[1])) ?? Infinity;
+    .find(([first]) => isOid(first, id));
+  return extension ? childrenOf(parse(octetsOf(extension.at(-1)))) : [];
 }
 
 /** A request for a certificate of an authority elsewhere, which decides what it says (PKCS #10). PEM. */

@@ -1,6 +1,7 @@
-import { X509Certificate } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { formatTime } from '@tribune/http-api';
-import { certificatesIn, type Random } from '@tribune/platform';
+import { wallAlarm, type Random, type Timer } from '@tribune/platform';
+import type { Renewal } from '@tribune/platform/x509';
 import {
   authoritySettings,
   CERTIFICATE_ROOT,
@@ -9,11 +10,16 @@ import {
   type CertificateRoot,
   type SigningAuthority,
 } from '@tribune/model';
-import type { Command, EntryRow } from '@tribune/state-store';
-import { rootOfAuthority } from '@tribune/authority';
-import { isRoot } from '@tribune/authority';
-import { signingAuthority } from '@tribune/authority';
-import { storedConfiguration } from '@tribune/authority';
+import type { Command } from '@tribune/state-store';
+import {
+  judgedBy,
+  rootId,
+  rootOfAuthority,
+  signingAuthority,
+  storedConfiguration,
+  storedRoots,
+} from '@tribune/authority';
+import type { NewAuthority } from '@tribune/authority/root';
 import { unscoped } from '@tribune/tenancy';
 import type { DutyCollaborators } from './duty';
 import { RetriedDuty } from './retried-duty';
@@ -26,10 +32,12 @@ export interface MaintainAuthorityOptions {
 }
 
 const WATCHED = [SIGNING_AUTHORITY.kind, CERTIFICATE_ROOT].map((kind) => `entries/${kind}`);
-/** Between looks for what is old, and renewals of Vault's token. Milliseconds. */
-const LOOK_MS = 600_000;
 /** The part of its time after which a root is replaced. Certificates of other datacenters and peers that were away for long still follow. */
 const ROOT_PART = 0.9;
+
+/** These are loaded only on a leader. */
+const x509 = () => require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+const creation = () => require('@tribune/authority/root') as typeof import('@tribune/authority/root');
 
 /** Loaded only for authorities of Vault. */
 const renewVaultToken = (config: AuthorityConfiguration['config']): Promise<number> =>
@@ -43,7 +51,9 @@ export class MaintainCertificateAuthority extends RetriedDuty {
   readonly name = 'maintain-certificate-authority';
   private stopWaiting: () => void = () => undefined;
   private toldOf = '';
-  private readonly vaultToken = new VaultToken({ ...this.duty, renewVaultToken }, LOOK_MS, () => this.stopWaiting());
+  private readonly vaultToken = new VaultToken({ ...this.duty, renewVaultToken });
+  private renewal: Renewal | undefined;
+  private readonly alarms: Timer[] = [];
 
   constructor(
     private readonly options: MaintainAuthorityOptions,
@@ -74,48 +84,56 @@ export class MaintainCertificateAuthority extends RetriedDuty {
 
   private nextChange(): Promise<void> {
     this.stopWaiting();
-    const { view, clock } = this.duty;
     return new Promise((resolve) => {
-      const timer = clock.setTimer(LOOK_MS, resolve);
-      const unpark = view.park(WATCHED, resolve);
+      const unpark = this.duty.view.park(WATCHED, resolve);
       this.stopWaiting = () => {
-        timer.cancel();
+        for (const alarm of this.alarms.splice(0)) alarm.cancel();
         unpark();
         resolve();
       };
     });
   }
 
-  private async maintain(isOver: () => boolean): Promise<string | undefined> {
-    const { configuration } = storedConfiguration(this.duty.view, this.options.configuration);
-    const present = signingAuthority(this.duty.view);
-    const isOld = present !== undefined && this.isAging(present);
-    const isGiven =
-      isOld && isRoot(present.certificate) && authoritySettings(configuration.config).rootCertificate !== '';
-    if (isGiven) this.tellExpiry(present);
-    if (!present || (present.generation ?? 0) < configuration.generation || (isOld && !isGiven)) {
-      if (!this.collaborators.allApplyEntries()) return 'not all servers are known to be of this version';
-      return this.replace(present, configuration, isOver);
-    }
-    if (configuration.provider === 'vault') await this.vaultToken.renew(configuration, isOver);
-    return this.showRoots(present, configuration, isOver);
+  /** Tells whether this time has come. If not, the duty wakes up then. */
+  private hasCome(dueMs: number): boolean {
+    const { clock } = this.duty;
+    if (clock.wallMs() >= dueMs) return true;
+    this.alarms.push(wallAlarm(clock, dueMs, this.stopWaiting));
+    return false;
   }
 
-  /**
-   * A root has a successor well before it expires. An authority that is no root is replaced after half of its time: its root belongs to Vault,
-   * or to the former primary of a datacenter that was a secondary one.
-   */
-  private isAging({ certificate }: SigningAuthority): boolean {
-    const { validFrom, validTo } = new X509Certificate(certificate);
-    const [fromMs, toMs] = [Date.parse(validFrom), Date.parse(validTo)];
-    return this.duty.clock.wallMs() > fromMs + (toMs - fromMs) * (isRoot(certificate) ? ROOT_PART : 0.5);
+  private async maintain(isOver: () => boolean): Promise<string | undefined> {
+    const { configuration } = this;
+    this.vaultToken.follow(configuration);
+    const present = signingAuthority(this.duty.view);
+    if (present && !this.needsSuccessor(present, configuration)) return this.showRoots(present, configuration, isOver);
+    if (!this.collaborators.allApplyEntries()) return 'not all servers are known to be of this version';
+    // A failed change is undone, possibly while its CA is being created.
+    return this.replace(
+      present,
+      configuration,
+      () => isOver() || !isDeepStrictEqual(this.configuration, configuration),
+    );
+  }
+
+  private needsSuccessor(present: SigningAuthority, { generation, config }: AuthorityConfiguration): boolean {
+    if ((present.generation ?? 0) !== generation) return true;
+    const root = this.rootOf(present);
+    const chain = judgedBy(root, present.certificate);
+    if (present.provider !== undefined) return this.hasCome(x509().renewalMsOf(chain, this.renewal));
+    // This datacenter was a secondary. Nobody renews its intermediate, which may not sign for other datacenters either.
+    if (rootId(root.certificate) !== rootId(present.certificate)) return true;
+    if (!this.hasCome(chain.fromMs + (chain.untilMs - chain.fromMs) * ROOT_PART)) return false;
+    if (authoritySettings(config).rootCertificate === '') return true;
+    this.tellExpiry(present, chain.untilMs);
+    return false;
   }
 
   /** Only an operator can replace a root that was given with the configuration. */
-  private tellExpiry({ certificate }: SigningAuthority): void {
+  private tellExpiry({ certificate }: SigningAuthority, untilMs: number): void {
     if (this.toldOf === certificate) return;
     this.toldOf = certificate;
-    const expires = formatTime(Date.parse(new X509Certificate(certificate).validTo));
+    const expires = formatTime(untilMs);
     this.duty.logger.warn('the given root certificate gets old: replace it with `connect ca set-config`', { expires });
   }
 
@@ -125,32 +143,44 @@ export class MaintainCertificateAuthority extends RetriedDuty {
     configuration: AuthorityConfiguration,
     isOver: () => boolean,
   ): Promise<string | undefined> {
-    // Loaded only when a certificate is created.
-    const { createAuthority } = require('@tribune/authority/root') as typeof import('@tribune/authority/root');
-    const { random } = this.collaborators;
-    const row = this.duty.view.tables.entries.get(SIGNING_AUTHORITY.kind, SIGNING_AUTHORITY.name);
-    const clusterId = present?.clusterId ?? this.knownCluster ?? this.options.clusterId ?? random.uuid();
-    const { authority, root } = await createAuthority(configuration, clusterId, this.collaborators);
-    if (!this.roots.some(({ id, isActive }) => id === root.id && isActive)) {
-      const intermediates = present && configuration.isCrossSigned ? await this.fromFormer(root, present) : [];
-      if (isOver()) return undefined;
-      const reason = await this.writeRoot({ ...root, intermediates });
-      if (reason !== undefined) return reason;
-      this.duty.logger.info('new root certificate', { id: root.id, expires: root.notAfter });
-    }
-    if (isOver()) return undefined;
-    const value = JSON.stringify(authority);
+    const { random, clock, view } = this.collaborators;
+    const row = view.tables.entries.get(SIGNING_AUTHORITY.kind, SIGNING_AUTHORITY.name);
+    const clusterId = present?.clusterId || (this.knownCluster ?? this.options.clusterId ?? random.uuid());
+    const ports = { random, clock, initial: this.options.configuration };
+    const next = await creation().createAuthority(configuration, clusterId, ports);
+    const reason = await this.announce(next, configuration.isCrossSigned ? present : undefined, isOver);
+    if (reason !== undefined || isOver()) return reason;
+    this.renewal = { certificate: next.authority.certificate, atMs: clock.wallMs() };
+    const value = JSON.stringify(next.authority);
     return this.write({ type: 'entry-set', ...SIGNING_AUTHORITY, value, cas: row?.modifyIndex ?? 0 });
   }
 
-  /** Certificates that lead from the new root to that of the present authority. */
-  private async fromFormer(root: CertificateRoot, present: SigningAuthority): Promise<readonly string[]> {
-    const { crossSigned } = require('@tribune/authority/root') as typeof import('@tribune/authority/root');
-    const isOwnRoot = isRoot(present.certificate);
-    // That of a secondary datacenter may not sign other authorities.
-    if (!isOwnRoot && present.provider === undefined) return [];
-    const signed = await crossSigned(root, present, this.collaborators);
-    return [signed, ...(isOwnRoot ? [] : certificatesIn(present.certificate))];
+  /** Stores the root of a new authority, cross-signed by `former`. Of a known root, only the issuers can have changed. */
+  private async announce(
+    next: NewAuthority,
+    former: SigningAuthority | undefined,
+    isOver: () => boolean,
+  ): Promise<string | undefined> {
+    const { id, certificate, notAfter: expires } = next.root;
+    const known = this.roots.find((root) => root.id === id && root.isActive);
+    if (known)
+      return known.certificate === certificate || isOver() ? undefined : this.writeRoot({ ...known, certificate });
+    const intermediates = former
+      ? await creation().bridgeTo({ authority: former, root: this.rootOf(former) }, next, this.collaborators)
+      : [];
+    if (isOver()) return undefined;
+    const reason = await this.writeRoot({ ...next.root, intermediates });
+    if (reason !== undefined) return reason;
+    this.duty.logger.info('new root certificate', { id, expires });
+    if (former && intermediates.length === 0)
+      this.duty.logger.warn(
+        'the former CA cannot cross-sign the new root: connections can fail until all proxies have it',
+      );
+    return undefined;
+  }
+
+  private get configuration(): AuthorityConfiguration {
+    return storedConfiguration(this.duty.view, this.options.configuration).configuration;
   }
 
   /** That of roots whose key is not here, as after an import. */
@@ -165,9 +195,10 @@ export class MaintainCertificateAuthority extends RetriedDuty {
     isOver: () => boolean,
   ): Promise<string | undefined> {
     const shown = rootOfAuthority(authority, this.roots);
-    const own = shown ?? this.newRoot(authority);
-    if (!shown?.isActive) {
-      const reason = await this.writeRoot({ ...own, isActive: true, rotatedOutAt: undefined });
+    const own = shown ?? creation().rootOf(authority);
+    const signingKeyId = authority.provider ? x509().subjectKeyIdOf(authority.certificate) : own.signingKeyId;
+    if (!shown?.isActive || shown.signingKeyId !== signingKeyId) {
+      const reason = await this.writeRoot({ ...own, signingKeyId, isActive: true, rotatedOutAt: undefined });
       if (reason !== undefined) return reason;
     }
     for (const root of this.roots.filter(({ id }) => id !== own.id)) {
@@ -181,9 +212,8 @@ export class MaintainCertificateAuthority extends RetriedDuty {
     return undefined;
   }
 
-  private newRoot(authority: SigningAuthority): CertificateRoot {
-    const { rootOf } = require('@tribune/authority/root') as typeof import('@tribune/authority/root');
-    return rootOf(authority);
+  private rootOf(authority: SigningAuthority): CertificateRoot {
+    return rootOfAuthority(authority, this.roots) ?? creation().rootOf(authority);
   }
 
   /** As in Consul, and not before the last certificate of that root has expired. */
@@ -191,16 +221,14 @@ export class MaintainCertificateAuthority extends RetriedDuty {
     { id, rotatedOutAt }: CertificateRoot,
     { config, issuedUntilMs = 0 }: AuthorityConfiguration,
   ): Promise<string | undefined> {
-    const nowMs = this.duty.clock.wallMs();
-    const isUsed = nowMs <= Date.parse(rotatedOutAt!) + 2 * authoritySettings(config).leafTtlMs;
-    if (isUsed || nowMs <= issuedUntilMs) return undefined;
+    const usedUntilMs = Date.parse(rotatedOutAt!) + 2 * authoritySettings(config).leafTtlMs;
+    if (!this.hasCome(Math.max(usedUntilMs, issuedUntilMs))) return undefined;
     this.duty.logger.info('an old root certificate is no longer trusted', { id });
     return this.write({ type: 'entry-delete', kind: CERTIFICATE_ROOT, name: unscoped(id) });
   }
 
   private get roots(): readonly CertificateRoot[] {
-    const rows: readonly EntryRow[] = this.duty.view.tables.entries.ofKind(CERTIFICATE_ROOT);
-    return rows.map(({ value }) => JSON.parse(value) as CertificateRoot);
+    return storedRoots(this.duty.view);
   }
 
   private writeRoot(root: CertificateRoot): Promise<string | undefined> {

@@ -4,7 +4,7 @@ import { initialConfiguration } from '@tribune/authority';
 import { VaultToken } from './vault-token';
 
 const LOOK_MS = 600_000;
-const configuration = initialConfiguration({});
+const configuration = initialConfiguration({ provider: 'vault' });
 
 /** When the token is renewed, in seconds, if each request has one of these results. */
 async function renewals(results: readonly (number | Error)[], untilMs: number): Promise<readonly number[]> {
@@ -16,9 +16,9 @@ async function renewals(results: readonly (number | Error)[], untilMs: number): 
     if (result instanceof Error) throw result;
     return result;
   };
-  const again = (): void => void token.renew(configuration, () => false);
-  const token = new VaultToken({ clock, logger: silentLogger, renewVaultToken }, LOOK_MS, again);
-  again();
+  const token = new VaultToken({ clock, logger: silentLogger, renewVaultToken });
+  token.follow(configuration);
+  token.follow(configuration);
   await clock.elapse(untilMs);
   token.stop();
   expect(clock.pending).toBe(0);
@@ -29,8 +29,8 @@ test('a token that lives shortly is renewed after two thirds of its time', async
   expect(await renewals([60], 130_000)).toEqual([0, 40, 80, 120]);
 });
 
-test('one that lives for long, or without end, waits for the next look', async () => {
-  for (const seconds of [0, 3600]) expect(await renewals([seconds], LOOK_MS)).toEqual([0]);
+test('one that lives for long, or without end, is renewed every ten minutes', async () => {
+  for (const seconds of [0, 3600]) expect(await renewals([seconds], 2.5 * LOOK_MS)).toEqual([0, 600, 1200]);
 });
 
 test('while Vault is away, it is tried again until the token has expired', async () => {

@@ -157,6 +157,7 @@ class Server implements RaftServer {
       ...{ collaborators, view: this.view, access: this.requestAccess },
       state: () => this.state,
       whenCurrent: (token) => this.whenCurrent(token),
+      isFederated: async () => (await this.countDatacenters()) > 1,
       refusalByRate: (tenant) =>
         hasFirstQuota(this.view.tables, tenant) ? undefined : this.limits.refusalOfWriteIn(tenant),
     });

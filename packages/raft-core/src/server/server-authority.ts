@@ -13,13 +13,14 @@ export interface ServerAuthorityParts {
   /** Where changes of the authority are written. */
   readonly state: () => StateApi;
   readonly whenCurrent: (token: string) => Promise<void>;
+  readonly isFederated: () => Promise<boolean>;
   readonly refusalByRate: (tenant: Tenant) => string | undefined;
 }
 
 /** The certificate authority of a server. Its changes are commands of the servers. */
 export function serverAuthority(
   { certificateAuthority, datacenter, primaryDatacenter = datacenter, nodeName }: RaftServerOptions,
-  { collaborators, view, access, state, whenCurrent, refusalByRate }: ServerAuthorityParts,
+  { collaborators, view, access, state, whenCurrent, refusalByRate, isFederated }: ServerAuthorityParts,
 ): CertificateAuthority {
   const configuration = certificateAuthority && initialConfiguration(certificateAuthority);
   return new CertificateAuthority(
@@ -28,6 +29,7 @@ export function serverAuthority(
       ...collaborators,
       view,
       refusalByRate,
+      isFederated,
       access: {
         isEnabled: access.isEnabled,
         grantOf: (token) => access.grantOf(token),

@@ -43,7 +43,7 @@ export function serverGauges(metrics: Metrics, { replicated, authority, clock, c
   );
   gauge(
     'authority_expiry_timestamp_seconds',
-    'When the certificate authority of the service mesh expires; 0 while there is none',
+    'When the first certificate in the chain of the mesh CA expires; 0 while there is none',
     () => authority.expiryMs / 1000,
   );
   gauge('log_incomplete', '1 while this server does not vote because log entries are missing', () =>

@@ -126,7 +126,7 @@ export class RenewedLeaf {
     this.renewals.succeeded++;
     this.leaf = leafOf(this.owner, issued, privateKey, this.leaf?.index ?? 0);
     this.issuedMs = clock.wallMs();
-    this.renewAtMs = renewalMs(this.leaf, random);
+    this.renewAtMs = renewalMs(this.leaf, random, this.issuedMs);
     [this.isReplaced, this.hasSeenRoot, this.rootDueMs] = [false, false, Infinity];
     for (const wake of [...this.waiting]) wake();
   }

@@ -1,5 +1,5 @@
 import { activeRoot, certificateRootOf } from '@tribune/mesh';
-import { trustDomainOf, type CertificateRoot } from '@tribune/model';
+import { shortSerialNumber, trustDomainOf, type CertificateRoot } from '@tribune/model';
 import type { EntryRow } from '@tribune/state-store';
 
 const DAY_MS = 86_400_000;
@@ -8,7 +8,7 @@ const DAY_MS = 86_400_000;
 const rootJson = (root: CertificateRoot, { createIndex, modifyIndex }: EntryRow, isActive: boolean, nowMs: number) => ({
   ID: root.id,
   Name: root.name,
-  SerialNumber: BigInt(root.serialNumber),
+  SerialNumber: shortSerialNumber(root),
   SigningKeyID: root.signingKeyId,
   ExternalTrustDomain: root.clusterId,
   NotBefore: root.notBefore,

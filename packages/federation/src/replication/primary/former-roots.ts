@@ -18,7 +18,12 @@ export function formerRootCommands(
       const marked = JSON.stringify({ ...root, formerSince: formatTime(nowMs) });
       return [{ type: 'entry-set', kind, name, value: marked, cas: modifyIndex }];
     }
-    const isUsed = nowMs <= Date.parse(root.formerSince) + 2 * leafTtlMs;
-    return isUsed ? [] : [{ type: 'entry-delete', kind, name, cas: modifyIndex }];
+    return nowMs < deletionMsOf(root, leafTtlMs) ? [] : [{ type: 'entry-delete', kind, name, cas: modifyIndex }];
   });
+}
+
+/** Returns when such a root is deleted, and `Infinity` for every other root. */
+export function deletionMsOf({ isActive, rotatedOutAt, formerSince }: CertificateRoot, leafTtlMs: number): number {
+  if (isActive || rotatedOutAt !== undefined || formerSince === undefined) return Infinity;
+  return Date.parse(formerSince) + 2 * leafTtlMs + 1;
 }

@@ -1,19 +1,20 @@
-import { X509Certificate } from 'node:crypto';
 import { askJson } from '@tribune/pipeline/forwarding';
-import { activeRoot } from '@tribune/mesh';
-import { leadsTo, messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
+import { activeRoot, certificateRootOf } from '@tribune/mesh';
+import { messageOf, wallAlarm, type Clock, type Logger, type Timer } from '@tribune/platform';
+import type { Renewal } from '@tribune/platform/x509';
 import {
   AUTHORITY_CONFIGURATION,
   authoritySettings,
   CERTIFICATE_ROOT,
   SIGNING_AUTHORITY,
+  trustDomainOf,
   type AuthorityConfiguration,
   type CertificateRoot,
   type SigningAuthority,
 } from '@tribune/model';
 import type { View } from '@tribune/state-store';
 import type { Datacenters } from '../../datacenters/datacenters';
-import { formerRootCommands } from './former-roots';
+import { deletionMsOf, formerRootCommands } from './former-roots';
 import type { SingleTask } from '../single-tasks';
 import type { ServerWrites } from '../server-writes';
 
@@ -27,17 +28,19 @@ export interface IntermediateAuthorityCollaborators {
   readonly logger: Logger;
 }
 
-const INTERVAL_MS = 2_000;
+const WATCHED = [SIGNING_AUTHORITY.kind, CERTIFICATE_ROOT].map((kind) => `entries/${kind}`);
+/** The pause doubles, because Vault stores each certificate that it signs, and AWS bills it. */
+const RETRY_MS = { first: 1_000, most: 30_000 };
+
+const x509 = () => require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
 
 /**
  * The certificate authority of a secondary datacenter: it has a key of its own, and a certificate of the primary's root. It is renewed
- * after half of its time, when the primary has another root, and when the configuration demands another key.
+ * halfway to the end of its chain, when that is invalid, when the primary has another root, and when the configuration demands another key.
  */
 export class IntermediateAuthority implements SingleTask {
-  /** The certificate that was found to be good until this time. */
-  private checked:
-    | { readonly value: string; readonly root: string; readonly generation: number; readonly untilMs: number }
-    | undefined;
+  private renewal: Renewal | undefined;
+  private failure: { readonly reason: string; readonly pauseMs: number } | undefined;
 
   constructor(
     private readonly options: { readonly datacenter: string; readonly primaryDatacenter: string },
@@ -45,56 +48,93 @@ export class IntermediateAuthority implements SingleTask {
   ) {}
 
   async run(signal: AbortSignal): Promise<void> {
-    const { clock, logger } = this.collaborators;
-    let failure = '';
+    const { clock, view } = this.collaborators;
     while (!signal.aborted) {
-      const reason = await this.renew().then(
-        () => '',
-        (error: unknown) => messageOf(error),
+      let wake = (): void => undefined;
+      const woken = new Promise<void>((resolve) => (wake = resolve));
+      const unpark = view.park(WATCHED, wake);
+      signal.addEventListener('abort', wake);
+      const timer: Timer = await this.maintain().then(
+        (dueMs) => wallAlarm(clock, dueMs, wake),
+        (error: unknown) => clock.setTimer(this.pauseAfter(messageOf(error)), wake),
       );
-      if (reason !== '' && reason !== failure)
-        logger.warn('no certificate of the primary datacenter for the authority of this one, retrying', { reason });
-      failure = reason;
-      await sleep(clock, INTERVAL_MS, signal);
+      await woken;
+      timer.cancel();
+      unpark();
+      signal.removeEventListener('abort', wake);
     }
   }
 
-  private async renew(): Promise<void> {
+  private pauseAfter(reason: string): number {
+    const { logger } = this.collaborators;
+    if (reason !== this.failure?.reason)
+      logger.warn('no certificate of the primary datacenter for the authority of this one, retrying', { reason });
+    const pauseMs = this.failure ? Math.min(2 * this.failure.pauseMs, RETRY_MS.most) : RETRY_MS.first;
+    this.failure = { reason, pauseMs };
+    return pauseMs;
+  }
+
+  /** Returns when there is more to do, unless the state changes before. */
+  private async maintain(): Promise<number> {
     const root = this.activeRoot();
     const configuration = this.configuration();
     // The roots are copied with the configuration entries, and the first leader stores the configuration.
-    if (!root || !configuration) return;
-    if (this.isGood(root, configuration)) return this.forgetRoots(configuration);
-    const { datacenters, token, writes, logger } = this.collaborators;
+    if (!root || !configuration) return Infinity;
+    const dueMs = this.renewalMs(root, configuration);
+    if (this.collaborators.clock.wallMs() >= dueMs) await this.renew(root, configuration);
+    const deletionMs = await this.forgetRoots(configuration);
+    this.failure = undefined;
+    return Math.min(dueMs, deletionMs);
+  }
+
+  private async renew(root: CertificateRoot, { config, generation }: AuthorityConfiguration): Promise<void> {
+    const { writes, logger, clock } = this.collaborators;
+    const { privateKey, signed } = await this.request(root, config);
+    const {
+      belowRoot: certificate,
+      untilMs,
+      problem,
+    } = x509().judgeChain(signed, root.certificate, trustDomainOf(root));
+    if (problem !== undefined || untilMs <= clock.wallMs())
+      throw new Error(
+        `its chain is not valid (${problem ?? 'it has expired'}): upgrade the primary, or rotate its root`,
+      );
+    const authority: SigningAuthority = { clusterId: root.clusterId, privateKey, certificate, generation };
+    this.renewal = { certificate, atMs: clock.wallMs() };
+    await writes.ask({ type: 'entry-set', ...SIGNING_AUTHORITY, value: JSON.stringify(authority) });
+    logger.info('the certificate authority has a new certificate of the primary datacenter');
+  }
+
+  private async request(
+    root: CertificateRoot,
+    config: AuthorityConfiguration['config'],
+  ): Promise<{ readonly privateKey: string; readonly signed: string }> {
+    const { datacenters, token } = this.collaborators;
     const { datacenter, primaryDatacenter } = this.options;
     const agent = datacenters.agentFor(primaryDatacenter);
     if (!agent) throw new Error(`no server of ${primaryDatacenter} is known`);
-    const x509 = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
-    const privateKey = await x509.newAuthorityKey(authoritySettings(configuration.config));
-    // Consul signs only a request that names the trust domain.
+    const privateKey = await x509().newAuthorityKey(authoritySettings(config));
+    // Consul signs only a request that names the trust domain. It also takes the subject from there, as AWS does.
+    const commonName = `${datacenter}.consul.ca.${root.clusterId.slice(0, 8)}.consul`;
+    const CSR = await x509().requestFor(privateKey, { commonName, uris: [`spiffe://${trustDomainOf(root)}`] });
     const request = datacenters.isOfConsul(primaryDatacenter)
-      ? { CSR: await x509.requestFor(privateKey, { uris: [`spiffe://${root.clusterId}.consul`] }) }
-      : { Datacenter: datacenter, PublicKey: x509.publicKeyOf(privateKey) };
+      ? { CSR }
+      : { Datacenter: datacenter, PublicKey: x509().publicKeyOf(privateKey) + CSR };
     const { status, body } = await askJson(agent, {
       ...{ method: 'PUT', path: '/v1/internal/connect/intermediate', token: token() },
       body: request,
     });
     if (status !== 200) throw new Error(body);
-    const { ClusterID: clusterId = root.clusterId, Certificate: certificate } = JSON.parse(body) as Record<
-      string,
-      string
-    >;
-    const { generation } = configuration;
-    const authority = { clusterId, privateKey, certificate, generation } as SigningAuthority;
-    await writes.ask({ type: 'entry-set', ...SIGNING_AUTHORITY, value: JSON.stringify(authority) });
-    logger.info('the certificate authority has a new certificate of the primary datacenter');
+    return { privateKey, signed: (JSON.parse(body) as { Certificate: string }).Certificate };
   }
 
-  private async forgetRoots({ config }: AuthorityConfiguration): Promise<void> {
+  /** Returns when the next root is to be deleted. */
+  private async forgetRoots({ config }: AuthorityConfiguration): Promise<number> {
     const { view, writes, clock } = this.collaborators;
-    const times = { nowMs: clock.wallMs(), leafTtlMs: authoritySettings(config).leafTtlMs };
-    for (const command of formerRootCommands(view.tables.entries.ofKind(CERTIFICATE_ROOT), times))
-      await writes.ask(command);
+    const { leafTtlMs } = authoritySettings(config);
+    const rows = view.tables.entries.ofKind(CERTIFICATE_ROOT);
+    for (const command of formerRootCommands(rows, { nowMs: clock.wallMs(), leafTtlMs })) await writes.ask(command);
+    return Math.min(...rows.map((row) => deletionMsOf(certificateRootOf(row), leafTtlMs)));
   }
 
   private activeRoot(): CertificateRoot | undefined {
@@ -107,20 +147,12 @@ export class IntermediateAuthority implements SingleTask {
     return row && (JSON.parse(row.value) as AuthorityConfiguration);
   }
 
-  private isGood(root: CertificateRoot, { generation }: AuthorityConfiguration): boolean {
-    const { view, clock } = this.collaborators;
-    const value = view.tables.entries.get(SIGNING_AUTHORITY.kind, SIGNING_AUTHORITY.name)?.value;
-    if (value === undefined) return false;
-    if (this.checked?.value !== value || this.checked.root !== root.id) {
-      const authority = JSON.parse(value) as SigningAuthority;
-      const certificate = new X509Certificate(authority.certificate);
-      const [fromMs, toMs] = [Date.parse(certificate.validFrom), Date.parse(certificate.validTo)];
-      const isIssued = leadsTo(authority.certificate, root.certificate);
-      // The root itself, from a time when this datacenter was the primary, would do, but its key must not stay in two places.
-      const isOwn = certificate.fingerprint256 !== new X509Certificate(root.certificate).fingerprint256;
-      const untilMs = isIssued && isOwn ? (fromMs + toMs) / 2 : 0;
-      this.checked = { value, root: root.id, generation: authority.generation ?? 0, untilMs };
-    }
-    return this.checked.generation >= generation && clock.wallMs() < this.checked.untilMs;
+  private renewalMs(root: CertificateRoot, { generation }: AuthorityConfiguration): number {
+    const row = this.collaborators.view.tables.entries.get(SIGNING_AUTHORITY.kind, SIGNING_AUTHORITY.name);
+    const authority = row && (JSON.parse(row.value) as SigningAuthority);
+    if (!authority || (authority.generation ?? 0) !== generation) return 0;
+    const chain = x509().judgeChain(authority.certificate, root.certificate, trustDomainOf(root));
+    // The root itself, from a time when this datacenter was the primary, would do, but its key must not stay in two places.
+    return chain.belowRoot === '' ? 0 : x509().renewalMsOf(chain, this.renewal);
   }
 }
