@@ -7,6 +7,7 @@ import type * as XdsModule from '@tribune/xds';
 import type * as RehearsalModule from './rehearsal/rehearsal-server';
 
 export { runAgent } from './agent/agent-main';
+export { inspectAuthority } from './agent/inspect-authority';
 export { inspectConfig, type ConfigInspection } from './agent/inspect-config';
 export { inspectUpgrade, type UpgradeInspection } from './agent/inspect-upgrade';
 export { runValidate, validateManual } from './agent/run-validate';

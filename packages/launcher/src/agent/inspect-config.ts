@@ -1,4 +1,4 @@
-import { ConfigError, discoveryFindings, loadConfig, parseFlags, problemLine } from '@tribune/config';
+import { ConfigError, discoveryFindings, loadConfig, parseFlags, problemLine, type AgentConfig } from '@tribune/config';
 import { rightsOf } from '../host/user-rights';
 import { changedDefaults, changedMeshFamily } from './changes-from-consul';
 import { fileFindings, restrictedScripts } from './packaged-service';
@@ -10,6 +10,11 @@ export interface ConfigInspection {
   readonly warnings: readonly string[];
   /** A server with this configuration serves gRPC only without TLS, whereas Consul also opens port 8503. */
   readonly lacksPeeringPort: boolean;
+  /** It is missing if the configuration is invalid. */
+  readonly agent?: Pick<AgentConfig, 'certificateAuthority'> & {
+    readonly isServer: boolean;
+    readonly isSecondary: boolean;
+  };
 }
 
 /** `user` is the one that will run the agent. */
@@ -30,7 +35,9 @@ export function inspectConfig(paths: readonly string[], user = 'tribune'): Confi
       isProblem ? [`${key}: ${message}`] : [],
     );
     problems.push(...files.problems);
-    return { problems, warnings, lacksPeeringPort: keys.server && grpc.length > 0 && grpcTls.length === 0 };
+    const isSecondary = config.primaryDatacenter !== config.datacenter;
+    const agent = { certificateAuthority: config.certificateAuthority, isServer: keys.server, isSecondary };
+    return { problems, warnings, agent, lacksPeeringPort: keys.server && grpc.length > 0 && grpcTls.length === 0 };
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     return { problems: error.detail.problems.map(problemLine), warnings: [], lacksPeeringPort: false };

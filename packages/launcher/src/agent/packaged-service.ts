@@ -23,12 +23,13 @@ const READ_ONLY = /^\/(usr|boot|efi|etc)\//;
 const PING = /(^|[\s/;|&(`'"])(f?ping[46]?|check_(f?ping|icmp))(?=$|[\s'"])/;
 const SCRIPT_BYTES_MAX = 1 << 20;
 
+export const used = (access: Access, setting: string, ...paths: readonly string[]): UsedFile[] =>
+  paths.filter((path) => path !== '').map((path) => ({ setting, access, path: resolve('/', path) }));
+
 /** Lists the files outside of `data_dir`, which the migration gives to the new user anyway. */
 function usedFiles(config: AgentConfig): readonly UsedFile[] {
   const { keys, log, audit } = config;
   const sockets = clientSockets(config, PIECES).filter(({ protocol }) => protocol === 'unix');
-  const used = (access: Access, setting: string, ...paths: readonly string[]): UsedFile[] =>
-    paths.filter((path) => path !== '').map((path) => ({ setting, access, path: resolve('/', path) }));
   return [
     ...used('write', 'log_file', logFilePath(log)),
     ...used('write', 'pid_file', keys.pid_file),
@@ -56,9 +57,11 @@ function unitWarnings({ setting, path, access }: UsedFile): readonly string[] {
   return access === 'write' && READ_ONLY.test(path) ? [`${setting}: tribune.service makes ${path} read-only`] : [];
 }
 
+export const fileFindings = (config: AgentConfig, user: string, rights: UserRights | undefined): Findings =>
+  findingsOf(usedFiles(config), user, rights);
+
 /** Names the files that this user cannot use. Where its rights are unknown, all files are named, as warnings. */
-export function fileFindings(config: AgentConfig, user: string, rights: UserRights | undefined): Findings {
-  const files = usedFiles(config);
+export function findingsOf(files: readonly UsedFile[], user: string, rights: UserRights | undefined): Findings {
   const warnings = files.flatMap(unitWarnings);
   if (!rights) {
     const unchecked = ({ setting, access, path }: UsedFile): string =>

@@ -16,7 +16,8 @@ export const migrateCheck = command({
   about: `  Inspects a running Consul datacenter and the configuration files of one of its
   agents, and changes nothing. It prints what Tribune does not support or would
   not import, who holds locks, the order of the datacenters, and the steps for
-  this cluster. With ACLs, it needs a management token.
+  this cluster. With ACLs, it needs a management token. If Vault or AWS is the
+  CA, it signs a trial certificate, so run the command on a server.
 
     $ tribune migrate check /etc/consul.d
 
@@ -36,14 +37,14 @@ export const migrateCheck = command({
   },
   async run({ flags, args, terminal, client }) {
     const isRunning = flags.snapshot === '';
-    const inspected: Inspected = {
-      state: await (isRunning ? stateOfCluster(client()) : stateOfFile(flags.snapshot)),
-      cluster: isRunning ? await inspectCluster(client()) : undefined,
-      config:
-        args.length > 0
-          ? (require('@tribune/launcher') as typeof LauncherModule).inspectConfig(args, flags.user)
-          : undefined,
-    };
+    const { inspectAuthority, inspectConfig } = require('@tribune/launcher') as typeof LauncherModule;
+    const state = await (isRunning ? stateOfCluster(client()) : stateOfFile(flags.snapshot));
+    const cluster = isRunning ? await inspectCluster(client()) : undefined;
+    const config = args.length > 0 ? inspectConfig(args, flags.user) : undefined;
+    // A secondary gets its CA from the primary, whatever provider it names.
+    const isSecondary = config?.agent?.isSecondary || cluster?.primary !== cluster?.datacenter;
+    const authority = isSecondary ? undefined : await inspectAuthority(state, config?.agent, flags.user);
+    const inspected: Inspected = { state, cluster, config, authority };
     const blockers = blockersOf(inspected);
     const verdict = blockers.length === 0 ? 'Ready to migrate' : 'Not ready to migrate: resolve the blockers first';
     terminal.print(linesOf([...reportOf(inspected, blockers), verdict]));
@@ -52,14 +53,14 @@ export const migrateCheck = command({
 });
 
 function reportOf(inspected: Inspected, blockers: readonly string[]): readonly string[] {
-  const { state, cluster } = inspected;
+  const { state, cluster, authority } = inspected;
   const { kv, sessions, nodes, services } = state.tables;
   const order = cluster ? datacenterOrder(cluster) : [];
   return [
     `State at index ${state.index}: keys: ${kv.size}, sessions: ${sessions.size}, nodes: ${nodes.size}, service instances: ${services.size}`,
     '',
     ...section('Blockers', blockers),
-    ...section('Warnings', [...warningsOf(inspected), ...habitsIn(state.tables)]),
+    ...section('Warnings', [...warningsOf(inspected), ...(authority?.warnings ?? []), ...habitsIn(state.tables)]),
     ...section('Locks', locksOf(state.tables)),
     ...section('Order of datacenters', order.length > 1 ? numbered(order) : []),
     ...section('Steps', cluster ? numbered(stepsFor(cluster)) : []),

@@ -10,12 +10,15 @@ export interface Inspected {
   readonly state: DatacenterState;
   readonly cluster: RunningCluster | undefined;
   readonly config: ConfigInspection | undefined;
+  /** The result of the CA's trial, which only a primary datacenter needs. */
+  readonly authority: Pick<ConfigInspection, 'problems' | 'warnings'> | undefined;
 }
 
 /** Each of these would stop the migration or lose data. */
-export function blockersOf({ state, cluster, config }: Inspected): readonly string[] {
+export function blockersOf({ state, cluster, config, authority }: Inspected): readonly string[] {
   return [
     ...(config?.problems ?? []),
+    ...(authority?.problems ?? []),
     ...[...state.unsupported].map(
       ([what, count]) => `${what}: ${count} would not be imported (import_partial = true accepts that)`,
     ),
