@@ -1,72 +1,194 @@
-import { X509Certificate } from 'node:crypto';
+import { randomUUID, X509Certificate } from 'node:crypto';
+import { join } from 'node:path';
 import { certificatesIn } from '@tribune/platform';
-import { eventually, freePort } from '@tribune/testkit';
-import { condaProgram, describeClient, RunningClient } from '../../src/client-program';
+import { subjectKeyIdOf } from '@tribune/platform/x509';
+import { opensslProblem } from '@tribune/simulator/real-agents';
+import { AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
+import { describeClient, run } from '../../src/client-program';
+import { CONSUL_PROGRAMS, MixedDatacenters } from '../../src/mixed-datacenters';
+import { RealVault, VAULT_ROOT_TOKEN } from '../../src/real-vault';
 import { ServerCluster } from '../../src/server-cluster';
 
-interface Roots {
-  readonly Roots: readonly { readonly Active: boolean; readonly Name: string; readonly RootCert: string }[];
+interface Root {
+  readonly Active: boolean;
+  readonly Name: string;
+  readonly RootCert: string;
+  readonly SigningKeyID: string;
 }
 
 const CONFIGURATION = '/v1/connect/ca/configuration';
-const TOKEN = 'the-token-of-the-servers';
+const MANAGEMENT = '5b3d2a52-8a1c-4d59-9e0a-0d1f6f2b7c11';
+const OPERATOR = { 'X-Consul-Token': MANAGEMENT };
+const FEDERATED = { primary_datacenter: 'dc1', connect: { enabled: true } };
+
+const activeRoot = async ({ http }: AgentProcess): Promise<Root> =>
+  (await http.json<{ Roots: Root[] }>('/v1/connect/ca/roots?consistent')).Roots.find(({ Active }) => Active)!;
+
+const newLeaf = async ({ http }: AgentProcess): Promise<string> =>
+  (await http.json<{ CertPEM: string }>(`/v1/agent/connect/ca/leaf/${randomUUID()}`, OPERATOR)).CertPEM;
+
+const configure = ({ http }: AgentProcess, Config: object, Provider = 'vault'): Promise<string> =>
+  http.put(CONFIGURATION, { Provider, Config }, OPERATOR);
+
+/** Waits for a certificate that OpenSSL accepts with each of these roots alone, now and in its last second. */
+const validLeaf = (agent: AgentProcess, ...roots: readonly string[]): Promise<string> =>
+  eventually('a valid certificate', async () => {
+    const chain = await newLeaf(agent);
+    for (const atMs of [Date.now(), Date.parse(new X509Certificate(chain).validTo) - 1_000])
+      for (const root of roots) expect(opensslProblem(chain, root, atMs)).toBeUndefined();
+    return chain;
+  });
 
 describeClient('Vault as certificate authority', ['vault', 'micromamba'], () => {
-  let cluster: ServerCluster;
-  let vault: RunningClient;
-  let Address: string;
+  let vault: RealVault;
+  beforeAll(() => (vault = new RealVault()).start());
+  afterAll(() => vault.stop());
 
-  beforeAll(async () => {
-    cluster = await ServerCluster.start(3, { configuration: { connect: { enabled: true } } });
-    // Last, as it takes the next port, too.
-    const environment = await condaProgram('vault', 'vault=2.0.1');
-    const address = `127.0.0.1:${await freePort()}`;
-    Address = `http://${address}`;
-    const flags = [`-dev-listen-address=${address}`, `-dev-root-token-id=${TOKEN}`, '-dev-no-store-token'];
-    vault = new RunningClient('vault', ['server', '-dev', ...flags], { environment });
-    await eventually('Vault', async () => (await fetch(`${Address}/v1/sys/health`)).ok);
+  describe('of three servers', () => {
+    let cluster: ServerCluster;
+    let server: AgentProcess;
+    let client: AgentProcess;
+    let fromFiles: object;
+    let firstRoot: string;
+
+    beforeAll(async () => {
+      firstRoot = await vault.root('first');
+      const AuthMethod = { Type: 'approle', Params: await vault.appRoleFiles('first') };
+      fromFiles = { Address: vault.tlsAddress, CAPath: vault.caPath, RootPKIPath: 'first', AuthMethod };
+      const connect = { enabled: true, ca_provider: 'vault', ca_config: fromFiles };
+      const acl = {
+        enabled: true,
+        default_policy: 'deny',
+        tokens: { initial_management: MANAGEMENT, agent: MANAGEMENT },
+      };
+      cluster = await ServerCluster.start(3, { clients: 1, configuration: { connect, acl } });
+      [server, client] = [cluster.servers[0]!, cluster.clients[0]!];
+      await validLeaf(client, firstRoot);
+    });
+    afterAll(() => cluster?.dispose());
+
+    const migrateCheck = (agent: AgentProcess): Promise<string> => {
+      const environment = { CONSUL_HTTP_ADDR: `127.0.0.1:${agent.ports.http}`, CONSUL_HTTP_TOKEN: MANAGEMENT };
+      const words = ['migrate', 'check', '-user=root', join(agent.folder, 'agent.json')];
+      return run(process.execPath, [TRIBUNE, ...words], { environment });
+    };
+
+    test('CAPath and an AppRole login from files work, also for migrate check', async () => {
+      await configure(client, { ...fromFiles, LeafCertTTL: '71h' });
+      await validLeaf(client, firstRoot);
+      expect(await migrateCheck(server)).toContain('Ready to migrate');
+    });
+
+    test('migrate check on a server is blocked by a token that may not sign', async () => {
+      await vault.root('revoked');
+      await configure(client, await vault.configOf('revoked'));
+      await vault.ask('sys/policies/acl/revoked', { policy: '# none' });
+      await expect(migrateCheck(server)).rejects.toThrow(/vault would issue no certificates: .*403[^]*Not ready/);
+      expect(await migrateCheck(client)).toContain('vault was not tried');
+    });
+
+    test('the root moves to a new engine and back, and each is trusted by who knows only the one before', async () => {
+      await configure(server, {}, 'consul');
+      const own = await activeRoot(server);
+      const Config = {
+        Address: vault.address,
+        Token: VAULT_ROOT_TOKEN,
+        RootPKIPath: 'new',
+        IntermediatePKIPath: 'unused',
+      };
+      await configure(server, Config);
+      const theirs = await activeRoot(server);
+      const [, signing] = certificatesIn(await validLeaf(client, own.RootCert, theirs.RootCert));
+      expect(theirs).toMatchObject({ Name: 'Vault CA Primary Cert', SigningKeyID: subjectKeyIdOf(signing!) });
+      expect(await server.http.json(CONFIGURATION, OPERATOR)).toMatchObject({
+        Config: { ...Config, Token: '<hidden>' },
+      });
+      await configure(server, {}, 'consul');
+      await validLeaf(client, theirs.RootCert, (await activeRoot(server)).RootCert);
+    });
+
+    test('set-config follows a rotation inside Vault', async () => {
+      const former = await vault.root('rotated');
+      const config = await vault.configOf('rotated');
+      await configure(server, config);
+      const next = await vault.rotate('rotated');
+      await configure(server, config);
+      expect((await activeRoot(server)).RootCert.trim()).toBe(next);
+      await validLeaf(client, former, next);
+    });
+
+    test('no certificate outlives a root that ends tomorrow', async () => {
+      const root = await vault.root('short', { ttl: '24h', permitted_uri_domains: '.consul' });
+      await configure(client, await vault.configOf('short'));
+      await validLeaf(client, root);
+    });
+
+    test.each<[string, object, () => Promise<object> | object]>([
+      ['lookup-self.*403', {}, () => ({ Token: 'unknown' })],
+      ['sign-intermediate.*403', {}, async () => ({ Token: (await vault.configOf('default')).Token })],
+      ['path length 0.*at least 1', { max_path_length: 0 }, () => ({})],
+      ['must permit the URI domain', { permitted_uri_domains: 'example.com' }, () => ({})],
+      ['must permit the URI domain', { excluded_uri_domains: '.consul' }, () => ({})],
+      ['"aws" is not supported', {}, () => ({ Token: '', AuthMethod: { Type: 'aws' } })],
+      [
+        'must be in /run/secrets/vault',
+        {},
+        async () => ({ Token: '', AuthMethod: { Type: 'approle', Params: await vault.appRoleFiles('other') } }),
+      ],
+    ])('nothing changes after the error /%s/ with the root %j', async (error, content, settings) => {
+      const state = () => Promise.all([activeRoot(server), server.http.json(CONFIGURATION, OPERATOR)]);
+      const [before, engine] = [await state(), randomUUID()];
+      await vault.root(engine, content);
+      const refused = configure(server, { ...(await vault.configOf(engine)), ...(await settings()) });
+      await expect(refused).rejects.toThrow(new RegExp(`500 error configuring provider: .*${error}`));
+      expect(await state()).toEqual(before);
+    });
   });
-  afterAll(async () => {
-    await cluster?.dispose();
-    await vault?.stop();
+
+  /** Each root has no more path length than Consul needs. */
+  function servesSecondary(datacenters: () => readonly AgentProcess[]): void {
+    test.each(['a root', 'an intermediate and its root', 'only an intermediate'])('the engine has %s', async (kind) => {
+      const company = randomUUID();
+      const root = await vault.root(company, { max_path_length: kind === 'a root' ? 1 : 2 });
+      const engine = kind === 'a root' ? company : randomUUID();
+      if (engine !== company) await vault.intermediate(engine, company, kind === 'only an intermediate' ? '' : root);
+      await configure(datacenters()[0]!, await vault.configOf(engine));
+      const { RootCert } = await activeRoot(datacenters()[0]!);
+      for (const server of datacenters()) await validLeaf(server, RootCert + root);
+    });
+  }
+
+  describe('with a secondary datacenter', () => {
+    const servers: AgentProcess[] = [];
+    beforeAll(async () => {
+      for (const datacenter of ['dc1', 'dc2']) {
+        const retry_join_wan = servers.map(({ ports }) => `127.0.0.1:${ports.serf_wan}`);
+        const settings = { ...FEDERATED, datacenter, server: true, bootstrap_expect: 1, retry_join_wan };
+        servers.push(await AgentProcess.create(datacenter, settings));
+        await validLeaf(await servers.at(-1)!.start().ready());
+      }
+    });
+    afterAll(() => Promise.all(servers.map((server) => server.dispose())));
+
+    servesSecondary(() => servers);
+
+    test('a RootCert that cannot sign for it is refused', async () => {
+      await vault.root('exported');
+      const content = { common_name: 'last', key_type: 'ec', max_path_length: 0 };
+      const { certificate, private_key } = await vault.ask('exported/root/generate/exported', content);
+      const refused = configure(servers[0]!, { RootCert: certificate, PrivateKey: private_key }, 'consul');
+      await expect(refused).rejects.toThrow('cannot sign for secondary datacenters');
+    });
   });
 
-  const active = async () => {
-    const { Roots } = await cluster.servers[1]!.http.json<Roots>('/v1/connect/ca/roots');
-    return Roots.find(({ Active }) => Active)!;
-  };
-  const certificateOf = async (service: string): Promise<readonly X509Certificate[]> => {
-    const path = `/v1/agent/connect/ca/leaf/${service}`;
-    const { CertPEM } = await cluster.servers[2]!.http.json<{ CertPEM: string }>(path);
-    return certificatesIn(CertPEM).map((pem) => new X509Certificate(pem));
-  };
+  describeClient('with a secondary datacenter of Consul', CONSUL_PROGRAMS, () => {
+    let datacenters: MixedDatacenters;
+    beforeAll(async () => {
+      datacenters = await MixedDatacenters.start(FEDERATED, FEDERATED);
+      await validLeaf(datacenters.consul);
+    });
+    afterAll(() => datacenters?.stop());
 
-  test('the root moves to Vault and back, and each is trusted by who knows only the one before', async () => {
-    const [http, own] = [cluster.servers[0]!.http, await active()];
-    const Config = { Address, Token: TOKEN, RootPKIPath: 'mesh', IntermediatePKIPath: 'unused' };
-    await http.put(CONFIGURATION, { Provider: 'vault', Config });
-    const theirs = await active();
-    expect(theirs.Name).toBe('Vault CA Primary Cert');
-    const [leaf, authority, between] = await certificateOf('web');
-    expect(leaf!.verify(authority!.publicKey)).toBe(true);
-    expect(authority!.verify(new X509Certificate(theirs.RootCert).publicKey)).toBe(true);
-    expect(authority!.verify(between!.publicKey)).toBe(true);
-    expect(between!.verify(new X509Certificate(own.RootCert).publicKey)).toBe(true);
-    const shown = await http.json<{ Config: object }>(CONFIGURATION);
-    expect(shown.Config).toEqual({ ...Config, Token: '<hidden>' });
-
-    await http.put(CONFIGURATION, { Provider: 'consul', Config: {} });
-    const [next, ...others] = await certificateOf('api');
-    expect(next!.verify(new X509Certificate((await active()).RootCert).publicKey)).toBe(true);
-    expect(others.at(-1)!.verify(new X509Certificate(theirs.RootCert).publicKey)).toBe(true);
-  });
-
-  test('nothing changes when Vault refuses the token', async () => {
-    const before = await active();
-    const Config = { Address, Token: 'unknown', RootPKIPath: 'mesh' };
-    const body = JSON.stringify({ Provider: 'vault', Config });
-    const answer = await cluster.servers[0]!.http.send('PUT', CONFIGURATION, body);
-    expect([answer.status, answer.text]).toEqual([500, expect.stringMatching(/^error configuring provider: .*403/)]);
-    expect(await active()).toEqual(before);
+    servesSecondary(() => [datacenters.tribune, datacenters.consul]);
   });
 });

@@ -52,8 +52,8 @@ interface SigningRequest {
 
 /** A Vault with one PKI engine and one renewable token, on the applications' machine. */
 export class MockVault {
-  /** Its engine fails, while the token can still be renewed. */
-  isBroken = false;
+  /** After so many, its engine fails, while the token can still be renewed. */
+  signaturesLeft = Infinity;
   private renewedMs: number;
 
   constructor(
@@ -80,8 +80,9 @@ export class MockVault {
       if (this.hasValidToken) this.renewedMs = this.cluster.timeline.nowMs;
       return { auth: { lease_duration: VAULT_TOKEN_SECONDS } };
     }
-    if (this.isBroken) return undefined;
+    if (this.signaturesLeft === 0) return undefined;
     if (path.endsWith('/ca_chain')) return { data: { certificate: this.issuer.certificate } };
+    this.signaturesLeft--;
     return { data: { certificate: await this.sign(JSON.parse(body) as SigningRequest) } };
   }
 

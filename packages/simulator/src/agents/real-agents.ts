@@ -14,3 +14,4 @@ export { inhabit } from './discovery/inhabit';
 export { BOUNDS, Disturbances } from './discovery/model';
 export type { Host } from './discovery/host';
 export { World } from './discovery/world';
+export { opensslProblem } from './years/openssl';

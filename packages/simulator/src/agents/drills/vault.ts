@@ -1,4 +1,4 @@
-import { ok, strictEqual } from 'node:assert';
+import { match, ok, strictEqual } from 'node:assert';
 import type { Cluster } from '../cluster';
 import { companyAuthority, MockVault, VAULT, VAULT_TOKEN_SECONDS } from '../mock-vault';
 import { opensslProblem } from '../years/openssl';
@@ -21,7 +21,10 @@ export const vaultToken: Drill = {
   },
 };
 
-/** After each change of the CA's provider, a new certificate is also valid for proxies that know only the previous root. */
+/**
+ * After each change of the CA's provider, a new certificate is also valid for proxies that know only the previous root.
+ * A change that fails after its trial is undone.
+ */
 export const providerChanges: Drill = {
   cluster: { servers: 1, clientAgents: 0 },
   async run(cluster) {
@@ -31,7 +34,12 @@ export const providerChanges: Drill = {
       const { Roots } = await cluster.json<Roots>(server, 'GET /connect/ca/roots');
       return Roots.find(({ Active }) => Active)!.RootCert;
     };
-    await startVault(cluster);
+    const vault = await startVault(cluster);
+    const provider = async () => (await cluster.json<typeof VAULT>(server, 'GET /connect/ca/configuration')).Provider;
+    vault.signaturesLeft = 1;
+    match((await cluster.ask(server, 'PUT /connect/ca/configuration', VAULT)).text, /previous configuration stays/);
+    strictEqual(await provider(), 'consul');
+    vault.signaturesLeft = Infinity;
     for (const { Provider, Config } of [VAULT, { Provider: 'consul', Config: {} }]) {
       const previous = await activeRoot();
       await cluster.json(server, 'PUT /connect/ca/configuration', { Provider, Config });

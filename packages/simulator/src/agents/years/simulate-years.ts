@@ -20,8 +20,8 @@ export interface YearsResult {
 }
 
 const DAYS = 3 * 365;
-/** After a jump, the servers notice the date within ten seconds, and other datacenters follow. */
-const SETTLE_MS = 14_000;
+/** After a jump, the servers notice the date within 15 s, and other datacenters follow. */
+const SETTLE_MS = 17_000;
 /** A jump ends this long before a CA expires, so that a certificate from then could outlive it. */
 const EVE_DAYS = 1.25;
 
@@ -86,7 +86,7 @@ class Years {
   }
 
   private breakVault(isBroken: boolean): void {
-    if (this.setup.vault) this.setup.vault.isBroken = isBroken;
+    if (this.setup.vault) this.setup.vault.signaturesLeft = isBroken ? 0 : Infinity;
   }
 
   private async rotate(): Promise<void> {
