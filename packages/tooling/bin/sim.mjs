@@ -3,7 +3,7 @@
 // run sim -- gossip [experiment…]`: gossip pools of up to 10,000 members. `npm run sim -- agents`: whole agents.
 // `npm run sim -- drills`: scripted situations with whole agents. `npm run sim -- discovery`: whole agents against a model of
 // the world. `npm run sim -- mutants`: random faults in the code, which measure the checkers.
-// `npm run sim -- federation`: a primary, a secondary and a peer.
+// `npm run sim -- federation`: a primary, a secondary and a peer. `npm run sim -- years`: their certificates over three years.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { root, setUp } from './setup.mjs';
@@ -15,10 +15,11 @@ const directory = {
   agents: 'agents',
   discovery: 'agents',
   federation: 'agents',
+  years: 'agents',
   drills: 'agents/drills',
   mutants: 'mutants',
 }[first];
-if (first === 'discovery' || first === 'federation') rest.push(`--${first}`);
+if (['discovery', 'federation', 'years'].includes(first)) rest.push(`--${first}`);
 const hasOwnMain = directory !== undefined;
 const script = join(root, 'packages/simulator/dist', hasOwnMain ? `${directory}/main.js` : 'main.js');
 const argv = ['--max-old-space-size=12000', script, ...(hasOwnMain ? rest : process.argv.slice(2))];

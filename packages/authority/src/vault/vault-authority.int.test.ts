@@ -45,9 +45,9 @@ describe('a Vault', () => {
   it('does not repeat a private key that is given as the name of its file', async () => {
     const KeyFile = newPrivateKey();
     const settings = { Address: await start(), Token: 't', RootPKIPath: 'pki', KeyFile };
-    const error = await open(settings).catch((thrown: Error) => thrown);
-    expect(String(error)).toContain('open <private key>');
-    expect(String(error)).not.toContain(KeyFile.split('\n')[1]);
+    const error = await open(settings).catch(String);
+    expect(error).toContain('open <private key>');
+    expect(error).not.toContain(KeyFile.split('\n')[1]);
   });
 
   it('has its auth methods in one namespace and the secrets engine in another', async () => {

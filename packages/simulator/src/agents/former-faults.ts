@@ -119,6 +119,19 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
     ...{ faults: ['demoted-server'], seconds: 0, shows: /^convergence: .* the servers/ },
     edits: [[`${DUTIES}/reconcile-members.js`, 'this.isFormerServer(change)', 'false']],
   },
+  'outlived-chain': {
+    isYears: true,
+    setup: 'vault',
+    shows: /^validChains: .* has expired \(day 36\d/,
+    edits: [
+      ['authority/dist/certificate-signer.js', 'issue(limited,', 'issue(content,'],
+      [
+        'federation/dist/replication/primary/intermediate-authority.js',
+        'renewalMsOf(chain,',
+        "renewalMsOf({ ...chain, untilMs: Date.parse(new (require('node:crypto').X509Certificate)(chain.belowRoot).validTo) },",
+      ],
+    ],
+  },
   ...DISCOVERY_FAULTS,
   ...FEDERATION_FAULTS,
 };

@@ -23,6 +23,7 @@ sim discovery --seeds 100            holds discovery against a model of the worl
     --incidents outage,restore       these in this order, of: ${INCIDENT_NAMES.join(', ')}
 sim federation --seeds 100           the same for a primary, a secondary and a peer
     --events rebuilt-primary         these in this order, of: ${EVENT_NAMES.join(', ')}
+sim years --seeds 10                 lets three years pass in a federation, while OpenSSL judges every certificate
 sim agents --calibrate all           puts former faults back, and searches each in --seeds 10, of: ${Object.keys(FORMER_FAULTS).join(', ')}
 `;
 
@@ -38,6 +39,7 @@ const OPTIONS = {
   incidents: text,
   federation: { type: 'boolean' },
   events: text,
+  years: { type: 'boolean' },
   calibrate: text,
   journal: text,
   log: { type: 'boolean' },
@@ -64,6 +66,7 @@ async function main(): Promise<void> {
     incidents: someOf(INCIDENT_NAMES, 'incident', values.incidents),
     events: someOf(EVENT_NAMES, 'event', values.events),
     isFederation: values.federation,
+    isYears: values.years,
     isDiscovery: values.discovery,
     print: values.log ? say : undefined,
   };

@@ -1,12 +1,15 @@
 import * as discovery from './discovery/simulate-discovery';
 import * as federation from './federation/simulate-federation';
 import * as agents from './simulate-agents';
+import * as years from './years/simulate-years';
 
-/** A seed of `sim agents`, `sim discovery` or `sim federation`. */
+/** A seed of `sim agents`, `sim discovery`, `sim federation` or `sim years`. */
 export type Run = agents.AgentsRun &
   discovery.DiscoveryRun &
-  federation.FederationRun & {
+  federation.FederationRun &
+  years.YearsRun & {
     readonly isDiscovery?: boolean | undefined;
+    readonly isYears?: boolean | undefined;
     readonly isFederation?: boolean | undefined;
   };
 
@@ -19,11 +22,13 @@ export interface FormerFault extends Omit<Run, 'seed' | 'print'> {
 }
 
 export function simulate(run: Run): Promise<Pick<agents.AgentsResult, 'problems' | 'trace'>> {
+  if (run.isYears) return years.simulateYears(run);
   if (run.isFederation) return federation.simulateFederation(run);
   return run.isDiscovery ? discovery.simulateDiscovery(run) : agents.simulateAgents(run);
 }
 
 export function replayOf(run: Run): string {
+  if (run.isYears) return years.replayOf(run);
   if (run.isFederation) return federation.replayOf(run);
   return (run.isDiscovery ? discovery : agents).replayOf(run);
 }
