@@ -38,7 +38,7 @@ export const keyring = command({
     install: text('Install a new encryption key. This will broadcast the new key to all members in the cluster.'),
     list: toggle('List all keys currently in use within the cluster.'),
     'list-primary': toggle('List all primary keys currently in use within the cluster.'),
-    'local-only': toggle('HttpRequest the LAN pool only. This flag can only be set for list queries.'),
+    'local-only': toggle('Query the LAN pool only. This flag can only be set for list queries.'),
     'relay-factor': int(
       'Setting this to a non-zero value will cause nodes to relay their response to the operation through this ' +
         'many randomly-chosen other nodes in the cluster. The maximum allowed value is 5.',

@@ -121,4 +121,4 @@ export class Disk {
   }
 }
 
-const namesIn = (path: string): string[] => path.split('/').filter((name) => name !== '');
+const namesIn = (path: string): string[] => path.split('/').filter((name) => name !== '' && name !== '.');

@@ -4,6 +4,10 @@ import { runDrill } from '../outside-jest';
 test.each([
   'invisibleRestart',
   'visibleShutdown',
+  'enablingAcls',
+  'changingAddresses',
+  'compromisedClient',
+  'compromisedServer',
   'storedAnswers',
   'revokedAnswers',
   'deniedAnswers',

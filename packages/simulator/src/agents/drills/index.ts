@@ -5,6 +5,9 @@ import { bootstrapEntries } from './bootstrap';
 import { certificateAlerts, certificateExpiry, certificateRenewal, tokenFiles } from './certificates';
 import { crashLoop } from './crash-loop';
 import { autopilot, forgottenNode, leaderDuties, newRelease, protectedLease } from './duties';
+import { changingAddresses } from './guides/change-address';
+import { compromisedClient, compromisedServer } from './guides/compromise';
+import { enablingAcls } from './guides/enable-acls';
 import { dualStack, loneServer, oldGossip, onlyIpv6, taggedAddress } from './hosts';
 import { idleTime } from './idle-time';
 import { lateTenancy } from './late-tenancy';
@@ -37,6 +40,7 @@ const DRILLS = {
   ...{ invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog },
   ...{ storedAnswers, revokedAnswers, deniedAnswers, agedAnswers, formerAnswers, changedAnswers, emptyServer },
   ...{ certificateRenewal, certificateExpiry, certificateAlerts, tokenFiles },
+  ...{ enablingAcls, changingAddresses, compromisedClient, compromisedServer },
   ...{ taggedAddress, dualStack, onlyIpv6, loneServer, oldGossip },
   ...{ leaderDuties, autopilot, newRelease, forgottenNode, protectedLease, vaultToken },
   ...{ refusals, localRegistry, dnsNames, openNames, absences, deferredRecords },

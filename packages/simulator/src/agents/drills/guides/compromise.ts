@@ -1,0 +1,153 @@
+import { doesNotMatch, match, notStrictEqual, ok, strictEqual } from 'node:assert';
+import type * as Files from 'node:fs';
+import type * as X509 from '@tribune/platform/x509';
+import type { SimAgent } from '../../agent';
+import { TLS_DIRECTORY, type Cluster } from '../../cluster';
+import { filesOf, type Drill } from '../drill';
+import { accessorOf } from '../../provision';
+import { DATA_DIR, TOKENS } from '../../settings';
+import { Application } from './application';
+import { Operator, secretIn } from './operator';
+import { sectionOf, type Step } from './steps';
+
+interface Secrets {
+  readonly encrypt: string;
+  readonly acl: { readonly tokens: Readonly<Record<string, string | undefined>> };
+}
+
+const CA_FILE = `${TLS_DIRECTORY}/ca.pem`;
+const ISSUED = `${DATA_DIR}/auto-encrypt.json`;
+
+const secretsOf = ({ settings }: SimAgent): Secrets => settings as Secrets;
+const operatorFilesOf = ({ applications }: Cluster): typeof Files => applications.require('node:fs');
+
+function setToken(agent: SimAgent, kind: string, secret: string | undefined): void {
+  const { acl } = secretsOf(agent);
+  agent.configure({ acl: { ...acl, tokens: { ...acl.tokens, [kind]: secret } } });
+}
+
+/** Returns the changes that the old token has made. */
+async function replaceToken(operator: Operator, old: string, handOut: (secret: string) => unknown): Promise<string> {
+  const step = sectionOf('compromise', 'A token');
+  const values = { ACCESSOR: await accessorFor(operator, old) };
+  await handOut(secretIn(await operator.follow(step(1), values)));
+  await operator.cluster.timeline.sleep(1_000);
+  await operator.follow(step(2), values);
+  for (const agent of operator.agents)
+    strictEqual((await operator.cluster.clients.http(agent, { path: '/catalog/nodes', token: old })).status, 403);
+  return operator.follow(step(3), values);
+}
+
+/** The accessor of a namespace's token is followed by the flag that selects that namespace. */
+async function accessorFor({ cluster, agents }: Operator, token: string): Promise<string> {
+  const { text } = await cluster.insist({ path: '/acl/token/self', token }, agents[0]);
+  const { AccessorID, Namespace } = JSON.parse(text) as Record<string, string>;
+  return `${AccessorID} -namespace=${Namespace}`;
+}
+
+async function replaceAgentTokens(operator: Operator, owners: readonly SimAgent[]): Promise<void> {
+  for (const kind of ['agent', 'dns'])
+    for (const old of new Set(owners.map((owner) => secretsOf(owner).acl.tokens[kind]!)))
+      await replaceToken(operator, old, async (secret) => {
+        for (const agent of operator.agents.filter((one) => secretsOf(one).acl.tokens[kind] === old)) {
+          setToken(agent, kind, secret);
+          await operator.type('reload', agent);
+        }
+      });
+}
+
+async function rotateAgentCa(operator: Operator, step: Step): Promise<void> {
+  await operator.follow(step);
+  const read = (name: string): string => operatorFilesOf(operator.cluster).readFileSync(name, 'utf8');
+  const oldCa = operator.agents[0]!.files[CA_FILE]!;
+  const stages: Record<string, string>[] = [
+    { [CA_FILE]: `${oldCa}\n${read('consul-agent-ca.pem')}` },
+    {
+      [`${TLS_DIRECTORY}/server.pem`]: read('dc1-server-consul-0.pem'),
+      [`${TLS_DIRECTORY}/server-key.pem`]: read('dc1-server-consul-0-key.pem'),
+    },
+    { [CA_FILE]: read('consul-agent-ca.pem') },
+  ];
+  for (const files of stages)
+    for (const agent of operator.agents) {
+      agent.files = { ...agent.files, ...files };
+      setToken(agent, 'initial_management', undefined);
+      await operator.type('reload', agent);
+    }
+  const { clientAgents } = operator.cluster;
+  const trustsOldCa = (agent: SimAgent): boolean =>
+    filesOf(agent).readFileSync(ISSUED, 'utf8').includes(JSON.stringify(oldCa.trim()).slice(1, -1));
+  ok(clientAgents.every(trustsOldCa), 'the guide need not delete the issued certificates');
+  for (const agent of clientAgents) filesOf(agent).rmSync(ISSUED);
+  await operator.restartAll();
+  ok(!clientAgents.some(trustsOldCa), 'a client agent still trusts the old CA');
+}
+
+async function rotateMeshRoot(operator: Operator, step: Step): Promise<void> {
+  const { cluster, agents, token } = operator;
+  const root = async (): Promise<string> => {
+    const { text } = await cluster.insist({ path: '/connect/ca/roots', token }, agents[0]);
+    return (JSON.parse(text) as { ActiveRootID: string }).ActiveRootID;
+  };
+  const before = await root();
+  const { newPrivateKey } = cluster.applications.require<typeof X509>(require.resolve('@tribune/platform/x509'));
+  const next = { Provider: 'consul', Config: { PrivateKey: newPrivateKey() } };
+  operatorFilesOf(cluster).writeFileSync('next.json', JSON.stringify(next));
+  await operator.follow(step);
+  notStrictEqual(await root(), before);
+}
+
+async function isolate(operator: Operator, lost: SimAgent, step: Step): Promise<void> {
+  lost.machine.losePower();
+  operator.agents = operator.agents.filter((agent) => agent !== lost);
+  const [lan, wan, removal] = step.commands({ NODE: lost.name }) as [string, string, string];
+  for (const line of lost.isServer ? [lan, wan] : [lan])
+    await operator.cluster.until('its failure', async () => (await operator.type(line)).includes('failed'), 300_000);
+  await operator.type(removal);
+  await operator.untilHealthy(operator.agents[0]!);
+}
+
+/** The machine returns with its old secrets, and is no member. */
+async function expectShutOut(operator: Operator, lost: SimAgent): Promise<void> {
+  const { timeline, clients } = operator.cluster;
+  lost.start();
+  await timeline.sleep(20_000);
+  ok(!lost.isServer || lost.hasPrinted(/handshake failed/), 'its certificate is still accepted');
+  for (const line of ['members', 'operator raft list-peers'])
+    doesNotMatch(await operator.type(line), new RegExp(lost.name));
+  notStrictEqual((await clients.http(lost, { path: '/catalog/nodes', token: TOKENS.application })).status, 200);
+}
+
+async function recover(cluster: Cluster, lost: SimAgent): Promise<void> {
+  const step = sectionOf('compromise', 'A machine');
+  const operator = new Operator(cluster, TOKENS.operator);
+  await isolate(operator, lost, step(1));
+  if (lost.isServer) {
+    await rotateAgentCa(operator, step(2));
+    match(await operator.follow(step(3)), new RegExp(accessorOf(TOKENS.dns)));
+    await replaceToken(operator, TOKENS.operator, (secret) => (operator.token = secret));
+  }
+  const application = await new Application(cluster, cluster.clientAgents[0]!, TOKENS.application).start();
+  await replaceAgentTokens(operator, lost.isServer ? cluster.agents : [lost]);
+  const changes = await replaceToken(operator, TOKENS.application, (secret) => {
+    application.token = secret;
+    return application.register();
+  });
+  match(changes, /web\/leader/);
+  await operator.follow(step(4), { OLD: secretsOf(lost).encrypt });
+  if (lost.isServer) await rotateMeshRoot(operator, step(5));
+  await expectShutOut(operator, lost);
+  await application.finish();
+}
+
+/** After the guide's steps, no secret of a client agent's machine works, and the cluster does. */
+export const compromisedClient: Drill = {
+  cluster: { hasTls: true },
+  run: (cluster) => recover(cluster, cluster.clientAgents[1]!),
+};
+
+/** The same holds for the leader's machine. */
+export const compromisedServer: Drill = {
+  cluster: { hasTls: true },
+  run: async (cluster) => recover(cluster, await cluster.leader()),
+};
