@@ -53,7 +53,7 @@ export const SUITES = {
     command: script('test:containers'),
     needs: [
       containerEngine,
-      ...['curl', 'prometheus', 'promtool'].map((name) => program(name)),
+      ...['curl', 'grpcurl', 'prometheus', 'promtool'].map((name) => program(name)),
       program('dig', 'dnsutils'),
     ],
   },

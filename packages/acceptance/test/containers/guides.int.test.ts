@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { eventually, freePort, ROOT } from '@tribune/testkit';
@@ -139,6 +139,17 @@ describe('the commands of the guides, with the ports that they name', () => {
     await prints(`${compose} up --detach --wait --no-deps dns-gateway-2; ${image}`, /^tribune\/dns-gateway$/m);
     await hasTtl(8601, 40);
   });
+});
+
+it("the README's three uses work when they are pasted into one shell", async () => {
+  const readme = readFileSync(join(ROOT, 'README.md'), 'utf8');
+  const uses = readme.match(/(?<=```sh\n)[^`]*docker compose[^`]*/g)!;
+  expect(uses).toHaveLength(3);
+  const output = await run(`${uses.join('')}docker compose ps dns-gateway`);
+  expect(output.match(/^server-\d +\S+ +ready/gm)!.length).toBeGreaterThanOrEqual(15);
+  expect(output).toMatch(/^core +pass.*\naliases +unsupported/m);
+  expect(output).toMatch(/dns-gateway-\d+ +examples\/dns-gateway .* Up /);
+  for (const n of [1, 2, 3]) expect(output).toContain(`"server-${n}"`);
 });
 
 it('the Compose files are separate projects, so that none inherits the network of another', async () => {
