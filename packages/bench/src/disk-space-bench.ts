@@ -59,7 +59,7 @@ async function writeAll(node: RaftNode, count: number): Promise<number> {
 
 const mib = (bytes: number): string => (bytes / MIB).toFixed(0);
 
-function sizeOf(path: string): number {
+export function sizeOf(path: string): number {
   try {
     const stat = statSync(path);
     return stat.isDirectory() ? readdirSync(path).reduce((sum, name) => sum + sizeOf(join(path, name)), 0) : stat.size;
