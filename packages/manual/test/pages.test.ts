@@ -37,6 +37,12 @@ test("the pages use the field's terms, which readers search for", () => {
   expect(found).toEqual([]);
 });
 
+test('only the upgrade guide speaks of earlier releases', () => {
+  const releases = read('../CHANGELOG.md').match(/(?<=^## \[)[\d.]+/gm)!;
+  const mention = new RegExp(`(?<![\\d.])(${releases.join('|').replaceAll('.', '\\.')})(?!\\.?\\d)`);
+  expect(written.filter((path) => mention.test(read(path)))).toEqual(['guides/upgrade.md']);
+});
+
 /** Returns the code that a page shows: its own blocks, and the files of `deploy/` that the site includes. */
 function codeLines(path: string): readonly string[] {
   const text = read(path);

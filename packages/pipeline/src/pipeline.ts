@@ -18,7 +18,7 @@ import { replica } from './stages/replica';
 import { storedRows, storedToken } from './stages/stored-answers';
 import { foreignToken, tokenTenant } from './stages/token';
 
-/** Every request passes these stages in this order, until one of them responds. docs/maintainers/requests.md explains them. */
+/** Every request passes these stages in this order, until one of them responds. The package's README explains them. */
 const STAGES = Stages.of<Operation>()
   // These refuse a request, or leave it to another agent.
   .add(blockedPaths)
