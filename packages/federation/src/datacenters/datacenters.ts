@@ -100,7 +100,7 @@ export class Datacenters implements Startable, RemoteCatalogs {
     if (this.servers.isOfConsul(datacenter))
       throw new Error(`the datacenter ${datacenter} is run by Consul: Tribune replicates no keys from there`);
     return new RemoteState(
-      connectState({ ...this.collaborators, ...this.reached(datacenter) }),
+      connectState({ ...this.collaborators, ...this.reached(datacenter), probedLane: 'state' }),
       token,
       this.collaborators,
     );
@@ -110,7 +110,8 @@ export class Datacenters implements Startable, RemoteCatalogs {
     if (datacenter === this.options.datacenter || this.addresses(datacenter).length === 0) return undefined;
     if (this.servers.isOfConsul(datacenter)) return new JsonCatalog(this.agentFor(datacenter)!, token);
     let client = this.catalogs.get(datacenter);
-    if (!client) this.catalogs.set(datacenter, (client = connectPublicApi(this.reached(datacenter))));
+    if (!client)
+      this.catalogs.set(datacenter, (client = connectPublicApi({ ...this.reached(datacenter), probedLane: 'calls' })));
     return client.catalogFor(token, sender);
   }
 

@@ -16,6 +16,8 @@ const SILENCE_MS_MAX = 10_000;
 const CHECK_MS = 500;
 /** Writes wait for a leader for this time. Milliseconds. */
 const HOLD_MS = 7_000;
+/** The link leaves a server without a leader within this time. */
+const LEADER_MS_MAX = 12_000;
 /** For the first rows. While some arrive, there is no other limit: there can be many, and the way can be long. */
 const FILL_MS_MAX = 24 * 3_600_000;
 
@@ -73,7 +75,7 @@ export class RemoteState {
     const either = AbortSignal.any([signal, ended.signal]);
     await this.view.start();
     const read = async (): Promise<void> => {
-      await this.catchUp();
+      await this.catchUp(either);
       await work(either);
     };
     try {
@@ -101,10 +103,14 @@ export class RemoteState {
   }
 
   /** Waits until the copy has everything that was written before this call. */
-  async catchUp(): Promise<void> {
-    const fence = await this.client.readFence();
-    if (fence.kind === 'noLeader') throw new Error('the other datacenter has no leader');
-    await this.view.atLeast(fence.revision);
+  async catchUp(signal: AbortSignal): Promise<void> {
+    const { clock } = this.ports;
+    for (const endMs = clock.monotonicMs() + LEADER_MS_MAX; !signal.aborted && clock.monotonicMs() < endMs;) {
+      const fence = await this.client.readFence();
+      if (fence.kind !== 'noLeader') return this.view.atLeast(fence.revision);
+      await sleep(clock, CHECK_MS, signal);
+    }
+    throw new Error('the other datacenter has no leader');
   }
 
   /** Rejects when the other side refuses the token, or cannot be reached for some time. */

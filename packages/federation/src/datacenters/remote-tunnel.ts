@@ -44,7 +44,15 @@ export class RemoteTunnel implements Tunnel {
   ) {
     const refused = (server: string, error: unknown): void => this.refused(server, error);
     const { connect = connectTunnel } = options;
-    this.tunnel = connect({ ...options, ...ports, ...LIMITS, refused });
+    this.tunnel = connect({ ...options, ...ports, ...LIMITS, refused, probedLane: 'requests' });
+  }
+
+  get link(): Tunnel['link'] {
+    return this.tunnel.link;
+  }
+
+  isOutdated(connection: Duplex): boolean {
+    return this.tunnel.isOutdated?.(connection) ?? false;
   }
 
   async open(): Promise<Duplex> {

@@ -1,6 +1,7 @@
 import { assert, sleep, systemClock, systemRandom, type Clock, type Metrics, type Random } from '@tribune/platform';
 import { unavailable } from '../grpc/state-service';
 import { Connection, type DialOptions, type Lane } from './connection';
+import { LeaderProbe } from './leader-probe';
 import { LinkState } from './link-state';
 import { isExhausted } from './method';
 import { Attempts, type Failure } from './retry-rule';
@@ -11,6 +12,8 @@ export interface LinkOptions extends DialOptions {
   readonly servers: () => readonly string[];
   /** How long a request that was not sent may wait for a server (Consul's `rpc_hold_timeout`). @default 7000 */
   readonly holdMs?: number | undefined;
+  /** A {@link LeaderProbe} watches this lane. @default only a feed notices a server without a leader */
+  readonly probedLane?: Lane | undefined;
   /** @default the system's */
   readonly clock?: Clock;
   readonly random?: Random;
@@ -43,6 +46,7 @@ export class ServerLink {
   private usable: Connection[] = [];
   private current: string | undefined;
   private readonly listeners = new Set<(address: string) => void>();
+  private readonly probe: LeaderProbe | undefined;
   private isClosed = false;
 
   constructor(
@@ -52,6 +56,7 @@ export class ServerLink {
     this.clock = options.clock ?? systemClock;
     this.state = state ?? new LinkState(this.clock.monotonicMs());
     this.ways = waysOf(metrics);
+    this.probe = options.probedLane && new LeaderProbe(this, options.probedLane);
   }
 
   get hasAlternative(): boolean {
@@ -134,6 +139,7 @@ export class ServerLink {
 
   close(): void {
     this.isClosed = true;
+    this.probe?.close();
     for (const one of this.usable) this.retire(one);
   }
 

@@ -6,6 +6,9 @@ import type { CopyTrust } from './copy-trust';
 
 const PAUSE_MS_MAX = 1_000;
 
+const PAUSED = 'replication is paused, so down_policy applies to the copies of ACL objects';
+const UNCONFIRMED = 'the primary datacenter does not confirm the copies of ACL objects, so down_policy applies';
+
 /**
  * Compares the ACL copies with the primary when replication has not confirmed them for half of their TTL. Every server of a secondary
  * runs it, so one that reaches the primary is enough. If none does, `down_policy` decides.
@@ -13,6 +16,7 @@ const PAUSE_MS_MAX = 1_000;
 export class CopyReview implements Startable {
   private stopping = new AbortController();
   private running = Promise.resolve();
+  private startedMs = 0;
   private lastWarning = '';
   /** Servers with different policies must not undo each other's decision again and again. */
   private hasTakenOver = false;
@@ -32,6 +36,7 @@ export class CopyReview implements Startable {
 
   async start(): Promise<void> {
     this.stopping = new AbortController();
+    this.startedMs = this.clock.monotonicMs();
     this.running = this.run(this.stopping.signal);
   }
 
@@ -69,18 +74,14 @@ export class CopyReview implements Startable {
   }
 
   private async applyDownPolicy(error: unknown): Promise<undefined> {
-    const {
-      trust,
-      options: { downPolicy },
-    } = this;
+    const { trust, clock } = this;
+    const { downPolicy } = this.options;
     if (trust.ageMs < trust.ttlMs) return;
-    const event =
-      error instanceof ReplicationPaused ? 'replication is paused' : 'the primary datacenter does not respond';
-    this.warn(`${event}, so down_policy applies to the copies of its ACL objects`, {
-      downPolicy,
-      reason: messageOf(error),
-    });
-    if (downPolicy === 'deny' || !this.hasTakenOver) await trust.setExpired(downPolicy === 'deny');
+    const isDenying = downPolicy === 'deny';
+    // A server that has just started has yet to find the primary.
+    if (isDenying || clock.monotonicMs() - this.startedMs >= trust.ttlMs)
+      this.warn(error instanceof ReplicationPaused ? PAUSED : UNCONFIRMED, { downPolicy, reason: messageOf(error) });
+    if (isDenying || !this.hasTakenOver) await trust.setExpired(isDenying);
     this.hasTakenOver = true;
   }
 

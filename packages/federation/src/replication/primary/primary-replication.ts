@@ -35,7 +35,7 @@ interface PrimaryCopy {
   readonly token: string;
   isCurrent(): boolean;
   /** Resolves once the primary's leader has responded, and its earlier changes are in the view. */
-  catchUp(): Promise<unknown>;
+  catchUp(signal: AbortSignal): Promise<unknown>;
   /** Throws if the token sees only a part of the rows. */
   verify(): void;
 }
@@ -78,7 +78,7 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
       requireLineage(remote, identity);
       requireAllRows(remote.view.tables);
     };
-    const primary = { view: remote.view, token: secret, isCurrent, verify, catchUp: () => remote.catchUp() };
+    const primary = { view: remote.view, token: secret, isCurrent, verify, catchUp: remote.catchUp.bind(remote) };
     await remote.follow(this.topics, signal, (connected) => this.follow(primary, connected));
   }
 
@@ -105,7 +105,7 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
     try {
       while (!signal.aborted && token() === remote.token && view.tables.indexes.floor === floor) {
         remote.verify();
-        const provenMs = await this.prove(remote);
+        const provenMs = await this.prove(remote, signal);
         const later: EntryName[] = [];
         await this.correctAll([...waiting, ...changed.drain()], remote, signal, later);
         waiting = later;
@@ -120,11 +120,11 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
   }
 
   /** An open connection does not prove that the rows are current. Returns the wall time of a proof, if one is due and succeeds. */
-  private async prove(remote: PrimaryCopy): Promise<number | undefined> {
+  private async prove(remote: PrimaryCopy, signal: AbortSignal): Promise<number | undefined> {
     const { trust, clock } = this.collaborators;
     if (!this.options.hasAccessControl || trust.ageMs < trust.periodMs) return undefined;
     const startedMs = clock.wallMs();
-    return remote.catchUp().then(
+    return remote.catchUp(signal).then(
       () => startedMs,
       () => undefined,
     );

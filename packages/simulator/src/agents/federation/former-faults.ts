@@ -14,6 +14,15 @@ export const FEDERATION_FAULTS: Readonly<Record<string, FormerFault>> = {
     ...{ isFederation, events: ['rebuilt-primary'], seconds: 1, shows: /^trueCopies: .(kv|config).* says "missing"/ },
     edits: [[`${REPLICATION}/source/identity.js`, 'continues(known, now) {', 'continues(known, now) { return true;']],
   },
+  'remote-minority': {
+    ...{
+      isFederation,
+      events: ['split-primary'],
+      seconds: 1,
+      shows: /^(trueAnswers|trueCopies|revocation): .* at dc2/,
+    },
+    edits: [['protocol/dist/link/leader-probe.js', 'async probe() {', 'async probe() { return;']],
+  },
   'late-exports': {
     ...{ isFederation, events: [], seconds: 120, shows: /^trueCopies: .*peer=/ },
     edits: [[`${STREAM}/own-exports.js`, '[...mesh.watch, ...watch]', 'watch']],

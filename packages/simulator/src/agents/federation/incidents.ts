@@ -43,12 +43,21 @@ const crashed = ofServers(async ({ primary: world }, { servers }) => {
   for (const server of servers) server.start();
 });
 
-/** One server loses its own cluster, while the other datacenters still reach it. */
-const split = ofServers((worlds, cluster) => {
+/** One server loses its own cluster, while the others still reach it. They must move to the majority, if there is one. */
+const split: Strike = async (worlds, cluster, copies) => {
   const world = worlds.of(cluster);
-  mayFailAll(world, cluster);
-  return isolate(cluster, world.timeline.pick(cluster.servers), () => world.pause(10_000, 50_000));
-});
+  const server = world.timeline.pick(cluster.servers);
+  const unsettle = (): Promise<unknown> => ofServers(async () => mayFailAll(world, cluster))(worlds, cluster, copies);
+  const absence = { fromMs: world.nowMs, toMs: Infinity, agent: server.name };
+  for (const { all } of [world.disturbances, ...Object.values(worlds.disturbances)]) all.push(absence);
+  const cutOff = async (spanMs: number): Promise<void> => {
+    await world.pause(spanMs);
+    await unsettle();
+  };
+  await unsettle();
+  await isolate(cluster, server, () => cutOff(cluster.servers.length > 1 ? WAN_BOUNDS.recovery + 45_000 : 30_000));
+  absence.toMs = world.nowMs;
+};
 
 /** Answers along these paths can go back to a backup. The secondary's copies follow a restore of the primary exactly. */
 const pathsBack = (worlds: Worlds, cluster: Cluster): readonly Path[] =>

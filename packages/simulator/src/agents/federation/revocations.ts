@@ -119,14 +119,19 @@ async function keepUsing(worlds: Worlds, subject: Subject, use: Use, isOver: () 
     const isServed = status === 200 && /^true|"Node":/.test(text);
     const request = world.since(sentMs);
     wasServed ||= isServed;
-    if (!isServed && mayBeRefused(worlds, request, { ...subject, ...use, wasServed })) continue;
+    if (!isServed && mayBeRefused(worlds, request, agent.name, { ...subject, ...use, wasServed })) continue;
     for (const checker of checkers)
       world.report(checker.checkValue('revocation', reader, request, subject.works, isServed));
   }
 }
 
 /** A token that the secondary has accepted keeps working there, whatever happens to the primary. */
-function mayBeRefused(worlds: Worlds, request: Span, use: Subject & Use & { readonly wasServed: boolean }): boolean {
+function mayBeRefused(
+  worlds: Worlds,
+  request: Span,
+  agent: string,
+  use: Subject & Use & { readonly wasServed: boolean },
+): boolean {
   const { forwarding, replication, peering } = worlds.disturbances;
   const needed = [
     worlds.of(use.at).disturbances,
@@ -134,5 +139,5 @@ function mayBeRefused(worlds: Worlds, request: Span, use: Subject & Use & { read
     // Only replication brings the new rules of a policy that no global token has.
     ...(use.isLocal ? [replication] : []),
   ];
-  return needed.some((one) => !one.isCalm(request));
+  return needed.some((one) => !one.isCalm(request, agent));
 }

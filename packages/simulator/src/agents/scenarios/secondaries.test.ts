@@ -112,3 +112,18 @@ test('keys that are replicated both ways return to an empty source, once an oper
     expect(await statusOf(secondary, '', 'PUT', '/agent/force-leave/dc1-server-1.dc1?wan')).toBe(200);
   });
 });
+
+test('requests and replication leave a server of the primary that has lost its quorum', () =>
+  withFederation({ ...SMALL, servers: 3, isBare: true }, async ({ primary, secondary, timeline }) => {
+    const { servers, network } = primary;
+    expect(await statusOf(secondary, '', 'PUT', '/kv/a?dc=dc1')).toBe(200);
+    for (const { machine, name } of servers) {
+      const repairs = servers.flatMap((one) => [network.cut(machine, one.machine), network.cut(one.machine, machine)]);
+      await timeline.sleep(25_000);
+      await secondary.json(secondary.agents.at(-1), 'PUT /config', { Kind: 'service-defaults', Name: name });
+      await timeline.sleep(3_000);
+      expect(await statusOf(secondary, '', 'GET', `/config/service-defaults/${name}`)).toBe(200);
+      for (const repair of repairs) repair();
+      await timeline.sleep(30_000);
+    }
+  }));
