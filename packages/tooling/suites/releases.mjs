@@ -32,6 +32,8 @@ export const RELEASES = [
   { commit: '77df73f7e0abf409f9cbc7d1580d259879ca1a8e', isUnreleased: true },
   // From here on, an agent keeps the IDs of its former clusters in a file.
   { commit: 'dba2cfd748690a93e9e8402a565665742d01b577', isUnreleased: true },
+  // From here on, a datacenter stores the identities of its sources, and the age of its ACL copies.
+  { commit: 'd540fdd47f80d7b97fe87a679926617bb8fc1d27', isUnreleased: true },
 ];
 
 /**
