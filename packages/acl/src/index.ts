@@ -132,5 +132,5 @@ export { TokenResolver, type ResolverOptions } from './resolution/token-resolver
 export { GATEWAY_GRANT } from './resolution/gateway-grant';
 export { entryKey, policySet } from './resolution/policy-set';
 
-export { distrustIn, type Distrust } from './copies/distrust';
+export { distrustIn, outdatedCopies, type Distrust } from './copies/distrust';
 export { fingerprintOf, FINGERPRINTS_MAX, verdictOn, type CopyVerdict } from './copies/fingerprint';

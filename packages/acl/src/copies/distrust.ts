@@ -1,6 +1,6 @@
 import { ACL_DISTRUST } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
-import { decodedName } from '@tribune/tenancy';
+import { unscoped } from '@tribune/tenancy';
 import { forbidden } from '../access-error';
 import { ACL_KINDS, ANONYMOUS_ACCESSOR } from '../kinds';
 import { builtinPolicy } from '../objects/builtin-policies';
@@ -29,11 +29,20 @@ export function requireTrusted(tables: ReadTables, token: EntryRow, rules: Rules
   const distrust = distrustIn(tables);
   if (!distrust) return;
   if (distrust.ofAll !== undefined && needsPrimary(tokenOf(token), rules)) throw forbidden(distrust.ofAll);
-  for (const key of [entryKey(token.kind, token.name), ...rules.dependsOn]) {
-    const [kind, name] = entryNamed(key);
-    if (key in distrust.outdated && tables.entries.get(kind, decodedName(name))?.modifyIndex === distrust.outdated[key])
-      throw forbidden('the token or its permissions differ in the primary datacenter, and replication is broken');
-  }
+  if ([entryKey(token.kind, token.name), ...rules.dependsOn].some((key) => outdatedCopy(tables, distrust, key)))
+    throw forbidden('the token or its permissions differ in the primary datacenter, and replication is broken');
+}
+
+/** Returns the copies that were found outdated, and have not been replaced since. */
+export function outdatedCopies(tables: ReadTables): readonly EntryRow[] {
+  const distrust = distrustIn(tables);
+  return distrust ? Object.keys(distrust.outdated).flatMap((key) => outdatedCopy(tables, distrust, key) ?? []) : [];
+}
+
+function outdatedCopy({ entries }: ReadTables, { outdated }: Distrust, key: string): EntryRow | undefined {
+  const [kind, name] = entryNamed(key);
+  const row = entries.get(kind, unscoped(name));
+  return row?.modifyIndex === outdated[key] ? row : undefined;
 }
 
 /** The primary can revoke nothing of a local token that has only identities and built-in policies. */

@@ -5,6 +5,7 @@ import {
   entryKey,
   fingerprintOf,
   FINGERPRINTS_MAX,
+  outdatedCopies,
   policySet,
   tokenOf,
   tokenWithSecret,
@@ -43,7 +44,8 @@ export class CopyComparison {
       await this.fetch(tokens);
       differing = await this.compare(this.present(differing));
     }
-    return differing ?? this.fetch(this.copiesOf(ACL_KINDS.token));
+    // Without a comparison, what an earlier one has found still holds.
+    return differing ?? [...(await this.fetch(this.copiesOf(ACL_KINDS.token))), ...outdatedCopies(this.view.tables)];
   }
 
   private copiesOf(kind: string): readonly EntryRow[] {

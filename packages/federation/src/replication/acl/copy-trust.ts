@@ -48,7 +48,7 @@ export class CopyTrust {
     const outdated = Object.fromEntries(
       except.map(({ kind, name, modifyIndex }) => [entryKey(kind, name), modifyIndex]),
     );
-    await this.distrust(except.length > OUTDATED_MAX ? { ofAll: TOO_MANY, outdated: {} } : { outdated });
+    await this.distrust(Object.keys(outdated).length > OUTDATED_MAX ? { ofAll: TOO_MANY, outdated: {} } : { outdated });
     await this.writes.ask({ type: 'entry-set', ...ACL_CONFIRMATION, value: String(Math.floor(atMs)) });
   }
 
