@@ -17,6 +17,7 @@ export {
 } from './clock/clock';
 export { wallAlarm } from './clock/wall-alarm';
 export { Stopwatch } from './clock/stopwatch';
+export { anySignal } from './clock/any-signal';
 export { timeLimit, withTimeLimit } from './clock/time-limit';
 export { firstEvent } from './event-loop/first-event';
 export { EventLoopTurns, eventLoopTurns, SLICE_MS } from './event-loop/turns';

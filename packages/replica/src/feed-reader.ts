@@ -1,4 +1,4 @@
-import { sleep, type Clock, type Logger, type Random } from '@tribune/platform';
+import { anySignal, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
 import type { FeedEvent, FeedRequest, FeedStream, StateApi } from '@tribune/protocol';
 
 export interface FeedReaderCollaborators {
@@ -72,11 +72,13 @@ export class FeedReader {
     const { clock, random, logger } = this.collaborators;
     const { signal } = this.abort;
     while (!signal.aborted) {
+      const ended = new AbortController();
       try {
-        await this.readOnce(signal);
+        await this.readOnce(anySignal([signal, ended.signal]));
       } catch (error) {
         if (!signal.aborted) logger.debug('feed failed, reconnecting', { error });
       }
+      ended.abort();
       this.stream = undefined;
       this.events.lost();
       await sleep(clock, this.backoffMs * (0.5 + random.next()), signal, (wake) => {

@@ -1,4 +1,4 @@
-import type { Clock, Logger, Timer } from '@tribune/platform';
+import { anySignal, type Clock, type Logger, type Timer } from '@tribune/platform';
 import { ownTokenOf, type FeedStream, type StateApi } from '@tribune/protocol';
 import type { AgentTokenStore } from '../composition/agent-token-store';
 import { tokenFeed } from './token-feed';
@@ -30,7 +30,7 @@ export class AgentFeed implements Pick<StateApi, 'feed'> {
   feed(signal: AbortSignal): FeedStream {
     const token = ownTokenOf(this.tokens);
     const used = token === this.unknown ? '' : token;
-    return tokenFeed(this.state, AbortSignal.any([signal, this.changed.signal]), used, (reason) => {
+    return tokenFeed(this.state, anySignal([signal, this.changed.signal]), used, (reason) => {
       if (used !== '') this.refuse(used, reason);
     });
   }

@@ -1,3 +1,4 @@
+import { anySignal } from '@tribune/platform';
 import type { CatalogApi, WatchOptions } from '@tribune/protocol';
 import { dnsTokenOf, type AgentTokenStore } from '../composition/agent-token-store';
 
@@ -16,11 +17,19 @@ export function catalogForDns(catalogFor: (token: () => string) => CatalogApi, t
     if (name === 'dns' || name === 'default') again();
   });
   // The gateway continues a watch that ends, and gets what the new token may read.
-  const either = (signal: AbortSignal): AbortSignal => AbortSignal.any([signal, changed.signal]);
+  async function* untilChange<Event>(signal: AbortSignal, open: (either: AbortSignal) => AsyncIterable<Event>) {
+    const ended = new AbortController();
+    try {
+      yield* open(anySignal([signal, changed.signal, ended.signal]));
+    } finally {
+      ended.abort();
+    }
+  }
   const watches: Pick<CatalogApi, 'watch' | 'watchServices' | 'watchNodes'> = {
-    watch: (service, options, signal) => catalog.watch(service, stale(options), either(signal)),
-    watchServices: (options, signal) => catalog.watchServices(stale(options), either(signal)),
-    watchNodes: (options, signal) => catalog.watchNodes(stale(options), either(signal)),
+    watch: (service, options, signal) =>
+      untilChange(signal, (either) => catalog.watch(service, stale(options), either)),
+    watchServices: (options, signal) => untilChange(signal, (either) => catalog.watchServices(stale(options), either)),
+    watchNodes: (options, signal) => untilChange(signal, (either) => catalog.watchNodes(stale(options), either)),
   };
   return Object.assign(Object.create(catalog) as CatalogApi, watches);
 }

@@ -18,6 +18,12 @@ const NODE_TIMER_MS_MAX = 24 * 86_400_000;
 /** Limits a timeout that Node or a library runs with a timer of its own, such as that of a socket or a gRPC call. */
 export const withinTimerRange = (timeoutMs: number): number => Math.min(timeoutMs, NODE_TIMER_MS_MAX);
 
+/**
+ * Node has a list for each delay. When an unreferenced timer is cancelled, its empty list stays until the delay is over, which saves
+ * time for short delays. Above this one the lists would pile up, such as one for the renewal of each former certificate.
+ */
+const KEPT_LIST_MS_MAX = 10_000;
+
 /** The only user of Node's timers. It splits a delay that is too long for them. */
 export class SystemTimer implements Timer {
   private handle: NodeJS.Timeout | undefined;
@@ -31,6 +37,7 @@ export class SystemTimer implements Timer {
   }
 
   cancel(): void {
+    if (this.delayMs > KEPT_LIST_MS_MAX) this.handle?.ref();
     clearTimeout(this.handle);
     this.handle = undefined;
   }

@@ -1,4 +1,4 @@
-import type { Clock, Logger } from '@tribune/platform';
+import { anySignal, type Clock, type Logger } from '@tribune/platform';
 import type { LogIndex, ServerId, SnapshotMeta, Term } from '../core/message';
 import type { ByteChunks, SnapshotStore } from '../storage/snapshot-store';
 import type { PeerTransport, SnapshotHeader } from '../transport/peer-transport';
@@ -120,7 +120,7 @@ export class Snapshots {
     const header: SnapshotHeader = { from, to, term, meta: snapshot.meta, bytes: snapshot.bytes };
     const deadline = new AbortController();
     const timer = clock.setTimer(SEND_BASE_MS + snapshot.bytes / SEND_BYTES_PER_MS, () => deadline.abort());
-    const signal = AbortSignal.any([deadline.signal, this.stopping.signal]);
+    const signal = anySignal([deadline.signal, this.stopping.signal]);
     try {
       await transport.sendSnapshot(
         header,
@@ -129,6 +129,7 @@ export class Snapshots {
       );
     } finally {
       timer.cancel();
+      deadline.abort();
     }
     return snapshot.meta.index;
   }
