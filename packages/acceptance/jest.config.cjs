@@ -12,6 +12,7 @@ const notHere = [
   // `npm run test:hosts` needs root.
   ...(process.env.TRIBUNE_HOSTS === undefined ? ['<rootDir>/test/hosts/'] : []),
   ...(process.env.TRIBUNE_ENDURANCE === undefined ? ['<rootDir>/test/endurance/'] : []),
+  ...(process.env.TRIBUNE_MEMORY === undefined ? ['<rootDir>/test/memory/'] : []),
   ...(process.env.TRIBUNE_WINDOWS === undefined ? ['<rootDir>/test/windows/'] : []),
   ...(process.env.TRIBUNE_ENGINE === undefined ? ['<rootDir>/test/containers/'] : []),
   ...(process.env.TRIBUNE_CLIENTS === undefined ? ['<rootDir>/test/clients/'] : []),
@@ -24,7 +25,7 @@ const notHere = [
 ];
 
 /** Other programs are compiled first, and their own tests take minutes. */
-const takesLong = ['CLIENTS', 'ENGINE', 'HOSTS', 'KUBERNETES', 'MIGRATION', 'WINDOWS'].some(
+const takesLong = ['CLIENTS', 'ENGINE', 'HOSTS', 'KUBERNETES', 'MEMORY', 'MIGRATION', 'WINDOWS'].some(
   (suite) => process.env[`TRIBUNE_${suite}`] !== undefined,
 );
 const testTimeout = takesLong ? 3_600_000 : preset.testTimeout;

@@ -1,0 +1,53 @@
+// Every process of the agents loads this file first. It makes their bounds small, and reports their memory on a Unix socket.
+const { readdirSync } = require('node:fs');
+const { Session } = require('node:inspector');
+const { createServer } = require('node:net');
+const { basename, join } = require('node:path');
+const { setTimeout: sleep } = require('node:timers/promises');
+const { writeHeapSnapshot } = require('node:v8');
+const vm = require('node:vm');
+const { isMainThread } = require('node:worker_threads');
+const { withSmallBounds } = require('./small-bounds.cjs');
+
+const MALLINFO = 'arena ordblks smblks hblks hblkhd usmblks fsmblks uordblks fordblks keepcost'.split(' ');
+
+vm.Script = class extends vm.Script {
+  constructor(code, options) {
+    super(basename(options?.filename ?? '') === 'services.js' ? withSmallBounds(code) : code, options);
+  }
+};
+
+/** Returns the bytes that glibc has handed out. Unlike the resident size, they do not depend on what it keeps for later. */
+function allocatedBytes() {
+  const koffi = require('../../../../dist/native/koffi/index.cjs');
+  const result = koffi.struct(Object.fromEntries(MALLINFO.map((name) => [name, 'size_t'])));
+  const { uordblks, hblkhd } = koffi.load('libc.so.6').func('mallinfo2', result, [])();
+  return uordblks + hblkhd;
+}
+
+/** @param {string} snapshot the file for the heap snapshot */
+async function measure(snapshot) {
+  // Finalizers and another thread free the native parts of what was collected.
+  for (let round = 0; round < 3; round++) await sleep(200, globalThis.gc());
+  const outside = { nativeBytes: allocatedBytes(), descriptors: readdirSync('/proc/self/fd').length };
+  writeHeapSnapshot(snapshot);
+  forgetObjectIds();
+  return outside;
+}
+
+/** After a snapshot, V8 keeps a table of all objects, which would count as native memory. */
+function forgetObjectIds() {
+  const session = new Session();
+  session.connect();
+  session.post('HeapProfiler.disable');
+  session.disconnect();
+}
+
+if (isMainThread) {
+  // The processes that an agent starts inherit its name.
+  process.env.PROBED_AGENT ??= /tribune-(\w+)-\w+.agent\.json/.exec(process.argv.join(' '))?.[1];
+  const name = `${process.env.PROBED_AGENT}-${basename(process.argv[1]).split('.')[0]}-${process.pid}`;
+  createServer((socket) => socket.once('data', async (path) => socket.end(JSON.stringify(await measure(String(path))))))
+    .listen(join(process.env.PROBE_DIRECTORY, `${name}.sock`))
+    .unref();
+}
