@@ -14,7 +14,7 @@ const USAGE = `Usage: npm run release -- X.Y.Z [--dry-run] [--skip-tests] [--ski
        npm run release -- vX.Y.Z [--dry-run] [--skip-images]                 makes the artefacts of an existing tag
 
   --dry-run      only says what would change
-  --skip-tests   for a commit whose tests have passed elsewhere
+  --skip-tests   for a commit that has passed .ci/run and the release profile of test:long
   --skip-images  for a machine without Docker or Podman`;
 const FLAGS = ['--dry-run', '--skip-tests', '--skip-images'];
 
@@ -58,9 +58,12 @@ async function checkVersion(version) {
   check(git('tag', '--list', `v${version}`) === '', `The tag v${version} exists.`);
 }
 
+/** The profile keeps its results, so only the samples run that have not passed yet. */
 function test() {
-  const { status } = spawnSync('npm', ['run', 'test:full'], { cwd: root, stdio: 'inherit' });
-  check(status === 0, 'The tests do not pass. Nothing was changed.');
+  for (const [program, ...args] of [['.ci/run'], ['npm', 'run', 'test:long', '--', '--profile', 'release']]) {
+    const { status } = spawnSync(program, args, { cwd: root, stdio: 'inherit' });
+    check(status === 0, 'The tests do not pass. Nothing was changed.');
+  }
 }
 
 async function fromTag(tag, { isDryRun, skipsImages }) {

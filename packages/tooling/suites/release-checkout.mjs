@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from '../bin/installation.mjs';
@@ -11,9 +11,14 @@ const directoryOf = (commit) => join(tmpdir(), `tribune-${commit.slice(0, 12)}`)
 /** Returns a built checkout of a commit. It is kept between runs, in the directory for temporary files. */
 export function checkout(commit) {
   const directory = directoryOf(commit);
-  if (!existsSync(directory)) run('git', ['clone', '--quiet', '--no-checkout', root, directory], root);
+  const mark = join(directory, '.git/is-built');
+  if (existsSync(mark)) return directory;
+  // An interrupted clone or build begins again.
+  rmSync(directory, { recursive: true, force: true });
+  run('git', ['clone', '--quiet', '--no-checkout', root, directory], root);
   run('git', ['checkout', '--quiet', commit], directory);
   run('npm', ['run', '--silent', 'build'], directory);
+  writeFileSync(mark, '');
   return directory;
 }
 

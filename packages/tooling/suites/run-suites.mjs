@@ -17,20 +17,25 @@ function countsIn(output) {
   return summaries.length === 0 ? {} : Object.fromEntries(OUTCOMES.map((outcome) => [outcome, sum(outcome)]));
 }
 
-function runSuite(name, { command: [program, ...args], env }, logs) {
+function runSuite(name, { command: [program, ...words], args = [], env }, logs) {
   const log = join(logs, `${name}.log`);
   console.error(`Running ${name}; its output is in ${log}`);
   const output = openSync(log, 'w');
   const began = performance.now();
   const options = { cwd: root, stdio: ['ignore', output, output], env: { ...process.env, ...env } };
-  const { status, signal, error } = spawnSync(program, args, options);
+  const { status, signal, error } = spawnSync(program, [...words, ...args], options);
   closeSync(output);
-  return {
-    result: status === 0 ? 'passed' : 'FAILED',
-    ...countsIn(readFileSync(log, 'utf8')),
-    time: `${Math.round((performance.now() - began) / 1000)} s`,
-    note: status === 0 ? '' : `${error?.message ?? signal ?? `exit code ${status}`}: see ${log}`,
-  };
+  const counts = countsIn(readFileSync(log, 'utf8'));
+  const time = `${Math.round((performance.now() - began) / 1000)} s`;
+  if (status !== 0)
+    return {
+      result: 'FAILED',
+      ...counts,
+      time,
+      note: `${error?.message ?? signal ?? `exit code ${status}`}: see ${log}`,
+    };
+  if (counts.passed === 0) return { result: 'skipped', ...counts, time, note: `no test ran: see ${log}` };
+  return { result: 'passed', ...counts, time };
 }
 
 /** Runs one suite after the other, also after a failure. With `isDryRun`, it only checks their requirements. */

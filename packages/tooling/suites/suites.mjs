@@ -13,6 +13,15 @@ import {
   rootUser,
 } from './requirements.mjs';
 
+/**
+ * @typedef {object} Suite
+ * @property {readonly string[]} command
+ * @property {readonly string[]} [args] follow the command, unless the caller gives others
+ * @property {Record<string, string>} [env]
+ * @property {readonly (() => string | undefined)[]} needs
+ * @property {boolean} [runsOnlyByName]
+ */
+
 const { env } = process;
 const script = (name, ...args) => ['npm', 'run', '--silent', name, '--', ...args];
 const debian = requirement('Debian on x64', () => process.arch === 'x64' && isInstalled('apt-get'));
@@ -26,15 +35,24 @@ const envoy = requirement(
   () => env.ENVOY_BINARY || isInstalled('envoy') || isInstalled('python3'),
 );
 const ui = (name) => ({ command: script('test:ui'), env: { TRIBUNE_UI_BROWSER: name }, needs: [browser(name)] });
+const simulation = (seeds, ...kind) => ({ command: script('sim', ...kind), args: ['--seeds', `${seeds}`], needs: [] });
+const mallinfo = requirement(
+  'glibc 2.33 or later',
+  () => Number(process.report.getReport().header.glibcVersionRuntime) >= 2.33,
+);
 
+/** @type {Readonly<Record<string, Suite>>} */
 export const SUITES = {
   docs: { command: script('test:docs'), needs: [browser('chromium')] },
   'ui-chromium': ui('chromium'),
   'ui-firefox': ui('firefox'),
-  sim: { command: script('sim', '--seeds', '100'), needs: [] },
-  discovery: { command: script('sim', 'discovery', '--seeds', '20'), needs: [] },
-  drills: { command: script('sim', 'drills', '--seeds', '10'), needs: [] },
-  agents: { command: script('sim', 'agents', '--seeds', '20'), needs: [] },
+  sim: simulation(100),
+  discovery: simulation(20, 'discovery'),
+  drills: simulation(10, 'drills'),
+  agents: simulation(20, 'agents'),
+  federation: simulation(20, 'federation'),
+  years: simulation(5, 'years'),
+  memory: { command: script('test:memory'), needs: [mallinfo] },
   'matrix-apart': { command: script('test:matrix'), env: { MATRIX_LAYOUT: 'apart' }, needs: [] },
   clients: { command: script('test:clients'), needs: [] },
   mesh: { command: script('test:mesh'), needs: [envoy] },
@@ -58,11 +76,13 @@ export const SUITES = {
     ],
   },
   kubernetes: {
-    command: script('test:kubernetes', '^(?!hashicorp)'),
+    command: script('test:kubernetes'),
+    args: ['^(?!hashicorp)'],
     needs: [...kubernetesLab, gitHistory, program('go')],
   },
   'hashicorp-chart': {
-    command: script('test:kubernetes', 'hashicorp'),
+    command: script('test:kubernetes'),
+    args: ['hashicorp'],
     needs: [
       ...kubernetesLab,
       envoy,
@@ -104,6 +124,7 @@ export const SUITES = {
   },
   soak: { command: script('test:soak'), needs: [...namespaces, program('strace'), program('gcc')] },
   endurance: { command: script('test:endurance'), needs: [...namespaces, gitHistory, debian, program('wget')] },
+  fuzz: { command: script('fuzz'), needs: [], runsOnlyByName: true },
 };
 
 export const missingFor = ({ needs }) => needs.flatMap((missing) => missing() ?? []);

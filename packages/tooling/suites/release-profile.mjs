@@ -1,0 +1,66 @@
+// These samples of the long suites must pass before a release. Together they may take 90 minutes on two cores.
+import { RELEASES } from './releases.mjs';
+import { isInstalled, requirement } from './requirements.mjs';
+import { SUITES } from './suites.mjs';
+
+/**
+ * A sample runs again when a file of its subject has changed. The paths are relative to `packages`.
+ * @typedef {import('./suites.mjs').Suite & { subject: readonly string[] }} Sample
+ */
+
+const CONSENSUS = ['raft-core'];
+const STORED_DATA = ['state-store', 'journal', 'model', 'raft-core/src/storage'];
+const AGENT = ['launcher', 'config', 'platform', 'protocol', '../proto', '../pnpm-lock.yaml'];
+const DISCOVERY = ['gossip', 'health-runner', 'dns-gateway', 'replica'];
+const REQUESTS = ['catalog-api', 'http-api', 'pipeline', 'acl', 'tenancy', 'client-limits'];
+const DATACENTERS = ['federation', 'authority'];
+const MESH = ['mesh', 'xds', 'config-entry'];
+const CONSUL = ['consul-rpc', 'consul-data'];
+
+const vault = requirement('vault or micromamba', () => ['vault', 'micromamba'].some(isInstalled));
+const numbered = RELEASES.filter(({ version }) => version).map(({ commit }) => commit);
+const unnumbered = RELEASES.filter(({ version, isUnreleased }) => !version && !isUnreleased).map(
+  ({ commit }) => commit,
+);
+
+/** @type {(suite: string, args: readonly string[], ...subject: (string | string[])[]) => Sample} */
+const sample = (suite, args, ...subject) => ({ ...SUITES[suite], args, subject: subject.flat() });
+const tests = (directory) => `acceptance/test/${directory}`;
+
+/** @type {(firstSeed: number) => Record<string, Sample>} */
+function simulations(firstSeed) {
+  const seeds = (count) => ['--first', `${firstSeed}`, '--seeds', `${count}`];
+  return {
+    sim: sample('sim', seeds(20), CONSENSUS, 'simulator'),
+    agents: sample('agents', [...seeds(2), '--layout', 'combined'], CONSENSUS, AGENT, 'simulator'),
+    'agents-apart': sample('agents', [...seeds(1), '--layout', 'apart'], AGENT, 'simulator'),
+    discovery: sample('discovery', seeds(1), DISCOVERY, 'simulator'),
+    drills: sample('drills', seeds(1), AGENT, 'simulator'),
+    federation: sample('federation', seeds(2), DATACENTERS, 'simulator'),
+    years: sample('years', seeds(1), DATACENTERS, 'simulator'),
+  };
+}
+
+/** @type {Readonly<Record<string, Sample>>} */
+const PROCESSES = {
+  memory: sample('memory', [], REQUESTS, 'replica', tests('memory')),
+  'matrix-apart': sample('matrix-apart', ['--testPathIgnorePatterns', 'matrix/(?!paths)'], REQUESTS, tests('matrix')),
+  clients: {
+    ...sample('clients', ['consul-agents', 'consul-datacenters', 'vault'], CONSUL, DATACENTERS, tests('clients')),
+    needs: [...SUITES.migration.needs, vault],
+  },
+  mesh: sample('mesh', ['sidecars', 'root-rotation'], MESH, tests('mesh')),
+  migration: sample('migration', ['check, cutover, verify', 'a secondary datacenter'], CONSUL, tests('migration')),
+  differences: sample('differences', ['paths', 'errors'], REQUESTS, 'conformance/generated'),
+  'nomad-vault': { ...sample('nomad-vault', [], 'health-runner', 'acceptance/nomad-vault'), env: { PARTS: 'nomad' } },
+  upgrade: sample(
+    'upgrade',
+    ['--files', 'previous-release,rollback,stored-data', ...numbered],
+    STORED_DATA,
+    tests('upgrade'),
+  ),
+  'stored-data': sample('upgrade', ['--files', 'stored-data', ...unnumbered], STORED_DATA, tests('upgrade')),
+};
+
+/** @type {(firstSeed: number) => Record<string, Sample>} */
+export const releaseProfile = (firstSeed) => ({ ...simulations(firstSeed), ...PROCESSES });
