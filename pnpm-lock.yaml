@@ -6,7 +6,7 @@ settings:
 
 patchedDependencies:
   '@nestjs/common@12.8.0':
-    hash: 174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8
+    hash: 2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce
     path: packages/tooling/patches/@nestjs__common@12.8.0.patch
 
 importers:
@@ -72,16 +72,16 @@ importers:
         version: 0.8.1
       '@nestjs/common':
         specifier: 12.8.0
-        version: 12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+        version: 12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@nestjs/core':
         specifier: 12.8.0
-        version: 12.8.0(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/microservices@12.6.3)(@nestjs/platform-express@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+        version: 12.8.0(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/microservices@12.6.3)(@nestjs/platform-express@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@nestjs/microservices':
         specifier: 12.6.3
-        version: 12.6.3(@grpc/grpc-js@1.14.7)(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+        version: 12.6.3(@grpc/grpc-js@1.14.7)(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@nestjs/platform-express':
         specifier: 12.6.3
-        version: 12.6.3(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(rxjs@7.8.2)
+        version: 12.6.3(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(rxjs@7.8.2)
       '@tribune/client':
         specifier: workspace:*
         version: link:../../../packages/client
@@ -253,10 +253,10 @@ importers:
         version: 1.14.7
       '@nestjs/common':
         specifier: 12.8.0
-        version: 12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+        version: 12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@nestjs/core':
         specifier: 12.8.0
-        version: 12.8.0(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(reflect-metadata@0.2.2)(rxjs@7.8.2)
+        version: 12.8.0(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@tribune/acl':
         specifier: workspace:*
         version: link:../acl
@@ -926,19 +926,19 @@ importers:
         version: 0.8.1
       '@nestjs/common':
         specifier: 12.8.0
-        version: 12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+        version: 12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@nestjs/core':
         specifier: 12.8.0
-        version: 12.8.0(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/microservices@12.6.3)(@nestjs/platform-express@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+        version: 12.8.0(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/microservices@12.6.3)(@nestjs/platform-express@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@nestjs/microservices':
         specifier: 12.6.3
-        version: 12.6.3(@grpc/grpc-js@1.14.7)(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+        version: 12.6.3(@grpc/grpc-js@1.14.7)(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@nestjs/platform-express':
         specifier: 12.6.3
-        version: 12.6.3(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(rxjs@7.8.2)
+        version: 12.6.3(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(rxjs@7.8.2)
       '@nestjs/terminus':
         specifier: 12.2.0
-        version: 12.2.0(@grpc/grpc-js@1.14.7)(@grpc/proto-loader@0.8.1)(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(@nestjs/microservices@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+        version: 12.2.0(@grpc/grpc-js@1.14.7)(@grpc/proto-loader@0.8.1)(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(@nestjs/microservices@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@tribune/client':
         specifier: workspace:*
         version: link:../client
@@ -6924,7 +6924,7 @@ snapshots:
     transitivePeerDependencies:
       - supports-color
 
-  '@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2)':
+  '@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2)':
     dependencies:
       '@standard-schema/spec': 1.1.0
       file-type: 22.3.0
@@ -6950,9 +6950,9 @@ snapshots:
       '@nestjs/microservices': 11.2.12(@grpc/grpc-js@1.14.7)(@nestjs/common@11.2.10(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@11.2.10)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@nestjs/platform-express': 11.2.10(@nestjs/common@11.2.10(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@11.2.10)
 
-  '@nestjs/core@12.8.0(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/microservices@12.6.3)(@nestjs/platform-express@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)':
+  '@nestjs/core@12.8.0(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/microservices@12.6.3)(@nestjs/platform-express@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)':
     dependencies:
-      '@nestjs/common': 12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      '@nestjs/common': 12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@standard-schema/spec': 1.1.0
       fast-safe-stringify: 2.1.1
       iterare: 1.2.1
@@ -6962,12 +6962,12 @@ snapshots:
       tslib: 2.9.1
       uid: 2.0.2
     optionalDependencies:
-      '@nestjs/microservices': 12.6.3(@grpc/grpc-js@1.14.7)(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(reflect-metadata@0.2.2)(rxjs@7.8.2)
-      '@nestjs/platform-express': 12.6.3(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(rxjs@7.8.2)
+      '@nestjs/microservices': 12.6.3(@grpc/grpc-js@1.14.7)(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      '@nestjs/platform-express': 12.6.3(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(rxjs@7.8.2)
 
-  '@nestjs/core@12.8.0(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(reflect-metadata@0.2.2)(rxjs@7.8.2)':
+  '@nestjs/core@12.8.0(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(reflect-metadata@0.2.2)(rxjs@7.8.2)':
     dependencies:
-      '@nestjs/common': 12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      '@nestjs/common': 12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@standard-schema/spec': 1.1.0
       fast-safe-stringify: 2.1.1
       iterare: 1.2.1
@@ -6988,10 +6988,10 @@ snapshots:
     optionalDependencies:
       '@grpc/grpc-js': 1.14.7
 
-  '@nestjs/microservices@12.6.3(@grpc/grpc-js@1.14.7)(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(reflect-metadata@0.2.2)(rxjs@7.8.2)':
+  '@nestjs/microservices@12.6.3(@grpc/grpc-js@1.14.7)(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(reflect-metadata@0.2.2)(rxjs@7.8.2)':
     dependencies:
-      '@nestjs/common': 12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2)
-      '@nestjs/core': 12.8.0(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/microservices@12.6.3)(@nestjs/platform-express@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      '@nestjs/common': 12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      '@nestjs/core': 12.8.0(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/microservices@12.6.3)(@nestjs/platform-express@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       iterare: 1.2.1
       reflect-metadata: 0.2.2
       rxjs: 7.8.2
@@ -7011,10 +7011,10 @@ snapshots:
     transitivePeerDependencies:
       - supports-color
 
-  '@nestjs/platform-express@12.6.3(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(rxjs@7.8.2)':
+  '@nestjs/platform-express@12.6.3(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(rxjs@7.8.2)':
     dependencies:
-      '@nestjs/common': 12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2)
-      '@nestjs/core': 12.8.0(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/microservices@12.6.3)(@nestjs/platform-express@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      '@nestjs/common': 12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      '@nestjs/core': 12.8.0(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/microservices@12.6.3)(@nestjs/platform-express@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       cors: 2.8.6
       express: 5.3.0
       multer: 2.5.0
@@ -7037,16 +7037,16 @@ snapshots:
       '@grpc/proto-loader': 0.8.1
       '@nestjs/microservices': 11.2.12(@grpc/grpc-js@1.14.7)(@nestjs/common@11.2.10(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@11.2.10)(reflect-metadata@0.2.2)(rxjs@7.8.2)
 
-  '@nestjs/terminus@12.2.0(@grpc/grpc-js@1.14.7)(@grpc/proto-loader@0.8.1)(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(@nestjs/microservices@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)':
+  '@nestjs/terminus@12.2.0(@grpc/grpc-js@1.14.7)(@grpc/proto-loader@0.8.1)(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(@nestjs/microservices@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)':
     dependencies:
-      '@nestjs/common': 12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2)
-      '@nestjs/core': 12.8.0(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/microservices@12.6.3)(@nestjs/platform-express@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      '@nestjs/common': 12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      '@nestjs/core': 12.8.0(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/microservices@12.6.3)(@nestjs/platform-express@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)
       reflect-metadata: 0.2.2
       rxjs: 7.8.2
     optionalDependencies:
       '@grpc/grpc-js': 1.14.7
       '@grpc/proto-loader': 0.8.1
-      '@nestjs/microservices': 12.6.3(@grpc/grpc-js@1.14.7)(@nestjs/common@12.8.0(patch_hash=174d1a7cb4f5be99e8b7cd902f0ae7d489175334bda77a841f3f373f081555b8)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      '@nestjs/microservices': 12.6.3(@grpc/grpc-js@1.14.7)(@nestjs/common@12.8.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@12.8.0)(reflect-metadata@0.2.2)(rxjs@7.8.2)
 
   '@noble/ciphers@2.5.0': {}
 
@@ -9158,7 +9158,6 @@ snapshots:
       '@koromix/koffi-win32-arm64': 3.3.4
       '@koromix/koffi-win32-ia32': 3.3.4
       '@koromix/koffi-win32-x64': 3.3.4
-    optional: true
 
   level-supports@6.2.0: {}
 

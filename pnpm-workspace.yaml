@@ -16,7 +16,7 @@ ignoredBuiltDependencies:
 # `npm start` installs fewer packages than the other commands, which then add the rest.
 confirmModulesPurge: false
 patchedDependencies:
-  # Nest makes the date format of its logger, which is not used here, while it is loaded: 27 ms of an agent's start.
+  # For its logger, which is not used here, Nest makes a date format and loads Node's `fetch`. Each adds about 30 ms to an agent's start.
   '@nestjs/common@12.8.0': packages/tooling/patches/@nestjs__common@12.8.0.patch
 # Without shell scripts around them, which take 8 ms of each call.
 preferSymlinkedExecutables: true
