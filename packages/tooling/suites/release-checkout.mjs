@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from '../bin/installation.mjs';
@@ -13,9 +13,7 @@ export function checkout(commit) {
   const directory = directoryOf(commit);
   const mark = join(directory, '.git/is-built');
   if (existsSync(mark)) return directory;
-  // An interrupted clone or build begins again.
-  rmSync(directory, { recursive: true, force: true });
-  run('git', ['clone', '--quiet', '--no-checkout', root, directory], root);
+  if (!existsSync(directory)) run('git', ['clone', '--quiet', '--no-checkout', root, directory], root);
   run('git', ['checkout', '--quiet', commit], directory);
   run('npm', ['run', '--silent', 'build'], directory);
   writeFileSync(mark, '');

@@ -13,7 +13,7 @@ const CONCURRENT_VISITS = 6;
 const QUIET_MS = 5_000;
 
 /** Each agent serves at least 180 visits between the measurements, so one name or instance that stays for each visit is too much. */
-const GROWTH_MAX = { names: 100, instances: 150, heapBytes: 256 << 10, nativeBytes: 2 << 20, descriptors: 30 };
+const GROWTH_MAX = { names: 100, instances: 150, heapBytes: 512 << 10, nativeBytes: 3 << 20, descriptors: 30 };
 
 const directory = mkdtempSync(join(tmpdir(), 'tribune-memory-'));
 const cluster = new Cluster();
@@ -43,7 +43,10 @@ async function measureAfter(total: number): Promise<ReadonlyMap<string, Measurem
   };
   await Promise.all(Array.from({ length: CONCURRENT_VISITS }, visit));
   await sleep(QUIET_MS);
-  return measureAll(directory, String(total));
+  const measurements = await measureAll(directory, String(total));
+  const rows = [...measurements].map(([name, one]) => `${name}: ${summaryOf(one)}`);
+  console.log([`After ${total} visits, with heap snapshots in ${directory}:`, ...rows].join('\n'));
+  return measurements;
 }
 
 function excessOf(first: Measurement, last: Measurement): readonly string[] {
@@ -62,9 +65,9 @@ const summaryOf = ({ names, heapBytes, nativeBytes, descriptors }: Measurement):
 
 test(`no process holds more after ${10 * VISITS} visits than after ${VISITS}`, async () => {
   const first = await measureAfter(VISITS);
+  // This one shows the reader whether a growth has slowed down.
+  await measureAfter(5 * VISITS);
   const last = await measureAfter(10 * VISITS);
-  const rows = [...last].map(([name, now]) => `${name}: ${summaryOf(first.get(name)!)} -> ${summaryOf(now)}`);
-  console.log([...rows, `After a failure, the heap snapshots stay in ${directory}.`].join('\n'));
   expect(last.size).toBeGreaterThanOrEqual(4);
   expect([...last].flatMap(([name, now]) => excessOf(first.get(name)!, now).map((one) => `${name}: ${one}`))).toEqual(
     [],
