@@ -1,4 +1,4 @@
-import { messageOf, Metrics, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
+import { anySignal, messageOf, Metrics, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
 import {
   lineageOf,
   permissionDeniedReason,
@@ -72,7 +72,7 @@ export class RemoteState {
     work: (signal: AbortSignal) => Promise<void>,
   ): Promise<void> {
     const ended = new AbortController();
-    const either = AbortSignal.any([signal, ended.signal]);
+    const either = anySignal([signal, ended.signal]);
     await this.view.start();
     const read = async (): Promise<void> => {
       await this.catchUp(either);

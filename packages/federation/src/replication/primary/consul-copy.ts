@@ -2,7 +2,7 @@ import type { Agent } from 'node:http';
 import { ACL_KINDS } from '@tribune/acl';
 import { askForWhole } from '@tribune/pipeline/forwarding';
 import { CERTIFICATE_ROOT, FEDERATION_STATE } from '@tribune/model';
-import { sleep, timeLimit, type Clock } from '@tribune/platform';
+import { anySignal, sleep, timeLimit, type Clock } from '@tribune/platform';
 import { encodeChunks, StateMachine, type EntryRow, type View } from '@tribune/state-store';
 import { REPLICATED_CONFIG } from './correction';
 
@@ -57,7 +57,7 @@ export class ConsulCopy {
   /** Runs `work` when the copy is complete, and keeps it current meanwhile. Rejects when it no longer is. */
   async follow(signal: AbortSignal, work: (signal: AbortSignal) => Promise<void>): Promise<void> {
     const ended = new AbortController();
-    const either = AbortSignal.any([signal, ended.signal]);
+    const either = anySignal([signal, ended.signal]);
     try {
       await Promise.all(this.parts.map((part) => this.refresh(part, either)));
       this.publish();
