@@ -37,7 +37,7 @@ export class Visit {
       await this.holdLock();
       await this.serve();
       await this.discover();
-      await this.send(`GET /v1/kv/${name}/missing`, undefined, [200, 404]);
+      await this.send(`GET /v1/kv/${name}/missing`, undefined, [404]);
       await this.send(`GET /v1/kv/foreign/${name}`, undefined, [403]);
       await this.send(`GET /v1/kv/${name}`, undefined, [403], randomUUID());
     } finally {
@@ -59,7 +59,7 @@ export class Visit {
     await this.send(`PUT ${key}?acquire=${ID}`, this.name);
     const [{ ModifyIndex }] = await this.send(`GET ${key}`);
     // A blocking query may also return early.
-    const deletion = this.send(`GET ${key}?index=${ModifyIndex}`, undefined, [404]);
+    const deletion = this.send(`GET ${key}?index=${ModifyIndex}`, undefined, [200, 404]);
     await this.watch('tribune.kv.v1.KV/Watch', { prefix: `${this.name}/` });
     await this.send(`PUT /v1/session/renew/${ID}`);
     await Promise.all([this.send(`PUT /v1/session/destroy/${ID}`), deletion]);
