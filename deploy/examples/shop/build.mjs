@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // Checks the types of the three services, and makes one file of each in `dist`.
 import { execFileSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -21,6 +21,17 @@ const ABSENT = [
 ];
 const BROKERS = ['ioredis', 'kafkajs', 'mqtt', 'nats', '@nats-io/*'];
 
+/** Nest loads gRPC through `createRequire`, which a bundler cannot follow. */
+const plainRequire = {
+  name: 'plain-require',
+  setup: (build) =>
+    build.onLoad({ filter: /@nestjs[\\/]microservices[\\/].*-grpc\.js$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8')
+        .replaceAll('createRequire(import.meta.url)', 'require')
+        .replaceAll('require(protoLoader)', "require('@grpc/proto-loader')"),
+    })),
+};
+
 execFileSync(process.execPath, [compiler, '--project', folder], { stdio: 'inherit' });
 await require('esbuild').build({
   absWorkingDir: folder,
@@ -32,6 +43,7 @@ await require('esbuild').build({
   conditions: ['@tribune/source'],
   keepNames: true,
   external: [...ABSENT, ...BROKERS],
+  plugins: [plainRequire],
   logLevel: 'warning',
 });
 cpSync(join(folder, 'src/stock.proto'), join(folder, 'dist/stock.proto'));
