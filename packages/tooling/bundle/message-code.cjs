@@ -86,7 +86,10 @@ function codeOfType({ Enum, Type, encoder, decoder, converter }, type, nameOf) {
     toObject: withQuickLongs(converter.toObject(type).toString()),
   };
   const withTypes = (code) =>
-    code.replace(/\b(new|instanceof) C\b/g, '$1 this.ctor').replace(/\bnew (types\[\d+\])/g, 'new ($1)').replace(/\btypes\[(\d+)\]/g, (_, i) => `${nameOf(type.fieldsArray[i].resolvedType)}()`);
+    code
+      .replace(/\b(new|instanceof) C\b/g, '$1 this.ctor')
+      .replace(/\bnew (types\[\d+\])/g, 'new ($1)')
+      .replace(/\btypes\[(\d+)\]/g, (_, i) => `${nameOf(type.fieldsArray[i].resolvedType)}()`);
   return `({${Object.entries(functions)
     .map(([name, code]) => `${name}: ${withTypes(code.toString())}`)
     .join(',\n')}})`;
