@@ -11,6 +11,13 @@ import { opensslProblem } from './openssl';
 const LEAF_TTL_MS = 3 * DAY_MS;
 const EXPIRY = /^tribune_raft_core_authority_expiry_timestamp_seconds\S* (\d+)/m;
 
+/** The roots of each party at one time. */
+interface Moment {
+  readonly trusts: ReadonlyMap<string, string>;
+  readonly wallMs: number;
+}
+
+const startOf = (certificate: string): number => Date.parse(new X509Certificate(certificate).validFrom);
 const endOf = (certificate: string): number => Date.parse(new X509Certificate(certificate).validTo);
 
 async function rootsOf(cluster: Cluster): Promise<{ readonly all: string; readonly active: string }> {
@@ -33,35 +40,42 @@ export class ChainChecker {
   /** When the first of the CAs expires that are in use. */
   nextEndMs = Infinity;
   readonly pending: Issued[] = [];
+  private last: Moment | undefined;
 
   /** Throws the first finding. */
   async check(datacenters: readonly Cluster[], peer?: Cluster): Promise<void> {
     const { wallMs } = datacenters[0]!;
-    const fresh = await Promise.all(datacenters.map((cluster) => this.ask(cluster)));
+    const leaves = await Promise.all(datacenters.map((cluster) => this.ask(cluster)));
     const trusts = new Map<string, string>();
     for (const cluster of datacenters) trusts.set(cluster.datacenter, (await rootsOf(cluster)).all);
     if (peer) trusts.set('the peer', await trustBundleAt(peer));
-    for (const issued of this.pending.splice(0))
-      if (datacenters.some(({ datacenter }) => issued.by.startsWith(datacenter))) this.judge(issued, trusts, wallMs);
-    const ends = await Promise.all(datacenters.map((cluster, at) => checkRenewal(cluster, fresh[at]!)));
+    const now = { trusts, wallMs };
+    for (const issued of this.pending.splice(0)) {
+      // It can have been signed between the last check and the jump.
+      const isOfLast = startOf(issued.chain) < wallMs - DAY_MS / 2;
+      if (datacenters.some(({ datacenter }) => issued.by.startsWith(datacenter)))
+        this.judge(issued, isOfLast ? (this.last ?? now) : now);
+    }
+    for (const { lasting } of leaves) this.judge(lasting, now);
+    this.last = now;
+    const ends = await Promise.all(datacenters.map((cluster, at) => checkRenewal(cluster, leaves[at]!.fresh)));
     this.nextEndMs = Math.min(...ends);
   }
 
-  /** Asks for the certificate of a lasting service, and returns that of a new one. */
-  private async ask(cluster: Cluster): Promise<string> {
+  /** Asks for the certificate of a lasting service, which may come from the agent's cache, and for that of a new one. */
+  private async ask(cluster: Cluster): Promise<{ readonly lasting: Issued; readonly fresh: string }> {
     const agent = cluster.agents.at(-1)!;
     const leafOf = async (service: string): Promise<string> =>
       (await cluster.json<{ CertPEM: string }>(agent, `GET /agent/connect/ca/leaf/${service}`)).CertPEM;
     const [lasting, fresh] = [await leafOf('web'), await leafOf(`new-${this.judged}`)];
     if (!this.pending.some(({ chain }) => chain === fresh)) throw new Error('adapt issued-certificates.ts to the code');
-    if (!this.pending.some(({ chain }) => chain === lasting)) this.pending.push({ by: agent.name, chain: lasting });
-    return fresh;
+    return { lasting: { by: agent.name, chain: lasting }, fresh };
   }
 
-  private judge({ by, chain }: Issued, trusts: ReadonlyMap<string, string>, nowMs: number): void {
+  private judge({ by, chain }: Issued, { trusts, wallMs }: Moment): void {
     this.judged++;
     for (const [who, roots] of trusts)
-      for (const [when, atMs] of Object.entries({ now: nowMs, 'before its end': endOf(chain) - 1_000 })) {
+      for (const [when, atMs] of Object.entries({ now: wallMs, 'before its end': endOf(chain) - 1_000 })) {
         const problem = opensslProblem(chain, roots, atMs);
         if (problem) throw new Error(`validChains: ${who} rejects a certificate of ${by} ${when}: ${problem}`);
       }
@@ -74,7 +88,7 @@ async function checkRenewal(cluster: Cluster, chain: string): Promise<number> {
   const { active } = await rootsOf(cluster);
   const problem = opensslProblem(chain, active, cluster.wallMs);
   if (problem) throw new Error(`timelyRenewals: ${datacenter} does not use the active root: ${problem}`);
-  if (endOf(chain) - Date.parse(new X509Certificate(chain).validFrom) < LEAF_TTL_MS)
+  if (endOf(chain) - startOf(chain) < LEAF_TTL_MS)
     throw new Error(`timelyRenewals: the CA of ${datacenter} is about to expire`);
   const endMs = Math.min(...[...belowRoot(chain, active), ...certificatesIn(active)].map(endOf));
   // Where the components run apart, this address has only the metrics of the API.
