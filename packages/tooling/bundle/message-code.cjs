@@ -78,6 +78,8 @@ function typesOf(service) {
 /** The generated functions find the types of their fields in `types`, by the position of the field, and their constructor in `C`. */
 function codeOfType({ Enum, Type, encoder, decoder, converter }, type, nameOf) {
   if (type instanceof Enum) return `({ values: ${JSON.stringify(type.valuesById)} })`;
+  // Defaults are sent, as `sendingDefaults` in the replaced module explains.
+  for (const field of type.fieldsArray) Object.defineProperty(field, 'hasPresence', { value: !field.repeated && !field.map });
   const functions = {
     ctor: Type.generateConstructor(type),
     encode: encoder(type),

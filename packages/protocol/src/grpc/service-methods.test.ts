@@ -76,3 +76,11 @@ test('a text with a lone surrogate does not make its message unreadable', () => 
   const { requestSerialize, requestDeserialize } = loadService('tribune.kv.v1.KV').definition.Get!;
   expect(requestDeserialize(requestSerialize({ key: 'a\ud800b' })).key).toMatch(/^a\ufffd+b$/);
 });
+
+test('a given default is sent, also by the code of the bundle', () => {
+  const service = 'tribune.kv.v1.KV';
+  for (const methods of [methodsOf(service, 'tribune/kv/v1/kv.proto', PROTO_ROOT), generated.methodsOf(service)]) {
+    const { request } = methods.find(({ name }) => name === 'Get');
+    expect(request.encode(request.fromObject({ key: '' })).finish()).toHaveLength(2);
+  }
+});

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { Root, type Type } from 'protobufjs';
+import { Root, Type } from 'protobufjs';
 
 export interface ServiceMethod {
   readonly name: string;
@@ -29,8 +29,18 @@ export function methodsOf(service: string, file: string, protoRoot: string): rea
         name: method.name,
         requestStream: method.requestStream ?? false,
         responseStream: method.responseStream ?? false,
-        request: method.resolvedRequestType!,
-        response: method.resolvedResponseType!,
+        request: sendingDefaults(method.resolvedRequestType!),
+        response: sendingDefaults(method.resolvedResponseType!),
       };
     });
+}
+
+/** A given `false`, 0 or empty text is sent, although proto3 may omit it. Clients that fill in no defaults rely on that. */
+function sendingDefaults(type: Type): Type {
+  for (const field of type.fieldsArray) {
+    if (Object.hasOwn(field, 'hasPresence')) continue;
+    Object.defineProperty(field.resolve(), 'hasPresence', { value: !field.repeated && !field.map });
+    if (field.resolvedType instanceof Type) sendingDefaults(field.resolvedType);
+  }
+  return type;
 }
