@@ -7,6 +7,7 @@ import type { Workload } from './workloads/workload';
 /** An agent forms its quorum at most every ten seconds. */
 const BUSY_MS = 12_000;
 const POLL_MS = 70;
+const WRITE_MS = 250;
 const SETTLE_MS = 10_000;
 /** Only the stored answers can serve this once the agent has lost all servers. */
 const STORED = { path: '/query/web/execute?stale' };
@@ -21,7 +22,9 @@ export async function deposeLeader(cluster: Cluster, workload: Workload): Promis
   const followers = cluster.servers.filter((server) => server !== leader);
   const separate = ({ machine }: SimAgent, servers: readonly SimAgent[] = followers): (() => void)[] =>
     servers.flatMap((one) => [network.cut(machine, one.machine), network.cut(one.machine, machine)]);
-  const steering = separate(agent);
+  // The other agent gets a follower, so that its writes take the direct route to the leader.
+  const writer = cluster.clientAgents.find((one) => one !== agent)!;
+  const steering = [...separate(agent), ...separate(writer, [leader])];
   await timeline.sleep(SETTLE_MS);
   await cluster.until(
     'the agent uses the leader',
@@ -29,7 +32,8 @@ export async function deposeLeader(cluster: Cluster, workload: Workload): Promis
   );
   for (const repair of steering) repair();
   void workload.rest(SETTLE_MS + BUSY_MS + 3_000);
-  await timeline.sleep(SETTLE_MS);
+  for (let left = SETTLE_MS; left > 0; left -= WRITE_MS)
+    await Promise.all([cluster.ask(writer, 'PUT /kv/busy'), timeline.sleep(WRITE_MS)]);
   for (let left = BUSY_MS; left > 0; left -= POLL_MS)
     await Promise.all([pollKey(workload, agent), timeline.sleep(POLL_MS)]);
   const { index = 0 } = await workload.http(agent, { path: `/kv/${KEY}` });
