@@ -47,14 +47,20 @@ const namespaces = operations(
               Partition: string,
               Usage: object({
                 Keys: integer,
-                Bytes: described('Of everything that it stores, or of its keys if its quota is from 0.2.0', integer),
+                Bytes: described(
+                  'Of everything that it stores, or only of its keys if `TotalBytes` is present',
+                  integer,
+                ),
                 Instances: integer,
                 Sessions: integer,
               }),
             },
             {
               Quota: quotaRecord.printedSchema(),
-              TotalBytes: described('With a quota from 0.2.0, what `Bytes` will be once that is set again', integer),
+              TotalBytes: described(
+                'If its quota counts only keys, what `Bytes` will be once that is set again',
+                integer,
+              ),
             },
           ),
         ),
