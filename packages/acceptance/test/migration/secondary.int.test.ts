@@ -159,6 +159,22 @@ describe('a secondary datacenter of a primary that Consul runs', () => {
     });
   });
 
+  test('does not leave a local token its former rights while replication is broken', async () => {
+    const rules = (prefix) => ({ Name: 'local', Rules: `key_prefix "${prefix}" { policy = "write" }` });
+    const { ID } = await primary.api('PUT', '/v1/acl/policy', rules('a/'));
+    await sameInBoth(`/v1/acl/policy/${ID}`);
+    const { SecretID } = await secondary.api('PUT', '/v1/acl/token', { Local: true, Policies: [{ ID }] });
+    expect(await statusWith(SecretID, 'a/1')).toBe(200);
+    await secondary.api('PUT', '/v1/agent/token/replication', { Token: '' });
+    await eventually('the failure', async () =>
+      (await secondary.api('GET', '/v1/acl/replication')).LastErrorMessage.includes('needs a token'),
+    );
+    await primary.api('PUT', `/v1/acl/policy/${ID}`, rules('b/'));
+    await eventually('the refusal', async () => (await statusWith(SecretID, 'a/1')) === 403, 90_000);
+    await secondary.api('PUT', '/v1/agent/token/replication', { Token: MANAGEMENT });
+    await eventually('the new rules', async () => (await statusWith(SecretID, 'b/1')) === 200, 90_000);
+  });
+
   test('goes on when the primary is migrated, too', async () => {
     await primary.stop('SIGTERM');
     await primary.startTribune().isReady();

@@ -12,6 +12,8 @@ import type { Rules } from '../resolution/shared-rules';
 export interface Distrust {
   /** Why no copy at all is trusted. */
   readonly ofAll?: string | undefined;
+  /** Is set while the primary confirms only global tokens. The others are refused once this wall time has passed. */
+  readonly ofLocal?: { readonly deadlineMs: number; readonly isRefused: boolean } | undefined;
   /** The copies that differ from their originals, by {@link entryKey}. Each is trusted again once it has another modify index. */
   readonly outdated: Readonly<Record<string, number>>;
 }
@@ -29,6 +31,8 @@ export function requireTrusted(tables: ReadTables, token: EntryRow, rules: Rules
   const distrust = distrustIn(tables);
   if (!distrust) return;
   if (distrust.ofAll !== undefined && needsPrimary(tokenOf(token), rules)) throw forbidden(distrust.ofAll);
+  if (distrust.ofLocal?.isRefused && tokenOf(token).Local && needsPrimary(tokenOf(token), rules))
+    throw forbidden('replication is broken, and the primary datacenter cannot confirm the policies of a local token');
   if ([entryKey(token.kind, token.name), ...rules.dependsOn].some((key) => outdatedCopy(tables, distrust, key)))
     throw forbidden('the token or its permissions differ in the primary datacenter, and replication is broken');
 }

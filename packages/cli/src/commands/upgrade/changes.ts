@@ -141,6 +141,7 @@ const AFTER_0_4: readonly Change[] = [
     find: ({ local }) => deniedCopies(local?.config),
     note: () => [
       "A secondary datacenter's servers will apply their down_policy while the primary is away, and the anonymous token's policies even without token replication.",
+      'While its replication is broken and its primary is not upgraded, a secondary will refuse local tokens with roles or policies.',
     ],
   },
   { name: 'token-limits', find: ({ view }) => limitsByToken(view.tables) },

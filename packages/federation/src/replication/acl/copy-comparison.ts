@@ -17,6 +17,7 @@ import type { EntryRow, View } from '@tribune/state-store';
 import { copiedFrom } from '../kv/copier-collaborators';
 import { isLocal } from '../primary/correction';
 import type { ServerWrites } from '../server-writes';
+import type { Exceptions } from './copy-trust';
 import type { TokenCopier } from './token-copier';
 
 const KINDS = [ACL_KINDS.token, ACL_KINDS.role, ACL_KINDS.policy, NAMESPACE];
@@ -33,8 +34,8 @@ export class CopyComparison {
     private readonly writes: ServerWrites,
   ) {}
 
-  /** Returns the copies that still differ, such as a changed policy that no global token has. */
-  async run(): Promise<readonly EntryRow[]> {
+  /** Returns what remains unconfirmed, such as a changed policy that no global token has. */
+  async run(): Promise<Exceptions> {
     await this.copier.primary.verifyAcls();
     if (!tokenWithSecret(this.view.tables, ANONYMOUS_SECRET)) await this.copier.copy([ANONYMOUS_SECRET]);
     let differing = await this.compare(KINDS.flatMap((kind) => this.copiesOf(kind)));
@@ -44,8 +45,10 @@ export class CopyComparison {
       await this.fetch(tokens);
       differing = await this.compare(this.present(differing));
     }
+    if (differing) return { outdated: differing };
+    const kept = await this.fetch(this.copiesOf(ACL_KINDS.token));
     // Without a comparison, what an earlier one has found still holds.
-    return differing ?? [...(await this.fetch(this.copiesOf(ACL_KINDS.token))), ...outdatedCopies(this.view.tables)];
+    return { outdated: [...kept, ...outdatedCopies(this.view.tables)], omitsLocalTokens: true };
   }
 
   private copiesOf(kind: string): readonly EntryRow[] {

@@ -8,6 +8,8 @@ const PAUSE_MS_MAX = 1_000;
 
 const PAUSED = 'replication is paused, so down_policy applies to the copies of ACL objects';
 const UNCONFIRMED = 'the primary datacenter does not confirm the copies of ACL objects, so down_policy applies';
+const OUTDATED = 'the tokens of outdated ACL objects are refused until replication works';
+const LOCAL = 'local tokens with roles or policies are refused until replication works';
 
 /**
  * Compares the ACL copies with the primary when replication has not confirmed them for half of their TTL. Every server of a secondary
@@ -46,13 +48,13 @@ export class CopyReview implements Startable {
   }
 
   private get isDue(): boolean {
-    return this.trust.ageMs >= this.trust.ttlMs / 2;
+    return this.trust.ageMs >= this.trust.ttlMs / 2 || this.trust.areLocalTokensOverdue;
   }
 
   private async run(signal: AbortSignal): Promise<void> {
     const { trust, clock, random, logger } = this;
     while (!signal.aborted) {
-      if (!this.isDue && !trust.refusesAny) this.lastWarning = '';
+      if (!this.isDue && !trust.distrustsAny) this.lastWarning = '';
       if (this.isDue)
         await this.review().catch((error: unknown) =>
           logger.debug('ACL copies not reviewed', { reason: messageOf(error) }),
@@ -66,11 +68,11 @@ export class CopyReview implements Startable {
     await this.fence.pass();
     if (!this.isDue) return;
     const startedMs = this.clock.wallMs();
-    const outdated = await this.comparison.run().catch((error: unknown) => this.applyDownPolicy(error));
-    if (!outdated) return;
-    await this.trust.confirm(startedMs, outdated);
-    if (outdated.length > 0)
-      this.warn('the tokens of outdated ACL objects are refused until replication works', { objects: outdated.length });
+    const except = await this.comparison.run().catch((error: unknown) => this.applyDownPolicy(error));
+    if (!except) return;
+    await this.trust.confirm(startedMs, except);
+    if (except.outdated.length > 0) this.warn(OUTDATED, { objects: except.outdated.length });
+    else if (this.trust.refusesLocalTokens) this.warn(LOCAL, { reason: 'the primary datacenter cannot confirm them' });
   }
 
   private async applyDownPolicy(error: unknown): Promise<undefined> {

@@ -9,9 +9,20 @@ const TTL_MS = 30_000;
 const TTL_MS_MIN = 1_000;
 /** The list must fit into one entry. */
 const OUTDATED_MAX = 4_096;
+/** A review usually ends within this time after it has become due. A later one has met an outage. */
+const REVIEW_MS = 3_000;
+/** After an outage, replication gets this time to reconnect before local tokens are refused. */
+const RECONNECT_MS = 45_000;
 
 const EXPIRED = 'the primary datacenter cannot confirm the token, and down_policy is deny';
 const TOO_MANY = `replication is broken, and more than ${OUTDATED_MAX} ACL objects differ in the primary datacenter`;
+
+/** What a confirmation does not cover. */
+export interface Exceptions {
+  readonly outdated: readonly EntryRow[];
+  /** The primary has shown only the roles and policies of global tokens. */
+  readonly omitsLocalTokens?: boolean;
+}
 
 /** The age of a secondary's ACL copies, and which of them are refused. Both are in the log, so all its processes agree. */
 export class CopyTrust {
@@ -39,27 +50,49 @@ export class CopyTrust {
     return Math.max(clock.wallMs() - Number(row.value), clock.monotonicMs() - this.seen.atMs);
   }
 
-  get refusesAny(): boolean {
+  get distrustsAny(): boolean {
     return distrustIn(this.view.tables) !== undefined;
   }
 
+  get refusesLocalTokens(): boolean {
+    return distrustIn(this.view.tables)?.ofLocal?.isRefused === true;
+  }
+
+  get areLocalTokensOverdue(): boolean {
+    const ofLocal = distrustIn(this.view.tables)?.ofLocal;
+    return ofLocal?.isRefused === false && this.clock.wallMs() >= ofLocal.deadlineMs;
+  }
+
   /** All copies except these were like their originals at this wall time. */
-  async confirm(atMs: number, except: readonly EntryRow[] = []): Promise<void> {
+  async confirm(atMs: number, except: Exceptions = { outdated: [] }): Promise<void> {
     const outdated = Object.fromEntries(
-      except.map(({ kind, name, modifyIndex }) => [entryKey(kind, name), modifyIndex]),
+      except.outdated.map(({ kind, name, modifyIndex }) => [entryKey(kind, name), modifyIndex]),
     );
-    await this.distrust(Object.keys(outdated).length > OUTDATED_MAX ? { ofAll: TOO_MANY, outdated: {} } : { outdated });
+    const ofLocal = except.omitsLocalTokens ? this.distrustOfLocalTokens() : undefined;
+    const isTooMany = Object.keys(outdated).length > OUTDATED_MAX;
+    await this.distrust(isTooMany ? { ofAll: TOO_MANY, outdated: {} } : { ofLocal, outdated });
     await this.writes.ask({ type: 'entry-set', ...ACL_CONFIRMATION, value: String(Math.floor(atMs)) });
   }
 
   /** Refuses all copies until the next confirmation, or takes that back. */
   async setExpired(isExpired: boolean): Promise<void> {
-    const { ofAll, outdated = {} } = distrustIn(this.view.tables) ?? {};
-    if (ofAll !== TOO_MANY) await this.distrust({ ofAll: isExpired ? EXPIRED : undefined, outdated });
+    const { ofAll, ofLocal, outdated = {} } = distrustIn(this.view.tables) ?? {};
+    if (ofAll !== TOO_MANY) await this.distrust({ ofAll: isExpired ? EXPIRED : undefined, ofLocal, outdated });
+  }
+
+  /** The TTL of their roles and policies runs from the last complete confirmation. A refusal lasts until the next one. */
+  private distrustOfLocalTokens(): Distrust['ofLocal'] {
+    const { ageMs, ttlMs, periodMs } = this;
+    const { ofAll, ofLocal } = distrustIn(this.view.tables) ?? {};
+    const nowMs = this.clock.wallMs();
+    const isLate = ageMs > ttlMs / 2 + REVIEW_MS;
+    const remainingMs = isLate ? RECONNECT_MS : ttlMs - ageMs - Math.min(REVIEW_MS, periodMs);
+    const deadlineMs = ofLocal?.deadlineMs ?? Math.floor(nowMs + remainingMs);
+    return { deadlineMs, isRefused: ofAll !== undefined || this.refusesLocalTokens || nowMs >= deadlineMs };
   }
 
   private async distrust(distrust: Distrust): Promise<void> {
-    const isEmpty = distrust.ofAll === undefined && Object.keys(distrust.outdated).length === 0;
+    const isEmpty = !distrust.ofAll && !distrust.ofLocal && Object.keys(distrust.outdated).length === 0;
     const value = isEmpty ? undefined : JSON.stringify(distrust);
     if (value === this.view.tables.entries.get(ACL_DISTRUST.kind, ACL_DISTRUST.name)?.value) return;
     await this.writes.ask(

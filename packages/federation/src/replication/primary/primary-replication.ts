@@ -122,7 +122,7 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
   /** An open connection does not prove that the rows are current. Returns the wall time of a proof, if one is due and succeeds. */
   private async prove(remote: PrimaryCopy, signal: AbortSignal): Promise<number | undefined> {
     const { trust, clock } = this.collaborators;
-    if (!this.options.hasAccessControl || trust.ageMs < trust.periodMs) return undefined;
+    if (!this.options.hasAccessControl || (trust.ageMs < trust.periodMs && !trust.distrustsAny)) return undefined;
     const startedMs = clock.wallMs();
     return remote.catchUp(signal).then(
       () => startedMs,

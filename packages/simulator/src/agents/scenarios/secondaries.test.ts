@@ -41,6 +41,37 @@ test.each([
   );
 });
 
+test('a primary that cannot compare copies leaves local tokens their policies only while replication works', () =>
+  withFormerFault({ edits: CANNOT_COMPARE }, () =>
+    withFederation({ ...SMALL, clientAgents: 1 }, async (federation) => {
+      const { primary, secondary, timeline } = federation;
+      const json = jsonAt(secondary);
+      const statuses = () => Promise.all([FIRST, SECOND, TOKENS.operator].map((token) => statusOf(secondary, token)));
+      const allWork = async (seconds) => {
+        for (let count = 0; count < seconds; count++, await timeline.sleep(1_000))
+          expect(await statuses()).toEqual([200, 200, 200]);
+      };
+      await jsonAt(primary)('PUT /acl/policy', { Name: 'local', Rules: WRITES });
+      await timeline.sleep(3_000);
+      await json('PUT /acl/token', { SecretID: FIRST, Local: true, Policies: [{ Name: 'local' }] });
+      await json('PUT /acl/token', { SecretID: SECOND, Local: true, Policies: [{ Name: 'global-management' }] });
+      // After an outage, a review can reach the primary before replication does.
+      for (const seconds of [12, 17, 22, 70]) {
+        federation.link(primary, secondary).isCut = true;
+        await timeline.sleep(seconds * 1_000);
+        federation.link(primary, secondary).isCut = false;
+        await allWork(50);
+      }
+      await json('PUT /agent/token/replication', { Token: '' });
+      await allWork(15);
+      await timeline.sleep(14_000);
+      expect(await statuses()).toEqual([403, 200, 200]);
+      await json('PUT /agent/token/replication', { Token: TOKENS.operator });
+      await timeline.sleep(25_000);
+      await allWork(1);
+    }),
+  ));
+
 test('down_policy deny refuses all copies while the primary is away, but not a local management token', () =>
   withFederation({ ...SMALL, clientAgents: 1, secondaryAcl: { down_policy: 'deny' } }, async (federation) => {
     const { primary, secondary, timeline } = federation;
