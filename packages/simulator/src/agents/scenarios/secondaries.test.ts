@@ -41,9 +41,9 @@ test.each([
   );
 });
 
-test('a primary that cannot compare copies leaves local tokens their policies only while replication works', () =>
+test.each(['combined', 'apart'])('local tokens need replication if the primary cannot compare copies, %s', (layout) =>
   withFormerFault({ edits: CANNOT_COMPARE }, () =>
-    withFederation({ ...SMALL, clientAgents: 1 }, async (federation) => {
+    withFederation({ ...SMALL, clientAgents: 1, layout }, async (federation) => {
       const { primary, secondary, timeline } = federation;
       const json = jsonAt(secondary);
       const statuses = () => Promise.all([FIRST, SECOND, TOKENS.operator].map((token) => statusOf(secondary, token)));
@@ -70,7 +70,8 @@ test('a primary that cannot compare copies leaves local tokens their policies on
       await timeline.sleep(25_000);
       await allWork(1);
     }),
-  ));
+  ),
+);
 
 test('down_policy deny refuses all copies while the primary is away, but not a local management token', () =>
   withFederation({ ...SMALL, clientAgents: 1, secondaryAcl: { down_policy: 'deny' } }, async (federation) => {
