@@ -119,6 +119,7 @@ export {
 } from './objects/objects';
 export { ifOwnedBy, isOwnedBy, ownedBy, ownerOf, shownOwner, tenantOfEntry } from './objects/ownership';
 export { personOf } from './objects/person';
+export { bootstrapIndex } from './objects/bootstrap-index';
 export { serverSecret, serverTokenCommand } from './objects/server-token';
 export { lastUse, TOKEN_USES, unusedSinceMs, useCommands, type LastUse } from './objects/token-uses';
 export { SERVICE_TEMPLATE, syntheticPolicy, templateNamed, TEMPLATES, type Template } from './objects/templates';

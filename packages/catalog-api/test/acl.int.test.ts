@@ -1,6 +1,8 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { BOOTSTRAP_SETTING, creation, initialEntries, managementToken, tokenEntry } from '@tribune/acl';
+import { PRIMARY_STATUS } from '@tribune/model';
 import { startGuarded } from './harness/access';
 import { startHarness, type Harness } from './harness/agent-harness';
 import { asking, indexOf, jsonOf, textOf, type Ask } from './harness/ask';
@@ -73,6 +75,33 @@ test('of several bootstraps at the same time one creates a token', async () => {
   const answers = await Promise.all(Array.from({ length: 5 }, () => asking(fresh)('PUT /v1/acl/bootstrap')));
   expect(answers.map(({ status }) => status).sort()).toEqual([200, 403, 403, 403, 403]);
   await fresh.stop();
+});
+
+const ID = '7d0c1f0e-51a6-4d5c-9a40-3c5a7f6b2e01';
+const copied = (fields: object) => creation(tokenEntry({ ...managementToken(ID, ID, '', ''), ...fields }));
+
+test.each([
+  ['a management token', copied({}), true],
+  ['a token with a custom policy', copied({ Policies: [{ ID }] }), true],
+  ['a token with a role', copied({ Policies: [], Roles: [{ ID }] }), true],
+  ['the anonymous token of its former primary', { type: 'entry-set', ...PRIMARY_STATUS, value: '{}' }, true],
+  ['a token of auto_config', copied({ Policies: [], NodeIdentities: [{ NodeName: 'a', Datacenter: 'dc1' }] }), false],
+] as const)('the bootstrap of a cluster that has no record of one, but %s', async (_, command, isBootstrapped) => {
+  const fresh = await startGuarded({ dataDir: folder });
+  const bootstrap = () => asking(fresh)('PUT /v1/acl/bootstrap');
+  try {
+    fresh.state.apply(command);
+    expect(jsonOf(await asking(fresh)('GET /v1/acl/bootstrap'))).toEqual({ Allowed: !isBootstrapped });
+    const ofLeader = initialEntries(
+      { managementSecret: '', managementAccessor: ID, nowMs: 0 },
+      fresh.state.view.tables,
+    );
+    expect(ofLeader).toMatchObject(isBootstrapped ? [{ name: BOOTSTRAP_SETTING }] : []);
+    if (isBootstrapped) writeFileSync(resetFile, /reset index: (\d+)/.exec(textOf(await bootstrap()))![1]!);
+    expect([(await bootstrap()).status, (await bootstrap()).status]).toEqual([200, 403]);
+  } finally {
+    await fresh.stop();
+  }
 });
 
 test('who may only read the objects does not see secrets', async () => {

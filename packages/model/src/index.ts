@@ -114,6 +114,7 @@ export {
   ACL_DISTRUST,
   CHANGE_TIMES,
   COPIED_KEYS,
+  PRIMARY_STATUS,
   REPLICATION_STATUS,
   SYNCED_KEYS,
 } from './replication';

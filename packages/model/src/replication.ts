@@ -12,6 +12,9 @@ export const SYNCED_KEYS = 'synced-keys';
 /** Entries of this kind tell how far something has been copied from another datacenter. Their value is JSON. */
 export const REPLICATION_STATUS = 'replication-status';
 
+/** A secondary datacenter keeps writing this entry about its primary. It remains after a promotion. */
+export const PRIMARY_STATUS = { kind: REPLICATION_STATUS, name: unscoped('primary') } as const;
+
 /** In a secondary datacenter, this entry holds the time at which the primary last confirmed the copies of its ACL objects. */
 export const ACL_CONFIRMATION = { kind: REPLICATION_STATUS, name: unscoped('acl/confirmation') } as const;
 

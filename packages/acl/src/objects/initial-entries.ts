@@ -1,6 +1,7 @@
 import { formatTime } from '@tribune/http-api';
 import type { Command, ReadTables } from '@tribune/state-store';
 import { ANONYMOUS_ACCESSOR, ANONYMOUS_SECRET, BOOTSTRAP_SETTING } from '../kinds';
+import { bootstrapIndex } from './bootstrap-index';
 import { BUILTIN_POLICIES, MANAGEMENT_POLICY } from './builtin-policies';
 import { policyEntry, tokenEntry, type ObjectEntry } from './entries';
 import type { Token } from './objects';
@@ -31,8 +32,10 @@ export function initialEntries(config: InitialConfig, tables: ReadTables): reado
   ]
     .filter(({ kind, name }) => !tables.entries.get(kind, name))
     .map(creation);
-  const isFirstToken = managementSecret !== '' && !tables.settings.get(BOOTSTRAP_SETTING);
-  return isFirstToken ? [...missing, bootstrapCommand(managementAccessor, 0)] : missing;
+  if (isSecondary || tables.settings.get(BOOTSTRAP_SETTING)) return missing;
+  // The record outlasts the tokens, and is all that servers up to 0.5.0 look at.
+  const isBootstrapped = managementSecret !== '' || bootstrapIndex(tables) > 0;
+  return isBootstrapped ? [...missing, bootstrapCommand(managementAccessor, 0)] : missing;
 }
 
 /** A token that may do everything. */

@@ -1,7 +1,9 @@
+import { PRIMARY_STATUS } from '@tribune/model';
 import { StateMachine, encodeCommand, type Command } from '@tribune/state-store';
 import { ANONYMOUS_ACCESSOR, ACL_KINDS } from '../kinds';
 import { policyEntry, roleEntry, tokenEntry } from '../objects/entries';
 import { secretName } from '../objects/hash';
+import { bootstrapIndex } from '../objects/bootstrap-index';
 import { initialEntries } from '../objects/initial-entries';
 import type { Policy, Role, Token } from '../objects/objects';
 import { serverTokenCommand } from '../objects/server-token';
@@ -160,6 +162,14 @@ test('the first leader creates what always exists; a second one writes nothing',
   expect(scene.resolver.resolve(SECRET)).toMatchObject({ accessor: ACCESSOR, authorizer: { isUnlimited: true } });
   expect(() => scene.resolver.resolve(ACCESSOR)).toThrow(/^ACL not found$/);
   expect(initialEntries(config, scene.machine.view.tables)).toEqual([]);
+});
+
+test('a former secondary that had no tokens can be bootstrapped', () => {
+  const scene = new Scene();
+  scene.apply({ type: 'entry-set', ...PRIMARY_STATUS, value: '{}' });
+  const config = { managementSecret: '', managementAccessor: ACCESSOR, nowMs: scene.nowMs };
+  for (const command of initialEntries(config, scene.machine.view.tables)) scene.apply(command);
+  expect(bootstrapIndex(scene.machine.view.tables)).toBe(0);
 });
 
 test('the token of the servers may do everything until it is replaced', () => {

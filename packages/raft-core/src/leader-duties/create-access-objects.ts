@@ -30,11 +30,10 @@ export class CreateAccessObjects extends RetriedDuty {
       ...initialEntries(config, view.tables),
     ];
     if (missing.length > 0 && !allApplyEntries()) return 'not all servers are known to be of this version';
-    for (const command of missing) {
-      if (isOver()) return undefined;
-      const result = await propose(command, 'first start with access control');
-      if (result.kind !== 'applied') return result.reason;
-    }
+    if (isOver()) return undefined;
+    // They enter the log together, so that no bootstrap comes between the servers' secret and the initial management token.
+    const results = await Promise.all(missing.map((command) => propose(command, 'first start with access control')));
+    for (const result of results) if (result.kind !== 'applied') return result.reason;
     return undefined;
   }
 }

@@ -2,14 +2,17 @@ import { Inject, Injectable } from '@nestjs/common';
 import {
   BOOTSTRAP_SETTING,
   bootstrapCommand,
+  bootstrapIndex,
   creation,
   isUuid,
   managementToken,
+  serverSecret,
   tokenEntry,
   tokenJson,
   tokenWithSecret,
 } from '@tribune/acl';
 import { formatTime } from '@tribune/http-api';
+import { REPLICATION_STATUS } from '@tribune/model';
 import type { Caller } from '@tribune/pipeline';
 import type { Clock, Logger, Random } from '@tribune/platform';
 import { HttpError, serverError } from '@tribune/platform/http-error';
@@ -17,10 +20,10 @@ import { Fence, Writes } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';
 import { CLOCK, LOGGER, RANDOM } from '../../http/tokens';
 import { ResetFile } from './reset-file';
-import { requiredServerSecret } from './server-secret';
+import { noServerSecret } from './server-secret';
 import { ACL_TOPICS } from './topics';
 
-const TOPICS = [{ kind: 'settings' }, ...ACL_TOPICS] as const;
+const TOPICS = [{ kind: 'settings' }, { kind: 'entries', of: REPLICATION_STATUS }, ...ACL_TOPICS] as const;
 
 /** Creates the first token, for which nobody needs a token. */
 @Injectable()
@@ -42,19 +45,22 @@ export class BootstrapService {
 
   /** Returns the JSON of the token. `secret` is '' for a random one. */
   async bootstrap(secret: string, caller: Caller, hasTenants: boolean): Promise<object> {
-    const index = await this.read(bootstrapIndex);
+    // This is one read, so that the secret of a restored backup cannot carry out what the state before it allowed.
+    const { index, recordIndex, server, isTaken } = await this.read((tables) => ({
+      index: bootstrapIndex(tables),
+      recordIndex: tables.settings.get(BOOTSTRAP_SETTING)?.modifyIndex ?? 0,
+      server: serverSecret(tables),
+      isTaken: isUuid(secret) && tokenWithSecret(tables, secret) !== undefined,
+    }));
     // Tools that repeat the request take this error to mean that it is done, so it comes first.
     if (index > 0) await this.checkReset(index);
     if (secret !== '' && !isUuid(secret)) throw serverError('BootstrapSecret: not a valid UUID');
-    const server = await this.read((tables) => {
-      if (secret !== '' && tokenWithSecret(tables, secret))
-        throw serverError('Provided token cannot be used because a token with that secret already exists.');
-      return requiredServerSecret(tables);
-    });
+    if (isTaken) throw serverError('Provided token cannot be used because a token with that secret already exists.');
+    if (server === undefined) throw noServerSecret();
     await this.resetFile.remove();
     const accessor = this.random.uuid();
     const by = caller.as(server);
-    const isFirst = await this.writes.ask(bootstrapCommand(accessor, index), by);
+    const isFirst = await this.writes.ask(bootstrapCommand(accessor, recordIndex), by);
     if (!isFirst) throw notAllowed(await this.read(bootstrapIndex));
     const time = formatTime(this.clock.wallMs());
     const entry = tokenEntry(
@@ -75,9 +81,6 @@ export class BootstrapService {
     if (given !== index) throw serverError(`Invalid bootstrap reset index (specified ${given}, reset index: ${index})`);
   }
 }
-
-/** When the first token was created; 0 if that has not happened. */
-const bootstrapIndex = ({ settings }: ReadTables): number => settings.get(BOOTSTRAP_SETTING)?.modifyIndex ?? 0;
 
 const notAllowed = (index: number): HttpError =>
   new HttpError(403, `Permission denied: ACL bootstrap no longer allowed (reset index: ${index})`);

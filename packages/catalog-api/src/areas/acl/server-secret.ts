@@ -6,5 +6,8 @@ import type { ReadTables } from '@tribune/state-store';
 export function requiredServerSecret(tables: ReadTables): string {
   const secret = serverSecret(tables);
   if (secret !== undefined) return secret;
-  throw new HttpError(503, 'The leader is still preparing access control', { retryAfterS: 1 });
+  throw noServerSecret();
 }
+
+export const noServerSecret = (): HttpError =>
+  new HttpError(503, 'The leader is still preparing access control', { retryAfterS: 1 });

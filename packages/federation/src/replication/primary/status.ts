@@ -1,10 +1,11 @@
 import { ACL_KINDS } from '@tribune/acl';
+import { PRIMARY_STATUS } from '@tribune/model';
 import { latestEntryIndex, type ReadTables } from '@tribune/state-store';
 import type { ReplicationStatus } from '../status-record';
 import { REPLICATED_CONFIG } from './correction';
 
 /** The name of the status about the primary datacenter. */
-export const FROM_PRIMARY = 'primary';
+export const FROM_PRIMARY: string = PRIMARY_STATUS.name;
 
 /** The last changes of the primary that are here: its own indexes. */
 export interface PrimaryStatus extends ReplicationStatus {
