@@ -1,8 +1,11 @@
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Metadata } from '@grpc/grpc-js';
 import { AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
+import { plainClient } from '../src/plain-grpc';
 
 const SERVER = { server: true, bootstrap: true };
 /** This key pair protects nothing else. */
@@ -68,6 +71,64 @@ test('after the loss of all disks, the steps of the manual bring the data back',
   });
   expect(await rebuilt.http.json('/v1/kv/app/?recurse')).toMatchObject(data.map(({ Key, Value }) => ({ Key, Value })));
   await rebuilt.kill();
+});
+
+/** Returns a new server with ACLs, and its bootstrap token. Its proxy has so many upstreams that an xDS worker configures it. */
+async function guardedServer(settings: object) {
+  const agent = await server({ acl: { enabled: true, default_policy: 'deny' }, ...settings });
+  const token: string = JSON.parse(await eventually('a token', () => agent.http.put('/v1/acl/bootstrap'))).SecretID;
+  const headers = { 'x-consul-token': token };
+  const Upstreams = Array.from({ length: 101 }, (_, at) => ({ DestinationName: `s${at}`, LocalBindPort: 9_000 + at }));
+  const Service = {
+    Kind: 'connect-proxy',
+    Service: 'proxy',
+    Port: 1,
+    Proxy: { DestinationServiceName: 'web', Upstreams },
+  };
+  await agent.http.put('/v1/catalog/register', { Node: 'pod', Address: '127.0.0.1', Service }, headers);
+  return { agent, token, headers };
+}
+
+async function fetchClusters({ ports }: AgentProcess, headers: Record<string, string>): Promise<boolean> {
+  const service = 'envoy.service.discovery.v3.AggregatedDiscoveryService';
+  const client = plainClient('envoy/service/discovery/v3/ads.proto', service, ports.grpc);
+  const stream = client.deltaAggregatedResources!(Metadata.fromHttp2Headers(headers));
+  try {
+    const node = { id: 'proxy', metadata: { fields: { node_name: { stringValue: 'pod' } } } };
+    stream.on('error', () => undefined);
+    stream.write({ node, typeUrl: 'type.googleapis.com/envoy.config.cluster.v3.Cluster' });
+    return (await once(stream, 'data'))[0].resources.length > 0;
+  } finally {
+    stream.cancel();
+    client.close();
+  }
+}
+
+test("the xDS worker and the schedule follow a restore that replaces the servers' secret", async () => {
+  const old = await guardedServer({});
+  // The lock of this session stands for another server's schedule.
+  const { ID } = JSON.parse(
+    await old.agent.http.put('/v1/session/create', { Node: 'pod', NodeChecks: [], LockDelay: '1ms' }, old.headers),
+  );
+  await old.agent.http.put(`/v1/kv/consul-snapshot/lock?acquire=${ID}&flags=3304740253564472344`, '', old.headers);
+  await shell(old.agent, `tribune snapshot save -token=${old.token} guarded.backup`);
+  await old.agent.kill();
+
+  const { agent, token, headers } = await guardedServer({ snapshot_agent: { snapshot: { interval: '1h' } } });
+  const count = (line: string): number => agent.process.output.split(line).length - 1;
+  await agent.process.prints(/Saved snapshot/);
+  await eventually('the worker serves the proxy', () => fetchClusters(agent, headers));
+  expect(await shell(agent, `tribune snapshot restore -token=${token} guarded.backup`)).toMatchObject({ code: 0 });
+
+  await eventually('the worker accepts a restored token', () => fetchClusters(agent, old.headers));
+  await expect(fetchClusters(agent, headers)).rejects.toThrow('ACL not found');
+  await eventually('the schedule waits for the lock', () => count('Waiting to obtain leadership') > 1);
+  expect(Object.keys(await agent.http.json('/v1/agent/checks', old.headers))).toEqual([
+    expect.stringMatching(/:alive$/),
+  ]);
+  await agent.http.put(`/v1/session/destroy/${ID}`, '', old.headers);
+  await eventually('a further snapshot', () => count('Saved snapshot') > 1);
+  await agent.kill();
 });
 
 test('a server encrypts its scheduled snapshots, and a new cluster restores them with the private key', async () => {

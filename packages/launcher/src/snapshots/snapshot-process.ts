@@ -16,6 +16,7 @@ import {
 import { requestOwnApi, type ApiAddress } from '../composition/own-api';
 import type { Component } from '../components/component';
 import { ProcessComponent } from '../components/process-component';
+import { SecretHolder } from '../components/secret-holder';
 
 export interface SnapshotProcessParts {
   readonly clock: Clock;
@@ -39,7 +40,7 @@ const COMMAND = existsSync(BUNDLED) ? BUNDLED : join(__dirname, '../../../../dis
  */
 export class SnapshotProcess implements Component {
   readonly name = 'snapshot-agent';
-  private readonly process: ProcessComponent;
+  private readonly process: Component;
   private readonly service: string;
   private timer: Timer | undefined;
 
@@ -51,7 +52,7 @@ export class SnapshotProcess implements Component {
     const folder = resolve(dataPath, 'saved-snapshots');
     this.service = snapshotAgentSettings(config.snapshotAgent).get('snapshot.service') || 'consul-snapshot';
     makeFolder(folder, 0o700);
-    this.process = new ProcessComponent(
+    const child = new ProcessComponent(
       {
         ...{ name: this.name, main: COMMAND, folder },
         args: () => ['snapshot', 'agent'],
@@ -59,6 +60,7 @@ export class SnapshotProcess implements Component {
       },
       clock,
     );
+    this.process = new SecretHolder(child, parts.secret, parts, () => this.removeSavingCheck());
   }
 
   async start(): Promise<void> {
@@ -92,9 +94,19 @@ export class SnapshotProcess implements Component {
     });
   }
 
+  private get serviceId(): string {
+    return `${this.service}:${hostname()}`;
+  }
+
+  /** It would turn critical if another server got the lock. The request fails on the servers that did not have the lock. */
+  private async removeSavingCheck(): Promise<void> {
+    const id = encodeURIComponent(`${this.serviceId}:saving`);
+    await this.put(`/v1/agent/check/deregister/${id}`, {}).catch(() => undefined);
+  }
+
   /** A process that ends at once never registers its checks. This is the check that it takes over when it runs. */
   private async raiseAlarm(reason: string): Promise<void> {
-    const id = `${this.service}:${hostname()}`;
+    const id = this.serviceId;
     const check = { CheckID: `${id}:alive`, Name: 'Consul Snapshot Agent Alive', TTL: '30s', Status: 'critical' };
     await this.put('/v1/agent/service/register', { ID: id, Name: this.service, Check: check });
     const Output = `${reason}; the log of the server has the cause`;

@@ -5,6 +5,7 @@ import type { View } from '@tribune/state-store';
 import type { CompositionInput } from '../composition/composition';
 import { DeferredComponent } from '../components/deferred-component';
 import { ProcessComponent } from '../components/process-component';
+import { SecretHolder } from '../components/secret-holder';
 import { envoyMethod } from './envoy-method';
 import { FairShare } from './fair-share';
 import { xdsArguments } from './process-arguments';
@@ -106,7 +107,7 @@ function workerAt(
   // A restarted server has only an old state at first, which may also lack the worker's token.
   const isMet = (): boolean => canCheckTokens() && (!config.accessControl.isEnabled || secret() !== '');
   const deferred = new DeferredComponent(
-    process,
+    new SecretHolder(process, secret, ports),
     { description: 'this server has caught up with a leader', isMet },
     ports,
   );
