@@ -10,7 +10,7 @@ interface CgroupVersion {
   /** Finds the group that is mounted, and its directory, in `/proc/self/mountinfo`. */
   readonly mount: RegExp;
   readonly usualDirectory: string;
-  readonly limitFile: string;
+  readonly limitFiles: readonly string[];
 }
 
 const VERSIONS: readonly CgroupVersion[] = [
@@ -18,13 +18,14 @@ const VERSIONS: readonly CgroupVersion[] = [
     membership: /^\d+:[^:]*\bmemory\b[^:]*:(.*)$/m,
     mount: /^(?:\S+ ){3}(\S+) (\S+) .* - cgroup \S+ \S*\bmemory\b/gm,
     usualDirectory: '/sys/fs/cgroup/memory',
-    limitFile: 'memory.limit_in_bytes',
+    limitFiles: ['memory.limit_in_bytes'],
   },
   {
     membership: /^0::(.*)$/m,
     mount: /^(?:\S+ ){3}(\S+) (\S+) .* - cgroup2 /gm,
     usualDirectory: '/sys/fs/cgroup',
-    limitFile: 'memory.max',
+    // The kernel throttles a process above `memory.high`.
+    limitFiles: ['memory.max', 'memory.high'],
   },
 ];
 
@@ -32,13 +33,13 @@ const VERSIONS: readonly CgroupVersion[] = [
 const INHERITED_LIMIT = /^hierarchical_memory_limit (\d+)$/m;
 
 /**
- * Returns the lowest hard memory limit of this process's cgroup and its parents, or `Infinity` without one. Node's
+ * Returns the lowest memory limit of this process's cgroup and its parents, or `Infinity` without one. Node's
  * `constrainedMemory` takes a reservation for a limit, and ignores the parents.
  */
 export function cgroupLimitBytes(read: ReadText = readText): number {
   const limits = VERSIONS.flatMap((version) =>
     directoriesOf(version, read).flatMap((directory) => [
-      Number(read(`${directory}/${version.limitFile}`)),
+      ...version.limitFiles.map((file) => Number(read(`${directory}/${file}`))),
       Number(INHERITED_LIMIT.exec(read(`${directory}/memory.stat`))?.[1]),
     ]),
   );

@@ -78,7 +78,8 @@ test.each([
 test.each([
   ['no cgroups', '', {}, Infinity],
   ['a reservation', '4:memory:/', { 'memory/memory.limit_in_bytes': 9, 'memory/memory.soft_limit_in_bytes': 1 }, 9],
-  ['soft limits', '0::/a', { 'a/memory.max': 'max', 'a/memory.high': 2, 'a/memory.low': 1 }, Infinity],
+  ['throttling', '0::/a', { 'a/memory.max': 'max', 'a/memory.high': 2, 'a/memory.low': 1 }, 2],
+  ['a throttled slice', '0::/a/b', { 'a/memory.high': 3, 'a/b/memory.high': 'max', 'a/b/memory.max': 9 }, 3],
   ['a slice', '0::/a/b/c', { 'a/memory.max': 7, 'a/b/memory.max': 'max', 'a/b/c/memory.max': 9 }, 7],
   ['a parent in version 1', '5:cpu:/\n4:blkio,memory:/a/b\n0::/', { 'memory/a/memory.limit_in_bytes': 7 }, 7],
   ['a hidden parent', '4:memory:/pod/a', { 'memory/memory.stat': 'rss 1\nhierarchical_memory_limit 5' }, 5],
