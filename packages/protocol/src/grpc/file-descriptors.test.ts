@@ -1,6 +1,12 @@
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Root } from 'protobufjs';
-import { FileDescriptorProto, FileDescriptorSet, type IFileDescriptorProto } from 'protobufjs/ext/descriptor';
+import {
+  FileDescriptorProto,
+  FileDescriptorSet,
+  type IDescriptorProto,
+  type IFileDescriptorProto,
+} from 'protobufjs/ext/descriptor';
 import { describedPackage } from './file-descriptors';
 import { PROTO_ROOT } from './load-service';
 
@@ -42,9 +48,9 @@ test('map fields have entries of the name that protobuf demands', () => {
   ]);
   const types = node.field!.filter(({ typeName }) => typeName).map(({ name, typeName }) => [name, typeName]);
   expect(types).toEqual([
-    ['tagged_addresses', 'TaggedAddressesEntry'],
-    ['meta', 'MetaEntry'],
-    ['locality', 'Locality'],
+    ['tagged_addresses', '.tribune.catalog.v1.Node.TaggedAddressesEntry'],
+    ['meta', '.tribune.catalog.v1.Node.MetaEntry'],
+    ['locality', '.tribune.catalog.v1.Locality'],
   ]);
 });
 
@@ -63,4 +69,23 @@ test('a file imports exactly the files whose types it uses', () => {
   const imported = files.filter(({ name }) => dependency.includes(name)).map((file) => file.package!);
   expect(new Set(imported)).toEqual(new Set(['google.protobuf', 'hashicorp.consul.internal.peering', 'subscribe']));
   expect(dependency).toHaveLength(imported.length);
+});
+
+test('every type is used by its absolute name, because Go takes a field of the same name for a relative one', () => {
+  const paths = readdirSync(PROTO_ROOT, { recursive: true, encoding: 'utf8' }).filter((path) =>
+    path.endsWith('.proto'),
+  );
+  const [defined, used] = [new Set<string>(), [] as string[]];
+  const visit = (scope: string, { field = [], nestedType = [], enumType = [] }: IDescriptorProto): void => {
+    defined.add(scope);
+    used.push(...field.flatMap(({ typeName }) => typeName || []));
+    for (const { name } of enumType) defined.add(`${scope}.${name}`);
+    for (const one of nestedType) visit(`${scope}.${one.name}`, one);
+  };
+  for (const { package: name, messageType, enumType, service = [] } of descriptorsOf(...paths)) {
+    visit(`.${name}`, { nestedType: messageType, enumType });
+    used.push(...service.flatMap(({ method = [] }) => method.flatMap((one) => [one.inputType!, one.outputType!])));
+  }
+  expect(used).toContain('.subscribe.Topic');
+  expect(used.filter((name) => !defined.has(name))).toEqual([]);
 });
