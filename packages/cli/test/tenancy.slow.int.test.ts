@@ -192,14 +192,24 @@ test('Envoy is told the namespace of its proxy, and a file deregisters its own s
   expect(await agent.get('/v1/agent/services?ns=shop')).not.toContain('web');
 });
 
-test('an ingress gateway gets a readiness listener only with -gateway', async () => {
-  await tribune(
-    'services register',
-    file('edge.hcl', 'service { name = "edge" kind = "ingress-gateway" port = 9090 }'),
-  );
-  const listeners = async (flags: string) =>
-    (await json(`connect envoy -bootstrap -grpc-addr=127.0.0.1:1 ${flags}`)).static_resources.listeners ?? [];
-  expect(await listeners('-proxy-id=edge')).toHaveLength(0);
-  expect(await listeners('-proxy-id=edge -gateway=ingress')).toHaveLength(1);
-  await tribune('services deregister -id=edge');
-});
+test.each([
+  [9090, 8080, 0],
+  [8443, 8080, 1],
+  [8443, 8443, 0],
+])(
+  'without -gateway, an ingress gateway on port %d that serves %d has %d readiness listeners',
+  async (port, Port, count) => {
+    const entry = { Kind: 'ingress-gateway', Name: 'edge', Listeners: [{ Port, Services: [{ Name: 'behind-edge' }] }] };
+    await tribune('config write', file('edge.json', JSON.stringify(entry)));
+    await tribune(
+      'services register',
+      file('edge.hcl', `service { name = "edge" kind = "ingress-gateway" port = ${port} }`),
+    );
+    const listeners = async (flags: string) =>
+      (await json(`connect envoy -bootstrap -grpc-addr=127.0.0.1:1 ${flags}`)).static_resources.listeners ?? [];
+    expect(await listeners('-proxy-id=edge')).toHaveLength(count);
+    expect(await listeners('-proxy-id=edge -gateway=ingress')).toHaveLength(1);
+    await tribune('services deregister -id=edge');
+    await tribune('config delete -kind=ingress-gateway -name=edge');
+  },
+);

@@ -14,7 +14,7 @@ import { agentAddress, findAgent, type FoundAgent } from './agent-address';
 import { bootstrap, type BootstrapOptions } from './bootstrap/bootstrap';
 import { ProxySettings } from './bootstrap/proxy-settings';
 import { envoyFlags } from './envoy-flags';
-import { findGateway, findSidecar, readProxy } from './find-proxy';
+import { findGateway, findSidecar, readProxy, type ProxyService } from './find-proxy';
 import { gatewayAddress, gatewayRegistration, GATEWAYS } from './gateway';
 import { startEnvoy } from './start-envoy';
 
@@ -139,7 +139,7 @@ async function configOf(
   );
   if (token === '') await warnWithoutToken(client, terminal);
   const registered = await readProxy(client, id, flags['node-name']);
-  const { Kind, Service, Datacenter = '', Proxy } = registered;
+  const { Service, Datacenter = '', Proxy } = registered;
   const { Namespace = 'default', Partition = 'default' } = tenancyOf(registered);
   const service = Proxy?.DestinationServiceName || Service;
   return bootstrap({
@@ -158,7 +158,7 @@ async function configOf(
     settings: new ProxySettings(flags['no-central-config'] ? {} : (Proxy?.Config ?? {})),
     omitsDeprecatedTags: flags['omit-deprecated-tags'],
     prometheus: prometheusOf(flags),
-    readyAddress: readyAddress(flags, Kind ?? ''),
+    readyAddress: await readyAddress(flags, registered, client),
     env: terminal.env,
   });
 }
@@ -186,12 +186,30 @@ function prometheusOf(flags: Flags): BootstrapOptions['prometheus'] {
 }
 
 /** The check of an ingress gateway connects to its port before it has any other listener. */
-function readyAddress(flags: Flags, kind: string): string {
+async function readyAddress(flags: Flags, proxy: ProxyService, client: HttpClient): Promise<string> {
   const { 'envoy-ready-bind-address': host, 'envoy-ready-bind-port': port } = flags;
   if (host !== '' && port !== 0) return `${host.includes(':') ? `[${host}]` : host}:${port}`;
-  if (flags.gateway !== 'ingress' && (kind !== 'ingress-gateway' || flags.address === '')) return '';
+  if (flags.gateway !== 'ingress' && proxy.Kind !== 'ingress-gateway') return '';
   const { host: own, port: ownPort } = gatewayAddress('address', flags.address);
+  const isAskedFor = flags.gateway === 'ingress' || flags.address !== '';
+  if (!isAskedFor && (proxy.Port !== ownPort || (await servesOnLoopback(proxy, client)))) return '';
   return `${own.includes(':') ? `[${own}]` : own || '127.0.0.1'}:${ownPort}`;
+}
+
+/** Whether a readiness listener on the gateway's registered port would take the connections of one of its own listeners. */
+async function servesOnLoopback(
+  { Service: name, Address = '', Port }: ProxyService,
+  client: HttpClient,
+): Promise<boolean> {
+  if (!['', '0.0.0.0', '127.0.0.1'].includes(Address)) return false;
+  // A gateway must also start while the servers are away.
+  const entry: unknown = await client.ask(
+    'GET /v1/config/{kind}/{name}',
+    { kind: 'ingress-gateway', name, stale: true },
+    { accepts: [403, 404, 429, 500, 503] },
+  );
+  const { Listeners } = (entry ?? {}) as { readonly Listeners?: readonly { readonly Port: number }[] | null };
+  return Listeners?.some((listener) => listener.Port === Port) ?? false;
 }
 
 /** Envoy would only say that it gets no configuration. */

@@ -5,7 +5,7 @@ import type { HttpClient } from '../../../http/http-client';
 type AgentService = AnswerOf<HttpApi['GET /v1/agent/service/{id}']>;
 /** Registered with this agent, or with another node. */
 export type ProxyService = Pick<AgentService, 'Kind' | 'ID' | 'Service' | 'Proxy'> &
-  Partial<Pick<AgentService, 'Datacenter' | 'Port'>>;
+  Partial<Pick<AgentService, 'Datacenter' | 'Address' | 'Port'>>;
 
 export async function findSidecar(client: HttpClient, service: string): Promise<AgentService> {
   const all = await withContext(`Failed looking up sidecar proxy info for ${service}`, () => servicesOf(client));
