@@ -107,3 +107,31 @@ test('connectGrpc reads the same environment', async () => {
     agent.forceShutdown();
   }
 });
+
+// The name `0.0.0.0` reaches this machine, but does not count as loopback.
+test.each<[string, Record<string, string>, RegExp]>([
+  ['127.0.0.1', { CONSUL_HTTP_TOKEN: 'secret' }, /^served$/],
+  ['localhost', { CONSUL_HTTP_TOKEN: 'secret' }, /^served$/],
+  ['0.0.0.0', {}, /^served$/],
+  ['0.0.0.0', { CONSUL_HTTP_TOKEN: 'secret' }, /UNAVAILABLE.*write http:..0.0.0.0:/],
+  ['0.0.0.0', { CONSUL_GRPC_CACERT: AUTHORITY }, /UNAVAILABLE.*write http:/],
+  ['http://0.0.0.0', { CONSUL_HTTP_TOKEN: 'secret' }, /^served$/],
+  ['https://127.0.0.1', {}, /UNAVAILABLE/],
+])('connectGrpc meets a plain-text port at %s with a CA for HTTPS and %j', async (host, variables, expected) => {
+  const agent = new Server();
+  const put = jest.fn((_, respond) => respond(null, {}));
+  const watch = (call) => call.write({ snapshot: {} });
+  agent.addService(fromJSON(DEFINITIONS)['tribune.kv.v1.KV'] as never, { put, watch });
+  const port = await new Promise<number>((resolve) =>
+    agent.bindAsync('127.0.0.1:0', ServerCredentials.createInsecure(), (_, bound) => resolve(bound)),
+  );
+  const environment = jest.replaceProperty(process, 'env', { CONSUL_CACERT: AUTHORITY, ...variables });
+  const { kv, close } = connectGrpc({ address: `${host}:${port}` });
+  environment.restore();
+  const calls = [kv.put({}), kv.watch({})[Symbol.asyncIterator]().next()];
+  const results = await Promise.all(calls.map((call) => call.then(() => 'served', String)));
+  close();
+  agent.forceShutdown();
+  for (const result of results) expect(result).toMatch(expected);
+  expect(put).toHaveBeenCalledTimes(expected.test('served') ? 1 : 0);
+});

@@ -1,11 +1,10 @@
 import { setMaxListeners } from 'node:events';
-import { Client, connectivityState, type ServiceError, status } from '@grpc/grpc-js';
+import { type Client, connectivityState, type ServiceError, status } from '@grpc/grpc-js';
 import { TribuneError } from '../errors';
 import { Backoff } from '../transport/backoff';
+import { AgentChannel } from './agent-channel';
 import type { Endpoint } from './settings';
 
-/** An agent that has not accepted a connection by then is passed over. */
-const CONNECT_MS = 2_000;
 const LONGEST_PAUSE_MS = 1_000;
 
 /** These statuses say that the agent or the connection has failed, and not the request. */
@@ -23,7 +22,7 @@ export const isInterruption = (error: unknown): boolean => {
 
 /** The connections to the agents. All calls use one of them until it fails, and then the next. */
 export class Agents {
-  private readonly clients: readonly Client[];
+  private readonly channels: readonly AgentChannel[];
   private readonly closing = new AbortController();
   private position = 0;
 
@@ -31,12 +30,12 @@ export class Agents {
     endpoints: readonly Endpoint[],
     readonly onWarning: (error: Error) => void = () => undefined,
   ) {
-    this.clients = endpoints.map((endpoint) => new Client(...endpoint));
+    this.channels = endpoints.map((endpoint) => new AgentChannel(endpoint, onWarning));
     setMaxListeners(0, this.closed);
   }
 
   get count(): number {
-    return this.clients.length;
+    return this.channels.length;
   }
 
   get closed(): AbortSignal {
@@ -44,15 +43,21 @@ export class Agents {
   }
 
   get current(): Client {
-    return this.clients[this.position]!;
+    return this.channels[this.position]!.client;
+  }
+
+  /** Without a choice of agents or of TLS, a call need not wait for `choose`. */
+  get hasChoice(): boolean {
+    return this.count > 1 || !this.channels[0]!.isDecided;
   }
 
   /** Returns the next agent that accepts a connection. If none does, it returns one whose calls will say why. */
   async choose(signal?: AbortSignal): Promise<Client> {
     let refusing: Client | undefined;
-    for (let left = this.count; this.count > 1 && left > 0 && !signal?.aborted; left--) {
-      const client = this.current;
-      const state = await settledState(client, Date.now() + CONNECT_MS);
+    for (let left = this.count; this.hasChoice && left > 0 && !signal?.aborted; left--) {
+      const channel = this.channels[this.position]!;
+      const state = await channel.connect(signal);
+      const { client } = channel;
       if (state === connectivityState.READY) return client;
       if (state === connectivityState.TRANSIENT_FAILURE) refusing = client;
       this.leave(client);
@@ -66,17 +71,7 @@ export class Agents {
 
   close(): void {
     this.closing.abort(new TribuneError('INTERRUPTED', 'The client was closed'));
-    for (const client of this.clients) client.close();
-  }
-}
-
-async function settledState(client: Client, deadline: number): Promise<connectivityState> {
-  const channel = client.getChannel();
-  for (;;) {
-    const state = channel.getConnectivityState(true);
-    if (state !== connectivityState.IDLE && state !== connectivityState.CONNECTING) return state;
-    const isLate = await new Promise((resolve) => channel.watchConnectivityState(state, deadline, resolve));
-    if (isLate) return state;
+    for (const channel of this.channels) channel.close();
   }
 }
 

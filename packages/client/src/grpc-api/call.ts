@@ -40,7 +40,7 @@ export async function answered(
 ): Promise<unknown> {
   const { agents } = connection;
   for (let left = agents.count; ;) {
-    const client = agents.count === 1 ? agents.current : await agents.choose(signal);
+    const client = agents.hasChoice ? await agents.choose(signal) : agents.current;
     try {
       return await attempt(connection, client, method, request, signal);
     } catch (error) {

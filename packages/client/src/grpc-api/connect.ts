@@ -31,7 +31,7 @@ export interface GrpcApi {
 /** Tribune's gRPC API, which Consul does not have. It connects with the first call. */
 export function connectGrpc(options: GrpcApiOptions = {}): GrpcApi {
   const metadata = metadataOf(options);
-  const agents = new Agents(endpointsOf(options), options.onWarning);
+  const agents = new Agents(endpointsOf(options, metadata), options.onWarning);
   const decoding = { longs: String, enums: String, defaults: true, oneofs: true };
   const definitions = fromJSON(DEFINITIONS as Parameters<typeof fromJSON>[0], decoding);
   const methodsOf = (name: string) => definitions[`tribune.${name}`] as ServiceDefinition as Record<string, Method>;

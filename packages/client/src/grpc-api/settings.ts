@@ -19,8 +19,16 @@ export interface GrpcApiOptions extends Pick<
   readonly credentials?: ChannelCredentials;
 }
 
-/** The arguments of a gRPC client. */
-export type Endpoint = readonly [target: string, ChannelCredentials, ChannelOptions];
+export interface Endpoint {
+  readonly target: string;
+  readonly credentials: ChannelCredentials;
+  readonly channel: ChannelOptions;
+  /** It is set if only the environment asks for TLS, and says what to do if the port has none. */
+  readonly plainText?: 'allowed' | 'refused';
+}
+
+const LOOPBACK =
+  /^(?:dns:(?:\/\/\/)?|ipv[46]:)?(?:localhost|127(?:\.(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)){3}|\[::1\])(?::\d+)?$/i;
 
 const CHANNEL: ChannelOptions = {
   // A lost agent is tried again within a second, not after gRPC's two minutes.
@@ -46,7 +54,7 @@ export function metadataOf(options: GrpcApiOptions): Metadata {
   return metadata;
 }
 
-export function endpointsOf(options: GrpcApiOptions): readonly Endpoint[] {
+export function endpointsOf(options: GrpcApiOptions, metadata: Metadata): readonly Endpoint[] {
   const addresses = [options.address ?? variable('GRPC_ADDR') ?? '127.0.0.1:8502']
     .flat()
     // One target in gRPC's own syntax can have commas, too.
@@ -54,14 +62,15 @@ export function endpointsOf(options: GrpcApiOptions): readonly Endpoint[] {
     .map((one) => one.trim())
     .filter(Boolean);
   if (addresses.length === 0) throw new TribuneError('INVALID', 'address: the list is empty');
-  return addresses.map((address) => endpointOf(address, options, addresses.length > 1 ? FAILOVER : CHANNEL));
+  const hasToken = metadata.get('x-consul-token').length > 0;
+  return addresses.map((address) => endpointOf(address, options, hasToken, addresses.length > 1 ? FAILOVER : CHANNEL));
 }
 
-function endpointOf(address: string, options: GrpcApiOptions, channel: ChannelOptions): Endpoint {
+function endpointOf(address: string, options: GrpcApiOptions, hasToken: boolean, channel: ChannelOptions): Endpoint {
   const target = address.replace(/^https?:\/\/|\/+$/g, '');
-  if (options.credentials) return [target, options.credentials, channel];
+  if (options.credentials) return { target, credentials: options.credentials, channel };
   const tls = tlsOf(address, options);
-  if (!tls) return [target, credentials.createInsecure(), channel];
+  if (!tls) return { target, credentials: credentials.createInsecure(), channel };
   const { servername = target.replace(/^\[|\]?:\d+$/g, ''), rejectUnauthorized, ...files } = tls;
   const secure = credentials.createFromSecureContext(createSecureContext(files), {
     ...expectedServer(servername),
@@ -69,7 +78,11 @@ function endpointOf(address: string, options: GrpcApiOptions, channel: ChannelOp
   });
   // `@grpc/grpc-js` always sends a server name, and Node refuses an IP address as one. The certificate must still have that address.
   const sentName = isIP(servername) ? 'tribune.invalid' : tls.servername;
-  return [target, secure, sentName ? { ...channel, 'grpc.ssl_target_name_override': sentName } : channel];
+  const named = sentName ? { ...channel, 'grpc.ssl_target_name_override': sentName } : channel;
+  const endpoint = { target, credentials: secure, channel: named };
+  if (options.tls || address.startsWith('https://')) return endpoint;
+  const isSafe = LOOPBACK.test(target) || (!hasToken && !variable('GRPC_CACERT'));
+  return { ...endpoint, plainText: isSafe ? 'allowed' : 'refused' };
 }
 
 /** The environment's settings may be meant only for HTTP, so they apply neither to the usual plain-text port nor to a Unix socket. */
