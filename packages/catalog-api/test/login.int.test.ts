@@ -1,11 +1,11 @@
 import { createHash, generateKeyPairSync } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { createServer, type Server } from 'node:http';
-import { join } from 'node:path';
+import { createServer, type RequestListener, type Server } from 'node:http';
+import { createServer as createTlsServer, type ServerOptions } from 'node:https';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { tokenEntry } from '@tribune/acl';
 import { readLimited } from '@tribune/platform';
+import { newPrivateKey, selfSign } from '@tribune/platform/x509';
 import { exportJWK, SignJWT } from 'jose';
 import { startGuarded } from './harness/access';
 import type { Harness } from './harness/agent-harness';
@@ -116,41 +116,57 @@ test('what is left of a deleted method does not belong to a new one of the same 
 /** Another system, with an answer for each path. */
 async function serve(
   answers: (url: URL, body: string) => unknown,
+  tls?: ServerOptions,
 ): Promise<{ readonly server: Server; readonly url: string }> {
-  const server = createServer((request, response) => {
+  const respond: RequestListener = (request, response) => {
     void readLimited(request, 1 << 20).then((body) => {
       const answer = answers(new URL(request.url!, 'http://x'), body.toString());
       response.writeHead(answer === undefined ? 404 : 200, { 'Content-Type': 'application/json' });
       response.end(JSON.stringify(answer ?? {}));
     });
-  }).listen(0, '127.0.0.1');
+  };
+  const server = (tls ? createTlsServer(tls, respond) : createServer(respond)).listen(0, '127.0.0.1');
   await once(server, 'listening');
   return { server, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
 }
 
-test('a service account of Kubernetes logs in', async () => {
-  const token = await signed({});
-  const { server, url } = await serve(({ pathname }, body) => {
-    if (pathname.endsWith('/tokenreviews')) {
-      const isOurs = (JSON.parse(body) as { spec: { token: string } }).spec.token === token;
-      return { status: { authenticated: isOurs, user: { username: 'system:serviceaccount:shop:cart', uid: 'u1' } } };
-    }
-    return pathname === '/api/v1/namespaces/shop/serviceaccounts/cart' ? { metadata: {} } : undefined;
-  });
-  const cert = readFileSync(join(__dirname, '../../cli/test/tls/ca.pem'), 'utf8');
-  const Config = { Host: url, CACert: cert, ServiceAccountJWT: token };
-  expect(textOf(await asRoot('PUT /v1/acl/auth-method', { Name: 'k8s', Type: 'kubernetes', Config }))).toContain('k8s');
-  const rule = {
-    AuthMethod: 'k8s',
-    BindType: 'service',
-    BindName: '${serviceaccount.name}',
-    Selector: 'serviceaccount.namespace == shop',
-  };
-  expect((await asRoot('PUT /v1/acl/binding-rule', rule)).status).toBe(200);
-  expect(jsonOf<Token>(await login('k8s', token)).ServiceIdentities).toEqual([{ ServiceName: 'cart' }]);
-  expect(textOf(await login('k8s', await signed({ other: 1 })))).toBe('lookup failed: service account jwt not valid');
-  server.close();
-});
+test.each(['http://127.0.0.1', 'https://127.0.0.1', '127.0.0.1', 'localhost'])(
+  'Kubernetes at %s confirms a login',
+  async (host) => {
+    const key = newPrivateKey();
+    const validity = { serialNumber: '01', notBefore: new Date(0), notAfter: new Date(Date.now() + 86_400_000) };
+    const cert = await selfSign({ ...validity, commonName: 'localhost', ipAddresses: ['127.0.0.1'] }, key);
+    const token = await signed({});
+    const { server, url } = await serve(
+      ({ pathname }, body) => {
+        if (pathname.endsWith('/tokenreviews')) {
+          const isOurs = (JSON.parse(body) as { spec: { token: string } }).spec.token === token;
+          return {
+            status: { authenticated: isOurs, user: { username: 'system:serviceaccount:shop:cart', uid: 'u1' } },
+          };
+        }
+        return pathname === '/api/v1/namespaces/shop/serviceaccounts/cart' ? { metadata: {} } : undefined;
+      },
+      host.startsWith('http:') ? undefined : { key, cert },
+    );
+    server.unref();
+    const Config = { Host: `${host}:${new URL(url).port}`, CACert: cert, ServiceAccountJWT: token };
+    expect(textOf(await asRoot('PUT /v1/acl/auth-method', { Name: 'k8s', Type: 'kubernetes', Config }))).toContain(
+      'k8s',
+    );
+    const rule = {
+      AuthMethod: 'k8s',
+      BindType: 'service',
+      BindName: '${serviceaccount.name}',
+      Selector: 'serviceaccount.namespace == shop',
+    };
+    expect((await asRoot('PUT /v1/acl/binding-rule', rule)).status).toBe(200);
+    expect(jsonOf<Token>(await login('k8s', token)).ServiceIdentities).toEqual([{ ServiceName: 'cart' }]);
+    expect(textOf(await login('k8s', await signed({ other: 1 })))).toBe('lookup failed: service account jwt not valid');
+    await asRoot('DELETE /v1/acl/auth-method/k8s');
+    server.close();
+  },
+);
 
 describe('a login in the browser', () => {
   const RedirectURI = 'http://localhost:8550/oidc/callback';

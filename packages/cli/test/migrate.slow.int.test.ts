@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { consulArchiveOf, withNetworkArea } from '@tribune/consul-data/testing';
+import { freePort } from '@tribune/testkit';
 import { CliAgent } from './cli-agent';
 
 const vector = (name: string): string => join(__dirname, '../../catalog-api/test/vectors', name);
@@ -142,7 +143,7 @@ test.each([
   expect(stdout).toContain('network areas: 1 would not be imported');
 });
 
-test('check compiles templates, filters, selectors and rules', async () => {
+test('check compiles templates, filters, selectors, rules and auth methods', async () => {
   const id = (digit: number): string => `${String(digit).repeat(8)}-1111-1111-1111-111111111111`;
   const template = (digit: number, Service: string, Regexp = ''): [number, object] => [
     7,
@@ -155,6 +156,8 @@ test('check compiles templates, filters, selectors and rules', async () => {
     [22, { Kind: 'service-resolver', Name: 'web', Subsets: { v1: { Filter: 'Service.Unknown == 1' } } }],
     [19, { ID: id(3), Name: 'broken', Rules: 'key "a" {' }],
     [25, { ID: id(4), AuthMethod: 'sso', Selector: 'a ==', BindType: 'role', BindName: 'a' }],
+    [27, { Name: 'pods', Type: 'kubernetes', Config: { Host: '127.0.0.1:1', CACert: 'none' } }],
+    [27, { Name: 'away', Type: 'jwt', Config: { JWKSURL: `http://127.0.0.1:${await freePort()}` } }],
   ]);
   writeFileSync(snapshot, archive);
   const { code, stdout } = await agent.run('migrate', 'check', `-snapshot=${snapshot}`);
@@ -164,5 +167,7 @@ test('check compiles templates, filters, selectors and rules', async () => {
     'service-resolver web',
     `ACL policy ${id(3)}`,
     `ACL binding rule ${id(4)}`,
+    'ACL auth method pods',
   ]);
+  expect(stdout).toMatch(/Warnings:.*auth method away fails from this machine: error checking JWKSURL/s);
 });

@@ -1,3 +1,4 @@
+import type * as CatalogApiModule from '@tribune/catalog-api';
 import type * as LauncherModule from '@tribune/launcher';
 import { text } from '../../flags/flag';
 import { linesOf } from '../../output/printable';
@@ -44,7 +45,8 @@ export const migrateCheck = command({
     // A secondary gets its CA from the primary, whatever provider it names.
     const isSecondary = config?.agent?.isSecondary || cluster?.primary !== cluster?.datacenter;
     const authority = isSecondary ? undefined : await inspectAuthority(state, config?.agent, flags.user);
-    const inspected: Inspected = { state, cluster, config, authority };
+    const objects = await (require('@tribune/catalog-api') as typeof CatalogApiModule).unusableObjects(state.tables);
+    const inspected: Inspected = { state, cluster, config, authority, objects };
     const blockers = blockersOf(inspected);
     const verdict = blockers.length === 0 ? 'Ready to migrate' : 'Not ready to migrate: resolve the blockers first';
     terminal.print(linesOf([...reportOf(inspected, blockers), verdict]));
@@ -53,14 +55,19 @@ export const migrateCheck = command({
 });
 
 function reportOf(inspected: Inspected, blockers: readonly string[]): readonly string[] {
-  const { state, cluster, authority } = inspected;
+  const { state, cluster, authority, objects } = inspected;
   const { kv, sessions, nodes, services } = state.tables;
   const order = cluster ? datacenterOrder(cluster) : [];
   return [
     `State at index ${state.index}: keys: ${kv.size}, sessions: ${sessions.size}, nodes: ${nodes.size}, service instances: ${services.size}`,
     '',
     ...section('Blockers', blockers),
-    ...section('Warnings', [...warningsOf(inspected), ...(authority?.warnings ?? []), ...habitsIn(state.tables)]),
+    ...section('Warnings', [
+      ...warningsOf(inspected),
+      ...(authority?.warnings ?? []),
+      ...objects.warnings,
+      ...habitsIn(state.tables),
+    ]),
     ...section('Locks', locksOf(state.tables)),
     ...section('Order of datacenters', order.length > 1 ? numbered(order) : []),
     ...section('Steps', cluster ? numbered(stepsFor(cluster)) : []),

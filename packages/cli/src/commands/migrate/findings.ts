@@ -1,4 +1,3 @@
-import type * as CatalogApiModule from '@tribune/catalog-api';
 import type { ConfigInspection } from '@tribune/launcher';
 import { LARGEST_SIZES, PEERING } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
@@ -12,17 +11,18 @@ export interface Inspected {
   readonly config: ConfigInspection | undefined;
   /** The result of the CA's trial, which only a primary datacenter needs. */
   readonly authority: Pick<ConfigInspection, 'problems' | 'warnings'> | undefined;
+  readonly objects: Pick<ConfigInspection, 'problems' | 'warnings'>;
 }
 
 /** Each of these would stop the migration or lose data. */
-export function blockersOf({ state, cluster, config, authority }: Inspected): readonly string[] {
+export function blockersOf({ state, cluster, config, authority, objects }: Inspected): readonly string[] {
   return [
     ...(config?.problems ?? []),
     ...(authority?.problems ?? []),
     ...[...state.unsupported].map(
       ([what, count]) => `${what}: ${count} would not be imported (import_partial = true accepts that)`,
     ),
-    ...(require('@tribune/catalog-api') as typeof CatalogApiModule).unusableObjects(state.tables),
+    ...objects.problems,
     ...oversizedValues(state.tables),
     ...(cluster?.unhealthyServers ?? []).map((name) => `server ${name} is in the Raft configuration, but not alive`),
   ];

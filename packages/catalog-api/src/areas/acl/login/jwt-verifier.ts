@@ -51,8 +51,11 @@ async function signatureVerifier(config: JwtConfig, guard: AddressGuard | undefi
   };
 }
 
+/** The identity provider has failed or cannot be reached, so the configuration may still be right. */
+export class ProviderError extends Error {}
+
 export function fail(setting: string, error: Error): never {
-  throw new Error(`error checking ${setting}: ${error.message}`, { cause: error });
+  throw new ProviderError(`error checking ${setting}: ${error.message}`, { cause: error });
 }
 
 function checkConfig(config: JwtConfig): void {

@@ -31,7 +31,7 @@ export function kubernetesVerifier(config: KubernetesConfig, guard?: AddressGuar
   checkConfig(config);
   const remote = new RemoteJson({ ca: config.CACert }, guard);
   const headers = { Authorization: `Bearer ${config.ServiceAccountJWT}`, 'Content-Type': 'application/json' };
-  const host = config.Host.replace(/\/$/, '');
+  const host = urlOf(config.Host).replace(/\/$/, '');
   return {
     fields: { serviceaccount: struct as never },
     variables: NAMES.map((name) => `serviceaccount.${name}`),
@@ -70,9 +70,15 @@ function accountOf({ status = {} }: TokenReview): Account {
   return { namespace, name, uid: status.user?.uid ?? '' };
 }
 
+/** As in Kubernetes' own clients, a host without a scheme is reached over HTTPS, and cannot have a path. */
+function urlOf(host: string): string {
+  const url = /^[^/]+\/?$/.test(host) ? `https://${host}` : host;
+  if (URL.canParse(url) && /^https?:$/.test(new URL(url).protocol)) return url;
+  throw new Error('Config.Host is not a URL, a host or a host:port pair');
+}
+
 function checkConfig({ Host, CACert, ServiceAccountJWT }: KubernetesConfig): void {
   if (Host === '') throw new Error('Config.Host is required');
-  if (!URL.canParse(Host)) throw new Error('Config.Host is not a URL');
   if (CACert === '') throw new Error('Config.CACert is required');
   try {
     new X509Certificate(CACert);
