@@ -34,3 +34,6 @@ const exact = (bytes: Uint8Array): ArrayBuffer => new Uint8Array(bytes).buffer;
 
 export const numberOf = (element: Element | undefined): number | undefined =>
   element instanceof asn1.Integer ? element.valueBlock.valueDec : undefined;
+
+export const textOf = (element: Element): string | undefined =>
+  element instanceof asn1.BaseStringBlock ? element.getValue() : undefined;

@@ -64,6 +64,8 @@ export function crossSign(
   return signed(parts, createPrivateKey(issuer.privateKey));
 }
 
+export const subjectNameOf = (certificate: string): Der => partsOf(certificate).subject;
+
 /** Hexadecimal pairs with colons; empty when the certificate has none. */
 export const subjectKeyIdOf = (certificate: string): string =>
   [...partsOf(certificate).subjectKeyId].map((byte) => byte.toString(16).padStart(2, '0')).join(':');

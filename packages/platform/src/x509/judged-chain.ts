@@ -1,8 +1,9 @@
 import { X509Certificate } from 'node:crypto';
-import { childrenOf, contentOf, numberOf, tagOf } from './ber';
+import { numberOf } from './ber';
 import { certificatesIn, isIssuer } from './chain';
-import { BASIC_CONSTRAINTS, NAME_CONSTRAINTS, PURPOSES } from './extensions';
+import { BASIC_CONSTRAINTS, PURPOSES } from './extensions';
 import { extensionOf } from './issue';
+import { barredName } from './name-constraints';
 
 /** What a CA's certificate is worth together with all certificates above it. Times are Unix times in milliseconds. */
 export interface JudgedChain {
@@ -19,8 +20,6 @@ export interface JudgedChain {
 }
 
 const ANY_PURPOSE = '2.5.29.37.0';
-/** These are tags of RFC 5280, 4.2.1.10. */
-const [PERMITTED, EXCLUDED, URI] = [0, 1, 6];
 
 /**
  * Judges the first certificate of `chain` as a CA for SPIFFE identities. The first certificate of `root` must be among its issuers, or
@@ -34,7 +33,7 @@ export function judgeChain(chain: string, root: string, trustDomain: string): Ju
     const problem =
       lengths[at]! < 0
         ? `has the path length ${pathLengthOf(member)}, which is exceeded`
-        : problemOf(member, trustDomain);
+        : problemOf(member, path.slice(0, at), trustDomain);
     return problem === undefined ? [] : `${nameOf(member)} ${problem}`;
   });
   const isRooted = bundle[0] !== undefined && isAmong(path, bundle[0]);
@@ -64,21 +63,19 @@ function pathFrom(member: X509Certificate, candidates: readonly X509Certificate[
 const pathLengthOf = (member: X509Certificate): number =>
   numberOf(extensionOf(member.toString(), BASIC_CONSTRAINTS)[1]) ?? Infinity;
 
-function problemOf(member: X509Certificate, trustDomain: string): string | undefined {
+function problemOf(
+  member: X509Certificate,
+  below: readonly X509Certificate[],
+  trustDomain: string,
+): string | undefined {
   if (!member.ca) return 'may not sign certificates';
   const purposes = member.keyUsage ?? [ANY_PURPOSE];
   if (!purposes.includes(ANY_PURPOSE) && !Object.values(PURPOSES).every((id) => purposes.includes(id)))
     return 'needs both extended key usages serverAuth and clientAuth, or none';
-  const covers = (domain: string): boolean => `.${trustDomain}`.endsWith(domain.replace(/^\.?(?=.)/, '.'));
-  const permitted = uriDomainsOf(member, PERMITTED);
-  const isBarred = (permitted.length > 0 && !permitted.some(covers)) || uriDomainsOf(member, EXCLUDED).some(covers);
-  return isBarred ? `has name constraints that must permit the URI domain ${trustDomain}` : undefined;
+  const intermediates = below.filter(({ subject, issuer }) => subject && subject !== issuer).map(String);
+  const barred = barredName(member.toString(), { uriHosts: [trustDomain], intermediates });
+  return barred && `has name constraints that must permit ${barred}`;
 }
-
-const uriDomainsOf = (member: X509Certificate, subtrees: number): readonly string[] =>
-  childrenOf(extensionOf(member.toString(), NAME_CONSTRAINTS).find((one) => tagOf(one) === subtrees))
-    .flatMap((subtree) => childrenOf(subtree).filter((name) => tagOf(name) === URI))
-    .map((name) => Buffer.from(contentOf(name)).toString().toLowerCase());
 
 /** The last time that this process has got a certificate for its CA. */
 export interface Renewal {
