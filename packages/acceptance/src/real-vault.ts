@@ -81,9 +81,9 @@ export class RealVault {
   }
 
   /** Returns the parameters of an AppRole login for an engine. */
-  async appRoleFiles(engine: string): Promise<Members> {
+  async appRoleFiles(engine: string, settings: object = {}): Promise<Members> {
     const role = `auth/approle/role/${engine}`;
-    await this.ask(role, { token_policies: engine });
+    await this.ask(role, { token_policies: engine, ...settings });
     return {
       role_id_file_path: this.file(`${engine}-role`, `${(await this.ask(`${role}/role-id`)).role_id}\n`),
       secret_id_file_path: this.file(`${engine}-secret`, `${(await this.ask(`${role}/secret-id`, {})).secret_id}\n`),

@@ -1,6 +1,6 @@
 import { toWrite, type Grant, type Requirement } from '@tribune/acl';
 import type { Clock, Logger, Random, Security } from '@tribune/platform';
-import type { AuthorityConfiguration } from '@tribune/model';
+import { authorityProblem, vaultSettings, type AuthorityConfiguration } from '@tribune/model';
 import {
   ApiError,
   type AuthorityApi,
@@ -40,6 +40,8 @@ export interface AuthorityCollaborators {
   readonly refusalByRate?: (tenant: Tenant) => string | undefined;
   /** Whether servers of other datacenters are in the WAN pool. */
   readonly isFederated: () => Promise<boolean>;
+  /** Has the leader make a change. Resolves to false if this server is the leader. @default it is */
+  readonly forward?: (given: GivenConfiguration, token: string) => Promise<boolean>;
   /** Writes in the name of this server. False if the condition of the command does not hold. */
   readonly ask: (command: Command, message: string) => Promise<boolean>;
 }
@@ -47,6 +49,7 @@ export interface AuthorityCollaborators {
 export interface AuthorityOptions {
   readonly datacenter: string;
   readonly isSecondary: boolean;
+  readonly signsAgents?: boolean;
   /** For a new datacenter. Undefined: there is no certificate authority. */
   readonly configuration?: AuthorityConfiguration;
 }
@@ -59,12 +62,14 @@ export interface ServerAuthority extends AuthorityApi {
 
 /** A server's part of the certificate authority: every server can issue certificates, because all know the key. */
 export class CertificateAuthority implements ServerAuthority {
+  private readonly isSecondary: boolean;
   private readonly parts: { readonly signer: CertificateSigner; readonly changes: ConfigurationChanges } | undefined;
 
   constructor(
     { configuration: initial, ...options }: AuthorityOptions,
     private readonly collaborators: AuthorityCollaborators,
   ) {
+    this.isSecondary = options.isSecondary;
     this.parts = initial && {
       signer: new CertificateSigner({ ...options, initial }, collaborators),
       changes: new ConfigurationChanges({ ...options, initial }, collaborators),
@@ -102,8 +107,10 @@ export class CertificateAuthority implements ServerAuthority {
 
   async configure(given: GivenConfiguration, token: string): Promise<void> {
     const { changes } = await this.allowed(token, toWrite.operator());
+    const { access, logger, forward } = this.collaborators;
+    // A secret may allow only one login, so the trial must run in the process that goes on to use its token.
+    if (!this.isSecondary && logsIn(given) && (await forward?.(given, token))) return;
     await changes.change(given);
-    const { access, logger } = this.collaborators;
     const accessor = access.isEnabled ? access.grantOf(token)?.accessor : undefined;
     logger.info('certificate authority configured', { provider: given.provider, ...(accessor ? { accessor } : {}) });
   }
@@ -132,3 +139,8 @@ export class CertificateAuthority implements ServerAuthority {
     return this.parts;
   }
 }
+
+const logsIn = (given: GivenConfiguration): boolean =>
+  given.provider === 'vault' &&
+  authorityProblem(given) === undefined &&
+  vaultSettings(given.config).login !== undefined;

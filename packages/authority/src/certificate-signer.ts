@@ -34,7 +34,7 @@ import {
   type StoredName,
 } from '@tribune/tenancy';
 import { IssuingChains, withIntermediates, type IssuingChain } from './issuing-chain';
-import { CLOCK_SKEW_MS, meshCertificate, newSerialNumber } from './mesh-certificate';
+import { CLOCK_SKEW_MS, LOOPBACK_NAMES, meshCertificate, newSerialNumber } from './mesh-certificate';
 import { remoteProvider, type RootNames } from './remote-authority';
 import { requestedIdentity, type RequestedIdentity } from './requested-identity';
 import { coversServerName } from './server-name';
@@ -117,8 +117,8 @@ export class CertificateSigner {
     return this.signIdentity({
       uri: agentIdentity(trustDomainOf(this.chain().root), datacenter, inPartition(tenant(partition).partition, node)),
       publicKey,
-      dnsNames: ['localhost', ...dnsNames],
-      ipAddresses: ['127.0.0.1', '::1', ...ipAddresses],
+      dnsNames: [...LOOPBACK_NAMES.dnsNames, ...dnsNames],
+      ipAddresses: [...LOOPBACK_NAMES.ipAddresses, ...ipAddresses],
     });
   }
 

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { quoteGo } from '@tribune/http-api';
-import { messageOf, sleep, type Clock, type Random } from '@tribune/platform';
+import { certificatesIn, messageOf, sleep, type Clock, type Random } from '@tribune/platform';
 import {
   AUTHORITY_CONFIGURATION,
   AUTHORITY_PROVIDERS,
@@ -8,8 +8,10 @@ import {
   authoritySettings,
   awsAuthoritySettings,
   CERTIFICATE_ROOT,
+  PEERING,
   SIGNING_AUTHORITY,
   type AuthorityConfiguration,
+  type CertificateRoot,
   vaultSettings,
 } from '@tribune/model';
 import { ApiError, type GivenConfiguration, type ShownConfiguration } from '@tribune/protocol';
@@ -17,6 +19,7 @@ import type { Command, View } from '@tribune/state-store';
 import { NO_SECONDARIES } from './certificate-signer';
 import { hideSecrets, restoreSecrets } from './hidden-secrets';
 import { judgedBy, rootOfAuthority, storedRoots } from './issuing-chain';
+import { LOOPBACK_NAMES } from './mesh-certificate';
 import { signingAuthority } from './signing-authority';
 import { storedConfiguration } from './stored-configuration';
 import { tryAuthority } from './trial';
@@ -40,7 +43,12 @@ const NOT_IN_USE =
 /** Reads and changes the configuration of the certificate authority. The leader does what it demands. */
 export class ConfigurationChanges {
   constructor(
-    private readonly options: { readonly initial: AuthorityConfiguration; readonly isSecondary: boolean },
+    private readonly options: {
+      readonly initial: AuthorityConfiguration;
+      readonly datacenter: string;
+      readonly isSecondary: boolean;
+      readonly signsAgents?: boolean;
+    },
     private readonly collaborators: ConfigurationCollaborators,
   ) {}
 
@@ -72,12 +80,29 @@ export class ConfigurationChanges {
     try {
       const root = await tryAuthority(given, active?.clusterId, { clock, random, initial: this.options.initial });
       if (!root || root.certificate.trim() === active?.certificate.trim()) return false;
+      this.checkAgentNames(root);
       // The other datacenters may have CAs of their own, so an operator who accepts disruptions can insist.
       if (judgedBy(root, root.certificate).pathLength < 1 && !given.forceWithoutCrossSigning && (await isFederated()))
         throw new Error(`${NO_SECONDARIES}, or set ForceWithoutCrossSigning if there are none`);
       return true;
     } catch (error) {
       throw refused(`error configuring provider: ${messageOf(error)}`);
+    }
+  }
+
+  /** The certificates of client agents, and those that servers show to their peers, have more names than a service's. */
+  private checkAgentNames({ certificate, clusterId }: CertificateRoot): void {
+    const { datacenter, signsAgents } = this.options;
+    const hasPeers = this.collaborators.view.tables.entries.ofKind(PEERING).length > 0;
+    if (!signsAgents && !hasPeers) return;
+    const { barredName } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+    const dnsNames = [
+      ...LOOPBACK_NAMES.dnsNames,
+      ...(hasPeers ? [`server.${datacenter}.peering.${clusterId}.consul`] : []),
+    ];
+    for (const member of certificatesIn(certificate)) {
+      const barred = barredName(member, { ...LOOPBACK_NAMES, dnsNames });
+      if (barred) throw new Error(`the CA's name constraints must permit ${barred}, which agents' certificates have`);
     }
   }
 
@@ -115,7 +140,7 @@ export class ConfigurationChanges {
     const needsKey = hasNewRoot || this.keyOf(given) !== this.keyOf(present);
     if (needsKey && !this.options.isSecondary && !before.canCrossSign && !forceWithoutCrossSigning)
       throw refused(NO_CROSS_SIGNING);
-    // The trial has run on this server. A new intermediate proves that the leader can use the provider, too.
+    // The trial may have run on a follower. A new intermediate proves that the leader can use the provider, too.
     const isRemote = provider !== 'consul' && !this.options.isSecondary;
     return {
       ...{ provider, config, forceWithoutCrossSigning },

@@ -5,6 +5,7 @@
 export { CertificateAuthority, type ServerAuthority } from './certificate-authority';
 export { issuingChain, judgedBy, rootOfAuthority, storedRoots } from './issuing-chain';
 export { initialConfiguration, type CertificateAuthorityOptions } from './options';
+export { SkippedLogin } from './remote-authority';
 export { rootId } from './root-id';
 export { isServerName } from './server-name';
 export { signingAuthority } from './signing-authority';

@@ -4,6 +4,9 @@ import type { CertificateContent } from '@tribune/platform/x509';
 /** Certificates begin in the past, because clocks differ. */
 export const CLOCK_SKEW_MS = 60_000;
 
+/** The certificate of every agent has these names. */
+export const LOOPBACK_NAMES = { dnsNames: ['localhost'], ipAddresses: ['127.0.0.1', '::1'] } as const;
+
 export interface MeshIdentity {
   /** SPIFFE. */
   readonly uri: string;

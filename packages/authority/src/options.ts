@@ -8,6 +8,8 @@ export interface CertificateAuthorityOptions {
   readonly provider?: AuthorityProvider;
   /** With the names of the HTTP API, such as `LeafCertTTL`. @default Consul's */
   readonly config?: AuthorityConfiguration['config'];
+  /** Client agents get their certificates from this CA. @default false */
+  readonly signsAgents?: boolean;
 }
 
 /** What Consul's agents have without any configuration. */

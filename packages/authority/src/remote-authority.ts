@@ -27,12 +27,17 @@ export interface RemoteRoot {
 export interface RemoteAccess {
   /** A root is created if there is none. */
   readonly mayCreate: boolean;
+  /** This process is no server, so it must not use up a secret that a server will need. */
+  readonly sparesSecrets?: boolean | undefined;
   /** What the server's own files configure. Unlike the stored configuration, no token can change it. */
   readonly initial?: Pick<AuthorityConfiguration, 'provider' | 'config'> | undefined;
 }
 
 /** The program can be used, but has no root, and none was to be created. */
 export class MissingRoot extends Error {}
+
+/** The root was read, but a signature would have needed a secret that was to be spared. */
+export class SkippedLogin extends Error {}
 
 /** Another program that keeps the key of the root. */
 export interface RemoteProvider {

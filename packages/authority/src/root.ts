@@ -50,7 +50,7 @@ export async function createAuthority(
     verifiedRoot({ clusterId, ...own }, ports.clock.wallMs());
     return { authority: { clusterId, ...own, generation }, root: rootOf({ clusterId, ...own }) };
   }
-  const root = await remote.open(config, names, { initial: ports.initial, mayCreate: ports.mayCreate ?? true });
+  const root = await remote.open(config, names, { ...ports, mayCreate: ports.mayCreate ?? true });
   const own = await intermediateOf(root, config, names, ports);
   return {
     authority: { clusterId, ...own, provider: remote.name, generation },

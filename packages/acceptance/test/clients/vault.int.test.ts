@@ -79,6 +79,26 @@ describeClient('Vault as certificate authority', ['vault', 'micromamba'], () => 
       expect(await migrateCheck(server)).toContain('Ready to migrate');
     });
 
+    test('a secret ID for one use survives migrate check, and is enough for set-config at any agent', async () => {
+      try {
+        for (const agent of [...cluster.servers, client]) {
+          await configure(agent, fromFiles);
+          await vault.appRoleFiles('first', { secret_id_num_uses: 1 });
+          expect(await migrateCheck(server)).toMatch(/could use up the AppRole's secret ID[^]*Ready to migrate/);
+          await configure(agent, { ...fromFiles, LeafCertTTL: '70h' });
+          await validLeaf(agent, firstRoot);
+        }
+      } finally {
+        await vault.appRoleFiles('first', { secret_id_num_uses: 0 });
+      }
+    });
+
+    test('a server logs in again when its token was revoked', async () => {
+      await configure(server, { ...fromFiles, LeafCertTTL: '69h' });
+      await vault.ask('sys/leases/revoke-prefix/auth/approle/login', { sync: true });
+      await configure(server, fromFiles);
+    });
+
     test('migrate check on a server is blocked by a token that may not sign', async () => {
       await vault.root('revoked');
       await configure(client, await vault.configOf('revoked'));
@@ -128,6 +148,7 @@ describeClient('Vault as certificate authority', ['vault', 'micromamba'], () => 
       ['sign-intermediate.*403', {}, async () => ({ Token: (await vault.configOf('default')).Token })],
       ['path length 0.*at least 1', { max_path_length: 0 }, () => ({})],
       ['must permit the URI domain', { permitted_uri_domains: 'example.com' }, () => ({})],
+      ['must permit the URI domain', { permitted_uri_domains: 'consul' }, () => ({})],
       ['must permit the URI domain', { excluded_uri_domains: '.consul' }, () => ({})],
       ['"aws" is not supported', {}, () => ({ Token: '', AuthMethod: { Type: 'aws' } })],
       [

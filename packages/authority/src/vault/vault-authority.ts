@@ -9,28 +9,40 @@ import {
 } from '@tribune/model';
 import {
   MissingRoot,
+  SkippedLogin,
   type RemoteAccess,
   type RemoteProvider,
   type RemoteRoot,
   type RootNames,
 } from '../remote-authority';
 import { VaultClient } from './vault-client';
+import { loginRequest, spendsSecret } from './vault-login';
 
 type Config = AuthorityConfiguration['config'];
 
 type Names = Omit<RootNames, 'clusterId'>;
 
 /** Logs in, and reads the default issuer of the secrets engine. */
-async function open(config: Config, names: Names, { mayCreate, initial }: RemoteAccess): Promise<RemoteRoot> {
-  const { rootPath } = vaultSettings(config);
+async function open(
+  config: Config,
+  names: Names,
+  { mayCreate, initial, sparesSecrets }: RemoteAccess,
+): Promise<RemoteRoot> {
+  const { rootPath, login } = vaultSettings(config);
   const ownFiles = initial?.provider === 'vault' ? [...loginFilesOf(vaultSettings(initial.config).login).values()] : [];
-  const vault = await VaultClient.connect(vaultSettings(config), ownFiles);
+  const credentials = login && (await loginRequest(login, ownFiles));
+  const skipsLogin = sparesSecrets && credentials && spendsSecret(credentials);
+  const vault = await VaultClient.connect(vaultSettings(config), skipsLogin ? undefined : credentials);
   const found = await rootChain(vault, rootPath);
   if (!found && !mayCreate) throw new MissingRoot(`Vault has no CA at ${rootPath}`);
   const chain = found ?? (await createRoot(vault, { rootPath, settings: authoritySettings(config), names }));
   return {
     certificate: chain.join(''),
     async sign({ csr, ttlMs, pathLength, ...own }) {
+      if (skipsLogin)
+        throw new SkippedLogin(
+          `a login could use up the AppRole's secret ID. Make sure that it allows another login, and that its role may update ${rootPath}/root/sign-intermediate`,
+        );
       // Vault derives every other path length from its issuer's.
       const limit = pathLength === 0 ? { max_path_length: 0 } : {};
       const request = { ...contentOf(own), csr, ttl: seconds(ttlMs), ...limit };
@@ -44,7 +56,7 @@ export const vaultProvider: RemoteProvider = { name: 'vault', title: 'Vault', op
 /** Keeps the token valid, if it is one that can be renewed. Returns for how many seconds; 0: without end, or there is none to keep. */
 export async function renewVaultToken(config: Config): Promise<number> {
   const settings = vaultSettings(config);
-  return settings.login ? 0 : (await VaultClient.connect(settings)).renewToken();
+  return settings.login ? VaultClient.renewSession(settings) : (await VaultClient.connect(settings)).renewToken();
 }
 
 /** From the certificate of the secrets engine to the root; most have only that one. Undefined: it has none yet. */

@@ -1,9 +1,10 @@
 import { readFile } from 'node:fs/promises';
-import { fileErrorText, sleep, systemClock } from '@tribune/platform';
+import { isDeepStrictEqual } from 'node:util';
+import { BoundedMap, fileErrorText, messageOf, sleep, systemClock } from '@tribune/platform';
 import { RemoteError, RemoteJson, type RemoteRequest } from '@tribune/platform/remote-json';
 import type { VaultSettings } from '@tribune/model';
 import { authoritiesIn } from './vault-files';
-import { loginRequest } from './vault-login';
+import type { LoginRequest } from './vault-login';
 
 type Members = Readonly<Record<string, unknown>>;
 
@@ -14,26 +15,55 @@ const PASSING: readonly number[] = [412, 429, 502, 503];
 /** Before each further attempt. Milliseconds. */
 const PAUSES_MS: readonly number[] = [100, 400, 1000];
 
+interface Session {
+  /** The request that has logged in. Its files can change while the settings stay the same. */
+  readonly request: LoginRequest;
+  readonly token: string;
+  isRenewable: boolean;
+}
+
+/** A secret may allow only one login, so a process keeps the tokens of its last ones. */
+const sessions = new BoundedMap<string, Session>({ sizeMax: 16 });
+
+/** A token is reused only for the same server and the same credentials. */
+const keyOf = ({ address, namespace, tls, serverName, skipsVerification, login }: VaultSettings): string =>
+  JSON.stringify([address, namespace, tls, serverName, skipsVerification, login]);
+
+const isDenial = (thrown: unknown): boolean => thrown instanceof RemoteError && thrown.status === 403;
+
 /** The HTTP API of a HashiCorp Vault or an OpenBao, with a token. */
 export class VaultClient {
   private constructor(
     private readonly settings: VaultSettings,
     private readonly remote: RemoteJson,
-    private readonly token: string,
+    private token: string,
+    /** It is sent once if Vault denies the token of an earlier login. */
+    private nextLogin?: LoginRequest,
   ) {}
 
-  /** Rejects if the token is not valid. `ownFiles` are the credentials that the server's own configuration names. */
-  static async connect(settings: VaultSettings, ownFiles: readonly string[] = []): Promise<VaultClient> {
+  /** Rejects if the token is not valid. Without a token and a login, the client can read only what is public. */
+  static async connect(settings: VaultSettings, login?: LoginRequest): Promise<VaultClient> {
     const remote = new RemoteJson(await tlsOptions(settings));
-    const { login, token } = settings;
-    if (!login) {
-      const client = new VaultClient(settings, remote, token);
-      await client.read('auth/token/lookup-self');
-      return client;
+    const session = sessions.use(keyOf(settings));
+    if (session && isDeepStrictEqual(session.request, login))
+      return new VaultClient(settings, remote, session.token, login);
+    const client = new VaultClient(settings, remote, settings.token);
+    if (login) await client.logIn(login);
+    else if (settings.token !== '') await client.read('auth/token/lookup-self');
+    return client;
+  }
+
+  /** Renews the token of an earlier login like `renewToken`. It never logs in, and returns 0 without such a token. */
+  static async renewSession(settings: VaultSettings): Promise<number> {
+    const session = sessions.use(keyOf(settings));
+    if (!session?.isRenewable) return 0;
+    try {
+      return await new VaultClient(settings, new RemoteJson(await tlsOptions(settings)), session.token).renewToken();
+    } catch (thrown) {
+      if (!isDenial(thrown)) throw thrown;
+      session.isRenewable = false;
+      return 0;
     }
-    const { path, body } = await loginRequest(login, ownFiles);
-    const { auth } = await new VaultClient(settings, remote, '').ask(path, body);
-    return new VaultClient(settings, remote, String((auth as Members | null)?.['client_token'] ?? ''));
   }
 
   /** Undefined if there is nothing at this path. */
@@ -59,7 +89,28 @@ export class VaultClient {
     return Number((auth as Members | null)?.['lease_duration'] ?? 0);
   }
 
+  private async logIn(request: LoginRequest): Promise<void> {
+    const { auth } = await new VaultClient(this.settings, this.remote, '').send(request.path, request.body);
+    const { client_token: token = '', renewable } = (auth ?? {}) as { client_token?: string; renewable?: boolean };
+    this.token = token;
+    sessions.set(keyOf(this.settings), { request, token, isRenewable: renewable === true });
+  }
+
   private async ask(path: string, body?: object): Promise<Members> {
+    try {
+      return await this.send(path, body);
+    } catch (denial) {
+      const login = this.nextLogin;
+      if (!login || !isDenial(denial)) throw denial;
+      this.nextLogin = undefined;
+      await this.logIn(login).catch((error: unknown) => {
+        throw new RemoteError(403, `${messageOf(denial).trim()}; a new login has failed: ${messageOf(error)}`);
+      });
+      return this.send(path, body);
+    }
+  }
+
+  private async send(path: string, body?: object): Promise<Members> {
     const { address, namespace, rootNamespace } = this.settings;
     // Auth methods and tokens can be in another namespace than the secrets engine.
     const within = path.startsWith('auth/') ? namespace : rootNamespace;

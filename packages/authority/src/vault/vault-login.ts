@@ -9,11 +9,16 @@ const SERVICE_ACCOUNT_TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/tok
 const WITH_USER: readonly string[] = ['ldap', 'okta', 'radius', 'userpass'];
 const WITH_PARAMETERS: readonly string[] = ['cert', 'github', 'jwt', 'kerberos'];
 
+export interface LoginRequest {
+  readonly path: string;
+  readonly body: object;
+}
+
+/** An AppRole's secret ID can have a limited number of uses, which its holder cannot look up. */
+export const spendsSecret = ({ body }: LoginRequest): boolean => 'secret_id' in body && Boolean(body.secret_id);
+
 /** Returns the request that logs in. `ownFiles` are the credentials that the server's own configuration names. */
-export async function loginRequest(
-  login: VaultLogin,
-  ownFiles: readonly string[],
-): Promise<{ path: string; body: object }> {
+export async function loginRequest(login: VaultLogin, ownFiles: readonly string[]): Promise<LoginRequest> {
   const { type, mountPath, params } = login;
   const path = `auth/${mountPath}/login`;
   if (type === 'approle') return { path, body: await appRoleIds(login, ownFiles) };

@@ -47,7 +47,7 @@ export function readCertificateAuthority(given: DecodedAgent, report: Report): A
   const authority = authorityIn(given);
   const problem = problemOf(authority);
   if (problem !== undefined) report(...problem);
-  return authority;
+  return isNeeded ? { ...authority, signsAgents: true } : authority;
 }
 
 /** Nobody has asked for the mesh, so that an authority that cannot work is no reason to refuse the configuration. */

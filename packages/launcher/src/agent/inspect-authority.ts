@@ -1,4 +1,4 @@
-import { initialConfiguration, storedConfiguration, storedRoots, tryAuthority } from '@tribune/authority';
+import { initialConfiguration, SkippedLogin, storedConfiguration, storedRoots, tryAuthority } from '@tribune/authority';
 import { loginFilesOf, vaultSettings, type AuthorityConfiguration } from '@tribune/model';
 import { messageOf, systemClock, systemRandom } from '@tribune/platform';
 import type { View } from '@tribune/state-store';
@@ -21,19 +21,23 @@ export async function inspectAuthority(
   if (isRemote && agent?.isServer === false)
     return { ...NONE, warnings: [`${name} was not tried: run this command on a server, too`] };
   const clusterId = storedRoots(view).find(({ isActive }) => isActive)?.clusterId;
+  const skipped: string[] = [];
   try {
     await tryAuthority(configuration, clusterId, {
       clock: systemClock,
       random: systemRandom,
       initial,
       mayCreate: false,
+      sparesSecrets: true,
     });
   } catch (error) {
     const hint = isRemote && !agent ? " (run this command on a server, with that server's configuration files)" : '';
-    return { ...NONE, problems: [`${name} would issue no certificates: ${messageOf(error)}${hint}`] };
+    if (error instanceof SkippedLogin) skipped.push(`${name} has signed no trial certificate: ${error.message}`);
+    else return { ...NONE, problems: [`${name} would issue no certificates: ${messageOf(error)}${hint}`] };
   }
   const files = used('read', name, ...filesOf(configuration));
-  return files.length === 0 ? NONE : findingsOf(files, user, rightsOf(user));
+  const { problems, warnings } = files.length === 0 ? NONE : findingsOf(files, user, rightsOf(user));
+  return { problems, warnings: [...skipped, ...warnings] };
 }
 
 function filesOf({ provider, config }: AuthorityConfiguration): readonly string[] {

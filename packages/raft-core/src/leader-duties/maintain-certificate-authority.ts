@@ -148,6 +148,8 @@ export class MaintainCertificateAuthority extends RetriedDuty {
     const clusterId = present?.clusterId || (this.knownCluster ?? this.options.clusterId ?? random.uuid());
     const ports = { random, clock, initial: this.options.configuration };
     const next = await creation().createAuthority(configuration, clusterId, ports);
+    // A login may have brought a new token, whose renewals begin with the next round.
+    if (!isOver()) this.vaultToken.stop();
     const reason = await this.announce(next, configuration.isCrossSigned ? present : undefined, isOver);
     if (reason !== undefined || isOver()) return reason;
     this.renewal = { certificate: next.authority.certificate, atMs: clock.wallMs() };

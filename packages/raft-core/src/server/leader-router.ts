@@ -54,6 +54,11 @@ export class LeaderRouter {
     return this.leads;
   }
 
+  /** The address to which the last request was routed, unless this server leads. */
+  get routedAddress(): string | undefined {
+    return this.link?.address;
+  }
+
   /** While leadership is being transferred, commands are refused here and accepted by the next leader. */
   get isTransferring(): boolean {
     return this.activeTransfers > 0;

@@ -156,6 +156,7 @@ class Server implements RaftServer {
     this.authority = serverAuthority(options, {
       ...{ collaborators, view: this.view, access: this.requestAccess },
       state: () => this.state,
+      core: () => this.core,
       whenCurrent: (token) => this.whenCurrent(token),
       isFederated: async () => (await this.countDatacenters()) > 1,
       refusalByRate: (tenant) =>

@@ -25,7 +25,10 @@ export const x509Of = ({ applications }: Cluster): typeof X509 =>
 /** Creates a CA of the company that has six years behind it and four ahead. An intermediate comes with its chain. */
 export async function companyAuthority(
   cluster: Cluster,
-  { issuer, pathLength }: { readonly issuer?: X509.Issuer; readonly pathLength?: number } = {},
+  {
+    issuer,
+    ...limits
+  }: { readonly issuer?: X509.Issuer } & Pick<X509.CertificateContent, 'pathLength' | 'permittedDomains'> = {},
 ): Promise<X509.Issuer> {
   const { issue, newPrivateKey, selfSign } = x509Of(cluster);
   const { wallMs, timeline } = cluster;
@@ -36,7 +39,7 @@ export async function companyAuthority(
     commonName: timeline.random.uuid(),
     serialNumber: '01',
     isAuthority: true,
-    pathLength,
+    ...limits,
   };
   if (!issuer) return { privateKey, certificate: await selfSign(content, privateKey) };
   return { privateKey, certificate: (await issue(content, privateKey, issuer)) + issuer.certificate };
@@ -54,6 +57,8 @@ interface SigningRequest {
 export class MockVault {
   /** After so many, its engine fails, while the token can still be renewed. */
   signaturesLeft = Infinity;
+  /** Its AppRole's secret ID allows this many. */
+  loginsLeft = 1;
   private renewedMs: number;
 
   constructor(
@@ -75,6 +80,8 @@ export class MockVault {
   }
 
   private async responseTo(path: string, body: string): Promise<object | undefined> {
+    if (path.endsWith('/login'))
+      return this.loginsLeft-- > 0 ? { auth: { client_token: 'own', renewable: true } } : undefined;
     if (path.endsWith('/lookup-self')) return { data: { renewable: true } };
     if (path.endsWith('/renew-self')) {
       if (this.hasValidToken) this.renewedMs = this.cluster.timeline.nowMs;

@@ -19,4 +19,5 @@ test.each([
   'repeatedReads',
   'reusedNamespace',
   'removedInstances',
+  'vaultLogin',
 ] as const)('the drill %s passes', (name) => runDrill(name, { seed: 1 }));

@@ -32,7 +32,7 @@ import { removedInstances } from './removals';
 import { repeatedReads } from './repeated-reads';
 import { invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog } from './restarts';
 import { reusedNamespace } from './reused-namespace';
-import { providerChanges, vaultToken } from './vault';
+import { providerChanges, vaultLogin, vaultToken } from './vault';
 import { canaryWaits, fullReplica } from './waits';
 
 /** The manual refers to the drills by these names. */
@@ -42,7 +42,7 @@ const DRILLS = {
   ...{ certificateRenewal, certificateExpiry, certificateAlerts, tokenFiles },
   ...{ enablingAcls, changingAddresses, compromisedClient, compromisedServer },
   ...{ taggedAddress, dualStack, onlyIpv6, loneServer, oldGossip },
-  ...{ leaderDuties, autopilot, newRelease, forgottenNode, protectedLease, vaultToken },
+  ...{ leaderDuties, autopilot, newRelease, forgottenNode, protectedLease, vaultToken, vaultLogin },
   ...{ refusals, localRegistry, dnsNames, openNames, absences, deferredRecords },
   ...{ authorizations, bootstrapEntries, checkResults, fullNamespace, canaryWaits, fullReplica },
   ...{ idleTime, cutOffAgent, tokenlessAgent, reusedNamespace, repeatedReads },

@@ -21,6 +21,29 @@ export const vaultToken: Drill = {
   },
 };
 
+/** One login is enough for changes at every agent, even after a refused root, and the leader keeps its token valid. */
+export const vaultLogin: Drill = {
+  cluster: { clientAgents: 1, hasTls: true },
+  async run(cluster) {
+    const vault = new MockVault(cluster, await companyAuthority(cluster, { permittedDomains: ['example'] }));
+    const AuthMethod = { Type: 'approle', Params: { role_id: 'servers', secret_id: 'for-one-use' } };
+    const withTtl = (LeafCertTTL: string) => ({
+      ...VAULT,
+      Config: { ...VAULT.Config, Token: '', AuthMethod, LeafCertTTL },
+    });
+    const refusal = await cluster.ask(cluster.clientAgents[0]!, 'PUT /connect/ca/configuration', withTtl('72h'));
+    match(refusal.text, /must permit the DNS name localhost/);
+    vault.issuer = await companyAuthority(cluster, { permittedDomains: ['localhost'] });
+    for (const [at, agent] of [...cluster.servers, ...cluster.clientAgents].entries()) {
+      await cluster.json(agent, 'PUT /connect/ca/configuration', withTtl(`${60 + at}h`));
+      ok((await cluster.ask(agent, 'GET /connect/ca/configuration')).text.includes(`"${60 + at}h"`));
+    }
+    await cluster.timeline.sleep(2_000 * VAULT_TOKEN_SECONDS);
+    ok(vault.hasValidToken, 'the Vault token has expired');
+    strictEqual(vault.loginsLeft, 0);
+  },
+};
+
 /**
  * After each change of the CA's provider, a new certificate is also valid for proxies that know only the previous root.
  * A change that fails after its trial is undone.
