@@ -50,6 +50,8 @@ function cutAfter(key: StoredName, from: number, separator: string): StoredName 
 /** The newest write or deletion below the prefix; the index of the store if there is none. A reaped one may have been there. */
 function prefixIndex(tables: ReadTables, prefix: StoredName, newest: number): number {
   if (prefix === '' || spansNamespaces(prefix)) return storeIndex(tables);
+  // Deleting a tree above an empty prefix changes none of its keys. A cached response notices that by the indexes that it has read.
+  if (newest === 0) tables.indexes.get('tombstones');
   const known = Math.max(newest, tables.tombstones.maxIndexWithPrefix(prefix), seenIndex(tables));
   return known > 0 ? Math.max(known, tables.indexes.get(REAPED_INDEX)) : storeIndex(tables);
 }

@@ -63,6 +63,17 @@ test('a cached response reports the index that a new evaluation would, and keeps
   expect(missing.reportedIndex).toBeGreaterThan(index);
 });
 
+test('an empty prefix reports the deletion of a tree above it', async () => {
+  const { state, cache } = scene();
+  const remove = (key: string) => state.apply({ type: 'kv', operation: { verb: 'delete-tree', key } });
+  const evaluate = (tables) => ({ ...kvList(tables, 'a/b/'), content: { kind: 'json', value: [] } });
+  for (const key of ['a/b/c', 'a/d']) put(state, key, 'one');
+  remove('a/b/');
+  await cache.obtain({ ...question('list'), evaluate }, true);
+  remove('a/');
+  expect(cache.get('list')!.reportedIndex).toBe(state.view.revision);
+});
+
 test('a query whose index does not depend on other rows is not evaluated again when they change', async () => {
   const { state, cache, evaluated } = scene();
   put(state, 'a', 'one');
