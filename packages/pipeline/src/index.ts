@@ -7,7 +7,7 @@ export { chain } from './chain';
 export type { Guards, Wait } from './guards';
 export { keyOf } from './key';
 export type { Demand, Operation, Reader } from './operation';
-export { answeredHere, Forward, TO_SERVER, Waiting, type Outcome, type Settled } from './outcome';
+export { answeredHere, Forward, LEFT_TO_SERVERS, TO_SERVER, Waiting, type Outcome, type Settled } from './outcome';
 export { readOwnRows } from './own-read';
 export { createPipeline, type Pipeline } from './pipeline';
 export {

@@ -29,8 +29,8 @@ export interface Operation<Response = unknown> {
   readonly shared: KnownReach['shared'];
   /** Only servers have the data, even where a client agent has a copy of the state. */
   readonly needsServers: boolean;
-  /** How a client agent can serve the request itself: from its replica, as a proposal to the leader, or not at all. */
-  readonly atAgent: 'replica' | 'proposal' | undefined;
+  /** How a client agent can serve the request itself: from its replica, from there only without ACLs, as a proposal to the leader, or not at all. */
+  readonly atAgent: 'replica' | 'withoutAcls' | 'proposal' | undefined;
   /** The response to a request that the interface has found invalid. */
   readonly rejection: Response | undefined;
   /** Turns {@link hasTenants} on, before the handler has parsed anything. @default the operation stays as it is */

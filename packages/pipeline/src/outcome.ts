@@ -20,6 +20,9 @@ export class Forward {
 
 export const TO_SERVER = new Forward('server');
 
+/** A handler on a client agent throws this if it has changed nothing, and a server must answer. */
+export const LEFT_TO_SERVERS = new Error('only a server can answer this call');
+
 /**
  * A blocking query that waits for a change. It is not a promise, because one write can wake thousands of them, and a chain of
  * promises would be a large part of the cost of each.
@@ -31,12 +34,10 @@ export class Waiting<Response> {
   ) {}
 }
 
-/** Returns the response to an operation that is never forwarded and never blocks. */
+/** Returns the response to an operation that never blocks. Throws {@link LEFT_TO_SERVERS} if a client agent lacks its rows. */
 export async function answeredHere<Response>(outcome: Outcome<Response>): Promise<Response> {
   const settled = await outcome;
-  assert(
-    !(settled instanceof Forward || settled instanceof Waiting),
-    'the operation is answered at once by this agent',
-  );
+  if (settled instanceof Forward) throw LEFT_TO_SERVERS;
+  assert(!(settled instanceof Waiting), 'the operation is answered at once');
   return settled;
 }

@@ -24,7 +24,7 @@ interface QueryScope {
    * uses its own configuration only during an outage. If not, it responds itself, after a brief fence.
    */
   readonly needsServerSettings?: ((tables: ReadTables) => boolean) | undefined;
-  /** The query does not take a subscription in a replica that is half full, which leaves the room to others. */
+  /** The query is a watch that takes no subscription in a replica that is half full, which leaves the room to others. */
   readonly yieldsRoom?: boolean | undefined;
 }
 

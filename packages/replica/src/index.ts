@@ -11,6 +11,7 @@ export { leafMetrics } from './leaf-certificates/leaf-metrics';
 export { LeafCertificates } from './leaf-certificates/leaf-certificates';
 export type { Leaf, LeafOwner } from './leaf-certificates/leaf';
 export type { Recording } from './stored/recordings';
+export { isDiscoveryTopic } from './stored/stored-rows';
 export type { Question } from './stored/question';
 export type { Recalled } from './stored/recall';
 export type { Forwarded, StoredAnswers } from './stored/stored-answers';

@@ -79,7 +79,8 @@ function typesOf(service) {
 function codeOfType({ Enum, Type, encoder, decoder, converter }, type, nameOf) {
   if (type instanceof Enum) return `({ values: ${JSON.stringify(type.valuesById)} })`;
   // Defaults are sent, as `sendingDefaults` in the replaced module explains.
-  for (const field of type.fieldsArray) Object.defineProperty(field, 'hasPresence', { value: !field.repeated && !field.map });
+  for (const field of type.fieldsArray)
+    Object.defineProperty(field, 'hasPresence', { value: !field.repeated && !field.map });
   const functions = {
     ctor: Type.generateConstructor(type),
     encode: encoder(type),

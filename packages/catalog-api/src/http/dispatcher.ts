@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { isRepeatable, passedBy } from '@tribune/pipeline/forwarding';
-import { Forward, Waiting, type Pipeline, type ReadDeadlines } from '@tribune/pipeline';
+import { Forward, LEFT_TO_SERVERS, TO_SERVER, Waiting, type Pipeline, type ReadDeadlines } from '@tribune/pipeline';
 import { systemClock, type Logger } from '@tribune/platform';
 import { percentDecode, Query } from '@tribune/platform/http';
 import { forwardedKeyLimits, readMessage, type KeyLimits, type ReadMessage, type Sender } from '@tribune/protocol';
@@ -244,6 +244,7 @@ export class Dispatcher {
     else {
       const { account } = call.caller;
       account?.spendResponseBytes(encodedLength(outcome));
+      this.collaborators.forwarder.keepOwn(call, outcome);
       this.responses.answer(exchange, outcome, account);
     }
   }
@@ -291,6 +292,7 @@ export class Dispatcher {
 
   private refuse(exchange: Exchange, call: Call, error: unknown): void {
     if (call.isOverdue) return;
+    if (error === LEFT_TO_SERVERS) return this.resume(exchange, call, TO_SERVER);
     this.collaborators.deadlines.end(call.response);
     this.responses.guarded(exchange.request, exchange.response, () =>
       this.responses.answer(exchange, errorReply(error, call, this.collaborators.logger)),

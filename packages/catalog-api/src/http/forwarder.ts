@@ -9,7 +9,8 @@ import { configuredHeaders } from './agent-headers';
 import type { Call } from './call';
 import { meshDefaultHeaders } from './mesh-default';
 import type { CatalogApiOptions } from './options';
-import { StoredCopy } from './stored-copy';
+import type { Reply } from './reply';
+import { lacksStoredRows, StoredCopy } from './stored-copy';
 
 export interface ForwarderCollaborators {
   /** Connections to the servers of this datacenter, unless this is one. */
@@ -45,6 +46,13 @@ export class Forwarder {
     const allowed = copy?.untilDecided() ?? (isCachedByConsul(call) ? undefined : budget?.take());
     if (!allowed) return this.send(call, destination, listener, copy);
     allowed.then(() => call.isOver || this.send(call, destination, listener, copy)).catch(listener.failed);
+  }
+
+  /** Stores a response of this agent like a server's, if no stored rows could repeat it. */
+  keepOwn(call: Call, reply: Reply): void {
+    const { stored } = this.collaborators;
+    if (!stored || stored.hasAcls || stored.outage.isSuspected || !lacksStoredRows(call)) return;
+    StoredCopy.of(stored, call)?.keepOwn(reply);
   }
 
   private send(

@@ -34,7 +34,7 @@ export class MeshDefault {
   constructor(
     settings: Settings,
     private readonly access: { readonly defaultPolicy: DefaultIntention },
-    private readonly view: Pick<View, 'serverIntentionPolicy'>,
+    private readonly view: Pick<View, 'serverIntentionPolicy' | 'isPartial'>,
   ) {
     this.own = ownDefault(settings, access.defaultPolicy);
   }
@@ -42,6 +42,11 @@ export class MeshDefault {
   /** Undefined on a server, and while no server has announced one. */
   get announced(): View['serverIntentionPolicy'] {
     return this.view.serverIntentionPolicy;
+  }
+
+  /** This is a client agent whose server has not announced its default, which can be stricter. */
+  get isUnknown(): boolean {
+    return this.view.isPartial === true && this.announced === undefined;
   }
 
   for(call: Call): AskedDefault {

@@ -1,11 +1,12 @@
-import type { KeptAnswer, OutageCopy } from '@tribune/pipeline/forwarding';
-import { parseGoDuration } from '@tribune/http-api';
+import { COPIED_BYTES_MAX, type KeptAnswer, type OutageCopy } from '@tribune/pipeline/forwarding';
+import { encodeJson, parseGoDuration } from '@tribune/http-api';
 import { keyOf } from '@tribune/pipeline';
 import { ownedBuffer } from '@tribune/platform';
-import { noServer, type Forwarded, type Recalled, type StoredAnswers } from '@tribune/replica';
+import { isDiscoveryTopic, noServer, type Forwarded, type Recalled, type StoredAnswers } from '@tribune/replica';
 import { acceptedAgeS } from './cache-control';
 import type { Call } from './call';
 import { acceptsGzip } from './gzip';
+import { encodedLength, type Reply } from './reply';
 
 const NOT_IN_KEY: ReadonlySet<string> = new Set(['index', 'wait', 'token', 'stale', 'max_stale', 'cached']);
 /** A body of this length is `null`, or an empty list or map. */
@@ -20,6 +21,12 @@ const isDiscovery = ({ method, reach, route, tail }: Request): boolean =>
 /** Returns whether a request is for discovery, and accepts an old response. */
 export const acceptsStored = (request: Request): boolean =>
   isDiscovery(request) && ['stale', 'max_stale', 'cached'].some((name) => request.query.has(name));
+
+/** Returns whether a read of an agent without ACLs needs rows that are never stored, such as configuration entries. */
+export const lacksStoredRows = (call: Call): boolean =>
+  call.reach.isDiscovery
+    ? call.topics?.every(isDiscoveryTopic) === false
+    : call.isRead && call.atAgent === 'withoutAcls';
 
 /** A prepared query can sort by the address of its client, so each client has responses of its own. */
 export const storedRequestOf = (call: Call): string =>
@@ -50,7 +57,7 @@ export class StoredCopy implements OutageCopy {
     /** The copy also replaces a server's error. */
     private readonly isCached: boolean,
   ) {
-    const topics = (isDiscovery(call) && call.topics) || [];
+    const topics = (isDiscovery(call) && call.topics?.filter(isDiscoveryTopic)) || [];
     this.question = { secret: call.caller.token, request: storedRequestOf(call), topics, list: call.path };
     this.revision = stored.revision;
     this.isDurable = stored.hasDiscovery && acceptsStored(call);
@@ -101,6 +108,16 @@ export class StoredCopy implements OutageCopy {
     stored.record(question, { encode, revision, bytes: given.length, isVolatile })?.end();
   }
 
+  /** Takes a response that this agent has computed. */
+  keepOwn(reply: Reply): void {
+    const { status, headers, body } = reply;
+    // The result of a prepared query only replaces a stored one, and is not encoded in vain.
+    if (body.kind === 'json' && !this.isCached && !this.stored.hasResponse(this.question)) return;
+    const bytes = encodedLength(reply) <= COPIED_BYTES_MAX ? bytesOf(reply, this.call) : undefined;
+    const rawHeaders = [...headers, 'Content-Length', String(bytes?.length)];
+    this.keep({ statusCode: status, rawHeaders }, bytes);
+  }
+
   private accepted(found: Recalled | undefined): ReturnType<OutageCopy['recall']> {
     const { call } = this;
     const limitMs = Math.min(
@@ -110,6 +127,11 @@ export class StoredCopy implements OutageCopy {
     if (!this.isAccepted || typeof found?.value !== 'string' || found.ageMs > limitMs) return undefined;
     return { answer: decode(found.value, found.ageMs), ageS: Math.floor(found.ageMs / 1000) };
   }
+}
+
+function bytesOf({ body }: Reply, { layout }: Call): Buffer | undefined {
+  if (body.kind === 'shared') return Buffer.from(body.bytes.bytes);
+  return body.kind === 'json' ? Buffer.from(encodeJson(body.value, layout)) : undefined;
 }
 
 function indexIn(rawHeaders: readonly string[]): number {

@@ -60,6 +60,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const clientTokens = {
     defaultPolicy: isEnabled ? defaultPolicy : NO_ACLS,
     offlineMs: isEnabled && downPolicy === 'deny' ? tokenTtlMs : Infinity,
+    serversHaveAcls: () => servers.hasAccessControl,
   };
   // Servers that leave are forgotten, but the replica keeps the rows that they have sent.
   let hasMetAcls = false;

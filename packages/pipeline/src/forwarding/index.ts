@@ -5,7 +5,7 @@
 export { askJson } from './ask-json';
 export { clientAddress, relayedSender, senderHeaders } from './origin';
 export { OtherServers } from './other-servers';
-export type { KeptAnswer, OutageCopy } from './outage-copy';
+export { COPIED_BYTES_MAX, type KeptAnswer, type OutageCopy } from './outage-copy';
 export type { Asker, PassedAnswer, PassedCall } from './passed-call';
 export { DATACENTERS_MAX, FROM_DATACENTER, passedBy, RequestRelay } from './request-relay';
 export { tokenAbroad } from './token-abroad';

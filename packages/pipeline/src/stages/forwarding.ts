@@ -23,8 +23,11 @@ function destinationOf(operation: Operation, parts: Parts): Forward | undefined 
   throw serverError(NO_PATH);
 }
 
-function needsServer(operation: Operation, { asksServers, permits }: Parts): boolean {
+function needsServer(operation: Operation, { asksServers, permits, stored }: Parts): boolean {
   if (operation.reach.answeredBy === 'agent' || !asksServers) return false;
   const atAgent = permits && operation.atAgent;
+  // Only a server's response tells whether a rebuilt cluster still lacks such an answer.
+  if (atAgent === 'withoutAcls')
+    return !permits!.areUnrestricted || (operation.reach.isDiscovery && stored?.former !== undefined);
   return !(atAgent === 'replica' || (atAgent === 'proposal' && permits!.areServed));
 }

@@ -26,7 +26,7 @@ export function granted(read: Read, grant: Grant, tables: ReadTables): GrantedRe
   if (permit) operation.caller.assume(permit);
   if (requires) enforce(grant, requires);
   guard?.(grant, tables);
-  const hasCanary = !permit && query.keys !== undefined && hasStaged(tables, query.keys);
+  const hasCanary = query.keys !== undefined && hasStaged(tables, query.keys);
   // The fields are named one by one, because V8 is slow to spread an object and add to it.
   return { operation, query, options, reader, permit, freshness, grant, hasCanary };
 }

@@ -23,6 +23,7 @@ function subscribe(read: Read, { view, permits, ways }: Parts, next: () => Outco
   if (!permits || read.operation.reach.answeredBy === 'agent') return view.withTopics(read.query.topics, next);
   return chain(permitFor(read, permits), (permit) => {
     if (!permit || lacksTenant(read, permit) || isLeftToServers(read, view)) return TO_SERVER;
+    if (permit.isCounted && read.operation.reach.limitedAs !== 'none' && view.disconnectedMs === 0) return TO_SERVER;
     read.permit = permit;
     if (ways) ways.cache.count++;
     return next();
@@ -34,20 +35,27 @@ const lacksTenant = ({ operation, query }: Read, { hasTenants }: Permit): boolea
   hasTenants === true && !operation.hasTenants && !query.crossesTenants;
 
 function permitFor({ operation: { caller }, query, options }: Read, permits: Permits): ReturnType<Permits['get']> {
-  const { keys } = query;
-  if (keys !== undefined && spansNamespaces(keys)) return undefined;
-  // A server refuses the permit for keys with canary values, so the topics that describe those are not needed.
-  const topics: readonly Topic[] = keys === undefined ? query.topics : [{ kind: 'kvPrefix', prefix: keys }];
-  if (topics.length !== 1 && !query.needsServerSettings) return undefined;
-  if (query.yieldsRoom && permits.isCrowdedFor?.(caller.token, topics[0])) return undefined;
-  const use = useOf(query, options);
+  const topics = permits.areUnrestricted ? query.topics : topicsWithAcls(query);
+  if (!topics || (query.yieldsRoom && permits.isCrowdedFor?.(caller.token, topics[0]))) return undefined;
+  const use = useOf(query, options, permits);
+  if (topics.length <= 1) return permits.get(caller, topics[0], use);
   return jointPermit(topics.map((topic) => permits.get(caller, topic, use)));
 }
 
-/** A query that neither filters its rows nor requires a permission relies on the server's check of the whole topic. */
-function useOf({ access }: Read['query'], { cached, index, consistency }: Read['options']): PermitUse {
+/** A server refuses a token the permit for keys with canary values, so the topics that describe those are not needed. */
+function topicsWithAcls({ keys, topics, needsServerSettings }: Read['query']): readonly Topic[] | undefined {
+  if (keys !== undefined) return spansNamespaces(keys) ? undefined : [{ kind: 'kvPrefix', prefix: keys }];
+  return topics.length === 1 || needsServerSettings ? topics : undefined;
+}
+
+/** With ACLs, a query that neither filters its rows nor requires a permission relies on the server's check of the whole topic. */
+function useOf(
+  { access, yieldsRoom }: Read['query'],
+  { cached, index, consistency }: Read['options'],
+  { areUnrestricted }: Permits,
+): PermitUse {
   if (cached) return 'cached';
-  if (index > 0 || !(access.isFiltered || access.requires)) return 'held';
+  if (index > 0 || yieldsRoom || !(areUnrestricted || access.isFiltered || access.requires)) return 'held';
   return consistency === 'stale' ? 'stale' : 'once';
 }
 

@@ -71,6 +71,8 @@ export type FeedRequest =
       readonly history?: string;
       /** The subscription is for this token, and is refused unless the token may read all rows of the topic. */
       readonly tokenId?: number;
+      /** The rows are for a client agent's cache, which takes no large topic, and which obeys `countedIds`. */
+      readonly forCache?: boolean;
       /** The subscriber is of a version without tenants, so it gets only the rows of the default tenant. */
       readonly lacksTenants?: boolean;
     }
@@ -134,6 +136,10 @@ export type FeedEvent =
       readonly sharedIndexes?: readonly number[];
       /** The server's `kv_max_value_size`, if that is below the default. */
       readonly valueBytesMax?: number;
+      /** From now on, the reads of these subscriptions count for a rate limit. */
+      readonly countedIds?: readonly number[];
+      /** The reads of these subscriptions no longer count. */
+      readonly uncountedIds?: readonly number[];
     };
 
 /** A revision, and the number of consecutive deltas that belong to it. */

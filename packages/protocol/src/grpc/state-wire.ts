@@ -112,8 +112,10 @@ export function feedRequestToWire(request: FeedRequest): Sent<StateProto['FeedRe
   if (request.kind === 'review')
     return { followToken: { ...request, secret: request.secretHash, node: '', address: '' } };
   if (request.kind === 'fence') return { deferFence: { id: request.id } };
-  const { id, topic, fromRevision, history = '', tokenId = 0, lacksTenants } = request;
-  return { subscribe: { id, topic: topicToWire(topic), fromRevision, history, tokenId, knowsTenants: !lacksTenants } };
+  const { id, topic, fromRevision, history = '', tokenId = 0, forCache = false, lacksTenants } = request;
+  return {
+    subscribe: { id, topic: topicToWire(topic), fromRevision, history, tokenId, forCache, knowsTenants: !lacksTenants },
+  };
 }
 
 export function feedRequestFromWire(wire: Received<StateProto['FeedRequest']>): FeedRequest {
@@ -129,7 +131,7 @@ export function feedRequestFromWire(wire: Received<StateProto['FeedRequest']>): 
       : { kind: 'token', id, secret, node, address };
   }
   if (!wire.subscribe) throw invalid('request', 'is of an unknown kind');
-  const { id, topic, fromRevision, history, tokenId, knowsTenants } = wire.subscribe;
+  const { id, topic, fromRevision, history, tokenId, forCache, knowsTenants } = wire.subscribe;
   const from = indexFromWire(String(fromRevision), 'subscribe.from_revision');
   return {
     kind: 'subscribe',
@@ -138,6 +140,7 @@ export function feedRequestFromWire(wire: Received<StateProto['FeedRequest']>): 
     fromRevision: from,
     ...(history && { history }),
     ...(tokenId && { tokenId }),
+    ...(forCache && { forCache }),
     ...(!knowsTenants && { lacksTenants: true }),
   };
 }
@@ -169,6 +172,8 @@ export function feedEventToWire(event: FeedEvent, lastContactMs?: number): Sent<
           sharedIndexes,
           valueBytesMax,
           lastContactMs: contact,
+          countedIds: event.countedIds as number[] | undefined,
+          uncountedIds: event.uncountedIds as number[] | undefined,
         },
       };
     }
@@ -196,6 +201,8 @@ export function feedEventFromWire(wire: Received<StateProto['FeedEvent']>): Feed
       revision,
       lastContactMs: lastContactMs && contactFromWire(lastContactMs),
       history: history || undefined,
+      countedIds: wire.progress.countedIds?.length ? wire.progress.countedIds : undefined,
+      uncountedIds: wire.progress.uncountedIds?.length ? wire.progress.uncountedIds : undefined,
       valueBytesMax: valueBytesMax || undefined,
       defaultPolicy: defaultPolicy || undefined,
       intentionPolicy: INTENTION_POLICIES.find((known) => known === intentionPolicy),

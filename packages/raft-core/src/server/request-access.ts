@@ -103,7 +103,7 @@ export class RequestAccess {
 
   tokenSource(countsReads: TokenSource['countsReads']): TokenSource {
     const { control, view } = this;
-    if (!control.isEnabled) return { ...WITHOUT_ACLS, view, countsReads };
+    if (!control.isEnabled) return { ...WITHOUT_ACLS, view };
     const { defaultPolicy } = control;
     return { defaultPolicy, view, countsReads, grantOf: this.grantOf.bind(this) };
   }

@@ -4,27 +4,43 @@ import type { Permits } from './permits';
 type Asked = ReturnType<Permits['get']>;
 
 /** Returns one permit for several topics of the same token, or undefined if one of theirs is missing. */
-export const jointPermit = (asked: readonly Asked[]): Asked =>
-  asked.length === 1 ? asked[0] : Promise.all(asked.map((one) => Promise.resolve(one))).then(joined);
+export function jointPermit(asked: readonly Asked[]): Asked {
+  if (asked.length <= 1) return asked[0];
+  if (asked.includes(undefined)) return undefined;
+  if (asked.every(isDecided)) return new JointPermit(asked);
+  return Promise.all(asked.map((one) => Promise.resolve(one))).then(jointPermit);
+}
 
-function joined(given: readonly (Permit | undefined)[]): Permit | undefined {
-  const permits = given.filter((one) => one !== undefined);
-  const [first] = permits;
-  if (!first || permits.length < given.length) return undefined;
-  return {
-    accessor: first.accessor,
-    authorizer: first.authorizer,
-    tenant: first.tenant,
-    hasTenants: first.hasTenants,
-    get isCurrent() {
-      return permits.every(({ isCurrent }) => isCurrent);
-    },
-    get isTokenCurrent() {
-      return first.isTokenCurrent;
-    },
-    hold(ended) {
-      const releases = permits.map((one) => one.hold(ended));
-      return () => releases.forEach((release) => release());
-    },
-  };
+const isDecided = (asked: Asked): asked is Permit => !(asked instanceof Promise);
+
+class JointPermit implements Permit {
+  readonly accessor: string;
+  readonly authorizer: Permit['authorizer'];
+  readonly tenant: Permit['tenant'];
+  readonly hasTenants: Permit['hasTenants'];
+
+  constructor(private readonly permits: readonly Permit[]) {
+    const first = permits[0]!;
+    this.accessor = first.accessor;
+    this.authorizer = first.authorizer;
+    this.tenant = first.tenant;
+    this.hasTenants = first.hasTenants;
+  }
+
+  get isCurrent(): boolean {
+    return this.permits.every(({ isCurrent }) => isCurrent);
+  }
+
+  get isTokenCurrent(): boolean {
+    return this.permits[0]!.isTokenCurrent;
+  }
+
+  get isCounted(): boolean {
+    return this.permits.some(({ isCounted }) => isCounted);
+  }
+
+  hold(ended: () => void): () => void {
+    const releases = this.permits.map((one) => one.hold(ended));
+    return () => releases.forEach((release) => release());
+  }
 }

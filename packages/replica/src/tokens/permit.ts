@@ -5,6 +5,8 @@ import type { Sender, Topic } from '@tribune/protocol';
 export interface Permit extends Grant {
   /** False if the token itself has changed, not only its right to this topic. */
   readonly isTokenCurrent: boolean;
+  /** Its reads count for a rate limit, so the agent has the rows only for an outage. */
+  readonly isCounted: boolean;
   /** Keeps the permit until the returned function is called. `ended` is called before its rows disappear. */
   hold(ended: () => void): () => void;
 }
@@ -18,6 +20,7 @@ abstract class Lease implements Permit {
   keepMs = 0;
   /** It has not been used for this long. */
   idleMs = 0;
+  isCounted = false;
   private readonly holders = new Set<() => void>();
   private decide = (): void => undefined;
 
@@ -146,6 +149,10 @@ export class BorrowedPermit implements Permit {
 
   get isTokenCurrent(): boolean {
     return this.token.isTokenCurrent;
+  }
+
+  get isCounted(): boolean {
+    return this.lender.isCounted;
   }
 
   hold(ended: () => void): () => void {

@@ -22,6 +22,8 @@ export type PermitUse = 'once' | 'stale' | 'held' | 'cached';
 export interface Permits {
   /** The current server follows the tokens of clients. */
   readonly areServed: boolean;
+  /** Neither this agent nor its latest server has ACLs, so the cache takes topics of every kind. */
+  readonly areUnrestricted: boolean;
   /**
    * While the permit is current, the view has all rows of the topic, and unless they are borrowed, the token may read them. Undefined
    * if only a server can answer. Throws an `AccessError` if `down_policy` forbids the use of a known token.

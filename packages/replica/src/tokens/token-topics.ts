@@ -15,6 +15,8 @@ export interface TokenOptions {
   readonly defaultPolicy: string;
   /** Without a server, permits stay valid for this long. */
   readonly offlineMs: number;
+  /** Returns whether gossip knows a server with ACLs. @default false */
+  readonly serversHaveAcls?: () => boolean;
 }
 
 export interface TokenFeed {
@@ -46,11 +48,17 @@ const SECRET_LENGTH_MAX = 1_024;
 const TOPIC_LENGTH_MAX = 1_024;
 const KEEP_MS = 60_000;
 const CACHED_KEEP_MS = 3_600_000;
+/** A blocking query that counts for a rate limit waits at a server, by default for up to ten minutes, and does not hold its lease. */
+const COUNTED_KEEP_MS = 660_000;
 /** A refusal is not questioned for this long. */
 const REFUSED_MS = 30_000;
 const REBUILT_REFUSED_MS = 1_000;
+/** Without ACLs, a server up to 0.5.0 sends a topic of any size, so the agent rarely asks again for one that did not fit. */
+const OVERSIZED_MS = 600_000;
 /** While the cache is this small, it takes the topic of every stale read, whose client will also ask during an outage. */
 const FEW_LEASES = 128;
+/** Without ACLs, this much further room is for the first read of any kind, because programs rely on a stale read after a single other one. */
+const FIRST_READ_LEASES = 512;
 
 const UNLIMITED_TERMS: DecodedTerms = {
   accessor: '',
@@ -64,8 +72,14 @@ type Lease = TokenLease | TopicLease;
 
 const hasTopics = (lease: Lease): boolean => lease instanceof TokenLease && lease.topics.size > 0;
 
+function used(lease: Lease, use: PermitUse): Permit | undefined {
+  if (lease.isCounted && use === 'held') lease.keepMs = Math.max(lease.keepMs, COUNTED_KEEP_MS);
+  return lease.isCurrent ? lease : undefined;
+}
+
 /** A client agent's cache: the tokens of clients and the topics that they read, on the feed of a partial view. The server decides about each of them. */
 export class TokenTopics implements Permits {
+  areUnrestricted = false;
   /** In the order of creation, so a token comes before its topics. */
   private readonly leases = new Map<number, Lease>();
   private readonly tokens = new Map<string, TokenLease>();
@@ -108,8 +122,7 @@ export class TokenTopics implements Permits {
     this.feed.rule.requireToken(this.feed.disconnectedMs());
     if (lease instanceof BorrowedPermit) return lease.isCurrent ? lease : undefined;
     lease.keepMs = Math.max(lease.keepMs, use === 'cached' ? CACHED_KEEP_MS : KEEP_MS);
-    const current = (): Permit | undefined => (lease.isCurrent ? lease : undefined);
-    return lease.stage === 'asked' ? lease.decided.then(current) : current();
+    return lease.stage === 'asked' ? lease.decided.then(() => used(lease, use)) : used(lease, use);
   }
 
   isCrowdedFor(secret: string, topic?: Topic): boolean {
@@ -137,7 +150,7 @@ export class TokenTopics implements Permits {
 
   /** Must be called before the replica gets the event. */
   receive(event: FeedEvent): void {
-    if (event.kind === 'progress') return this.server === 'unknown' ? this.meet(event) : undefined;
+    if (event.kind === 'progress') return this.server === 'unknown' ? this.meet(event) : this.noteCounted(event);
     const lease = this.leases.get(event.id);
     if (!lease || event.kind === 'resumed') return;
     if (event.kind === 'refused') this.refuse(lease);
@@ -200,11 +213,24 @@ export class TokenTopics implements Permits {
     (expiresMs === Infinity || this.feed.clock.wallMs() <= expiresMs);
 
   private meet({ defaultPolicy }: FeedEvent & { kind: 'progress' }): void {
-    this.server = defaultPolicy === this.options.defaultPolicy ? 'serves' : 'declines';
+    // Without ACLs, a server up to 0.4.0 names no policy.
+    const policy = defaultPolicy ?? (this.options.serversHaveAcls?.() ? undefined : NO_ACLS);
+    this.server = policy === this.options.defaultPolicy ? 'serves' : 'declines';
+    this.areUnrestricted = this.areServed && !this.hasAcls;
     for (const lease of this.leases.values()) {
+      lease.isCounted = false;
       if (this.areServed) this.send(lease);
       else this.end(lease);
     }
+  }
+
+  private noteCounted({ countedIds, uncountedIds }: FeedEvent & { kind: 'progress' }): void {
+    const note = (id: number, isCounted: boolean): void => {
+      const lease = this.leases.get(id);
+      if (lease) lease.isCounted = isCounted;
+    };
+    countedIds?.forEach((id) => note(id, true));
+    uncountedIds?.forEach((id) => note(id, false));
   }
 
   private hasRoom(use: PermitUse): boolean {
@@ -219,7 +245,8 @@ export class TokenTopics implements Permits {
 
   /** What is watched always pays. Keys that are only read leave half of the room to that. */
   private pays(token: TokenLease, topic: Topic, use: PermitUse): boolean {
-    if (use === 'held' || use === 'cached' || (use === 'stale' && this.size < FEW_LEASES)) return true;
+    const few = (this.hasAcls ? 0 : FIRST_READ_LEASES) + (use === 'stale' ? FEW_LEASES : 0);
+    if (use === 'held' || use === 'cached' || this.size < few) return true;
     token.keepMs = Math.max(token.keepMs, KEEP_MS);
     token.idleMs = 0;
     if (topic.kind === 'kvPrefix' && this.size >= LEASES_MAX / 2) return false;
@@ -230,14 +257,15 @@ export class TokenTopics implements Permits {
 
   private weigh(lease: TopicLease, event: FeedEvent & { kind: 'snapshot' | 'deltas' }): void {
     this.sizes.add(lease, event);
-    for (let largest = this.sizes.surplus; largest; largest = this.sizes.surplus) this.refuse(largest);
+    for (let largest = this.sizes.surplus; largest; largest = this.sizes.surplus)
+      this.refuse(largest, largest.stage === 'asked' && !this.hasAcls ? OVERSIZED_MS : undefined);
   }
 
   private followedAs(secret: string): string {
     return this.hasAcls ? secret : '';
   }
 
-  /** The lender has the same tenant, so the server would end its lease if this token's reads counted for a rate limit. */
+  /** The lender has the same tenant, so its reads count for a rate limit if this token's do. */
   private borrow(token: TokenLease, topic: Topic): BorrowedPermit | undefined {
     const lender = token.granted && topic.kind !== 'entries' ? this.lenders.get(lenderKey(token, topic)) : undefined;
     if (!lender || !canReadTopicName(token.authorizer, topic)) return undefined;
@@ -274,10 +302,17 @@ export class TokenTopics implements Permits {
     return (this.lastId = idAfter(this.lastId, this.leases));
   }
 
+  /** Without ACLs, the agent names no token: servers of 0.4.0 follow none, and those of 0.5.0 withhold topics from it. */
   private send(lease: Lease): void {
-    const { feed } = this;
-    if (lease instanceof TokenLease) feed.send({ kind: 'token', id: lease.id, secret: lease.secret, ...lease.place });
-    else feed.send({ ...feed.subscription(lease.id, lease.topic), tokenId: lease.token.id });
+    const { feed, hasAcls } = this;
+    if (lease instanceof TopicLease)
+      feed.send({
+        ...feed.subscription(lease.id, lease.topic),
+        forCache: true,
+        tokenId: hasAcls ? lease.token.id : undefined,
+      });
+    else if (hasAcls) feed.send({ kind: 'token', id: lease.id, secret: lease.secret, ...lease.place });
+    else this.grant(lease, NO_ACLS);
   }
 
   private grant(lease: TokenLease, text: string): void {
@@ -293,12 +328,12 @@ export class TokenTopics implements Permits {
   }
 
   /** A token that has changed is asked for again at once. */
-  private refuse(lease: Lease): void {
+  private refuse(lease: Lease, forMs = this.feed.isRebuilt() ? REBUILT_REFUSED_MS : REFUSED_MS): void {
     const isTopic = lease instanceof TopicLease;
     if (!isTopic) this.feed.revoked?.(lease.secret);
     if (isTopic || lease.stage === 'asked') {
       const key = isTopic ? refusalKey(lease.token.secret, lease.topic) : refusalKey(lease.secret);
-      this.refused.set(key, this.feed.clock.monotonicMs() + (this.feed.isRebuilt() ? REBUILT_REFUSED_MS : REFUSED_MS));
+      this.refused.set(key, this.feed.clock.monotonicMs() + forMs);
     }
     this.end(lease);
   }

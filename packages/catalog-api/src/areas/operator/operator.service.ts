@@ -3,9 +3,10 @@ import { AUTOPILOT_SETTING, autopilotJson, encodeJson, type Autopilot } from '@t
 import { serverError } from '@tribune/platform/http-error';
 import { serverOf, VERSION_TAG, type Member } from '@tribune/model';
 import type { MembershipApi, OperatorResult, RaftConfigurationInfo, RaftServerInfo, StateApi } from '@tribune/protocol';
-import { Fence, Writes, type Requester } from '@tribune/replica';
+import { Writes, type Requester } from '@tribune/replica';
 import { setting, type View } from '@tribune/state-store';
 import { MEMBERSHIP, STATE, VIEW } from '../../http/tokens';
+import { TopicReads } from '../../http/answers/topic-reads';
 import { autopilotOf } from './autopilot.json';
 import type { AutopilotView } from './autopilot-state.json';
 
@@ -25,7 +26,7 @@ export class OperatorService {
   constructor(
     @Inject(STATE) private readonly state: StateApi,
     @Inject(MEMBERSHIP) private readonly membership: MembershipApi,
-    private readonly fence: Fence,
+    private readonly topics: TopicReads,
     private readonly writes: Writes,
     @Inject(VIEW) private readonly view: View,
   ) {}
@@ -55,7 +56,7 @@ export class OperatorService {
 
   /** The Autopilot configuration with its create and modify index. */
   async autopilot(isStale: boolean): Promise<Record<string, unknown>> {
-    const { value: row } = await this.fence.read(
+    const { value: row } = await this.topics.read(
       [{ kind: 'settings' }],
       isStale,
       (tables) => setting(tables, AUTOPILOT_SETTING).value,

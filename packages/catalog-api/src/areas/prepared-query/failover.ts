@@ -49,6 +49,9 @@ export async function searchGroup(
   return { ...best, failovers: Math.max(0, places.length - 1) };
 }
 
+export const hasFailover = ({ Failover: { NearestN, Datacenters, Targets } }: ServiceQuery): boolean =>
+  Boolean(NearestN || Datacenters?.length || Targets?.length);
+
 /** Looks for instances in other datacenters and at peers, one after the other. */
 export class QueryFailover {
   private readonly silentUntilMs = new Map<string, number>();
@@ -60,8 +63,7 @@ export class QueryFailover {
 
   /** The first place with healthy instances. Without any: `here` if it has protected ones, or the last one that answered. */
   async search(request: FailoverRequest, here: Located): Promise<Located> {
-    const { NearestN, Datacenters, Targets } = request.service.Failover;
-    if (NearestN === 0 && !Datacenters?.length && !Targets?.length) return here;
+    if (!hasFailover(request.service)) return here;
     const [, ...others] = await this.remote.names();
     let found = here;
     let failovers = 0;

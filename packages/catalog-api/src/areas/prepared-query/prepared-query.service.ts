@@ -8,7 +8,7 @@ import type { Clock, Logger, Random } from '@tribune/platform';
 import { HttpError, notFound, serverError } from '@tribune/platform/http-error';
 import { PREPARED_QUERY, type CheckServiceNode } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
-import { EntryWrites, Fence, type Requester } from '@tribune/replica';
+import { EntryWrites, type Requester } from '@tribune/replica';
 import { entries, inTenant, malformedUuid, type ReadTables } from '@tribune/state-store';
 import {
   conflictOf,
@@ -21,6 +21,7 @@ import {
 import { inDefaultTenant, inPartition, NO_NAME, tenantOf, unscoped, type StoredName } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import type { Once } from '../../http/answers/reads';
+import { TopicReads } from '../../http/answers/topic-reads';
 import { sortNear } from '../catalog/near';
 import { healthJson } from '../health/health.json';
 import { protectionHeaders } from '../health/health.service';
@@ -30,7 +31,7 @@ import { preparedQueryJson, serviceOf } from './definition';
 import { isToldOfHidden } from '../../http/answers/read-access';
 import { instanceTopics } from '../catalog/query-parameters';
 import { executeQuery, hasHealthy, selectImported } from './execution';
-import { QueryFailover, searchGroup, type FailoverRequest, type Located } from './failover';
+import { hasFailover, QueryFailover, searchGroup, type FailoverRequest, type Located } from './failover';
 import { problemOf, templateProblem } from './problem';
 import { tenantJson } from '../../http/tenant-json';
 import { groupPlaces, NO_GROUP } from '../health/sameness';
@@ -74,7 +75,7 @@ export class PreparedQueryService {
   private readonly failover: QueryFailover;
 
   constructor(
-    private readonly fence: Fence,
+    private readonly topics: TopicReads,
     private readonly entryWrites: EntryWrites,
     @Inject(QUERY_RESOURCES) private readonly resources: QueryResources,
     @Inject(REMOTE_CATALOGS) remote: RemoteCatalogs,
@@ -201,18 +202,20 @@ export class PreparedQueryService {
     const here = { instances, datacenter: peer === '' ? this.local.datacenter : '', peer, failovers: 0 };
     const isSorted = near !== '';
     if (isHealthy) return { index, query, ...here, isSorted, isFiltered };
+    if (hasFailover(query.Service)) this.topics.requireServer();
     const elsewhere = await this.failover.search(request, here);
     return { index, query, ...elsewhere, isFiltered, isSorted: isSorted && elsewhere.instances === instances };
   }
 
   /** Call it after `run`, which has waited for the view. */
   async hasNamesBelow(name: string): Promise<boolean> {
-    return (await this.fence.read(QUERIES, true, (tables) => isAboveQuery(tables, name))).value;
+    return (await this.topics.read(QUERIES, true, (tables) => isAboveQuery(tables, name))).value;
   }
 
   private async inGroup(request: FailoverRequest, isStale: boolean): Promise<Located> {
+    this.topics.requireServer();
     const name = serviceOf(request.service);
-    const { value: places } = await this.fence.read(EXPORT_TOPICS, isStale, (tables) =>
+    const { value: places } = await this.topics.read(EXPORT_TOPICS, isStale, (tables) =>
       name === undefined ? [] : groupPlaces(tables, name, request.service.SamenessGroup),
     );
     if (!places) throw serverError(NO_GROUP);
@@ -221,7 +224,7 @@ export class PreparedQueryService {
 
   /** The instances that a query selects and the token may read, in this datacenter or of a peer. */
   async select(service: ServiceQuery, execution: Execution, isStale: boolean, caller: Caller): Promise<Selection> {
-    const { fence, random, peers } = this;
+    const { random, peers } = this;
     const limited = (all: readonly CheckServiceNode[]): readonly CheckServiceNode[] =>
       execution.limit > 0 ? all.slice(0, execution.limit) : all;
     const connect = service.Connect || execution.connect;
@@ -229,6 +232,7 @@ export class PreparedQueryService {
     if (name === undefined) return { near: '', instances: [], isHealthy: false, isFiltered: false };
     const tenant = tenantOf(name);
     if (service.Peer !== '') {
+      this.topics.requireServer();
       const imported = await peers.instances(service.Peer, { service: name, connect }, caller);
       const selected = selectImported(imported, service, random);
       return { near: '', instances: limited(selected), isHealthy: hasHealthy(selected), isFiltered: false };
@@ -237,7 +241,7 @@ export class PreparedQueryService {
     const { authorizer } = grant;
     const wanted = execution.near || service.Near;
     const topics = instanceTopics(name, { connect, isSorted: wanted !== '' });
-    const { value } = await fence.read(topics, isStale, async (all) => {
+    const { value } = await this.topics.read(topics, isStale, async (all) => {
       const own = inTenant(all, tenant);
       const tables = authorizer.isUnlimited ? own : tablesWith(name, new VisibleTables(own, authorizer), grant);
       const near = this.nodeOf(tables, wanted, execution, tenant.partition);
@@ -255,7 +259,7 @@ export class PreparedQueryService {
     isStale: boolean,
     agentNode?: string,
   ): Promise<(StoredQuery & { readonly index: number }) | undefined> {
-    const { value } = await this.fence.read(QUERIES, isStale, (tables) => {
+    const { value } = await this.topics.read(QUERIES, isStale, (tables) => {
       const found = findQuery(tables, idOrName, this.segmentOf(tables, agentNode));
       return found && { ...found, index: entries(tables, PREPARED_QUERY).index };
     });

@@ -1,8 +1,6 @@
 import type { KnownReach } from '@tribune/http-api';
 import {
   answeredHere,
-  chain,
-  Forward,
   LOCAL,
   type Caller,
   type Demand,
@@ -14,9 +12,6 @@ import {
 } from '@tribune/pipeline';
 import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
 import { callTenant, type CallTenant } from './call-tenant';
-
-/** A handler on a client agent throws this if it has changed nothing, and a server must answer. */
-export const LEFT_TO_SERVERS = new Error('only a server can answer this call');
 
 /** What has been decoded of a call. */
 export interface DecodedCall {
@@ -103,11 +98,6 @@ export class GrpcCall implements Operation {
   read<Response>(query: DirectQuery<Response>, options: ReadOptions): Promise<Response> {
     const outcome = this.reader!(this, query, options);
     this.hasReadAtOnce = !(outcome instanceof Promise);
-    return answeredHere(this.decoded.atAgent ? chain(outcome, unlessForwarded) : outcome);
+    return answeredHere(outcome);
   }
-}
-
-function unlessForwarded<T>(outcome: T): T {
-  if (outcome instanceof Forward) throw LEFT_TO_SERVERS;
-  return outcome;
 }

@@ -1,9 +1,9 @@
 import { enforce, toWrite } from '@tribune/acl';
+import { LEFT_TO_SERVERS } from '@tribune/pipeline';
 import { sleep, type Clock } from '@tribune/platform';
 import { ApiError, type KvTxnOp, type LockRequest, type Sender, type Topic } from '@tribune/protocol';
 import { kvGet, session, type ReadTables, type View } from '@tribune/state-store';
 import { DEFAULT_TENANT, isSameTenant, localName, type StoredName, type Tenant } from '@tribune/tenancy';
-import { LEFT_TO_SERVERS } from './grpc-call';
 import type { PublicKv } from './kv';
 import type { PublicState } from './public-state';
 

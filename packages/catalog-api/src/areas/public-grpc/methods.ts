@@ -39,46 +39,53 @@ const read = (limitedAs: RequestCategory) => ({ reach: reach({ limitedAs }), isR
 const proposal = () => 'proposal' as const;
 const watch = () => ({ ...read('Subscribe'), isWatch: true });
 
-/** The client of a stale list relies on it during an outage. Servers keep the lists that are paged. */
-const ifStale = ({ consistency, page }: ReadOptions & PageOptions): Operation['atAgent'] =>
-  consistency === 'stale' && !page ? 'replica' : undefined;
+const withoutAcls = () => 'withoutAcls' as const;
 
-const isOfOneService = (query: Local<InstancesQuery>): boolean =>
-  query.service !== '' &&
-  !query.ingress &&
-  !query.apiGateway &&
-  (query.peer ?? query.samenessGroup ?? query.exportedTo) === undefined;
+/** Servers keep the lists that are paged. */
+const unlessPaged = ({ page }: PageOptions = {}): Operation['atAgent'] => (page ? undefined : 'withoutAcls');
+
+/** The client of a stale list relies on it during an outage, also with ACLs. */
+const ofList = (options: ReadOptions & PageOptions): Operation['atAgent'] =>
+  options.consistency === 'stale' && !options.page ? 'replica' : unlessPaged(options);
+
+function ofInstances(query: Local<InstancesQuery>): Operation['atAgent'] {
+  if ((query.peer ?? query.samenessGroup ?? query.exportedTo) !== undefined) return undefined;
+  return query.service === '' || query.ingress || query.apiGateway ? unlessPaged(query) : ofList(query);
+}
 
 export const CATALOG_METHODS: Methods<LocalCalls<CatalogApi>> = {
   register: { ...write(), place: ({ node }) => node },
   deregister: { ...write(), place: (deregistration) => deregistration },
-  listServices: { ...read('Catalog'), place: (options) => options },
-  listNodes: { ...read('Catalog'), place: (options) => options },
+  listServices: { ...read('Catalog'), atAgent: unlessPaged, place: (options) => options },
+  listNodes: { ...read('Catalog'), atAgent: unlessPaged, place: (options) => options },
   instances: {
     ...read('Health'),
     place: (query) => query,
-    atAgent: (query) => (isOfOneService(query) ? ifStale(query) : undefined),
+    atAgent: ofInstances,
   },
-  executeQuery: { ...read('PreparedQuery'), place: (execution) => execution },
-  virtualAddress: read('Catalog'),
+  executeQuery: { ...read('PreparedQuery'), atAgent: withoutAcls, place: (execution) => execution },
+  virtualAddress: { ...read('Catalog'), atAgent: withoutAcls },
   listDatacenters: read('Catalog'),
   watch: { ...watch(), place: (_service, options) => options },
   watchServices: { ...watch(), place: (options) => options },
   watchNodes: { ...watch(), place: (options) => options },
 };
 
+const READING_VERB = /^(?:get|check)/;
+
 export const KV_METHODS: Methods<LocalCalls<KvApi>> = {
   get: {
     ...read('KV'),
     atAgent: (_key, options) => (options?.revision ? undefined : 'replica'),
   },
-  list: { ...read('KV'), atAgent: ifStale },
-  listKeys: { ...read('KV'), atAgent: ifStale },
+  list: { ...read('KV'), atAgent: ofList },
+  listKeys: { ...read('KV'), atAgent: ofList },
   history: read('KV'),
   put: { ...write(), atAgent: proposal, bytes: ({ value }) => value.length },
   delete: { ...write(), atAgent: proposal },
   txn: {
     ...write({ limitedAs: 'Txn' }),
+    atAgent: (operations) => (operations.every(({ verb }) => READING_VERB.test(verb)) ? 'withoutAcls' : undefined),
     bytes: (operations) => operations.reduce((sum, one) => sum + ('value' in one ? one.value.length : 0), 0),
   },
   watch: watch(),

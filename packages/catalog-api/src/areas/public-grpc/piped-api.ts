@@ -2,6 +2,7 @@ import type { AccessControl } from '@tribune/acl';
 import {
   Caller,
   Forward,
+  LEFT_TO_SERVERS,
   TO_SERVER,
   type Demand,
   type DirectQuery,
@@ -11,7 +12,7 @@ import {
 import { ApiError, type Sender } from '@tribune/protocol';
 import type { Tenancy, Tenant } from '@tribune/tenancy';
 import { withApiErrors } from './api-errors';
-import { GrpcCall, LEFT_TO_SERVERS } from './grpc-call';
+import { GrpcCall } from './grpc-call';
 import type { Method, Methods } from './methods';
 
 export interface PipedApiParts {

@@ -32,6 +32,7 @@ import type { Tenancy, Tenant } from '@tribune/tenancy';
 import { catalogApiDefaults } from '../../http/options';
 import { PreparedQueryService } from '../prepared-query/prepared-query.service';
 import { createQueryResources } from '../../http/queries/query-run';
+import { TopicReads } from '../../http/answers/topic-reads';
 import { KeyHistory } from '../kv/history/key-history';
 import { Leases } from '../lease/leases';
 import { Renewals } from '../lease/renewals';
@@ -110,7 +111,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   const { peers: links = new Peers(view, { clock, random, logger }) } = collaborators;
   const peers = new PeerReads(view, links, remote);
   const queries = new PreparedQueryService(
-    fence,
+    new TopicReads(fence, permits ?? null),
     entryWrites,
     resources,
     remote,
@@ -151,8 +152,10 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
         new PublicCatalog(datacenter, { view, fence, state: stateOf(call), queries, peers, remote }),
       ),
     server: () => servers!.catalogFor(token, sender, named),
-    // The agent's own calls, such as those for DNS, have the stored answers instead.
-    agentBytesMax: permits && named && 0,
+    // With ACLs, the agent's own calls, such as those for DNS, have the stored answers instead.
+    get agentBytesMax() {
+      return permits && (named || permits.areUnrestricted) ? 0 : undefined;
+    },
     datacenter: (call) => {
       const there = remote.catalogFor(call.datacenter, () => tokenAbroad(call.caller), sender);
       return inTenant(
@@ -179,7 +182,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
     dnsCatalogFor(token) {
       const replica: Sources<LocalCalls<CatalogApi>>['replica'] =
         permits && ((name, args) => replicatedWatch({ view, guards }, name, args));
-      return pipedApi(CATALOG_METHODS, { ...catalogSources(token), replica }, clientOf(token), parts);
+      return pipedApi(CATALOG_METHODS, Object.assign(catalogSources(token), { replica }), clientOf(token), parts);
     },
     kvFor(token, sender, named) {
       const limit = valueLimitFor(sender);

@@ -41,13 +41,14 @@ export class TxnController {
   async run(call: Call): Promise<Answering> {
     const { consistency } = readOptions(call, 0);
     const body = await this.bodyOf(call);
-    // A client agent lacks the rows. It only proposes transactions that write.
-    if (this.permits && !MAY_WRITE.test(body.toString('latin1'))) return TO_SERVER;
+    // With ACLs, a client agent lacks the rows. It only proposes transactions that write.
+    const lacksRows = this.permits !== null && !this.permits.areUnrestricted;
+    if (lacksRows && !MAY_WRITE.test(body.toString('latin1'))) return TO_SERVER;
     const request = this.requestIn(body, call);
     const isReadOnly = !request.some(writes);
     // With tenants, the stored ID of a check depends on the catalog.
-    const needsRows = isReadOnly || (call.hasTenants && request.some((operation) => operation?.Check));
-    if (needsRows && this.permits) return TO_SERVER;
+    const needsCatalog = call.hasTenants && request.some((operation) => operation?.Check);
+    if ((isReadOnly && lacksRows) || (needsCatalog && this.permits)) return TO_SERVER;
     const { operations: given, tenants, errors } = operationsOf(request, this.options.datacenter, call.hasTenants);
     const operations = call.hasTenants
       ? await Promise.all(given.map((operation, at) => storedOperation(call, this.fence, operation, tenants[at]!)))

@@ -97,7 +97,8 @@ export class Reads {
     // The variant of a GET is the time, or something else around the tables, so it is the same request.
     const isRepeated = spec.cacheable && this.isRepeated(keyOf(call, 'tenant', call.isRead ? '' : spec.variant));
     // Consul caches the rows behind such a read, so it answers new requests during an outage, too.
-    const isLocal = isRepeated || (spec.needsServerSettings !== undefined && this.view.disconnectedMs > 0);
+    const hasRows = spec.needsServerSettings !== undefined || (this.view.isPartial && call.atAgent === 'withoutAcls');
+    const isLocal = isRepeated || (hasRows === true && this.view.disconnectedMs > 0);
     const { consistency, maxStaleMs, index, waitMs } = options;
     return { consistency, maxStaleMs, isLocal, cached: true, index, waitMs };
   }

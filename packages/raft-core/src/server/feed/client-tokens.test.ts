@@ -1,4 +1,4 @@
-import { ACL_KINDS, policyEntry, secretName, tokenEntry, TokenResolver } from '@tribune/acl';
+import { ACL_KINDS, NO_ACCESS_CONTROL, policyEntry, secretName, tokenEntry, TokenResolver } from '@tribune/acl';
 import { CLUSTER_ID, STAGED_KEY } from '@tribune/model';
 import { Metrics, seededRandom, silentLogger } from '@tribune/platform';
 import type { FeedEvent, FeedStream, Topic } from '@tribune/protocol';
@@ -15,14 +15,14 @@ const OFFLINE_MS = 30_000;
 const prefix = (name: string): Topic => ({ kind: 'kvPrefix', prefix: name });
 
 /** A server, and a client agent whose own token may read nothing. */
-async function scene() {
+async function scene({ serverHasAcls = true, defaultPolicy = 'deny' } = {}) {
   const clock = new SimClock();
   const machine = new StateMachine();
   const hub = new FeedHub(feedSourceOf(machine), clock);
   const rules = { defaultPolicy: 'deny', enableKeyListPolicy: false, datacenter: 'dc1' } as const;
   const resolver = new TokenResolver(machine.view, rules, () => clock.wallMs());
-  const access = new RequestAccess(resolver, machine.view);
-  const server = { isUp: true, followsTokens: true, countsReads: false };
+  const access = new RequestAccess(serverHasAcls ? resolver : NO_ACCESS_CONTROL, machine.view);
+  const server = { isUp: true, followsTokens: true, countsReads: false, knowsCaches: true };
   const events: FeedEvent[] = [];
   let stream: FeedStream;
   const feed = (signal: AbortSignal): FeedStream => {
@@ -30,7 +30,7 @@ async function scene() {
     const tokens = server.followsTokens ? access.tokenSource(() => server.countsReads) : undefined;
     const own = (stream = hub.open(signal, access.visibilityOf(''), tokens));
     return {
-      send: (request) => own.send(request),
+      send: (request) => own.send(server.knowsCaches ? request : { ...request, forCache: false }),
       close: () => own.close(),
       async *[Symbol.asyncIterator]() {
         for await (const event of own) yield events[events.push(event) - 1]!;
@@ -59,7 +59,7 @@ async function scene() {
   await put('app/a');
   await put('other');
   const view = createReplica(
-    { topics: 'on-demand', tokens: { defaultPolicy: 'deny', offlineMs: OFFLINE_MS } },
+    { topics: 'on-demand', tokens: { defaultPolicy, offlineMs: OFFLINE_MS, serversHaveAcls: () => serverHasAcls } },
     { state: { feed }, clock, random: seededRandom(1), logger: silentLogger, metrics: new Metrics() },
   );
   await view.start();
@@ -157,7 +157,6 @@ const CHANGES: [string, (scene: Scene) => Promise<unknown>][] = [
   ['the deletion of the token', ({ deleteToken }) => deleteToken()],
   ['a change of its policy', ({ setPolicy }) => setPolicy('key_prefix "" { policy = "read" }')],
   ['a canary value', ({ apply }) => apply({ type: 'entry-set', kind: STAGED_KEY, name: 'app/a', value: '{}' })],
-  ['a rate limit', async ({ server, settle }) => ((server.countsReads = true), settle(5_000))],
 ];
 
 describe.each(['while connected', 'during a change of servers'])('%s', (when) => {
@@ -171,6 +170,41 @@ describe.each(['while connected', 'during a change of servers'])('%s', (when) =>
     expect([permit.isCurrent, rowsAtEnd, world.view.tables.kv.size]).toEqual([false, [1], 0]);
     expect(world.receivedKeys().filter((key) => key !== 'app/a')).toEqual([]);
   });
+
+  test('a rate limit leaves the rows, and the permit says whether its reads count', async () => {
+    const { permit, server, settle, reconnect, view } = await scene();
+    const given = (await permit(prefix('app/')))!;
+    for (const countsReads of [true, true, false]) {
+      const change = () => ((server.countsReads = countsReads), settle(5_000));
+      await (when === 'while connected' ? change() : reconnect(change));
+      expect([given.isCurrent, given.isCounted, view.tables.kv.size]).toEqual([true, countsReads, 1]);
+    }
+  });
+});
+
+test('with ACLs, a rate limit ends the permit if the agent or the server is of 0.5.0', async () => {
+  const { permit, server, settle } = await scene();
+  server.knowsCaches = false;
+  const given = (await permit(prefix('app/')))!;
+  server.countsReads = true;
+  await settle(5_000);
+  expect([given.isCurrent, await permit(prefix('app/a'))]).toEqual([false, undefined]);
+});
+
+describe.each([
+  ['of this version', {}],
+  ['that does not know of caches', { knowsCaches: false }],
+  ['that follows no tokens', { knowsCaches: false, followsTokens: false }],
+])('an agent without ACLs at a server %s', (_, version) => {
+  test.each([false, true])(
+    'gets every kind of topic under a rate limit, unless that has ACLs: %s',
+    async (serverHasAcls) => {
+      const { permit, server, reconnect } = await scene({ serverHasAcls, defaultPolicy: 'none' });
+      await reconnect(async () => Object.assign(server, version, { countsReads: true }));
+      for (const topic of [prefix('other'), { kind: 'sessions' }, { kind: 'entries', of: 'mesh' }] as const)
+        expect((await permit(topic, '', 'once'))?.isCounted).toBe(serverHasAcls ? undefined : false);
+    },
+  );
 });
 
 test('after a change of servers only the topics that have changed are sent again', async () => {
@@ -318,11 +352,11 @@ describe('a second token', () => {
     await reconnect(async () => expect(await read('stale')).toMatchObject({ accessor: 'b', isCurrent: true }));
   });
 
-  test('borrows nothing when reads count for a rate limit', async () => {
+  test('learns from its lender that reads count for a rate limit', async () => {
     const { read, server, settle } = await withLender();
     const borrowed = await read('once');
     server.countsReads = true;
     await settle(6_000);
-    expect([borrowed.isCurrent, await read('once')]).toEqual([false, undefined]);
+    expect([borrowed.isCounted, (await read('once')).isCounted]).toEqual([true, true]);
   });
 });

@@ -13,6 +13,7 @@ import { CERTIFICATE_ROOT } from '@tribune/model';
 import { NO_ACLS, type FeedEvent, type FeedRequest, type Topic } from '@tribune/protocol';
 import { hasStaged, serviceEntries, topicSnapshot, type Delta, type ReadTables, type View } from '@tribune/state-store';
 import type { FeedClient } from './feed-charge';
+import type { Subscription } from './subscriptions';
 
 /** What a server knows about the tokens of clients. */
 export interface TokenSource {
@@ -24,8 +25,9 @@ export interface TokenSource {
   countsReads(topic: Topic, grant: Grant): boolean;
 }
 
-/** Without ACLs, every token may read everything. The other rules for what an agent may copy still hold. */
-export const WITHOUT_ACLS: Pick<TokenSource, 'defaultPolicy' | 'grantOf'> = {
+/** Without ACLs, every token may read everything, and no rate limit applies to an agent's cache. Agents of 0.5.0 ask for such a token. */
+export const WITHOUT_ACLS: Omit<TokenSource, 'view'> = {
+  countsReads: () => false,
   defaultPolicy: NO_ACLS,
   grantOf: () => ({ ...UNLIMITED_GRANT, terms: () => NO_ACLS }),
 };
@@ -49,6 +51,10 @@ const COPIED_KINDS: ReadonlySet<string> = new Set([CERTIFICATE_ROOT, ...INTENTIO
  */
 export class ClientTokens {
   private readonly tokens = new Map<number, FollowedToken>();
+  /** The reads of these subscriptions count for a rate limit. */
+  private readonly counted = new Set<number>();
+  /** The agent has yet to learn whether the reads of these subscriptions count. */
+  private readonly unreported = new Set<number>();
 
   constructor(
     private readonly source: TokenSource,
@@ -85,6 +91,8 @@ export class ClientTokens {
 
   /** False if the id is not that of a token. */
   drop(id: number): boolean {
+    this.counted.delete(id);
+    this.unreported.delete(id);
     this.tokens.get(id)?.unwatch();
     return this.tokens.delete(id);
   }
@@ -100,11 +108,14 @@ export class ClientTokens {
     return ids;
   }
 
-  /** Whether the token may have the topic with its current rows. */
-  admits(id: number, topic: Topic): boolean {
-    const token = this.tokens.get(id);
+  /** Returns whether the agent may cache the topic with its current rows. */
+  admits(subscription: Subscription): boolean {
+    const { tokenId, topic } = subscription;
     const { tables } = this.source.view;
-    if (!token || !this.isUnchanged(token) || this.withholds(id, topic) || !isCopied(tables, topic)) return false;
+    if (tokenId === undefined) return this.defaultPolicy === NO_ACLS && fitsCache(tables, topic);
+    const token = this.tokens.get(tokenId);
+    if (!token || !this.isUnchanged(token) || !this.review(subscription)) return false;
+    if (!isForTokens(topic) || !fitsCache(tables, topic)) return false;
     const { authorizer } = token.grant;
     return canReadTopicName(authorizer, topic) && readsAll(authorizer, rowsToCheck(authorizer, tables, topic));
   }
@@ -114,11 +125,32 @@ export class ClientTokens {
     return token !== undefined && this.isUnchanged(token) && readsAll(token.grant.authorizer, deltas);
   }
 
-  /** Whether only a server can answer: it counts reads, or chooses the clients that get a canary value. */
-  withholds(id: number, topic: Topic): boolean {
-    const token = this.tokens.get(id);
-    if (token && this.source.countsReads(topic, token.grant)) return true;
-    return topic.kind === 'kvPrefix' && hasStaged(this.source.view.tables, topic.prefix);
+  /** Notes whether the reads of a subscription count for a rate limit, and returns whether the agent may keep it. */
+  review({ id, tokenId, topic, forCache }: Subscription): boolean {
+    const token = tokenId === undefined ? undefined : this.tokens.get(tokenId);
+    if (!token) return true;
+    const isCounted = this.source.countsReads(topic, token.grant);
+    // An agent up to 0.5.0 would serve these reads itself.
+    if (isCounted && !forCache) return false;
+    if (isCounted !== this.counted.has(id)) this.unreported.add(id);
+    if (isCounted) this.counted.add(id);
+    else this.counted.delete(id);
+    // Only a server can choose the tokens that get a canary value.
+    return topic.kind !== 'kvPrefix' || !hasStaged(this.source.view.tables, topic.prefix);
+  }
+
+  get hasReport(): boolean {
+    return this.unreported.size > 0;
+  }
+
+  /** Returns the subscriptions whose reads have begun or ceased to count since the last call. */
+  takeReport(): { readonly countedIds: readonly number[]; readonly uncountedIds: readonly number[] } {
+    const ids = [...this.unreported];
+    this.unreported.clear();
+    return {
+      countedIds: ids.filter((id) => this.counted.has(id)),
+      uncountedIds: ids.filter((id) => !this.counted.has(id)),
+    };
   }
 
   private isUnchanged(token: FollowedToken): boolean {
@@ -151,10 +183,14 @@ function readsAll(authorizer: Authorizer, deltas: Iterable<Delta>): boolean {
   return true;
 }
 
-function isCopied({ nodes, services, checks, kv, entries }: ReadTables, topic: Topic): boolean {
+const isForTokens = (topic: Topic): boolean =>
+  topic.kind === 'entries' ? COPIED_KINDS.has(topic.of) : topic.kind !== 'sessions' && topic.kind !== 'settings';
+
+function fitsCache({ nodes, services, checks, kv, entries, sessions }: ReadTables, topic: Topic): boolean {
   if (topic.kind === 'catalog') return nodes.size + services.size + checks.size <= ROWS_MAX;
-  if (topic.kind === 'entries') return COPIED_KINDS.has(topic.of) && isSmall(entries.ofKind(topic.of));
-  if (topic.kind !== 'kvPrefix') return topic.kind === 'service' || topic.kind === 'node';
+  if (topic.kind === 'entries') return isSmall(entries.ofKind(topic.of));
+  if (topic.kind === 'sessions') return sessions.size <= ROWS_MAX;
+  if (topic.kind !== 'kvPrefix') return topic.kind !== 'all';
   let rows = 0;
   let bytes = 0;
   const fits = (): boolean => rows <= ROWS_MAX && bytes <= VALUE_BYTES_MAX;

@@ -186,6 +186,7 @@ export class FeedSubscriber implements FeedStream {
     fromRevision: knownRevision,
     history: resumes,
     tokenId,
+    forCache = false,
     lacksTenants = false,
   }: FeedRequest & { kind: 'subscribe' }): AsyncGenerator<FeedEvent> {
     const key = topicKey(topic);
@@ -207,6 +208,7 @@ export class FeedSubscriber implements FeedStream {
       needsSnapshot: !continues,
       resumes: key === ALL ? undefined : resumes,
       tokenId,
+      forCache,
       lacksTenants,
     };
     this.hub.topics.use(topic, this);
@@ -228,7 +230,7 @@ export class FeedSubscriber implements FeedStream {
   private hasChanges(): boolean {
     if (this.restartDue || (this.progressDue && this.hasRequested)) return true;
     for (const subscription of this.subscriptions.active) if (this.isBehind(subscription)) return true;
-    return this.revoked().length > 0;
+    return this.revoked().length > 0 || (this.tokens?.hasReport === true && !this.isAhead());
   }
 
   /** The tokens of clients, and their subscriptions, that must end. */
@@ -237,8 +239,7 @@ export class FeedSubscriber implements FeedStream {
     if (!tokens) return [];
     const ids = [...tokens.changed()];
     if (!this.reviewDue) return ids;
-    for (const { id, topic, tokenId } of this.subscriptions.all())
-      if (tokenId !== undefined && tokens.withholds(tokenId, topic)) ids.push(id);
+    for (const each of this.subscriptions.all()) if (!tokens.review(each)) ids.push(each.id);
     this.reviewDue = ids.length > 0;
     return ids;
   }
@@ -314,7 +315,7 @@ export class FeedSubscriber implements FeedStream {
     };
     this.sentHistory = history;
     this.hasSentProgress = true;
-    return event;
+    return this.tokens?.hasReport ? { ...event, ...this.tokens.takeReport() } : event;
   }
 
   private *sendBatch(batch: Batch, subscriptions: readonly Subscription[]): Generator<FeedEvent> {
@@ -375,12 +376,13 @@ export class FeedSubscriber implements FeedStream {
 
   /** Returns an event instead if the subscription is refused or needs no snapshot. */
   private takeSnapshot(subscription: Subscription): Snapshot | (FeedEvent & { kind: 'refused' | 'resumed' }) {
-    const { id, topic, tokenId } = subscription;
+    const { id, topic, tokenId, forCache } = subscription;
     // The permissions may have changed while it waited.
     if (this.visibility?.hasChanged()) this.restart();
     const hidesTenants = this.hidesTenants(subscription);
     // Such an agent would answer a token of another namespace from the default one.
-    if (tokenId !== undefined && (hidesTenants || !this.tokens?.admits(tokenId, topic))) return this.refuse(id);
+    if ((tokenId !== undefined || forCache) && (hidesTenants || !this.tokens?.admits(subscription)))
+      return this.refuse(id);
     if (this.resumeFromEarlierStream(subscription)) return { kind: 'resumed', id };
     const { revision, chunks } = this.hub.cut(topic);
     subscription.position = revision;

@@ -12,6 +12,8 @@ export interface Subscription {
   resumes: string | undefined;
   /** The token of a client for which it is; undefined for the token of the stream. */
   readonly tokenId: number | undefined;
+  /** The rows are for the cache of an agent that can forward the reads which count for a rate limit. */
+  readonly forCache: boolean;
   /** The subscriber is of a version without tenants. */
   readonly lacksTenants: boolean;
 }

@@ -21,3 +21,8 @@ test.each([
   'removedInstances',
   'vaultLogin',
 ] as const)('the drill %s passes', (name) => runDrill(name, { seed: 1 }));
+
+test.each(['storedAnswers', 'agedAnswers', 'authorizations'] as const)(
+  'the drill %s passes under a rate limit',
+  (name) => runDrill(name, { seed: 2 }),
+);

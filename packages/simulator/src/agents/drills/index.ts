@@ -17,6 +17,7 @@ import { dnsNames, openNames } from './names';
 import {
   agedAnswers,
   changedAnswers,
+  COUNTING_LIMIT,
   deniedAnswers,
   emptyServer,
   formerAnswers,
@@ -35,16 +36,28 @@ import { reusedNamespace } from './reused-namespace';
 import { providerChanges, vaultLogin, vaultToken } from './vault';
 import { canaryWaits, fullReplica } from './waits';
 
+/** With an even seed, these drills run under a rate limit. */
+const OUTAGES = {
+  storedAnswers,
+  revokedAnswers,
+  deniedAnswers,
+  agedAnswers,
+  formerAnswers,
+  changedAnswers,
+  emptyServer,
+  authorizations,
+};
+
 /** The manual refers to the drills by these names. */
 const DRILLS = {
   ...{ invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog },
-  ...{ storedAnswers, revokedAnswers, deniedAnswers, agedAnswers, formerAnswers, changedAnswers, emptyServer },
+  ...OUTAGES,
   ...{ certificateRenewal, certificateExpiry, certificateAlerts, tokenFiles },
   ...{ enablingAcls, changingAddresses, compromisedClient, compromisedServer },
   ...{ taggedAddress, dualStack, onlyIpv6, loneServer, oldGossip },
   ...{ leaderDuties, autopilot, newRelease, forgottenNode, protectedLease, vaultToken, vaultLogin },
   ...{ refusals, localRegistry, dnsNames, openNames, absences, deferredRecords },
-  ...{ authorizations, bootstrapEntries, checkResults, fullNamespace, canaryWaits, fullReplica },
+  ...{ bootstrapEntries, checkResults, fullNamespace, canaryWaits, fullReplica },
   ...{ idleTime, cutOffAgent, tokenlessAgent, reusedNamespace, repeatedReads },
   ...{ lostRequests, silentServer, removedInstances, crashLoop, providerChanges, lateTenancy },
 };
@@ -53,5 +66,8 @@ export type DrillName = keyof typeof DRILLS;
 export const DRILL_NAMES = Object.keys(DRILLS) as readonly DrillName[];
 
 /** Rejects if the drill finds its promise broken. */
-export const runDrill = (name: DrillName, options: Pick<ClusterOptions, 'seed' | 'print'>): Promise<void> =>
-  withCluster({ ...DRILLS[name].cluster, ...options }, (cluster) => DRILLS[name].run(cluster));
+export function runDrill(name: DrillName, options: Pick<ClusterOptions, 'seed' | 'print'>): Promise<void> {
+  const { cluster: shape } = DRILLS[name];
+  const limit = name in OUTAGES && options.seed % 2 === 0 && { settings: { ...shape.settings, ...COUNTING_LIMIT } };
+  return withCluster({ ...shape, ...limit, ...options }, (cluster) => DRILLS[name].run(cluster));
+}

@@ -11,6 +11,9 @@ const ADDRESS = '10.1.0.1';
 const AT_ONCE_MS = 100;
 const [EXPIRING, DELETED, NARROW] = [secretOf(20), secretOf(21), secretOf(22)];
 
+/** This limit counts every read and rejects none. */
+export const COUNTING_LIMIT = { limits: { request_limits: { mode: 'permissive', read_rate: 10_000 } } };
+
 async function register(cluster: Cluster, names: readonly string[], Namespace?: string): Promise<void> {
   for (const Service of names) {
     const body = { Node: 'elsewhere', Address: ADDRESS, Service: { Service, Namespace } };
@@ -188,14 +191,20 @@ export const deniedAnswers: Drill = {
 
 /** Without ACLs, too, answers are stored. They end at their age limit, and a damaged file is ignored with a warning. */
 export const agedAnswers: Drill = {
-  cluster: { servers: 1, clientAgents: 1, isBare: true, settings: { stored_answers: { max_age: '40s' } } },
+  cluster: {
+    servers: 1,
+    clientAgents: 1,
+    isBare: true,
+    settings: { stored_answers: { max_age: '40s', services: ['named'] } },
+  },
   async run(cluster) {
     const agent = cluster.clientAgents[0]!;
     const expect = async (isServed: boolean): Promise<void> => {
       await expectDns(cluster, agent, { 'web.service': isServed ? ADDRESS : 'SERVFAIL', 'db.service': 'SERVFAIL' });
+      await expectDns(cluster, agent, { 'named.service': isServed ? ADDRESS : 'SERVFAIL' });
       await expectHttp(cluster, agent, '', '/health/service/web?cached', isServed ? ADDRESS : 500);
     };
-    await register(cluster, ['web']);
+    await register(cluster, ['web', 'named']);
     await expectDns(cluster, agent, { 'web.service': ADDRESS });
     await blackOut(cluster, agent);
     await expect(true);

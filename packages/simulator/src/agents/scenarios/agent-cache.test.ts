@@ -1,6 +1,31 @@
 import { TOKENS, withCluster } from '../outside-jest';
 
 const MIB = 1 << 20;
+const LIMIT = { Kind: 'control-plane-request-limit', Name: 'clients', Mode: 'enforcing', ReadRate: 0.1 };
+const CONNECTION = { Target: 'db', ClientCertURI: 'spiffe://test.consul/ns/default/dc/dc1/svc/web' };
+/** These discovery reads need configuration entries, which are not stored as rows. */
+const WITH_ENTRIES = ['GET /health/service/db?stale&merge-central-config', 'GET /catalog/gateway-services/gate?stale'];
+const READS = [
+  ['GET /kv/color?stale'],
+  ['GET /health/service/db?stale'],
+  ['GET /agent/connect/ca/roots'],
+  ['POST /agent/connect/authorize', CONNECTION],
+];
+const READS_WITHOUT_ACLS = [
+  ...WITH_ENTRIES.map((request) => [request]),
+  ...[
+    'config/ingress-gateway/gate',
+    'session/list',
+    'coordinate/nodes',
+    'connect/intentions',
+    'discovery-chain/db',
+    'query',
+    'query/db/explain',
+    'internal/ui/services',
+    'operator/autopilot/configuration',
+  ].map((path) => [`GET /${path}?stale`]),
+  ['PUT /txn?stale', [{ KV: { Verb: 'get', Key: 'color' } }]],
+];
 
 describe.each([
   ['with ACLs', false],
@@ -31,6 +56,8 @@ describe.each([
         Service: { Service: 'db' },
       });
       const hits = () => metric('link_requests_total{way="cache"}');
+      // Without ACLs, a cache with much room takes every topic.
+      if (isBare) for (let key = 0; key < 512; key++) await cluster.ask(client, `GET /kv/first/${key}`);
       const before = await hits();
       for (let key = 0; key < 20; key++) await cluster.ask(client, `GET /kv/once/${key}`);
       const instances = await cluster.json(client, 'GET /health/service/db');
@@ -51,6 +78,50 @@ describe.each([
       await cluster.timeline.sleep(5_000);
       expect(await cluster.json(client, 'GET /health/service/db?stale')).toEqual(instances);
     }));
+
+  test.each([false, true])('serves stale reads in an outage, with a rate limit: %s', (isLimited) =>
+    withAgent(async (cluster, { server, client }) => {
+      const reads = isBare ? [...READS, ...READS_WITHOUT_ACLS] : READS;
+      const expectAll = async (statusOf) => {
+        for (const [request, body] of reads)
+          expect([request, (await cluster.ask(client, request, body)).status]).toEqual([request, statusOf(request)]);
+      };
+      await cluster.json(server, 'PUT /catalog/register', {
+        Node: 'n',
+        Address: '10.1.1.1',
+        Service: { Service: 'db' },
+      });
+      await cluster.json(server, 'PUT /config', {
+        Kind: 'ingress-gateway',
+        Name: 'gate',
+        Listeners: [{ Port: 1, Services: [{ Name: 'db' }] }],
+      });
+      await cluster.json(server, 'POST /query', { Name: 'db', Service: { Service: 'db' } });
+      for (const key of ['color', 'once']) await cluster.json(server, `PUT /kv/${key}`, 'blue');
+      if (isLimited) await cluster.json(server, 'PUT /config', LIMIT);
+      // A read that only servers handle uses up the budget.
+      for (let count = 0; count < 5; count++) await cluster.ask(client, 'GET /health/services');
+      await expectAll((request) => (isLimited && !isBare && !request.includes('/agent/') ? 429 : 200));
+      if (!isBare) return expectOutage();
+      for (const request of ['GET /kv/once', 'GET /query/db/execute']) await cluster.json(client, request);
+      const call = { service: 'tribune.catalog.v1.Catalog', method: 'ListNodes', token: '', request: {} };
+      expect((await cluster.clients.call(client, call)).response.nodes).toHaveLength(3);
+      reads.push(['GET /kv/once?stale']);
+      await expectOutage();
+      client.process.kill();
+      await cluster.timeline.sleep(100);
+      client.start();
+      await cluster.timeline.sleep(5_000);
+      for (const request of WITH_ENTRIES) expect(await cluster.json(client, request)).toHaveLength(1);
+
+      async function expectOutage() {
+        server.process.kill();
+        await cluster.timeline.sleep(5_000);
+        await expectAll(() => 200);
+        expect((await cluster.ask(client, 'GET /kv/color')).status).toBe(500);
+      }
+    }),
+  );
 
   test('is bounded in bytes, also when its topics grow', () =>
     withAgent(async (cluster, { server, client, metric }) => {
