@@ -123,6 +123,21 @@ describe.each([
     }),
   );
 
+  test('gives a waiting and a new read each step of a canary rollout', () =>
+    withAgent(async (cluster, { server, client }) => {
+      await cluster.json(server, 'PUT /kv/color', 'stable');
+      for (const [step, value] of [
+        [`propose/color?first=node%3D${client.name}`, 'canary'],
+        ['withdraw/color', 'stable'],
+      ]) {
+        const { index } = await cluster.ask(client, 'GET /kv/color?raw');
+        const waiting = cluster.ask(client, `GET /kv/color?raw&index=${index}`);
+        await cluster.timeline.sleep(1_000);
+        await cluster.json(server, `PUT /key-change/${step}`, value);
+        expect([(await cluster.ask(client, 'GET /kv/color?raw')).text, (await waiting).text]).toEqual([value, value]);
+      }
+    }));
+
   test('is bounded in bytes, also when its topics grow', () =>
     withAgent(async (cluster, { server, client, metric }) => {
       const name = 'nested-name';
