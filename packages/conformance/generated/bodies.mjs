@@ -1,5 +1,5 @@
-// Cases that vary the body of a write: letter case, zero values and repetition.
-import { samplesNamed } from './objects.mjs';
+// Cases that vary the body of a write: letter case, zero values, the default tenant and repetition.
+import { FURTHER_SAMPLES, samplesNamed, SURROUNDINGS } from './objects.mjs';
 import { differencesOf } from './pair.mjs';
 
 const SAMPLES = samplesNamed('sample');
@@ -97,6 +97,23 @@ export async function* zeroValues(pair) {
       yield result;
     }
     yield lifeOf(pair, sample, 'all fields', complete);
+  }
+}
+
+/** Programs that also work with Consul Enterprise fill these fields in. */
+export const DEFAULT_TENANTS = ['Partition', 'Namespace']
+  .flatMap((name) => [name, `Source${name.replace('Namespace', 'NS')}`, `Destination${name}`])
+  .flatMap((name) => [{ [name]: 'default' }, { [name]: 'Default' }]);
+
+export async function* tenantsInBodies(pair) {
+  for (const request of SURROUNDINGS) await pair.ask(request);
+  for (const sample of [...FURTHER_SAMPLES, ...SAMPLES]) {
+    const { body } = sample.write;
+    const plain = await lifeOf(pair, sample, 'unchanged', body);
+    yield plain.isAccepted ? plain : { ...plain, differences: ['Consul rejects the sample'] };
+    for (const { path } of objectsIn(body))
+      for (const members of DEFAULT_TENANTS)
+        yield lifeOf(pair, sample, `${path.join('.')} ${JSON.stringify(members)}`, changed(body, path, members));
   }
 }
 

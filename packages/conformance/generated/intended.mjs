@@ -14,6 +14,8 @@ export const INTENDED = [
   /^errors: no name: \w+ \/v1\/connect\/intentions\/: /,
   /^errors: empty object: PUT \/v1\/coordinate\/update: Consul ECONNRESET/,
   /^flags: (watch .*-type=service|acl token read .*-expanded).*: \$\.output: /,
+  // Consul copies the spelling into the names of a chain's targets.
+  /^tenants: service-router, .*"Default"\}: GET \/v1\/discovery-chain/,
   // The query has the same names.
   /^flags: connect expose .*body\.(Source|Destination)Name: .*Tribune \(absent\)/,
 ];

@@ -129,3 +129,47 @@ export function samplesNamed(Name) {
     withId('PUT', 'acl/token', links, 'AccessorID'),
   ];
 }
+
+/** The further samples refer to these objects. */
+export const SURROUNDINGS = [
+  ...['front', 'db'].map((name) => entry('service-defaults', name, { Protocol: 'http' }).write),
+  { line: 'PUT /v1/acl/auth-method', body: { Name: 'sso', Type: 'jwt', Config: JWT_CONFIG } },
+];
+
+/** Only the write is compared, because the entry has a status that changes in the background. */
+const unread = (one) => ({ ...one, reads: [] });
+const Parents = [{ Kind: 'api-gateway', Name: 'door' }];
+
+/** These have the remaining places where a body can name a tenant. @type {Sample[]} */
+export const FURTHER_SAMPLES = [
+  entry('service-router', 'front', { Routes: [{ Destination: { Service: 'db' } }] }, 'discovery-chain/front'),
+  entry('service-splitter', 'front', { Splits: [{ Weight: 100, Service: 'db' }] }, 'discovery-chain/front'),
+  entry('service-resolver', 'front', { Redirect: { Service: 'db' } }),
+  entry('service-resolver', 'front', { Failover: { '*': { Targets: [{ Service: 'db' }] } } }),
+  entry('service-defaults', 'caller', { UpstreamConfig: { Overrides: [{ Name: 'db' }] } }),
+  entry('mesh', 'mesh', { Name: undefined }),
+  entry('jwt-provider', 'sso', { JSONWebKeySet: { Local: { Filename: 'keys.json' } } }),
+  entry('file-system-certificate', 'own', { Certificate: 'own.pem', PrivateKey: 'key.pem' }),
+  unread(
+    entry('api-gateway', 'door', {
+      Listeners: [
+        {
+          Name: 'main',
+          Port: 81,
+          Protocol: 'http',
+          TLS: { Certificates: [{ Kind: 'inline-certificate', Name: 'own' }] },
+        },
+      ],
+    }),
+  ),
+  unread(entry('http-route', 'route', { Parents, Rules: [{ Services: [{ Name: 'db' }] }] })),
+  unread(entry('tcp-route', 'route', { Parents, Services: [{ Name: 'bank' }] })),
+  withId('POST', 'connect/intentions', { SourceName: 'web', DestinationName: 'legacy', Action: 'deny' }),
+  withId('POST', 'query', { Name: 'far', Service: { Service: 'db', Failover: { Targets: [{ Datacenter: 'dc2' }] } } }),
+  withId('PUT', 'acl/binding-rule', {
+    AuthMethod: 'sso',
+    BindType: 'templated-policy',
+    BindName: 'builtin/node',
+    BindVars: { Name: 'host' },
+  }),
+];

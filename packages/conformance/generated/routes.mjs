@@ -1,5 +1,6 @@
-// Cases for every route of the API's description that Consul has: odd names in its path, and two mistakes at once.
+// Cases for every route of the API's description that Consul has: odd names in its path, the default tenant, and two mistakes at once.
 import { UUID } from '../lib/from-schema.mjs';
+import { DEFAULT_TENANTS, tenantsInBodies } from './bodies.mjs';
 import { samplesNamed } from './objects.mjs';
 import { pairsOf, statusDifferences } from './pair.mjs';
 
@@ -97,5 +98,38 @@ export async function* competingErrors(pair) {
       yield result;
     }
     for (const both of pairsOf(agreed)) yield resultOf(...both);
+  }
+}
+
+const TENANTS_IN_QUERIES = ['partition=default', 'ns=default'].map((query) => ({ query }));
+/** With these bodies, a request gets as far as its tenant. The invalid peering token makes nobody dial. */
+const BODIES = {
+  'POST /v1/peering/token': { PeerName: 'west' },
+  'POST /v1/peering/establish': { PeerName: 'north', PeeringToken: 'invalid' },
+  'POST /v1/acl/templated-policy/preview/builtin/node': { Name: 'host' },
+  'PUT /v1/agent/token/replication': { Token: '' },
+  'POST /v1/acl/login': { AuthMethod: 'sso', BearerToken: 'invalid' },
+  'POST /v1/agent/connect/authorize': { Target: 'db', ClientCertURI: 'spiffe://x.consul/ns/default/dc/dc1/svc/web' },
+  'PUT /v1/coordinate/update': { Node: 'absent', Coord: { Vec: Array(8).fill(0) } },
+  'PUT /v1/agent/check/update/{id}': { Status: 'passing' },
+  'PUT /v1/internal/service-virtual-ip': { Service: 'db', ManualVIPs: [] },
+};
+
+const refusesTenant = ({ status, text = '' }) => status !== 200 && /partition|namespace|SourceNS/i.test(text);
+
+/** Names the default tenant in each object of each sample, and then in the query and the body of each route. */
+export async function* defaultTenant(pair) {
+  yield* tenantsInBodies(pair);
+  for (const route of new Set([...(await sharedRoutes(pair)), ...Object.keys(BODIES)])) {
+    const inBodies = DEFAULT_TENANTS.map((members) => ({ body: { ...BODIES[route], ...members } }));
+    for (const naming of [...TENANTS_IN_QUERIES, ...(route.startsWith('GET') ? [] : inBodies)]) {
+      // The routes for maintenance check `enable` before the tenant.
+      const request = requestWith(route, [{ body: BODIES[route], query: 'enable=false' }, naming]);
+      const [consul, tribune] = await pair.ask(request);
+      const isStricter =
+        consul.status === 200 ? tribune.status !== 200 : refusesTenant(tribune) && !refusesTenant(consul);
+      const difference = `${request.line}: Consul ${consul.status} ${consul.text ?? ''}; Tribune ${tribune.status} ${tribune.text}`;
+      yield { name: JSON.stringify(naming), differences: isStricter ? [difference] : [] };
+    }
   }
 }

@@ -6,12 +6,13 @@ import { letterCase, repetitions, zeroValues } from './bodies.mjs';
 import { flagPairs } from './commands.mjs';
 import { INTENDED } from './intended.mjs';
 import { Pair } from './pair.mjs';
-import { competingErrors, namesInPaths } from './routes.mjs';
+import { competingErrors, defaultTenant, namesInPaths } from './routes.mjs';
 
 const KINDS = {
   case: letterCase,
   paths: namesInPaths,
   zeros: zeroValues,
+  tenants: defaultTenant,
   errors: competingErrors,
   repeats: repetitions,
   flags: flagPairs,

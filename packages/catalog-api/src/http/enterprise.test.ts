@@ -42,3 +42,12 @@ test.each([
 ])('%s?%s asks for a peer: %s', (route, query, expected) => {
   expect(asksForPeer(reach(route), Query.parse(query)!)).toBe(expected);
 });
+
+test.each(['GET /v1/acl/token/self', 'POST /v1/acl/logout', 'PUT /v1/agent/token/{type}'] as const)(
+  '%s accepts only the default tenant',
+  (route) => {
+    const statusOf = (name: string) =>
+      enterpriseRefusal(reach(route), { 'x-consul-namespace': name }, Query.parse(`partition=${name}`)!)?.status;
+    expect([statusOf('default'), statusOf('shop')]).toEqual([undefined, 400]);
+  },
+);

@@ -89,7 +89,8 @@ export const enrolmentMethods = (api: EnrolmentApi | undefined): Methods => ({
       throw new Error(
         `invalid datacenter "${Datacenter}" - agent auto configuration cannot target a remote datacenter`,
       );
-    if (Segment !== '' || Partition !== '') throw new Error('auto_config knows no segments and partitions');
+    if (Segment !== '' || !['', 'default'].includes(Partition.toLowerCase()))
+      throw new Error('auto_config knows no segments and partitions');
     const wanted = requested(CSR, datacenter);
     if (wanted.node !== node)
       throw new Error(

@@ -24,6 +24,7 @@ export function reachOf(method: Method, operation: Operation): KnownReach {
     needsTenants: operation.needsTenants ?? false,
     hasAnyNamespace: operation.hasAnyNamespace ?? false,
     hasPeers: operation.hasPeers ?? false,
+    acceptsDefaultTenant: operation.acceptsDefaultTenant ?? false,
     hasSamenessGroups: operation.hasSamenessGroups ?? false,
     isForPeers: operation.isForPeers ?? false,
     hasAddresses: operation.hasAddresses ?? false,

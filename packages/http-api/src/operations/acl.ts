@@ -66,12 +66,14 @@ export const acl = operations(COMMON, {
     answer: json(schema.object({ Allowed: schema.boolean })),
   },
   'PUT /v1/acl/bootstrap': {
+    acceptsDefaultTenant: true,
     shared: 'access',
     summary: 'Creates the bootstrap token, which may do everything. It needs no token, and works once',
     body: json(bootstrapRequest.schema()),
     answer: json(firstTokenRecord.printedSchema()),
   },
   'GET /v1/acl/replication': {
+    acceptsDefaultTenant: true,
     summary: 'Whether tokens are replicated from another datacenter',
     query: ['dc'],
     answer: json(
@@ -112,6 +114,7 @@ export const acl = operations(COMMON, {
     answer: json(token),
   },
   'GET /v1/acl/token/self': {
+    acceptsDefaultTenant: true,
     summary: 'The token of the request',
     query: [
       ...READ,
@@ -206,6 +209,7 @@ export const acl = operations(COMMON, {
     answer: json(policy),
   },
   'POST /v1/internal/acl/authorize': {
+    acceptsDefaultTenant: true,
     hasHistory: false,
     summary: 'What the token of the request may do. At most 64 questions',
     hasAnyNamespace: true,

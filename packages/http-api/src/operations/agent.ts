@@ -224,6 +224,7 @@ const process = operations(PROCESS, {
     query: MAINTENANCE,
   },
   'PUT /v1/agent/token/{type}': {
+    acceptsDefaultTenant: true,
     tenancy: 'namespace',
     summary: 'Changes a token that the agent uses for its own requests',
     needs: ['agent:write'],

@@ -97,6 +97,7 @@ const entries = operations({
     ...chain,
   },
   'GET /v1/exported-services': {
+    acceptsDefaultTenant: true,
     dc: false,
     summary: 'Services that other clusters can use',
     needs: ['mesh:read'],
@@ -104,6 +105,7 @@ const entries = operations({
     answer: json(schema.list(exported)),
   },
   'GET /v1/imported-services': {
+    acceptsDefaultTenant: true,
     dc: false,
     summary: 'Services that other clusters let this one use',
     needs: ['mesh:read'],
@@ -177,6 +179,7 @@ const intentions = operations({
     answer: id,
   },
   'GET /v1/connect/intentions/{id}': {
+    acceptsDefaultTenant: true,
     limitedAs: 'Intention',
     summary: 'The intention with an id',
     needs: ['intention:read'],
@@ -192,6 +195,7 @@ const intentions = operations({
     answer: id,
   },
   'DELETE /v1/connect/intentions/{id}': {
+    acceptsDefaultTenant: true,
     shared: 'configuration',
     summary: 'Deletes the intention with an id',
     needs: ['intention:write'],

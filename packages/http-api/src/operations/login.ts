@@ -60,6 +60,7 @@ export const login = operations(COMMON, {
     token,
   ),
   'POST /v1/acl/logout': {
+    acceptsDefaultTenant: true,
     summary: 'Deletes the token of the request, which a login has created',
     answer: json(schema.boolean),
   },

@@ -50,18 +50,21 @@ export const replication = operations(COMMON, {
     answer: json(schema.list(schema.string)),
   },
   'GET /v1/internal/federation-states': {
+    acceptsDefaultTenant: true,
     summary: 'Where the mesh gateways of all datacenters are, and since when that is known',
     needs: ['operator:read'],
     query: ['dc', 'index', 'wait'],
     answer: json(schema.list(federationState)),
   },
   'GET /v1/internal/federation-state/{datacenter}': {
+    acceptsDefaultTenant: true,
     summary: 'The same for one datacenter',
     needs: ['operator:read'],
     query: ['dc', 'index', 'wait'],
     answer: json(schema.object({ State: federationState })),
   },
   'GET /v1/internal/federation-states/mesh-gateways': {
+    acceptsDefaultTenant: true,
     summary: 'The mesh gateways by datacenter: all with `operator:read`, otherwise those that the token may read',
     needs: 'varies',
     query: ['dc', 'index', 'wait'],

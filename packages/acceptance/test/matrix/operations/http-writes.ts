@@ -166,7 +166,10 @@ const mesh: Samples = {
     needs: ['operator:write'],
   },
   'PUT /v1/internal/service-virtual-ip': { body: ({ name }) => ({ Service: name, ManualVIPs: [] }) },
-  'POST /v1/peering/token': { body: ({ name }) => ({ PeerName: name }), shownBy: 'peering/$' },
+  'POST /v1/peering/token': {
+    body: ({ name, naming }) => ({ PeerName: name, Partition: naming.partition ?? 'default' }),
+    shownBy: 'peering/$',
+  },
   'DELETE /v1/peering/{name}': { given: ['peering'], shownBy: 'peering/$' },
   'POST /v1/peering/establish': {
     given: ['peering'],

@@ -237,7 +237,7 @@ export class PeeringController {
 }
 
 function storedName(call: Call, peer: string, partition: string): StoredName {
-  if (partition !== '' && !call.hasTenants) throw serverError(PARTITIONS);
+  if (!call.hasTenants && !['', 'default'].includes(partition.toLowerCase())) throw serverError(PARTITIONS);
   return call.qualifyNode(peer, call.tenantWith({ partition }));
 }
 
