@@ -227,7 +227,13 @@ export {
 export { connectPeer, type PeerConnection } from './client/peer-client';
 export { status as RpcStatus } from '@grpc/grpc-js';
 export type { ServedExchange } from './link/exchange/served-exchange';
-export { sendAsHttp, type ForwardedRequest, type ResponseListener, type ShortResponse } from './link/http-request';
+export {
+  sendAsHttp,
+  type ForwardedRequest,
+  type ResponseListener,
+  type ShortResponse,
+  type StreamedResponse,
+} from './link/http-request';
 export { TunnelAgent } from './link/tunnel-agent';
 export { connectTunnel, openTunnel, type Tunnel, type TunnelOptions } from './link/tunnel-client';
 export { connectAnsweringServers, type AnsweringServers } from './client/answering-servers';

@@ -1,4 +1,4 @@
-import type { Agent, IncomingMessage } from 'node:http';
+import type { Agent } from 'node:http';
 import type { ApiPattern } from '@tribune/http-api';
 import { serverError, type HttpError } from '@tribune/platform/http-error';
 import {
@@ -10,6 +10,7 @@ import {
   type ForwardedRequest as Question,
   type ResponseListener,
   type ShortResponse,
+  type StreamedResponse,
 } from '@tribune/protocol';
 import { READ_VERBS } from '@tribune/state-store';
 
@@ -17,7 +18,7 @@ export type { Question };
 
 export interface Listener {
   /** The server has begun to answer. */
-  answered(answer: IncomingMessage): void;
+  answered(answer: StreamedResponse): void;
   /** Is called instead of `answered` if the response has arrived in one piece. */
   answeredWhole(answer: ShortResponse): void;
   /** There is no answer. */

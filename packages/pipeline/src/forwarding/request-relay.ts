@@ -3,7 +3,7 @@ import { every, foregroundClock, messageOf, type Timer } from '@tribune/platform
 import { announcesBody, endBody, headerText, headerValue, inviteBody } from '@tribune/platform/http';
 import { serverError, type HttpError } from '@tribune/platform/http-error';
 import { localityText, type Locality } from '@tribune/model';
-import { KEY_LIMITS_HEADER, type Sender } from '@tribune/protocol';
+import { KEY_LIMITS_HEADER, type Sender, type StreamedResponse } from '@tribune/protocol';
 import { askServer, connectionLost, isRepeatable, type Question } from './ask-server';
 import { senderHeaders } from './origin';
 import { COPIED_BYTES_MAX, recalled, type KeptAnswer, type OutageCopy } from './outage-copy';
@@ -190,7 +190,7 @@ export class RequestRelay {
   }
 
   /** Before the client gets anything, a read whose answer is cut off can be repeated. */
-  private whole(relayed: RelayedRequest, question: Question, answer: IncomingMessage, isRepeated: boolean): void {
+  private whole(relayed: RelayedRequest, question: Question, answer: StreamedResponse, isRepeated: boolean): void {
     const chunks: Buffer[] = [];
     answer.on('data', (chunk: Buffer) => chunks.push(chunk));
     answer.on('error', () => undefined);
@@ -202,7 +202,7 @@ export class RequestRelay {
     });
   }
 
-  private async rewritten(relayed: RelayedRequest, answer: IncomingMessage): Promise<void> {
+  private async rewritten(relayed: RelayedRequest, answer: StreamedResponse): Promise<void> {
     const body = await bodyOf(answer, REWRITTEN_BYTES_MAX);
     if (body) this.give(relayed, { head: answer, body });
     else if (!relayed.response.closed) relayed.failed(connectionLost(relayed.request.method !== 'GET'));
@@ -225,7 +225,7 @@ export class RequestRelay {
     endBody(response, bytes, this.options.stalledMs);
   }
 
-  private stream({ response, answered }: RelayedRequest, answer: IncomingMessage): void {
+  private stream({ response, answered }: RelayedRequest, answer: StreamedResponse): void {
     answered(answer.statusCode ?? 500);
     this.writeHead(response, answer, passedOn(answer.rawHeaders));
     // What streams sends its headers first.

@@ -1,4 +1,4 @@
-import type { Agent, IncomingMessage } from 'node:http';
+import type { Agent } from 'node:http';
 import { readLimited, systemClock } from '@tribune/platform';
 import type { HttpError } from '@tribune/platform/http-error';
 import { askServer, type Question } from './ask-server';
@@ -100,5 +100,5 @@ const mayMissWrites = ({ sinceMs }: Place, { sentMs }: Shared): boolean =>
   sinceMs > sentMs && systemClock.monotonicMs() - sinceMs < ON_ITS_WAY_MS;
 
 /** Undefined if it is too long, or if its end is missing. */
-export const bodyOf = (answer: IncomingMessage, bytesMax: number): Promise<Buffer | undefined> =>
-  readLimited(answer as AsyncIterable<Buffer>, bytesMax).catch(() => undefined);
+export const bodyOf = (answer: AsyncIterable<Buffer>, bytesMax: number): Promise<Buffer | undefined> =>
+  readLimited(answer, bytesMax).catch(() => undefined);

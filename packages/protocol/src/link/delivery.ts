@@ -1,8 +1,14 @@
-import type { Agent, IncomingMessage } from 'node:http';
+import type { Agent } from 'node:http';
 import { unavailable } from '../grpc/state-service';
 import type { ExchangeClient, ExchangeListener } from './exchange/exchange-client';
 import { PART_BYTES } from './exchange/received-message';
-import { sendAsHttp, type ForwardedRequest, type ResponseListener, type ShortResponse } from './http-request';
+import {
+  sendAsHttp,
+  type ForwardedRequest,
+  type ResponseListener,
+  type ShortResponse,
+  type StreamedResponse,
+} from './http-request';
 import { SENDS_MAX } from './retry-rule';
 import type { Tunnel } from './tunnel-client';
 
@@ -50,7 +56,7 @@ export class Delivery implements ExchangeListener {
     if (this.route.waiting.delete(this)) this.listener.whole(response);
   }
 
-  streamed(response: IncomingMessage): void {
+  streamed(response: StreamedResponse): void {
     if (this.route.waiting.delete(this)) this.listener.streamed(response);
   }
 

@@ -1,4 +1,5 @@
 import { request, type Agent, type IncomingMessage } from 'node:http';
+import type { Readable } from 'node:stream';
 
 /** A request as a server gets it. */
 export interface ForwardedRequest {
@@ -14,13 +15,15 @@ export interface ShortResponse {
   readonly body: Buffer;
 }
 
+export type StreamedResponse = Readable & ShortResponse['head'] & Pick<IncomingMessage, 'headers' | 'complete'>;
+
 /** One of the methods is called once, unless the request is cancelled first. */
 export interface ResponseListener {
   /** The request is sent again if it fails. @default false */
   readonly repeats?: boolean;
   whole(response: ShortResponse): void;
   /** The body is still to be read. */
-  streamed(response: IncomingMessage): void;
+  streamed(response: StreamedResponse): void;
   /** @param wasSent false if no server has got the request */
   failed(error: Error, wasSent: boolean): void;
 }

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
+import { Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { silentLogger, systemClock, systemRandom } from '@tribune/platform';
@@ -64,6 +65,18 @@ const FORMS = {
 };
 const inForm = ({ url }, response) => FORMS[url][1](response);
 
+const pipedTo = (write) => async (response, take) =>
+  once(response.pipe(new Writable({ write: (chunk, _, done) => (take(chunk), write(done)) })), 'finish');
+const READERS = {
+  'a listener': (response, take) => once(response.on('data', take), 'end'),
+  'a fast pipe': pipedTo((done) => done()),
+  'a slow pipe': pipedTo(setImmediate),
+  'a late iterator': async (response, take) => {
+    await sleep(100);
+    for await (const chunk of response) take(chunk);
+  },
+};
+
 describe.each([
   ['as messages', true],
   ['through the tunnels of an older server', false],
@@ -75,6 +88,20 @@ describe.each([
       for (const second of Object.keys(FORMS))
         expect([await get(first), await get(second)]).toEqual([FORMS[first][0], FORMS[second][0]]);
     expect([server.connections.length, server.exchanges.length]).toEqual(hasExchange ? [0, 1] : [1, 0]);
+  });
+
+  describe.each([1_000, 65_536, 3 << 20])('a response of 3 MiB in writes of %d bytes', (size) => {
+    test.each(Object.keys(READERS))('reaches %s', async (reader) => {
+      const body = Buffer.alloc(3 << 20, 'a text of 23 characters');
+      const server = await serve(async (_, response) => {
+        for (let at = 0; at < body.length; at += size)
+          await (response.write(body.subarray(at, at + size)) ? nextTurn() : once(response, 'drain'));
+        response.end();
+      }, hasExchange);
+      const chunks = [];
+      await READERS[reader](await clientOf([server]).start('/').response, (chunk) => chunks.push(chunk));
+      expect(Buffer.concat(chunks).equals(body)).toBe(true);
+    });
   });
 
   test('each of many concurrent requests gets its own response while others are cancelled', async () => {

@@ -4,7 +4,7 @@ import type { Received, Sent, TunnelProto } from '../../grpc/messages';
 import type { Connection } from '../connection';
 import type { ForwardedRequest, ResponseListener } from '../http-request';
 import type { ServerLink } from '../server-link';
-import { packHeaders, PART_BYTES, ReceivedMessage, unpackHeaders } from './received-message';
+import { packHeaders, ReceivedResponse, unpackHeaders } from './received-message';
 
 type Response = Received<TunnelProto['Response']>;
 export type ExchangeCall = ClientDuplexStream<Partial<Sent<TunnelProto['Request']>>, Response>;
@@ -16,9 +16,7 @@ export interface ExchangeListener extends ResponseListener {
 
 interface Open {
   readonly listener: ExchangeListener;
-  body: ReceivedMessage | undefined;
-  /** The server has got no credit for this many bytes of the body. */
-  owedBytes: number;
+  body: ReceivedResponse | undefined;
 }
 
 /** An open stream makes the channel send pings, which wake an idle agent, so it ends after one to two times this duration. */
@@ -56,7 +54,7 @@ export class ExchangeClient {
   send({ method, path, headers, body }: ForwardedRequest, listener: ExchangeListener): () => void {
     const id = ++this.lastId;
     this.link.ways.message.count++;
-    this.open.set(id, { listener, body: undefined, owedBytes: 0 });
+    this.open.set(id, { listener, body: undefined });
     this.call.write({ id, method, target: path, headers: packHeaders(headers), body: body as Buffer | undefined });
     if (id === IDS_MAX) this.retire();
     return () => this.cancel(id);
@@ -91,7 +89,6 @@ export class ExchangeClient {
     if (response.aborted) return this.abort(id, open);
     if (!more) this.forget(id);
     if (response.closing) return open.listener.declined();
-    open.owedBytes += body.length;
     if (open.body) open.body.add(body, !more);
     else if (more) this.stream(open, response);
     else {
@@ -110,14 +107,9 @@ export class ExchangeClient {
   }
 
   private stream(open: Open, { id, status, reason, headers }: Response): void {
-    const resume = (): void => {
-      if (open.owedBytes < PART_BYTES || !this.open.has(id)) return;
-      this.call.write({ id, credit: open.owedBytes });
-      open.owedBytes = 0;
-    };
-    open.body = new ReceivedMessage(undefined, headers, { resume, cancel: () => this.cancel(id) });
-    open.body.statusCode = status;
-    open.body.statusMessage = reason;
+    const giveCredit = (credit: number): void => void this.call.write({ id, credit });
+    open.body = new ReceivedResponse(status, reason, unpackHeaders(headers), giveCredit);
+    open.body.once('close', () => this.cancel(id));
     open.listener.streamed(open.body);
   }
 

@@ -4,7 +4,7 @@ import type { ServerDuplexStream } from '@grpc/grpc-js';
 import type { Received, TunnelProto } from '../../grpc/messages';
 import { VirtualSocket } from '../../grpc/virtual-socket';
 import { ExchangeResponse, type Outlet, type ResponsePart } from './exchange-response';
-import { PART_BYTES, ReceivedMessage } from './received-message';
+import { PART_BYTES, ReceivedRequest } from './received-message';
 
 type Request = Received<TunnelProto['Request']>;
 type Dispatch = (request: IncomingMessage, response: ServerResponse) => void;
@@ -74,10 +74,9 @@ export class ServedExchange implements Outlet {
     if (target.length + headers.length > headBytesMax) return this.send({ id, status: 431 });
     if (body.length > PART_BYTES) return this.send({ id, status: 413 });
     if (this.open.size >= OPEN_MAX) return this.send({ id, status: 429 });
-    const request = new ReceivedMessage(this.socket, headers);
+    const request = new ReceivedRequest(this.socket, headers, body);
     request.method = method;
     request.url = target;
-    request.add(body, true);
     const response = new ExchangeResponse(request, id, this);
     this.open.set(id, response);
     dispatch(request, response);
