@@ -74,7 +74,7 @@ export {
   type BindingRule,
   type NamespaceRule,
 } from './objects/auth-methods';
-export { builtinPolicy } from './objects/builtin-policies';
+export { builtinPolicy, MANAGEMENT_POLICY } from './objects/builtin-policies';
 export { policyEntry, roleEntry, tokenEntry, type ObjectEntry } from './objects/entries';
 export { expandedToken, flatExpandedToken, flatPolicyJson } from './objects/expanded';
 export { secretName } from './objects/hash';

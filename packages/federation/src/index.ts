@@ -37,7 +37,8 @@ export {
 } from './peering/peering';
 export { contactOf, decodePeeringToken, encodePeeringToken, type PeeringToken } from './peering/peering-token';
 export { SingleTasks } from './replication/single-tasks';
-export { replicationTasks } from './replication/replication-tasks';
+export { PrimaryReplication } from './replication/primary/primary-replication';
+export { primaryReplication, replicationTasks, type TaskPorts } from './replication/replication-tasks';
 export { replicationMetrics } from './replication/metrics';
 export { ServerWrites } from './replication/server-writes';
 export { TokenLookup } from './replication/primary/token-lookup';

@@ -24,23 +24,29 @@ export interface ReplicationOptions {
   readonly connect: boolean;
 }
 
-type Ports = Omit<PrimaryReplicationCollaborators, 'status' | 'origin'> &
+export type TaskPorts = Omit<PrimaryReplicationCollaborators, 'status' | 'origin'> &
   Omit<KeyReplicationCollaborators, 'status' | 'origin' | 'copied'> & { readonly datacenters: Datacenters };
+
+/** What a secondary copies from its primary. */
+export function primaryReplication(
+  { datacenter, primaryDatacenter = datacenter, replicatesTokens = false }: ReplicationOptions,
+  hasAccessControl: boolean,
+  ports: TaskPorts,
+): PrimaryReplication {
+  const tokens = replicatesTokens ? 'all' : 'known';
+  const status = new StatusRecord(FROM_PRIMARY, nothingFrom(primaryDatacenter), ports);
+  const origin = new Source(primaryDatacenter, ports);
+  return new PrimaryReplication({ primaryDatacenter, hasAccessControl, tokens }, { ...ports, status, origin });
+}
 
 /** What one server of a datacenter copies from others. */
 export function replicationTasks(
   options: ReplicationOptions,
-  hasAccessControl: boolean,
-  ports: Ports,
+  fromPrimary: PrimaryReplication,
+  ports: TaskPorts,
 ): readonly SingleTask[] {
-  const { datacenter, primaryDatacenter = datacenter, replicatesTokens = false, keyRules = [] } = options;
+  const { datacenter, primaryDatacenter = datacenter, keyRules = [] } = options;
   const copied = new CopiedKeysRecord(ports);
-  const tokens = replicatesTokens ? 'all' : 'known';
-  const fromPrimary = (): SingleTask => {
-    const status = new StatusRecord(FROM_PRIMARY, nothingFrom(primaryDatacenter), ports);
-    const origin = new Source(primaryDatacenter, ports);
-    return new PrimaryReplication({ primaryDatacenter, hasAccessControl, tokens }, { ...ports, status, origin });
-  };
   const ofKeys = (rule: ReplicationRule): SingleTask => {
     const initial = { source: ruleName(rule), index: 0, isDryRun: rule.dryRun };
     const status = new StatusRecord<KeyStatus>(`kv/${ruleId(rule)}`, initial, ports);
@@ -51,7 +57,7 @@ export function replicationTasks(
     ...(options.connect ? [new FederationTask({ datacenter, primaryDatacenter }, ports)] : []),
     ...(options.connect && primaryDatacenter === datacenter ? [new FormerDatacenters(ports)] : []),
     ...(keyRules.length === 0 ? [{ run: () => copied.clear() }] : []),
-    ...(primaryDatacenter === datacenter ? [] : [fromPrimary()]),
+    ...(primaryDatacenter === datacenter ? [] : [fromPrimary]),
     ...(primaryDatacenter === datacenter || !options.connect
       ? []
       : [new IntermediateAuthority({ datacenter, primaryDatacenter }, ports)]),

@@ -22,6 +22,16 @@ export function statusNamed<S extends ReplicationStatus>({ entries }: ReadTables
 const INTERVAL_MS_MIN = 1_000;
 const INTERVAL_MS_MAX = 60_000;
 
+/** Whether the last attempt has failed. */
+export const hasFailed = ({ lastSuccess, lastError }: ReplicationStatus): boolean =>
+  lastError !== undefined && timeOf(lastError) >= timeOf(lastSuccess);
+
+/** Whether the last success is as recent as that of a working replication. Its server's clock may be ahead. */
+export const isRecent = ({ lastSuccess }: ReplicationStatus, nowMs: number): boolean =>
+  Math.abs(nowMs - timeOf(lastSuccess)) < 1.5 * INTERVAL_MS_MAX;
+
+const timeOf = (text = ''): number => parseTime(text) ?? 0;
+
 /** Tells all servers of the datacenter how far the copying one is. */
 export class StatusRecord<S extends ReplicationStatus> {
   private writtenAtMs = -Infinity;
@@ -43,7 +53,8 @@ export class StatusRecord<S extends ReplicationStatus> {
     const before = this.current();
     const next: S = { ...before, ...details, lastSuccess: this.now() };
     const ageMs = this.collaborators.clock.monotonicMs() - this.writtenAtMs;
-    const isNews = JSON.stringify({ ...next, lastSuccess: before.lastSuccess }) !== JSON.stringify(before);
+    const isNews =
+      hasFailed(before) || JSON.stringify({ ...next, lastSuccess: before.lastSuccess }) !== JSON.stringify(before);
     if (ageMs >= (isNews ? INTERVAL_MS_MIN : INTERVAL_MS_MAX)) await this.write(next);
   }
 

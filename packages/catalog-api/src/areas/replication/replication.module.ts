@@ -7,6 +7,8 @@ import {
   Datacenters,
   PeerDialer,
   PrimaryDatacenter,
+  PrimaryReplication,
+  primaryReplication,
   replicationMetrics,
   replicationTasks,
   ServerWrites,
@@ -14,6 +16,7 @@ import {
   SingleTasks,
   TokenCopier,
   TokenLookup,
+  type TaskPorts,
 } from '@tribune/federation';
 import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
 import type { StateApi } from '@tribune/protocol';
@@ -39,6 +42,8 @@ import { ReplicationController } from './replication.controller';
 import { SourceController } from './source.controller';
 import { Sources } from './sources';
 
+const PORTS = Symbol('ports of replication');
+
 /** What one server copies from other datacenters. */
 export const replicationArea: ModuleMetadata = {
   controllers: [FederationController, KeyReplicationController, ReplicationController, SourceController],
@@ -55,47 +60,45 @@ export const replicationArea: ModuleMetadata = {
     constructed(TokenLookup, PrimaryDatacenter, TokenCopier, CLOCK, LOGGER),
     constructed(CopyTrust, OPTIONS, VIEW, ServerWrites, CLOCK),
     constructed(CopyComparison, TokenCopier, VIEW, ServerWrites),
-    constructed(CopyReview, OPTIONS, CopyTrust, CopyComparison, Fence, CLOCK, RANDOM, LOGGER),
+    constructed(CopyReview, OPTIONS, CopyTrust, CopyComparison, PrimaryReplication, Fence, CLOCK, RANDOM, LOGGER),
     {
-      provide: SingleTasks,
-      inject: [
-        OPTIONS,
-        STATE,
-        VIEW,
-        ServerWrites,
-        Datacenters,
-        ACCESS,
-        REPLICATION_TOKEN,
-        CLOCK,
-        RANDOM,
-        LOGGER,
-        METRICS,
-        PeerDialer,
-        CONTROL,
-        CopyTrust,
-      ],
+      provide: PORTS,
+      inject: [VIEW, ServerWrites, Datacenters, REPLICATION_TOKEN, CopyTrust, CLOCK, RANDOM, LOGGER, METRICS],
       useFactory: (
-        options: CatalogApiOptions,
-        state: StateApi,
         view: View,
         writes: ServerWrites,
         datacenters: Datacenters,
-        access: AccessControl,
         token: () => string,
+        trust: CopyTrust,
         clock: Clock,
         random: Random,
-        parent: Logger,
+        logger: Logger,
         metrics: Metrics,
+      ): TaskPorts => ({
+        ...{ view, writes, datacenters, token, trust, clock, random },
+        logger: logger.child('replication'),
+        metrics: replicationMetrics(metrics),
+      }),
+    },
+    {
+      provide: PrimaryReplication,
+      inject: [OPTIONS, ACCESS, PORTS],
+      useFactory: (options: CatalogApiOptions, access: AccessControl, ports: TaskPorts) =>
+        primaryReplication(options, access.isEnabled, ports),
+    },
+    {
+      provide: SingleTasks,
+      inject: [OPTIONS, STATE, PORTS, PrimaryReplication, PeerDialer, CONTROL],
+      useFactory: (
+        options: CatalogApiOptions,
+        state: StateApi,
+        ports: TaskPorts,
+        fromPrimary: PrimaryReplication,
         dialer: PeerDialer,
         control: AgentControl,
-        trust: CopyTrust,
       ) => {
-        const logger = parent.child('replication');
-        const ports = {
-          ...{ view, writes, datacenters, token, trust, clock, random, logger },
-          metrics: replicationMetrics(metrics),
-        };
-        const tasks = options.server ? [...replicationTasks(options, access.isEnabled, ports), dialer] : [];
+        const { view, clock, logger } = ports;
+        const tasks = options.server ? [...replicationTasks(options, fromPrimary, ports), dialer] : [];
         return new SingleTasks(tasks, options.nodeId, { state, view, clock, logger, isFirstApi: control.isFirstApi });
       },
     },

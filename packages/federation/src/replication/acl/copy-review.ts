@@ -1,10 +1,18 @@
-import { messageOf, sleep, type Clock, type Logger, type Random, type Startable } from '@tribune/platform';
+import { ACL_KINDS } from '@tribune/acl';
+import { messageOf, sleep, timeLimit, type Clock, type Logger, type Random, type Startable } from '@tribune/platform';
 import type { Fence } from '@tribune/replica';
+import type { PrimaryReplication } from '../primary/primary-replication';
 import { ReplicationPaused } from '../source/source';
 import type { CopyComparison } from './copy-comparison';
-import type { CopyTrust } from './copy-trust';
+import type { CopyTrust, Exceptions } from './copy-trust';
 
 const PAUSE_MS_MAX = 1_000;
+/** Refusals wait for a copy of the roles and policies for this long at most. */
+const COPY_MS_MAX = 7_000;
+/** A server that starts finds the primary within this time. */
+const JOIN_MS = 15_000;
+/** The loss of one of the primary's servers can fail one review. The next one asks another server. */
+const FAILURES_MIN = 2;
 
 const PAUSED = 'replication is paused, so down_policy applies to the copies of ACL objects';
 const UNCONFIRMED = 'the primary datacenter does not confirm the copies of ACL objects, so down_policy applies';
@@ -19,6 +27,9 @@ export class CopyReview implements Startable {
   private stopping = new AbortController();
   private running = Promise.resolve();
   private startedMs = 0;
+  private hasReachedPrimary = false;
+  /** The number of reviews that have failed in a row. */
+  private failures = 0;
   private lastWarning = '';
   /** Servers with different policies must not undo each other's decision again and again. */
   private hasTakenOver = false;
@@ -28,6 +39,7 @@ export class CopyReview implements Startable {
     private readonly options: { readonly downPolicy: string },
     private readonly trust: CopyTrust,
     private readonly comparison: CopyComparison,
+    private readonly replication: Pick<PrimaryReplication, 'copyRules'>,
     private readonly fence: Fence,
     private readonly clock: Clock,
     private readonly random: Random,
@@ -51,6 +63,12 @@ export class CopyReview implements Startable {
     return this.trust.ageMs >= this.trust.ttlMs / 2 || this.trust.areLocalTokensOverdue;
   }
 
+  /** A server that restarts beside a working replication has yet to find the primary, so its failures prove nothing. */
+  private get isJoining(): boolean {
+    const isNew = this.clock.monotonicMs() - this.startedMs < JOIN_MS;
+    return isNew && !this.hasReachedPrimary && this.trust.hasReplicatedRecently;
+  }
+
   private async run(signal: AbortSignal): Promise<void> {
     const { trust, clock, random, logger } = this;
     while (!signal.aborted) {
@@ -59,6 +77,7 @@ export class CopyReview implements Startable {
         await this.review().catch((error: unknown) =>
           logger.debug('ACL copies not reviewed', { reason: messageOf(error) }),
         );
+      else this.failures = 0;
       // The servers wake at different times, so the first one usually spares the others the work.
       await sleep(clock, Math.min(PAUSE_MS_MAX, trust.periodMs / 2) * (0.5 + random.next()), signal);
     }
@@ -68,17 +87,36 @@ export class CopyReview implements Startable {
     await this.fence.pass();
     if (!this.isDue) return;
     const startedMs = this.clock.wallMs();
-    const except = await this.comparison.run().catch((error: unknown) => this.applyDownPolicy(error));
-    if (!except) return;
+    const found = await this.comparison.run().catch((error: unknown) => this.applyDownPolicy(error));
+    if (!found) return;
+    this.hasReachedPrimary = true;
+    this.failures = 0;
+    const except = await this.repair(found);
     await this.trust.confirm(startedMs, except);
     if (except.outdated.length > 0) this.warn(OUTDATED, { objects: except.outdated.length });
     else if (this.trust.refusesLocalTokens) this.warn(LOCAL, { reason: 'the primary datacenter cannot confirm them' });
   }
 
+  /** The replicating server may only be down, or too old to confirm, so this one tries its own replication token. */
+  private async repair(found: Exceptions): Promise<Exceptions> {
+    if (!found.omitsLocalTokens && found.outdated.length === 0) return found;
+    const { signal, end } = timeLimit(this.stopping.signal, COPY_MS_MAX);
+    try {
+      await this.replication.copyRules(signal);
+      return { outdated: found.outdated.filter(({ kind }) => kind === ACL_KINDS.token) };
+    } catch (error) {
+      this.stopping.signal.throwIfAborted();
+      this.logger.debug('roles and policies not copied', { reason: messageOf(error) });
+      return found;
+    } finally {
+      end();
+    }
+  }
+
   private async applyDownPolicy(error: unknown): Promise<undefined> {
     const { trust, clock } = this;
     const { downPolicy } = this.options;
-    if (trust.ageMs < trust.ttlMs) return;
+    if (++this.failures < FAILURES_MIN || trust.ageMs < trust.ttlMs || this.isJoining) return;
     const isDenying = downPolicy === 'deny';
     // A server that has just started has yet to find the primary.
     if (isDenying || clock.monotonicMs() - this.startedMs >= trust.ttlMs)

@@ -2,7 +2,9 @@ import { distrustIn, entryKey, type Distrust } from '@tribune/acl';
 import { ACL_CONFIRMATION, ACL_DISTRUST } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
 import type { EntryRow, View } from '@tribune/state-store';
+import { FROM_PRIMARY, nothingFrom } from '../primary/status';
 import type { ServerWrites } from '../server-writes';
+import { hasFailed, isRecent, statusNamed, type ReplicationStatus } from '../status-record';
 
 const TTL_MS = 30_000;
 /** A shorter TTL would keep the log and the WAN busy. */
@@ -60,7 +62,11 @@ export class CopyTrust {
 
   get areLocalTokensOverdue(): boolean {
     const ofLocal = distrustIn(this.view.tables)?.ofLocal;
-    return ofLocal?.isRefused === false && this.clock.wallMs() >= ofLocal.deadlineMs;
+    return ofLocal?.isRefused === false && this.clock.wallMs() >= ofLocal.deadlineMs && this.isReplicationBroken;
+  }
+
+  get hasReplicatedRecently(): boolean {
+    return isRecent(this.replicationStatus, this.clock.wallMs());
   }
 
   /** All copies except these were like their originals at this wall time. */
@@ -80,7 +86,16 @@ export class CopyTrust {
     if (ofAll !== TOO_MANY) await this.distrust({ ofAll: isExpired ? EXPIRED : undefined, ofLocal, outdated });
   }
 
-  /** The TTL of their roles and policies runs from the last complete confirmation. A refusal lasts until the next one. */
+  private get replicationStatus(): ReplicationStatus {
+    return statusNamed(this.view.tables, FROM_PRIMARY) ?? nothingFrom('');
+  }
+
+  /** A server of 0.4.0 replicates without confirmations, but every version reports its status. */
+  private get isReplicationBroken(): boolean {
+    return hasFailed(this.replicationStatus) || !this.hasReplicatedRecently;
+  }
+
+  /** The TTL of their roles and policies runs from the last complete confirmation. A refusal lasts until replication works. */
   private distrustOfLocalTokens(): Distrust['ofLocal'] {
     const { ageMs, ttlMs, periodMs } = this;
     const { ofAll, ofLocal } = distrustIn(this.view.tables) ?? {};
@@ -88,7 +103,8 @@ export class CopyTrust {
     const isLate = ageMs > ttlMs / 2 + REVIEW_MS;
     const remainingMs = isLate ? RECONNECT_MS : ttlMs - ageMs - Math.min(REVIEW_MS, periodMs);
     const deadlineMs = ofLocal?.deadlineMs ?? Math.floor(nowMs + remainingMs);
-    return { deadlineMs, isRefused: ofAll !== undefined || this.refusesLocalTokens || nowMs >= deadlineMs };
+    const isOverdue = ofAll !== undefined || this.refusesLocalTokens || nowMs >= deadlineMs;
+    return { deadlineMs, isRefused: isOverdue && this.isReplicationBroken };
   }
 
   private async distrust(distrust: Distrust): Promise<void> {

@@ -43,7 +43,7 @@ export class ConsulCopy {
   ) {
     const wanted = [
       ...(['policy', 'role', 'token'] as const).filter((name) => kinds.has(ACL_KINDS[name])),
-      'config',
+      ...(REPLICATED_CONFIG.some((kind) => kinds.has(kind)) ? ['config'] : []),
       ...(kinds.has(CERTIFICATE_ROOT) ? ['roots'] : []),
       ...(kinds.has(FEDERATION_STATE) ? ['gateways'] : []),
     ];

@@ -1,3 +1,4 @@
+import { ACL_KINDS } from '@tribune/acl';
 import { sleep } from '@tribune/platform';
 import { NAMESPACE, TENANCY, VIRTUAL_ADDRESS_POOL } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
@@ -40,6 +41,10 @@ interface PrimaryCopy {
   verify(): void;
 }
 
+type Work = (primary: PrimaryCopy, connected: AbortSignal) => Promise<void>;
+
+/** These entries decide what a local token may do. */
+const RULE_KINDS: ReadonlySet<string> = new Set([TENANCY.kind, NAMESPACE, ACL_KINDS.policy, ACL_KINDS.role]);
 /** Changes within this time are written together. */
 const GATHER_MS = 50;
 const STEPS: ReadonlyMap<string, number> = new Map([
@@ -55,7 +60,6 @@ const INTERVAL_MS = 1_000;
  */
 export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
   private readonly kinds: ReadonlySet<string>;
-  private readonly topics: readonly Topic[];
 
   constructor(
     private readonly options: PrimaryReplicationOptions,
@@ -63,15 +67,37 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
   ) {
     super(options.primaryDatacenter, collaborators);
     this.kinds = new Set(replicatedKinds(options.hasAccessControl));
-    this.topics = [...this.kinds, VIRTUAL_ADDRESS_POOL.kind].map((of) => ({ kind: 'entries', of }));
   }
 
-  protected async connect(signal: AbortSignal): Promise<void> {
+  protected connect(signal: AbortSignal): Promise<void> {
+    return this.withPrimary(this.kinds, signal, (primary, connected) => this.follow(primary, connected));
+  }
+
+  /** Copies the roles, policies and namespaces once. Any server may do so, also while another one replicates. */
+  async copyRules(signal: AbortSignal): Promise<void> {
+    const { view, origin, token } = this.collaborators;
+    const { revision } = view;
+    await origin.remote.requireAclAccess(token());
+    // What was written here meanwhile may be newer than the rows that arrive.
+    const isOlder = ({ kind, name }: EntryName): boolean =>
+      (view.tables.entries.get(kind, name)?.modifyIndex ?? 0) <= revision;
+    await this.withPrimary(RULE_KINDS, signal, async (primary, connected) => {
+      primary.verify();
+      const all = new ChangedEntries(RULE_KINDS, [primary.view, view]);
+      all.close();
+      await this.inOrder(all.drain(), connected, async (entry) => {
+        if (isOlder(entry)) await this.correct(entry, primary, []);
+      });
+    });
+    signal.throwIfAborted();
+  }
+
+  private async withPrimary(kinds: ReadonlySet<string>, signal: AbortSignal, work: Work): Promise<void> {
     const { datacenters, token, origin } = this.collaborators;
     const secret = token();
     if (this.options.hasAccessControl && secret === '') throw new Error('it needs a token: acl.tokens.replication');
     const identity = await origin.verify(secret, signal);
-    if (identity.cluster === undefined) return this.followConsul(secret, signal);
+    if (identity.cluster === undefined) return this.withConsul(secret, kinds, signal, work);
     const remote = datacenters.stateOf(this.source, secret);
     const isCurrent = (): boolean => remote.view.disconnectedMs === 0;
     const verify = (): void => {
@@ -79,21 +105,22 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
       requireAllRows(remote.view.tables);
     };
     const primary = { view: remote.view, token: secret, isCurrent, verify, catchUp: remote.catchUp.bind(remote) };
-    await remote.follow(this.topics, signal, (connected) => this.follow(primary, connected));
+    const topics = [...kinds, VIRTUAL_ADDRESS_POOL.kind].map((of): Topic => ({ kind: 'entries', of }));
+    await remote.follow(topics, signal, (connected) => work(primary, connected));
   }
 
-  private async followConsul(secret: string, signal: AbortSignal): Promise<void> {
+  private async withConsul(secret: string, kinds: ReadonlySet<string>, signal: AbortSignal, work: Work): Promise<void> {
     const { datacenters, clock, origin } = this.collaborators;
     const agent = datacenters.agentFor(this.source);
     if (!agent) throw new Error(`no server of ${this.source} is known`);
     // Only a migration has such a primary.
     const { ConsulCopy } = require('./consul-copy') as typeof ConsulCopyModule;
-    const copy = new ConsulCopy(agent, secret, this.kinds, clock);
+    const copy = new ConsulCopy(agent, secret, kinds, clock);
     // Its blocking queries share the connection of this request.
     const catchUp = (): Promise<unknown> => origin.verifyAcls();
     // The copy ends by itself when it is incomplete or outdated.
     const primary = { view: copy.view, token: secret, isCurrent: () => true, verify: () => undefined, catchUp };
-    await copy.follow(signal, (connected) => this.follow(primary, connected));
+    await copy.follow(signal, (connected) => work(primary, connected));
   }
 
   /** Ends when there is another token, and after a restore here. */
@@ -107,7 +134,7 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
         remote.verify();
         const provenMs = await this.prove(remote, signal);
         const later: EntryName[] = [];
-        await this.correctAll([...waiting, ...changed.drain()], remote, signal, later);
+        await this.inOrder([...waiting, ...changed.drain()], signal, (entry) => this.correct(entry, remote, later));
         waiting = later;
         if (provenMs !== undefined && !signal.aborted) await trust.confirm(provenMs);
         if (!signal.aborted && remote.isCurrent()) await this.succeeded(indexesOf(remote.view.tables));
@@ -131,18 +158,15 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
   }
 
   /** The switch comes before the namespaces, and these before their entries. A failure of one step does not prevent the others. */
-  private async correctAll(
+  private async inOrder(
     entries: readonly EntryName[],
-    remote: PrimaryCopy,
     signal: AbortSignal,
-    later: EntryName[],
+    handle: (entry: EntryName) => Promise<void>,
   ): Promise<void> {
     const errors: unknown[] = [];
     for (const step of [0, 1, 2]) {
       const ofStep = entries.filter(({ kind }) => (STEPS.get(kind) ?? 2) === step);
-      await this.each(ofStep, signal, (entry) => this.correct(entry, remote, later)).catch((error: unknown) =>
-        errors.push(error),
-      );
+      await this.each(ofStep, signal, handle).catch((error: unknown) => errors.push(error));
     }
     if (errors.length > 0) throw errors[0];
   }

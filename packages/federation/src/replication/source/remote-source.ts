@@ -1,4 +1,4 @@
-import { ANONYMOUS_SECRET, type Token } from '@tribune/acl';
+import { ANONYMOUS_SECRET, MANAGEMENT_POLICY, type Token } from '@tribune/acl';
 import { parseTime } from '@tribune/http-api';
 import { activeRoot } from '@tribune/mesh';
 import { CERTIFICATE_ROOT } from '@tribune/model';
@@ -43,6 +43,12 @@ export class RemoteSource {
     if (status === 200) return Math.floor((parseTime((JSON.parse(body) as Token).CreateTime) ?? 0) / 1_000);
     if (status === 403 || body.includes('ACL support disabled')) return undefined;
     throw new Error(body);
+  }
+
+  /** Rejects after one round trip if the token may not read ACL objects. A subscription takes much longer to find that out. */
+  async requireAclAccess(token: string): Promise<void> {
+    const { status, body } = await this.ask({ method: 'GET', path: `/v1/acl/policy/${MANAGEMENT_POLICY.ID}`, token });
+    if (status === 403) throw new Error(`acl.tokens.replication is missing or refused: ${body}`);
   }
 
   async trustDomainOfConsul(): Promise<string | undefined> {
