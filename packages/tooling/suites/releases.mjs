@@ -34,6 +34,9 @@ export const RELEASES = [
   { commit: 'dba2cfd748690a93e9e8402a565665742d01b577', isUnreleased: true },
   // From here on, a datacenter stores the identities of its sources, and the age of its ACL copies.
   { commit: 'd540fdd47f80d7b97fe87a679926617bb8fc1d27', isUnreleased: true },
+  { commit: '52aa9fa04e2d5e023fa576d72434eb5bb0660426', version: '0.5.0' },
+  // This is 0.5.0 with a corrected manual.
+  { commit: '8e7876b6929cd3be221eff4fabad38124d677f87' },
 ];
 
 /**
