@@ -1,5 +1,11 @@
 import { hash, randomBytes } from 'node:crypto';
 import { eventually } from '@tribune/testkit';
+import {
+  checkLargeReads,
+  checkLargeSnapshots,
+  checkLargeStreams,
+  checkOtherLargeReads,
+} from './checks/large-responses';
 import { writePaths } from './checks/write-paths';
 import { MANAGEMENT } from './fixture/cluster';
 import { DEFAULT } from './fixture/tenants';
@@ -88,6 +94,15 @@ test('a blocking query and an event stream see it, the history keeps it, and an 
   await expectValue('state', value);
   await manage('DELETE /v1/kv/state');
 });
+
+test('streams and responses of several MiB arrive whole on every path, for fast and slow readers', async () => {
+  await cluster.addSecondary();
+  await checkLargeStreams(world, http);
+  await checkLargeSnapshots(world, http);
+  const reads = [...(await checkLargeReads(world, http)), ...(await checkOtherLargeReads(world))];
+  const known = ['GET /v1/kv/{key}?recurse', 'GET /v1/health/service/{service}', 'tribune.kv.v1.KV/List', 'KVS.List'];
+  expect(reads).toEqual(expect.arrayContaining(known));
+}, 900_000);
 
 test('a snapshot restores it, also for a server that was down meanwhile', async () => {
   const absent = cluster.servers[2]!;

@@ -147,7 +147,11 @@ export class GrpcConnections {
   }
 
   private clientOf(address: string, ca: Buffer | undefined): Client {
-    const options = { 'grpc.ssl_target_name_override': 'localhost', 'grpc.enable_http_proxy': 0 };
+    const options = {
+      'grpc.ssl_target_name_override': 'localhost',
+      'grpc.enable_http_proxy': 0,
+      'grpc.max_receive_message_length': -1,
+    };
     if (!this.clients.has(address))
       this.clients.set(
         address,

@@ -46,13 +46,17 @@ export class HttpConnections {
     const fail = (cause: Error): never => {
       throw new Error(`${cause.message}: ${replay()}`, { cause });
     };
-    const opened = framing === 'HTTP/2' ? this.overHttp2(agent, request) : this.overHttp1(agent, request, framing);
-    const [head, stream] = await opened.catch(fail);
+    const [head, stream] = await this.begin(agent, request, framing).catch(fail);
     return async () => {
       const bytes = await bodyOf(stream, head.status === 200 ? request.until : undefined).catch(fail);
       const text = bytes.toString();
       return { ...head, bytes, body: request.until ? text.replace(KEEPALIVE, '') : text, replay };
     };
+  }
+
+  /** Leaves it to the caller to read the body. */
+  begin(agent: Agent, request: Request, framing: Framing): Promise<[Head, Readable]> {
+    return framing === 'HTTP/2' ? this.overHttp2(agent, request) : this.overHttp1(agent, request, framing);
   }
 
   close(): void {
