@@ -1,15 +1,25 @@
 /** What each version has corrected that a working setup can depend on. `npm run test:upgrade` accepts no other difference. */
 import type { UpgradeInspection } from '@tribune/launcher';
 import { hasTenants, LEVEL } from '@tribune/model';
+import { SYSTEM } from '@tribune/platform/system';
 import type { View } from '@tribune/state-store';
+import { lenientChecks } from './check-findings';
 import { forwardingLimits, outageLimits } from './client-findings';
-import { deniedCopies } from './secondary-findings';
+import { deniedCopies, unconfirmedLocalTokens } from './secondary-findings';
 import { newDenials, possibleDenials } from './mesh-default';
+import {
+  drainedListeners,
+  gatewaysOnOtherPorts,
+  plainTextPeering,
+  promotedAuthority,
+  vaultAuthority,
+} from './mesh-findings';
 import { owningDirectories, prunesUnderApproval, unconfirmedRecords } from './directory-findings';
 import { narrowProxyTokens } from './proxy-tokens';
 import { isAtMost, type Running } from './running';
 import {
   capitalizedSettings,
+  enforcedLimits,
   firstQuotas,
   lastingOverrides,
   limitedLeases,
@@ -25,6 +35,7 @@ export interface Inspected {
 }
 
 export interface Change {
+  /** The changelog's upgrade steps refer to it by this name. */
   readonly name: string;
   /** Lists what it changes in the state or the configuration. With any finding, the cluster is not ready. */
   readonly find?: (inspected: Inspected) => readonly string[];
@@ -34,13 +45,16 @@ export interface Change {
 
 const when = (condition: unknown, line: string): readonly string[] => (condition ? [line] : []);
 
+const hasClientsWithoutAcls = ({ hasClientAgents, defaultPolicy }: Running): boolean =>
+  hasClientAgents && defaultPolicy === undefined;
+
 /** An agent that is no member now may have any version. */
 function isEarly({ local, running }: Inspected): boolean {
   const name = local?.config?.nodeName ?? '';
   return !running.versions.has(name) || isAtMost(running.versions.get(name), '0.2.0');
 }
 
-const OF_EVERY_UPGRADE: readonly Change[] = [
+export const OF_EVERY_UPGRADE: readonly Change[] = [
   {
     name: 'level',
     note: ({ running: { level } }) =>
@@ -90,16 +104,21 @@ const AFTER_0_2: readonly Change[] = [
   {
     name: 'client-limits',
     find: ({ local }) => forwardingLimits(local?.config),
-    note: () => [
-      "A client agent's own kv_max_value_size, txn_max_req_len, rpc_rate and discovery_max_stale will also apply to the requests that it forwards.",
-    ],
+    note: ({ running }) =>
+      when(
+        running.hasClientAgents,
+        "A client agent's own kv_max_value_size, txn_max_req_len, rpc_rate and discovery_max_stale will also apply to the requests that it forwards.",
+      ),
   },
   { name: 'proxy-tokens', find: ({ view, running }) => narrowProxyTokens(view, running) },
   {
     name: 'responses',
-    note: () => [
+    note: ({ view }) => [
       '/v1/health/connect and /v1/catalog/connect will ignore ?tag, and every request with an unknown datacenter will fail.',
-      'The usage of a namespace without a quota will include the bytes of everything that it stores.',
+      ...when(
+        hasTenants(view.tables),
+        'The usage of a namespace without a quota will include the bytes of everything that it stores.',
+      ),
     ],
   },
 ];
@@ -123,11 +142,14 @@ const AFTER_0_3: readonly Change[] = [
   {
     name: 'outages',
     find: ({ local }) => outageLimits(local?.config),
-    note: () => [
-      'Without servers, a client agent will serve discovery for no longer than stored_answers.max_age, and with down_policy "deny" for acl.token_ttl.',
-    ],
+    note: ({ running }) =>
+      when(
+        running.hasClientAgents,
+        'Without servers, a client agent will serve discovery for no longer than stored_answers.max_age, and with down_policy "deny" for acl.token_ttl.',
+      ),
   },
   { name: 'leased-checks', find: ({ view, local }) => limitedLeases(view.tables, local?.config) },
+  { name: 'expected-body', note: ({ local }) => lenientChecks(local?.config) },
 ];
 
 const AFTER_0_4: readonly Change[] = [
@@ -139,10 +161,29 @@ const AFTER_0_4: readonly Change[] = [
   {
     name: 'secondaries',
     find: ({ local }) => deniedCopies(local?.config),
-    note: () => [
-      "A secondary datacenter's servers will apply their down_policy while the primary is away, and the anonymous token's policies even without token replication.",
-      'While its replication is broken and its primary is not upgraded, a secondary will refuse local tokens with roles or policies.',
-    ],
+    note: ({ running }) =>
+      when(
+        running.aclReplication,
+        "This datacenter's servers will apply their down_policy while the primary is away, and the anonymous token's policies even without token replication.",
+      ),
+  },
+  {
+    name: 'local-tokens',
+    find: ({ view, running }) => unconfirmedLocalTokens(view.tables, running),
+    note: ({ running }) =>
+      when(
+        running.aclReplication,
+        'While its replication is broken and its primary is not upgraded, this datacenter will refuse local tokens with roles or custom policies.',
+      ),
+  },
+  {
+    name: 'agent-cache',
+    find: ({ view, running }) => (hasClientsWithoutAcls(running) ? enforcedLimits(view.tables) : []),
+    note: ({ running }) =>
+      when(
+        hasClientsWithoutAcls(running),
+        'A client agent will cache at most 32 MiB. Other reads will go to a server, and fail during an outage.',
+      ),
   },
   { name: 'token-limits', find: ({ view }) => limitsByToken(view.tables) },
   { name: 'overrides', find: ({ view }) => lastingOverrides(view.tables) },
@@ -150,15 +191,38 @@ const AFTER_0_4: readonly Change[] = [
     name: 'environment',
     note: () => [
       'Traffic between agents and gRPC checks will ignore http_proxy, https_proxy and grpc_proxy.',
-      'The memory limit will be the lowest hard limit of the cgroup and its parents, and instances = "auto" will fit into it.',
+      'The memory limit will be the lowest limit of the cgroup and its parents, and instances = "auto" will fit into it.',
     ],
   },
   { name: 'records', find: ({ view }) => unconfirmedRecords(view.tables) },
   { name: 'prunes', find: ({ view }) => prunesUnderApproval(view.tables) },
+  { name: 'peering-tls', find: ({ view }) => plainTextPeering(view.tables) },
+  { name: 'listeners', note: ({ view }) => [...gatewaysOnOtherPorts(view.tables), ...drainedListeners(view.tables)] },
+  {
+    name: 'authority',
+    find: ({ view, running }) => promotedAuthority(view.tables, running),
+    note: ({ view }) => vaultAuthority(view.tables),
+  },
+  {
+    name: 'grpc-health',
+    note: ({ local }) =>
+      when(
+        local?.config && local.config.grpc.length + local.config.grpcTls.length > 0,
+        'gRPC health will be NOT_SERVING without a leader. Use /healthz for liveness probes.',
+      ),
+  },
+  {
+    name: 'access-lists',
+    note: ({ local }) =>
+      when(
+        local && !SYSTEM.hasFileModes,
+        'The agent will remove Users and Everyone from the access lists of its configuration.',
+      ),
+  },
 ];
 
 /** The changes by the last release that lacks them. */
-const AFTER: Readonly<Record<string, readonly Change[]>> = {
+export const AFTER: Readonly<Record<string, readonly Change[]>> = {
   '0.2.0': AFTER_0_2,
   '0.3.0': AFTER_0_3,
   '0.4.0': AFTER_0_4,

@@ -18,6 +18,11 @@ export interface Running {
   readonly agent?: MeshAgent;
   /** The servers' verdict on a call between unknown services. Undefined without a mesh, and without ACLs, where any agent responds. */
   readonly isUnnamedCallAllowed?: boolean | undefined;
+  /** Only a server knows this, so it is undefined at a client agent. */
+  readonly isPrimary?: boolean | undefined;
+  /** It is set in a secondary datacenter with ACLs. The failure is that of the last attempt. */
+  readonly aclReplication?: { readonly failure: string | undefined } | undefined;
+  readonly hasClientAgents: boolean;
   /** The lowest level that a server announces. */
   readonly level: number;
   /** The version of each member, by name. It is undefined for the agents of this build, and for those of Consul. */
@@ -64,10 +69,21 @@ export const inspectRunning = (client: HttpClient): Promise<Running> =>
       },
       isUnnamedCallAllowed: hasAcls ? await checkUnnamedCall(client) : undefined,
       defaultPolicy: hasAcls ? (acl?.ACLDefaultPolicy ?? 'deny') : undefined,
+      isPrimary: self.Config.Server ? self.Config.PrimaryDatacenter === self.Config.Datacenter : undefined,
+      aclReplication: hasAcls ? await inspectAclReplication(client) : undefined,
+      hasClientAgents: members.length > servers.length,
       level: Math.min(...servers.map(({ tags }) => levelOf(tags))),
       versions: new Map(members.map(({ name, tags }) => [name, versionOf(tags)])),
     };
   });
+
+async function inspectAclReplication(client: HttpClient): Promise<Running['aclReplication']> {
+  const { Enabled, LastError, LastSuccess, LastErrorMessage } = await client.ask('GET /v1/acl/replication');
+  if (!Enabled) return undefined;
+  return {
+    failure: LastErrorMessage && Date.parse(LastError) >= Date.parse(LastSuccess) ? LastErrorMessage : undefined,
+  };
+}
 
 const checkUnnamedCall = (client: HttpClient): Promise<boolean | undefined> =>
   client.ask('GET /v1/connect/intentions/check', { source: 'upgrade-check', destination: 'upgrade-check' }).then(

@@ -86,6 +86,15 @@ export const limitsByToken = ({ entries }: ReadTables): readonly string[] =>
         `The rate limit ${displayName(name)} will count requests without an existing token for their address.`,
     );
 
+export const enforcedLimits = ({ entries }: ReadTables): readonly string[] =>
+  [
+    ...entries.ofKind('control-plane-request-limit').filter(({ value }) => value.includes('"Mode":"enforcing"')),
+    ...entries.ofKind('rate-limit'),
+  ].map(
+    ({ name }) =>
+      `The rate limit ${displayName(name)} will also count the reads that client agents cannot cache, such as gRPC watches and lists of more than 10,000 rows.`,
+  );
+
 export function lastingOverrides({ entries }: ReadTables): readonly string[] {
   const nodes = [...entries.rows()]
     .filter(({ kind }) => kind.startsWith(OVERRIDE_KINDS))
