@@ -11,7 +11,7 @@ import { Clients } from './clients';
 import { Deployment, type Agent } from './deployment';
 import { DividedAgent } from './divided-agent';
 import { provision } from './provision';
-import { APPLICATIONS_ADDRESS, PORTS, settingsOf, TOKENS, type AgentPlace } from './settings';
+import { APPLICATIONS_ADDRESS, PORTS, settingsOf, type AgentPlace } from './settings';
 
 const CLI = join(dirname(require.resolve('@tribune/cli')), 'run.js');
 export const TLS_DIRECTORY = '/tmp';
@@ -37,6 +37,8 @@ export interface ClusterOptions {
   readonly hasTls?: boolean;
   /** The agents' machines have IPv6 addresses, and no others. @default false */
   readonly isIpv6?: boolean;
+  /** The scenario starts the agents itself. @default false */
+  readonly isUnstarted?: boolean;
   /** Further configuration of all agents. */
   readonly settings?: object;
   /** Gets the logs of all agents, and the faults. */
@@ -92,20 +94,21 @@ export class Cluster extends Deployment<SimAgent> {
   }
 
   async start(): Promise<void> {
-    const { isBare, hasTls } = this.options;
+    const { isBare, hasTls, isUnstarted } = this.options;
     if (hasTls) await this.distributeCertificates();
+    if (isUnstarted) return;
     for (const agent of this.agents) agent.start();
     if (!isBare) return provision(this);
     for (const agent of this.agents) await this.insist({ path: '/catalog/nodes', token: '' }, agent);
   }
 
   /** Starts a further server, which is not one of `agents`. */
-  addServer(name: string): SimAgent {
+  addServer(name: string, settings: object = {}): SimAgent {
     const places = [...this.agents, { name, address: `10.0.2.${this.guests.length + 1}`, isServer: true }];
     const guest = this.agentOf(places, this.agents.length);
     guest.files = this.agents[0]!.files;
     // It joins a cluster that exists.
-    guest.settings = { ...guest.settings, bootstrap_expect: 0 };
+    guest.settings = { ...guest.settings, bootstrap_expect: 0, ...settings };
     this.guests.push(guest);
     guest.start();
     return guest;
@@ -155,7 +158,7 @@ export class Cluster extends Deployment<SimAgent> {
   async command(
     agent: Agent,
     line: string,
-    token = TOKENS.operator,
+    token = this.operatorToken,
   ): Promise<{ readonly code: number; readonly printed: string }> {
     let printed = '';
     const write = (text: string): void => void (printed += text);

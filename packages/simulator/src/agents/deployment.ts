@@ -33,6 +33,7 @@ export abstract class Deployment<A extends Agent = Agent> {
   abstract readonly checkUrl: string;
   /** The true time of day. */
   abstract readonly wallMs: number;
+  operatorToken: string = TOKENS.operator;
 
   constructor(
     readonly timeline: Timeline,
@@ -56,7 +57,7 @@ export abstract class Deployment<A extends Agent = Agent> {
   /** Sends a request such as `PUT /kv/a` once, with the operator's token. */
   ask(agent: Agent, line: string, body?: Request['body']): Promise<Response> {
     const [method, path] = line.split(' ') as [string, string];
-    return this.clients.http(agent, { method, path, body, token: TOKENS.operator });
+    return this.clients.http(agent, { method, path, body, token: this.operatorToken });
   }
 
   /** The same for a request that must succeed. Returns its parsed response. */

@@ -103,7 +103,10 @@ export class DividedAgent extends SimAgent {
 
   override configure(settings: object): void {
     this.settings = { ...this.settings, ...settings };
-    for (const [name, program] of this.programs) program.configure(this.settingsOf(name, program.machine));
+    for (const [name, program] of this.programs) {
+      program.files = this.files;
+      program.configure(this.settingsOf(name, program.machine));
+    }
   }
 
   override hasPrinted(pattern: RegExp): boolean {

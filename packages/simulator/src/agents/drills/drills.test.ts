@@ -8,6 +8,7 @@ test.each([
   'changingAddresses',
   'compromisedClient',
   'compromisedServer',
+  'rebuiltComponents',
   'storedAnswers',
   'revokedAnswers',
   'deniedAnswers',

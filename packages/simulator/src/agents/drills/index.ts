@@ -8,6 +8,7 @@ import { autopilot, forgottenNode, leaderDuties, newRelease, protectedLease } fr
 import { changingAddresses } from './guides/change-address';
 import { compromisedClient, compromisedServer } from './guides/compromise';
 import { enablingAcls } from './guides/enable-acls';
+import { rebuiltCluster, rebuiltComponents } from './guides/rebuild';
 import { dualStack, loneServer, oldGossip, onlyIpv6, taggedAddress } from './hosts';
 import { idleTime } from './idle-time';
 import { lateTenancy } from './late-tenancy';
@@ -53,7 +54,7 @@ const DRILLS = {
   ...{ invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog },
   ...OUTAGES,
   ...{ certificateRenewal, certificateExpiry, certificateAlerts, tokenFiles },
-  ...{ enablingAcls, changingAddresses, compromisedClient, compromisedServer },
+  ...{ enablingAcls, changingAddresses, compromisedClient, compromisedServer, rebuiltCluster, rebuiltComponents },
   ...{ taggedAddress, dualStack, onlyIpv6, loneServer, oldGossip },
   ...{ leaderDuties, autopilot, newRelease, forgottenNode, protectedLease, vaultToken, vaultLogin },
   ...{ refusals, localRegistry, dnsNames, openNames, absences, deferredRecords },

@@ -19,6 +19,8 @@ export const REPLICATION_RULES = `
 const PLACES_PER_SITE = 20;
 const PEER_SITE = 9;
 
+export type Authority = ReturnType<typeof agentAuthority>;
+
 export interface FederationOptions extends Omit<ClusterOptions, 'hasTls' | 'isIpv6'> {
   /** The servers reach each other only through mesh gateways. @default false */
   readonly hasGateways?: boolean;
@@ -47,7 +49,8 @@ export class Federation {
   readonly peer: Cluster;
   readonly gateways = new Map<Cluster, MeshGateway>();
   private readonly applications: SimProcess;
-  private readonly authority: ReturnType<typeof agentAuthority>;
+  protected gatewayToken = MESH_GATEWAY_TOKEN;
+  protected readonly authority: Authority;
 
   constructor(
     readonly timeline: Timeline,
@@ -66,7 +69,7 @@ export class Federation {
       server.settings = { ...server.settings, ...this.wanSettings(primary, primary) };
     await this.found(primary, this.authority);
     await this.createTokens();
-    await this.gateways.get(primary)?.start();
+    await this.gateways.get(primary)?.start(this.gatewayToken);
     await this.join(secondary, primary);
     if (options.hasPeer === false) return;
     await this.found(peer, this.newAuthority());
@@ -117,12 +120,12 @@ export class Federation {
     return cluster;
   }
 
-  private async found(cluster: Cluster, authority: Federation['authority']): Promise<void> {
+  protected async found(cluster: Cluster, authority: Authority): Promise<void> {
     await boot(cluster, authority);
     await (cluster.hasAcls ? provision(cluster) : cluster.leader());
   }
 
-  private async join(cluster: Cluster, primary: Cluster): Promise<void> {
+  protected async join(cluster: Cluster, primary: Cluster): Promise<void> {
     await this.admit(cluster, primary);
     for (const [at, agent] of cluster.agents.entries())
       agent.settings = {
@@ -135,11 +138,15 @@ export class Federation {
     await cluster.leader();
     // Without replication, the secondary gets neither the namespaces nor a CA.
     if (this.options.replicationToken === '') return;
+    await this.untilReplicated(cluster);
+    if (cluster.hasAcls) for (const agent of cluster.agents) await registerLocalService(cluster, agent);
+    await this.gateways.get(cluster)?.start(this.gatewayToken);
+  }
+
+  protected async untilReplicated(cluster: Cluster): Promise<void> {
     await cluster.until('the first replication', async () =>
       /"LastSuccess": ?"/.test((await cluster.ask(cluster.servers[0]!, 'GET /internal/replication')).text),
     );
-    if (cluster.hasAcls) for (const agent of cluster.agents) await registerLocalService(cluster, agent);
-    await this.gateways.get(cluster)?.start();
   }
 
   private aclSettings(place: number, isServer: boolean): object {
@@ -149,7 +156,7 @@ export class Federation {
     return { enabled: true, default_policy: 'deny', tokens, ...ofServer, ...secondaryAcl };
   }
 
-  private wanSettings(cluster: Cluster, primary: Cluster): object {
+  protected wanSettings(cluster: Cluster, primary: Cluster): object {
     const gateway = this.gateways.get(primary);
     if (!gateway) return cluster === primary ? {} : { retry_join_wan: primary.servers.map(({ address }) => address) };
     return {
@@ -163,23 +170,25 @@ export class Federation {
     return PLACES_PER_SITE * this.clusters.indexOf(cluster);
   }
 
-  private newAuthority(): Federation['authority'] {
+  private newAuthority(): Authority {
     const { applications } = this;
     const x509 = applications.require<typeof X509>(require.resolve('@tribune/platform/x509'));
     return agentAuthority(x509, TLS_DIRECTORY, applications.machine.wallMs);
   }
 }
 
-async function boot({ agents, datacenter }: Cluster, authority: ReturnType<typeof agentAuthority>): Promise<void> {
+export async function distribute({ agents, datacenter }: Cluster, authority: Authority): Promise<void> {
   const files = await (await authority)(datacenter);
-  for (const agent of agents) {
-    agent.files = files;
-    agent.start();
-  }
+  for (const agent of agents) agent.files = files;
+}
+
+async function boot(cluster: Cluster, authority: Authority): Promise<void> {
+  await distribute(cluster, authority);
+  for (const agent of cluster.agents) agent.start();
 }
 
 const put = (cluster: Cluster, path: string, body: object): Promise<unknown> =>
-  cluster.insist({ method: 'PUT', path, token: TOKENS.operator, body }, cluster.servers[0]);
+  cluster.insist({ method: 'PUT', path, token: cluster.operatorToken, body }, cluster.servers[0]);
 
 /** Creates a policy in the default namespace, and a token that has it. */
 export async function createToken(cluster: Cluster, Name: string, Rules: string, SecretID: string): Promise<void> {
@@ -191,7 +200,7 @@ export async function createToken(cluster: Cluster, Name: string, Rules: string,
 /** Peers two clusters. */
 export async function establish(dialer: Cluster, acceptor: Cluster): Promise<void> {
   const post = (cluster: Cluster, path: string, body: object) =>
-    cluster.insist({ method: 'POST', path, token: TOKENS.operator, body }, cluster.servers[0]);
+    cluster.insist({ method: 'POST', path, token: cluster.operatorToken, body }, cluster.servers[0]);
   const { text } = await post(acceptor, '/peering/token', { PeerName: dialer.datacenter });
   await post(dialer, '/peering/establish', { PeerName: acceptor.datacenter, ...(JSON.parse(text) as object) });
 }
@@ -201,9 +210,17 @@ export function withFederation<T>(
   options: FederationOptions,
   scenario: (federation: Federation) => Promise<T>,
 ): Promise<T> {
+  return withFederationOf(Federation, options, scenario);
+}
+
+export function withFederationOf<F extends Federation, T>(
+  Kind: new (timeline: Timeline, options: FederationOptions) => F,
+  options: FederationOptions,
+  scenario: (federation: F) => Promise<T>,
+): Promise<T> {
   const timeline = new Timeline(options.seed, options.print);
   return timeline.run(async () => {
-    const federation = new Federation(timeline, options);
+    const federation = new Kind(timeline, options);
     try {
       await federation.start();
       return await scenario(federation);

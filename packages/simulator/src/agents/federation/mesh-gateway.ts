@@ -20,7 +20,7 @@ export const MESH_GATEWAY_RULES = `
 /** A proxy between the servers of two datacenters. It routes connections by their server names, as xDS tells it to. */
 export class MeshGateway {
   readonly machine: Machine;
-  private readonly envoy = new Envoy({ id: NAME, namespace: 'default', token: MESH_GATEWAY_TOKEN });
+  private envoy!: Envoy;
 
   constructor(private readonly cluster: Cluster) {
     const { datacenter, network, timeline } = cluster;
@@ -33,7 +33,8 @@ export class MeshGateway {
     return `${this.machine.address}:${PORT}`;
   }
 
-  async start(): Promise<void> {
+  async start(token: string): Promise<void> {
+    this.envoy = new Envoy({ id: NAME, namespace: 'default', token });
     const { cluster, machine } = this;
     const net = machine.spawn().require<typeof Net>('node:net');
     net.createServer((socket) => this.accept(socket, net)).listen({ port: PORT });
@@ -42,7 +43,7 @@ export class MeshGateway {
       ...{ Kind: NAME, Name: NAME, ...address, TaggedAddresses: { wan: address } },
       Meta: { 'consul-wan-federation': '1' },
     };
-    const request = { method: 'PUT', path: '/agent/service/register', token: MESH_GATEWAY_TOKEN, body };
+    const request = { method: 'PUT', path: '/agent/service/register', token, body };
     await cluster.insist(request, cluster.agents.at(-1));
     void this.follow();
   }

@@ -1,24 +1,30 @@
 /** Follows the guide's procedures, which change a federation for good. The commands and settings are read from the guide. */
 import { match, strictEqual } from 'node:assert';
+import type * as Files from 'node:fs';
+import { messageOf } from '@tribune/platform';
 import type { Cluster } from '../cluster';
 import { WAN_BOUNDS } from '../discovery/model';
-import { Operator } from '../drills/guides/operator';
-import { sectionOf } from '../drills/guides/steps';
-import { accessorOf, createTenants } from '../provision';
-import { secretOf, TOKENS } from '../settings';
-import { createToken, REPLICATION_RULES, type Federation } from './federation';
+import { expectNoAnonymousAccess } from '../drills/guides/anonymous';
+import type { Application } from '../drills/guides/application';
+import { bootstrap, createWebPolicy, startApplication } from '../drills/guides/checklist';
+import { secretIn, type Operator } from '../drills/guides/operator';
+import { sectionOf, type Step } from '../drills/guides/steps';
+import { withFederationOf, type FederationOptions } from './federation';
 import { startEmpty } from './incidents';
-import { anchorOf } from './remote-services';
+import { ManualFederation } from './manual-federation';
 
-type Procedure = (federation: Federation) => Promise<void>;
+interface Procedure {
+  /** The application runs in this datacenter. */
+  readonly home: 'primary' | 'secondary';
+  /** Returns the datacenters of the federation that remain. */
+  run(federation: ManualFederation, application: Application): Promise<readonly Cluster[]>;
+}
 
-const NEW_TOKEN = secretOf(8);
 const RETIREMENT_MS = 300_000;
-
-const operatorOf = (cluster: Cluster): Operator => new Operator(cluster, TOKENS.operator);
+const COPIES = ['/config/service-intentions/db', '/kv/shared/key'];
 
 /** Waits until the status and the body of a response match at the last agent, which is a client agent if there is one. */
-async function until(cluster: Cluster, path: string, expected: RegExp, token = TOKENS.operator): Promise<void> {
+async function until(cluster: Cluster, path: string, expected: RegExp, token = cluster.operatorToken): Promise<void> {
   const { clients, agents, timeline, datacenter } = cluster;
   for (const endMs = timeline.nowMs + WAN_BOUNDS.recovery; ; await timeline.sleep(1_000)) {
     const { status, text } = await clients.http(agents.at(-1)!, { path, token });
@@ -27,64 +33,116 @@ async function until(cluster: Cluster, path: string, expected: RegExp, token = T
   }
 }
 
-async function retire(federation: Federation, retired: Cluster, other: Cluster): Promise<void> {
+async function retire(federation: ManualFederation, retired: Cluster, other: Cluster): Promise<void> {
   const { primary, secondary, peer, gateways } = federation;
   const [step, DATACENTER] = [sectionOf('datacenters', 'Retiring a datacenter'), retired.datacenter];
   if (retired !== secondary) {
     const importer = retired === peer ? primary : peer;
-    await operatorOf(importer).follow(step(1), { PEER: DATACENTER });
-    const path = `/health/service/${anchorOf(retired)}?peer=${DATACENTER}`;
-    await until(importer, path, /^200 \[]/, TOKENS.application);
+    const path = `/health/service/exported?peer=${DATACENTER}`;
+    await retired.json(retired.servers[0]!, 'PUT /agent/service/register', { Name: 'exported' });
+    await federation.operatorOf(retired).type(`services export -name=exported -consumer-peers=${importer.datacenter}`);
+    await until(importer, path, /^200 .*"Node"/s);
+    await federation.operatorOf(importer).follow(step(1), { PEER: DATACENTER });
+    await until(importer, path, /^200 \[]/);
   }
   await Promise.all(retired.agents.map((agent) => agent.stop()));
   gateways.get(retired)?.machine.losePower();
   if (retired === peer) return;
-  for (const { name: NODE } of retired.servers) await operatorOf(other).follow(step(3), { NODE, DATACENTER });
+  for (const { name: NODE } of retired.servers)
+    await federation.operatorOf(other).follow(step(3), { NODE, DATACENTER });
   const endMs = other.timeline.nowMs + RETIREMENT_MS;
   for (const server of other.servers)
-    while ((await operatorOf(other).follow(step(4), {}, server)).includes(DATACENTER)) {
+    while ((await federation.operatorOf(other).follow(step(4), {}, server)).includes(DATACENTER)) {
       if (other.timeline.nowMs > endMs) throw new Error(`${server.name} still lists ${DATACENTER}`);
       await other.timeline.sleep(5_000);
     }
   await until(other, `/catalog/nodes?dc=${DATACENTER}`, /^500 /);
-  await until(other, `/health/service/${anchorOf(other)}`, /^200 .*"Node"/s, TOKENS.application);
 }
 
-const promotion: Procedure = async (federation) => {
+async function promote(federation: ManualFederation): Promise<readonly Cluster[]> {
   const { primary, secondary, gateways, options } = federation;
-  if (primary.hasAcls && !options.replicatesTokens) return retire(federation, primary, secondary);
-  const third = await federation.addSecondary(primary, { servers: 1, clientAgents: 0, layout: 'combined' });
-  await until(third, '/catalog/nodes?dc=dc2', /^200 /);
+  // Without token replication, the promoted datacenter lacks the tokens of other secondaries.
+  const hasThird = !primary.hasAcls || options.replicatesTokens;
+  const others = hasThird
+    ? [await federation.addSecondary(primary, { servers: 1, clientAgents: 0, layout: 'combined' })]
+    : [];
+  for (const other of others) await until(other, '/catalog/nodes?dc=dc2', /^200 /);
   await retire(federation, primary, secondary);
   const settings = { ...sectionOf('datacenters', 'Promoting a secondary')(2).settings(), kv_replication: undefined };
-  const gateway = gateways.get(secondary);
-  await reconfigure(secondary, { ...settings, primary_gateways: undefined });
-  await reconfigure(third, { ...settings, primary_gateways: gateway && [gateway.address] });
-  await expectReplication(secondary, third);
-  for (const cluster of [secondary, third]) await until(cluster, '/config/service-intentions/db', /^200 /);
-};
+  const [operator, gateway] = [federation.operatorOf(secondary), gateways.get(secondary)];
+  await operator.restartAll({ ...settings, primary_gateways: undefined });
+  for (const other of others) {
+    await federation.operatorOf(other).restartAll({ ...settings, primary_gateways: gateway && [gateway.address] });
+    await expectReplication(operator, other);
+  }
+  for (const cluster of [secondary, ...others]) await until(cluster, '/config/service-intentions/db', /^200 /);
+  return [secondary, ...others];
+}
 
-const newPrimary: Procedure = async (federation) => {
-  const { primary, secondary } = federation;
+async function startOver(federation: ManualFederation, application: Application): Promise<readonly Cluster[]> {
+  const { primary, secondary, options } = federation;
+  const [there, here] = [federation.operatorOf(primary), federation.operatorOf(secondary)];
   const step = sectionOf('datacenters', 'Losing the primary');
+  const hasAllTokens = primary.hasAcls && options.replicatesTokens;
+  const local = hasAllTokens ? await here.type('acl token create -local -policy-name mesh-gateway') : undefined;
+  const outside = primary.hasAcls ? await startInDefaultNamespace(here, there) : application;
   await startEmpty(primary);
-  if (primary.hasAcls) await createTenants(primary);
-  await federation.createTokens();
-  await federation.admit(secondary);
-  await createToken(primary, 'new', REPLICATION_RULES, NEW_TOKEN);
-  await expectPause(secondary);
-  if (primary.hasAcls) await reconfigure(secondary, step(2).settings({ SECRET: NEW_TOKEN }), secondary.servers);
-  await until(secondary, '/catalog/nodes?dc=dc1', /^200 /);
-  await new Operator(secondary, NEW_TOKEN).follow(step(3), {}, secondary.clientAgents[0]);
-  for (const path of ['/config/service-intentions/db', '/kv/shared/key']) await until(secondary, path, /^404 /);
-  await expectReplication(primary, secondary);
-};
+  await bootstrap(there);
+  if (hasAllTokens) match(await here.type(step(1).commands()[0]!), new RegExp(federation.replicationToken));
+  if (primary.hasAcls) await exportKeys(here, step(1));
+  await createAgain(there, step(3));
+  await expectPause(secondary, there.token);
+  await until(secondary, '/status/leader?dc=dc1', /^200 /, '');
+  here.token = federation.replicationToken;
+  await application.interrupt(async () => {
+    await outside.interrupt(async () => {
+      await here.follow(step(4), {}, secondary.clientAgents[0]);
+      here.token = there.token;
+      for (const path of COPIES) await until(secondary, path, /^404 /);
+    });
+    if (primary.hasAcls) await refillNamespace(here, step(6), application);
+  });
+  if (local) {
+    await here.follow(step(5), { ACCESSOR: /^AccessorID: +(\S+)/m.exec(local)![1]!, POLICY: 'mesh-gateway' });
+    await until(secondary, '/catalog/nodes', /"Node"/, secretIn(local));
+  }
+  await expectReplication(there, secondary);
+  if (outside !== application) await outside.finish();
+  return [primary, secondary];
+}
 
-async function expectPause(secondary: Cluster): Promise<void> {
+/** Such an application needs no step of its own. */
+async function startInDefaultNamespace(operator: Operator, issuer: Operator): Promise<Application> {
+  await createWebPolicy(issuer, 'default');
+  return startApplication(operator, issuer, 'default');
+}
+
+async function exportKeys(operator: Operator, step: Step): Promise<void> {
+  const { namespace: NAMESPACE, applications } = operator.cluster;
+  await operator.type(`kv put -namespace=${NAMESPACE} color blue`);
+  const [line, file] = step.commands({ NAMESPACE })[1]!.split(' > ') as [string, string];
+  applications.require<typeof Files>('node:fs').writeFileSync(file, await operator.type(line));
+}
+
+async function refillNamespace(operator: Operator, step: Step, application: Application): Promise<void> {
+  const { cluster } = operator;
+  await until(cluster, '/acl/token/self', /^200 /, application.token);
+  await operator.follow(step, { NAMESPACE: cluster.namespace });
+  await until(cluster, `/kv/color?raw&ns=${cluster.namespace}`, /^200 blue/);
+  await application.register();
+}
+
+async function createAgain(operator: Operator, step: Step): Promise<void> {
+  for (const { path, body } of operator.objects.splice(0)) await operator.create(path, body);
+  for (const { flags, secret } of operator.tokens)
+    await operator.type(`${step.commands({ SECRET: secret })[0]} ${flags}`);
+}
+
+async function expectPause(secondary: Cluster, newToken: string): Promise<void> {
   await until(secondary, '/internal/replication', /"Paused": ?true.*"Paused": ?true/s);
   await secondary.until('the log', () => secondary.servers.some((one) => one.hasPrinted(/replication is paused/)));
   const metrics = secondary.servers.map((one) =>
-    secondary.clients.http(one, { path: '/metrics', isOutsideApi: true, token: TOKENS.operator }),
+    secondary.clients.http(one, { path: '/metrics', isOutsideApi: true, token: secondary.operatorToken }),
   );
   match(
     (await Promise.all(metrics)).map(({ text }) => text).join(),
@@ -93,41 +151,56 @@ async function expectPause(secondary: Cluster): Promise<void> {
   await until(secondary, '/kv/shared/key', /^200 /);
   // Anybody could have bootstrapped the empty cluster.
   const { code } = secondary.hasAcls
-    ? await secondary.command(secondary.servers[0]!, 'operator replication resume dc1', NEW_TOKEN)
+    ? await secondary.command(secondary.servers[0]!, 'operator replication resume dc1', newToken)
     : { code: 1 };
   strictEqual(code, 1, 'a token of the other cluster has resumed replication');
 }
 
 /** New entries, tokens and revocations arrive, and both datacenters issue certificates under one root. */
-async function expectReplication(primary: Cluster, secondary: Cluster): Promise<void> {
-  const [server, secret] = [primary.servers[0]!, secretOf(9)];
+async function expectReplication(operator: Operator, secondary: Cluster): Promise<void> {
+  const [primary, server] = [operator.cluster, operator.agents[0]!];
   await primary.json(server, 'PUT /config', { Kind: 'service-defaults', Name: 'later' });
-  await createToken(primary, 'later', 'service "later" { policy = "write" }', secret);
+  const secret = await operator.issueWith('later', 'service "later" { policy = "write" }');
   await until(secondary, '/config/service-defaults/later', /^200 /, secret);
   const { ActiveRootID } = await primary.json<{ ActiveRootID: string }>(server, 'GET /connect/ca/roots');
   await until(secondary, '/connect/ca/roots', new RegExp(`"ActiveRootID": ?"${ActiveRootID}"`));
   for (const cluster of [primary, secondary]) await until(cluster, '/agent/connect/ca/leaf/later', /^200 /, secret);
   if (!primary.hasAcls) return;
-  await primary.json(server, `DELETE /acl/token/${accessorOf(secret)}`);
+  const { text } = await primary.insist({ path: '/acl/token/self', token: secret }, server);
+  await primary.json(server, `DELETE /acl/token/${(JSON.parse(text) as { AccessorID: string }).AccessorID}`);
   await until(secondary, '/config/service-defaults/later', /^403 /, secret);
 }
 
-async function reconfigure(
-  cluster: Cluster,
-  settings: Record<string, unknown>,
-  agents = cluster.agents,
-): Promise<void> {
-  type Settings = { readonly acl?: { readonly tokens?: object } };
-  for (const agent of agents) {
-    const [{ acl: before }, { acl: given }] = [agent.settings as Settings, settings as Settings];
-    const acl = given && { tokens: { ...before?.tokens, ...given.tokens } };
-    await Object.assign(operatorOf(cluster), { agents: [agent] }).restartAll({ ...settings, acl });
-  }
+/** Gives the secondary something to copy. */
+async function share({ primary, secondary }: ManualFederation): Promise<void> {
+  const intention = { Kind: 'service-intentions', Name: 'db', Sources: [{ Name: 'web', Action: 'allow' }] };
+  await primary.json(primary.servers[0]!, 'PUT /config', intention);
+  await primary.json(primary.servers[0]!, 'PUT /kv/shared/key', 'value');
+  for (const path of COPIES) await until(secondary, path, /^200 /);
 }
 
 export const PROCEDURES: Readonly<Record<string, Procedure>> = {
-  promotion,
-  'new-primary': newPrimary,
-  'retired-secondary': (federation) => retire(federation, federation.secondary, federation.primary),
-  'retired-peer': (federation) => retire(federation, federation.peer, federation.primary),
+  promotion: { home: 'secondary', run: promote },
+  'new-primary': { home: 'secondary', run: startOver },
+  'retired-secondary': {
+    home: 'primary',
+    run: (all) => retire(all, all.secondary, all.primary).then(() => [all.primary]),
+  },
+  'retired-peer': { home: 'primary', run: (all) => retire(all, all.peer, all.primary).then(() => [all.primary]) },
 };
+
+/** Sets a federation up by the manual, and follows a procedure while an application runs. */
+export function followProcedure(name: string, options: FederationOptions): Promise<void> {
+  const { home, run } = PROCEDURES[name]!;
+  return withFederationOf(ManualFederation, options, async (federation) => {
+    const { primary, timeline } = federation;
+    await share(federation);
+    const application = await startApplication(federation.operatorOf(federation[home]), federation.operatorOf(primary));
+    timeline.log('fault', `${name} begins`);
+    for (const cluster of await run(federation, application))
+      if (cluster.hasAcls) await expectNoAnonymousAccess(federation.operatorOf(cluster));
+    await application.finish();
+  }).catch((error: unknown) => {
+    throw new Error(`${name}: ${messageOf(error)}`, { cause: error });
+  });
+}

@@ -1,7 +1,5 @@
 import { simulateFederation } from '../outside-jest';
 
-jest.setTimeout(600_000);
-
 test.each([
   ['through mesh gateways', 3, ['restored-peer', 'promotion']],
   ['with the components apart', 2, ['new-primary']],

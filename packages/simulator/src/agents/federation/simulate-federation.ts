@@ -5,7 +5,7 @@ import { TOKENS } from '../settings';
 import { copiesOf, KEY_REPLICATION, type Copy } from './copies';
 import { withFederation, type Federation, type FederationOptions } from './federation';
 import { INCIDENTS } from './incidents';
-import { PROCEDURES } from './procedures';
+import { followProcedure, PROCEDURES } from './procedures';
 import { directionsOf, prepareFailover, readServices, runApplications } from './remote-services';
 import { createSubjects, deleteToken, useToken } from './revocations';
 import { Worlds } from './worlds';
@@ -19,7 +19,7 @@ const SETTLING_MS = 15_000;
 export interface FederationRun extends Pick<ClusterOptions, 'seed' | 'print' | 'layout'> {
   /** How long the clusters are left alone at first. @default 35 */
   readonly seconds?: number | undefined;
-  /** Incidents in their order, and at most one procedure, which ends the run. @default as the seed chooses */
+  /** Incidents in their order, and at most one procedure, which gets a new federation. @default as the seed chooses */
   readonly events?: readonly string[] | undefined;
   /** Only such a finding ends the run. @default any */
   readonly shows?: RegExp;
@@ -35,7 +35,7 @@ export interface FederationResult {
 /** Runs a primary, a secondary and a peer, and holds what each says about the others against the model of what is true. */
 export async function simulateFederation(run: FederationRun): Promise<FederationResult> {
   try {
-    return await withFederation(optionsOf(run), async (federation) => {
+    const { procedure, ...result } = await withFederation(optionsOf(run), async (federation) => {
       const { timeline } = federation;
       await timeline.sleep(SETTLING_MS);
       const events = run.events ?? eventsOf(federation);
@@ -43,9 +43,14 @@ export async function simulateFederation(run: FederationRun): Promise<Federation
       worlds.primary.spawn(async () => disturb(worlds, await inhabit(worlds), { ...run, events }));
       await new Promise((resolve) => worlds.primary.ended.addEventListener('abort', resolve));
       if (worlds.finding !== undefined) throw new Error(worlds.finding);
-      await conclude(federation, events);
-      return { problems: [], trace: timeline.digest, certainAnswers: worlds.certainAnswers };
+      return {
+        procedure: events.find((one) => one in PROCEDURES),
+        trace: timeline.digest,
+        certainAnswers: worlds.certainAnswers,
+      };
     });
+    if (procedure) await followProcedure(procedure, optionsOf(run));
+    return { problems: [], ...result };
   } catch (error) {
     return { problems: [messageOf(error), replayOf(run)] };
   }
@@ -109,13 +114,4 @@ async function disturb(
     await world.pause(20_000);
   }
   world.end();
-}
-
-async function conclude(federation: Federation, events: readonly string[]): Promise<void> {
-  const name = events.find((one) => one in PROCEDURES);
-  if (name === undefined) return;
-  federation.timeline.log('fault', `${name} begins`);
-  await PROCEDURES[name]!(federation).catch((error: unknown) => {
-    throw new Error(`${name}: ${messageOf(error)}`, { cause: error });
-  });
 }

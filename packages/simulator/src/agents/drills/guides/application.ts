@@ -5,6 +5,8 @@ import type { Cluster } from '../../cluster';
 const PAUSE_MS = 250;
 /** The simulator has no systemd, which would make a client wait for its restarting agent. So the client tries again. */
 const ATTEMPTS_MAX = 20;
+const RECOVERY_MS = 120_000;
+const CLEAN_ROUNDS = 10;
 
 /** Holds a lock, writes, reads and looks up its own service at one agent, and records every failure. */
 export class Application {
@@ -18,17 +20,37 @@ export class Application {
     private readonly cluster: Cluster,
     private readonly agent: SimAgent,
     public token: string,
+    private readonly namespace = cluster.namespace,
   ) {}
 
   async start(): Promise<this> {
     await this.register();
+    await this.createSession();
+    this.running = this.run();
+    return this;
+  }
+
+  /** Does work during which the guide allows requests to fail. Afterwards the application must recover by itself. */
+  async interrupt(work: () => Promise<unknown>): Promise<void> {
+    deepStrictEqual(this.failures, []);
+    await work();
+    const { timeline } = this.cluster;
+    for (const endMs = timeline.nowMs + RECOVERY_MS; timeline.nowMs < endMs;) {
+      this.failures.length = 0;
+      const rounds = this.rounds + CLEAN_ROUNDS;
+      while (this.failures.length === 0 && this.rounds < rounds) await timeline.sleep(PAUSE_MS);
+      if (this.failures.length === 0) return;
+      if (this.failures.some((one) => /renew\S+ 404/.test(one))) await this.createSession();
+    }
+    throw new Error(`the application has not recovered: ${this.failures.join('; ')}`);
+  }
+
+  private async createSession(): Promise<void> {
     const { text } = await this.cluster.insist(
       { method: 'PUT', path: '/session/create', token: this.token, body: { TTL: '15s' } },
       this.agent,
     );
     this.session = (JSON.parse(text) as { ID: string }).ID;
-    this.running = this.run();
-    return this;
   }
 
   register(): Promise<void> {
@@ -70,9 +92,9 @@ export class Application {
   }
 
   private async lookUp(): Promise<void> {
-    const { clients, namespace } = this.cluster;
+    const { cluster, namespace } = this;
     const { code, addresses } = await this.reach(
-      () => clients.resolve(this.agent, `web.service.${namespace && `${namespace}.ns.`}consul`),
+      () => cluster.clients.resolve(this.agent, `web.service.${namespace && `${namespace}.ns.`}consul`),
       (response) => response.code !== 'TIMEOUT',
     );
     if (!addresses.includes(this.agent.address)) this.fail(`DNS: ${code}`);

@@ -2,9 +2,8 @@ import { deepStrictEqual, strictEqual } from 'node:assert';
 import { Machine } from '../../../machine/machine';
 import { SimAgent } from '../../agent';
 import type { Drill } from '../drill';
-import { TOKENS } from '../../settings';
-import { Application } from './application';
-import { Operator } from './operator';
+import { expectNoAnonymousAccess } from './anonymous';
+import { followChecklist, NEW_MACHINES, startApplication } from './checklist';
 import { sectionOf } from './steps';
 
 /** A server returns at once, while gossip suspects it, and after it has failed. */
@@ -12,13 +11,13 @@ const ABSENCES_MS = [100, 4_000, 40_000];
 
 /** The guide moves every server to another address, and no request of an application fails. */
 export const changingAddresses: Drill = {
-  cluster: { hasTls: true },
+  cluster: NEW_MACHINES,
   async run(cluster) {
     const step = sectionOf('servers', "Change a server's address");
     const { timeline, network, clients } = cluster;
     const agent = cluster.clientAgents[0]!;
-    const operator = new Operator(cluster, TOKENS.operator);
-    const application = await new Application(cluster, agent, TOKENS.application).start();
+    const operator = await followChecklist(cluster);
+    const application = await startApplication(operator, operator);
 
     for (const [at, old] of cluster.servers.entries()) {
       await old.stop();
@@ -38,6 +37,7 @@ export const changingAddresses: Drill = {
       await operator.untilHealthy(moved);
     }
 
+    await expectNoAnonymousAccess(operator);
     await application.finish();
     strictEqual((await cluster.json<string[]>(agent, 'GET /status/peers')).length, 3);
     for (const { name, address, failures } of operator.agents) {

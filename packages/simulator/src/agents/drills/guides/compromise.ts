@@ -4,27 +4,16 @@ import type * as X509 from '@tribune/platform/x509';
 import type { SimAgent } from '../../agent';
 import { TLS_DIRECTORY, type Cluster } from '../../cluster';
 import { filesOf, type Drill } from '../drill';
-import { accessorOf } from '../../provision';
-import { DATA_DIR, TOKENS } from '../../settings';
-import { Application } from './application';
-import { Operator, secretIn } from './operator';
+import { DATA_DIR } from '../../settings';
+import { expectNoAnonymousAccess } from './anonymous';
+import { followChecklist, NEW_MACHINES, secretsOf, startApplication, withTokens } from './checklist';
+import { secretIn, type Operator } from './operator';
 import { sectionOf, type Step } from './steps';
-
-interface Secrets {
-  readonly encrypt: string;
-  readonly acl: { readonly tokens: Readonly<Record<string, string | undefined>> };
-}
 
 const CA_FILE = `${TLS_DIRECTORY}/ca.pem`;
 const ISSUED = `${DATA_DIR}/auto-encrypt.json`;
 
-const secretsOf = ({ settings }: SimAgent): Secrets => settings as Secrets;
 const operatorFilesOf = ({ applications }: Cluster): typeof Files => applications.require('node:fs');
-
-function setToken(agent: SimAgent, kind: string, secret: string | undefined): void {
-  const { acl } = secretsOf(agent);
-  agent.configure({ acl: { ...acl, tokens: { ...acl.tokens, [kind]: secret } } });
-}
 
 /** Returns the changes that the old token has made. */
 async function replaceToken(operator: Operator, old: string, handOut: (secret: string) => unknown): Promise<string> {
@@ -49,10 +38,8 @@ async function replaceAgentTokens(operator: Operator, owners: readonly SimAgent[
   for (const kind of ['agent', 'dns'])
     for (const old of new Set(owners.map((owner) => secretsOf(owner).acl.tokens[kind]!)))
       await replaceToken(operator, old, async (secret) => {
-        for (const agent of operator.agents.filter((one) => secretsOf(one).acl.tokens[kind] === old)) {
-          setToken(agent, kind, secret);
-          await operator.type('reload', agent);
-        }
+        for (const agent of operator.agents.filter((one) => secretsOf(one).acl.tokens[kind] === old))
+          await operator.reload(agent, withTokens(agent, { [kind]: secret }));
       });
 }
 
@@ -71,8 +58,7 @@ async function rotateAgentCa(operator: Operator, step: Step): Promise<void> {
   for (const files of stages)
     for (const agent of operator.agents) {
       agent.files = { ...agent.files, ...files };
-      setToken(agent, 'initial_management', undefined);
-      await operator.type('reload', agent);
+      await operator.reload(agent);
     }
   const { clientAgents } = operator.cluster;
   const trustsOldCa = (agent: SimAgent): boolean =>
@@ -97,8 +83,7 @@ async function rotateMeshRoot(operator: Operator, step: Step): Promise<void> {
   notStrictEqual(await root(), before);
 }
 
-async function isolate(operator: Operator, lost: SimAgent, step: Step): Promise<void> {
-  lost.machine.losePower();
+async function remove(operator: Operator, lost: SimAgent, step: Step): Promise<void> {
   operator.agents = operator.agents.filter((agent) => agent !== lost);
   const [lan, wan, removal] = step.commands({ NODE: lost.name }) as [string, string, string];
   for (const line of lost.isServer ? [lan, wan] : [lan])
@@ -107,47 +92,64 @@ async function isolate(operator: Operator, lost: SimAgent, step: Step): Promise<
   await operator.untilHealthy(operator.agents[0]!);
 }
 
+async function addReplacement(operator: Operator, step: Step): Promise<void> {
+  const { encrypt, acl } = secretsOf(operator.agents[0]!);
+  const tokens = { ...acl.tokens, agent: await operator.issue('-node-identity replacement:dc1') };
+  const server = operator.cluster.addServer('replacement', { encrypt, acl: { ...acl, tokens } });
+  await operator.cluster.until('its vote', async () => /^replacement .* true/m.test(await operator.follow(step)));
+  operator.agents.unshift(server);
+}
+
 /** The machine returns with its old secrets, and is no member. */
-async function expectShutOut(operator: Operator, lost: SimAgent): Promise<void> {
+async function expectShutOut(operator: Operator, lost: SimAgent, token: string): Promise<void> {
   const { timeline, clients } = operator.cluster;
   lost.start();
   await timeline.sleep(20_000);
   ok(!lost.isServer || lost.hasPrinted(/handshake failed/), 'its certificate is still accepted');
   for (const line of ['members', 'operator raft list-peers'])
     doesNotMatch(await operator.type(line), new RegExp(lost.name));
-  notStrictEqual((await clients.http(lost, { path: '/catalog/nodes', token: TOKENS.application })).status, 200);
+  notStrictEqual((await clients.http(lost, { path: '/catalog/nodes', token })).status, 200);
 }
 
-async function recover(cluster: Cluster, lost: SimAgent): Promise<void> {
+async function recover(cluster: Cluster, choose: () => Promise<SimAgent>): Promise<void> {
   const step = sectionOf('compromise', 'A machine');
-  const operator = new Operator(cluster, TOKENS.operator);
-  await isolate(operator, lost, step(1));
+  const operator = await followChecklist(cluster);
+  const application = await startApplication(operator, operator);
+  const [lost, stolen] = [await choose(), application.token];
+  // The requests that a server is handling when it is cut off fail.
+  await (lost.isServer ? application.interrupt(async () => lost.machine.losePower()) : lost.machine.losePower());
+  await remove(operator, lost, step(1));
   if (lost.isServer) {
-    await rotateAgentCa(operator, step(2));
-    match(await operator.follow(step(3)), new RegExp(accessorOf(TOKENS.dns)));
-    await replaceToken(operator, TOKENS.operator, (secret) => (operator.token = secret));
+    await addReplacement(operator, step(2));
+    await rotateAgentCa(operator, step(3));
+    match(await operator.follow(step(4)), /builtin\/dns/);
+    await replaceToken(operator, operator.token, (secret) => (operator.token = secret));
   }
-  const application = await new Application(cluster, cluster.clientAgents[0]!, TOKENS.application).start();
-  await replaceAgentTokens(operator, lost.isServer ? cluster.agents : [lost]);
-  const changes = await replaceToken(operator, TOKENS.application, (secret) => {
+  await replaceAgentTokens(operator, lost.isServer ? [lost, ...operator.agents] : [lost]);
+  const changes = await replaceToken(operator, stolen, (secret) => {
     application.token = secret;
     return application.register();
   });
   match(changes, /web\/leader/);
-  await operator.follow(step(4), { OLD: secretsOf(lost).encrypt });
-  if (lost.isServer) await rotateMeshRoot(operator, step(5));
-  await expectShutOut(operator, lost);
+  await operator.follow(step(5), { OLD: secretsOf(lost).encrypt });
+  if (lost.isServer) {
+    await rotateMeshRoot(operator, step(6));
+    // New secrets in the configuration take a restart.
+    await operator.restartAll();
+  }
+  await expectShutOut(operator, lost, stolen);
+  await expectNoAnonymousAccess(operator);
   await application.finish();
 }
 
 /** After the guide's steps, no secret of a client agent's machine works, and the cluster does. */
 export const compromisedClient: Drill = {
-  cluster: { hasTls: true },
-  run: (cluster) => recover(cluster, cluster.clientAgents[1]!),
+  cluster: NEW_MACHINES,
+  run: (cluster) => recover(cluster, async () => cluster.clientAgents[1]!),
 };
 
 /** The same holds for the leader's machine. */
 export const compromisedServer: Drill = {
-  cluster: { hasTls: true },
-  run: async (cluster) => recover(cluster, await cluster.leader()),
+  cluster: NEW_MACHINES,
+  run: (cluster) => recover(cluster, () => cluster.leader()),
 };
