@@ -1,6 +1,8 @@
+import { spawnSync } from 'node:child_process';
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { systemClock, systemRandom, type Clock } from '@tribune/platform';
 import { createAuthority } from './root';
+import { tryAuthority } from './trial';
 
 const CLUSTER = '11111111-2222-3333-4444-555555555555';
 const clock: Clock = { ...systemClock, wallMs: () => Date.UTC(2026, 0, 2, 3, 4, 5) };
@@ -59,3 +61,17 @@ describe('a new root certificate', () => {
     expect(renewed.fingerprint).not.toBe(new X509Certificate(RootCert).fingerprint);
   });
 });
+
+const withOpenssl = String(spawnSync('openssl', ['version']).stdout).startsWith('OpenSSL 3') ? test : test.skip;
+
+withOpenssl(
+  'a root whose leaves only Go accepts fails the trial, but keeps working where it is configured',
+  async () => {
+    const line = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout - -subj /CN=root -addext nameConstraints=permitted;URI:consul`;
+    const [PrivateKey, RootCert] = String(spawnSync('openssl', line.split(' ')).stdout).split(/(?=-----BEGIN)/);
+    const given = { provider: 'consul', config: { PrivateKey, RootCert }, generation: 0 };
+    const ports = { clock: systemClock, random: systemRandom };
+    await expect(tryAuthority(given, CLUSTER, ports)).rejects.toThrow('must permit the URI domain');
+    expect((await createAuthority(given, CLUSTER, ports)).root.certificate.trim()).toBe(RootCert.trim());
+  },
+);

@@ -1,4 +1,5 @@
 import { authoritySettings, type AuthorityConfiguration, type CertificateRoot } from '@tribune/model';
+import { judgedBy } from './issuing-chain';
 import { MissingRoot } from './remote-authority';
 import type { AuthorityPorts } from './root';
 
@@ -16,7 +17,14 @@ export async function tryAuthority(
   // A root names its trust domain, so it cannot be created before the leader has chosen one.
   const limited = clusterId ? ports : { ...ports, mayCreate: false };
   try {
-    return (await createAuthority({ provider, config, generation: 0 }, clusterId || ports.random.uuid(), limited)).root;
+    const { root, authority } = await createAuthority(
+      { provider, config, generation: 0 },
+      clusterId || ports.random.uuid(),
+      limited,
+    );
+    const { constraintProblem } = judgedBy(root, authority.certificate);
+    if (constraintProblem !== undefined) throw new Error(constraintProblem);
+    return root;
   } catch (error) {
     if (error instanceof MissingRoot && !clusterId) return undefined;
     throw error;

@@ -17,8 +17,11 @@ export interface JudgedChain {
   readonly pathLength: number;
   /** Why verifiers reject the CA's certificates at any time. */
   readonly problem: string | undefined;
+  /** Why OpenSSL and Envoy reject them. Programs in Go may accept them, so a CA that is already in use keeps signing. */
+  readonly constraintProblem: string | undefined;
 }
 
+const BARS = 'has name constraints that must permit';
 const ANY_PURPOSE = '2.5.29.37.0';
 
 /**
@@ -33,7 +36,7 @@ export function judgeChain(chain: string, root: string, trustDomain: string): Ju
     const problem =
       lengths[at]! < 0
         ? `has the path length ${pathLengthOf(member)}, which is exceeded`
-        : problemOf(member, path.slice(0, at), trustDomain);
+        : problemOf(member, trustDomain);
     return problem === undefined ? [] : `${nameOf(member)} ${problem}`;
   });
   const isRooted = bundle[0] !== undefined && isAmong(path, bundle[0]);
@@ -43,6 +46,7 @@ export function judgeChain(chain: string, root: string, trustDomain: string): Ju
     untilMs: Math.min(...path.map(({ validTo }) => Date.parse(validTo))),
     pathLength: Math.min(...lengths),
     problem: isRooted ? problems[0] : 'the chain does not lead to the active root',
+    constraintProblem: constraintProblems(path, trustDomain)[0],
   };
 }
 
@@ -63,18 +67,21 @@ function pathFrom(member: X509Certificate, candidates: readonly X509Certificate[
 const pathLengthOf = (member: X509Certificate): number =>
   numberOf(extensionOf(member.toString(), BASIC_CONSTRAINTS)[1]) ?? Infinity;
 
-function problemOf(
-  member: X509Certificate,
-  below: readonly X509Certificate[],
-  trustDomain: string,
-): string | undefined {
+function problemOf(member: X509Certificate, trustDomain: string): string | undefined {
   if (!member.ca) return 'may not sign certificates';
   const purposes = member.keyUsage ?? [ANY_PURPOSE];
   if (!purposes.includes(ANY_PURPOSE) && !Object.values(PURPOSES).every((id) => purposes.includes(id)))
     return 'needs both extended key usages serverAuth and clientAuth, or none';
-  const intermediates = below.filter(({ subject, issuer }) => subject && subject !== issuer).map(String);
-  const barred = barredName(member.toString(), { uriHosts: [trustDomain], intermediates });
-  return barred && `has name constraints that must permit ${barred}`;
+  const barred = barredName(member.toString(), { uriDomains: [trustDomain] });
+  return barred && `${BARS} ${barred}`;
+}
+
+function constraintProblems(path: readonly X509Certificate[], trustDomain: string): readonly string[] {
+  return path.flatMap((member, at) => {
+    const below = path.slice(0, at).filter(({ subject, issuer }) => subject && subject !== issuer);
+    const barred = barredName(member.toString(), { uriHosts: [trustDomain], intermediates: below.map(String) });
+    return barred ? `${nameOf(member)} ${BARS} ${barred}` : [];
+  });
 }
 
 /** The last time that this process has got a certificate for its CA. */

@@ -13,7 +13,7 @@ const SUBTREES = [
   ...['dirName:same', 'dirName:other'],
 ];
 const CONSTRAINTS = SUBTREES.flatMap((subtree) => [`permitted;${subtree}`, `excluded;${subtree}`]);
-const REJECTED_ONLY_BY_GO = 'excluded;URI:consul';
+const STOPS_SIGNING = /^excluded;URI:(X?\.)?consul|^permitted;URI:(\.x|sul|\.example)/;
 
 function openssl(line: string, files: Readonly<Record<string, string>> = {}): string | undefined {
   const cwd = mkdtempSync(join(tmpdir(), 'tribune-openssl-'));
@@ -40,8 +40,9 @@ withOpenssl.each(CONSTRAINTS)(
     for (const names of [{}, OF_AGENT]) {
       const leaf = await issue({ ...content, ...names }, newPrivateKey(), { certificate: own, privateKey });
       const isValid = openssl('verify -trusted root -untrusted own leaf', { root, own, leaf }) !== undefined;
-      const problem = judgeChain(own, root, 'x.consul').problem ?? barredName(root, names);
-      expect(problem === undefined).toBe(isValid && constraint !== REJECTED_ONLY_BY_GO);
+      const { problem, constraintProblem } = judgeChain(own, root, 'x.consul');
+      expect((constraintProblem ?? barredName(root, names)) === undefined).toBe(isValid);
+      expect(problem !== undefined).toBe(STOPS_SIGNING.test(constraint));
     }
   },
 );

@@ -5,7 +5,10 @@ import { extensionOf, subjectNameOf } from './issue';
 
 /** The names in the certificates below a CA. */
 export interface NamesBelow {
+  /** To OpenSSL and Envoy, a constraint without a leading dot means one host. */
   readonly uriHosts?: readonly string[];
+  /** To Go, it means a whole domain. */
+  readonly uriDomains?: readonly string[];
   readonly dnsNames?: readonly string[];
   readonly ipAddresses?: readonly string[];
   /** The subjects of these certificates, which are in PEM, count as names. */
@@ -16,8 +19,6 @@ interface Name {
   readonly tag: number;
   readonly shown: string;
   readonly isIn: (base: Element) => boolean;
-  /** @default isIn */
-  readonly isExcludedBy?: (base: Element) => boolean;
 }
 
 /** These are tags of RFC 5280, 4.2.1.10 and 4.2.1.6. */
@@ -32,19 +33,21 @@ export function barredName(certificate: string, below: NamesBelow): string | und
     childrenOf(constraints.find((one) => tagOf(one) === subtrees))
       .flatMap((subtree) => childrenOf(subtree).slice(0, 1))
       .filter((base) => tagOf(base) === tag);
-  return namesIn(below).find(({ tag, isIn, isExcludedBy = isIn }) => {
+  return namesIn(below).find(({ tag, isIn }) => {
     const permitted = basesOf(PERMITTED, tag);
-    return (permitted.length > 0 && !permitted.some(isIn)) || basesOf(EXCLUDED, tag).some(isExcludedBy);
+    return (permitted.length > 0 && !permitted.some(isIn)) || basesOf(EXCLUDED, tag).some(isIn);
   })?.shown;
 }
 
 const namesIn = ({
   uriHosts = [],
+  uriDomains = [],
   dnsNames = [],
   ipAddresses = [],
   intermediates = [],
 }: NamesBelow): readonly Name[] => [
-  ...uriHosts.map((host) => uriName(host.toLowerCase())),
+  ...uriHosts.map((host) => uriName(host.toLowerCase(), isHost)),
+  ...uriDomains.map((host) => uriName(host.toLowerCase(), isInDomain)),
   ...dnsNames.map((name) => dnsName(name.toLowerCase())),
   ...ipAddresses.map(addressName),
   ...intermediates.map(subjectName),
@@ -62,12 +65,12 @@ const dnsName = (name: string): Name => ({
   isIn: (base) => isInDomain(name, domainOf(base)),
 });
 
-/** Without a leading dot, a constraint means one host to OpenSSL and Envoy, but a whole domain to Go. All must accept the name. */
-const uriName = (host: string): Name => ({
+const isHost = (name: string, host: string): boolean => (host.startsWith('.') ? name.endsWith(host) : name === host);
+
+const uriName = (host: string, matches: typeof isHost): Name => ({
   tag: URI,
   shown: `the URI domain ${host}`,
-  isIn: (base) => (domainOf(base).startsWith('.') ? host.endsWith(domainOf(base)) : host === domainOf(base)),
-  isExcludedBy: (base) => isInDomain(host, domainOf(base)),
+  isIn: (base) => matches(host, domainOf(base)),
 });
 
 /** A constraint is a network's address, followed by its mask. */
