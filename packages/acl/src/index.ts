@@ -2,7 +2,14 @@
  * Access control: decisions for tokens by Consul's rules. Pure: no I/O, clock, randomness or logger.
  * @packageDocumentation
  */
-export { ACL_KINDS, ANONYMOUS_ACCESSOR, ANONYMOUS_SECRET, BOOTSTRAP_SETTING, changesAccess } from './kinds';
+export {
+  ACL_KINDS,
+  ANONYMOUS_ACCESSOR,
+  ANONYMOUS_SECRET,
+  BOOTSTRAP_SETTING,
+  changesAccess,
+  SERVER_TOKEN_SETTING,
+} from './kinds';
 export {
   RESOURCES,
   UNLIMITED,

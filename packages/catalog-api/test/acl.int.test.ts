@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { BOOTSTRAP_SETTING, creation, initialEntries, managementToken, tokenEntry } from '@tribune/acl';
+import { BOOTSTRAP_SETTING, creation, initialEntries, managementToken, serverSecret, tokenEntry } from '@tribune/acl';
 import { PRIMARY_STATUS } from '@tribune/model';
 import { startGuarded } from './harness/access';
 import { startHarness, type Harness } from './harness/agent-harness';
@@ -56,6 +56,7 @@ test('without access control every request about it is refused', async () => {
 });
 
 test('only a file with the right index allows another bootstrap, once', async () => {
+  const withServersSecret = as({ SecretID: serverSecret(harness.state.view.tables)! });
   const refused = await ask('PUT /v1/acl/bootstrap');
   const index = /\(reset index: (\d+)\)$/.exec(textOf(refused))![1]!;
   expect([refused.status, await isAllowed()]).toEqual([403, false]);
@@ -65,7 +66,9 @@ test('only a file with the right index allows another bootstrap, once', async ()
   );
   writeFileSync(resetFile, `${index}\n`);
   expect(await isAllowed()).toBe(true);
+  expect((await withServersSecret('GET /v1/acl/tokens')).status).toBe(200);
   const second = jsonOf<Token>(await ask('PUT /v1/acl/bootstrap'));
+  expect((await withServersSecret('GET /v1/acl/tokens')).status).toBe(403);
   expect([existsSync(resetFile), (await ask('PUT /v1/acl/bootstrap')).status]).toEqual([false, 403]);
   expect((await as(second)('GET /v1/acl/tokens')).status).toBe(200);
 });

@@ -7,10 +7,10 @@ export function serverSecret({ settings }: ReadTables): string | undefined {
   return row && (JSON.parse(row.value) as string);
 }
 
-/** Stores that secret, unless there is one. */
-export const serverTokenCommand = (secret: string): SettingCommand => ({
+/** Stores that secret, if the present one has this index. With 0, there must be none. */
+export const serverTokenCommand = (secret: string, cas = 0): SettingCommand => ({
   type: 'setting',
   name: SERVER_TOKEN_SETTING,
   value: JSON.stringify(secret),
-  cas: 0,
+  cas,
 });

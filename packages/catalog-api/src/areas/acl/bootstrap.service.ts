@@ -6,7 +6,9 @@ import {
   creation,
   isUuid,
   managementToken,
+  SERVER_TOKEN_SETTING,
   serverSecret,
+  serverTokenCommand,
   tokenEntry,
   tokenJson,
   tokenWithSecret,
@@ -14,9 +16,9 @@ import {
 import { formatTime } from '@tribune/http-api';
 import { REPLICATION_STATUS } from '@tribune/model';
 import type { Caller } from '@tribune/pipeline';
-import type { Clock, Logger, Random } from '@tribune/platform';
+import { messageOf, type Clock, type Logger, type Random } from '@tribune/platform';
 import { HttpError, serverError } from '@tribune/platform/http-error';
-import { Fence, Writes } from '@tribune/replica';
+import { Fence, Writes, type Requester } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';
 import { CLOCK, LOGGER, RANDOM } from '../../http/tokens';
 import { ResetFile } from './reset-file';
@@ -67,8 +69,22 @@ export class BootstrapService {
       managementToken(accessor, secret || this.random.uuid(), 'Bootstrap Token (Global Management)', time),
     );
     await this.writes.ask(creation(entry), by);
+    if (index > 0) await this.replaceServerSecret(by);
     this.logger.info('the first access token was created', { accessor });
     return this.read((tables) => tokenJson(tables, tables.entries.get(entry.kind, entry.name)!, true, hasTenants));
+  }
+
+  /** Whoever had a management token could read this secret from a snapshot. A leader up to 0.5.0 refuses to replace it. */
+  private async replaceServerSecret(by: Requester): Promise<void> {
+    try {
+      const index = await this.read(({ settings }) => settings.get(SERVER_TOKEN_SETTING)?.modifyIndex);
+      await this.writes.ask(serverTokenCommand(this.random.uuid(), index), by);
+    } catch (error) {
+      this.logger.warn(
+        "the servers' own token was not replaced; reset the bootstrap again once all servers are upgraded",
+        { reason: messageOf(error) },
+      );
+    }
   }
 
   private async read<T>(query: (tables: ReadTables) => T): Promise<T> {

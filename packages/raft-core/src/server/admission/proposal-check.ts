@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { quoteGo } from '@tribune/http-api';
-import { BOOTSTRAP_SETTING } from '@tribune/acl';
+import { BOOTSTRAP_SETTING, SERVER_TOKEN_SETTING } from '@tribune/acl';
 import { entryKind, FEATURE_GATE_SETTING, gateChoicesProblem, SAVED_SNAPSHOT } from '@tribune/model';
 import { originProblem, type Origin } from '@tribune/protocol';
 import {
@@ -55,7 +55,7 @@ export function checkedProposal(bytes: Uint8Array, origin: Origin, sender: Sende
 
 function problemOf(command: Command, sender: Sender): string | undefined {
   if (!FROM_CLIENTS[command.type]) return `permission denied: only the leader proposes ${command.type} commands`;
-  if (command.type === 'setting') return settingProblem(command);
+  if (command.type === 'setting') return settingProblem(command, sender);
   if (command.type === 'restore-chunk') return checksumProblem(command);
   if (command.type === 'entry-set' || command.type === 'entry-delete') return kindProblem(command, sender);
   if (command.type === 'batch') return command.entries.map((entry) => kindProblem(entry, sender)).find(Boolean);
@@ -68,8 +68,10 @@ function kindProblem({ kind }: EntryCondition, sender: Sender): string | undefin
   return isAllowed ? undefined : `permission denied: only servers write ${quoteGo(kind)} entries`;
 }
 
-function settingProblem({ name, value }: SettingCommand): string | undefined {
+function settingProblem({ name, value, cas }: SettingCommand, sender: Sender): string | undefined {
   if (name === BOOTSTRAP_SETTING) return undefined;
+  // A server may replace the servers' secret, but only the leader creates the first one.
+  if (name === SERVER_TOKEN_SETTING && sender === 'server' && cas && /^"[\da-f-]{36}"$/.test(value)) return undefined;
   if (name === SAVED_SNAPSHOT)
     return /^\{"Size":\d{1,15},"AtMs":\d{1,15}\}$/.test(value)
       ? undefined

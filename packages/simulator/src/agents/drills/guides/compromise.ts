@@ -43,6 +43,14 @@ async function replaceAgentTokens(operator: Operator, owners: readonly SimAgent[
       });
 }
 
+async function resetBootstrap(operator: Operator): Promise<void> {
+  const server = operator.agents[0]!;
+  const { printed } = await operator.cluster.command(server, 'acl bootstrap', '');
+  filesOf(server).writeFileSync(`${DATA_DIR}/acl-bootstrap-reset`, /reset index: (\d+)/.exec(printed)![1]!);
+  operator.token = secretIn(await operator.type('acl bootstrap'));
+  ok(!server.hasPrinted(/own token was not replaced/), "the leader has kept the servers' token");
+}
+
 async function rotateAgentCa(operator: Operator, step: Step): Promise<void> {
   await operator.follow(step);
   const read = (name: string): string => operatorFilesOf(operator.cluster).readFileSync(name, 'utf8');
@@ -124,6 +132,7 @@ async function recover(cluster: Cluster, choose: () => Promise<SimAgent>): Promi
     await rotateAgentCa(operator, step(3));
     match(await operator.follow(step(4)), /builtin\/dns/);
     await replaceToken(operator, operator.token, (secret) => (operator.token = secret));
+    await resetBootstrap(operator);
   }
   await replaceAgentTokens(operator, lost.isServer ? [lost, ...operator.agents] : [lost]);
   const changes = await replaceToken(operator, stolen, (secret) => {
