@@ -10,7 +10,11 @@ export const configuredHeaders = ({ responseHeaders }: HeaderOptions): readonly 
   validHeaders(Object.entries(responseHeaders).flat());
 
 /** Headers of every answer of an endpoint. */
-export function endpointHeaders(options: HeaderOptions, { access }: RequestTokens): readonly string[] {
-  const policy = ['X-Consul-Default-Acl-Policy', access.defaultPolicy];
-  return ['Vary', 'Accept-Encoding', ...policy, ...configuredHeaders(options)];
+export function endpointHeaders(options: HeaderOptions, tokens: RequestTokens): readonly string[] {
+  return [...standardHeaders(tokens), ...configuredHeaders(options)];
+}
+
+/** Returns the part of those headers that a server's response to a client agent has, too. */
+export function standardHeaders({ access }: RequestTokens): readonly string[] {
+  return ['Vary', 'Accept-Encoding', 'X-Consul-Default-Acl-Policy', access.defaultPolicy];
 }

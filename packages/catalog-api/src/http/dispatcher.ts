@@ -244,7 +244,7 @@ export class Dispatcher {
     else {
       const { account } = call.caller;
       account?.spendResponseBytes(encodedLength(outcome));
-      this.collaborators.forwarder.keepOwn(call, outcome);
+      this.collaborators.forwarder.keepOwn(call, outcome, this.collaborators.tokens);
       this.responses.answer(exchange, outcome, account);
     }
   }

@@ -1,7 +1,9 @@
 import { RequestRelay } from '@tribune/pipeline/forwarding';
 import { TO_SERVER } from '@tribune/pipeline';
 import { httpCall } from '../../test/http-call';
+import { UiController } from '../areas/ui/ui.controller';
 import { Forwarder } from './forwarder';
+import { MeshDefault } from './mesh-default';
 import { catalogApiDefaults } from './options';
 
 afterEach(() => jest.restoreAllMocks());
@@ -49,4 +51,13 @@ test('requests that can get different responses share nothing', () => {
 
 test('only blocking queries are shared', () => {
   expect([keyOf(HEALTH, ''), keyOf(HEALTH, 'index=0')]).toEqual([undefined, undefined]);
+});
+
+test.each(['topology', 'meshCalls'])('%s is forwarded until the server has announced its default intention', (name) => {
+  const call = { query: new Map([['kind', '']]), requiredTail: () => 'db', qualify: String, header: () => undefined };
+  const outcomes = [undefined, 'deny'].map((serverIntentionPolicy) => {
+    const meshDefault = new MeshDefault({}, { defaultPolicy: 'allow' }, { isPartial: true, serverIntentionPolicy });
+    return new UiController({ serve: () => 'served' }, meshDefault, catalogApiDefaults)[name](call);
+  });
+  expect(outcomes).toEqual([TO_SERVER, 'served']);
 });

@@ -5,11 +5,12 @@ import { keyOf, type Forward } from '@tribune/pipeline';
 import { STALLED_READER_MS } from '@tribune/platform/http';
 import { areDefaultKeyLimits, keyLimitHeaders } from '@tribune/protocol';
 import type { RequestBudget, StoredAnswers } from '@tribune/replica';
-import { configuredHeaders } from './agent-headers';
+import { configuredHeaders, standardHeaders } from './agent-headers';
 import type { Call } from './call';
 import { meshDefaultHeaders } from './mesh-default';
 import type { CatalogApiOptions } from './options';
 import type { Reply } from './reply';
+import type { RequestTokens } from './request-tokens';
 import { lacksStoredRows, StoredCopy } from './stored-copy';
 
 export interface ForwarderCollaborators {
@@ -49,10 +50,10 @@ export class Forwarder {
   }
 
   /** Stores a response of this agent like a server's, if no stored rows could repeat it. */
-  keepOwn(call: Call, reply: Reply): void {
+  keepOwn(call: Call, reply: Reply, tokens: RequestTokens): void {
     const { stored } = this.collaborators;
     if (!stored || stored.hasAcls || stored.outage.isSuspected || !lacksStoredRows(call)) return;
-    StoredCopy.of(stored, call)?.keepOwn(reply);
+    StoredCopy.of(stored, call)?.keepOwn({ ...reply, headers: [...standardHeaders(tokens), ...reply.headers] });
   }
 
   private send(

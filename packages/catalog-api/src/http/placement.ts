@@ -23,7 +23,10 @@ const REPLICATED_READS: ReadonlySet<string> = new Set([
   '/v1/agent/connect/ca/roots',
 ]);
 
-/** Without ACLs, a client agent also handles these, so that they work during an outage and count for no rate limit. */
+/**
+ * Without ACLs, a client agent also handles these, so that they work during an outage and count for no rate limit. The CA's
+ * configuration is an exception, because its handler asks a server.
+ */
 const READS_WITHOUT_ACLS: ReadonlySet<string> = new Set([
   '/v1/catalog/gateway-services/',
   '/v1/catalog/overrides/',

@@ -58,7 +58,8 @@ export class StoredCopy implements OutageCopy {
     private readonly isCached: boolean,
   ) {
     const topics = (isDiscovery(call) && call.topics?.filter(isDiscoveryTopic)) || [];
-    this.question = { secret: call.caller.token, request: storedRequestOf(call), topics, list: call.path };
+    const merged = call.query.has('merge-central-config') ? { connect: call.route.endsWith('/connect/') } : undefined;
+    this.question = { secret: call.caller.token, request: storedRequestOf(call), topics, list: call.path, merged };
     this.revision = stored.revision;
     this.isDurable = stored.hasDiscovery && acceptsStored(call);
     // The client of a blocking query would repeat it at once.

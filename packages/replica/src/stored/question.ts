@@ -12,6 +12,8 @@ export interface Question {
   readonly list?: string;
   /** The caller can evaluate rows, and filters them by the token. */
   readonly takesRows?: boolean;
+  /** It asks for instances, or their proxies, with central configuration. Stored rows cannot answer that, but can outdate its response. */
+  readonly merged?: { readonly connect: boolean } | undefined;
 }
 
 /** Returns the key of the highest index that the agent has passed on for a topic. No entry from before that index is served. */

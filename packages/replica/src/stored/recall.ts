@@ -1,6 +1,6 @@
 import { AccessError, canReadTopicName, decodeTerms, unknownToken, UNLIMITED_GRANT, type Grant } from '@tribune/acl';
 import { BoundedMap, type Clock } from '@tribune/platform';
-import { topicKey, type ReadTables } from '@tribune/state-store';
+import { nodeServices, serviceIndex, topicKey, type ReadTables } from '@tribune/state-store';
 import { isDefaultTenant, type Tenant } from '@tribune/tenancy';
 import type { AgeRule } from '../age-rule';
 import { markKey, type Question } from './question';
@@ -71,6 +71,7 @@ export class Recall {
       .sort((a, b) => b.revision - a.revision || b.confirmedMs - a.confirmedMs);
     const given = question.topics.map((topic) => Number(this.get(markKey(topic, question.list))?.text ?? 0));
     if (!found || given.some((index) => index > found.revision)) return undefined;
+    if (this.hasNewerRows(question, found.revision)) return undefined;
     const nowMs = this.parts.clock.wallMs();
     const ageMs = Math.max(0, nowMs - found.confirmedMs);
     const validMs = Math.min(this.parts.rule.remainingMs(ageMs, reader.ageMs), reader.expiresMs - nowMs);
@@ -98,6 +99,19 @@ export class Recall {
     const revision = Math.min(...found.map((entry) => entry.revision ?? 0));
     const texts = found.map(({ text }) => text);
     return { revision, confirmedMs, read: () => this.tablesOf(JSON.stringify(keys), texts) };
+  }
+
+  /** Answers from rows leave no mark, so any change in the rows of a service or node counts as given. */
+  private hasNewerRows({ topics, merged }: Question, revision: number): boolean {
+    if (!merged) return false;
+    return topics.some((topic) => {
+      const key = topicKey(topic);
+      const entry = this.get(key);
+      if (!entry || (topic.kind !== 'service' && topic.kind !== 'node')) return false;
+      const tables = this.tablesOf(JSON.stringify([key]), [entry.text]);
+      if (topic.kind === 'node') return nodeServices(tables, topic.node).index > revision;
+      return serviceIndex(tables, topic.service, { ...merged, checks: true }) > revision;
+    });
   }
 
   private response({ secret, request }: Question, reader: Reader): Candidate | undefined {

@@ -180,6 +180,7 @@ export class PreparedQueryService {
     isStale: boolean,
     caller: Caller,
   ): Promise<ExecutedQuery | undefined> {
+    if (!isStale && this.topics.isAtClient) await this.forwardEarly(idOrName, execution, caller);
     const found = await this.find(idOrName, isStale, execution.agentNode);
     if (!found) return undefined;
     const { index, query } = found;
@@ -210,6 +211,13 @@ export class PreparedQueryService {
   /** Call it after `run`, which has waited for the view. */
   async hasNamesBelow(name: string): Promise<boolean> {
     return (await this.topics.read(QUERIES, true, (tables) => isAboveQuery(tables, name))).value;
+  }
+
+  /** Throws if a stale run needs a server, so that such a query spends none of the servers' rate limit on fences. */
+  private async forwardEarly(idOrName: string, execution: Execution, caller: Caller): Promise<void> {
+    const service = (await this.find(idOrName, true, execution.agentNode))?.query.Service;
+    if (service && (hasFailover(service) || service.Peer !== '' || service.SamenessGroup !== ''))
+      await this.run(idOrName, execution, true, caller);
   }
 
   private async inGroup(request: FailoverRequest, isStale: boolean): Promise<Located> {

@@ -1,6 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toRead, type Grant } from '@tribune/acl';
 import { nodeInfoRecord, quoteGo, serviceHealthRecord } from '@tribune/http-api';
+import { TO_SERVER } from '@tribune/pipeline';
 import type { Logger } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import type { StoredName } from '@tribune/tenancy';
@@ -82,6 +83,7 @@ export class UiController {
     if (!call.query.has('kind')) throw badRequest('Missing service kind');
     const kind = call.query.get('kind');
     if (!TOPOLOGY_KINDS.includes(kind)) throw badRequest(`Unsupported service kind ${quoteGo(kind)}`);
+    if (this.meshDefault.isUnknown) return TO_SERVER;
     const { variant, isAllowed } = this.meshDefault.for(call);
     const request = { service, kind, hasTenants: call.hasTenants, datacenter: this.options.datacenter };
     return this.serveMesh(call, service, () => topologyQuery({ ...request, isAllowedByDefault: isAllowed() }), variant);
@@ -89,6 +91,7 @@ export class UiController {
 
   @Serves('GET /v1/internal/ui/mesh-calls')
   meshCalls(call: Call): Answering | Promise<Answering> {
+    if (this.meshDefault.isUnknown) return TO_SERVER;
     const { variant, isAllowed } = this.meshDefault.for(call);
     const { datacenter } = this.options;
     const { tenant, hasTenants } = call;

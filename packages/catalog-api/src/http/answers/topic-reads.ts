@@ -31,8 +31,12 @@ export class TopicReads {
     });
   }
 
+  get isAtClient(): boolean {
+    return Boolean(this.permits);
+  }
+
   /** Throws on a client agent, which reaches neither peers nor other datacenters. */
   requireServer(): void {
-    if (this.permits) throw LEFT_TO_SERVERS;
+    if (this.isAtClient) throw LEFT_TO_SERVERS;
   }
 }

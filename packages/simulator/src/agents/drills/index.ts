@@ -22,6 +22,7 @@ import {
   deniedAnswers,
   emptyServer,
   formerAnswers,
+  mergedAnswers,
   revokedAnswers,
   storedAnswers,
 } from './outages';
@@ -44,6 +45,7 @@ const OUTAGES = {
   deniedAnswers,
   agedAnswers,
   formerAnswers,
+  mergedAnswers,
   changedAnswers,
   emptyServer,
   authorizations,

@@ -282,6 +282,27 @@ export const changedAnswers: Drill = {
   },
 };
 
+/** Without ACLs, a stored response with central configuration is served until its own service changes. */
+export const mergedAnswers: Drill = {
+  cluster: { servers: 1, clientAgents: 1, isBare: true },
+  async run(cluster) {
+    const [server, agent] = cluster.agents as [SimAgent, SimAgent];
+    const merged = (name: string): string => `/health/service/${name}?stale&merge-central-config`;
+    await register(cluster, ['web', 'db']);
+    await cluster.timeline.sleep(5_000);
+    for (const name of ['web', 'db']) await expectHttp(cluster, agent, '', merged(name), ADDRESS);
+    const Address = '10.2.0.1';
+    await cluster.json(server, 'PUT /catalog/register', { Node: 'added', Address, Service: { Service: 'db' } });
+    await expectHttp(cluster, agent, '', '/health/service/db', Address);
+    await blackOut(cluster, agent);
+    await expectHttp(cluster, agent, '', '/health/service/db?stale', Address);
+    await expectHttp(cluster, agent, '', merged('db'), 500);
+    await expectHttp(cluster, agent, '', merged('web'), ADDRESS);
+    const { headers = {} } = await cluster.ask(agent, `GET ${merged('web')}`);
+    deepStrictEqual([headers['vary'], headers['x-consul-default-acl-policy']], ['Accept-Encoding', 'allow']);
+  },
+};
+
 /** Without ACLs, too, a server without a state empties no answer. After the restore, answers are stored for the next outage. */
 export const emptyServer: Drill = {
   cluster: { servers: 1, clientAgents: 1, isBare: true },

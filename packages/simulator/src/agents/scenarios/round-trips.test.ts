@@ -48,6 +48,19 @@ test('each kind of request takes its number of round trips', () =>
     expect(counts).toEqual(ROUND_TRIPS);
   }));
 
+test('without ACLs, a client agent takes no fence for a prepared query that fails over', () => {
+  const settings = { limits: { request_limits: { mode: 'enforcing', read_rate: 5 } } };
+  return withCluster({ seed: 1, servers: 1, clientAgents: 1, isBare: true, settings }, async (cluster) => {
+    const [server, agent] = cluster.agents;
+    await cluster.json(server, 'POST /query', { Name: 'far', Service: { Service: 'none', Failover: { NearestN: 2 } } });
+    for (let count = 0; count < 100; count++) {
+      // The server takes two fences for each execution.
+      await cluster.timeline.sleep(500);
+      expect((await cluster.ask(agent, 'GET /query/far/execute')).status).toBe(200);
+    }
+  });
+});
+
 async function requestsAt(cluster, agent) {
   const { clients } = cluster;
   const http = async (line, body?) => {
