@@ -53,12 +53,14 @@ const COUNTED_KEEP_MS = 660_000;
 /** A refusal is not questioned for this long. */
 const REFUSED_MS = 30_000;
 const REBUILT_REFUSED_MS = 1_000;
-/** Without ACLs, a server up to 0.5.0 sends a topic of any size, so the agent rarely asks again for one that did not fit. */
+/** Without ACLs, a server up to 0.5.0 can send a topic of any size, so the agent rarely asks again for one that did not fit. */
 const OVERSIZED_MS = 600_000;
 /** While the cache is this small, it takes the topic of every stale read, whose client will also ask during an outage. */
 const FEW_LEASES = 128;
 /** Without ACLs, this much further room is for the first read of any kind, because programs rely on a stale read after a single other one. */
 const FIRST_READ_LEASES = 512;
+/** First reads may fill this share of the cache, and a single topic that exceeds it is oversized. */
+const LARGE_SHARE = 1 / 4;
 
 const UNLIMITED_TERMS: DecodedTerms = {
   accessor: '',
@@ -89,6 +91,8 @@ export class TokenTopics implements Permits {
   /** The end of each refusal, on the monotonic clock. */
   private readonly refused = new BoundedMap<string, number>({ sizeMax: LEASES_MAX });
   private server: 'unknown' | 'serves' | 'declines' = 'unknown';
+  /** Without ACLs, a server up to 0.4.0 follows no token. */
+  private followsTokens = false;
   private readonly admission = new Admission();
   private readonly sizes = new TopicSizes();
   private lastId = BEFORE_TOKEN_IDS;
@@ -216,6 +220,7 @@ export class TokenTopics implements Permits {
     // Without ACLs, a server up to 0.4.0 names no policy.
     const policy = defaultPolicy ?? (this.options.serversHaveAcls?.() ? undefined : NO_ACLS);
     this.server = policy === this.options.defaultPolicy ? 'serves' : 'declines';
+    this.followsTokens = defaultPolicy !== undefined;
     this.areUnrestricted = this.areServed && !this.hasAcls;
     for (const lease of this.leases.values()) {
       lease.isCounted = false;
@@ -245,8 +250,7 @@ export class TokenTopics implements Permits {
 
   /** What is watched always pays. Keys that are only read leave half of the room to that. */
   private pays(token: TokenLease, topic: Topic, use: PermitUse): boolean {
-    const few = (this.hasAcls ? 0 : FIRST_READ_LEASES) + (use === 'stale' ? FEW_LEASES : 0);
-    if (use === 'held' || use === 'cached' || this.size < few) return true;
+    if (use === 'held' || use === 'cached' || this.takesFirstRead(use === 'stale')) return true;
     token.keepMs = Math.max(token.keepMs, KEEP_MS);
     token.idleMs = 0;
     if (topic.kind === 'kvPrefix' && this.size >= LEASES_MAX / 2) return false;
@@ -255,10 +259,16 @@ export class TokenTopics implements Permits {
     );
   }
 
+  /** What is read only once must not displace the topics that are in use. */
+  private takesFirstRead(isStale: boolean): boolean {
+    const hasRoom = !this.hasAcls && this.sizes.shareOf() < (isStale ? 2 : 1) * LARGE_SHARE;
+    return this.size < (hasRoom ? FIRST_READ_LEASES : 0) + (isStale ? FEW_LEASES : 0);
+  }
+
   private weigh(lease: TopicLease, event: FeedEvent & { kind: 'snapshot' | 'deltas' }): void {
     this.sizes.add(lease, event);
     for (let largest = this.sizes.surplus; largest; largest = this.sizes.surplus)
-      this.refuse(largest, largest.stage === 'asked' && !this.hasAcls ? OVERSIZED_MS : undefined);
+      this.refuse(largest, !this.hasAcls && this.sizes.shareOf(largest) > LARGE_SHARE ? OVERSIZED_MS : undefined);
   }
 
   private followedAs(secret: string): string {
@@ -302,17 +312,18 @@ export class TokenTopics implements Permits {
     return (this.lastId = idAfter(this.lastId, this.leases));
   }
 
-  /** Without ACLs, the agent names no token: servers of 0.4.0 follow none, and those of 0.5.0 withhold topics from it. */
+  /**
+   * Without ACLs, the agent names a token only for keys, because a server of 0.5.0 checks the size of a topic only then. For other topics
+   * it names none, because that server would withhold them under a rate limit.
+   */
   private send(lease: Lease): void {
-    const { feed, hasAcls } = this;
-    if (lease instanceof TopicLease)
-      feed.send({
-        ...feed.subscription(lease.id, lease.topic),
-        forCache: true,
-        tokenId: hasAcls ? lease.token.id : undefined,
-      });
-    else if (hasAcls) feed.send({ kind: 'token', id: lease.id, secret: lease.secret, ...lease.place });
-    else this.grant(lease, NO_ACLS);
+    const { feed, hasAcls, followsTokens } = this;
+    if (lease instanceof TopicLease) {
+      const tokenId = hasAcls || (followsTokens && lease.topic.kind === 'kvPrefix') ? lease.token.id : undefined;
+      return feed.send({ ...feed.subscription(lease.id, lease.topic), forCache: true, tokenId });
+    }
+    if (followsTokens) feed.send({ kind: 'token', id: lease.id, secret: lease.secret, ...lease.place });
+    if (!hasAcls) this.grant(lease, NO_ACLS);
   }
 
   private grant(lease: TokenLease, text: string): void {

@@ -52,6 +52,11 @@ export class TopicSizes {
     return [...this.sizes.keys()].reduce((a, b) => (this.sizeOf(b) > this.sizeOf(a) ? b : a));
   }
 
+  /** Returns the share of the limit that a topic uses, or all of them together. */
+  shareOf(lease?: TopicLease): number {
+    return (lease ? this.sizeOf(lease) : this.bytes) / this.bytesMax;
+  }
+
   private sizeOf(lease: TopicLease): number {
     const size = this.sizes.get(lease);
     return size ? size.measured + size.changed : 0;

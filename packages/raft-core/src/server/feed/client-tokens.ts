@@ -25,7 +25,7 @@ export interface TokenSource {
   countsReads(topic: Topic, grant: Grant): boolean;
 }
 
-/** Without ACLs, every token may read everything, and no rate limit applies to an agent's cache. Agents of 0.5.0 ask for such a token. */
+/** Without ACLs, every token may read everything, and no rate limit applies to an agent's cache. */
 export const WITHOUT_ACLS: Omit<TokenSource, 'view'> = {
   countsReads: () => false,
   defaultPolicy: NO_ACLS,
@@ -128,7 +128,7 @@ export class ClientTokens {
   /** Notes whether the reads of a subscription count for a rate limit, and returns whether the agent may keep it. */
   review({ id, tokenId, topic, forCache }: Subscription): boolean {
     const token = tokenId === undefined ? undefined : this.tokens.get(tokenId);
-    if (!token) return true;
+    if (!token || (forCache && this.defaultPolicy === NO_ACLS)) return true;
     const isCounted = this.source.countsReads(topic, token.grant);
     // An agent up to 0.5.0 would serve these reads itself.
     if (isCounted && !forCache) return false;
