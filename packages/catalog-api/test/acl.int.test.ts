@@ -1,7 +1,17 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { BOOTSTRAP_SETTING, creation, initialEntries, managementToken, serverSecret, tokenEntry } from '@tribune/acl';
+import {
+  ACL_KINDS,
+  ANONYMOUS_SECRET,
+  BOOTSTRAP_SETTING,
+  secretName,
+  creation,
+  initialEntries,
+  managementToken,
+  serverSecret,
+  tokenEntry,
+} from '@tribune/acl';
 import { PRIMARY_STATUS } from '@tribune/model';
 import { startGuarded } from './harness/access';
 import { startHarness, type Harness } from './harness/agent-harness';
@@ -82,8 +92,14 @@ test('of several bootstraps at the same time one creates a token', async () => {
 
 const ID = '7d0c1f0e-51a6-4d5c-9a40-3c5a7f6b2e01';
 const copied = (fields: object) => creation(tokenEntry({ ...managementToken(ID, ID, '', ''), ...fields }));
+const withoutTokens = (status: object) => [
+  { type: 'entry-delete', kind: ACL_KINDS.token, name: secretName(ANONYMOUS_SECRET) },
+  { type: 'entry-set', ...PRIMARY_STATUS, value: JSON.stringify(status) },
+];
 
 test.each([
+  ['only the policies of its former primary', withoutTokens({ lastSuccess: '2026-01-01T00:00:00Z' }), true],
+  ['a primary that it has never reached', withoutTokens({ lastError: '2026-01-01T00:00:00Z' }), false],
   ['a management token', copied({}), true],
   ['a token with a custom policy', copied({ Policies: [{ ID }] }), true],
   ['a token with a role', copied({ Policies: [], Roles: [{ ID }] }), true],
@@ -93,13 +109,15 @@ test.each([
   const fresh = await startGuarded({ dataDir: folder });
   const bootstrap = () => asking(fresh)('PUT /v1/acl/bootstrap');
   try {
-    fresh.state.apply(command);
+    for (const one of [command].flat()) fresh.state.apply(one);
     expect(jsonOf(await asking(fresh)('GET /v1/acl/bootstrap'))).toEqual({ Allowed: !isBootstrapped });
     const ofLeader = initialEntries(
       { managementSecret: '', managementAccessor: ID, nowMs: 0 },
       fresh.state.view.tables,
     );
-    expect(ofLeader).toMatchObject(isBootstrapped ? [{ name: BOOTSTRAP_SETTING }] : []);
+    expect(ofLeader.filter(({ type }) => type === 'setting')).toMatchObject(
+      isBootstrapped ? [{ name: BOOTSTRAP_SETTING }] : [],
+    );
     if (isBootstrapped) writeFileSync(resetFile, /reset index: (\d+)/.exec(textOf(await bootstrap()))![1]!);
     expect([(await bootstrap()).status, (await bootstrap()).status]).toEqual([200, 403]);
   } finally {

@@ -11,8 +11,12 @@ export function bootstrapIndex({ settings, entries }: ReadTables): number {
   const record = settings.get(BOOTSTRAP_SETTING);
   if (record) return record.modifyIndex;
   // Without token replication, a secondary may have copied nothing but the anonymous token.
-  const secondaryUntil = entries.get(PRIMARY_STATUS.kind, PRIMARY_STATUS.name)?.modifyIndex ?? 0;
-  const proof = entries.ofKind(ACL_KINDS.token).find((row) => row.createIndex < secondaryUntil || hasLinks(row));
+  const status = entries.get(PRIMARY_STATUS.kind, PRIMARY_STATUS.name);
+  const isOfSecondary = ({ createIndex }: EntryRow): boolean => createIndex < (status?.modifyIndex ?? 0);
+  // Up to 0.4.0, it may have copied only policies.
+  const policies = status?.value.includes('"lastSuccess"') ? entries.ofKind(ACL_KINDS.policy) : [];
+  const proof =
+    entries.ofKind(ACL_KINDS.token).find((row) => isOfSecondary(row) || hasLinks(row)) ?? policies.find(isOfSecondary);
   return proof ? Math.max(proof.createIndex, 1) : 0;
 }
 
