@@ -30,6 +30,9 @@ export const hasFailed = ({ lastSuccess, lastError }: ReplicationStatus): boolea
 export const isRecent = ({ lastSuccess }: ReplicationStatus, nowMs: number): boolean =>
   Math.abs(nowMs - timeOf(lastSuccess)) < 1.5 * INTERVAL_MS_MAX;
 
+export const hasSucceededSince = ({ lastSuccess }: ReplicationStatus, sinceMs: number): boolean =>
+  timeOf(lastSuccess) > sinceMs;
+
 const timeOf = (text = ''): number => parseTime(text) ?? 0;
 
 /** Tells all servers of the datacenter how far the copying one is. */

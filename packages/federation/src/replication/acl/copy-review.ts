@@ -2,17 +2,17 @@ import { ACL_KINDS } from '@tribune/acl';
 import { messageOf, sleep, timeLimit, type Clock, type Logger, type Random, type Startable } from '@tribune/platform';
 import type { Fence } from '@tribune/replica';
 import type { PrimaryReplication } from '../primary/primary-replication';
+import { TokenRefused } from '../source/remote-source';
 import { ReplicationPaused } from '../source/source';
 import type { CopyComparison } from './copy-comparison';
 import type { CopyTrust, Exceptions } from './copy-trust';
+import { Failures } from './failures';
 
 const PAUSE_MS_MAX = 1_000;
 /** Refusals wait for a copy of the roles and policies for this long at most. */
 const COPY_MS_MAX = 7_000;
 /** A server that starts finds the primary within this time. */
 const JOIN_MS = 15_000;
-/** The loss of one of the primary's servers can fail one review. The next one asks another server. */
-const FAILURES_MIN = 2;
 
 const PAUSED = 'replication is paused, so down_policy applies to the copies of ACL objects';
 const UNCONFIRMED = 'the primary datacenter does not confirm the copies of ACL objects, so down_policy applies';
@@ -28,8 +28,7 @@ export class CopyReview implements Startable {
   private running = Promise.resolve();
   private startedMs = 0;
   private hasReachedPrimary = false;
-  /** The number of reviews that have failed in a row. */
-  private failures = 0;
+  private failures: Failures | undefined;
   private lastWarning = '';
   /** Servers with different policies must not undo each other's decision again and again. */
   private hasTakenOver = false;
@@ -77,7 +76,7 @@ export class CopyReview implements Startable {
         await this.review().catch((error: unknown) =>
           logger.debug('ACL copies not reviewed', { reason: messageOf(error) }),
         );
-      else this.failures = 0;
+      else this.failures = undefined;
       // The servers wake at different times, so the first one usually spares the others the work.
       await sleep(clock, Math.min(PAUSE_MS_MAX, trust.periodMs / 2) * (0.5 + random.next()), signal);
     }
@@ -90,7 +89,7 @@ export class CopyReview implements Startable {
     const found = await this.comparison.run().catch((error: unknown) => this.applyDownPolicy(error));
     if (!found) return;
     this.hasReachedPrimary = true;
-    this.failures = 0;
+    this.failures = undefined;
     const except = await this.repair(found);
     await this.trust.confirm(startedMs, except);
     if (except.outdated.length > 0) this.warn(OUTDATED, { objects: except.outdated.length });
@@ -107,7 +106,7 @@ export class CopyReview implements Startable {
     } catch (error) {
       this.stopping.signal.throwIfAborted();
       this.logger.debug('roles and policies not copied', { reason: messageOf(error) });
-      return found;
+      return { ...found, isTokenRefused: error instanceof TokenRefused };
     } finally {
       end();
     }
@@ -116,7 +115,8 @@ export class CopyReview implements Startable {
   private async applyDownPolicy(error: unknown): Promise<undefined> {
     const { trust, clock } = this;
     const { downPolicy } = this.options;
-    if (++this.failures < FAILURES_MIN || trust.ageMs < trust.ttlMs || this.isJoining) return;
+    this.failures ??= new Failures(clock);
+    if (!this.failures.proveOutage(error) || trust.ageMs < trust.ttlMs || this.isJoining) return;
     const isDenying = downPolicy === 'deny';
     // A server that has just started has yet to find the primary.
     if (isDenying || clock.monotonicMs() - this.startedMs >= trust.ttlMs)

@@ -4,7 +4,7 @@ import type { Clock } from '@tribune/platform';
 import type { EntryRow, View } from '@tribune/state-store';
 import { FROM_PRIMARY, nothingFrom } from '../primary/status';
 import type { ServerWrites } from '../server-writes';
-import { hasFailed, isRecent, statusNamed, type ReplicationStatus } from '../status-record';
+import { hasFailed, hasSucceededSince, isRecent, statusNamed, type ReplicationStatus } from '../status-record';
 
 const TTL_MS = 30_000;
 /** A shorter TTL would keep the log and the WAN busy. */
@@ -24,6 +24,8 @@ export interface Exceptions {
   readonly outdated: readonly EntryRow[];
   /** The primary has shown only the roles and policies of global tokens. */
   readonly omitsLocalTokens?: boolean;
+  /** The primary has refused this server's replication token. */
+  readonly isTokenRefused?: boolean;
 }
 
 /** The age of a secondary's ACL copies, and which of them are refused. Both are in the log, so all its processes agree. */
@@ -31,6 +33,8 @@ export class CopyTrust {
   readonly ttlMs: number;
   /** Replication confirms the copies this often. */
   readonly periodMs: number;
+  /** The wall time since which the primary has refused this server's replication token. */
+  private refusedSinceMs: number | undefined;
   private seen: { readonly index: number; readonly atMs: number } | undefined;
 
   constructor(
@@ -74,6 +78,8 @@ export class CopyTrust {
     const outdated = Object.fromEntries(
       except.outdated.map(({ kind, name, modifyIndex }) => [entryKey(kind, name), modifyIndex]),
     );
+    const knownSinceMs = distrustIn(this.view.tables)?.ofLocal && this.refusedSinceMs;
+    this.refusedSinceMs = except.isTokenRefused ? (knownSinceMs ?? atMs) : undefined;
     const ofLocal = except.omitsLocalTokens ? this.distrustOfLocalTokens() : undefined;
     const isTooMany = Object.keys(outdated).length > OUTDATED_MAX;
     await this.distrust(isTooMany ? { ofAll: TOO_MANY, outdated: {} } : { ofLocal, outdated });
@@ -90,9 +96,10 @@ export class CopyTrust {
     return statusNamed(this.view.tables, FROM_PRIMARY) ?? nothingFrom('');
   }
 
-  /** A server of 0.4.0 replicates without confirmations, but every version reports its status. */
+  /** A server of 0.4.0 replicates without confirmations, but every version reports its status. One that hangs reports no failure. */
   private get isReplicationBroken(): boolean {
-    return hasFailed(this.replicationStatus) || !this.hasReplicatedRecently;
+    const { replicationStatus: status, refusedSinceMs = 0 } = this;
+    return hasFailed(status) || !this.hasReplicatedRecently || !hasSucceededSince(status, refusedSinceMs);
   }
 
   /** The TTL of their roles and policies runs from the last complete confirmation. A refusal lasts until replication works. */

@@ -12,6 +12,8 @@ type Question = Parameters<typeof askJson>[1];
 /** `consul-rpc` translates this path, which the HTTP API does not have. */
 const CONSUL_ROOTS = '/v1/internal/replication/roots' as Question['path'];
 
+export class TokenRefused extends Error {}
+
 /** Asks the servers that respond for another datacenter now. */
 export class RemoteSource {
   constructor(
@@ -48,7 +50,7 @@ export class RemoteSource {
   /** Rejects after one round trip if the token may not read ACL objects. A subscription takes much longer to find that out. */
   async requireAclAccess(token: string): Promise<void> {
     const { status, body } = await this.ask({ method: 'GET', path: `/v1/acl/policy/${MANAGEMENT_POLICY.ID}`, token });
-    if (status === 403) throw new Error(`acl.tokens.replication is missing or refused: ${body}`);
+    if (status === 403) throw token === '' ? new Error('this server has no replication token') : new TokenRefused(body);
   }
 
   async trustDomainOfConsul(): Promise<string | undefined> {

@@ -119,6 +119,19 @@ test.each([
     ),
 );
 
+const NEVER_REPORTS = ['federation/dist/replication/replication-task.js', 'await status.failed(reason)', ''];
+
+test('a refused replication token ends the trust in local tokens within the TTL, even if no failure is reported', () =>
+  withFormerFault({ edits: [...CANNOT_COMPARE, NEVER_REPORTS] }, () =>
+    withFederation(SMALL, async ({ secondary, timeline }) => {
+      await jsonAt(secondary)('PUT /acl/token', { SecretID: FIRST, Local: true, Policies: [{ Name: 'dns' }] });
+      await jsonAt(secondary)('PUT /agent/token/replication', { Token: SECOND });
+      expect(await statusOf(secondary, FIRST, 'GET', '/catalog/nodes')).toBe(200);
+      await timeline.sleep(30_000);
+      expect(await statusOf(secondary, FIRST, 'GET', '/catalog/nodes')).toBe(403);
+    }),
+  ));
+
 test('a server without a replication token refuses nothing while one like 0.4.0 replicates', () =>
   withFormerFault({ edits: [...LIKE_OLD_VERSIONS.both, [NEVER_CONFIRMS[0][0], 'Access(token())', "Access('')"]] }, () =>
     withFederation(SMALL, async ({ secondary, timeline }) => {
