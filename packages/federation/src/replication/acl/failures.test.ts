@@ -9,12 +9,12 @@ test.each([
   [`${UNREACHED} 10.0.0.8:0->10.0.0.9:8300: connect: connection refused`, 15],
   ['Raft leader not found in server lookup mapping', 15],
   ['No cluster leader', 15],
-])('the failure "%s", once a second, proves an outage after %d s', (message, seconds) => {
+])('the failure "%s", followed by timeouts, proves an outage after %d s', (message, seconds) => {
   const clock = new SimClock();
   const failures = new Failures(clock);
-  const verdicts = Array.from(
-    { length: 20 },
-    () => [failures.proveOutage(new Error(message)), clock.advance(1_000)][0],
-  );
+  const verdicts = [message, ...Array(20).fill('no response')].map((reason, at) => {
+    if (at > 0) clock.advance(1_000);
+    return failures.proveOutage(new Error(reason));
+  });
   expect(verdicts.indexOf(true)).toBe(seconds);
 });
