@@ -95,14 +95,26 @@ test('a blocking query and an event stream see it, the history keeps it, and an 
   await manage('DELETE /v1/kv/state');
 });
 
-test('streams and responses of several MiB arrive whole on every path, for fast and slow readers', async () => {
-  await cluster.addSecondary();
-  await checkLargeStreams(world, http);
-  await checkLargeSnapshots(world, http);
-  const reads = [...(await checkLargeReads(world, http)), ...(await checkOtherLargeReads(world))];
-  const known = ['GET /v1/kv/{key}?recurse', 'GET /v1/health/service/{service}', 'tribune.kv.v1.KV/List', 'KVS.List'];
-  expect(reads).toEqual(expect.arrayContaining(known));
-}, 900_000);
+describe('after streams of several MiB have arrived whole on every path, for fast and slow readers', () => {
+  const LIMIT_MS = 900_000;
+  beforeAll(async () => {
+    await cluster.addSecondary();
+    await checkLargeStreams(world, http);
+  }, LIMIT_MS);
+
+  test('so do snapshots', () => checkLargeSnapshots(world, http), LIMIT_MS);
+
+  test.each([
+    ['HTTP', checkLargeReads, ['GET /v1/kv/{key}?recurse', 'GET /v1/health/service/{service}']],
+    ["gRPC and Consul's RPC", checkOtherLargeReads, ['tribune.kv.v1.KV/List', 'KVS.List']],
+  ])(
+    'so do the large reads over %s',
+    async (_, check, known) => {
+      expect(await check(world, http)).toEqual(expect.arrayContaining(known));
+    },
+    LIMIT_MS,
+  );
+});
 
 test('a snapshot restores it, also for a server that was down meanwhile', async () => {
   const absent = cluster.servers[2]!;

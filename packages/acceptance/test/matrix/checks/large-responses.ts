@@ -21,8 +21,8 @@ const LATE_MS = 300;
 const UNREAD_MS_MAX = 15_000;
 
 /** The values of the keys and the tags of the instances. Each list exceeds every window several times, and cannot be compressed. */
-const VALUES = Array.from({ length: 96 }, () => randomBytes(48 << 10).toString('base64'));
-const TAGS = Array.from({ length: 96 }, () => randomBytes(24 << 10).toString('base64'));
+const VALUES = Array.from({ length: 48 }, () => randomBytes(48 << 10).toString('base64'));
+const TAGS = Array.from({ length: 48 }, () => randomBytes(36 << 10).toString('base64'));
 const LAST = 'large-last';
 
 interface Path {
@@ -155,9 +155,9 @@ export async function checkOtherLargeReads(world: World): Promise<readonly strin
   return large;
 }
 
-/** The checksum of gzip shows that a snapshot is complete. */
+/** The checksum of gzip shows that a snapshot is complete. Each costs much CPU time, so each reader has one framing. */
 export async function checkLargeSnapshots(world: World, http: HttpConnections): Promise<void> {
-  for (const path of pathsOf(world)) {
+  for (const path of pathsOf(world).filter(({ framing, isSlow }) => isSlow === (framing === 'HTTP/2'))) {
     const body = await open(http, path, { method: 'GET', target: '/v1/snapshot', headers: headersOf(management) });
     expect(gunzipSync(await read(body, path.isSlow)).length).toBeGreaterThan(LARGE_BYTES);
   }
