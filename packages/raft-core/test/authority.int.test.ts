@@ -5,7 +5,7 @@ import { connect, createServer } from 'node:tls';
 import { ACL_KINDS } from '@tribune/acl';
 import { systemClock } from '@tribune/platform';
 import { newPrivateKey, publicKeyOf, requestFor } from '@tribune/platform/x509';
-import { CERTIFICATE_ROOT, type CertificateRoot } from '@tribune/model';
+import { AUTHORITY_CONFIGURATION, CERTIFICATE_ROOT, SIGNING_AUTHORITY, type CertificateRoot } from '@tribune/model';
 import { connectAuthority, type AuthorityApi } from '@tribune/protocol';
 import { entries } from '@tribune/state-store';
 import { eventually } from '@tribune/testkit';
@@ -45,6 +45,8 @@ describe('authority.v1', () => {
     remote = connectAuthority({ servers: () => [server.address], security: 'plain', clock: systemClock });
     const tokens = () => entries(server.running.view.tables, ACL_KINDS.token).value;
     await eventually(() => roots().length === 1 && tokens().some(({ value }) => value.includes(TOKEN)));
+    for (const { kind, name } of [SIGNING_AUTHORITY, AUTHORITY_CONFIGURATION])
+      await eventually(() => server.running.view.tables.entries.get(kind, name) !== undefined);
   }
   async function stop(): Promise<void> {
     remote.close();
