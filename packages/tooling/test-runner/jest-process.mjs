@@ -10,7 +10,7 @@ import { replayCommands } from './replay.mjs';
 /** @typedef {{ passed: number, failed: number, skipped: number, needs: string[], replays: string[], durationsMs: Record<string, number> }} Summary */
 
 /** Tests that take longer hang. */
-const RUN_MS = 30 * 60_000;
+const RUN_MS = 60 * 60_000;
 /** Tests with clusters wait for much of their time: they get longer than others before they count as hanging. */
 const CLUSTER = ['--testTimeout=600000'];
 
