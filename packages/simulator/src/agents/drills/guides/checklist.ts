@@ -8,6 +8,7 @@ import { Operator, secretIn } from './operator';
 export const NEW_MACHINES = { hasTls: true, isUnstarted: true } as const;
 
 const ACL = { enabled: true, default_policy: 'deny', enable_token_persistence: true };
+const RATE_LIMIT = { Kind: 'control-plane-request-limit', Name: 'clients', Mode: 'permissive', ReadRate: 100 };
 const DISCOVERY_RULES = 'namespace_prefix "" { service_prefix "" { policy = "read" } }';
 const WEB_RULES = 'key_prefix "web/" { policy = "write" } session_prefix "" { policy = "write" }';
 
@@ -38,6 +39,7 @@ export async function followChecklist(cluster: Cluster): Promise<Operator> {
   await bootstrap(operator);
   if (cluster.hasAcls) await createNamespace(operator);
   await startClientAgents(operator, operator);
+  await operator.create('/config', RATE_LIMIT);
   return operator;
 }
 
