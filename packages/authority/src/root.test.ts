@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { systemClock, systemRandom, type Clock } from '@tribune/platform';
+import { skipUnless } from '@tribune/testkit';
 import { createAuthority } from './root';
 import { tryAuthority } from './trial';
 
@@ -62,9 +63,9 @@ describe('a new root certificate', () => {
   });
 });
 
-const withOpenssl = String(spawnSync('openssl', ['version']).stdout).startsWith('OpenSSL 3') ? test : test.skip;
+const hasOpenssl = String(spawnSync('openssl', ['version']).stdout).startsWith('OpenSSL 3');
 
-withOpenssl(
+skipUnless(hasOpenssl, 'OpenSSL 3').test(
   'a root whose leaves only Go accepts fails the trial, but keeps working where it is configured',
   async () => {
     const line = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout - -subj /CN=root -addext nameConstraints=permitted;URI:consul`;
