@@ -6,13 +6,15 @@ import type { GrantedRead, Read } from '../read';
 import type { Stage } from '../stage';
 import { isLeftToServers } from './replica';
 
-/** Checks the token. The fence has brought every change of it that was committed before the request began. */
+/** Checks the token. The fence has brought every change of it, and of the rate limits, that was committed before the request began. */
 export const permission: Stage<Read, GrantedRead> =
   ({ view }, next) =>
   (read) => {
     const { permit, operation, query } = read;
-    if (permit)
-      return permit.isCurrent && !isLeftToServers(read, view) ? next(granted(read, permit, view.tables)) : TO_SERVER;
+    if (permit) {
+      if (!permit.isCurrent || isLeftToServers(read, permit, view)) return TO_SERVER;
+      return next(granted(read, permit, view.tables));
+    }
     const { caller } = operation;
     return chain(query.acceptsAnyToken ? caller.grantOrAnonymous() : caller.grant(), (grant) =>
       next(granted(read, grant, view.tables)),

@@ -22,8 +22,7 @@ export const replica: Stage<Read> = (parts, next) => (read) => {
 function subscribe(read: Read, { view, permits, ways }: Parts, next: () => Outcome<unknown>): Outcome<unknown> {
   if (!permits || read.operation.reach.answeredBy === 'agent') return view.withTopics(read.query.topics, next);
   return chain(permitFor(read, permits), (permit) => {
-    if (!permit || lacksTenant(read, permit) || isLeftToServers(read, view)) return TO_SERVER;
-    if (permit.isCounted && read.operation.reach.limitedAs !== 'none' && view.disconnectedMs === 0) return TO_SERVER;
+    if (!permit || lacksTenant(read, permit) || isLeftToServers(read, permit, view)) return TO_SERVER;
     read.permit = permit;
     if (ways) ways.cache.count++;
     return next();
@@ -59,8 +58,13 @@ function useOf(
   return consistency === 'stale' ? 'stale' : 'once';
 }
 
-/** The result of a blocking query can come to depend on the servers' configuration while it waits. */
-export function isLeftToServers({ query: { needsServerSettings }, options }: Read, view: View): boolean {
-  if (!needsServerSettings || view.disconnectedMs > 0) return false;
-  return options.index > 0 || needsServerSettings(view.tables);
+/**
+ * Returns whether a server must answer although the agent has the rows, because the read counts for a rate limit or depends on the
+ * servers' configuration. The result of a blocking query can come to depend on it while the query waits.
+ */
+export function isLeftToServers({ operation, query, options }: Read, permit: Permit, view: View): boolean {
+  const { needsServerSettings } = query;
+  const isCounted = permit.isCounted && operation.reach.limitedAs !== 'none';
+  if (!(isCounted || needsServerSettings) || view.disconnectedMs > 0) return false;
+  return isCounted || options.index > 0 || needsServerSettings!(view.tables);
 }

@@ -124,6 +124,19 @@ describe.each([
     }),
   );
 
+  test('applies a rate limit that arrives with the fence of a read', () =>
+    withAgent(async (cluster, { server, client }) => {
+      await cluster.json(server, 'PUT /kv/color', 'blue');
+      await cluster.json(client, 'GET /kv/color?stale');
+      const repair = cluster.network.cut(server.machine, client.machine);
+      await cluster.json(server, 'PUT /config', LIMIT);
+      const first = cluster.ask(client, 'GET /kv/color');
+      await cluster.timeline.sleep(50);
+      repair();
+      expect((await first).status).toBe(200);
+      expect((await cluster.ask(client, 'GET /kv/color')).status).toBe(isBare ? 200 : 429);
+    }));
+
   test('gives a waiting and a new read each step of a canary rollout', () =>
     withAgent(async (cluster, { server, client }) => {
       await cluster.json(server, 'PUT /kv/color', 'stable');
