@@ -106,6 +106,8 @@ async function addReplacement(operator: Operator, step: Step): Promise<void> {
   const server = operator.cluster.addServer('replacement', { encrypt, acl: { ...acl, tokens } });
   await operator.cluster.until('its vote', async () => /^replacement .* true/m.test(await operator.follow(step)));
   operator.agents.unshift(server);
+  const addresses = operator.agents.filter(({ isServer }) => isServer).map(({ address }) => address);
+  for (const agent of operator.agents) agent.configure({ retry_join: addresses });
 }
 
 /** The machine returns with its old secrets, and is no member. */
