@@ -85,7 +85,7 @@ function isCurrent(wanted) {
 }
 
 /** `node_modules/.bin/tribune`, the command of this checkout. */
-function linkCommand() {
+export function linkCommand() {
   mkdirSync(dirname(command), { recursive: true });
   if (IS_WINDOWS) return writeFileSync(`${command}.cmd`, '@node "%~dp0..\\..\\dist\\tribune.js" %*\r\n');
   if (existsSync(command)) return;
