@@ -1,6 +1,10 @@
 // These suites are too slow for CI, or need more than Node. `npm run test:long` runs them in this order.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { envoyBinary } from '../bin/envoy.mjs';
+import { root } from '../bin/installation.mjs';
+import { engine } from '../containers/engine.mjs';
+import { runAcceptance, runNode } from './acceptance.mjs';
 import {
   browser,
   containerEngine,
@@ -12,17 +16,30 @@ import {
   requirement,
   rootUser,
 } from './requirements.mjs';
+import { runClients } from './runs/clients.mjs';
+import { runEndurance } from './runs/endurance.mjs';
+import { runHosts } from './runs/hosts.mjs';
+import { runKubernetes, selectsHashicorpChart } from './runs/kubernetes.mjs';
+import { runMemory } from './runs/memory.mjs';
+import { runNomadAndVault } from './runs/nomad-vault.mjs';
+import { runProxies } from './runs/proxies.mjs';
+import { runUpgrades } from './runs/upgrade.mjs';
 
 /**
  * @typedef {object} Suite
  * @property {readonly string[]} command
+ * @property {import('./acceptance.mjs').Run} [run] is what the command does, if its script is bin/suite.mjs
  * @property {readonly string[]} [args] follow the command, unless the caller gives others
  * @property {Record<string, string>} [env]
  * @property {readonly (() => string | undefined)[]} needs
+ * @property {(args: readonly string[]) => Suite['needs']} [needsWith] gives the needs if they depend on the arguments
  * @property {boolean} [runsOnlyByName]
  */
 
+const PACKAGES = join(root, 'dist/packages');
+
 const { env } = process;
+const make = (what, ...args) => runNode([`packages/tooling/bin/${what}.mjs`, ...args]);
 const script = (name, ...args) => ['npm', 'run', '--silent', name, '--', ...args];
 const debian = requirement('Debian on x64', () => process.arch === 'x64' && isInstalled('apt-get'));
 const namespaces = [rootUser, program('ip', 'iproute2')];
@@ -52,23 +69,34 @@ export const SUITES = {
   agents: simulation(20, 'agents'),
   federation: simulation(20, 'federation'),
   years: simulation(5, 'years'),
-  memory: { command: script('test:memory'), needs: [mallinfo] },
+  memory: { command: script('test:memory'), run: runMemory, needs: [mallinfo] },
   'matrix-apart': { command: script('test:matrix'), env: { MATRIX_LAYOUT: 'apart' }, needs: [] },
-  clients: { command: script('test:clients'), needs: [] },
-  mesh: { command: script('test:mesh'), needs: [envoy] },
-  proxies: { command: script('test:proxies'), needs: [envoy] },
-  upgrade: { command: script('test:upgrade'), needs: [gitHistory] },
+  clients: { command: script('test:clients'), run: runClients, needs: [] },
+  mesh: {
+    command: script('test:mesh'),
+    run: (args) => runAcceptance('mesh', { TRIBUNE_ENVOY: envoyBinary() }, args),
+    needs: [envoy],
+  },
+  proxies: { command: script('test:proxies'), run: runProxies, needs: [envoy] },
+  upgrade: { command: script('test:upgrade'), run: runUpgrades, needs: [gitHistory] },
   migration: {
     command: script('test:migration'),
+    run: (names) => runAcceptance('migration', { TRIBUNE_MIGRATION: '1' }, [`--testNamePattern=${names.join('|')}`]),
     needs: [program(env.CONSUL_BINARY ?? 'consul', 'Consul 1.22 or later, as `consul` or in $CONSUL_BINARY')],
   },
   differences: {
     command: script('test:differences'),
+    run: (args) => runNode(['packages/conformance/generated/run.mjs', ...args]),
     needs: [program(env.CONSUL_BINARY ?? 'consul', 'Consul 1.22, as `consul` or in $CONSUL_BINARY')],
   },
-  datacenters: { command: script('test:datacenters'), needs: [...namespaces, packetDelay] },
+  datacenters: {
+    command: script('test:datacenters'),
+    run: (args) => runAcceptance('datacenters', { TRIBUNE_DATACENTERS: '1' }, args),
+    needs: [...namespaces, packetDelay],
+  },
   containers: {
     command: script('test:containers'),
+    run: (args) => make('images') || runAcceptance('containers', { TRIBUNE_ENGINE: engine() }, args),
     needs: [
       containerEngine,
       ...['curl', 'grpcurl', 'prometheus', 'promtool'].map((name) => program(name)),
@@ -77,6 +105,8 @@ export const SUITES = {
   },
   kubernetes: {
     command: script('test:kubernetes'),
+    run: runKubernetes,
+    needsWith: (args) => SUITES[selectsHashicorpChart(args) ? 'hashicorp-chart' : 'kubernetes'].needs,
     args: ['^(?!hashicorp)'],
     needs: [...kubernetesLab, gitHistory, program('go')],
   },
@@ -93,6 +123,7 @@ export const SUITES = {
   },
   'nomad-vault': {
     command: script('test:nomad-vault'),
+    run: runNomadAndVault,
     needs: [
       ...namespaces,
       envoy,
@@ -106,6 +137,8 @@ export const SUITES = {
   },
   executable: {
     command: script('test:executable'),
+    run: (args) =>
+      make('package', 'executable', 'rpm') || runAcceptance('executable', { TRIBUNE_EXECUTABLES: PACKAGES }, args),
     needs: [
       rootUser,
       program('python3'),
@@ -116,22 +149,30 @@ export const SUITES = {
   },
   hosts: {
     command: script('test:hosts'),
+    run: runHosts,
     needs: [...namespaces, gitHistory, debian, program('wget')],
   },
   windows: {
     command: script('test:windows'),
+    run: (args) => make('package', 'windows', 'npm') || runAcceptance('windows', { TRIBUNE_WINDOWS: PACKAGES }, args),
     needs: [...namespaces, debian, ...['wget', 'curl', 'micromamba'].map((name) => program(name))],
   },
   soak: { command: script('test:soak'), needs: [...namespaces, program('strace'), program('gcc')] },
-  endurance: { command: script('test:endurance'), needs: [...namespaces, gitHistory, debian, program('wget')] },
+  endurance: {
+    command: script('test:endurance'),
+    run: runEndurance,
+    needsWith: (args) => (args.some((arg) => /^--(hosts|help)/.test(arg)) ? [] : SUITES.endurance.needs),
+    needs: [...namespaces, gitHistory, debian, program('wget')],
+  },
   fuzz: { command: script('fuzz'), needs: [], runsOnlyByName: true },
 };
 
 export const missingFor = ({ needs }) => needs.flatMap((missing) => missing() ?? []);
 
 /** Exits with a message unless the machine has everything that the suite needs. */
-export function demand(name) {
-  const missing = missingFor(SUITES[name]);
+export function demand(name, args = []) {
+  const { needs, needsWith } = SUITES[name];
+  const missing = missingFor({ needs: needsWith?.(args) ?? needs });
   if (missing.length === 0) return;
   console.error(`These tests need: ${missing.join('; ')}.`);
   process.exit(1);

@@ -1,14 +1,12 @@
-#!/usr/bin/env node
-// `npm run test:nomad-vault` runs Nomad and Vault on a cluster with ACLs and TLS (packages/acceptance/nomad-vault).
+// This suite runs Nomad and Vault on a cluster with ACLs and TLS (packages/acceptance/nomad-vault).
 // Both programs come from conda-forge, unless NOMAD and VAULT name them.
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { demand } from '../suites/suites.mjs';
-import { envoyBinary } from './envoy.mjs';
-import { root, setUp } from './setup.mjs';
+import { envoyBinary } from '../../bin/envoy.mjs';
+import { root } from '../../bin/installation.mjs';
 
 const PACKAGES = ['nomad=1.11.3', 'vault=2.0.1'];
 
@@ -38,14 +36,16 @@ async function runParts(parts, programs) {
   if (status !== 0 && results.failed === failedBefore) results.failed += 1;
 }
 
-demand('nomad-vault');
-setUp();
-const programs = {
-  BIN: process.env.BIN ?? join(root, 'node_modules/.bin/tribune'),
-  NOMAD: process.env.NOMAD ?? condaProgram('nomad'),
-  VAULT: process.env.VAULT ?? condaProgram('vault'),
-  ENVOY: envoyBinary(),
-};
-for (const parts of process.env.PARTS ? [process.env.PARTS] : ['nomad vault', 'edges']) await runParts(parts, programs);
-console.log(`${results.passed} passed, ${results.failed} failed, 0 skipped`);
-process.exit(results.failed === 0 ? 0 : 1);
+/** @type {import('../acceptance.mjs').Run} */
+export async function runNomadAndVault() {
+  const programs = {
+    BIN: process.env.BIN ?? join(root, 'node_modules/.bin/tribune'),
+    NOMAD: process.env.NOMAD ?? condaProgram('nomad'),
+    VAULT: process.env.VAULT ?? condaProgram('vault'),
+    ENVOY: envoyBinary(),
+  };
+  for (const parts of process.env.PARTS ? [process.env.PARTS] : ['nomad vault', 'edges'])
+    await runParts(parts, programs);
+  console.log(`${results.passed} passed, ${results.failed} failed, 0 skipped`);
+  return results.failed === 0 ? 0 : 1;
+}

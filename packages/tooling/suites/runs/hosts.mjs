@@ -1,0 +1,14 @@
+// This suite installs the packages on hosts with a running systemd. `TRIBUNE_PACKAGES` names packages that are already made.
+import { resolve } from 'node:path';
+import { root } from '../../bin/installation.mjs';
+import { runAcceptance, wordsIn } from '../acceptance.mjs';
+import { makePackages, packagesOf } from '../release-checkout.mjs';
+import { VERSIONS } from '../releases.mjs';
+
+/** @type {import('../acceptance.mjs').Run} */
+export function runHosts(args) {
+  const packages = { current: resolve(process.env.TRIBUNE_PACKAGES ?? makePackages(root)) };
+  if (new RegExp(wordsIn(args).join('|')).test('upgrade.int.test.ts'))
+    for (const [version, commit] of Object.entries(VERSIONS)) packages[version] = packagesOf(commit);
+  return runAcceptance('hosts', { TRIBUNE_HOSTS: JSON.stringify(packages) }, args);
+}
