@@ -68,9 +68,9 @@ const AS_FUNCTION = {
 /** Parts of Nest and grpc-js that are loaded only where they are installed; they are not. */
 const ABSENT = ['@nestjs/microservices', '@nestjs/websockets', '@nestjs/platform-express', 'class-*', '@fastify/*'];
 
-/** Bundles when a source has changed. */
-export async function makeBundle() {
-  if (!isFresh()) await replaceBundle();
+/** Bundles when a source has changed, or when it is forced to. */
+export async function makeBundle({ isForced = false } = {}) {
+  if (isForced || sourcesChangedAt() > changedAt(join(output, 'services.js'))) await replaceBundle();
   makeCodeCache();
   const { fullVersion: version, revision, date } = buildInfo();
   writeFileSync(join(output, 'build.json'), `${JSON.stringify({ version, revision, date })}\n`);
@@ -97,11 +97,11 @@ function makeCodeCache() {
   writeFileSync(record, process.version);
 }
 
-function isFresh() {
-  const made = changedAt(join(output, 'services.js'));
+/** @returns {number} the time of the latest change to anything that the bundle is made from */
+export function sourcesChangedAt() {
   const sources = readdirSync(packages).map((name) => join(packages, name, 'src'));
   const inputs = [join(root, 'pnpm-lock.yaml'), join(root, 'proto'), here, ...sources];
-  return made > 0 && inputs.filter((path) => existsSync(path)).every((path) => lastChange(path) <= made);
+  return Math.max(1, ...inputs.filter((path) => existsSync(path)).map(lastChange));
 }
 
 /** The folders count, too: they change when a file is deleted. */
