@@ -1,4 +1,4 @@
-// Lint rules that the linter does not include. oxlint.json says where they apply.
+// Lint rules that the linter does not include. The root's .oxlintrc.json says where they apply.
 import { dirname, relative, resolve, sep } from 'node:path';
 import { LAYERS } from './layers.mjs';
 

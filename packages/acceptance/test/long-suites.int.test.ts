@@ -43,6 +43,20 @@ test('every test script that CI does not run is among the long suites', () => {
   expect(long.filter((name) => !commands.includes(`"${name}"`))).toEqual([]);
 });
 
+test('the rows that can run are those that the scripts name', () => {
+  const rows = evaluate(`import { SUITES } from './suites.mjs';
+    console.log(Object.keys(SUITES).filter((name) => SUITES[name].run).sort().join());`);
+  const scripts = readFileSync(join(ROOT, 'package.json'), 'utf8').matchAll(/"test:(\S+)": .*suite\.mjs \1"/g);
+  expect(new Set(Array.from(scripts, ([, name]) => name))).toEqual(new Set(rows.trim().split(',')));
+});
+
+test('Jest at the root follows imports between packages, and leaves out the long suites', () => {
+  const words = ['node_modules/jest/bin/jest.js', '--listTests', '--findRelatedTests', 'packages/testkit/src/index.ts'];
+  const files = execFileSync(process.execPath, words, { cwd: ROOT, encoding: 'utf8' });
+  expect(files).toContain('acceptance/test/long-suites.int.test.ts');
+  expect(files).not.toContain('acceptance/test/hosts/');
+});
+
 test('a profile continues after an interruption, and repeats only what has not passed or whose subject has changed', () => {
   const sources = mkdtempSync(join(logs, 'sources-'));
   execFileSync('git', ['init', '--quiet', sources]);

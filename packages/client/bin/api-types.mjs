@@ -77,7 +77,7 @@ const made = [
   ...declarations.values(),
   addresses,
 ].join('\n\n');
-const formatter = ['oxfmt', '-c', `${tooling}oxfmt.json`, `--stdin-filepath=${file}`];
+const formatter = ['oxfmt', `--stdin-filepath=${file}`];
 const text = execFileSync('npx', formatter, { cwd: tooling, input: made, encoding: 'utf8' });
 if (process.argv[2] !== '--check') writeFileSync(file, text);
 else if (readFileSync(file, 'utf8') !== text) {

@@ -71,7 +71,7 @@ function filesOf(root) {
 }
 
 function formatted(name, text) {
-  const argv = ['-c', `${root}packages/tooling/oxfmt.json`, `--stdin-filepath=${output}${name}`];
+  const argv = [`--stdin-filepath=${output}${name}`];
   return execFileSync(process.execPath, [`${root}node_modules/oxfmt/bin/oxfmt`, ...argv], {
     cwd: root,
     input: text,

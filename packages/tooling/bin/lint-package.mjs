@@ -5,6 +5,6 @@ import { spawnSync } from 'node:child_process';
 import { join, relative } from 'node:path';
 import { root } from './installation.mjs';
 
-const options = ['-c', 'packages/tooling/oxfmt.json', '--check', relative(root, process.cwd()), '!**/test/**/*.json'];
+const options = ['--check', relative(root, process.cwd())];
 const { status } = spawnSync(join(root, 'node_modules/.bin/oxfmt'), options, { cwd: root, stdio: 'inherit' });
 process.exit(status ?? 1);
