@@ -5,5 +5,5 @@ import { setUp } from './setup.mjs';
 
 const [name, ...args] = process.argv.slice(2);
 demand(name, args);
-setUp();
+if (SUITES[name].needsBuild?.(args) ?? true) setUp();
 process.exitCode = await SUITES[name].run(args);

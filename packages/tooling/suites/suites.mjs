@@ -33,6 +33,7 @@ import { runUpgrades } from './runs/upgrade.mjs';
  * @property {Record<string, string>} [env]
  * @property {readonly (() => string | undefined)[]} needs
  * @property {(args: readonly string[]) => Suite['needs']} [needsWith] gives the needs if they depend on the arguments
+ * @property {(args: readonly string[]) => boolean} [needsBuild] is true by default
  * @property {boolean} [runsOnlyByName]
  */
 
@@ -41,6 +42,8 @@ const PACKAGES = join(root, 'dist/packages');
 const { env } = process;
 const make = (what, ...args) => runNode([`packages/tooling/bin/${what}.mjs`, ...args]);
 const script = (name, ...args) => ['npm', 'run', '--silent', name, '--', ...args];
+/** A selection of these tests can need less than the whole suite. */
+const unlessSelected = (name) => (args) => (args.length > 0 ? [] : SUITES[name].needs);
 const debian = requirement('Debian on x64', () => process.arch === 'x64' && isInstalled('apt-get'));
 const namespaces = [rootUser, program('ip', 'iproute2')];
 const kubernetesLab = [
@@ -77,8 +80,18 @@ export const SUITES = {
     run: (args) => runAcceptance('mesh', { TRIBUNE_ENVOY: envoyBinary() }, args),
     needs: [envoy],
   },
-  proxies: { command: script('test:proxies'), run: runProxies, needs: [envoy] },
-  upgrade: { command: script('test:upgrade'), run: runUpgrades, needs: [gitHistory] },
+  proxies: {
+    command: script('test:proxies'),
+    run: runProxies,
+    needsBuild: (args) => !args.some((arg) => arg.startsWith('--bin')),
+    needs: [envoy],
+  },
+  upgrade: {
+    command: script('test:upgrade'),
+    run: runUpgrades,
+    needsWith: unlessSelected('upgrade'),
+    needs: [gitHistory],
+  },
   migration: {
     command: script('test:migration'),
     run: (names) => runAcceptance('migration', { TRIBUNE_MIGRATION: '1' }, [`--testNamePattern=${names.join('|')}`]),
@@ -139,6 +152,7 @@ export const SUITES = {
     command: script('test:executable'),
     run: (args) =>
       make('package', 'executable', 'rpm') || runAcceptance('executable', { TRIBUNE_EXECUTABLES: PACKAGES }, args),
+    needsWith: unlessSelected('executable'),
     needs: [
       rootUser,
       program('python3'),
