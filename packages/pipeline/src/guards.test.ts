@@ -94,6 +94,20 @@ describe.each([false, true])('with tokens that are resolved remotely: %s', (isRe
     },
   );
 
+  test.each([
+    ['ends without an error if its token is gone', undefined, { done: true }],
+    ['fails if its token is valid', grantWith('second'), 'broken'],
+  ])('a stream whose source throws %s', async (_, next, expected) => {
+    const { guards, caller, become } = scene();
+    const items = (await guards.admit(caller, OPERATOR)).stream(CONNECTED, async function* () {
+      yield 1;
+      become(next);
+      throw new Error('broken');
+    });
+    await items.next();
+    expect(await items.next().catch((error: Error) => error.message)).toEqual(expected);
+  });
+
   test('during an outage, the token is fetched once for each poll, and not for each output', async () => {
     const { guards, caller, become, resolve, clock } = scene();
     const guard = await guards.admit(caller, OPERATOR);

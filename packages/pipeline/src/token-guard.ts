@@ -105,6 +105,9 @@ export class TokenGuard {
         else if (isFile) throw this.refusal ?? new Error('the permissions of the token have changed');
         else return;
       }
+    } catch (error) {
+      // A source that uses the token itself can notice the revocation before the guard does.
+      if (isFile || (await this.recheck())) throw error;
     } finally {
       this.release();
     }
