@@ -19,3 +19,5 @@ export { TestAgent } from './agents/test-agent';
 export { onLinux, onPosix, skipUnless } from './skipping';
 export { VanishingRelay } from './vanishing-relay';
 export { ManualBlocks } from './manual-blocks';
+export * from './clusters/description';
+export * from './clusters/sizes';
