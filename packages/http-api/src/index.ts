@@ -115,6 +115,8 @@ export {
   sortedMap,
   writeIndented,
   type JsonLayout,
+  boundMemberNames,
+  MEMBER_NAMES_MAX,
 } from './json/go-json';
 export { decodeJson, DecodeError } from './json/decode-json';
 export {

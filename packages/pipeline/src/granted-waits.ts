@@ -1,6 +1,6 @@
 import { changesAccess, type AccessControl, type Grant } from '@tribune/acl';
 import { STAGED_KEY } from '@tribune/model';
-import type { Clock, Timer } from '@tribune/platform';
+import { declareSize, type Clock, type Timer } from '@tribune/platform';
 import { coversKey, type Delta, type View } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 
@@ -14,7 +14,7 @@ interface Wait {
 const NOTHING = (): void => undefined;
 const POLL_MS = 1_000;
 /** With more waits, each is polled less often. */
-const WAITS_PER_POLL = 2_000;
+const WAITS_PER_POLL = declareSize({ name: 'pipeline.waitsPerPoll', default: 2_000, min: 2 });
 
 /** Tells waits and streams at once when their token or its policies change, or the canary values of their keys. */
 export class GrantedWaits {
@@ -73,7 +73,7 @@ export class GrantedWaits {
   private nextPoll(): Timer {
     return this.clock.setTimer(POLL_MS, () => {
       this.timer = this.nextPoll();
-      let left = Math.min(this.polled.size, WAITS_PER_POLL);
+      let left = WAITS_PER_POLL.limit(this.polled.size);
       for (const wait of this.polled) {
         if (left-- === 0) return;
         this.polled.delete(wait);

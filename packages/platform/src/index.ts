@@ -154,4 +154,4 @@ export { AdminServer } from './admin/admin-server';
 export { optionsJsonSpec, withOptionsJson } from './environment/options-json';
 export { OptionsError, readOptions, type OptionSpec } from './environment/options';
 export { isSameSecret } from './tls/same-secret';
-export { declareSize, Size, SIZE_CHOOSER, type SizeChooser, type SizeDeclaration } from './limits/size';
+export { asSize, declareSize, Size, SIZE_CHOOSER, type SizeChooser, type SizeDeclaration } from './limits/size';

@@ -1,4 +1,4 @@
-import type { Timer } from '@tribune/platform';
+import { declareSize, type Timer } from '@tribune/platform';
 import type { FeedEvent, FeedRequest, Topic } from '@tribune/protocol';
 import { Replica, type DeferredFence, type WatchKey } from '@tribune/state-store';
 import { BaseView } from './base-view';
@@ -11,6 +11,7 @@ import { TopicLeases, type Lease } from './topic-leases';
 
 /** Exceeded while all topics are in use: each belongs to a request, and requests are limited. */
 const TOPICS_MAX = 8_192;
+const IDLE_MS = declareSize({ name: 'replica.idleViewTopicMs', default: 60_000, min: 2_000, changesResults: true });
 
 /** A replica of the topics that are read. */
 export class PartialView extends BaseView {
@@ -26,7 +27,7 @@ export class PartialView extends BaseView {
 
   constructor(options: ReplicaOptions, collaborators: ReplicaCollaborators) {
     super(new Replica('partial'), options, collaborators);
-    const { idleMs = 60_000, topicsMax = TOPICS_MAX } = options;
+    const { idleMs = IDLE_MS.value, topicsMax = TOPICS_MAX } = options;
     this.idleMs = idleMs;
     this.leases = new TopicLeases({ topicsMax, idleMs }, collaborators.clock, {
       taken: (lease) => this.take(lease),

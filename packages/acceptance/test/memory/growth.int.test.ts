@@ -25,8 +25,6 @@ beforeAll(async () => {
   cluster.environment = {
     NODE_OPTIONS: `--expose-gc --require ${JSON.stringify(join(__dirname, 'probe.cjs'))}`,
     PROBE_DIRECTORY: directory,
-    // The bundle's own code cache is of the unedited text.
-    CACHE_DIRECTORY: join(directory, 'absent'),
   };
   const telemetry = { prometheus_retention_time: '1h' };
   await cluster.start({ telemetry, raft_snapshot_threshold: 1_024, raft_trailing_logs: 256 }, { telemetry });

@@ -5,17 +5,14 @@ const { createServer } = require('node:net');
 const { basename, join } = require('node:path');
 const { setTimeout: sleep } = require('node:timers/promises');
 const { writeHeapSnapshot } = require('node:v8');
-const vm = require('node:vm');
 const { isMainThread } = require('node:worker_threads');
-const { withSmallBounds } = require('./small-bounds.cjs');
+const { Size, SIZE_CHOOSER } = require('@tribune/platform/size');
 
 const MALLINFO = 'arena ordblks smblks hblks hblkhd usmblks fsmblks uordblks fordblks keepcost'.split(' ');
 
-vm.Script = class extends vm.Script {
-  constructor(code, options) {
-    super(basename(options?.filename ?? '') === 'services.js' ? withSmallBounds(code) : code, options);
-  }
-};
+// An agent keeps some things up to a count or an age that would take hours to reach. With their smallest sizes, they are full before
+// the first measurement, and whatever still grows afterwards has no bound.
+process[SIZE_CHOOSER] = ({ min }) => new Size(min);
 
 /** Returns the bytes that glibc has handed out. Unlike the resident size, they do not depend on what it keeps for later. */
 function allocatedBytes() {

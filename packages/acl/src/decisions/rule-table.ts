@@ -1,4 +1,4 @@
-import { BoundedMap } from '@tribune/platform';
+import { BoundedMap, declareSize } from '@tribune/platform';
 import type { Tenant } from '@tribune/tenancy';
 import type { Access, PolicyRules, Rule } from '../rules/rule';
 
@@ -27,10 +27,10 @@ const PRECEDENCE = { read: 0, list: 1, write: 2, deny: 3 } as const;
 export const grants = (access: Access, permission: Access): boolean => LEVELS[access] >= LEVELS[permission];
 
 /** Remembered names of a table, and their length: at most a megabyte. */
-const REMEMBERED_MAX = 4096;
+const REMEMBERED_MAX = declareSize({ name: 'acl.rememberedNames', default: 4096, min: 2 });
 const REMEMBERED_LENGTH_MAX = 128;
 /** Tables that remember names at the same time: there are many for each set of policies. */
-const REMEMBERING_MAX = 64;
+const REMEMBERING_MAX = declareSize({ name: 'acl.rememberingTables', default: 64, min: 2 });
 /** With so few lengths of prefixes, a search is as fast as a look into the memory. */
 const LENGTHS_SEARCHED = 2;
 

@@ -1,4 +1,5 @@
 import type { HealthCheck, KvEntry, Node, ServiceInstance, Session } from '@tribune/model';
+import { declareSize } from '@tribune/platform';
 import {
   frozenTables,
   metaTest,
@@ -165,11 +166,13 @@ function visibleKv(all: Kv, visibility: Visibility): Kv {
 }
 
 /** From this many keys on, one question about their prefix takes less time than one for each. */
-const KEY_TREE_MIN = 256;
+const KEY_TREE_MIN = declareSize({ name: 'acl.keyTreeRows', default: 256, min: 2 });
 
 function visibleUnder(prefix: StoredName, rows: KvEntry[], visibility: Visibility): KvEntry[] {
   const areAllVisible =
-    rows.length >= KEY_TREE_MIN && isOfOneTenant(prefix) && visibility.authorizer.allowsKeyTree(prefix, 'read');
+    KEY_TREE_MIN.isReachedBy(rows.length) &&
+    isOfOneTenant(prefix) &&
+    visibility.authorizer.allowsKeyTree(prefix, 'read');
   return areAllVisible ? rows : rows.filter(visibility.key);
 }
 

@@ -1,3 +1,4 @@
+import { declareSize } from '@tribune/platform';
 import type { Delta, EntryRow, ReadTables, View } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import { ACL_KINDS } from '../kinds';
@@ -8,7 +9,7 @@ type Entries = ReadTables['entries'];
 const indexes = new WeakMap<Entries, AccessorIndex>();
 
 /** Outdated accessors that are tolerated before the index is made anew. */
-const OUTDATED_MAX = 10_000;
+const OUTDATED_MAX = declareSize({ name: 'acl.outdatedAccessors', default: 10_000, min: 2 });
 
 /**
  * Finds tokens by accessor. Their entries are named by the hash of the secret, and logins can create very many. Made on first
@@ -39,7 +40,7 @@ export class AccessorIndex {
   apply(deltas: readonly Delta[]): void {
     this.attach();
     if (this.names) for (const delta of deltas) this.applyOne(this.names, delta);
-    if (this.outdated > OUTDATED_MAX) this.clear();
+    if (OUTDATED_MAX.isExceededBy(this.outdated)) this.clear();
   }
 
   private applyOne(names: Map<string, string>, delta: Delta): void {

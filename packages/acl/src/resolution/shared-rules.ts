@@ -1,4 +1,4 @@
-import { BoundedMap, messageOf } from '@tribune/platform';
+import { BoundedMap, declareSize, messageOf } from '@tribune/platform';
 import { hasTenants, latestEntryIndex, type ReadTables } from '@tribune/state-store';
 import { decodedName } from '@tribune/tenancy';
 import { AccessError } from '../access-error';
@@ -13,7 +13,7 @@ import { parsedPolicy, policyText, type PolicyText } from './policy-text';
  * This many distinct sets of privileges are remembered, as many as tokens. Each agent can have a set of its own, and above the limit
  * their open streams would push out one another's rules all the time.
  */
-const SETS_MAX = 16_384;
+const SETS_MAX = declareSize({ name: 'acl.sharedRuleSets', default: 16_384, min: 4 });
 
 interface Source {
   readonly policies: readonly PolicyText[];

@@ -1,10 +1,10 @@
 import { STATUS_CODES, type ServerResponse } from 'node:http';
-import { ownedBuffer, systemClock } from '@tribune/platform';
+import { declareSize, ownedBuffer, systemClock } from '@tribune/platform';
 import { arePlain, validHeaders } from '@tribune/platform/http';
 import { HttpResponse } from './http-response';
 
 /** Longer bodies are not copied into one buffer with the headers. */
-const BODY_BYTES_MAX = 16_384;
+const BODY_BYTES_MAX = declareSize({ name: 'catalog-api.copiedBodyBytes', default: 16_384, min: 128 });
 
 /**
  * An answer to many requests, with headers and body in one buffer, so that it is sent with a single write. Encoding the headers
@@ -25,7 +25,7 @@ export class EncodedAnswer {
   }
 
   static fits(bodyBytes: number): boolean {
-    return bodyBytes <= BODY_BYTES_MAX;
+    return !BODY_BYTES_MAX.isExceededBy(bodyBytes);
   }
 
   send(response: ServerResponse): void {

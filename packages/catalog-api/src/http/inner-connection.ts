@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
-import { SystemTimer } from '@tribune/platform';
+import { declareSize, SystemTimer } from '@tribune/platform';
 
 /** Where the answer of an {@link InnerConnection} goes. */
 export interface Outlet {
@@ -14,7 +14,7 @@ export interface Outlet {
 }
 
 /** A long answer is written in slices, so that a slow reader is told from one that has stopped. */
-const SLICE_BYTES = 64 << 10;
+const SLICE_BYTES = declareSize({ name: 'catalog-api.sliceBytes', default: 64 << 10, min: 256 });
 
 /**
  * A connection in memory for one request that Node's HTTP/1 parser cannot read from the client's socket as it is. The request is pushed
@@ -46,9 +46,10 @@ export class InnerConnection extends Duplex {
   }
 
   override _write(bytes: Buffer, encoding: BufferEncoding, done: () => void): void {
-    this.outlet.write(bytes.subarray(0, SLICE_BYTES), () => {
+    this.outlet.write(bytes.subarray(0, SLICE_BYTES.value), () => {
       this.idle?.restart();
-      if (bytes.length > SLICE_BYTES && !this.destroyed) this._write(bytes.subarray(SLICE_BYTES), encoding, done);
+      if (SLICE_BYTES.isExceededBy(bytes.length) && !this.destroyed)
+        this._write(bytes.subarray(SLICE_BYTES.value), encoding, done);
       else done();
     });
   }
@@ -56,7 +57,7 @@ export class InnerConnection extends Duplex {
   override _writev(chunks: readonly { readonly chunk: Buffer }[], done: () => void): void {
     const parts = chunks.map(({ chunk }) => chunk);
     // Short parts are sent together. A long body may be shared by many answers, and is not copied.
-    const joined = parts.every(({ length }) => length <= SLICE_BYTES) ? [Buffer.concat(parts)] : parts;
+    const joined = parts.every(({ length }) => !SLICE_BYTES.isExceededBy(length)) ? [Buffer.concat(parts)] : parts;
     const next = (at: number): void => (joined[at] ? this._write(joined[at], 'binary', () => next(at + 1)) : done());
     next(0);
   }

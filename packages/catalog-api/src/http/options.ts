@@ -1,11 +1,13 @@
 import type { ReplicationRule } from '@tribune/federation';
 import {
   CONSUL_VERSION,
+  declareSize,
   TELEMETRY_DEFAULTS,
   withinMemory,
   type AddressRules,
   type Rate,
   type Readiness,
+  type Size,
   type TelemetryOptions,
   type TlsSettings,
 } from '@tribune/platform';
@@ -44,7 +46,7 @@ export interface HttpLimits {
   /** Bytes of one answer; 413 above. */
   readonly replyBytesMax: number;
   /** Size of the cache of encoded responses (LRU), in entries and in bytes. */
-  readonly answersMax: number;
+  readonly answersMax: number | Size;
   readonly answerBytesMax: number;
 }
 
@@ -170,6 +172,8 @@ export interface CatalogApiOptions {
 /** Options with partial limits: missing ones have their defaults. */
 export type CatalogApiSettings = Omit<CatalogApiOptions, 'limits'> & { readonly limits: Partial<HttpLimits> };
 
+const CACHED_RESPONSES = declareSize({ name: 'catalog-api.cachedResponses', default: 8_192, min: 4 });
+
 /** Defaults of all options that have one. */
 export const catalogApiDefaults: Omit<CatalogApiOptions, 'http' | 'nodeName' | 'nodeId'> = {
   datacenter: 'dc1',
@@ -189,7 +193,7 @@ export const catalogApiDefaults: Omit<CatalogApiOptions, 'http' | 'nodeName' | '
     blockingQueriesMax: 50_000,
     queryTimeMs: 10_000,
     replyBytesMax: withinMemory(256 * 1_048_576, 1 / 8),
-    answersMax: 8_192,
+    answersMax: CACHED_RESPONSES,
     answerBytesMax: withinMemory(64 * 1_048_576, 1 / 16),
   },
   defaultQueryTimeMs: 300_000,

@@ -1,10 +1,11 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { declareSize } from '@tribune/platform';
 import type { HttpResponse } from './http-response';
 
 type Dispatch = (request: IncomingMessage, response: ServerResponse) => void;
 
 /** A full batch is dispatched at once, so that Node's backpressure reaches a client that pipelines requests. */
-const REQUESTS_MAX = 128;
+const REQUESTS_MAX = declareSize({ name: 'catalog-api.batchedRequests', default: 128, min: 2 });
 
 /**
  * Dispatches the requests that arrive in one turn of the event loop together, in their order. Alternating between the kernel, the
@@ -19,7 +20,7 @@ export class RequestBatch {
   add(response: HttpResponse): void {
     const size = this.requests.push(response);
     if (size === 1) setImmediate(this.flush);
-    else if (size >= REQUESTS_MAX) this.flush();
+    else if (REQUESTS_MAX.isReachedBy(size)) this.flush();
   }
 
   /** Call this before a connection is closed or refused, so that the requests which it has sent are not lost. */

@@ -1,11 +1,12 @@
 import { serverSecret } from '@tribune/acl';
+import { declareSize } from '@tribune/platform';
 import type { JournalApi, JournalQuery } from '@tribune/protocol';
 import { decodeChange, type Delta, type View } from '@tribune/state-store';
 import type { RecentChanges, RevisionChanges } from './recent-changes';
 import { unrecordedRows } from './unrecorded-rows';
 
 /** Changes per page. */
-const PAGE = 1_000;
+const PAGE = declareSize({ name: 'catalog-api.olderChangesPage', default: 1_000, min: 2 });
 
 type Search = Pick<JournalQuery, 'kinds' | 'subject'>;
 
@@ -42,10 +43,11 @@ export class OlderChanges {
     if (after < this.view.tables.indexes.floor) return undefined;
     const found = new Map<number, Delta[]>();
     const query: JournalQuery = {
-      ...{ ...search, afterRevision: after, throughRevision: through, order: 'oldestFirst', limit: PAGE },
+      ...{ ...search, afterRevision: after, throughRevision: through, order: 'oldestFirst', limit: PAGE.value },
     };
     for (let cursor: string | undefined, count = 0; ;) {
       const page = await this.journal.read({ ...query, cursor }, serverSecret(this.view.tables));
+      PAGE.observe(page.entries.length);
       count += page.entries.length;
       if (page.completeAfter > after || count > countMax) return undefined;
       for (const { revision, change } of page.entries) {

@@ -1,4 +1,4 @@
-import { withinHeap, withinMemory } from '@tribune/platform';
+import { declareSize, withinHeap, withinMemory } from '@tribune/platform';
 import { extraMemoryOf, type Delta, type View } from '@tribune/state-store';
 
 /** The changed rows of one revision. */
@@ -17,9 +17,22 @@ export interface RecentLimits {
   readonly bytesMax: number;
 }
 
+const REVISIONS_MAX = declareSize({
+  name: 'catalog-api.recentRevisions',
+  default: 8_192,
+  min: 32,
+  changesResults: true,
+});
+const IDLE_REVISIONS_MAX = declareSize({
+  name: 'catalog-api.idleRecentRevisions',
+  default: 1_000,
+  min: 32,
+  changesResults: true,
+});
+
 export const recentDefaults: RecentLimits = {
-  revisionsMax: 8_192,
-  idleRevisionsMax: 1_000,
+  revisionsMax: REVISIONS_MAX.value,
+  idleRevisionsMax: IDLE_REVISIONS_MAX.value,
   bytesMax: withinHeap(withinMemory(16 << 20, 1 / 32), 1 / 32),
 };
 

@@ -1,3 +1,4 @@
+import { declareSize } from '@tribune/platform';
 import type { View } from '@tribune/state-store';
 import { ChangeLog, type Change } from './change-log';
 import { watchedBy, type Projection } from './projections/projection';
@@ -61,11 +62,11 @@ export interface SubjectLimits {
 const RECALLED_MAX = 4_096;
 
 /** Changes that a watcher gets at once. */
-const PAGE_MAX = 256;
+const PAGE_MAX = declareSize({ name: 'catalog-api.watchPage', default: 256, min: 2 });
 
 export function pageOf<Item, Key>(changes: readonly Change<Item, Key>[], through: number): Page<Item, Key> {
-  if (changes.length <= PAGE_MAX) return { changes, through };
-  const page = changes.slice(0, PAGE_MAX);
+  if (!PAGE_MAX.isExceededBy(changes.length)) return { changes, through };
+  const page = changes.slice(0, PAGE_MAX.value);
   return { changes: page, through: page.at(-1)!.revision, isCut: true };
 }
 

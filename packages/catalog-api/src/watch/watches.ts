@@ -1,7 +1,7 @@
 import type { Authorizer } from '@tribune/acl';
 import { sharedKey } from '@tribune/pipeline/shared-key';
 import { FairRoom, type Holder } from '@tribune/client-limits';
-import { sleep, type Clock, type Random } from '@tribune/platform';
+import { declareSize, sleep, type Clock, type Random } from '@tribune/platform';
 import { CLUSTER_ID } from '@tribune/model';
 import { ApiError, type JournalApi, type Topic } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
@@ -20,10 +20,12 @@ export interface WatchLimits extends SubjectLimits, SubjectsLimits {
   readonly recent: RecentLimits;
 }
 
+const DELTAS_MAX = declareSize({ name: 'catalog-api.subjectDeltas', default: 2_048, min: 32, changesResults: true });
+
 export const watchDefaults: WatchLimits = {
   watchesMax: 50_000,
   subjectsMax: 50_000,
-  deltasMax: 2_048,
+  deltasMax: DELTAS_MAX.value,
   deltaBytesMax: 4 << 20,
   idleMs: 60_000,
   catchUpMs: 5_000,

@@ -1,3 +1,4 @@
+import { declareSize } from '@tribune/platform';
 import { MsgpackWriter } from '@tribune/platform/msgpack';
 import type { ReadTables } from '@tribune/state-store';
 import { CONSUL_STATE_START } from '../archive/consul-records';
@@ -43,7 +44,7 @@ const SECTIONS: readonly ((tables: ReadTables, index: number) => Iterable<Export
 ];
 
 /** Records are joined to pieces of this size before they are compressed. */
-const PIECE_BYTES = 256 * 1024;
+const PIECE_BYTES = declareSize({ name: 'consul-data.exportPieceBytes', default: 256 * 1024, min: 256 });
 
 /** The state at `index` as a snapshot of Consul. Consul continues its log above that index. */
 export async function exportToConsul(all: ReadTables, index: number, nowMs: number): Promise<ConsulExport> {
@@ -79,7 +80,7 @@ async function* stateOf(tables: ReadTables, index: number, omit: (omission: Omis
       }
       records.push(exported);
       size += exported.length;
-      if (size < PIECE_BYTES) continue;
+      if (!PIECE_BYTES.isReachedBy(size)) continue;
       yield Buffer.concat(records);
       [records, size] = [[], 0];
     }

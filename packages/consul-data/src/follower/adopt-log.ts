@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { declareSize } from '@tribune/platform';
 import { syncDirectory } from '@tribune/platform/system';
 import type { LogEntry } from '../folder/log-entry';
 import { RaftFolder } from '../folder/raft-folder';
@@ -9,7 +10,7 @@ import { FollowerStore, type Position } from './follower-store';
 
 /** Stands for a vote that Consul's server may have given. No candidate has this address. */
 const UNKNOWN_CANDIDATE = '?';
-const BATCH_ENTRIES = 1_024;
+const BATCH_ENTRIES = declareSize({ name: 'consul-data.adoptedEntries', default: 1_024, min: 2 });
 
 /** The Raft directory of the Consul server that this one replaces, and the end of its log. */
 export interface ConsulLog {
@@ -43,7 +44,7 @@ async function copyLog(folder: RaftFolder, store: FollowerStore): Promise<void> 
   }
   let batch: LogEntry[] = [];
   for await (const entry of folder.log()) {
-    if (batch.push(entry) < BATCH_ENTRIES) continue;
+    if (!BATCH_ENTRIES.isReachedBy(batch.push(entry))) continue;
     await store.append(batch);
     batch = [];
   }

@@ -1,3 +1,4 @@
+import { declareSize } from '@tribune/platform';
 import { encodeChunks, tenantOfRow, type Delta } from '@tribune/state-store';
 import type { ConsulRecord } from '../archive/consul-records';
 import type { PackedValue } from '@tribune/platform/msgpack';
@@ -140,8 +141,8 @@ function tombstoneOf(value: PackedValue): Extract<Delta, { table: 'tombstones' }
 }
 
 /** Rows and bytes of values that are collected before they are encoded. */
-const ROWS_MAX = 256;
-const VALUE_BYTES_MAX = 256 * 1024;
+const ROWS_MAX = declareSize({ name: 'consul-data.collectedRows', default: 256, min: 2 });
+const VALUE_BYTES_MAX = declareSize({ name: 'consul-data.collectedValueBytes', default: 256 * 1024, min: 256 });
 
 /** Turns the records of Consul's state into chunks of rows like those of our own snapshots. */
 export class ConsulRows {
@@ -183,7 +184,7 @@ export class ConsulRows {
       this.rows.push(row);
       if (row.table === 'kv') this.valueBytes += row.row.value.length;
     }
-    if (this.rows.length >= ROWS_MAX || this.valueBytes >= VALUE_BYTES_MAX) return this.pass();
+    if (ROWS_MAX.isReachedBy(this.rows.length) || VALUE_BYTES_MAX.isReachedBy(this.valueBytes)) return this.pass();
   }
 
   /** Gives out what is left, after the last record. */

@@ -1,3 +1,4 @@
+import { declareSize } from '@tribune/platform';
 import type { ReadOptions } from '../structures/read-options';
 import { askerOf, type Call } from './method';
 
@@ -12,7 +13,7 @@ export interface Where extends Pick<ReadOptions, 'Token' | 'AllowStale'> {
 }
 
 /** Services that are asked for at the same time. */
-const BATCH = 16;
+const BATCH = declareSize({ name: 'consul-rpc.servicesAtOnce', default: 16, min: 1 });
 
 /**
  * The instances of services, by their names. Agents of Consul summarize them for their web UI. `kinds`: `service`, and `connect` for the
@@ -38,7 +39,6 @@ export async function instancesOf(
   };
   const wanted = [...new Set(names)];
   const found: (readonly [string, readonly InstanceJson[]])[] = [];
-  for (let first = 0; first < wanted.length; first += BATCH)
-    found.push(...(await Promise.all(wanted.slice(first, first + BATCH).map(ask))));
+  for (const batch of BATCH.batches(wanted)) found.push(...(await Promise.all(batch.map(ask))));
   return new Map(found);
 }

@@ -1,9 +1,9 @@
 import { Duplex } from 'node:stream';
-import { systemClock, type Timer } from '@tribune/platform';
+import { declareSize, systemClock, type Timer } from '@tribune/platform';
 import { FLAG, ProtocolError, TYPE, WINDOW_BYTES, type FrameHeader } from './yamux-frame';
 
 /** One frame carries at most this much, so that other streams get their turn. */
-const PIECE_BYTES = 64 << 10;
+const PIECE_BYTES = declareSize({ name: 'consul-rpc.frameBytes', default: 64 << 10, min: 128 });
 
 /** A client that does not take its answer is cut off after this time. Milliseconds. */
 const STALLED_MS = 60_000;
@@ -101,7 +101,7 @@ export class YamuxStream extends Duplex {
       this.stalled = systemClock.setTimer(STALLED_MS, () => this.destroy());
       return;
     }
-    const piece = bytes.subarray(0, Math.min(this.window, PIECE_BYTES));
+    const piece = bytes.subarray(0, Math.min(this.window, PIECE_BYTES.limit(bytes.length)));
     this.window -= piece.length;
     this.isSending = true;
     this.send({ type: TYPE.data, flags: 0, stream: this.id, length: piece.length }, piece, () => {

@@ -1,4 +1,13 @@
-import { eventLoopTurns, messageOf, sleep, SLICE_MS, type Clock, type Logger, type Random } from '@tribune/platform';
+import {
+  declareSize,
+  eventLoopTurns,
+  messageOf,
+  sleep,
+  SLICE_MS,
+  type Clock,
+  type Logger,
+  type Random,
+} from '@tribune/platform';
 import type { SingleTask } from './single-tasks';
 import type { ReplicationMetrics } from './metrics';
 import { ReplicationPaused, type Source } from './source/source';
@@ -16,7 +25,7 @@ export interface ReplicationPorts<S extends ReplicationStatus> {
 const RETRY_MS_MIN = 1_000;
 const RETRY_MS_MAX = 15_000;
 /** Rows that are compared and written at the same time. */
-const BATCH = 64;
+const BATCH = declareSize({ name: 'federation.replicatedRows', default: 64, min: 2 });
 
 /** Follows another datacenter for ever: connects again after each failure, and reports how far it is. */
 export abstract class ReplicationTask<S extends ReplicationStatus> implements SingleTask {
@@ -56,8 +65,9 @@ export abstract class ReplicationTask<S extends ReplicationStatus> implements Si
     const { clock } = this.ports;
     const errors: unknown[] = [];
     let startMs = clock.monotonicMs();
-    for (let first = 0; first < items.length && !signal.aborted; first += BATCH) {
-      const results = await Promise.allSettled(items.slice(first, first + BATCH).map(handle));
+    for (const batch of BATCH.batches(items)) {
+      if (signal.aborted) break;
+      const results = await Promise.allSettled(batch.map(handle));
       const failed = results.find((result) => result.status === 'rejected');
       if (failed && errors.length === 0) errors.push(failed.reason);
       if (clock.monotonicMs() - startMs < SLICE_MS) continue;

@@ -1,10 +1,10 @@
-import type { Clock, Logger, StateFiles, Timer } from '@tribune/platform';
+import { declareSize, type Clock, type Logger, type StateFiles, type Timer } from '@tribune/platform';
 import type { SerfClocks } from '../serf/serf';
 import { emptySnapshot, replaySnapshot, snapshotText, type Snapshot } from './snapshot-replay';
 
 const FLUSH_MS = 500;
 /** Compact when the file is larger than this and than twice the size of its current content. */
-const COMPACT_BYTES = 128 * 1024;
+const COMPACT_BYTES = declareSize({ name: 'gossip.compactedFileBytes', default: 128 * 1024, min: 256 });
 const BYTES_PER_MEMBER = 128;
 
 /**
@@ -96,7 +96,7 @@ export class SnapshotFile {
     this.pending = '';
     await this.collaborators.files.append(this.path, text);
     this.bytes += Buffer.byteLength(text);
-    if (this.bytes > Math.max(COMPACT_BYTES, 2 * BYTES_PER_MEMBER * this.alive.size) && !this.hasLeft)
+    if (COMPACT_BYTES.isExceededBy(this.bytes) && this.bytes > 2 * BYTES_PER_MEMBER * this.alive.size && !this.hasLeft)
       await this.compact();
   }
 

@@ -100,9 +100,9 @@ export class StateExchanger {
     const swim = this.collaborators.swim();
     const reason = swim.incompatibility(remote.states) ?? (remote.join ? this.firstRefusal(remote.states) : undefined);
     if (reason !== undefined) throw new MergeRefused({ code: 'GOSSIP_MERGE_REFUSED', reason }, reason);
-    for (let i = 0; i < remote.states.length; i += STATES_PER_TURN) {
-      if (i > 0) await nextTurn();
-      swim.merge(remote.states.slice(i, i + STATES_PER_TURN), now());
+    for (const [turn, states] of STATES_PER_TURN.batches(remote.states).entries()) {
+      if (turn > 0) await nextTurn();
+      swim.merge(states, now());
       pump();
     }
     if (remote.userState.length > 0) serf.mergeState(Buffer.from(remote.userState), ignoreOldEvents, now());

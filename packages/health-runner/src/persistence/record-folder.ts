@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { encodeJson } from '@tribune/http-api';
-import { DiskFiles, messageOf, type Logger, type StateFiles } from '@tribune/platform';
+import { declareSize, DiskFiles, messageOf, type Logger, type StateFiles } from '@tribune/platform';
 import { exactJson, parseExactJson, type JsonObject } from '@tribune/model';
 import { decodedName, type StoredName } from '@tribune/tenancy';
 
@@ -10,7 +10,7 @@ const FORMAT_VERSION = 1;
 const OWN_START = '{"version":';
 
 /** This many files are open while a folder is updated. */
-const UPDATES_AT_ONCE = 32;
+const UPDATES_AT_ONCE = declareSize({ name: 'health-runner.filesAtOnce', default: 32, min: 1 });
 
 interface RecordFile {
   readonly version: number;
@@ -79,7 +79,7 @@ export class RecordFolder<T> {
     const updates: (() => Promise<void>)[] = [];
     for (const [at, name] of (await this.files.list(this.folder)).entries()) {
       // Gossip must go on answering probes while thousands of files are read.
-      if (at % UPDATES_AT_ONCE === UPDATES_AT_ONCE - 1) await new Promise(setImmediate);
+      if (at % UPDATES_AT_ONCE.value === UPDATES_AT_ONCE.value - 1) await new Promise(setImmediate);
       const path = join(this.folder, name);
       try {
         const text = this.files.read(path) ?? '';
@@ -95,8 +95,7 @@ export class RecordFolder<T> {
         });
       }
     }
-    for (let at = 0; at < updates.length; at += UPDATES_AT_ONCE)
-      await Promise.all(updates.slice(at, at + UPDATES_AT_ONCE).map((update) => update()));
+    for (const batch of UPDATES_AT_ONCE.batches(updates)) await Promise.all(batch.map((update) => update()));
     return records;
   }
 

@@ -1,4 +1,4 @@
-import { sleep, type Clock } from '@tribune/platform';
+import { declareSize, sleep, type Clock } from '@tribune/platform';
 import { isQuotaRefusal, isTenantRefusal, overrideKind } from '@tribune/model';
 import {
   ownChange,
@@ -34,7 +34,7 @@ export interface CatalogLinkCollaborators {
 }
 
 /** Commands in progress: enough to fill a group commit, and few enough not to fill the leader's queue. */
-const COMMANDS_AT_ONCE = 64;
+const COMMANDS_AT_ONCE = declareSize({ name: 'health-runner.commandsAtOnce', default: 64, min: 2 });
 /** Maximum time to wait until the feed has reached the required revision. */
 const FEED_WAIT_MS = 5_000;
 /** The tokens of a rebuilt cluster are created one by one, so refused writes are retried sooner for this long. */
@@ -110,8 +110,7 @@ export class CatalogLink {
 
   /** Sends until one fails; the first failure is the outcome. What the servers refuse because of its token does not count as one. */
   async send(writes: readonly CatalogWrite[]): Promise<AgentOutcome> {
-    for (let at = 0; at < writes.length; at += COMMANDS_AT_ONCE) {
-      const batch = writes.slice(at, at + COMMANDS_AT_ONCE);
+    for (const batch of COMMANDS_AT_ONCE.batches(writes)) {
       const outcomes = await this.unlessClosed(Promise.all(batch.map((write) => this.propose(write))));
       const failure = outcomes.find((outcome) => !outcome.ok);
       if (failure) return failure;

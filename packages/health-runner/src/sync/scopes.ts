@@ -1,3 +1,4 @@
+import { declareSize } from '@tribune/platform';
 import type { ReadTables } from '@tribune/state-store';
 import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { LocalState } from '../local/local-state';
@@ -18,7 +19,7 @@ interface Group {
 }
 
 /** Rows compared at once: a few milliseconds on the event loop, which also sends heartbeats. */
-const ROWS_AT_ONCE = 256;
+const ROWS_AT_ONCE = declareSize({ name: 'health-runner.comparedRows', default: 256, min: 2 });
 
 /** All rows of this node in the agent or the catalog. */
 export function fullScopes(local: LocalState, tables: ReadTables, node: StoredName): Scope[] {
@@ -57,7 +58,7 @@ function packed(groups: readonly Group[]): Scope[] {
   for (const { serviceId, hasService, checkIds } of groups) {
     if (hasService) services.add(serviceId);
     for (const id of checkIds) checks.add(id);
-    if (services.size + checks.size < ROWS_AT_ONCE) continue;
+    if (!ROWS_AT_ONCE.isReachedBy(services.size + checks.size)) continue;
     scopes.push({ services, checks });
     services = new Set();
     checks = new Set();

@@ -30,14 +30,20 @@ function writeCompact(value: unknown): string {
 
 /** Nearly all names of members are those of the API's records, again and again. */
 const names = new Map<string, string>();
-const NAMES_MAX = 4_096;
 const NAME_LENGTH_MAX = 64;
+export const MEMBER_NAMES_MAX = 4_096;
+let namesMax = { isReachedBy: (count: number): boolean => count >= MEMBER_NAMES_MAX };
+
+/** This package does not depend on `platform`, so an agent declares the size of the cache, and passes it here. */
+export function boundMemberNames(size: typeof namesMax): void {
+  namesMax = size;
+}
 
 function nameOf(key: string): string {
   const known = names.get(key);
   if (known !== undefined) return known;
   const name = `${encodeString(key)}:`;
-  if (names.size === NAMES_MAX) names.clear();
+  if (namesMax.isReachedBy(names.size)) names.clear();
   if (key.length <= NAME_LENGTH_MAX) names.set(key, name);
   return name;
 }

@@ -1,4 +1,5 @@
 import { mkdir, rm, statfs } from 'node:fs/promises';
+import { declareSize } from '@tribune/platform';
 import { Level } from 'level';
 import type { Batch, Database, KeyValue, Range } from './database';
 
@@ -13,7 +14,19 @@ type Chained = ReturnType<Level<Buffer, Buffer>['batch']>;
 const STEP_BYTES = 16 * 1024;
 
 /** With LevelDB's default of half of that, it needs twice the time to sort what was written. Filled only under load. */
-const WRITE_BUFFER_BYTES = 8 << 20;
+const WRITE_BUFFER_BYTES = declareSize({
+  name: 'journal.levelWriteBufferBytes',
+  default: 8 << 20,
+  min: 256 << 10,
+  changesResults: true,
+});
+/** This is LevelDB's default. */
+const CACHE_BYTES = declareSize({
+  name: 'journal.levelCacheBytes',
+  default: 8 << 20,
+  min: 64 << 10,
+  changesResults: true,
+});
 
 /** The journal in LevelDB. */
 export class LevelDatabase implements Database {
@@ -27,7 +40,11 @@ export class LevelDatabase implements Database {
     if (discard) await rm(directory, { recursive: true, force: true });
     await mkdir(directory, { recursive: true });
     const encodings = { keyEncoding: 'buffer', valueEncoding: 'buffer' } as const;
-    const level = new Level<Buffer, Buffer>(directory, { ...encodings, writeBufferSize: WRITE_BUFFER_BYTES });
+    const level = new Level<Buffer, Buffer>(directory, {
+      ...encodings,
+      writeBufferSize: WRITE_BUFFER_BYTES.value,
+      cacheSize: CACHE_BYTES.value,
+    });
     await level.open();
     return new LevelDatabase(level as NodeLevel, directory);
   }

@@ -1,3 +1,4 @@
+import { declareSize } from '@tribune/platform';
 import { kindOf, subjectsOf, type Change } from '@tribune/state-store';
 import type { Batch } from '../database/database';
 import { BlockWriter, type Line } from '../format/block';
@@ -8,8 +9,8 @@ import { writeRecord } from '../format/record';
 import { indexKeysOf } from '../store/store';
 
 /** Changes per batch: about two milliseconds of the event loop. */
-export const CHANGES_MAX = 512;
-const BYTES_MAX = 1 << 20;
+export const CHANGES_MAX = declareSize({ name: 'journal.batchChanges', default: 512, min: 4 });
+const BYTES_MAX = declareSize({ name: 'journal.batchBytes', default: 1 << 20, min: 1_024 });
 const NO_SERVICES: readonly string[] = [];
 
 /** What all changes of a command have in common. */
@@ -37,7 +38,7 @@ export class ChangeWriter {
   }
 
   get isFull(): boolean {
-    return this.block.count >= CHANGES_MAX || this.bytes >= BYTES_MAX;
+    return CHANGES_MAX.isReachedBy(this.block.count) || BYTES_MAX.isReachedBy(this.bytes);
   }
 
   /** Returns what has changed. */

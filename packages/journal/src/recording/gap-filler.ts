@@ -1,4 +1,4 @@
-import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
+import { declareSize, messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import type { JournalApi, JournalEntry } from '@tribune/protocol';
 import { decodeChange } from '@tribune/state-store';
 import { firstOf } from '../database/database';
@@ -33,7 +33,7 @@ const INTERVAL_MS = 5_000;
 /** While another server does not answer. */
 const INTERVAL_MS_MAX = 300_000;
 /** Entries per request. */
-const PAGE = 500;
+const PAGE = declareSize({ name: 'journal.gapPage', default: 500, min: 2 });
 
 /** Gets the changes that this server has missed from the others, the newest first. */
 export class GapFiller {
@@ -111,7 +111,8 @@ export class GapFiller {
     const next = await firstOf(this.store.database.scan(blocksIn({ from: startOf(to + 1), to: EVERYTHING.to }), 1));
     const untilMs = next ? headOf(next[1]).firstMs : Infinity;
     for (let [from, cursor] = [start, undefined as string | undefined]; ;) {
-      const page = await this.read(journal, { from, to }, cursor, PAGE);
+      const page = await this.read(journal, { from, to }, cursor, PAGE.value);
+      PAGE.observe(page.entries.length);
       await this.noteTrimmed(page.shares?.trimmed, { from: start, to });
       const last = page.entries.at(-1)?.revision ?? from;
       // A block ends with a revision, so that the work can go on after a crash: unless one alone has more than a page.

@@ -125,7 +125,7 @@ export class Recorder {
 
   private writeSoon(): void {
     const { queue } = this;
-    const delayMs = queue.length >= CHANGES_MAX || queue.bytes >= FULL_BYTES ? 0 : DELAY_MS;
+    const delayMs = CHANGES_MAX.isReachedBy(queue.length) || queue.bytes >= FULL_BYTES ? 0 : DELAY_MS;
     if (this.timer && this.timerMs <= delayMs) return;
     this.timer?.cancel();
     this.timerMs = delayMs;
@@ -154,7 +154,7 @@ export class Recorder {
 
   /** There is more to write than what has just arrived. */
   private get isBehind(): boolean {
-    return this.open !== undefined || this.queue.isAtGap || this.queue.length >= CHANGES_MAX;
+    return this.open !== undefined || this.queue.isAtGap || CHANGES_MAX.isReachedBy(this.queue.length);
   }
 
   private async writeBatch(): Promise<boolean> {

@@ -1,4 +1,4 @@
-import { BoundedMap } from '@tribune/platform';
+import { BoundedMap, declareSize } from '@tribune/platform';
 import { kindOf, rowBefore, type Change } from '@tribune/state-store';
 import type { KeyValue } from '../database/database';
 import { isIn, kindKey, placeIn, recordsOf, entityIn, type Entity } from '../format/keys';
@@ -9,7 +9,7 @@ import type { Store } from '../store/store';
 /** Records removed at once. */
 const STEP = 64;
 /** Entities for which it is remembered where their versions begin. */
-const STARTS_MAX = 1_000;
+const STARTS_MAX = declareSize({ name: 'journal.cachedVersionStarts', default: 1_000, min: 1 });
 
 /**
  * Keeps the newest versions of each key and entry. Their number is not known, and to count them after each change would cost more than

@@ -1,6 +1,8 @@
+import { declareSize, type Size } from './size';
+
 export interface Bounds<K, V> {
-  /** The maximum number of entries, or a function if it changes over time. */
-  readonly sizeMax: number | (() => number);
+  /** The maximum number of entries, or a function if it changes over time. A pure cache declares it as a size. */
+  readonly sizeMax: number | Size | (() => number);
   /** The maximum sum of the weights that were passed to `set`, such as bytes. @default no limit */
   readonly weightMax?: number;
   /** An entry that is in use becomes the newest instead of being evicted. If all are, the map exceeds its bounds. */
@@ -13,6 +15,8 @@ export interface Bounds<K, V> {
 const SHORT_KEY_LENGTH = 256;
 /** The keys of one map may together exceed that length by this much. */
 const KEY_EXCESS_MAX = 2 << 20;
+/** This bounds every map, in addition to its own bounds. */
+const ENTRIES_MAX = declareSize({ name: 'platform.mapEntries', default: Infinity, min: 8, changesResults: true });
 
 const excessOf = (key: unknown): number => (typeof key === 'string' ? Math.max(0, key.length - SHORT_KEY_LENGTH) : 0);
 
@@ -66,9 +70,9 @@ export class BoundedMap<K, V> {
 
   /** An entry that alone is heavier than the bound is evicted at once, and the others stay. */
   set(key: K, value: V, weight = 0): void {
-    const { sizeMax: limit, weightMax = Infinity } = this.bounds;
-    const sizeMax = typeof limit === 'number' ? limit : limit();
+    const { weightMax = Infinity } = this.bounds;
     const entry = this.byKey.get(key) ?? this.add(key, value);
+    const sizeMax = ENTRIES_MAX.limit(this.allowedSize());
     this.totalWeight += weight - entry.weight;
     entry.value = value;
     entry.weight = weight;
@@ -113,6 +117,12 @@ export class BoundedMap<K, V> {
 
   *[Symbol.iterator](): IterableIterator<[K, V]> {
     for (const { key, value } of this.byKey.values()) yield [key, value];
+  }
+
+  private allowedSize(): number {
+    const { sizeMax } = this.bounds;
+    if (typeof sizeMax === 'number') return sizeMax;
+    return typeof sizeMax === 'function' ? sizeMax() : sizeMax.limit(this.size);
   }
 
   private add(key: K, value: V): Entry<K, V> {

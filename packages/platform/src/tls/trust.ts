@@ -2,11 +2,12 @@ import { X509Certificate } from 'node:crypto';
 import type * as TlsModule from 'node:tls';
 import type { ConnectionOptions, SecureContext } from 'node:tls';
 import { BoundedMap } from '../limits/bounded-map';
+import { declareSize } from '../limits/size';
 import { pemBlocks, systemAuthorities } from './system-authorities';
 
 /** To parse the system's store takes tens of milliseconds, so contexts are shared. */
 const CONTEXTS_MAX = 16;
-const ANCHORS_MAX = 1024;
+const ANCHORS_MAX = declareSize({ name: 'platform.cachedAnchors', default: 1024, min: 1 });
 const contexts = new BoundedMap<string, SecureContext>({ sizeMax: CONTEXTS_MAX });
 const anchors = new BoundedMap<string, string>({ sizeMax: ANCHORS_MAX });
 

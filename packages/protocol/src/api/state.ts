@@ -4,6 +4,7 @@
  */
 
 import type { LeaseKey, LeaseRenewal } from '@tribune/model';
+import { declareSize } from '@tribune/platform';
 import { type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Origin, Sender } from './origin';
 
@@ -17,7 +18,12 @@ export const COMMAND_MESSAGE_BYTES_MAX = LARGE_COMMAND_BYTES_MAX + (2 << 20);
 export const COMMAND_TOO_LARGE = 'the write is too large';
 
 /** Leases in one call of `renewLeases`. */
-export const LEASES_PER_RENEWAL_MAX = 4_096;
+export const LEASES_PER_RENEWAL_MAX = declareSize({
+  name: 'protocol.leasesPerRenewal',
+  default: 4_096,
+  min: 2,
+  isShared: true,
+});
 
 /** Result of a proposed command. `unknown`: it may or may not be applied, so the transport never retries it. */
 export type ProposeResult =
@@ -39,7 +45,7 @@ export type ProposeResult =
 export type FenceResult = { readonly kind: 'confirmed'; readonly revision: number } | { readonly kind: 'noLeader' };
 
 /** One message has at most this many reads of keys, or renewals of sessions. */
-export const BATCH_ITEMS_MAX = 256;
+export const BATCH_ITEMS_MAX = declareSize({ name: 'protocol.batchItems', default: 256, min: 2, isShared: true });
 
 /** A server without ACLs sends this in the place of its default policy, and of a token's terms. */
 export const NO_ACLS = 'none';

@@ -1,4 +1,5 @@
 import type { ClientDuplexStream, ServerDuplexStream } from '@grpc/grpc-js';
+import { declareSize } from '@tribune/platform';
 import type { Received, Sent, TunnelProto } from './messages';
 import { VirtualSocket } from './virtual-socket';
 
@@ -6,7 +7,7 @@ type Bytes = Sent<TunnelProto['Bytes']>;
 type TunnelCall = ClientDuplexStream<Bytes, Bytes> | ServerDuplexStream<Bytes, Bytes>;
 
 /** Well below the limit of a message, and small enough that other calls of the same channel get their turn. */
-const CHUNK_BYTES = 64 << 10;
+const CHUNK_BYTES = declareSize({ name: 'protocol.tunnelChunkBytes', default: 64 << 10, min: 128 });
 
 /** As of a TCP connection: gRPC's own errors are about calls, and whoever sees this one knows of none. */
 const lost = (reason: string): Error => Object.assign(new Error(reason), { code: 'ECONNRESET' });
@@ -61,12 +62,13 @@ export class CallConnection extends VirtualSocket {
   }
 
   private send(bytes: Buffer, sent: (error?: Error | null) => void): void {
-    const rest = bytes.subarray(CHUNK_BYTES);
+    const length = CHUNK_BYTES.limit(bytes.length);
+    const rest = bytes.subarray(length);
     const next = (error?: Error | null): void => {
       this.noteActivity();
       if (error || rest.length === 0) sent(error);
       else this.send(rest, sent);
     };
-    this.call.write({ data: bytes.subarray(0, CHUNK_BYTES) }, next);
+    this.call.write({ data: bytes.subarray(0, length) }, next);
   }
 }

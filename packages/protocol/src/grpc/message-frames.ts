@@ -1,12 +1,12 @@
 /** Messages on a stream of gRPC: a byte that says whether it is compressed, four with its length, then the message. */
 import type { Writable } from 'node:stream';
 import { status } from '@grpc/grpc-js';
-import { noteBuffer } from '@tribune/platform';
+import { declareSize, noteBuffer } from '@tribune/platform';
 import { RpcError } from './rpc-error';
 
 const HEAD_BYTES = 5;
 /** A longer message is not copied behind its head. */
-const COPIED_BYTES_MAX = 16_384;
+const COPIED_BYTES_MAX = declareSize({ name: 'protocol.copiedMessageBytes', default: 16_384, min: 64 });
 
 export function framed(message: Uint8Array): Buffer {
   const frame = withHead(message.length, message.length);
@@ -16,7 +16,7 @@ export function framed(message: Uint8Array): Buffer {
 
 /** Returns false if the stream is full, as `write` does. */
 export function writeFramed(stream: Writable, message: Uint8Array): boolean {
-  if (message.length <= COPIED_BYTES_MAX) return stream.write(framed(message));
+  if (!COPIED_BYTES_MAX.isExceededBy(message.length)) return stream.write(framed(message));
   stream.cork();
   stream.write(withHead(message.length, 0));
   const hasRoom = stream.write(message);

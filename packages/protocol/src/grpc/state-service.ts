@@ -87,8 +87,8 @@ export class StateService {
         this.serve(call, () => this.inTurn(call, (batch) => renewSessions(this.apiFor(call), batch))),
       confirmTerms: (call) => this.serve(call, () => this.confirmTerms(call)),
       renewLeases: unary(async ({ leases }, call) => {
-        if (leases.length > LEASES_PER_RENEWAL_MAX)
-          throw new RpcError(status.INVALID_ARGUMENT, `leases has more than ${LEASES_PER_RENEWAL_MAX} entries`);
+        if (LEASES_PER_RENEWAL_MAX.isExceededBy(leases.length))
+          throw new RpcError(status.INVALID_ARGUMENT, `leases has more than ${LEASES_PER_RENEWAL_MAX.value} entries`);
         return wire.leaseRenewalsToWire(await this.apiFor(call).renewLeases(decodedNames(leases), tokenOf(call)));
       }),
       stats: unary(async (_, call) => wire.statsToWire(await this.apiFor(call).stats())),
@@ -283,7 +283,7 @@ const eachOf = <Item, Result>(batch: readonly Item[], run: (item: Item) => Promi
   Promise.all(bounded(batch).map(run));
 
 function bounded<Item>(batch: readonly Item[]): readonly Item[] {
-  if (batch.length > BATCH_ITEMS_MAX)
-    throw new RpcError(status.INVALID_ARGUMENT, `the batch has more than ${BATCH_ITEMS_MAX} entries`);
+  if (BATCH_ITEMS_MAX.isExceededBy(batch.length))
+    throw new RpcError(status.INVALID_ARGUMENT, `the batch has more than ${BATCH_ITEMS_MAX.value} entries`);
   return batch;
 }

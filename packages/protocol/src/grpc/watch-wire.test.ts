@@ -6,8 +6,8 @@ const event: WatchEvent<number, string> = { kind: 'snapshot', revision: 7, items
 describe('a watch event in parts', () => {
   it.each<[string, WatchEvent<number, string>, number, number]>([
     ['small', event, 10, 1],
-    ['larger than a message', event, PART_BYTES / 2, 3],
-    ['of items each larger than a part', event, 2 * PART_BYTES, 5],
+    ['larger than a message', event, PART_BYTES.value / 2, 3],
+    ['of items each larger than a part', event, 2 * PART_BYTES.value, 5],
     ['empty', { kind: 'snapshot', revision: 7, items: [], history: 'h' }, 10, 1],
     ['an empty delta', { kind: 'delta', revision: 7, upserts: [], removals: [], history: 'h' }, 10, 1],
     [

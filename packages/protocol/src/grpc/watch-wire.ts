@@ -1,3 +1,4 @@
+import { declareSize } from '@tribune/platform';
 import { invalidArgument } from '../api/api-error';
 import type { WatchEvent, WatchOptions } from '../api/catalog';
 import { safeFromWire, type Uint64 } from './wire-fields';
@@ -13,7 +14,7 @@ export interface WatchPart<Item, Key> {
 }
 
 /** Size of one message: bounds the memory per slow client and stays below the default receive limit (4 MiB). */
-export const PART_BYTES = 1 << 16;
+export const PART_BYTES = declareSize({ name: 'protocol.watchPartBytes', default: 1 << 16, min: 128 });
 
 /** Cuts an event into parts. `bytesOf` need only be about right. */
 export function* partsOf<Item, Key>(
@@ -25,13 +26,13 @@ export function* partsOf<Item, Key>(
   const all = kind === 'snapshot' ? event.items : event.upserts;
   const removals = kind === 'snapshot' ? [] : event.removals;
   // Removals are names of at most a few hundred bytes each.
-  const removalsPerPart = PART_BYTES / 512;
+  const removalsPerPart = Math.ceil(PART_BYTES.value / 512);
   let from = 0;
   let removed = 0;
   do {
     let to = from;
     const end = Math.min(all.length, from + itemsMax);
-    for (let bytes = 0; to < end && (to === from || bytes + bytesOf(all[to]!) <= PART_BYTES); to++)
+    for (let bytes = 0; to < end && (to === from || !PART_BYTES.isExceededBy(bytes + bytesOf(all[to]!))); to++)
       bytes += bytesOf(all[to]!);
     const gone = removals.slice(removed, removed + Math.min(removalsPerPart, itemsMax - (to - from)));
     removed += gone.length;

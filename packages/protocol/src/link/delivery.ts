@@ -14,7 +14,7 @@ import type { Tunnel } from './tunnel-client';
 
 /** The response to `HEAD` announces a body that it does not have. */
 const fitsMessage = ({ method, body }: ForwardedRequest): boolean =>
-  method !== 'HEAD' && (!body || (Buffer.isBuffer(body) && body.length <= PART_BYTES));
+  method !== 'HEAD' && (!body || (Buffer.isBuffer(body) && !PART_BYTES.isExceededBy(body.length)));
 
 /** Takes one request to a server: as a message if it fits into one, and otherwise through a tunnel. */
 export class Delivery implements ExchangeListener {

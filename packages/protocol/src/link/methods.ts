@@ -56,7 +56,10 @@ export const WRITES: StateMethod<Proposal, ProposeResult, 'ProposeResults'> = {
     result.kind === 'noLeader' || (result.kind === 'refused' && result.reason === RETRY_ELSEWHERE),
 };
 
-const REPEATABLE = { batchSize: (): number => BATCH_ITEMS_MAX, responseMs: RESPONSE_MS };
+const REPEATABLE = {
+  batchSize: (queue: readonly unknown[]): number => BATCH_ITEMS_MAX.limit(queue.length),
+  responseMs: RESPONSE_MS,
+};
 
 const inOrder = <Result>(sent: ReadonlyMap<number, unknown>, resultAt: (place: number) => Result): [number, Result][] =>
   [...sent.keys()].map((id, place) => [id, resultAt(place)]);

@@ -1,3 +1,4 @@
+import { declareSize } from '@tribune/platform';
 import type { ProposeResult } from '../api/state';
 import type { Pending } from './method';
 import type { Proposal } from './methods';
@@ -9,9 +10,9 @@ export type Write = Proposal &
   };
 
 /** A sender's next command is held back while this many bytes of its large ones have no result. */
-export const WINDOW_BYTES = 2 << 20;
+export const WINDOW_BYTES = declareSize({ name: 'protocol.senderWindowBytes', default: 2 << 20, min: 256 });
 /** Smaller commands count only while the stream is contested, so that a client that is alone pays nothing for this. */
-const LARGE_BYTES = 4_096;
+const LARGE_BYTES = declareSize({ name: 'protocol.largeCommandBytes', default: 4_096, min: 32 });
 /** The stream is contested for this long after clients with different tokens have written. */
 const CONTESTED_MS = 1_000;
 /** Meanwhile a window has room for this many commands. */
@@ -43,7 +44,7 @@ export class SenderWindows {
     if (size === 0 && this.windows.size === 0) return true;
     const sender = senderOf(proposal);
     const window = this.windows.get(sender) ?? { bytes: 0, held: [] };
-    if (window.bytes >= WINDOW_BYTES) {
+    if (WINDOW_BYTES.isReachedBy(window.bytes)) {
       window.held.push(proposal);
       return false;
     }
@@ -65,7 +66,8 @@ export class SenderWindows {
     const window = this.windows.get(sender)!;
     window.bytes -= size;
     let count = 0;
-    while (count < window.held.length && window.bytes < WINDOW_BYTES) window.bytes += window.held[count++]!.weight!;
+    while (count < window.held.length && !WINDOW_BYTES.isReachedBy(window.bytes))
+      window.bytes += window.held[count++]!.weight!;
     if (window.bytes === 0) this.windows.delete(sender);
     return window.held.splice(0, count);
   }
@@ -76,8 +78,8 @@ export class SenderWindows {
     if (this.limitsFloods && origin.address !== '') {
       if (last && last.token !== token) this.contestedUntilMs = last.sinceMs + CONTESTED_MS;
       this.last = { token, sinceMs };
-      if (sinceMs < this.contestedUntilMs) return Math.max(length, WINDOW_BYTES / CONTESTED_WRITES);
+      if (sinceMs < this.contestedUntilMs) return Math.max(length, WINDOW_BYTES.value / CONTESTED_WRITES);
     }
-    return length < LARGE_BYTES ? 0 : length;
+    return LARGE_BYTES.isReachedBy(length) ? length : 0;
   }
 }

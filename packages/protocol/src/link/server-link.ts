@@ -1,4 +1,13 @@
-import { assert, sleep, systemClock, systemRandom, type Clock, type Metrics, type Random } from '@tribune/platform';
+import {
+  assert,
+  declareSize,
+  sleep,
+  systemClock,
+  systemRandom,
+  type Clock,
+  type Metrics,
+  type Random,
+} from '@tribune/platform';
 import { unavailable } from '../grpc/state-service';
 import { Connection, type DialOptions, type Lane } from './connection';
 import { LeaderProbe } from './leader-probe';
@@ -35,7 +44,7 @@ export interface LinkCall<Response> {
 }
 
 /** A connection has 2^30 stream IDs, and grpc-js does not replace it when they run out. */
-const USES_MAX = 2 ** 28;
+const USES_MAX = declareSize({ name: 'protocol.connectionUses', default: 2 ** 28, min: 200 });
 
 /** Owns the servers of a process: it dials the one that its {@link LinkState} has chosen, and retries by the one rule. */
 export class ServerLink {
@@ -83,7 +92,7 @@ export class ServerLink {
   /** Keeps a connection open until {@link release}. Once it is closed, grpc-js completes its calls only until the next ping. */
   hold(connection: Connection): void {
     connection.holds++;
-    if (++connection.uses === USES_MAX) this.retire(connection);
+    if (USES_MAX.isReachedBy(++connection.uses)) this.retire(connection);
   }
 
   release(connection: Connection): void {

@@ -4,7 +4,7 @@ import { WriteQueue } from './write-queue';
 import { SenderWindows, WINDOW_BYTES } from './sender-windows';
 
 const LARGE = new Uint8Array(400_000);
-const IN_WINDOW = Math.ceil(WINDOW_BYTES / LARGE.length);
+const IN_WINDOW = Math.ceil(WINDOW_BYTES.value / LARGE.length);
 const nextTurn = () => new Promise(setImmediate);
 
 /** Returns a queue to a server that responds only when it is told to, with 40 large writes of one token. */

@@ -1,4 +1,5 @@
 /** Committed entries for the state machine, in order; read from disk if they are no longer cached. */
+import { asSize } from '@tribune/platform';
 import type { RaftConfig } from './config';
 import { sizeOf } from './entry-cache';
 import type { Entry } from './message';
@@ -19,7 +20,7 @@ export class Application {
     if (this.loaded.length > 0) return this.takeLoaded();
     const { applyEntriesMax, applyBytesMax: bytesMax } = this.config;
     const from = log.appliedIndex + 1;
-    const to = Math.min(log.commitIndex, log.appliedIndex + applyEntriesMax);
+    const to = log.appliedIndex + asSize(applyEntriesMax).limit(log.commitIndex - log.appliedIndex);
     const entries = log.slice(from, to, bytesMax);
     if (entries) return entries;
     this.isLoading = true;

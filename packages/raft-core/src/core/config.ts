@@ -1,3 +1,4 @@
+import type { Size } from '@tribune/platform';
 import type { Configuration, HardState, LogIndex, LogPosition, ServerId, SnapshotMeta, Term } from './message';
 
 /** Configuration of the core. Times are in ticks, sizes in bytes. */
@@ -9,8 +10,8 @@ export interface RaftConfig {
   /** How long the clocks of servers without work stand still between two heartbeats (R25). 0 or absent: they never do. */
   readonly quiesceTicks?: number;
   /** Size limit of one append message, which carries at least one entry. */
-  readonly appendBytesMax: number;
-  readonly inflightAppendsMax: number;
+  readonly appendBytesMax: number | Size;
+  readonly inflightAppendsMax: number | Size;
   /** A follower that has answered an append in less gets small ones only one at a time (R18). 0 or absent: none does. */
   readonly nearMs?: number;
   /** Bytes proposed but not applied; above the limit proposals are refused (R17). */
@@ -18,10 +19,10 @@ export interface RaftConfig {
   /** Size limit of one write to the log. Bounds how long encoding it blocks the event loop. */
   readonly persistBytesMax: number;
   /** Size limit of one batch for the state machine. */
-  readonly applyEntriesMax: number;
+  readonly applyEntriesMax: number | Size;
   readonly applyBytesMax: number;
   /** Durable and applied entries kept in memory for followers. */
-  readonly cacheBytesMax: number;
+  readonly cacheBytesMax: number | Size;
   /** A learner that lacks more entries than this is not promoted (R12). */
   readonly promotionLagMax: number;
   /** A leader whose disk write takes longer transfers leadership (R21). */

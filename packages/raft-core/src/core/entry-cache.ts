@@ -1,3 +1,4 @@
+import { asSize, type Size } from '@tribune/platform';
 import type { Entry, LogIndex } from './message';
 
 /** The newest entries, contiguous up to the end of the log. Dropped entries are read from the log store. */
@@ -8,7 +9,7 @@ export class EntryCache {
   /** `next` is the index that the next appended entry will have. */
   constructor(
     private next: LogIndex,
-    private readonly bytesMax: number,
+    private readonly bytesMax: number | Size,
   ) {}
 
   get firstIndex(): LogIndex {
@@ -35,14 +36,15 @@ export class EntryCache {
   }
 
   /** Entries up to `to`, cut at `bytesMax` but at least one; undefined when `from` is no longer cached. */
-  slice(from: LogIndex, to: LogIndex, bytesMax: number): readonly Entry[] | undefined {
+  slice(from: LogIndex, to: LogIndex, bytesMax: number | Size): readonly Entry[] | undefined {
     if (from < this.firstIndex) return undefined;
     const start = from - this.firstIndex;
     const stop = Math.min(to - this.firstIndex + 1, this.entries.length);
+    const limit = asSize(bytesMax);
     let end = start;
     for (let bytes = 0; end < stop; end++) {
       bytes += sizeOf(this.entries[end]!);
-      if (end > start && bytes > bytesMax) break;
+      if (end > start && limit.isExceededBy(bytes)) break;
     }
     return this.entries.slice(start, end);
   }
@@ -52,10 +54,11 @@ export class EntryCache {
    * spread.
    */
   trim(index: LogIndex, bytesMax = this.bytesMax): void {
-    if (this.bytes <= bytesMax) return;
+    const limit = asSize(bytesMax);
+    if (!limit.isExceededBy(this.bytes)) return;
     const droppable = index - this.firstIndex + 1;
     let count = 0;
-    for (; count < droppable && this.bytes > bytesMax * 0.75; count++) this.bytes -= sizeOf(this.entries[count]!);
+    for (; count < droppable && this.bytes > limit.value * 0.75; count++) this.bytes -= sizeOf(this.entries[count]!);
     if (count === this.entries.length) this.entries = [];
     else this.entries.splice(0, count);
   }

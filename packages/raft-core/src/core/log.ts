@@ -9,7 +9,7 @@
  * own disk has it: the disks of a majority do. The log knows the term of every entry, but holds only the newest entries
  * in memory; a slice that reaches further back is `undefined` and must be loaded by the shell.
  */
-import { assert } from '@tribune/platform';
+import { assert, type Size } from '@tribune/platform';
 import type { PersistentState, TermStart } from './config';
 import { EntryCache } from './entry-cache';
 import type { Entry, LogIndex, LogPosition, Term } from './message';
@@ -26,7 +26,7 @@ export class RaftLog {
   private readonly starts: TermStart[];
   private readonly cache: EntryCache;
 
-  constructor(restored: PersistentState, cacheBytesMax: number) {
+  constructor(restored: PersistentState, cacheBytesMax: number | Size) {
     this.base = restored.base;
     this.lastIndex = restored.lastIndex;
     this.stableIndex = restored.lastIndex;
@@ -112,7 +112,7 @@ export class RaftLog {
     this.cache.reset(base.index + 1);
   }
 
-  slice(from: LogIndex, to: LogIndex, bytesMax: number): readonly Entry[] | undefined {
+  slice(from: LogIndex, to: LogIndex, bytesMax: number | Size): readonly Entry[] | undefined {
     return from > to ? [] : this.cache.slice(from, to, bytesMax);
   }
 

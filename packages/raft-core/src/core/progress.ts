@@ -13,7 +13,7 @@
  * Invariants: matchIndex < nextIndex; matchIndex never falls within a term; the entries in (matchIndex, nextIndex)
  * are on their way in `replicate`; the window never holds more than `inflightMax` appends.
  */
-import { assert } from '@tribune/platform';
+import { assert, asSize, type Size } from '@tribune/platform';
 import type { FollowerRecovery } from './log-recovery';
 import type { LogIndex } from './message';
 
@@ -53,11 +53,11 @@ export class Progress {
 
   constructor(
     public nextIndex: LogIndex,
-    private readonly inflightMax: number,
+    private readonly inflightMax: number | Size,
   ) {}
 
   get windowIsFull(): boolean {
-    return this.inflight.length >= this.inflightMax;
+    return asSize(this.inflightMax).isReachedBy(this.inflight.length);
   }
 
   get awaitsAnswer(): boolean {

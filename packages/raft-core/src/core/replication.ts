@@ -1,4 +1,5 @@
 /** How a leader replicates its log. */
+import { asSize } from '@tribune/platform';
 import { hasCommittedInTerm } from './role';
 import type { RaftConfig } from './config';
 import { hasOpenRecovery } from './log-recovery';
@@ -74,7 +75,12 @@ function send(state: RaftState, to: ServerId, follower: Progress, entries: reado
 function requestLoad(state: RaftState, id: ServerId, follower: Progress): void {
   follower.loading = true;
   const { nextIndex: from } = follower;
-  state.loads.push({ follower: id, from, to: state.log.lastIndex, bytesMax: state.config.appendBytesMax });
+  state.loads.push({
+    follower: id,
+    from,
+    to: state.log.lastIndex,
+    bytesMax: asSize(state.config.appendBytesMax).value,
+  });
 }
 
 function requestSnapshot(state: RaftState, id: ServerId, follower: Progress): void {

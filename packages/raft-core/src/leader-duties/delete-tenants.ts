@@ -1,4 +1,4 @@
-import { sleep } from '@tribune/platform';
+import { declareSize, sleep } from '@tribune/platform';
 import { NAMESPACE, namespaceOfEntry, PARTITION, TENANT_DELETED, type Namespace } from '@tribune/model';
 import { frozenTables, type Command, type EntryRow } from '@tribune/state-store';
 import { ANY_NAMESPACE, displayName, type Tenant } from '@tribune/tenancy';
@@ -8,7 +8,7 @@ import { isDeletedLast, isEntryOf, nextRemovals } from './tenant-contents';
 const KINDS = [NAMESPACE, PARTITION];
 /** Several deletions run at a time, so that a small one does not wait for a large one. */
 const DELETIONS_MAX = 8;
-const ENTRIES_PER_STEP = 64;
+const ENTRIES_PER_STEP = declareSize({ name: 'raft-core.deletedEntriesPerStep', default: 64, min: 2 });
 const ENTRIES_PER_TURN = 4_096;
 const RETRY_MS = 1_000;
 
@@ -83,8 +83,7 @@ export class DeleteTenants implements Duty {
       return isStillThere && commands.length > 0;
     };
     const deleteEntries = async (rows: readonly EntryRow[]): Promise<void> => {
-      for (let at = 0; at < rows.length; at += ENTRIES_PER_STEP)
-        await step(rows.slice(at, at + ENTRIES_PER_STEP).map(deletionOf));
+      for (const batch of ENTRIES_PER_STEP.batches(rows)) await step(batch.map(deletionOf));
     };
     await deleteEntries((await this.entriesOf(scope, signal)).filter((row) => !isDeletedLast(row)));
     while (await step(nextRemovals(view.tables, scope)));

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Timer } from '@tribune/platform';
+import { declareSize, type Timer } from '@tribune/platform';
 import {
   LEASED_NODE,
   leasedNodeOf,
@@ -19,7 +19,7 @@ const TICK_MS = 200;
 /** A longer time between two ticks does not count: this process did not run, and heard no renewal. */
 const PAUSE_MS = 1_000;
 /** Instances that one command removes, and commands in flight: thousands of leases can end at the same moment. */
-const BATCH = 256;
+const BATCH = declareSize({ name: 'raft-core.expiredLeases', default: 256, min: 2 });
 const COMMANDS_MAX = 4;
 const RETRY_MS = 1_000;
 /**
@@ -202,7 +202,7 @@ export class ExpireLeases implements Duty {
     const { services } = this.collaborators.view.tables;
     const leases: LeaseKey[] = [];
     for (const key of this.overdue) {
-      if (leases.length === BATCH) break;
+      if (BATCH.isReachedBy(leases.length)) break;
       this.overdue.delete(key);
       const lease = services.get(leasedNodeOf(key), key)?.lease?.id;
       if (lease === undefined) continue;

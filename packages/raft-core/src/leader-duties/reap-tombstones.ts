@@ -1,11 +1,21 @@
 import { ENFORCED_LEVEL } from '@tribune/model';
-import type { Timer } from '@tribune/platform';
+import { declareSize, type Timer } from '@tribune/platform';
 import { storedLevel } from '../server/cluster-level';
 import type { Duty, DutyCollaborators } from './duty';
 
 /** Consul's `TombstoneTTL` and `TombstoneTTLGranularity`. */
-const TOMBSTONE_TTL_MS = 15 * 60_000;
-const GRANULARITY_MS = 30_000;
+const TOMBSTONE_TTL_MS = declareSize({
+  name: 'raft-core.tombstoneTtlMs',
+  default: 15 * 60_000,
+  min: 1_000,
+  changesResults: true,
+});
+const GRANULARITY_MS = declareSize({
+  name: 'raft-core.tombstoneGranularityMs',
+  default: 30_000,
+  min: 500,
+  changesResults: true,
+});
 /** When the long names among the tombstones exceed this length together, they are kept only until the next round. */
 const LONG_NAMES_MAX = 8 << 20;
 const LONG_NAME_LENGTH = 256;
@@ -34,8 +44,8 @@ export class ReapTombstones implements Duty {
   private note(): void {
     const { clock, view } = this.collaborators;
     const nowMs = clock.monotonicMs();
-    this.timer = clock.setTimer(GRANULARITY_MS, () => this.note());
-    void this.reap(areTooLarge(view.tables.tombstones.rows()) ? nowMs : nowMs - TOMBSTONE_TTL_MS);
+    this.timer = clock.setTimer(GRANULARITY_MS.value, () => this.note());
+    void this.reap(areTooLarge(view.tables.tombstones.rows()) ? nowMs : nowMs - TOMBSTONE_TTL_MS.value);
     if (this.notes.at(-1)?.revision !== view.revision) this.notes.push({ atMs: nowMs, revision: view.revision });
   }
 

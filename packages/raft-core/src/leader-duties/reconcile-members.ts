@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { Metrics, sleep, type Timer } from '@tribune/platform';
+import { declareSize, Metrics, sleep, type Timer } from '@tribune/platform';
 import { CONSUL_SERVICE_NAME, SERF_HEALTH_CHECK_ID, servingTags, type Node } from '@tribune/model';
 import {
   overrideFrom,
@@ -34,7 +34,7 @@ const ABSENT_DEREGISTER_MS = 10 * 60_000;
 const RETURN_MS = 3_000;
 
 /** This many members are written at a time, so that a failed zone does not take a round of the log for each of its nodes. */
-const GROUP_MAX = 64;
+const GROUP_MAX = declareSize({ name: 'raft-core.reconciledMembers', default: 64, min: 1 });
 
 /** Keeps the nodes in the catalog and their `serfHealth` consistent with gossip. */
 export class ReconcileMembers implements Duty {
@@ -119,7 +119,7 @@ export class ReconcileMembers implements Duty {
     while (this.waiting.size > 0 && this.leading) {
       await Promise.all(this.takeGroup().map((change) => this.reconcile(change)));
       // Members that need no write wait for nothing, and thousands of them would keep the event loop from heartbeats.
-      if (this.waiting.size > GROUP_MAX) await sleep(this.collaborators.clock, 0);
+      if (GROUP_MAX.isExceededBy(this.waiting.size)) await sleep(this.collaborators.clock, 0);
     }
     this.working = false;
   }
@@ -132,7 +132,7 @@ export class ReconcileMembers implements Duty {
     for (const change of this.waiting.values()) {
       const { name, tags } = change.member;
       const ids = [tags.id, nodes.get(name)?.id].flatMap((id) => (id ? id.toLowerCase() : []));
-      if (group.length === GROUP_MAX || ids.some((id) => seen.has(id))) break;
+      if (GROUP_MAX.isReachedBy(group.length) || ids.some((id) => seen.has(id))) break;
       for (const id of ids) seen.add(id);
       this.waiting.delete(name);
       group.push(change);

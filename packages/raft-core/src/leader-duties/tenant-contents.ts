@@ -1,5 +1,6 @@
 /** Finds what is left of a tenant that is being deleted, as the commands that remove it. */
 import { entryKind, HISTORY_PURGE, isOfPeer, NAMESPACE } from '@tribune/model';
+import { declareSize, type Size } from '@tribune/platform';
 import {
   inTenant,
   tenantOfRow,
@@ -11,9 +12,9 @@ import {
 import { ANY_NAMESPACE, isWithin, type Tenant } from '@tribune/tenancy';
 
 /** The servers apply a command in one turn of the event loop. */
-const ROWS_PER_STEP = 256;
+const ROWS_PER_STEP = declareSize({ name: 'raft-core.deletedRowsPerStep', default: 256, min: 2 });
 /** A session or a node takes its locks or instances with it, so fewer of them make a step. */
-const OWNERS_PER_STEP = 32;
+const OWNERS_PER_STEP = declareSize({ name: 'raft-core.deletedOwnersPerStep', default: 32, min: 1 });
 const NAME_LENGTH_PER_STEP = 128 * 1024;
 
 /** Returns the commands of the next step, and none when the tenant has only entries left. */
@@ -40,9 +41,9 @@ function keyDeletions({ kv }: ReadTables): readonly TxnOperation[] {
   return operations;
 }
 
-function first<Row>(rows: Iterable<Row>, count: number): Row[] {
+function first<Row>(rows: Iterable<Row>, count: Size): Row[] {
   const found: Row[] = [];
-  for (const row of rows) if (found.push(row) === count) break;
+  for (const row of rows) if (count.isReachedBy(found.push(row))) break;
   return found;
 }
 

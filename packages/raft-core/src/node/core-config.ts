@@ -1,3 +1,4 @@
+import { declareSize } from '@tribune/platform';
 import type { RaftConfig } from '../core/config';
 import type { RaftNodeOptions } from './options';
 import { STALL_TICKS } from './ticker';
@@ -17,6 +18,8 @@ function leaseMsOf(electionTicks: number, tickMs: number): number {
   return Math.max(0, (electionTicks - STALL_TICKS - 1) * tickMs * LEASE_DRIFT_MARGIN);
 }
 
+const APPLIED_ENTRIES = declareSize({ name: 'raft-core.appliedEntries', default: 256, min: 2 });
+
 /** The options that the core needs. */
 export function raftConfigOf(options: RaftNodeOptions): RaftConfig {
   const { id, multiplier, appendBytesMax, inflightAppendsMax, uncommittedBytesMax, logCacheBytesMax } = options;
@@ -34,7 +37,7 @@ export function raftConfigOf(options: RaftNodeOptions): RaftConfig {
     uncommittedBytesMax,
     // Checksums run at about 1 GB/s: a batch is encoded in a few milliseconds.
     persistBytesMax: 4 * MEBIBYTE,
-    applyEntriesMax: 256,
+    applyEntriesMax: APPLIED_ENTRIES,
     applyBytesMax: 4 * MEBIBYTE,
     cacheBytesMax: logCacheBytesMax,
     promotionLagMax: 250,

@@ -1,4 +1,4 @@
-import { CodedError } from '@tribune/platform';
+import { CodedError, declareSize, type Size } from '@tribune/platform';
 import { LARGE_COMMAND_BYTES_MAX } from '@tribune/protocol';
 import type { ServerId } from '../core/message';
 
@@ -41,9 +41,9 @@ export interface RaftNodeOptions {
   /** Largest command in bytes. Default 26 MiB. */
   readonly commandBytesMax: number;
   /** Bytes of one append message (a single entry may be larger). Default 1 MiB. */
-  readonly appendBytesMax: number;
+  readonly appendBytesMax: number | Size;
   /** Appends in flight to one follower. Default 8 (R18: longer queues only increase latency). */
-  readonly inflightAppendsMax: number;
+  readonly inflightAppendsMax: number | Size;
   /** Commands waiting or in the log but not applied; above it proposals are refused (R17). Default 64 MiB. */
   readonly uncommittedBytesMax: number;
   /** Commands proposed here that have no result yet. Default 16384. */
@@ -51,7 +51,7 @@ export interface RaftNodeOptions {
   /**
    * Applied entries kept in memory for followers. Default 4 MiB: long-lived objects cost the garbage collector time.
    */
-  readonly logCacheBytesMax: number;
+  readonly logCacheBytesMax: number | Size;
   /** Refuse proposals and transfer leadership when the disk has less free space than this (S5); a small volume needs only a quarter of its size. Default 256 MiB. */
   readonly freeBytesMin: number;
   /** Leaders answer reads for a limited time without asking a quorum (R8). The same on all servers. Default false. */
@@ -60,6 +60,10 @@ export interface RaftNodeOptions {
 
 /** What a running node takes over. */
 export type SnapshotPace = Pick<RaftNodeOptions, 'snapshotThreshold' | 'trailingLogs'>;
+
+const APPEND_BYTES = declareSize({ name: 'raft-core.appendBytes', default: 1024 * 1024, min: 1_024 });
+const INFLIGHT_APPENDS = declareSize({ name: 'raft-core.inflightAppends', default: 8, min: 2 });
+const LOG_CACHE_BYTES = declareSize({ name: 'raft-core.logCacheBytes', default: 4 * 1024 * 1024, min: 2_048 });
 
 const raftNodeDefaults: Omit<RaftNodeOptions, 'id' | 'address'> = {
   tickMs: 10,
@@ -73,11 +77,11 @@ const raftNodeDefaults: Omit<RaftNodeOptions, 'id' | 'address'> = {
   trailingBytes: 16 * 1024 * 1024,
   logBytesMax: 96 * 1024 * 1024,
   commandBytesMax: LARGE_COMMAND_BYTES_MAX,
-  appendBytesMax: 1024 * 1024,
-  inflightAppendsMax: 8,
+  appendBytesMax: APPEND_BYTES,
+  inflightAppendsMax: INFLIGHT_APPENDS,
   uncommittedBytesMax: 64 * 1024 * 1024,
   proposalsMax: 16384,
-  logCacheBytesMax: 4 * 1024 * 1024,
+  logCacheBytesMax: LOG_CACHE_BYTES,
   freeBytesMin: 256 * 1024 * 1024,
   readLeases: false,
 };

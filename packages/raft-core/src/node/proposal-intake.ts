@@ -1,4 +1,4 @@
-import type { Clock } from '@tribune/platform';
+import { declareSize, type Clock } from '@tribune/platform';
 import type { LogIndex } from '../core/message';
 import type { DriveLoop } from './drive-loop';
 import { LogThrottle } from './log-throttle';
@@ -25,7 +25,7 @@ interface Write {
 
 /** Above this part of the log's limit, commands of this size wait for a snapshot, so that they do not make the small ones wait. */
 const NEARLY_FULL = 0.85;
-const LARGE_BYTES = 8_192;
+const LARGE_BYTES = declareSize({ name: 'raft-core.largeProposalBytes', default: 8_192, min: 64 });
 
 /** Checks all limits before a command enters the log. */
 export class ProposalIntake {
@@ -59,7 +59,7 @@ export class ProposalIntake {
 
   /** Commands must not overtake each other once they are proposed, so this wait comes before that. */
   roomFor(bytes: number): Promise<unknown> | undefined {
-    return bytes < LARGE_BYTES ? undefined : this.largeThrottle.admission(bytes);
+    return LARGE_BYTES.isReachedBy(bytes) ? this.largeThrottle.admission(bytes) : undefined;
   }
 
   /** The log may have become shorter. */

@@ -5,12 +5,12 @@
  * every server a sync and its messages. So when a group is done, the next one waits a moment for those that were just answered.
  * It begins as soon as there are as many, so a single writer never waits.
  */
-import type { Clock, Timer } from '@tribune/platform';
+import { declareSize, type Clock, type Timer } from '@tribune/platform';
 import type { LogIndex } from '../core/message';
 
 /** So many writes, or one of this size, are worth their own sync. */
-const WRITES_MAX = 16;
-const BYTES_MAX = 4 << 10;
+const WRITES_MAX = declareSize({ name: 'raft-core.groupedWrites', default: 16, min: 4 });
+const BYTES_MAX = declareSize({ name: 'raft-core.groupedWriteBytes', default: 4 << 10, min: 64 });
 /** Fewer are likely to have met by chance. */
 const WRITERS_MIN = 3;
 /** The wait is the time that the last group took, and at most this. */
@@ -54,7 +54,7 @@ export class WriteGroups<Write extends { readonly command: Uint8Array }> {
   add(write: Write): void {
     const { group } = this;
     this.held.push(write);
-    const isMuch = write.command.length >= BYTES_MAX || this.unanswered >= WRITES_MAX;
+    const isMuch = BYTES_MAX.isReachedBy(write.command.length) || WRITES_MAX.isReachedBy(this.unanswered);
     if (!this.mayHold || isMuch || group?.isOpen) this.release();
     else if (!group) this.releaseIfDue();
   }
@@ -70,7 +70,7 @@ export class WriteGroups<Write extends { readonly command: Uint8Array }> {
     const nowMs = this.collaborators.clock.monotonicMs();
     const tookMs = nowMs - group.beganMs;
     this.group = index < lastIndex ? { beganMs: nowMs, firstIndex: index + 1, lastIndex, isOpen: false } : undefined;
-    this.mayHold = writes < WRITES_MAX && tookMs < GROUP_MS_MAX && this.collaborators.isQuorumNear();
+    this.mayHold = !WRITES_MAX.isReachedBy(writes) && tookMs < GROUP_MS_MAX && this.collaborators.isQuorumNear();
     const waitMs = this.mayHold && writes >= WRITERS_MIN ? Math.min(tookMs, WAIT_MS_MAX) : 0;
     this.awaited = { writes, untilMs: nowMs + waitMs };
     if (!this.group && this.held.length > 0) this.releaseIfDue();

@@ -1,4 +1,6 @@
-const MARKS_MAX = 1024;
+import { declareSize } from '@tribune/platform';
+
+const MARKS_MAX = declareSize({ name: 'raft-core.logTimeMarks', default: 1024, min: 8, changesResults: true });
 
 /** Remembers when some entries of the Raft log were written, to tell the age of the oldest one without reading the log. */
 export class LogTimes {
@@ -9,9 +11,9 @@ export class LogTimes {
   record(index: number, timeMs: number): void {
     if (timeMs - (this.marks.at(-1)?.timeMs ?? -Infinity) < this.spacingMs) return;
     this.marks.push({ index, timeMs });
-    if (this.marks.length <= MARKS_MAX) return;
+    if (!MARKS_MAX.isExceededBy(this.marks.length)) return;
     this.marks = this.marks.filter((_, at) => at % 2 === 0);
-    this.spacingMs = (timeMs - this.marks[0]!.timeMs) / MARKS_MAX;
+    this.spacingMs = (timeMs - this.marks[0]!.timeMs) / MARKS_MAX.value;
   }
 
   /** Returns the approximate time of the entry at `index`, or that of the oldest known entry. Earlier entries are forgotten. */

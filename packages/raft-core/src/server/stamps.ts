@@ -1,5 +1,5 @@
 import type { Grant } from '@tribune/acl';
-import { BoundedMap, type Clock } from '@tribune/platform';
+import { BoundedMap, declareSize, type Clock } from '@tribune/platform';
 import type { Author, Origin } from '@tribune/protocol';
 import { stampCommand } from '@tribune/state-store';
 
@@ -23,7 +23,7 @@ interface Known {
   readonly author: Author;
 }
 
-const AUTHORS_MAX = 4_096;
+const AUTHORS_MAX = declareSize({ name: 'raft-core.cachedAuthors', default: 4_096, min: 1 });
 /** Differences between the clocks of servers, and small corrections. Larger ones are most likely repairs of a wrong clock. */
 const BACK_MAX_MS = 60_000;
 

@@ -1,4 +1,4 @@
-import { sleep, type Clock } from '@tribune/platform';
+import { declareSize, sleep, type Clock } from '@tribune/platform';
 import { HASH_FORMAT, TABLE_NAMES, type StateHashes, type StateMachine, type StateReport } from '@tribune/state-store';
 
 /** Another server's state differs, and no majority says that this one is wrong. */
@@ -27,7 +27,7 @@ interface Round {
 }
 
 /** A round may begin before the last report of the previous one arrives. */
-const ROUNDS_KEPT = 8;
+const ROUNDS_KEPT = declareSize({ name: 'raft-core.auditRounds', default: 8, min: 1, changesResults: true });
 
 /** After each step hashing pauses for this many times the time the step took. */
 const PAUSE_FACTOR = 9;
@@ -120,7 +120,7 @@ export class StateAudit {
   private roundOf(index: number): Round {
     const round = this.rounds.get(index) ?? { reports: new Map(), reported: new Set() };
     this.rounds.set(index, round);
-    if (this.rounds.size > ROUNDS_KEPT) this.rounds.delete(Math.min(...this.rounds.keys()));
+    if (ROUNDS_KEPT.isExceededBy(this.rounds.size)) this.rounds.delete(Math.min(...this.rounds.keys()));
     return round;
   }
 

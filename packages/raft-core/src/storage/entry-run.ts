@@ -3,6 +3,7 @@
  * entry (a place in the table in memory, a deletion later, a share of each compaction) cost LevelDB more than the entry
  * itself (docs/storage.md). Logs of version 1 have one record per value, which is read as a run of one.
  */
+import { declareSize } from '@tribune/platform';
 import type { Entry, LogIndex } from '../core/message';
 import {
   type Link,
@@ -16,7 +17,7 @@ import {
 } from './log-record';
 
 /** Longer runs save nothing, and increase what is read, and written again after a truncation. */
-const RUN_BYTES_MAX = 64 * 1024;
+const RUN_BYTES_MAX = declareSize({ name: 'raft-core.entryRunBytes', default: 64 * 1024, min: 128 });
 
 export interface Run {
   /** Index of its first entry. */
@@ -43,7 +44,7 @@ function runBytes(entries: readonly Entry[], first: number): number {
   let bytes = 0;
   for (let next = first; next < entries.length; next++) {
     const more = bytes + recordBytes(entries[next]!.data.byteLength);
-    if (bytes > 0 && more > RUN_BYTES_MAX) break;
+    if (bytes > 0 && RUN_BYTES_MAX.isExceededBy(more)) break;
     bytes = more;
   }
   return bytes;

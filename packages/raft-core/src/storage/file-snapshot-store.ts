@@ -1,6 +1,6 @@
 import { type FileHandle, mkdir, open, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Logger } from '@tribune/platform';
+import { declareSize, type Logger } from '@tribune/platform';
 import { renameFile, syncDirectory } from '@tribune/platform/system';
 import type { SnapshotMeta } from '../core/message';
 import { decodeChunks, decodeHeader, encodeSnapshot, type TakeBytes } from './snapshot-format';
@@ -12,13 +12,13 @@ const SUFFIX = '.snapshot';
 /** Fixed width, so that names are sorted by age. */
 const DIGITS = 16;
 /** Bytes per sync. A sync of the log waits for at most this much. */
-const SYNC_STEP_BYTES = 8 * 1024 * 1024;
+const SYNC_STEP_BYTES = declareSize({ name: 'raft-core.snapshotSyncBytes', default: 8 * 1024 * 1024, min: 8_192 });
 /**
  * Chunks of a few KiB are written together. Each write is passed to the threads that also write the log, and that can
  * block the event loop: up to glibc 2.40 `pthread_cond_signal` waits for a thread that was woken before and has no
  * processor yet. A snapshot of 1,000,000 keys in 4,000 writes blocked it for up to 156 ms on a busy machine.
  */
-const WRITE_BYTES = 1024 * 1024;
+const WRITE_BYTES = declareSize({ name: 'raft-core.snapshotWriteBytes', default: 1024 * 1024, min: 1_024 });
 
 /**
  * One folder with one file per snapshot: written under a temporary name, synced, renamed, and the folder synced (S7,
@@ -139,7 +139,7 @@ async function writeSynced(path: string, meta: SnapshotMeta, chunks: ByteChunks)
     let unsynced = 0;
     for await (const pieces of together(encodeSnapshot(meta, counted()))) {
       unsynced += await writeAll(file, pieces);
-      if (unsynced < SYNC_STEP_BYTES) continue;
+      if (!SYNC_STEP_BYTES.isReachedBy(unsynced)) continue;
       await file.datasync();
       unsynced = 0;
     }
@@ -157,7 +157,7 @@ async function* together(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<read
   for await (const piece of pieces) {
     group.push(piece);
     bytes += piece.byteLength;
-    if (bytes < WRITE_BYTES) continue;
+    if (!WRITE_BYTES.isReachedBy(bytes)) continue;
     yield group;
     group = [];
     bytes = 0;
@@ -174,13 +174,14 @@ async function writeAll(file: FileHandle, pieces: readonly Uint8Array[]): Promis
 }
 
 /** Bytes per read. */
-const BLOCK_BYTES = 1024 * 1024;
+const BLOCK_BYTES = declareSize({ name: 'raft-core.snapshotReadBytes', default: 1024 * 1024, min: 1_024 });
 
 /** Reads a file sequentially, one block ahead. Returned buffers are never reused. */
 function sequentialReader(file: FileHandle): TakeBytes {
   let at = 0;
   const readBlock = async (): Promise<Buffer> => {
-    const { buffer, bytesRead } = await file.read(Buffer.allocUnsafeSlow(BLOCK_BYTES), 0, BLOCK_BYTES, at);
+    const { buffer, bytesRead } = await file.read(Buffer.allocUnsafeSlow(BLOCK_BYTES.value), 0, BLOCK_BYTES.value, at);
+    BLOCK_BYTES.observe(bytesRead);
     at += bytesRead;
     return buffer.subarray(0, bytesRead);
   };

@@ -3,7 +3,7 @@
  * values.
  */
 import { rm } from 'node:fs/promises';
-import { assert } from '@tribune/platform';
+import { assert, declareSize } from '@tribune/platform';
 import { Level } from 'level';
 import type { LogIndex } from '../core/message';
 import type { Run } from './entry-run';
@@ -60,6 +60,20 @@ export class LevelBatch {
   }
 }
 
+const WRITE_BUFFER_BYTES = declareSize({
+  name: 'raft-core.levelWriteBufferBytes',
+  default: 8 << 20,
+  min: 256 << 10,
+  changesResults: true,
+});
+/** This is LevelDB's default. */
+const CACHE_BYTES = declareSize({
+  name: 'raft-core.levelCacheBytes',
+  default: 8 << 20,
+  min: 64 << 10,
+  changesResults: true,
+});
+
 export class LevelDatabase {
   private constructor(
     private readonly database: Database,
@@ -70,7 +84,11 @@ export class LevelDatabase {
     if (discard) await rm(path, { recursive: true, force: true });
     // Entries are short-lived and mostly small: compression would only take time.
     const encodings = { keyEncoding: 'buffer', valueEncoding: 'buffer', compression: false } as const;
-    const database = new Level<Buffer, Buffer>(path, { ...encodings, writeBufferSize: 8 * 1024 * 1024 });
+    const database = new Level<Buffer, Buffer>(path, {
+      ...encodings,
+      writeBufferSize: WRITE_BUFFER_BYTES.value,
+      cacheSize: CACHE_BYTES.value,
+    });
     await database.open();
     return new LevelDatabase(database as Database, new LogSpace(path));
   }

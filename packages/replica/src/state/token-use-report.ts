@@ -6,11 +6,16 @@ import {
   type LastUse,
   type LocalAccessControl,
 } from '@tribune/acl';
-import type { Clock, Startable, Timer } from '@tribune/platform';
+import { declareSize, type Clock, type Startable, type Timer } from '@tribune/platform';
 import { ownChange, type StateApi } from '@tribune/protocol';
 import { encodeCommand, type View } from '@tribune/state-store';
 
-const INTERVAL_MS = 60_000;
+const INTERVAL_MS = declareSize({
+  name: 'replica.tokenUseReportMs',
+  default: 60_000,
+  min: 1_000,
+  changesResults: true,
+});
 
 export interface TokenUseCollaborators {
   readonly access: Pick<LocalAccessControl, 'takeUses'>;
@@ -38,7 +43,7 @@ export class TokenUseReport implements Startable {
   }
 
   private wait(): void {
-    const timer = this.collaborators.clock.setTimer(INTERVAL_MS, () => {
+    const timer = this.collaborators.clock.setTimer(INTERVAL_MS.value, () => {
       // What fails is tried again with the next uses.
       void this.report()
         .catch(() => undefined)

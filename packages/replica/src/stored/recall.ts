@@ -1,5 +1,5 @@
 import { AccessError, canReadTopicName, decodeTerms, unknownToken, UNLIMITED_GRANT, type Grant } from '@tribune/acl';
-import { BoundedMap, type Clock } from '@tribune/platform';
+import { BoundedMap, declareSize, type Clock } from '@tribune/platform';
 import { nodeServices, serviceIndex, topicKey, type ReadTables } from '@tribune/state-store';
 import { isDefaultTenant, type Tenant } from '@tribune/tenancy';
 import type { AgeRule } from '../age-rule';
@@ -44,7 +44,7 @@ interface Decoded {
   readonly tables: ReadTables;
 }
 
-const DECODED_MAX = 256;
+const DECODED_MAX = declareSize({ name: 'replica.decodedAnswers', default: 256, min: 1 });
 const DECODED_BYTES_MAX = 8 << 20;
 
 const ANYBODY: Reader = { grant: UNLIMITED_GRANT, text: '', sinceMs: -Infinity, ageMs: 0, expiresMs: Infinity };

@@ -1,5 +1,5 @@
 import { canReadTopicName, decodeTerms, UNLIMITED, type DecodedTerms } from '@tribune/acl';
-import { BoundedMap, type Clock } from '@tribune/platform';
+import { BoundedMap, declareSize, type Clock } from '@tribune/platform';
 import { NO_ACLS, type FeedEvent, type FeedRequest, type Topic } from '@tribune/protocol';
 import { topicKey, type Replica } from '@tribune/state-store';
 import { DEFAULT_TENANT } from '@tribune/tenancy';
@@ -46,8 +46,13 @@ const LEASES_AFTER_EVICTION = 1_536;
 const SECRET_LENGTH_MAX = 1_024;
 /** Servers handle the reads of longer names. */
 const TOPIC_LENGTH_MAX = 1_024;
-const KEEP_MS = 60_000;
-const CACHED_KEEP_MS = 3_600_000;
+const KEEP_MS = declareSize({ name: 'replica.idleTopicMs', default: 60_000, min: 1_000, changesResults: true });
+const CACHED_KEEP_MS = declareSize({
+  name: 'replica.idleCachedTopicMs',
+  default: 3_600_000,
+  min: 1_000,
+  changesResults: true,
+});
 /** A blocking query that counts for a rate limit waits at a server, by default for up to ten minutes, and does not hold its lease. */
 const COUNTED_KEEP_MS = 660_000;
 /** A refusal is not questioned for this long. */
@@ -125,7 +130,7 @@ export class TokenTopics implements Permits {
     if (!lease) return undefined;
     this.feed.rule.requireToken(this.feed.disconnectedMs());
     if (lease instanceof BorrowedPermit) return lease.isCurrent ? lease : undefined;
-    lease.keepMs = Math.max(lease.keepMs, use === 'cached' ? CACHED_KEEP_MS : KEEP_MS);
+    lease.keepMs = Math.max(lease.keepMs, use === 'cached' ? CACHED_KEEP_MS.value : KEEP_MS.value);
     return lease.stage === 'asked' ? lease.decided.then(() => used(lease, use)) : used(lease, use);
   }
 
@@ -207,7 +212,7 @@ export class TokenTopics implements Permits {
 
   /** Cached reads of short-lived names would otherwise keep all other reads out for an hour. */
   private evict(): void {
-    const idle = [...this.leases.values()].filter((lease) => lease.idleMs > KEEP_MS && !hasTopics(lease));
+    const idle = [...this.leases.values()].filter((lease) => KEEP_MS.isExceededBy(lease.idleMs) && !hasTopics(lease));
     idle.sort((a, b) => b.idleMs - a.idleMs);
     for (const lease of idle.slice(0, this.size - LEASES_AFTER_EVICTION)) this.end(lease);
   }
@@ -251,7 +256,7 @@ export class TokenTopics implements Permits {
   /** What is watched always pays. Keys that are only read leave half of the room to that. */
   private pays(token: TokenLease, topic: Topic, use: PermitUse): boolean {
     if (use === 'held' || use === 'cached' || this.takesFirstRead(use === 'stale')) return true;
-    token.keepMs = Math.max(token.keepMs, KEEP_MS);
+    token.keepMs = Math.max(token.keepMs, KEEP_MS.value);
     token.idleMs = 0;
     if (topic.kind === 'kvPrefix' && this.size >= LEASES_MAX / 2) return false;
     return (
@@ -279,7 +284,7 @@ export class TokenTopics implements Permits {
   private borrow(token: TokenLease, topic: Topic): BorrowedPermit | undefined {
     const lender = token.granted && topic.kind !== 'entries' ? this.lenders.get(lenderKey(token, topic)) : undefined;
     if (!lender || !canReadTopicName(token.authorizer, topic)) return undefined;
-    token.keepMs = Math.max(token.keepMs, KEEP_MS);
+    token.keepMs = Math.max(token.keepMs, KEEP_MS.value);
     return new BorrowedPermit(token, lender);
   }
 

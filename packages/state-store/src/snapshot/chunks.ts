@@ -1,3 +1,4 @@
+import { declareSize } from '@tribune/platform';
 import { TABLE_NAMES, type Tables } from '../tables/tables';
 import { encodeDelta } from '../encoding/delta-codec';
 import { encodeLevelMark, type LevelMark } from '../encoding/level-codec';
@@ -10,8 +11,8 @@ import type { Staging } from './staging';
  * Limits of a chunk, whichever is reached first. Encoding or decoding one takes about a millisecond, so a caller that
  * yields between chunks never blocks the event loop for long.
  */
-export const CHUNK_BYTES_MAX = 256 * 1024;
-const CHUNK_ROWS_MAX = 256;
+export const CHUNK_BYTES_MAX = declareSize({ name: 'state-store.chunkBytes', default: 256 * 1024, min: 512 });
+const CHUNK_ROWS_MAX = declareSize({ name: 'state-store.chunkRows', default: 256, min: 2 });
 
 /** All rows as deltas, table by table in {@link TABLE_NAMES} order. */
 export function* allRows(tables: Tables): Generator<Delta> {
@@ -26,7 +27,10 @@ export function* encodeChunks(deltas: Iterable<Delta>): Generator<Uint8Array> {
   let bytes = 1;
   for (const delta of deltas) {
     const part = encodeDelta(delta);
-    if (parts.length === CHUNK_ROWS_MAX || (parts.length > 0 && bytes + part.length > CHUNK_BYTES_MAX)) {
+    if (
+      CHUNK_ROWS_MAX.isReachedBy(parts.length) ||
+      (parts.length > 0 && CHUNK_BYTES_MAX.isExceededBy(bytes + part.length))
+    ) {
       yield joinVersioned(parts);
       parts = [];
       bytes = 1;

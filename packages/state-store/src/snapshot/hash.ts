@@ -1,3 +1,4 @@
+import { declareSize } from '@tribune/platform';
 import { encodeDelta } from '../encoding/delta-codec';
 import { TABLE_NAMES, type Tables } from '../tables/tables';
 import type { Delta, TableName } from '../view/delta';
@@ -9,8 +10,8 @@ import type { Delta, TableName } from '../view/delta';
 export const HASH_FORMAT = 2;
 
 /** A step of {@link hashing} ends at one of these limits: some hundred microseconds of work. */
-const ROWS_PER_STEP = 256;
-const BYTES_PER_STEP = 256 * 1024;
+const ROWS_PER_STEP = declareSize({ name: 'state-store.hashedRowsPerStep', default: 256, min: 2 });
+const BYTES_PER_STEP = declareSize({ name: 'state-store.hashedBytesPerStep', default: 256 * 1024, min: 512 });
 
 /**
  * A hash of one table, or of all, that is equal on servers with equal rows. Two 32-bit FNV-1a hashes of the encoded
@@ -31,7 +32,7 @@ export function* hashing(tables: Tables, table?: TableName): Generator<void, str
         high = Math.imul(high ^ byte ^ 0xa5, 0x01000193);
       }
       stepBytes += bytes.length;
-      if (++rows < ROWS_PER_STEP && stepBytes < BYTES_PER_STEP) continue;
+      if (!ROWS_PER_STEP.isReachedBy(++rows) && !BYTES_PER_STEP.isReachedBy(stepBytes)) continue;
       rows = stepBytes = 0;
       yield;
     }

@@ -71,11 +71,11 @@ test('a snapshot does not include later writes, however late it is read', () => 
 
 test('chunks are small, and a large row has its own', () => {
   const h = harness();
-  const big = 'x'.repeat(CHUNK_BYTES_MAX * 2);
+  const big = 'x'.repeat(CHUNK_BYTES_MAX.value * 2);
   for (let i = 0; i < 20; i++) h.set(`k${i}`, 'y'.repeat(100_000));
   h.set('big', big);
   const sizes = [...h.machine.snapshot().chunks()].map((chunk) => chunk.length);
-  expect(sizes.filter((size) => size > CHUNK_BYTES_MAX)).toHaveLength(1);
+  expect(sizes.filter((size) => CHUNK_BYTES_MAX.isExceededBy(size))).toHaveLength(1);
   expect(sizes.length).toBeGreaterThan(8);
 });
 

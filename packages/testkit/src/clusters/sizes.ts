@@ -1,5 +1,6 @@
 import { crc32 } from 'node:zlib';
-import { seededRandom, Size, type SizeChooser, type SizeDeclaration } from '@tribune/platform';
+import { seededRandom } from '@tribune/platform/random';
+import { Size, type SizeChooser, type SizeDeclaration } from '@tribune/platform/size';
 
 /** With `mixed`, the seed shrinks about half of the declared sizes. With `smallest`, each has its minimum. */
 export const SIZE_MODES = ['default', 'mixed', 'smallest'] as const;
@@ -38,8 +39,8 @@ export class SizeChoice {
     return [...this.sizes].filter(([, { wasExceeded }]) => wasExceeded).map(([name]) => name);
   }
 
-  private valueOf({ name, default: usual, min, isShared }: SizeDeclaration): number {
-    if (this.mode === 'default' || (isShared && this.hasOlderRelease)) return usual;
+  private valueOf({ name, default: usual, min, isShared, changesResults }: SizeDeclaration): number {
+    if (this.mode === 'default' || changesResults || (isShared && this.hasOlderRelease)) return usual;
     if (this.mode === 'smallest') return min;
     const random = seededRandom(crc32(`${this.seed} ${name}`));
     return random.next() < 0.5 ? usual : Math.min(usual, min + random.integer(3 * min + 1));

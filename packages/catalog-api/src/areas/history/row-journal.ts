@@ -1,5 +1,5 @@
 import { quoteGo } from '@tribune/http-api';
-import { systemClock } from '@tribune/platform';
+import { declareSize, systemClock } from '@tribune/platform';
 import type { JournalApi, JournalPage, JournalQuery } from '@tribune/protocol';
 import { HistoryError } from '../../http/history-error';
 import type { PastTable, RowNames, RowSubject } from './past-table';
@@ -20,7 +20,7 @@ export interface VersionPage<T extends PastTable> extends Pick<JournalPage, 'com
 type RowQuery = Omit<JournalQuery, 'subject' | 'kinds' | 'limit' | 'cursor'> & { readonly limit?: number };
 
 /** Entries that are decoded in one turn of the event loop. Each page is a search of its own. */
-const PAGE = 1_000;
+const PAGE = declareSize({ name: 'catalog-api.rowHistoryPage', default: 1_000, min: 4 });
 /** A busier prefix must be read in parts. */
 const CHANGES_MAX = 200_000;
 /** A search for few changes among very many. Milliseconds. */
@@ -39,8 +39,9 @@ export class RowJournal<T extends PastTable> {
     let read = 0;
     let cursor: string | undefined;
     do {
-      const asked = { limit: PAGE, ...query, ...this.names.queryOf(rows), cursor };
+      const asked = { limit: PAGE.value, ...query, ...this.names.queryOf(rows), cursor };
       const { entries, next, ...complete } = await this.journal.read(asked, reader.token, reader.signal);
+      PAGE.observe(entries.length);
       const versions = entries.flatMap((entry) => versionOf(this.names.table, entry) ?? []);
       const steps = versions.length < entries.length ? entries.flatMap((one) => versionOf('entries', one) ?? []) : [];
       yield { ...complete, versions, steps };

@@ -31,7 +31,8 @@ export class Renewals {
     this.count++;
     return new Promise<LeaseRenewal>((resolve, reject) => {
       const batch = this.batches.get(token) ?? this.begin(token);
-      if (batch.push({ instance, lease, resolve, reject }) >= LEASES_PER_RENEWAL_MAX) void this.send(token, batch);
+      if (LEASES_PER_RENEWAL_MAX.isReachedBy(batch.push({ instance, lease, resolve, reject })))
+        void this.send(token, batch);
     }).finally(() => this.count--);
   }
 

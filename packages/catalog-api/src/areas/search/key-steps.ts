@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer';
+import { declareSize } from '@tribune/platform';
 import { localName } from '@tribune/tenancy';
 import { Matches, type Position, type Step } from './finding';
 import { matchAt, type Match } from './match';
@@ -8,7 +9,7 @@ import type { SearchScope } from './search-scope';
 /** The rest of a longer value is not searched. Bytes. */
 const VALUE_BYTES_MAX = 2_097_152;
 /** A long value is searched in pieces, between which others have their turn. Characters. */
-const PIECE_LENGTH = 65_536;
+const PIECE_LENGTH = declareSize({ name: 'catalog-api.searchedPieceLength', default: 65_536, min: 64 });
 
 /** Keys and their values. */
 export function* keySteps(scope: SearchScope, [after]: Position): Generator<Step> {
@@ -28,10 +29,12 @@ export function* keySteps(scope: SearchScope, [after]: Position): Generator<Step
 function* valueSteps(value: Uint8Array, needle: Needle): Generator<undefined, Match | undefined> {
   if (isBinary(value)) return undefined;
   const text = Buffer.from(value.buffer, value.byteOffset, Math.min(value.length, VALUE_BYTES_MAX)).toString();
-  for (let at = 0; at < text.length; at += PIECE_LENGTH) {
+  for (let at = 0; at < text.length; at += PIECE_LENGTH.value) {
     if (at > 0) yield undefined;
     // The pieces overlap, so that nothing is missed between them.
-    const piece = text.length <= PIECE_LENGTH ? text : text.slice(at, at + PIECE_LENGTH + needle.length - 1);
+    const piece = PIECE_LENGTH.isExceededBy(text.length)
+      ? text.slice(at, at + PIECE_LENGTH.value + needle.length - 1)
+      : text;
     const place = needle.placeIn(piece);
     if (place >= 0) return matchAt('Value', text, at + place, at + place + needle.length);
   }

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { open, unlink, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
-import { ownMemoryLimits, scratchDirectory } from '@tribune/platform';
+import { declareSize, ownMemoryLimits, scratchDirectory } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 
 /** Temporary storage that is written once and then read. */
@@ -11,7 +11,7 @@ export interface Scratch {
   close(): Promise<void>;
 }
 
-const READ_BYTES = 64 * 1024;
+const READ_BYTES = declareSize({ name: 'catalog-api.scratchReadBytes', default: 64 * 1024, min: 500 });
 /** All snapshots in memory together may take this share of the memory limit. */
 const MEMORY_SHARE = 0.25;
 const UNWRITABLE = new Set(['EROFS', 'EACCES', 'ENOENT']);
@@ -42,7 +42,8 @@ class FileScratch implements Scratch {
 
   async *read(): AsyncGenerator<Uint8Array> {
     for (let at = 0; at < this.bytes;) {
-      const { buffer, bytesRead } = await this.file.read(Buffer.allocUnsafe(READ_BYTES), 0, READ_BYTES, at);
+      const { buffer, bytesRead } = await this.file.read(Buffer.allocUnsafe(READ_BYTES.value), 0, READ_BYTES.value, at);
+      READ_BYTES.observe(bytesRead);
       if (bytesRead === 0) throw new Error('temporary file is truncated');
       at += bytesRead;
       yield buffer.subarray(0, bytesRead);

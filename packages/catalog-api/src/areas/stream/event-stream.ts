@@ -124,7 +124,7 @@ export class EventStream {
       if (hasId) this.lastId = revision;
       const parts = changes.map((one) => changeText(this.places[one.at]!.topic, one.change));
       text += changeEvent(revision, parts, hasId);
-      if (text.length >= EVENT_CHARS && at < groups.length - 1) return { text, upTo: revision };
+      if (EVENT_CHARS.isReachedBy(text.length) && at < groups.length - 1) return { text, upTo: revision };
     }
     return { text, upTo: through };
   }

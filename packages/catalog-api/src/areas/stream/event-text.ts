@@ -1,10 +1,11 @@
 import { encodeString } from '@tribune/http-api';
+import { declareSize } from '@tribune/platform';
 import type { Change } from '../../watch/change-log';
 import type { Snapshot } from '../../watch/subject';
 import type { Topic } from './topic';
 
 /** Length of an event, unless a single row is longer: a slow client has to be kept in memory with one of them. */
-export const EVENT_CHARS = 65_536;
+export const EVENT_CHARS = declareSize({ name: 'catalog-api.eventLength', default: 65_536, min: 256 });
 
 /** Changed rows of one topic, encoded for all streams. */
 const encoded = new WeakMap<object, string>();
@@ -34,7 +35,7 @@ export function* snapshotEvents(
   let rows = '';
   for (const item of items) {
     const text = topic.rowText(item);
-    if (rows !== '' && rows.length + text.length > EVENT_CHARS) {
+    if (rows !== '' && EVENT_CHARS.isExceededBy(rows.length + text.length)) {
       yield `event: snapshot\ndata: ${head}${rows}],"More":true}\n\n`;
       rows = '';
     }

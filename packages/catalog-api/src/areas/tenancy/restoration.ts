@@ -9,6 +9,7 @@ import {
   type KvEntry,
   type ServiceInstance,
 } from '@tribune/model';
+import { declareSize } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { AppliedOutcome } from '@tribune/replica';
 import { bytesOfKey, isConfirmed, type Change, type Command, type EntryRow, type View } from '@tribune/state-store';
@@ -31,7 +32,7 @@ const LOSSES = {
 const PUBLIC_METHODS: readonly unknown[] = ['jwt', 'aws-iam'];
 const ACL_OBJECTS: readonly string[] = Object.values(ACL_KINDS);
 
-const KEYS_PER_WRITE = 256;
+const KEYS_PER_WRITE = declareSize({ name: 'catalog-api.restoredKeysPerWrite', default: 256, min: 2 });
 const BYTES_PER_WRITE = 512 * 1024;
 
 /** Writes the rows of a deleted namespace again. Rows that exist are left alone, so it can be repeated after a failure. */
@@ -88,7 +89,7 @@ export class Restoration {
     if (row.session !== '') return this.lose('sessionKey');
     if (isRecordKey(row.key) && isConfirmed(this.view.tables, row)) return this.restoreRecord(row);
     const bytes = bytesOfKey(row);
-    if (this.keys.length === KEYS_PER_WRITE || this.keyBytes + bytes > BYTES_PER_WRITE) await this.writeKeys();
+    if (KEYS_PER_WRITE.isReachedBy(this.keys.length) || this.keyBytes + bytes > BYTES_PER_WRITE) await this.writeKeys();
     this.keys.push(row);
     this.keyBytes += bytes;
   }

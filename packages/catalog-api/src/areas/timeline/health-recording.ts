@@ -1,6 +1,6 @@
 import { serverSecret } from '@tribune/acl';
 import { NAMESPACE, PARTITION } from '@tribune/model';
-import { messageOf, type Clock, type Logger, type Timer } from '@tribune/platform';
+import { declareSize, messageOf, type Clock, type Logger, type Timer } from '@tribune/platform';
 import type { JournalPage, JournalQuery } from '@tribune/protocol';
 import { frozenTables, type Delta, type Tables, type View } from '@tribune/state-store';
 import { ANY_NAMESPACE, localName, tenantOf, type StoredName, type Tenant } from '@tribune/tenancy';
@@ -33,7 +33,7 @@ const LOOK_MS = 1_000;
 /** With more changes in the last hour, the recording begins later. As many are read of the time before. */
 const CHANGES_MAX = 50_000;
 /** In one request to the journal. */
-const PAGE = 1_000;
+const PAGE = declareSize({ name: 'catalog-api.healthHistoryPage', default: 1_000, min: 8 });
 
 /** Keeps the last hour of health in memory: once from the journal, then from the changes of the state. */
 export class HealthRecording {
@@ -124,7 +124,7 @@ export class HealthRecording {
 
   private changes(span: Partial<JournalQuery>): AsyncGenerator<JournalPage> {
     const { journal, view } = this.collaborators;
-    const query = { kinds: ['node', 'service', 'check'], order: 'newestFirst', limit: PAGE, ...span } as const;
+    const query = { kinds: ['node', 'service', 'check'], order: 'newestFirst', limit: PAGE.value, ...span } as const;
     return journal.pages(query, serverSecret(view.tables) ?? '');
   }
 
@@ -161,6 +161,7 @@ async function* upTo(changesMax: number, pages: AsyncIterable<JournalPage>): Asy
   let count = 0;
   for await (const page of pages) {
     yield page;
+    PAGE.observe(page.entries.length);
     if ((count += page.entries.length) >= changesMax) return;
   }
 }

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { serverSecret } from '@tribune/acl';
+import { declareSize } from '@tribune/platform';
 import { HttpError } from '@tribune/platform/http-error';
 import type { JournalQuery } from '@tribune/protocol';
 import { decodeChange, type Change, type ReadTables } from '@tribune/state-store';
@@ -26,7 +27,7 @@ export interface Span {
 /** In one answer. */
 const CHANGES_MAX = 20_000;
 /** In one request to the journal. */
-const PAGE = 1_000;
+const PAGE = declareSize({ name: 'catalog-api.timelinePage', default: 1_000, min: 4 });
 
 /** How the health of a service or a node has changed. */
 @Injectable()
@@ -105,8 +106,9 @@ class Reading {
     const { revision: throughRevision, token, tenant } = this.span;
     const { afterRevision } = this;
     const query = { subject, tenant, kinds: ['node', 'service', 'check'], afterRevision, throughRevision } as const;
-    const pages = this.journal.pages({ ...query, order: 'newestFirst', limit: PAGE }, token);
+    const pages = this.journal.pages({ ...query, order: 'newestFirst', limit: PAGE.value }, token);
     for await (const { entries, completeAfterMs } of pages) {
+      PAGE.observe(entries.length);
       this.startMs = Math.max(this.startMs, completeAfterMs);
       await this.run.each(entries, (entry) => {
         const change = decodeChange(entry.change);

@@ -1,8 +1,9 @@
 import type { Freshness } from '@tribune/pipeline';
+import { declareSize } from '@tribune/platform';
 import type { Reply, SharedBody } from '../reply';
 
 /** Node sends a string in one write with the headers. Longer bodies are stored as bytes. */
-const STRING_BYTES_MAX = 16_384;
+const STRING_BYTES_MAX = declareSize({ name: 'catalog-api.stringBodyBytes', default: 16_384, min: 128 });
 
 /** The encoded result of a query. It is valid until one of the rows that the query read changes. */
 export class CachedResponse implements SharedBody {
@@ -31,7 +32,7 @@ export class CachedResponse implements SharedBody {
   ) {
     this.reportedIndex = index;
     this.byteLength = typeof body === 'string' ? Buffer.byteLength(body) : body.length;
-    this.bytes = typeof body === 'string' && body.length > STRING_BYTES_MAX ? Buffer.from(body) : body;
+    this.bytes = typeof body === 'string' && STRING_BYTES_MAX.isExceededBy(body.length) ? Buffer.from(body) : body;
   }
 }
 

@@ -1,6 +1,14 @@
-import { encodeJson, encodeString, endOfBody, writeIndented, type JsonLayout } from '@tribune/http-api';
+import {
+  boundMemberNames,
+  encodeJson,
+  encodeString,
+  endOfBody,
+  MEMBER_NAMES_MAX,
+  writeIndented,
+  type JsonLayout,
+} from '@tribune/http-api';
 import { chain } from '@tribune/pipeline';
-import { noteBuffer, processMemory } from '@tribune/platform';
+import { declareSize, noteBuffer, processMemory } from '@tribune/platform';
 import { HttpError } from '@tribune/platform/http-error';
 import type { WatchKey } from '@tribune/state-store';
 import type { QueryRun } from '../queries/query-run';
@@ -64,8 +72,10 @@ export function encodeContent(content: Content, layout: JsonLayout, run: QueryRu
   }
 }
 
+boundMemberNames(declareSize({ name: 'catalog-api.encodedMemberNames', default: MEMBER_NAMES_MAX, min: 64 }));
+
 /** A shorter list is encoded within one time slice anyway. */
-const REUSED_ROWS_MIN = 256;
+const REUSED_ROWS_MIN = declareSize({ name: 'catalog-api.reusedRows', default: 256, min: 2 });
 
 const finish = (body: string | Buffer): Encoded => ({ status: 200, headers: JSON_HEADERS, body });
 
@@ -81,7 +91,7 @@ function encodeList(
   const frame: Frame = isIndented ? ['[\n    ', ',\n    ', `\n]${endOfBody(layout)}`] : ['[', ',', ']'];
   const textOf = (row: unknown): string => encode(row, isIndented);
   const { reuses } = content;
-  if (!reuses || rows.length < REUSED_ROWS_MIN) return chain(encodeRows(rows, textOf, frame, run), finish);
+  if (!reuses || !REUSED_ROWS_MIN.isReachedBy(rows.length)) return chain(encodeRows(rows, textOf, frame, run), finish);
   const [open, between, close] = frame;
   const form = `${isIndented} ${reuses.form}`;
   const join = (): Buffer | Promise<Buffer> => {
@@ -126,12 +136,9 @@ function encodeMembers(
 }
 
 /** Rows that are encoded without a look at the clock. */
-const PART_ROWS = 16;
+const PART_ROWS = declareSize({ name: 'catalog-api.partRows', default: 16, min: 2 });
 
-const inParts = <T>(rows: readonly T[]): readonly (readonly T[])[] =>
-  Array.from({ length: Math.ceil(rows.length / PART_ROWS) }, (_, at) =>
-    rows.slice(at * PART_ROWS, (at + 1) * PART_ROWS),
-  );
+const inParts = <T>(rows: readonly T[]): readonly (readonly T[])[] => PART_ROWS.batches(rows);
 
 /** The text before the first row, between rows, and after the last. */
 export type Frame = readonly [open: string, between: string, close: string];
@@ -149,7 +156,7 @@ export function encodeRows<T>(
 }
 
 /** Text is converted to bytes in pieces of this length. Characters. */
-const PIECE_LENGTH = 262_144;
+const PIECE_LENGTH = declareSize({ name: 'catalog-api.pieceLength', default: 262_144, min: 256 });
 
 /** Collects a body up to a limit. */
 class BodyText {
@@ -161,7 +168,7 @@ class BodyText {
 
   add(text: string): void {
     this.text += text;
-    if (this.text.length >= PIECE_LENGTH) this.flush();
+    if (PIECE_LENGTH.isReachedBy(this.text.length)) this.flush();
   }
 
   addBytes(piece: Buffer): void {
@@ -170,7 +177,7 @@ class BodyText {
   }
 
   end(close: string, run: QueryRun): string | Buffer | Promise<Buffer> {
-    return this.pieces.length === 0 && this.text.length + close.length < PIECE_LENGTH
+    return this.pieces.length === 0 && !PIECE_LENGTH.isReachedBy(this.text.length + close.length)
       ? this.text + close
       : this.endAsBytes(close, run);
   }
@@ -194,7 +201,7 @@ class BodyText {
   private push(piece: Buffer): void {
     this.pieces.push(piece);
     this.bytes += piece.length;
-    if (this.bytes >= PIECE_LENGTH && processMemory.isExhausted) throw memoryUsedUp();
+    if (PIECE_LENGTH.isReachedBy(this.bytes) && processMemory.isExhausted) throw memoryUsedUp();
     if (this.bytes <= this.bytesMax) return;
     throw new HttpError(413, `The answer has more than ${this.bytesMax} bytes. Ask for less, such as a longer prefix.`);
   }

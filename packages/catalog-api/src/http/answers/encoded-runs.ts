@@ -1,11 +1,11 @@
 import { chain } from '@tribune/pipeline';
-import { BoundedMap, withinMemory, type Clock } from '@tribune/platform';
+import { BoundedMap, declareSize, withinMemory, type Clock } from '@tribune/platform';
 
 /** A run has about sixty rows. A short one is not worth its entry, and a long one would take more than a time slice. */
 const ROWS_MIN = 16;
-const ROWS_MAX = 256;
+const ROWS_MAX = declareSize({ name: 'catalog-api.runRows', default: 256, min: 2 });
 const BOUNDARY_RATE = 47;
-const RUN_BYTES_MAX = 65_536;
+const RUN_BYTES_MAX = declareSize({ name: 'catalog-api.runBytes', default: 65_536, min: 512 });
 const BYTES_MAX = withinMemory(32 << 20, 1 / 64);
 /** A longer list would evict its own runs. */
 const LIST_BYTES_MAX = BYTES_MAX / 5;
@@ -44,7 +44,8 @@ export class EncodedRuns<Row> {
       const row = rows[to - 1]!;
       bytes += bytesOf(row);
       const isBoundary = to - from >= ROWS_MIN && hashOf(row) % BOUNDARY_RATE === 0;
-      if (!isBoundary && to - from < ROWS_MAX && bytes < RUN_BYTES_MAX && to < rows.length) continue;
+      if (!isBoundary && !ROWS_MAX.isReachedBy(to - from) && !RUN_BYTES_MAX.isReachedBy(bytes) && to < rows.length)
+        continue;
       runs.push(rows.slice(from, to));
       from = to;
       bytes = 0;

@@ -1,6 +1,6 @@
 import type { Account } from '@tribune/client-limits';
 import type { JsonLayout } from '@tribune/http-api';
-import { BoundedMap, systemClock } from '@tribune/platform';
+import { BoundedMap, declareSize, systemClock, type Size } from '@tribune/platform';
 import { IndexReads, type ReadTables, type View } from '@tribune/state-store';
 import { QueryRun, type QueryResources } from '../queries/query-run';
 import { CachedResponse } from './cached-response';
@@ -18,7 +18,7 @@ export interface SharedQuery {
 }
 
 export interface CacheLimits {
-  readonly answersMax: number;
+  readonly answersMax: number | Size;
   readonly answerBytesMax: number;
 }
 
@@ -48,7 +48,7 @@ interface Entry {
 }
 
 /** A response is cached from the second request on. This many keys of first requests are stored. */
-const FIRST_REQUESTS_MAX = 16_384;
+const FIRST_REQUESTS_MAX = declareSize({ name: 'catalog-api.firstRequests', default: 16_384, min: 4 });
 
 /** Encoded responses. Each watches the rows that its query read, and is dropped when one of them changes. */
 export class ResponseCache {

@@ -1,8 +1,8 @@
 import { encodeJson, writeIndented } from '@tribune/http-api';
-import { processMemory } from '@tribune/platform';
+import { declareSize, processMemory } from '@tribune/platform';
 import { fitting } from './room';
 
-const TEXT_LENGTH_MAX = 32_768;
+const TEXT_LENGTH_MAX = declareSize({ name: 'catalog-api.rememberedRowLength', default: 32_768, min: 256 });
 
 interface Memo {
   readonly parts: readonly unknown[];
@@ -41,7 +41,7 @@ export class RowMemo<T> {
     const json = fitting(this.toJson(row, hasTenants));
     const text = isIndented ? writeIndented(json, '\n    ') : encodeJson(json);
     // The text and the other parts stay as long as the first, so reads alone could use up the memory that the last write has left.
-    if (text.length > TEXT_LENGTH_MAX || processMemory.isFull) return text;
+    if (TEXT_LENGTH_MAX.isExceededBy(text.length) || processMemory.isFull) return text;
     // V8 keeps a concatenated string as a tree of five times its size, until something reads its characters.
     Buffer.byteLength(text);
     memo[form] = text;

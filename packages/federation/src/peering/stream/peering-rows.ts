@@ -1,4 +1,4 @@
-import { sleep, type Clock } from '@tribune/platform';
+import { declareSize, sleep, type Clock } from '@tribune/platform';
 import { DELETED_PEERING, PEER_EXPORTS, PEER_MESH, PEERING } from '@tribune/model';
 import type { Fence } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
@@ -12,7 +12,7 @@ const DELETED_MAX = 64;
 /** Milliseconds. */
 const FAREWELL_MS = 3_000;
 /** Commands that wait for the log at the same time. */
-const TOGETHER_MAX = 256;
+const TOGETHER_MAX = declareSize({ name: 'federation.peeringCommandsAtOnce', default: 256, min: 2 });
 
 /** Peerings and what was imported by them, as the servers write them. */
 export class PeeringRows {
@@ -71,15 +71,13 @@ export class PeeringRows {
   }
 
   async write(entries: readonly ImportedEntry[]): Promise<void> {
-    for (let at = 0; at < entries.length; at += TOGETHER_MAX)
+    for (const batch of TOGETHER_MAX.batches(entries))
       await Promise.all(
-        entries
-          .slice(at, at + TOGETHER_MAX)
-          .map(({ kind, name, value }) =>
-            this.writes.ask(
-              value === undefined ? { type: 'entry-delete', kind, name } : { type: 'entry-set', kind, name, value },
-            ),
+        batch.map(({ kind, name, value }) =>
+          this.writes.ask(
+            value === undefined ? { type: 'entry-delete', kind, name } : { type: 'entry-set', kind, name, value },
           ),
+        ),
       );
   }
 

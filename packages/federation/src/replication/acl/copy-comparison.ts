@@ -12,7 +12,7 @@ import {
   type CopyVerdict,
 } from '@tribune/acl';
 import { NAMESPACE } from '@tribune/model';
-import { eventLoopTurns } from '@tribune/platform';
+import { declareSize, eventLoopTurns } from '@tribune/platform';
 import type { EntryRow, View } from '@tribune/state-store';
 import { copiedFrom } from '../kv/copier-collaborators';
 import { isLocal } from '../primary/correction';
@@ -22,7 +22,7 @@ import type { TokenCopier } from './token-copier';
 
 const KINDS = [ACL_KINDS.token, ACL_KINDS.role, ACL_KINDS.policy, NAMESPACE];
 const COMPARISONS_AT_ONCE = 8;
-const TOKENS_AT_ONCE = 64;
+const TOKENS_AT_ONCE = declareSize({ name: 'federation.comparedTokens', default: 64, min: 2 });
 /** A token can lose its link to the policy for which it was fetched. Another one is tried then. */
 const PASSES_MAX = 3;
 
@@ -102,7 +102,7 @@ export class CopyComparison {
   /** Fetches these tokens again, and returns those that are still here although the primary lacks them. */
   private async fetch(tokens: readonly EntryRow[]): Promise<readonly EntryRow[]> {
     const kept: EntryRow[] = [];
-    for (const batch of batchesOf(tokens, TOKENS_AT_ONCE)) {
+    for (const batch of TOKENS_AT_ONCE.batches(tokens)) {
       const exists = await this.copier.copy(batch.map((row) => tokenOf(row).SecretID));
       kept.push(...(await this.delete(batch.filter((_, at) => !exists[at]))));
     }
@@ -117,7 +117,7 @@ export class CopyComparison {
     const remove = ({ kind, name, modifyIndex: cas }: EntryRow): Promise<boolean> =>
       this.writes.ask({ type: 'entry-delete', kind, name, cas }, copiedFrom(primary.datacenter));
     const copies = rows.filter((row) => primary.hasSent(row));
-    for (const batch of batchesOf(copies, TOKENS_AT_ONCE)) await Promise.all(batch.map(remove));
+    for (const batch of TOKENS_AT_ONCE.batches(copies)) await Promise.all(batch.map(remove));
     return rows.filter((row) => !primary.hasSent(row));
   }
 }

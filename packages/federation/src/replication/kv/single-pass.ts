@@ -1,6 +1,6 @@
 import { enforceKeyWrite } from '@tribune/acl';
 import { tokenAbroad, type Asker } from '@tribune/pipeline/forwarding';
-import { eventLoopTurns } from '@tribune/platform';
+import { declareSize, eventLoopTurns } from '@tribune/platform';
 import { HttpError } from '@tribune/platform/http-error';
 import { Fence, Writes } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
@@ -18,7 +18,7 @@ import type { ReplicationRule } from './rule';
 /** At the same time: each has the keys of the other datacenter in memory. */
 const PASSES_MAX = 4;
 /** Keys that are compared and written at the same time. */
-const BATCH = 64;
+const BATCH = declareSize({ name: 'federation.copiedKeys', default: 64, min: 2 });
 /** Changes that are listed. */
 const LISTED_MAX = 10_000;
 
@@ -72,10 +72,11 @@ export class SinglePass {
       changed.close();
       const names = changed.drain();
       const parts = copierCollaborators(rule, remote, own, { datacenters, writes: serverWrites });
-      for (let first = 0; first < names.length && !connected.aborted; first += BATCH) {
+      for (const batch of BATCH.batches(names)) {
+        if (connected.aborted) break;
         // A new one for each batch: it asks again what the token may read.
         const copier = new KeyCopier(rule, parts);
-        const changes = await Promise.all(names.slice(first, first + BATCH).map((name) => copier.copy(name)));
+        const changes = await Promise.all(batch.map((name) => copier.copy(name)));
         const made = changes.filter((change) => change !== undefined);
         result.count += made.length;
         result.changes.push(...made.slice(0, LISTED_MAX - result.changes.length));

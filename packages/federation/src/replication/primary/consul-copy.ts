@@ -2,7 +2,7 @@ import type { Agent } from 'node:http';
 import { ACL_KINDS } from '@tribune/acl';
 import { askForWhole } from '@tribune/pipeline/forwarding';
 import { CERTIFICATE_ROOT, FEDERATION_STATE } from '@tribune/model';
-import { anySignal, sleep, timeLimit, type Clock } from '@tribune/platform';
+import { anySignal, declareSize, sleep, timeLimit, type Clock } from '@tribune/platform';
 import { encodeChunks, StateMachine, type EntryRow, type View } from '@tribune/state-store';
 import { REPLICATED_CONFIG } from './correction';
 
@@ -28,7 +28,7 @@ const WAIT = '60s';
 const ANSWER_MS_MAX = 120_000;
 /** Consul sends the whole list after each change, so changes are gathered: for this long, or as long as the last list has taken. */
 const PAUSE_MS = 50;
-const BATCH_IDS = 512;
+const BATCH_IDS = declareSize({ name: 'federation.consulBatchIds', default: 512, min: 2 });
 
 /** A copy of what a secondary datacenter replicates from a primary that Consul runs, in the rows that Tribune stores. */
 export class ConsulCopy {
@@ -91,8 +91,8 @@ export class ConsulCopy {
       if (known?.index === item.index) next.set(item.id, known);
       else changed.push(item.id);
     }
-    for (let first = 0; first < changed.length; first += BATCH_IDS) {
-      const batch = await this.ask(part.name, signal, changed.slice(first, first + BATCH_IDS));
+    for (const ids of BATCH_IDS.batches(changed)) {
+      const batch = await this.ask(part.name, signal, ids);
       for (const item of batch.items) next.set(item.id, item);
     }
     part.items = next;

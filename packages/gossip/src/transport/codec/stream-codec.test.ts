@@ -51,7 +51,7 @@ describe('state exchanges', () => {
     const sent = exchange(members);
     const { turns, result } = decode(decryptStreamMessage(encryptStream(encodeExchange(sent), security()), security()));
     expect(result).toEqual(sent);
-    expect(turns).toBe(1 + Math.floor(members / STATES_PER_TURN));
+    expect(turns).toBe(1 + Math.floor(members / STATES_PER_TURN.value));
   });
 
   it('are encrypted together with their header and label', () => {

@@ -1,3 +1,4 @@
+import { declareSize } from '@tribune/platform';
 import { MsgpackWriter } from '@tribune/platform/msgpack';
 import type { PushedState, StateExchange } from '../../core/messages';
 import type { Keyring } from '../keyring/keyring';
@@ -16,7 +17,7 @@ const ENCRYPT_HEADER_BYTES = 5;
 /** Smaller data is not compressed. */
 const COMPRESS_FROM_BYTES = 4096;
 /** Members decoded per turn of the event loop: about 2 ms. */
-export const STATES_PER_TURN = 500;
+export const STATES_PER_TURN = declareSize({ name: 'gossip.statesPerTurn', default: 500, min: 2 });
 
 export interface StreamSecurity {
   readonly label: string;
@@ -62,7 +63,7 @@ export function* encodeExchange({ join, states, userState }: StateExchange): Gen
   out.raw('Nodes').integer(states.length).raw('UserStateLen').integer(userState.length).raw('Join').flag(join);
   for (let i = 0; i < states.length; i++) {
     writeState(out, states[i]!);
-    if (i % STATES_PER_TURN === STATES_PER_TURN - 1) yield;
+    if (i % STATES_PER_TURN.value === STATES_PER_TURN.value - 1) yield;
   }
   const body = out.verbatim(userState).finish();
   return body.length < COMPRESS_FROM_BYTES ? body : yield* compressed(body);
@@ -96,7 +97,7 @@ export function* decodeExchange(body: Buffer, defaultPort: number): Generator<vo
   const states: PushedState[] = [];
   for (let i = 0; i < header.nodes; i++) {
     states.push(decodeState(Fields.of(reader.read()), defaultPort));
-    if (i % STATES_PER_TURN === STATES_PER_TURN - 1) yield;
+    if (i % STATES_PER_TURN.value === STATES_PER_TURN.value - 1) yield;
   }
   const end = reader.offset + header.userStateBytes;
   if (end > body.length) throw malformed('user state is truncated');

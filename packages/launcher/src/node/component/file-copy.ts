@@ -1,5 +1,5 @@
 import { join, posix } from 'node:path';
-import { messageOf, type Clock, type StateFiles, type WriteOptions } from '@tribune/platform';
+import { declareSize, messageOf, type Clock, type StateFiles, type WriteOptions } from '@tribune/platform';
 import type { NodeFile, OwnerWelcome } from '@tribune/protocol';
 import { Changes, until } from '../changes';
 import type { Volume } from './volume';
@@ -9,7 +9,7 @@ export type SaveFiles = (files: readonly NodeFile[], durable: boolean) => Promis
 /** A change waits this long for an owner that is away. That is less than `catalog-api` waits for a component. */
 const SAVE_MS = 10_000;
 /** A batch ends with the file that makes it larger than this. */
-const BATCH_CHARACTERS = 256 << 10;
+const BATCH_CHARACTERS = declareSize({ name: 'launcher.fileBatchLength', default: 256 << 10, min: 64 });
 
 const textsOf = (files: readonly NodeFile[]): Map<string, string> =>
   new Map(files.map(({ path, text = '' }) => [path, text]));
@@ -145,7 +145,8 @@ export class FileCopy implements StateFiles {
     let characters = 0;
     for (const [path, change] of this.unsaved) {
       batch.set(path, change);
-      if ((characters += path.length + (this.texts.get(path)?.length ?? 0)) > BATCH_CHARACTERS) break;
+      characters += path.length + (this.texts.get(path)?.length ?? 0);
+      if (BATCH_CHARACTERS.isExceededBy(characters)) break;
     }
     const files = [...batch.keys()].map((path) => ({ path, text: this.texts.get(path) }));
     await save(

@@ -1,8 +1,8 @@
 import type { AuditSink } from '@tribune/catalog-api';
-import { messageOf, type Logger } from '@tribune/platform';
+import { declareSize, messageOf, type Logger } from '@tribune/platform';
 import { WAITING_MAX } from '../../host/audit-files';
 
-const BATCH_CHARACTERS = 256 << 10;
+const BATCH_CHARACTERS = declareSize({ name: 'launcher.auditBatchLength', default: 256 << 10, min: 1_024 });
 
 /** Sends the events of the audit log to the owner, and keeps them while it is away. A lost stream can repeat a batch. */
 export class OwnerAudit implements AuditSink {
@@ -38,7 +38,7 @@ export class OwnerAudit implements AuditSink {
     try {
       while (this.lines.length > 0) {
         let [batch, count] = ['', 0];
-        while (count < this.lines.length && batch.length < BATCH_CHARACTERS) batch += this.lines[count++]!;
+        while (count < this.lines.length && !BATCH_CHARACTERS.isReachedBy(batch.length)) batch += this.lines[count++]!;
         await this.send(batch);
         this.lines.splice(0, count);
         this.waiting -= batch.length;

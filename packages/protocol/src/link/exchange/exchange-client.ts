@@ -1,5 +1,5 @@
 import type { ClientDuplexStream } from '@grpc/grpc-js';
-import { every, type Timer } from '@tribune/platform';
+import { declareSize, every, type Timer } from '@tribune/platform';
 import type { Received, Sent, TunnelProto } from '../../grpc/messages';
 import type { Connection } from '../connection';
 import type { ForwardedRequest, ResponseListener } from '../http-request';
@@ -21,7 +21,7 @@ interface Open {
 
 /** An open stream makes the channel send pings, which wake an idle agent, so it ends after one to two times this duration. */
 const IDLE_MS = 30_000;
-const IDS_MAX = 2 ** 31;
+const IDS_MAX = declareSize({ name: 'protocol.exchangeIds', default: 2 ** 31, min: 40 });
 
 /** One stream to one server, on which each forwarded request is a message. */
 export class ExchangeClient {
@@ -56,7 +56,7 @@ export class ExchangeClient {
     this.link.ways.message.count++;
     this.open.set(id, { listener, body: undefined });
     this.call.write({ id, method, target: path, headers: packHeaders(headers), body: body as Buffer | undefined });
-    if (id === IDS_MAX) this.retire();
+    if (IDS_MAX.isReachedBy(id)) this.retire();
     return () => this.cancel(id);
   }
 

@@ -51,14 +51,14 @@ export class ExchangeResponse extends ServerResponse {
   override write(chunk: unknown): boolean {
     if (this.destroyed || this.writableEnded) return false;
     this.enqueue(bytesOf(chunk));
-    return this.writableLength < PART_BYTES;
+    return !PART_BYTES.isReachedBy(this.writableLength);
   }
 
   override end(chunk?: unknown): this {
     if (this.destroyed || this.writableEnded) return this;
     const body = bytesOf(chunk);
     this.writableEnded = true;
-    if (this.packedHeaders === undefined || body.length > PART_BYTES) this.enqueue(body);
+    if (this.packedHeaders === undefined || PART_BYTES.isExceededBy(body.length)) this.enqueue(body);
     else {
       this.sendHead(body);
       this.finish();
@@ -119,9 +119,10 @@ export class ExchangeResponse extends ServerResponse {
 
   private take(): Uint8Array {
     const { unsent } = this;
-    if (this.writableLength <= PART_BYTES) return unsent.length === 1 ? unsent.pop()! : Buffer.concat(unsent.splice(0));
+    if (!PART_BYTES.isExceededBy(this.writableLength))
+      return unsent.length === 1 ? unsent.pop()! : Buffer.concat(unsent.splice(0));
     const first = unsent.shift()!;
-    if (first.length > PART_BYTES) unsent.unshift(first.subarray(PART_BYTES));
-    return first.subarray(0, PART_BYTES);
+    if (PART_BYTES.isExceededBy(first.length)) unsent.unshift(first.subarray(PART_BYTES.value));
+    return first.subarray(0, PART_BYTES.value);
   }
 }

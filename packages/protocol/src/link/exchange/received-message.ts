@@ -1,12 +1,13 @@
 import { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { PassThrough } from 'node:stream';
+import { declareSize } from '@tribune/platform';
 import type { StreamedResponse } from '../http-request';
 
 /** A body up to this size is one message. A longer response comes in parts of it, and a longer request takes a tunnel. */
-export const PART_BYTES = 64 << 10;
+export const PART_BYTES = declareSize({ name: 'protocol.partBytes', default: 64 << 10, min: 256, isShared: true });
 /** A server sends this much of a response ahead of the agent's client. */
-export const WINDOW_BYTES = 8 * PART_BYTES;
+export const WINDOW_BYTES = 8 * PART_BYTES.value;
 
 /** Neither the name nor the value of a header can contain a line feed. */
 export const packHeaders = (headers: readonly string[]): string => headers.join('\n');
@@ -69,7 +70,7 @@ export class ReceivedResponse extends PassThrough implements StreamedResponse {
 
   private consumed(bytes: number): void {
     this.owedBytes += bytes;
-    if (this.owedBytes < PART_BYTES || this.complete || this.destroyed) return;
+    if (!PART_BYTES.isReachedBy(this.owedBytes) || this.complete || this.destroyed) return;
     this.giveCredit(this.owedBytes);
     this.owedBytes = 0;
   }

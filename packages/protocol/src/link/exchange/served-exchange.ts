@@ -72,7 +72,7 @@ export class ServedExchange implements Outlet {
     if (known || method === '') return message.cancel ? known?.finish() : known?.credit(message.credit);
     if (this.isClosing || this.socket.destroyed) return this.send({ id, closing: true });
     if (target.length + headers.length > headBytesMax) return this.send({ id, status: 431 });
-    if (body.length > PART_BYTES) return this.send({ id, status: 413 });
+    if (PART_BYTES.isExceededBy(body.length)) return this.send({ id, status: 413 });
     if (this.open.size >= OPEN_MAX) return this.send({ id, status: 429 });
     const request = new ReceivedRequest(this.socket, headers, body);
     request.method = method;

@@ -1,7 +1,7 @@
 import { ACL_KINDS, changesAccess } from '@tribune/acl';
 import { LIMIT_KINDS } from '@tribune/config-entry';
 import { STAGED_KEY } from '@tribune/model';
-import type { Clock, Timer } from '@tribune/platform';
+import { declareSize, type Clock, type Timer } from '@tribune/platform';
 import { KV_VALUE_BYTES_MAX, type FeedStream, type IntentionPolicy, type Topic } from '@tribune/protocol';
 import { extraMemoryOf, type Delta } from '@tribune/state-store';
 import { ClientTokens, type TokenSource } from './client-tokens';
@@ -42,7 +42,7 @@ export const feedHubDefaults: FeedHubOptions = { history: historyDefaults, heart
 /** Approximate memory of a delta without values: two rows. */
 const DELTA_WEIGHT = 600;
 /** Subscribers woken per turn of the event loop. */
-const WAKE_SLICE = 128;
+const WAKE_SLICE = declareSize({ name: 'raft-core.wakeSlice', default: 128, min: 1 });
 
 /** Distributes deltas to subscribers: one bounded history, and a position in it per subscription. */
 export class FeedHub {
@@ -246,8 +246,8 @@ export class FeedHub {
 
   private wakeInSlices(concerned: readonly FeedSubscriber[], from: number): void {
     setImmediate(() => {
-      for (const subscriber of concerned.slice(from, from + WAKE_SLICE)) subscriber.wake();
-      if (from + WAKE_SLICE < concerned.length) this.wakeInSlices(concerned, from + WAKE_SLICE);
+      for (const subscriber of concerned.slice(from, from + WAKE_SLICE.value)) subscriber.wake();
+      if (WAKE_SLICE.isExceededBy(concerned.length - from)) this.wakeInSlices(concerned, from + WAKE_SLICE.value);
     });
   }
 }

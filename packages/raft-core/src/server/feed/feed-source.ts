@@ -1,4 +1,5 @@
 import { CLUSTER_ID } from '@tribune/model';
+import { declareSize } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import {
   encodeChunks,
@@ -37,9 +38,9 @@ export function feedSourceOf(machine: StateMachine): FeedSource {
 }
 
 /** Rows of a node or a small service: encoded at once, which is cheaper than a snapshot of all tables. */
-const INSTANCES_AT_ONCE = 64;
+const INSTANCES_AT_ONCE = declareSize({ name: 'raft-core.instancesAtOnce', default: 64, min: 1 });
 /** The same for a KV prefix, in bytes of its rows: reading a single key subscribes to such a topic. */
-const PREFIX_BYTES_AT_ONCE = 65_536;
+const PREFIX_BYTES_AT_ONCE = declareSize({ name: 'raft-core.prefixBytesAtOnce', default: 65_536, min: 256 });
 const ROW_BYTES = 256;
 
 function snapshotOf(machine: StateMachine, topic: Topic): Iterable<Uint8Array> {
@@ -53,14 +54,14 @@ function isSmall(tables: ReadTables, topic: Topic): boolean {
     case 'node':
       return true;
     case 'service':
-      return tables.services.named(topic.service).length <= INSTANCES_AT_ONCE;
+      return !INSTANCES_AT_ONCE.isExceededBy(tables.services.named(topic.service).length);
     case 'kvPrefix': {
       let bytes = tables.tombstones.withPrefix(topic.prefix).length * ROW_BYTES;
       tables.kv.eachWithPrefix(
         topic.prefix,
-        ({ value }) => (bytes += ROW_BYTES + value.length) <= PREFIX_BYTES_AT_ONCE,
+        ({ value }) => !PREFIX_BYTES_AT_ONCE.isExceededBy((bytes += ROW_BYTES + value.length)),
       );
-      return bytes <= PREFIX_BYTES_AT_ONCE;
+      return !PREFIX_BYTES_AT_ONCE.isExceededBy(bytes);
     }
     default:
       return false;

@@ -1,4 +1,4 @@
-import { CodedError } from '@tribune/platform';
+import { CodedError, declareSize } from '@tribune/platform';
 import { type FeedEvent, type FeedRequest, type FeedStream, type IntentionPolicy, type Topic } from '@tribune/protocol';
 import { encodeDeltas, topicKey } from '@tribune/state-store';
 import type { ClientTokens } from './client-tokens';
@@ -49,7 +49,7 @@ interface Snapshot {
  */
 const HEARTBEATS_AHEAD_MAX = 3;
 /** Smaller snapshots are sent without yielding to the event loop. */
-const SMALL_CHUNK_BYTES = 16 << 10;
+const SMALL_CHUNK_BYTES = declareSize({ name: 'raft-core.smallChunkBytes', default: 16 << 10, min: 64 });
 /** Requests that wait while the subscriber does not read its events. */
 const REQUESTS_MAX = 65_536;
 
@@ -408,7 +408,7 @@ export class FeedSubscriber implements FeedStream {
       const rows = hidesTenants ? rowsOfDefaultTenant(visible) : visible;
       if (!chunk.done) {
         // Only the last chunk can be small: if the first one is, there are no more.
-        if (!first || rows.length > SMALL_CHUNK_BYTES) await new Promise(setImmediate);
+        if (!first || SMALL_CHUNK_BYTES.isExceededBy(rows.length)) await new Promise(setImmediate);
         chunk = rest.next();
       }
       this.charge?.(this.tokens?.clientOf(tokenId), rows.length);

@@ -1,4 +1,4 @@
-import { withinHeap, withinMemory } from '@tribune/platform';
+import { declareSize, withinHeap, withinMemory } from '@tribune/platform';
 import type { DeltaStep } from '@tribune/protocol';
 import { encodeDeltas, type Delta } from '@tribune/state-store';
 import { ALL } from './topic-registry';
@@ -61,7 +61,8 @@ export class Batch {
 
   /** A large batch concerns many topics, and a search for each of them would take quadratic time. */
   private revisionsOf(topic: string): readonly Revision[] {
-    if (this.revisions.length <= SEARCHED_MAX) return this.revisions.filter(({ selected }) => selected?.has(topic));
+    if (!SEARCHED_MAX.isExceededBy(this.revisions.length))
+      return this.revisions.filter(({ selected }) => selected?.has(topic));
     if (!this.byTopic) {
       this.byTopic = new Map();
       for (const each of this.revisions)
@@ -78,10 +79,10 @@ export class Batch {
 }
 
 /** A batch with more revisions gets an index of its topics. */
-const SEARCHED_MAX = 32;
+const SEARCHED_MAX = declareSize({ name: 'raft-core.searchedRevisions', default: 32, min: 1 });
 
 /** Only this many of the newest batches keep their encodings, which can be several times as large as the changes. */
-const ENCODED_BATCHES = 1_024;
+const ENCODED_BATCHES = declareSize({ name: 'raft-core.encodedBatches', default: 1_024, min: 2 });
 
 export interface HistoryLimits {
   readonly revisionsMax: number;
@@ -91,9 +92,11 @@ export interface HistoryLimits {
 /** Used without subscribers: enough for those that reconnect from another server. */
 const IDLE_REVISIONS_MAX = 1_000;
 
+const REVISIONS_MAX = declareSize({ name: 'raft-core.feedRevisions', default: 20_000, min: 32, changesResults: true });
+
 /** Default limits for subscribers that reconnect or fall behind. */
 export const historyDefaults: HistoryLimits = {
-  revisionsMax: 20_000,
+  revisionsMax: REVISIONS_MAX.value,
   bytesMax: withinHeap(withinMemory(32 << 20, 1 / 16), 1 / 16),
 };
 
@@ -120,7 +123,7 @@ export class History {
   }
 
   push(batch: Batch): void {
-    this.batches.at(-ENCODED_BATCHES)?.retire();
+    if (ENCODED_BATCHES.isReachedBy(this.batches.length)) this.batches.at(-ENCODED_BATCHES.value)?.retire();
     this.batches.push(batch);
     this.revisions += batch.count;
     this.bytes += batch.weight;

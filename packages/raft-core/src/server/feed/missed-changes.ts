@@ -1,3 +1,4 @@
+import { declareSize } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import { isRowOf, topicKey } from '@tribune/state-store';
 import type { History, Revision } from './history';
@@ -5,9 +6,9 @@ import { EVERY_SERVICE } from './topic-candidates';
 import type { TopicSource } from './topic-registry';
 
 /** If one question needs more deltas, a snapshot is cheaper than the search. */
-const DELTAS_MAX = 4_096;
+const DELTAS_MAX = declareSize({ name: 'raft-core.missedDeltas', default: 4_096, min: 8 });
 /** With more topics, the index starts anew. */
-const TOPICS_MAX = 65_536;
+const TOPICS_MAX = declareSize({ name: 'raft-core.missedTopics', default: 65_536, min: 8 });
 
 /**
  * The changes that subscribers have missed while they changed servers. The topics that they do not concern need no snapshot.
@@ -43,7 +44,7 @@ export class MissedChanges {
 
   /** Extends the index at both ends. False if it cannot reach back to `position`. */
   private cover(position: number, revision: number): boolean {
-    if (this.changedAt.size > TOPICS_MAX || !this.index(this.last, revision)) this.reset(revision);
+    if (TOPICS_MAX.isExceededBy(this.changedAt.size) || !this.index(this.last, revision)) this.reset(revision);
     this.last = revision;
     if (!this.index(position, this.after)) return false;
     this.after = Math.min(this.after, position);
@@ -68,7 +69,7 @@ export class MissedChanges {
     for (let batch = this.history.next(after); batch && batch.after < last; batch = this.history.next(batch.last))
       for (const each of batch.revisions) {
         if (each.revision <= after || each.revision > last) continue;
-        if ((deltas += each.deltas.length) > DELTAS_MAX) return undefined;
+        if (DELTAS_MAX.isExceededBy((deltas += each.deltas.length))) return undefined;
         found.push(each);
       }
     return found;

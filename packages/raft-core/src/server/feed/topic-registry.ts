@@ -1,3 +1,4 @@
+import { declareSize } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import { topicKey, type Delta } from '@tribune/state-store';
 import { truncated } from '@tribune/tenancy';
@@ -34,7 +35,7 @@ interface TrackedTopic<Subscriber> {
 }
 
 /** Revisions stored per topic. For subscribers that are further behind, every batch is checked. */
-const CHANGES_MAX = 1_024;
+const CHANGES_MAX = declareSize({ name: 'raft-core.topicChanges', default: 1_024, min: 2 });
 /** With fewer subscribers, the next one is unlikely to come soon. */
 const SHARING_USERS_MIN = 8;
 
@@ -172,5 +173,6 @@ export class TopicRegistry<Subscriber> {
 /** Half of them are removed at once, so that this is rare. */
 function remember(tracked: { readonly changes: number[]; forgotten: number }, revision: number): void {
   tracked.changes.push(revision);
-  if (tracked.changes.length > CHANGES_MAX) tracked.forgotten = tracked.changes.splice(0, CHANGES_MAX / 2).at(-1)!;
+  if (CHANGES_MAX.isExceededBy(tracked.changes.length))
+    tracked.forgotten = tracked.changes.splice(0, CHANGES_MAX.value / 2).at(-1)!;
 }

@@ -1,6 +1,7 @@
 import { parentPort } from 'node:worker_threads';
 import { quoteGo } from '@tribune/http-api/text';
 import { BoundedMap } from '@tribune/platform/bounded-map';
+import { declareSize } from '@tribune/platform/size';
 import type { ErrorObject, ValidateFunction } from 'ajv';
 import { compileSchema } from './schema-compiler';
 
@@ -17,7 +18,7 @@ export interface SchemaAnswer {
 }
 
 /** Compiled schemas. */
-const COMPILED_MAX = 64;
+const COMPILED_MAX = declareSize({ name: 'raft-core.compiledSchemas', default: 64, min: 1 });
 const compiled = new BoundedMap<string, ValidateFunction>({ sizeMax: COMPILED_MAX });
 
 function validatorOf(schema: string): ValidateFunction {

@@ -1,5 +1,6 @@
 import { may, serverSecret, toRead, type Authorizer } from '@tribune/acl';
 import { isOverrideCheck } from '@tribune/model';
+import { declareSize } from '@tribune/platform';
 import type { JournalEntry } from '@tribune/protocol';
 import { decodeChange, type Change, type Tables } from '@tribune/state-store';
 import { isInTenant, type StoredName, type Tenant } from '@tribune/tenancy';
@@ -47,7 +48,7 @@ const FAILURES_MAX = 20;
 /** More changes are not read at once: the record then begins later. */
 const CHANGES_MAX = 200_000;
 /** In one request to the journal. */
-const PAGE = 1_000;
+const PAGE = declareSize({ name: 'catalog-api.spanPage', default: 1_000, min: 8 });
 
 /**
  * How many instances were not passing in the last hours or days, as far as some rules allow to know it. Each look reads only the
@@ -133,7 +134,8 @@ export class SpanRecord {
     const since = afterRevision > 0 ? { afterRevision } : { sinceMs };
     const query = { kinds: ['node', 'service', 'check'], tenant: this.tenant, throughRevision, ...since } as const;
     let count = 0;
-    for await (const page of this.journal.pages({ ...query, order: 'newestFirst', limit: PAGE }, token)) {
+    for await (const page of this.journal.pages({ ...query, order: 'newestFirst', limit: PAGE.value }, token)) {
+      PAGE.observe(page.entries.length);
       yield page.entries;
       this.beginsMs = Math.max(this.beginsMs, page.completeAfterMs);
       count += page.entries.length;

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Authorizer } from '@tribune/acl';
-import { BoundedMap } from '@tribune/platform';
+import { BoundedMap, declareSize } from '@tribune/platform';
 import { qualify } from '@tribune/tenancy';
 import { JournalReads } from '../../journal/journal-reads';
 import { QueryRun, type QueryResources } from '../../../http/queries/query-run';
@@ -8,7 +8,7 @@ import { QUERY_RESOURCES } from '../../../http/tokens';
 import { SpanRecord, type Present, type Trouble, type TroubleSpan } from './span-record';
 
 /** Spans and rules for which the past is kept; the one that was used longest ago is dropped. */
-const RECORDS_MAX = 64;
+const RECORDS_MAX = declareSize({ name: 'catalog-api.cachedSpans', default: 64, min: 1 });
 
 interface Kept {
   readonly record: SpanRecord;

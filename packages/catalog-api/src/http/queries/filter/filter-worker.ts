@@ -3,6 +3,7 @@ import { constants, setPriority } from 'node:os';
 import { parentPort } from 'node:worker_threads';
 import type { Selectors } from '@tribune/http-api';
 import { BoundedMap } from '@tribune/platform/bounded-map';
+import { declareSize } from '@tribune/platform/size';
 import { compileFilter, FilterError, regularExpression, type RowTest } from './filter';
 
 /** A request to the thread; it handles one at a time. */
@@ -16,7 +17,7 @@ export type FilterRequest =
 export type FilterAnswer = { readonly indexes: readonly number[] } | { readonly error: string };
 
 /** Compiled filters of the concurrent queries. */
-const COMPILED_MAX = 32;
+const COMPILED_MAX = declareSize({ name: 'catalog-api.compiledFilters', default: 32, min: 1 });
 const compiled = new BoundedMap<string, RowTest>({ sizeMax: COMPILED_MAX });
 
 function testOf(filter: string, fields: Selectors): RowTest {

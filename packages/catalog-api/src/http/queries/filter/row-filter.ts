@@ -1,5 +1,5 @@
 import { encodeJson, selectorsOf, type PrintedType, type Selectors } from '@tribune/http-api';
-import { systemClock } from '@tribune/platform';
+import { declareSize, systemClock } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { QueryRun } from '../query-run';
 import { COSTLY_SYNTAX } from './client-pattern';
@@ -17,7 +17,7 @@ const THREAD_LIMITS = { computedMs: 3_000, elapsedMs: 8_000 };
 const TOO_COSTLY =
   'The filter took too long and was cancelled. Use fewer conditions or a simpler pattern, or ask for fewer rows.';
 /** JSON sent to the worker thread in one message. Characters. */
-const BATCH_LENGTH = 131_072;
+const BATCH_LENGTH = declareSize({ name: 'catalog-api.filterBatchLength', default: 131_072, min: 512 });
 
 type ToJson<T> = (row: T, hasTenants: boolean) => object;
 
@@ -98,7 +98,7 @@ export class RowFilter {
       const first = at;
       let batch = '';
       at = run.stretch(rows, first, (row) => {
-        if (batch.length >= BATCH_LENGTH) return false;
+        if (BATCH_LENGTH.isReachedBy(batch.length)) return false;
         batch += (batch === '' ? '[' : ',') + encodeJson(toJson(row, this.hasTenants));
         return true;
       });
