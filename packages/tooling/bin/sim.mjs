@@ -4,6 +4,7 @@
 // `npm run sim -- drills`: scripted situations with whole agents. `npm run sim -- discovery`: whole agents against a model of
 // the world. `npm run sim -- mutants`: random faults in the code, which measure the checkers.
 // `npm run sim -- federation`: a primary, a secondary and a peer. `npm run sim -- years`: their certificates over three years.
+// `npm run sim -- round`: planned runs of agents, discovery and federation, which cover every pair of their dimensions.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { root, setUp } from './setup.mjs';
@@ -16,6 +17,7 @@ const directory = {
   discovery: 'agents',
   federation: 'agents',
   years: 'agents',
+  round: 'agents/round',
   drills: 'agents/drills',
   mutants: 'mutants',
 }[first];

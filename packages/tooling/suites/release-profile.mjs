@@ -1,4 +1,4 @@
-// These samples of the long suites must pass before a release. Together they may take 90 minutes on two cores.
+// These samples of the long suites must pass before a release. Together they may take two hours on two cores.
 import { RELEASES } from './releases.mjs';
 import { isInstalled, requirement } from './requirements.mjs';
 import { SUITES } from './suites.mjs';
@@ -32,11 +32,11 @@ function simulations(firstSeed) {
   const seeds = (count) => ['--first', `${firstSeed}`, '--seeds', `${count}`];
   return {
     sim: sample('sim', seeds(20), CONSENSUS, 'simulator'),
-    agents: sample('agents', [...seeds(2), '--layout', 'combined'], CONSENSUS, AGENT, 'simulator'),
-    'agents-apart': sample('agents', [...seeds(1), '--layout', 'apart'], AGENT, 'simulator'),
-    discovery: sample('discovery', seeds(1), DISCOVERY, 'simulator'),
+    round: {
+      ...sample('agents', ['--seed', `${firstSeed}`], CONSENSUS, AGENT, DISCOVERY, DATACENTERS, 'simulator'),
+      command: SUITES.agents.command.with(-1, 'round'),
+    },
     drills: sample('drills', seeds(1), AGENT, 'simulator'),
-    federation: sample('federation', seeds(2), DATACENTERS, 'simulator'),
     years: sample('years', seeds(1), DATACENTERS, 'simulator'),
   };
 }

@@ -37,6 +37,7 @@ export const RELEASES = [
   { commit: '52aa9fa04e2d5e023fa576d72434eb5bb0660426', version: '0.5.0' },
   // This is 0.5.0 with a corrected manual.
   { commit: '8e7876b6929cd3be221eff4fabad38124d677f87' },
+  { commit: 'adc5a3f5064ebdec9527df2bd0738bff9293debc', version: '0.5.1' },
 ];
 
 /**

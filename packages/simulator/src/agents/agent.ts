@@ -1,16 +1,16 @@
 import { setMaxListeners } from 'node:events';
 import type * as Files from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import type * as Launcher from '@tribune/launcher';
 import { File } from '../machine/disk';
 import type { Machine } from '../machine/machine';
-import type { SimProcess } from '../machine/process';
+import { OWN_CHECKOUT, type Launch, type SimProcess } from '../machine/process';
 import type { Agent } from './deployment';
 import type { Resources } from './history';
 import { APPLICATIONS_ADDRESS, DATA_DIR, PORTS } from './settings';
 
 /** This is `tribune agent` without the tuning of V8 and of the host's resolver. */
-const PROGRAM = join(dirname(require.resolve('@tribune/launcher')), 'agent/run-agent.js');
+const PROGRAM = 'packages/launcher/dist/agent/run-agent.js';
 
 /** The production agent on a simulated machine, through all its restarts. */
 export class SimAgent implements Agent {
@@ -18,6 +18,8 @@ export class SimAgent implements Agent {
   /** Further files that it finds at each start, by path. */
   files: Readonly<Record<string, string>> = {};
   failures: string[] = [];
+  /** Chooses the build and the sizes for each start. */
+  launch = (): Launch => ({ checkout: OWN_CHECKOUT });
   private current: SimProcess | undefined;
   private exit = new AbortController();
   private isStopping = false;
@@ -61,7 +63,7 @@ export class SimAgent implements Agent {
   }
 
   start(): void {
-    const started = (this.current = this.machine.spawn());
+    const started = (this.current = this.machine.spawn(this.launch()));
     const exit = (this.exit = new AbortController());
     setMaxListeners(0, exit.signal);
     this.isStopping = false;
@@ -77,6 +79,13 @@ export class SimAgent implements Agent {
   configure(settings: object): void {
     this.settings = { ...this.settings, ...settings };
     if (this.process.isAlive) this.writeFiles(this.process);
+  }
+
+  /** Writes these settings into its file, where they stay only until it is configured or started again. */
+  misconfigure(mistake: object): void {
+    const { settings } = this;
+    this.configure(mistake);
+    this.settings = settings;
   }
 
   /** Whether the current process has lately printed such a line. */
@@ -106,7 +115,9 @@ export class SimAgent implements Agent {
 
   private async run(started: SimProcess): Promise<void> {
     this.writeFiles(started);
-    const code = await started.require<typeof Launcher>(PROGRAM).runAgent([`-config-file=${this.configFile}`]);
+    const code = await started
+      .require<typeof Launcher>(join(started.launch.checkout, PROGRAM))
+      .runAgent([`-config-file=${this.configFile}`]);
     if (code === 0 && this.isStopping) started.kill();
     else
       started.fail(

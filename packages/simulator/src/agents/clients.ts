@@ -18,6 +18,8 @@ export interface Request {
   readonly path: string;
   /** The path is the whole one, such as `/readyz`. @default false */
   readonly isOutsideApi?: boolean;
+  /** @default that of the HTTP API */
+  readonly port?: number;
   readonly token: string;
   /** An object is sent as JSON, unless it is a `Buffer`. */
   readonly body?: string | object;
@@ -69,7 +71,7 @@ export class Clients {
     const { method = 'GET', path, token, body, received, signal } = request;
     const target = {
       host: agent.apiAddress ?? agent.address,
-      port: agent.ports.http,
+      port: request.port ?? agent.ports.http,
       method,
       path: request.isOutsideApi ? path : `/v1${path}`,
     };
@@ -84,6 +86,8 @@ export class Clients {
       (resolve) => {
         sent.on('error', ({ message }) => resolve({ status: 0, text: message }));
         sent.on('response', (response) => void responseOf(response, request).then(resolve));
+        // Node would send the body of a DELETE without a length.
+        if (method === 'DELETE' && body) sent.setHeader('Transfer-Encoding', 'chunked');
         sent.end(typeof body === 'object' && !Buffer.isBuffer(body) ? JSON.stringify(body) : body);
       },
     );

@@ -1,12 +1,14 @@
 import type * as Http from 'node:http';
 import { dirname, join } from 'node:path';
 import type * as X509 from '@tribune/platform/x509';
+import { describeCluster, SizeChoice, summaryOf, type ClusterDescription, type ClusterRequest } from '@tribune/testkit';
 import { Machine } from '../machine/machine';
 import { Network } from '../machine/network';
 import type { SimProcess } from '../machine/process';
 import { Timeline } from '../machine/timeline';
 import { SimAgent } from './agent';
-import { tlsFilesOf, tlsSettingsOf } from './certificates';
+import { Rollout, type Builds } from './rollout';
+import { agentAuthority, tlsSettingsOf } from './certificates';
 import { Clients } from './clients';
 import { Deployment, type Agent } from './deployment';
 import { DividedAgent } from './divided-agent';
@@ -16,31 +18,19 @@ import { APPLICATIONS_ADDRESS, PORTS, settingsOf, type AgentPlace } from './sett
 const CLI = join(dirname(require.resolve('@tribune/cli')), 'run.js');
 export const TLS_DIRECTORY = '/tmp';
 
-/** With `apart`, the servers' components are separate programs. With `all-apart`, so are those of the first client agent. */
-export const LAYOUTS = ['combined', 'apart', 'all-apart'] as const;
-export type Layout = (typeof LAYOUTS)[number];
-
-/** A third of the seeds run the components apart. */
-export const isApartSeed = (seed: number): boolean => seed % 3 === 2;
-
-export interface ClusterOptions {
-  readonly seed: number;
-  /** @default 'combined' */
-  readonly layout?: Layout | undefined;
-  /** @default 3 */
-  readonly servers?: number;
-  /** @default 2 */
-  readonly clientAgents?: number;
-  /** The cluster has no ACLs, tenants or services. @default false */
-  readonly isBare?: boolean;
-  /** The agents use TLS among themselves, and client agents get their certificates from the servers. @default false */
-  readonly hasTls?: boolean;
+export interface ClusterOptions extends ClusterRequest {
+  /** @default all processes run this checkout */
+  readonly builds?: Builds | undefined;
+  /** Some applications read slowly, and all sockets have small buffers. @default false */
+  readonly hasSlowReaders?: boolean;
+  /** Further members of every agent's `acl`. */
+  readonly acl?: Readonly<Record<string, string>>;
+  /** Further configuration of the servers. */
+  readonly serverSettings?: object;
   /** The agents' machines have IPv6 addresses, and no others. @default false */
   readonly isIpv6?: boolean;
   /** The scenario starts the agents itself. @default false */
   readonly isUnstarted?: boolean;
-  /** Further configuration of all agents. */
-  readonly settings?: object;
   /** Gets the logs of all agents, and the faults. */
   readonly print?: (line: string) => void;
 }
@@ -72,6 +62,12 @@ export class Cluster extends Deployment<SimAgent> {
   readonly clients: Clients;
   readonly checkUrl = `http://${APPLICATIONS_ADDRESS}:${PORTS.application}/`;
   readonly applications: SimProcess;
+  readonly description: ClusterDescription;
+  readonly sizes: SizeChoice;
+  readonly rollout: Rollout;
+  /** Issues the TLS files of this cluster's agents. */
+  issueFiles: (() => Promise<SimAgent['files']>) | undefined;
+  private commonSettings: object;
   private readonly guests: SimAgent[] = [];
 
   constructor(
@@ -79,12 +75,19 @@ export class Cluster extends Deployment<SimAgent> {
     private readonly options: ClusterOptions,
     private readonly site?: Site,
   ) {
-    super(timeline, !options.isBare, `dc${site?.number ?? 1}`);
+    const description = describeCluster(options);
+    const { seed, servers, clientAgents, hasAcls, hasTenants, layout, sizes, settings } = description;
+    super(timeline, hasAcls, `dc${site?.number ?? 1}`, hasTenants);
+    this.description = description;
+    this.commonSettings = settings;
+    this.rollout = new Rollout(timeline, options.builds);
+    this.sizes = new SizeChoice(seed, sizes, this.rollout.hasPrevious);
     this.applications = site?.applications ?? applicationsOn(timeline);
     this.network = this.applications.machine.network;
-    const { servers = 3, clientAgents = 2, isIpv6 = false } = options;
+    if (options.hasSlowReaders) this.network.slowReader = this.applications.machine;
+    const { isIpv6 = false } = options;
     const places = [...placesOf(servers, true, isIpv6, site), ...placesOf(clientAgents, false, isIpv6, site)];
-    const divided = { combined: 0, apart: servers, 'all-apart': servers + 1 }[options.layout ?? 'combined'];
+    const divided = { combined: 0, apart: servers, 'all-apart': servers + 1 }[layout];
     this.agents = places.map((_, place) => this.agentOf(places, place, place < divided));
     this.clients = new Clients(this.applications, this.namespace);
   }
@@ -94,12 +97,17 @@ export class Cluster extends Deployment<SimAgent> {
   }
 
   async start(): Promise<void> {
-    const { isBare, hasTls, isUnstarted } = this.options;
-    if (hasTls) await this.distributeCertificates();
-    if (isUnstarted) return;
+    if (this.description.hasTls) await this.distributeCertificates();
+    if (this.options.isUnstarted) return;
     for (const agent of this.agents) agent.start();
-    if (!isBare) return provision(this);
+    if (this.hasAcls) return provision(this);
     for (const agent of this.agents) await this.insist({ path: '/catalog/nodes', token: '' }, agent);
+  }
+
+  /** Changes the files of all agents, also of those that are added later. */
+  configure(settings: object): void {
+    this.commonSettings = { ...this.commonSettings, ...settings };
+    for (const agent of this.agents) agent.configure(settings);
   }
 
   /** Starts a further server, which is not one of `agents`. */
@@ -183,7 +191,9 @@ export class Cluster extends Deployment<SimAgent> {
 
   private async distributeCertificates(): Promise<void> {
     const x509 = this.applications.require<typeof X509>(require.resolve('@tribune/platform/x509'));
-    const files = await tlsFilesOf(x509, TLS_DIRECTORY, this.wallMs);
+    const issue = await agentAuthority(x509, TLS_DIRECTORY, this.wallMs);
+    this.issueFiles = () => issue(this.datacenter);
+    const files = await this.issueFiles();
     for (const agent of this.agents) agent.files = files;
   }
 
@@ -197,15 +207,23 @@ export class Cluster extends Deployment<SimAgent> {
     );
     machine.site = this.site && this.datacenter;
     const settings = this.settingsOf(places, place);
-    return isDivided
+    const agent = isDivided
       ? new DividedAgent(machine, isServer, settings, address)
       : new SimAgent(machine, isServer, settings);
+    agent.launch = () => ({ checkout: this.rollout.nextCheckout(), chooseSize: this.sizes.choose });
+    return agent;
   }
 
   private settingsOf(places: readonly AgentPlace[], place: number): object {
-    const { isBare, hasTls, settings } = this.options;
-    const tls = hasTls ? tlsSettingsOf(places[place]!.isServer, TLS_DIRECTORY) : {};
-    return { ...settingsOf(places, place), ...tls, ...(isBare && { acl: {} }), ...settings };
+    const { isServer } = places[place]!;
+    const production: { readonly acl?: object } = settingsOf(places, place);
+    return {
+      ...production,
+      ...(this.description.hasTls && tlsSettingsOf(isServer, TLS_DIRECTORY)),
+      acl: this.hasAcls ? { ...production.acl, ...this.options.acl } : {},
+      ...(isServer && { ...this.rollout.serverSettings, ...this.options.serverSettings }),
+      ...this.commonSettings,
+    };
   }
 }
 
@@ -216,6 +234,12 @@ const placesOf = (count: number, isServer: boolean, isIpv6: boolean, site?: Site
     isServer,
   }));
 
+/** Adds to an error what the seed has chosen, so that a failed test prints it. */
+export function withSummary(error: unknown, { description }: Cluster): unknown {
+  const { stack } = Object(error) as Partial<Error>;
+  return stack ? Object.assign(error as Error, { stack: `${summaryOf(description)}\n${stack}` }) : error;
+}
+
 /** Starts a cluster in virtual time, runs `scenario` with it, and ends it. */
 export function withCluster<T>(options: ClusterOptions, scenario: (cluster: Cluster) => Promise<T>): Promise<T> {
   const timeline = new Timeline(options.seed, options.print);
@@ -224,6 +248,8 @@ export function withCluster<T>(options: ClusterOptions, scenario: (cluster: Clus
     try {
       await cluster.start();
       return await scenario(cluster);
+    } catch (error) {
+      throw withSummary(error, cluster);
     } finally {
       await cluster.close();
     }

@@ -34,16 +34,19 @@ export abstract class Deployment<A extends Agent = Agent> {
   /** The true time of day. */
   abstract readonly wallMs: number;
   operatorToken: string = TOKENS.operator;
+  /** Client agents keep answering during an outage. Some settings give that up. */
+  servesStoredAnswers = true;
 
   constructor(
     readonly timeline: Timeline,
     readonly hasAcls = true,
     readonly datacenter = 'dc1',
+    readonly hasTenants = hasAcls,
   ) {}
 
-  /** The namespace of the applications. A cluster without ACLs has no tenants either. */
+  /** The namespace of the applications. It is empty without tenants. */
   get namespace(): string {
-    return this.hasAcls ? NAMESPACE : '';
+    return this.hasTenants ? NAMESPACE : '';
   }
 
   get servers(): readonly A[] {

@@ -4,7 +4,7 @@ import type { Cluster } from './cluster';
 import { deposeLeader } from './deposed-leader';
 import type { Outage, Rollback } from './history';
 import { agentToken, createTenants, registerLocalService } from './provision';
-import { LOCAL_SERVICE, NAMESPACE } from './settings';
+import { LOCAL_SERVICE } from './settings';
 import { meetOtherCluster } from './two-clusters';
 import { count } from './workloads/census';
 import { SUBJECTS, writeNext } from './workloads/subjects';
@@ -22,7 +22,7 @@ const GUEST = 'guest';
 /** Something that happens to a whole, healthy cluster. A run has at most one, before its other faults. */
 type Disaster = (cluster: Cluster, workload: Workload) => Promise<void>;
 
-async function without(
+export async function without(
   agents: readonly SimAgent[],
   kind: Outage['kind'],
   workload: Workload,
@@ -100,7 +100,10 @@ async function reconnection(cluster: Cluster): Promise<void> {
 }
 
 async function hasAllInstances(cluster: Cluster): Promise<boolean> {
-  const { text } = await cluster.ask(cluster.servers[0]!, `GET /catalog/service/${LOCAL_SERVICE}?ns=${NAMESPACE}`);
+  const { text } = await cluster.ask(
+    cluster.servers[0]!,
+    `GET /catalog/service/${LOCAL_SERVICE}?ns=${cluster.namespace}`,
+  );
   return cluster.agents.every(({ name }) => text.includes(`"${name}"`));
 }
 
@@ -113,7 +116,7 @@ async function watchVoters({ servers, timeline }: Cluster, workload: Workload): 
 /** Adds a fourth server, and waits until it votes. */
 async function addVoter(cluster: Cluster): Promise<SimAgent> {
   const server = cluster.servers[0]!;
-  await cluster.json(server, 'PUT /acl/token', agentToken(cluster.agents.length, GUEST));
+  if (cluster.hasAcls) await cluster.json(server, 'PUT /acl/token', agentToken(cluster.agents.length, GUEST));
   const guest = cluster.addServer(GUEST);
   await cluster.until('a fourth voter', async () => {
     const { text } = await cluster.ask(server, 'GET /operator/raft/configuration');

@@ -9,6 +9,9 @@ export type ComponentName = (typeof COMPONENTS)[number];
 export const PIECES_TOKEN = 'the-secret-of-the-components';
 export const GATEWAY_TOKEN = 'the-secret-of-the-gateways';
 
+/** A gateway serves `/readyz` on this port. */
+export const ADMIN_PORT = 8310;
+
 interface Settings {
   readonly acl?: object;
   readonly pieces?: object;
@@ -24,6 +27,8 @@ export class DividedAgent extends SimAgent {
   /** A test can choose another one for a client agent before it starts. */
   owner: ComponentName;
   private readonly programs = new Map<ComponentName, SimAgent>();
+  /** These are all instances, with the settings that only they have. */
+  private readonly instances = new Map<SimAgent, { readonly name: ComponentName; readonly settings: object }>();
   private engine: SimProcess | undefined;
 
   /** @param nodeAddress that of `gossip`, which keeps it when it is replaced */
@@ -79,6 +84,13 @@ export class DividedAgent extends SimAgent {
     return this.programs.get(name)!;
   }
 
+  /** Returns the running instances of a component, with its standbys and replicas. */
+  instancesOf(wanted: ComponentName): SimAgent[] {
+    return [...this.instances].flatMap(([program, { name }]) =>
+      name === wanted && program.process.isAlive ? [program] : [],
+    );
+  }
+
   override start(): void {
     this.engine = this.machine.spawn();
     for (const name of this.names) this.replace(name);
@@ -86,27 +98,41 @@ export class DividedAgent extends SimAgent {
 
   /** Starts a new instance, which applications use from now on. The former one is left as it is. */
   replace(name: ComponentName): SimAgent {
-    this.programs.set(name, this.add(name));
+    this.programs.set(name, this.add(name, {}, name === 'gossip' ? this.nodeAddress : undefined));
     return this.component(name);
   }
 
-  /** Starts a further instance. */
-  add(name: ComponentName, settings: object = {}): SimAgent {
-    const machine = this.isServer && name !== this.owner ? this.containerFor(name) : this.machine;
+  /** Replaces a component, and gives even a server's `gossip` another address. The agents' files keep naming the former one. */
+  move(name: ComponentName): SimAgent {
+    if (name === 'gossip' && this.isServer) this.nodeAddress = this.machine.network.freeAddress();
+    return this.replace(name);
+  }
+
+  /** Starts a further instance, by default at a new address. */
+  add(name: ComponentName, settings: object = {}, address?: string): SimAgent {
+    const machine = this.isServer && name !== this.owner ? this.containerFor(name, address) : this.machine;
     const program = new SimAgent(machine, this.isServer, { ...this.settingsOf(name, machine), ...settings }, name);
     program.files = this.files;
     program.failures = this.failures;
+    const env = name === 'dns-gateway' ? { TRIBUNE_ADMIN_ADDRESS: `0.0.0.0:${ADMIN_PORT}` } : {};
+    program.launch = () => ({ ...this.launch(), env });
     program.start();
+    this.instances.set(program, { name, settings });
+    program.process.atExit(() => this.instances.delete(program));
     this.process.adopt(program.process);
     return program;
   }
 
   override configure(settings: object): void {
     this.settings = { ...this.settings, ...settings };
-    for (const [name, program] of this.programs) {
+    for (const [program, own] of this.instances) {
       program.files = this.files;
-      program.configure(this.settingsOf(name, program.machine));
+      program.configure({ ...this.settingsOf(own.name, program.machine), ...own.settings });
     }
+  }
+
+  override misconfigure(mistake: object): void {
+    for (const program of this.instances.keys()) program.misconfigure(mistake);
   }
 
   override hasPrinted(pattern: RegExp): boolean {
@@ -114,13 +140,12 @@ export class DividedAgent extends SimAgent {
   }
 
   override async stop(signal?: NodeJS.Signals): Promise<void> {
-    await Promise.all([...this.programs.values()].map((program) => program.stop(signal)));
+    await Promise.all([...this.instances.keys()].map((program) => program.stop(signal)));
     this.process.kill();
   }
 
-  private containerFor(name: ComponentName): Machine {
+  private containerFor(name: ComponentName, address = this.machine.network.freeAddress()): Machine {
     const { timeline, network } = this.machine;
-    const address = name === 'gossip' ? this.nodeAddress : network.freeAddress();
     const former = this.programs.get(name)?.machine;
     return former?.address === address
       ? former

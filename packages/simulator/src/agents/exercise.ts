@@ -23,8 +23,11 @@ const OBSERVATION_MS = 10_000;
 /** Agents drop a subscription a minute after its last use. */
 const IDLE_MS = 75_000;
 
+/** Injects faults. It can return further checks, which run once the cluster must have recovered. */
+type Disturb = (workload: Workload) => Promise<(() => Promise<void>) | void>;
+
 /** Runs all workloads while `disturb` injects faults, and on until the cluster must have recovered. */
-export async function exercise(cluster: Deployment, disturb: (workload: Workload) => Promise<void>): Promise<History> {
+export async function exercise(cluster: Deployment, disturb: Disturb): Promise<History> {
   const { timeline, servers, agents, clients } = cluster;
   const history = new History(namesOf(servers), namesOf(agents));
   const workload = new Workload(cluster, history);
@@ -33,7 +36,7 @@ export async function exercise(cluster: Deployment, disturb: (workload: Workload
   await timeline.sleep(SETTLING_MS);
   const before = resourcesOf(agents);
   const applications = Promise.all(startApplications(workload));
-  await disturb(workload);
+  const review = await disturb(workload);
   history.recoveredMs = timeline.nowMs + RECOVERY_MS;
   await timeline.sleep(AFTERMATH_MS);
   await workload.rest(RECOVERY_MS - AFTERMATH_MS);
@@ -41,7 +44,8 @@ export async function exercise(cluster: Deployment, disturb: (workload: Workload
   for (const agent of agents) await Promise.all([takeCensus(workload, agent), fetchLeaf(workload, agent)]);
   workload.end();
   await applications;
-  await revokeDnsToken(workload);
+  if (review) await review();
+  if (cluster.hasAcls) await revokeDnsToken(workload);
   for (const agent of agents) clients.disconnect(agent);
   await timeline.sleep(IDLE_MS);
   resourcesOf(agents).forEach((after, at) =>
@@ -62,9 +66,7 @@ function startApplications(workload: Workload): Promise<void>[] {
     ...[1, 2, 3].map((client) => useRegisters(workload, client)),
     ...[competeForLock, competeForLock, holdLease].map((hold) => workload.repeat(1_000, () => hold(workload))),
     workload.repeat(10_000, () => writeBurst(workload)),
-    rotateTokens(workload),
-    useBriefTokens(workload),
-    revokeAmidWrites(workload),
+    ...(workload.cluster.hasAcls ? [rotateTokens, useBriefTokens, revokeAmidWrites] : []).map((use) => use(workload)),
     workload.repeat(1_500, () => compareIndexes(workload)),
     workload.repeat(15_000, () => fireEvent(workload)),
     ...workload.cluster.clientAgents.map((agent) => workload.repeat(2_500, () => pollKey(workload, agent))),

@@ -13,6 +13,8 @@ const SPANS_MS: readonly (readonly [min: number, max: number])[] = [
   [2_000, 30_000],
   [30_000, 70_000],
 ];
+/** The end of a run cuts a fault short, but not below this time. */
+const SPAN_MS_MIN = 5_000;
 /** The checkers expect little of the time between a backup and its restore, so it is short. */
 const BACKUP_AGE_MS_MAX = 5_000;
 
@@ -164,10 +166,11 @@ const FAULTS = {
 
 export type FaultName = keyof typeof FAULTS;
 export const FAULT_NAMES = Object.keys(FAULTS) as readonly FaultName[];
-export const isOfComponent = (name: FaultName): boolean => name in COMPONENT_FAULTS;
+export const isOfComponent = (name: string): boolean => name in COMPONENT_FAULTS;
 
 /**
- * Injects faults of these kinds until `endMs`, and returns when all are repaired. Up to three agents suffer at a time,
+ * Injects faults of these kinds until `endMs`, each at least once, and returns when all are repaired.
+ * Up to three agents suffer at a time,
  * so even the quorum can be lost. Only one disk is lost in a run, because two could hold the only copies of a write.
  */
 export async function injectFaults(
@@ -180,15 +183,24 @@ export async function injectFaults(
   // Even a short run has a fault.
   const calmMsMax = Math.min(20_000, (endMs - timeline.nowMs) / 2);
   const struck = new Set<SimAgent>();
+  const injected = new Set<FaultName>();
+  const isOwed = (kind: FaultName): boolean => !injected.has(kind);
   const strikeAgain = async (): Promise<void> => {
     for (;;) {
       await timeline.sleep(timeline.between(0, calmMsMax));
       const hasLostDisk = workload.history.outages.some(({ kind }) => kind === 'lost disk');
       const left = kinds.filter((kind) => kind !== 'lost-disk' || !hasLostDisk);
-      if (timeline.nowMs >= endMs || left.length === 0) return;
-      const victim = timeline.pick([...cluster.agents, ...cluster.servers].filter((agent) => !struck.has(agent)));
-      const name = timeline.pick(left);
-      const spanMs = Math.min(timeline.between(...timeline.pick(SPANS_MS)), endMs - timeline.nowMs + 10);
+      if ((timeline.nowMs >= endMs && !left.some(isOwed)) || left.length === 0) return;
+      const name = timeline.pick(left.some(isOwed) ? left.filter(isOwed) : left);
+      injected.add(name);
+      const fits = (agent: SimAgent): boolean =>
+        !struck.has(agent) && (!isOfComponent(name) || agent instanceof DividedAgent);
+      const victim = timeline.pick([...cluster.agents, ...cluster.servers].filter(fits));
+      if (!victim) throw new Error(`${name} needs --with apart`);
+      const spanMs = Math.min(
+        timeline.between(...timeline.pick(SPANS_MS)),
+        Math.max(SPAN_MS_MIN, endMs - timeline.nowMs),
+      );
       struck.add(victim);
       timeline.log('fault', `${name} of ${victim.name} for ${Math.round(spanMs)} ms`);
       await FAULTS[name]({ cluster, victim, workload, spanMs });

@@ -3,6 +3,7 @@ import { editModule } from '../machine/module-registry';
 import { DISCOVERY_FAULTS } from './discovery/former-faults';
 import { FEDERATION_FAULTS } from './federation/former-faults';
 import type { FormerFault } from './run';
+import { VARIED_FAULTS } from './variation/former-faults';
 
 const PACKAGES = resolve(__dirname, '../../..');
 
@@ -134,6 +135,7 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
   },
   ...DISCOVERY_FAULTS,
   ...FEDERATION_FAULTS,
+  ...VARIED_FAULTS,
 };
 
 /** Runs `work` while simulated agents have the fault again. No file is changed. */

@@ -5,6 +5,7 @@ export interface Searched {
   readonly seed: number;
   readonly problems: readonly string[];
   readonly trace?: string | undefined;
+  readonly exceededSizes?: readonly string[] | undefined;
   readonly cpuSeconds?: number;
 }
 

@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
+import { LAYOUTS } from '@tribune/testkit';
 import { integer, oneOf, say, someOf } from './arguments';
-import { LAYOUTS } from './cluster';
+import { buildsOf } from './builds';
 import { DISASTER_NAMES } from './disasters';
 import { INCIDENT_NAMES } from './discovery/simulate-discovery';
 import { FAULT_NAMES } from './faults';
@@ -9,6 +10,7 @@ import { EVENT_NAMES } from './federation/simulate-federation';
 import { FORMER_FAULTS, withFormerFault } from './former-faults';
 import { SearchJournal, type Searched } from './journal';
 import { replayOf, simulate, type Run } from './run';
+import { SWITCHES, switchesOf } from './variation/switches';
 
 const NAMES = [...FAULT_NAMES, ...DISASTER_NAMES];
 
@@ -17,8 +19,11 @@ sim agents --seed 42 [--log]         replays one; --log prints the faults and th
     --journal file                   notes each seed with its commit, and skips those that it has: an interrupted search continues
     --seconds 120                    how long faults are injected
     --layout apart                   instead of the seed's own, one of: ${LAYOUTS.join(', ')}
+    --with upgrade,audit             instead of the seed's own switches, of: ${SWITCHES.join(', ')}
+    --build COMMIT                   tests that commit, or the built checkout at that absolute path, instead of this one
+    --previous COMMIT                an upgrade begins on that build instead of the newest release
     --faults crash,pause             only these, of: ${NAMES.join(', ')}
-sim discovery --seeds 100            holds discovery against a model of the world; --first, --seed, --log, --layout and --journal as above
+sim discovery --seeds 100            holds discovery against a model of the world; it has the options above but --faults
     --seconds 30                     how long the cluster is left alone at first
     --incidents outage,restore       these in this order, of: ${INCIDENT_NAMES.join(', ')}
 sim federation --seeds 100           the same for a primary, a secondary and a peer
@@ -34,6 +39,9 @@ const OPTIONS = {
   first: text,
   seconds: text,
   layout: text,
+  with: text,
+  build: text,
+  previous: text,
   faults: text,
   discovery: { type: 'boolean' },
   incidents: text,
@@ -63,6 +71,8 @@ async function main(): Promise<void> {
     seconds: integer('seconds', values.seconds),
     layout: values.layout === undefined ? undefined : oneOf(LAYOUTS, 'layout', values.layout),
     faults,
+    switches: someOf(SWITCHES, 'switch', values.with),
+    builds: { current: values.build, previous: values.previous },
     incidents: someOf(INCIDENT_NAMES, 'incident', values.incidents),
     events: someOf(EVENT_NAMES, 'event', values.events),
     isFederation: values.federation,
@@ -74,12 +84,18 @@ async function main(): Promise<void> {
   const journal = new SearchJournal(values.journal);
   let bad = 0;
   for (let seed = first; seed < first + count; seed++) {
-    const { problems } = journal.find(seed) ?? (await search({ seed, ...shared }, journal));
+    const { problems } = journal.find(seed) ?? (await search(completed({ seed, ...shared }), journal));
     for (const problem of problems) say(`  ${problem}`);
     if (problems.length > 0) bad++;
   }
   say(JSON.stringify({ first, seeds: count, bad }));
   process.exitCode = bad === 0 ? 0 : 1;
+}
+
+/** Lets the seed choose the switches if none are given, and builds the commits that the run needs. */
+function completed(run: Run): Run {
+  const switches = run.switches ?? (run.isYears ? [] : switchesOf(run.seed));
+  return { ...run, switches, builds: buildsOf(run.builds ?? {}, switches.includes('upgrade')) };
 }
 
 /** With a journal, a seed that crashes its process or never ends is noted as a failure, and the search goes on after it. */
@@ -97,7 +113,7 @@ function searchInBatches(first: number, end: number, run: Omit<Run, 'seed'>, pat
     seed = (lost ?? seeds.at(-1)!) + 1;
     if (lost === undefined) continue;
     const problem = `the simulator has ended with ${error?.message ?? signal ?? `status ${status}`}`;
-    journal.add({ seed: lost, problems: [problem, replayOf({ ...run, seed: lost })] });
+    journal.add({ seed: lost, problems: [problem, replayOf(completed({ ...run, seed: lost }))] });
     say(`seed ${lost} FAILED: ${problem}`);
   }
 }
@@ -108,7 +124,7 @@ async function calibrate(chosen: string, first: number, count: number): Promise<
     if (!fault) throw new Error(`former fault ${name} must be one of ${Object.keys(FORMER_FAULTS).join(', ')}`);
     let finding: string | undefined;
     for (let seed = first; seed < first + count && !finding; seed++) {
-      const { problems } = await withFormerFault(fault, () => simulate({ ...fault, seed }));
+      const { problems } = await withFormerFault(fault, () => simulate(completed({ switches: [], ...fault, seed })));
       finding = problems.find((problem) => fault.shows.test(problem));
       say(
         `${name}, seed ${seed}: ${finding ? `found, ${finding}` : `missed${problems[0] ? ` (${problems[0]})` : ''}`}`,
@@ -120,9 +136,9 @@ async function calibrate(chosen: string, first: number, count: number): Promise<
 
 async function search(run: Run, journal: SearchJournal): Promise<Searched> {
   const before = process.cpuUsage();
-  const { problems, trace } = await simulate(run);
+  const { problems, trace, exceededSizes } = await simulate(run);
   const { user, system } = process.cpuUsage(before);
-  const searched = { seed: run.seed, problems, trace, cpuSeconds: Math.round((user + system) / 1e6) };
+  const searched = { seed: run.seed, problems, trace, exceededSizes, cpuSeconds: Math.round((user + system) / 1e6) };
   journal.add(searched);
   say(`seed ${run.seed} ${problems.length === 0 ? 'passed' : 'FAILED'}${trace ? `, trace ${trace}` : ''}`);
   return searched;

@@ -9,11 +9,14 @@ const APPLICATION_RULES = `
   session_prefix "" { policy = "write" }
   node_prefix "" { policy = "read" }`;
 
-const DNS_RULES = `namespace "${NAMESPACE}" { service_prefix "" { policy = "read" } } node_prefix "" { policy = "read" }`;
+const SERVICE_RULE = 'service_prefix "" { policy = "read" }';
+
+const dnsRulesOf = ({ namespace }: Deployment): string =>
+  `${namespace ? `namespace "${namespace}" { ${SERVICE_RULE} }` : SERVICE_RULE} node_prefix "" { policy = "read" }`;
 
 /** The body that creates a token like that of the applications. */
-export const applicationToken = (secret: string, Namespace = NAMESPACE): object => ({
-  ...{ SecretID: secret, AccessorID: accessorOf(secret), Namespace },
+export const applicationToken = (secret: string, namespace = NAMESPACE): object => ({
+  ...{ SecretID: secret, AccessorID: accessorOf(secret), Namespace: namespace || undefined },
   Policies: [{ Name: 'application' }],
 });
 
@@ -39,27 +42,28 @@ const writerOf =
 /** Creates a namespace, and the token of its applications. */
 export async function createNamespace(cluster: Deployment, Namespace: string, secret: string): Promise<void> {
   const put = writerOf(cluster);
-  await put('/namespace', { Name: Namespace });
-  await put('/acl/policy', { Name: 'application', Namespace, Rules: APPLICATION_RULES });
+  if (Namespace) await put('/namespace', { Name: Namespace });
+  await put('/acl/policy', { Name: 'application', Namespace: Namespace || undefined, Rules: APPLICATION_RULES });
   await put('/acl/token', applicationToken(secret, Namespace));
 }
 
 /** Also creates the tokens of the agents and of DNS. */
 export async function createTenants(cluster: Deployment): Promise<void> {
+  if (!cluster.hasAcls) return;
   const put = writerOf(cluster);
   for (const [place, { name }] of cluster.agents.entries())
     await put('/acl/token', agentToken(place, name, cluster.datacenter));
-  await put('/operator/tenancy', { Enabled: true });
-  await createNamespace(cluster, NAMESPACE, TOKENS.application);
-  await createNamespace(cluster, OTHER_NAMESPACE, TOKENS.stranger);
-  await put('/acl/policy', { Name: 'dns', Rules: DNS_RULES });
+  if (cluster.hasTenants) await put('/operator/tenancy', { Enabled: true });
+  await createNamespace(cluster, cluster.namespace, TOKENS.application);
+  if (cluster.hasTenants) await createNamespace(cluster, OTHER_NAMESPACE, TOKENS.stranger);
+  await put('/acl/policy', { Name: 'dns', Rules: dnsRulesOf(cluster) });
   await put('/acl/token', { SecretID: TOKENS.dns, AccessorID: accessorOf(TOKENS.dns), Policies: [{ Name: 'dns' }] });
 }
 
 export async function registerLocalService(cluster: Deployment, agent: Agent): Promise<void> {
   const Upstreams = [{ DestinationName: 'web', LocalBindPort: 9000 }];
   const body = {
-    ...{ Name: LOCAL_SERVICE, Namespace: NAMESPACE, Port: PORTS.application },
+    ...{ Name: LOCAL_SERVICE, Namespace: cluster.namespace || undefined, Port: PORTS.application },
     Check: { HTTP: cluster.checkUrl, Interval: '10s' },
     Connect: { SidecarService: { Proxy: { Upstreams } } },
   };

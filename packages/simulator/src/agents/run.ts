@@ -21,7 +21,7 @@ export interface FormerFault extends Omit<Run, 'seed' | 'print'> {
   readonly shows: RegExp;
 }
 
-export function simulate(run: Run): Promise<Pick<agents.AgentsResult, 'problems' | 'trace'>> {
+export function simulate(run: Run): Promise<Pick<agents.AgentsResult, 'problems' | 'trace' | 'exceededSizes'>> {
   if (run.isYears) return years.simulateYears(run);
   if (run.isFederation) return federation.simulateFederation(run);
   return run.isDiscovery ? discovery.simulateDiscovery(run) : agents.simulateAgents(run);

@@ -1,13 +1,16 @@
 import { messageOf } from '@tribune/platform';
 import { check } from './checkers';
-import { isApartSeed, withCluster, type Cluster, type ClusterOptions } from './cluster';
-import { DISASTER_NAMES, injectDisaster, type DisasterName } from './disasters';
+import { withCluster, type Cluster } from './cluster';
+import { DISASTER_NAMES, injectDisaster, without, type DisasterName } from './disasters';
 import { exercise } from './exercise';
 import { FAULT_NAMES, injectFaults, isOfComponent, type FaultName } from './faults';
 import type { History } from './history';
+import { provision } from './provision';
+import { Routine } from './variation/routine';
+import { clusterOptionsOf, replayCommand, type VariedRun } from './variation/switches';
 import type { Workload } from './workloads/workload';
 
-export interface AgentsRun extends Pick<ClusterOptions, 'seed' | 'print' | 'layout'> {
+export interface AgentsRun extends VariedRun {
   /** How long faults are injected. @default 120 */
   readonly seconds?: number;
   /** @default about half of the faults, and in every other run one disaster, as the seed chooses */
@@ -19,6 +22,7 @@ export interface AgentsResult {
   readonly problems: readonly string[];
   /** A hash of all packets' times and sizes, all log lines and all responses. */
   readonly trace?: string;
+  readonly exceededSizes?: readonly string[];
   readonly history?: History;
   /** The ways that requests have taken through the client agents since their last start. */
   readonly ways?: readonly string[];
@@ -28,12 +32,13 @@ const METRICS = { telemetry: { prometheus_retention_time: '1m' } };
 
 /** Runs whole agents with all workloads and random faults, and checks what the applications saw. */
 export async function simulateAgents(run: AgentsRun): Promise<AgentsResult> {
-  const layout = run.layout ?? (!isApartSeed(run.seed) ? 'combined' : run.seed % 2 === 0 ? 'apart' : 'all-apart');
   try {
-    return await withCluster({ ...run, layout, hasTls: true, settings: METRICS }, async (cluster) => {
-      const history = await exercise(cluster, (workload) => disturb(cluster, workload, { ...run, layout }));
+    return await withCluster(clusterOptionsOf(run, METRICS, ['apart', 'all-apart']), async (cluster) => {
+      if (!cluster.hasAcls) await provision(cluster);
+      const { history, findings } = await exerciseWithRoutine(cluster, run);
       return {
-        problems: withReplay(check(history), run),
+        problems: withReplay([...findings, ...check(history)], run),
+        exceededSizes: cluster.sizes.exceeded,
         trace: cluster.timeline.digest,
         history,
         ways: await usedWays(cluster),
@@ -57,17 +62,37 @@ async function usedWays(cluster: Cluster): Promise<readonly string[]> {
 const withReplay = (problems: readonly string[], run: AgentsRun): readonly string[] =>
   problems.length === 0 ? [] : [...problems, replayOf(run)];
 
-export function replayOf({ seed, seconds, faults, layout }: AgentsRun): string {
-  const options = `${seconds === undefined ? '' : ` --seconds ${seconds}`}${faults ? ` --faults ${faults.join()}` : ''}`;
-  return `replay: npm run sim -- agents --seed ${seed}${options}${layout ? ` --layout ${layout}` : ''} --log`;
+export const replayOf = (run: AgentsRun): string =>
+  replayCommand('agents', run, { seconds: run.seconds, faults: run.faults });
+
+async function exerciseWithRoutine(
+  cluster: Cluster,
+  run: AgentsRun,
+): Promise<{ history: History; findings: string[] }> {
+  const findings: string[] = [];
+  const history = await exercise(cluster, async (workload) => {
+    const routine = new Routine(cluster, run.switches, {
+      report: (one) => void findings.push(`${one}, at ${(workload.nowMs / 1000).toFixed(3)} s`),
+      tolerate: (act, restarted) => without(restarted ? [restarted] : [], 'down', workload, act),
+    });
+    await disturb(cluster, workload, routine, run);
+    return () => routine.review().then(() => routine.end());
+  });
+  // Memory is counted by lines of code, and those differ between releases.
+  if (cluster.rollout.hasPrevious) history.resources.length = 0;
+  return { history, findings: findings.slice(0, 3) };
 }
 
 async function disturb(
   cluster: Cluster,
   workload: Workload,
-  { seconds = 120, faults, layout }: AgentsRun,
+  routine: Routine,
+  { seconds = 120, faults }: AgentsRun,
 ): Promise<void> {
   const { timeline } = cluster;
+  const { layout } = cluster.description;
+  await routine.upgrade(() => timeline.sleep(5_000));
+  await routine.begin();
   const isHeads = (): boolean => timeline.random.next() < 0.5;
   // Leaving kinds out lets the others strike more often, and in combinations that a full mix seldom has.
   const chosen = faults ?? [
@@ -77,5 +102,6 @@ async function disturb(
   const disasters = DISASTER_NAMES.filter((name) => chosen.includes(name));
   if (disasters.length > 0) await injectDisaster(cluster, workload, timeline.pick(disasters));
   const kinds = FAULT_NAMES.filter((name) => chosen.includes(name));
-  await injectFaults(cluster, workload, kinds, timeline.nowMs + seconds * 1000);
+  const elections = timeline.sleep(timeline.between(0, seconds * 1000)).then(() => routine.holdElections());
+  await Promise.all([injectFaults(cluster, workload, kinds, timeline.nowMs + seconds * 1000), elections]);
 }

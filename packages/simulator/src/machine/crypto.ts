@@ -27,6 +27,7 @@ export function cryptoOf(owner: SimProcess): object {
   return only('crypto', {
     ...Object.fromEntries(COMPUTING.map((name) => [name, crypto[name]])),
     randomBytes,
+    randomInt: (bound: number) => random.integer(bound),
     randomUUID: () => random.uuid(),
     randomFillSync: (buffer: Buffer) => buffer.fill(randomBytes(Math.min(buffer.length, 256))),
     generateKeyPairSync,

@@ -1,11 +1,10 @@
 import * as fs from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { dirname } from 'node:path';
+import { Readable, Writable } from 'node:stream';
 import { Directory, File, type Disk, type Stored } from './disk';
 import { only, systemError } from './errors';
 import type { SimProcess } from './process';
 
-/** The program reads its own files, such as `proto/`, from the real disk. */
-const PROGRAM = `${resolve(__dirname, '../../../..')}/`;
 const BLOCKS = { bsize: 4096, blocks: 25_000_000, bfree: 20_000_000, bavail: 20_000_000, files: 1e6, ffree: 1e6 };
 
 type Content = string | Uint8Array;
@@ -29,8 +28,7 @@ class FileSystem {
     return this.owner.machine.disk;
   }
 
-  readonly exists = (path: string): boolean =>
-    path.startsWith(PROGRAM) ? fs.existsSync(path) : !!this.disk.find(path);
+  readonly exists = (path: string): boolean => (this.isOfProgram(path) ? fs.existsSync(path) : !!this.disk.find(path));
   readonly access = (path: string): void => void this.disk.get(path);
   readonly chmod = this.access;
   readonly realpath = (path: string): string => this.disk.get(path) && path;
@@ -117,7 +115,7 @@ class FileSystem {
   readonly fsync = this.fdatasync;
 
   readonly readFile = (path: string, options?: ReadOptions): Content => {
-    const bytes = path.startsWith(PROGRAM) ? fs.readFileSync(path) : asFile(this.disk.get(path)).read();
+    const bytes = this.isOfProgram(path) ? fs.readFileSync(path) : asFile(this.disk.get(path)).read();
     const encoding = typeof options === 'string' ? options : options?.encoding;
     return encoding ? bytes.toString(encoding) : bytes;
   };
@@ -128,6 +126,11 @@ class FileSystem {
     if (options?.flush) this.fsync(descriptor);
     this.close(descriptor);
   };
+
+  /** The program reads its own files, such as `proto/`, from the real disk. */
+  private isOfProgram(path: string): boolean {
+    return path.startsWith(`${this.owner.launch.checkout}/`);
+  }
 
   private opened(descriptor: number): OpenFile {
     const open = this.owner.isAlive ? this.descriptors.get(descriptor) : undefined;
@@ -159,7 +162,26 @@ export function fileModulesOf(owner: SimProcess): { readonly fs: object; readonl
     open: (path: string, flags?: string) => later(() => handleOf(files, files.open(path, flags), later)),
   });
   const synchronous = Object.fromEntries(calls.map(([name, call]) => [`${name}Sync`, call]));
-  return { fs: only('fs', { ...synchronous, constants: fs.constants, promises }), promises };
+  return { fs: only('fs', { ...synchronous, ...streamsOf(files), constants: fs.constants, promises }), promises };
+}
+
+function streamsOf(files: FileSystem): object {
+  function* contentOf(path: string): Iterable<Content> {
+    yield files.readFile(path);
+  }
+  return {
+    createReadStream: (path: string) => Readable.from(contentOf(path), { objectMode: false }),
+    createWriteStream(path: string, { fd, flags = 'w' }: { fd?: number; flags?: string } = {}): Writable {
+      const descriptor = fd ?? files.open(path, flags);
+      return new Writable({
+        write: (bytes: Buffer, _encoding, done) => done(void files.write(descriptor, bytes)),
+        destroy(error, done): void {
+          files.close(descriptor);
+          done(error);
+        },
+      });
+    },
+  };
 }
 
 function handleOf(files: FileSystem, descriptor: number, later: <T>(work: () => T) => Promise<T>): object {
@@ -173,6 +195,12 @@ function handleOf(files: FileSystem, descriptor: number, later: <T>(work: () => 
     appendFile: (content: Content) => write(content),
     read: (buffer: Buffer, offset: number, length: number, at?: number) =>
       later(() => ({ buffer, bytesRead: files.read(descriptor, buffer, offset, length, at) })),
+    createReadStream(): Readable {
+      const bytes = Buffer.alloc((files.fstat(descriptor) as fs.Stats).size);
+      files.read(descriptor, bytes, 0, bytes.length);
+      files.close(descriptor);
+      return Readable.from(bytes, { objectMode: false });
+    },
     stat: () => later(() => files.fstat(descriptor)),
     close: () => later(() => files.close(descriptor)),
   };

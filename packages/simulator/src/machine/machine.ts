@@ -1,6 +1,6 @@
 import { Disk } from './disk';
 import type { Network } from './network';
-import { SimProcess } from './process';
+import { SimProcess, type Launch } from './process';
 import type { Program } from './programs';
 import type { Timeline } from './timeline';
 
@@ -50,10 +50,10 @@ export class Machine {
     return this.host === this ? this.timeline.nowMs - this.suspendedMs : this.host.monotonicMs;
   }
 
-  spawn(): SimProcess {
+  spawn(launch?: Launch): SimProcess {
     if (!this.isOn) this.bootedMs = this.timeline.nowMs;
     this.isOn = true;
-    const spawned = new SimProcess(this);
+    const spawned = new SimProcess(this, launch);
     this.processes.add(spawned);
     spawned.atExit(() => this.processes.delete(spawned));
     return spawned;

@@ -97,19 +97,21 @@ export function httpOf(owner: SimProcess): object {
   const { STATUS_CODES, METHODS, ServerResponse, IncomingMessage, validateHeaderName, validateHeaderValue } = http;
   return only('http', {
     ...{ STATUS_CODES, METHODS, ServerResponse, IncomingMessage, validateHeaderName, validateHeaderValue, Agent },
-    createServer: (options: http.ServerOptions) => httpServer(owner, options),
+    createServer: (options: http.ServerOptions, listener?: http.RequestListener) =>
+      httpServer(owner, options, listener),
     request: (options: http.RequestOptions, answered?: () => void) =>
       http.request(options.agent || options.createConnection ? options : { ...options, agent: new Agent() }, answered),
   });
 }
 
-function httpServer(owner: SimProcess, options: http.ServerOptions): http.Server {
+function httpServer(owner: SimProcess, options: http.ServerOptions, listener?: http.RequestListener): http.Server {
   // Node measures these two limits in real time.
-  const server = Object.assign(http.createServer(options), { headersTimeout: 0, requestTimeout: 0 });
+  const server = Object.assign(http.createServer(options, listener), { headersTimeout: 0, requestTimeout: 0 });
   const { listen, address, close } = TcpServer.prototype;
   // A real timer of Node would keep the server, and so its whole process, in memory.
   owner.atExit(() => http.Server.prototype.close.call(server));
   const closeIdleConnections = idleCloserOf(server);
+  Object.defineProperty(server, 'listening', { get: () => bindings.has(server) });
   return Object.assign(server, { owner, allowHalfOpen: true, listen, address, close, closeIdleConnections });
 }
 

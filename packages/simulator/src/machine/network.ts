@@ -12,6 +12,19 @@ export interface Endpoint {
   readonly host?: string | null | undefined;
 }
 
+export interface SocketBuffers {
+  /** The size of the send buffer, and of the receive buffer. */
+  readonly bytes: number;
+  /** The process takes this long to read what has arrived. */
+  readonly readDelayMs: number;
+}
+
+const BUFFERS = {
+  usual: { bytes: 256 << 10, readDelayMs: 0 },
+  small: { bytes: 8 << 10, readDelayMs: 0 },
+  slow: { bytes: 512, readDelayMs: 5 },
+} satisfies Record<string, SocketBuffers>;
+
 const FIRST_EPHEMERAL_PORT = 32_768;
 
 /** What is bound to the ports of one protocol. */
@@ -38,6 +51,8 @@ export class Network {
   loss = 0;
   /** Its packets are never among them. */
   lossless: Machine | undefined;
+  /** A quarter of the connections from this machine are read slowly. All sockets then have small buffers. */
+  slowReader: Machine | undefined;
   readonly wan = new Wan();
   readonly tcp = new Ports<object>();
   readonly udp = new Ports<object>();
@@ -56,6 +71,12 @@ export class Network {
   /** The machine that `from` reaches at an address, if there is one. */
   machineAt(address: string, from: Machine): Machine | undefined {
     return /^(127\.|localhost$|0\.0\.0\.0$|::1?$)/.test(address) ? from : this.machines.get(address);
+  }
+
+  /** Returns the buffers of a new connection from this machine. */
+  buffersAt(machine: Machine): SocketBuffers {
+    if (!this.slowReader) return BUFFERS.usual;
+    return machine === this.slowReader && this.timeline.random.next() < 0.25 ? BUFFERS.slow : BUFFERS.small;
   }
 
   /** Ports are never used twice, so a late packet cannot reach a new socket. */
@@ -80,13 +101,17 @@ export class Network {
     if (!from.isOn || !to.isOn || !from.host.isOn || !to.host.isOn) return false;
     if (from === to) return true;
     if (!this.wan.carries(from, to)) return false;
-    // A cut between two computers also separates their containers.
+    if (this.isCut(from, to, bytes)) return false;
+    if (from.host === to.host || from === this.lossless || to === this.lossless) return true;
+    return this.loss === 0 || this.timeline.random.next() >= this.loss;
+  }
+
+  /** A cut between two computers also separates their containers. */
+  isCut(from: Machine, to: Machine, bytes = 0): boolean {
     const isLocal = from.host === to.host;
     const covers = (end: Machine, one: Machine): boolean => end === one || (!isLocal && end === one.host);
-    for (const cut of this.cuts)
-      if (covers(cut.from, from) && covers(cut.to, to) && bytes >= cut.bytesMin) return false;
-    if (isLocal || from === this.lossless || to === this.lossless) return true;
-    return this.loss === 0 || this.timeline.random.next() >= this.loss;
+    for (const cut of this.cuts) if (covers(cut.from, from) && covers(cut.to, to) && bytes >= cut.bytesMin) return true;
+    return false;
   }
 
   /** Most packets take a fraction of a millisecond, and a few much longer. */

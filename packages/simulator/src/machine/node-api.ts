@@ -2,6 +2,7 @@ import { isIP } from 'node:net';
 import { constants } from 'node:os';
 import { Transform, Writable } from 'node:stream';
 import * as zlib from 'node:zlib';
+import { SIZE_CHOOSER } from '@tribune/platform';
 import { TRACK } from './collections';
 import { cryptoOf } from './crypto';
 import { only } from './errors';
@@ -11,7 +12,7 @@ import { koffi } from './libc';
 import type { NodeApi } from './module-registry';
 import { http2Of, httpOf, netOf } from './net';
 import type { SimProcess } from './process';
-import { Children } from './programs';
+import { Children, NODE } from './programs';
 import { clocksOf, timerPromisesOf, timersOf, TURN_MS } from './timers';
 import { tlsOf } from './tls';
 import { UdpSocket } from './udp';
@@ -67,18 +68,21 @@ function processOf(owner: SimProcess, uptimeMs: () => number): object {
   const usage = { rss: USED_BYTES, heapTotal: USED_BYTES, heapUsed: USED_BYTES, external: 0, arrayBuffers: 0 };
   const { version, versions, nextTick } = process;
   return Object.assign(owner.signals, {
-    ...{ version, versions, nextTick, platform: 'linux', arch: 'x64', pid: 100, execPath: '/usr/bin/node' },
+    ...{ version, versions, nextTick, platform: 'linux', arch: 'x64', pid: 100, execPath: NODE },
     emitWarning: () => undefined,
     ...{
-      argv: ['node', 'tribune'],
+      argv: ['node', 'tribune', ...(owner.launch.args ?? [])],
       execArgv: [],
-      env: { ...owner.machine.env },
+      allowedNodeEnvironmentFlags: process.allowedNodeEnvironmentFlags,
+      env: { ...owner.machine.env, ...owner.launch.env },
       stdout: output,
       stderr: output,
     },
+    [SIZE_CHOOSER]: owner.launch.chooseSize,
     cwd: () => '/',
     getuid: () => 1000,
     uptime: () => uptimeMs() / 1000,
+    hrtime: { bigint: () => BigInt(Math.floor(uptimeMs() * 1e6)) },
     cpuUsage: () => ({ user: 0, system: 0 }),
     memoryUsage: Object.assign(() => usage, { rss: () => usage.rss }),
     constrainedMemory: () => 0,

@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
-import type { Timer } from '@tribune/platform';
+import { resolve as resolvePath } from 'node:path';
+import type { SizeChooser, Timer } from '@tribune/platform';
 import { Collections } from './collections';
 import type { Machine } from './machine';
 import { ModuleRegistry } from './module-registry';
@@ -7,6 +8,18 @@ import { nodeApiOf } from './node-api';
 import type { Actor, Timeline } from './timeline';
 
 const LINES_MAX = 200;
+
+export const OWN_CHECKOUT = resolvePath(__dirname, '../../../..');
+
+/** What a process is started with. */
+export interface Launch {
+  /** The built checkout that has its code. */
+  readonly checkout: string;
+  readonly args?: readonly string[];
+  /** These variables are added to those of its machine. */
+  readonly env?: NodeJS.ProcessEnv | undefined;
+  readonly chooseSize?: SizeChooser;
+}
 
 /** A process of Node on a simulated machine. It has its own copy of every module, which sees only that machine. */
 export class SimProcess implements Actor {
@@ -28,7 +41,10 @@ export class SimProcess implements Actor {
   private readonly children = new Set<SimProcess>();
   private readonly modules: ModuleRegistry;
 
-  constructor(readonly machine: Machine) {
+  constructor(
+    readonly machine: Machine,
+    readonly launch: Launch = { checkout: OWN_CHECKOUT },
+  ) {
     this.timeline = machine.timeline;
     this.modules = new ModuleRegistry(nodeApiOf(this));
   }

@@ -1,11 +1,13 @@
 import { EventEmitter } from 'node:events';
+import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { systemError } from './errors';
-import type { SimProcess } from './process';
+import type { Launch, SimProcess } from './process';
 
 /** An installed program returns its exit code, or nothing if it hangs. */
 export type Program = () => number | undefined;
 
+export const NODE = '/usr/bin/node';
 const RUN_MS = 5;
 
 /** The children of one simulated process, which run the programs of its machine. */
@@ -15,7 +17,8 @@ export class Children {
 
   constructor(private readonly owner: SimProcess) {}
 
-  readonly spawn = (name: string): EventEmitter => {
+  readonly spawn = (name: string, args: readonly string[] = [], { env }: Pick<Launch, 'env'> = {}): EventEmitter => {
+    if (name === NODE) return this.runTribune(args, env);
     const child = Object.assign(new EventEmitter(), { pid: ++this.lastPid, stdout: new PassThrough() });
     const exit = (code: number | null, signal: string | null): void => {
       if (!this.running.delete(child.pid)) return;
@@ -35,4 +38,26 @@ export class Children {
   /** A negative ID names a process group, which has only the child itself here. */
   readonly kill = (pid: number, signal: string): void =>
     void this.owner.after(0, () => this.running.get(Math.abs(pid))?.(null, signal));
+
+  /** Runs the command line of the parent's build, as a server does for its scheduled snapshots. */
+  private runTribune(words: readonly string[], env: Launch['env']): EventEmitter {
+    const { owner } = this;
+    const args = words.slice(1 + words.findIndex((word) => word.endsWith('/tribune.js')));
+    const started = owner.machine.spawn({ ...owner.launch, args, env });
+    const kill = (signal: NodeJS.Signals = 'SIGTERM'): void => started.signal(signal);
+    const child = Object.assign(new EventEmitter(), { pid: ++this.lastPid, exitCode: null, signalCode: null, kill });
+    let exitCode = 1;
+    const run = async (): Promise<void> => {
+      const main = join(owner.launch.checkout, 'packages/cli/dist/main.js');
+      exitCode = await started.require<{ runCommandLine(): Promise<number> }>(main).runCommandLine();
+      started.kill();
+    };
+    owner.adopt(started);
+    started.atExit(() => {
+      if (started.uncaught) owner.fail(started.uncaught.error);
+      owner.after(0, () => Object.assign<EventEmitter, object>(child, { exitCode }).emit('exit', exitCode, null));
+    });
+    started.after(RUN_MS, () => void run());
+    return child;
+  }
 }

@@ -8,6 +8,9 @@ import { Timeout } from './timers';
 /** Linux's times for repeating what got no answer. The pause doubles with each attempt. */
 const RETRY = { synMs: 1_000, synLimitMs: 127_000, dataMs: 200, dataLimitMs: 924_000, pauseMsMax: 120_000 };
 
+/** This is the default of Node's streams. */
+const HIGH_WATER_MARK = 64 << 10;
+
 type Segment = Buffer | 'fin' | 'reset';
 type Done = (error?: Error | null) => void;
 
@@ -18,7 +21,7 @@ export interface Acceptor {
   accept(socket: TcpSocket): void;
 }
 
-/** A socket of `node:net` on the simulated network. Its send buffer has no limit, so a write never waits for the peer. */
+/** A socket of `node:net` on the simulated network. A write waits while the buffers of both sides are full. */
 export class TcpSocket extends Duplex {
   connecting = false;
   bytesRead = 0;
@@ -29,6 +32,10 @@ export class TcpSocket extends Duplex {
   readonly remoteFamily = 'IPv4';
   private peer: TcpSocket | undefined;
   private readonly outbox: Segment[] = [];
+  /** The bytes that have arrived, and that the process has not taken yet. */
+  private unreadBytes = 0;
+  private isReading = true;
+  private blockedWrite: Done | undefined;
   private isSending = false;
   private wanDelayMs = 0;
   private hasSentFin = false;
@@ -40,8 +47,9 @@ export class TcpSocket extends Duplex {
   constructor(
     private readonly owner: SimProcess,
     allowHalfOpen = false,
+    private readonly buffers = owner.machine.network.buffersAt(owner.machine),
   ) {
-    super({ allowHalfOpen });
+    super({ allowHalfOpen, highWaterMark: Math.min(HIGH_WATER_MARK, buffers.bytes) });
     owner.sockets.add(this);
     this.forget = owner.atExit(() => {
       this.isForgotten = !owner.machine.isOn;
@@ -86,14 +94,18 @@ export class TcpSocket extends Duplex {
   readonly ref = (): this => this;
   readonly unref = (): this => this;
 
-  override _read(): void {}
+  override _read(): void {
+    this.isReading = true;
+    this.peer?.flush();
+  }
 
   override _writev(chunks: { chunk: Buffer }[], done: Done): void {
     const bytes = Buffer.concat(chunks.map(({ chunk }) => chunk));
     this.bytesWritten += bytes.length;
     this.idle?.refresh();
     if (this.owner.isAlive && bytes.length > 0) this.send(bytes);
-    done();
+    if (this.isOutboxFull) this.blockedWrite = done;
+    else done();
   }
 
   override _final(done: Done): void {
@@ -107,7 +119,23 @@ export class TcpSocket extends Duplex {
     this.forget();
     if (this.isForgotten) this.outbox.length = 0;
     else this.finish();
+    this.peer?.flush();
+    this.unblock();
     done(error);
+  }
+
+  private get isOutboxFull(): boolean {
+    return this.outbox.reduce((sum, { length }) => sum + length, 0) > this.buffers.bytes;
+  }
+
+  private get hasRoom(): boolean {
+    return this.destroyed || (this.isReading && this.unreadBytes < this.buffers.bytes);
+  }
+
+  private unblock(): void {
+    const done = this.blockedWrite;
+    this.blockedWrite = undefined;
+    if (done) this.owner.after(0, done);
   }
 
   private finish(): void {
@@ -120,7 +148,7 @@ export class TcpSocket extends Duplex {
     const acceptor = target.network.tcp.at({ address: target.address, port, host }) as Acceptor | undefined;
     if (!acceptor?.owner.isAlive)
       return this.break(systemError('ECONNREFUSED', 'connect', `${target.address}:${port}`));
-    const accepted = new TcpSocket(acceptor.owner, acceptor.allowHalfOpen);
+    const accepted = new TcpSocket(acceptor.owner, acceptor.allowHalfOpen, { ...this.buffers, readDelayMs: 0 });
     [this.peer, accepted.peer] = [accepted, this];
     accepted.wanDelayMs = this.wanDelayMs;
     if (typeof port === 'number') {
@@ -145,35 +173,60 @@ export class TcpSocket extends Duplex {
     this.flush();
   }
 
-  /** Sends all that waits as one flight. Later segments wait for it, which keeps their order. */
+  /** Sends as much as the buffer holds as one flight. Later segments wait for it, which keeps their order. */
   private flush(): void {
     const { peer } = this;
     if (!peer || this.isSending || this.outbox.length === 0) return;
+    if (!peer.hasRoom && typeof this.outbox[0] !== 'string') return;
     const { machine } = this.owner;
     this.isSending = true;
     const { length } = this.outbox[0]!;
     const arrives = (): boolean => machine.network.carries(machine, peer.owner.machine, length);
     this.persist(RETRY.dataMs, RETRY.dataLimitMs, arrives, () => {
       this.isSending = false;
-      peer.receive(this.outbox.splice(0));
+      peer.receive(this.takeFlight());
+      if (!this.isOutboxFull) this.unblock();
+      this.flush();
     });
   }
 
+  private takeFlight(): Segment[] {
+    const flight: Segment[] = [];
+    for (let room = this.buffers.bytes; room > 0 && this.outbox.length > 0; room -= flight.at(-1)!.length) {
+      const segment = this.outbox.shift()!;
+      const fits = typeof segment === 'string' || segment.length <= room;
+      flight.push(fits ? segment : segment.subarray(0, room));
+      if (!fits) this.outbox.unshift(segment.subarray(room));
+    }
+    return flight;
+  }
+
   private receive(segments: readonly Segment[]): void {
-    const data = segments.filter((segment) => typeof segment !== 'string');
-    if (this.destroyed) return void (data.length > 0 && this.send('reset'));
-    this.owner.enter(() => {
+    const data = Buffer.concat(segments.filter((segment) => typeof segment !== 'string'));
+    if (this.destroyed) return void (data.length > 0 && this.reset());
+    this.unreadBytes += data.length;
+    const take = (): void => {
       if (this.destroyed) return;
-      if (data.length > 0) this.takeData(Buffer.concat(data));
+      if (data.length > 0) this.takeData(data);
       if (segments.includes('fin')) this.takeEnd();
       if (segments.includes('reset')) this.owner.after(0, () => this.destroy(systemError('ECONNRESET', 'read')));
-    });
+    };
+    if (this.buffers.readDelayMs > 0) this.owner.after(this.buffers.readDelayMs, take);
+    else this.owner.enter(take);
+  }
+
+  /** A reset does not wait behind data that the peer has no room for. */
+  private reset(): void {
+    if (!this.peer!.hasRoom) this.outbox.length = 0;
+    this.send('reset');
   }
 
   private takeData(bytes: Buffer): void {
     this.bytesRead += bytes.length;
     this.idle?.refresh();
-    this.push(bytes);
+    this.unreadBytes -= bytes.length;
+    this.isReading = this.push(bytes);
+    this.peer!.flush();
   }
 
   private takeEnd(): void {

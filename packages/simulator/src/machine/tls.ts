@@ -71,7 +71,7 @@ class TlsSocket extends Duplex {
     private readonly owner: SimProcess,
     private readonly raw: TcpSocket,
   ) {
-    super({ allowHalfOpen: false });
+    super({ allowHalfOpen: false, highWaterMark: raw.writableHighWaterMark });
     raw.on('data', (bytes: Buffer) => this.takeData(bytes)).on('error', (error) => this.destroy(error));
     raw.on('end', () => this.takeEnd()).on('close', () => raw.readableEnded || this.destroy());
     raw.on('timeout', () => this.emit('timeout')).resume();
@@ -124,11 +124,13 @@ class TlsSocket extends Duplex {
     this.authorized = this.authorizationError === undefined;
   }
 
-  override _read(): void {}
+  override _read(): void {
+    this.raw.resume();
+  }
 
   override _writev(chunks: { chunk: Buffer }[], done: Done): void {
-    if (this.raw.writable) this.raw.write(Buffer.concat(chunks.map(({ chunk }) => chunk)));
-    done();
+    if (!this.raw.writable || this.raw.write(Buffer.concat(chunks.map(({ chunk }) => chunk)))) done();
+    else this.raw.once('drain', done);
   }
 
   override _final(done: Done): void {
@@ -154,7 +156,7 @@ class TlsSocket extends Duplex {
     }
     if (this.unread.length === 0 || this.destroyed) return;
     this.bytesRead += this.unread.length;
-    this.push(this.unread);
+    if (!this.push(this.unread)) this.raw.pause();
     this.unread = Buffer.alloc(0);
   }
 

@@ -21,7 +21,7 @@ const ENTRIES_SLACK = 64;
 const BOUNDED = [
   // These are caches, or parts of what caches hold.
   ...['platform/dist/limits/bounded-map', 'http-api/dist/json/go-json', 'acl/dist/decisions/rule-table'],
-  ...['mesh/dist/results', 'client-limits/dist/fairness/account'],
+  ...['mesh/dist/results', 'client-limits/dist/fairness/account', 'acl/dist/resolution/token-resolver'],
   // These hold the latest changes.
   ...['@grpc/grpc-js/build/src/channelz', 'gossip/dist/node/detection-log'],
   ...['raft-core/dist/core/entry-cache', 'raft-core/dist/server/log-times', 'raft-core/dist/server/state-audit'],

@@ -13,7 +13,7 @@ export const DISCOVERY_FAULTS: Readonly<Record<string, FormerFault>> = {
   'dead-health-runner': {
     isDiscovery,
     layout: 'apart',
-    incidents: ['dead-health-runner'],
+    incidents: ['absent-health-runner'],
     seconds: 3,
     shows: /^trueAnswers: /,
     edits: [['launcher/dist/node/owner/absences.js', 'get missing() {', 'get missing() { return [];']],
@@ -23,7 +23,7 @@ export const DISCOVERY_FAULTS: Readonly<Record<string, FormerFault>> = {
     edits: [['raft-core/dist/leader-duties/reconcile-members.js', 'observe(deltas) {', 'observe(deltas) { return;']],
   },
   'erased-answers': {
-    ...{ isDiscovery, incidents: ['rebuild'], seconds: 10, shows: /^outageAnswers: .* fails/ },
+    ...{ isDiscovery, switches: ['no-tls'], incidents: ['rebuild'], seconds: 10, shows: /^outageAnswers: .* fails/ },
     edits: [
       ['replica/dist/partial-view.js', 'ignores(event) {', 'ignores(event) { return false;'],
       ['replica/dist/stored/succession.js', 'meet(history) {', 'meet(history) { return false;'],

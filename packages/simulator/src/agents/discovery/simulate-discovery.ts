@@ -1,10 +1,14 @@
 import { messageOf } from '@tribune/platform';
-import { isApartSeed, withCluster, type Cluster, type ClusterOptions } from '../cluster';
+import { withCluster, type Cluster } from '../cluster';
+import { Routine } from '../variation/routine';
+import { clusterOptionsOf, replayCommand, type VariedRun } from '../variation/switches';
+import { disturbServers } from './incidents/incident';
 import { OF_COMPONENTS } from './incidents/of-components';
 import { OF_NODES } from './incidents/of-nodes';
 import { OF_SERVERS } from './incidents/of-servers';
 import { DISCOVERY_SETTINGS, inhabit } from './inhabit';
-import type { AnswerChecker } from './model';
+import { BOUNDS, type AnswerChecker } from './model';
+import { readReserve } from './readers';
 import { hostOf } from './simulated-host';
 import { World } from './world';
 
@@ -18,7 +22,7 @@ const SETTLING_MS = 15_000;
 /** The longest lets subscriptions go idle, and critical instances be deregistered. */
 const CALM_SECONDS = [15, 25, 40, 110];
 
-export interface DiscoveryRun extends Pick<ClusterOptions, 'seed' | 'print' | 'layout'> {
+export interface DiscoveryRun extends VariedRun {
   /** How long the cluster is left alone at first. @default as the seed chooses */
   readonly seconds?: number | undefined;
   /** They happen in this order. @default three, as the seed chooses */
@@ -31,44 +35,62 @@ export interface DiscoveryResult {
   /** The first promise that was broken, followed by the command that replays the run. */
   readonly problems: readonly string[];
   readonly trace?: string;
+  readonly exceededSizes?: readonly string[];
   readonly verdicts?: AnswerChecker['verdicts'];
 }
 
 /** Runs whole agents amid living applications, and holds every answer against the model of what is true. */
 export async function simulateDiscovery(run: DiscoveryRun): Promise<DiscoveryResult> {
-  // With `auto_encrypt`, rebuilt servers refuse the agents until the restore. Without TLS they respond, and know nothing.
-  const hasTls = run.seed % 2 === 1;
-  const isBare = run.seed % 4 === 0;
-  const layout = run.layout ?? (isApartSeed(run.seed) ? 'apart' : 'combined');
   try {
-    return await withCluster({ ...run, layout, hasTls, isBare, settings: DISCOVERY_SETTINGS }, async (cluster) => {
+    return await withCluster(clusterOptionsOf(run, DISCOVERY_SETTINGS), async (cluster) => {
       await cluster.timeline.sleep(SETTLING_MS);
       const world = new World(cluster, hostOf(cluster), run.shows);
-      const finding = await inhabit(world, () => disturb(world, cluster, { ...run, layout }));
+      const routine = new Routine(cluster, run.switches, {
+        report: (one) => world.report([one]),
+        async tolerate(act, restarted) {
+          if (restarted?.isServer) world.checker.forget(restarted.name);
+          await disturbServers(world, BOUNDS.resync, act);
+        },
+      });
+      await readReserve(world);
+      const finding = await inhabit(world, () => disturb(world, cluster, routine, run));
+      routine.end();
       const problems = finding === undefined ? [] : [finding, replayOf(run)];
-      return { problems, trace: cluster.timeline.digest, verdicts: world.checker.verdicts };
+      return {
+        problems,
+        trace: cluster.timeline.digest,
+        verdicts: world.checker.verdicts,
+        exceededSizes: cluster.sizes.exceeded,
+      };
     });
   } catch (error) {
     return { problems: [messageOf(error), replayOf(run)] };
   }
 }
 
-export function replayOf({ seed, seconds, incidents, layout }: DiscoveryRun): string {
-  const options = `${seconds === undefined ? '' : ` --seconds ${seconds}`}${incidents ? ` --incidents=${incidents.join()}` : ''}`;
-  return `replay: npm run sim -- discovery --seed ${seed}${options}${layout ? ` --layout ${layout}` : ''} --log`;
-}
+export const replayOf = (run: DiscoveryRun): string =>
+  replayCommand('discovery', run, { seconds: run.seconds, incidents: run.incidents });
 
-async function disturb(world: World, cluster: Cluster, { seconds, incidents, layout }: DiscoveryRun): Promise<void> {
+async function disturb(
+  world: World,
+  cluster: Cluster,
+  routine: Routine,
+  { seconds, incidents }: DiscoveryRun,
+): Promise<void> {
   const { timeline, disturbances } = world;
+  const { layout } = cluster.description;
+  const isCalm = (): boolean => disturbances.all.every(({ toMs }) => toMs < world.nowMs);
   await world.pause(1_000 * (seconds ?? timeline.pick(CALM_SECONDS)));
+  await routine.upgrade(() => world.until(isCalm).then(() => world.pause(5_000)));
+  await routine.begin();
   // Where the components run apart, the first incident strikes one of them.
   const pick = (_: unknown, at: number): IncidentName =>
     timeline.pick(INCIDENT_NAMES.filter((name) => name in OF_COMPONENTS === (at === 0 && layout !== 'combined')));
   for (const name of incidents ?? Array.from({ length: INCIDENTS_PER_RUN }, pick)) {
     timeline.log('fault', `${name} begins`);
-    await INCIDENTS[name](world, cluster);
+    await INCIDENTS[name](world, cluster, routine);
     timeline.log('fault', `${name} is over`);
-    await world.until(() => disturbances.all.every(({ toMs }) => toMs < world.nowMs));
-    await world.pause(10_000, 25_000);
+    await world.until(isCalm);
+    await Promise.all([routine.review(), world.pause(10_000, 25_000)]);
   }
 }

@@ -1,13 +1,13 @@
 import type { Agent } from '../deployment';
 import { accessorOf, applicationToken } from '../provision';
-import { LOCAL_SERVICE, NAMESPACE, secretOf, TOKENS } from '../settings';
+import { LOCAL_SERVICE, secretOf, TOKENS } from '../settings';
 import { BOUNDS, Fact, isCertain, type Knowledge, type Reader } from './model';
 import type { World } from './world';
 
 const FIRST_SECRET = 1_000;
 /** The shortest life that a token may have. */
 const TTL_MS = 60_000;
-const PATHS = ['', '&stale', '&cached'].map((mode) => `/catalog/service/${LOCAL_SERVICE}?ns=${NAMESPACE}${mode}`);
+const MODES = ['', '&stale', '&cached'];
 const REVOCATIONS = ['DELETE', 'PUT'];
 
 /** A token works until it expires, and not afterwards, even at an agent that reaches no server. */
@@ -25,7 +25,7 @@ export async function revokeToken(world: World): Promise<void> {
   const using = use(world, secret, works, 'stale', 4_000);
   await world.pause(5_000, 15_000);
   const method = world.rotate(REVOCATIONS);
-  const line = `${method} /acl/token/${accessorOf(secret)}?ns=${NAMESPACE}`;
+  const line = `${method} /acl/token/${accessorOf(secret)}?ns=${world.cluster.namespace}`;
   await world.write(works, false, {
     line,
     token: TOKENS.operator,
@@ -42,7 +42,7 @@ export function createToken(
     // The outcome of a failed request is unknown, so each attempt is for another token.
     for (; ; await world.pause(1_000)) {
       const [secret, sentMs] = [secretOf(FIRST_SECRET + world.nextNumber()), world.nowMs];
-      const body = { ...applicationToken(secret), ...fields };
+      const body = { ...applicationToken(secret, world.cluster.namespace), ...fields };
       const { status } = await world.send({ line: 'PUT /acl/token', body, token: TOKENS.operator });
       if (status === 200) return { secret, sentMs };
     }
@@ -61,8 +61,9 @@ async function use(
   ofCopies: Reader['consistency'],
   pauseMs: number,
 ): Promise<void> {
-  const keepReading = async (path: string, agent: Agent): Promise<void> => {
-    const consistency = path === PATHS[0] ? 'default' : ofCopies;
+  const keepReading = async (mode: string, agent: Agent): Promise<void> => {
+    const path = `/catalog/service/${LOCAL_SERVICE}?ns=${world.cluster.namespace}${mode}`;
+    const consistency = mode === '' ? 'default' : ofCopies;
     const reader = { via: `access of token ${Number(token.slice(-12))} to ${path}`, agent: agent.name, consistency };
     while (!isCertain(works, false, world.since(world.nowMs - pauseMs))) {
       await world.pause(BOUNDS.copy, pauseMs);
@@ -73,5 +74,5 @@ async function use(
         world.report(world.checker.checkValue('timelyEnds', reader, world.since(sentMs), works, isServed));
     }
   };
-  await Promise.all(PATHS.map((path) => keepReading(path, world.anyAgent())));
+  await Promise.all(MODES.map((mode) => keepReading(mode, world.anyAgent())));
 }

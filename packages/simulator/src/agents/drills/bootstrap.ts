@@ -6,7 +6,7 @@ const bootstrap = ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => entryOf(name));
 
 /** A new leader creates all missing entries of `config_entries.bootstrap`, and leaves changed ones alone. */
 export const bootstrapEntries: Drill = {
-  cluster: { servers: 1, clientAgents: 0, isBare: true, settings: { config_entries: { bootstrap } } },
+  cluster: { servers: 1, clientAgents: 0, hasAcls: false, settings: { config_entries: { bootstrap } } },
   async run(cluster) {
     const server = cluster.servers[0]!;
     const stored = async (): Promise<object[]> => {

@@ -6,7 +6,7 @@ import type { Cluster } from '../cluster';
 import { NAMESPACE, secretOf, TOKENS } from '../settings';
 import { DAY_MS, filesOf, restartWith, shipped, type Drill } from './drill';
 
-const SMALL_TLS = { servers: 1, clientAgents: 1, hasTls: true, isBare: true } as const;
+const SMALL_TLS = { servers: 1, clientAgents: 1, hasAcls: false } as const;
 const EXPIRY = /^tribune_launcher_certificate_source_expiry_timestamp_seconds\{.*source="(\w+)".*\} (\d+)/gm;
 
 /** Reads a path beside the API. */

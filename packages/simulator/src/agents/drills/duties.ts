@@ -177,7 +177,7 @@ export const leaderDuties: Drill = {
 
 /** A new server votes once it is stable. A dead one is removed, but only if three voters remain. */
 export const autopilot: Drill = {
-  cluster: { clientAgents: 1, isBare: true },
+  cluster: { clientAgents: 1, hasAcls: false },
   async run(cluster) {
     const operator = new Operator(cluster);
     const [peers, health] = ['/operator/raft/configuration', '/operator/autopilot/health'];
@@ -197,7 +197,7 @@ export const autopilot: Drill = {
 
 /** In an upgrade with new servers, those take over the votes and the leadership. */
 export const newRelease: Drill = {
-  cluster: { clientAgents: 1, isBare: true },
+  cluster: { clientAgents: 1, hasAcls: false },
   async run(cluster) {
     const operator = new Operator(cluster);
     const peers = '/operator/raft/configuration';
@@ -211,7 +211,7 @@ export const newRelease: Drill = {
 
 /** A node that gossip does not know, as after a restore, turns critical after a minute, and is removed after ten. */
 export const forgottenNode: Drill = {
-  cluster: { servers: 1, clientAgents: 1, isBare: true },
+  cluster: { servers: 1, clientAgents: 1, hasAcls: false },
   async run(cluster) {
     const operator = new Operator(cluster);
     const Check = { CheckID: 'serfHealth', Name: 'Serf Health Status', Status: 'passing' };
@@ -227,7 +227,7 @@ export const forgottenNode: Drill = {
 
 /** With a threshold, an instance whose lease has expired turns critical, and is removed five minutes later. */
 export const protectedLease: Drill = {
-  cluster: { servers: 1, clientAgents: 1, isBare: true },
+  cluster: { servers: 1, clientAgents: 1, hasAcls: false },
   async run(cluster) {
     const operator = new Operator(cluster);
     await operator.send('PUT /config', { Kind: 'service-defaults', Name: 'web', ProtectionThreshold: 0.3 });

@@ -5,7 +5,7 @@ import { DAY_MS, type Drill } from './drill';
 
 /** `advertise_addr_ipv6` only tags an IPv4 agent, whose node stays healthy. */
 export const taggedAddress: Drill = {
-  cluster: { servers: 1, clientAgents: 1, isBare: true, settings: { advertise_addr_ipv6: 'fd00::7' } },
+  cluster: { servers: 1, clientAgents: 1, hasAcls: false, settings: { advertise_addr_ipv6: 'fd00::7' } },
   async run(cluster) {
     const [server, agent] = cluster.agents as [SimAgent, SimAgent];
     await cluster.timeline.sleep(15_000);
@@ -39,7 +39,7 @@ const allPassing = (cluster: Cluster): Promise<void> =>
 
 /** `0.0.0.0` accepts clients of both families. */
 export const dualStack: Drill = {
-  cluster: { servers: 1, clientAgents: 1, isBare: true },
+  cluster: { servers: 1, clientAgents: 1, hasAcls: false },
   async run(cluster) {
     await allPassing(cluster);
     for (const [at, agent] of cluster.agents.entries()) {
@@ -52,7 +52,7 @@ export const dualStack: Drill = {
 
 /** A cluster with TLS works on machines that have only IPv6, also after the loss of a server. */
 export const onlyIpv6: Drill = {
-  cluster: { clientAgents: 1, isBare: true, hasTls: true, isIpv6: true },
+  cluster: { clientAgents: 1, hasAcls: false, isIpv6: true },
   async run(cluster) {
     const agent = cluster.clientAgents[0]!;
     await allPassing(cluster);
@@ -65,7 +65,7 @@ export const onlyIpv6: Drill = {
 
 /** The only server starts with its data after more than a week. */
 export const loneServer: Drill = {
-  cluster: { servers: 1, clientAgents: 0, isBare: true },
+  cluster: { servers: 1, clientAgents: 0, hasAcls: false },
   async run(cluster) {
     const { timeline, applications } = cluster;
     const server = cluster.servers[0]!;
@@ -79,7 +79,7 @@ export const loneServer: Drill = {
 
 /** When all servers are rebuilt, what a client agent still gossips about the former ones costs none of them its vote. */
 export const oldGossip: Drill = {
-  cluster: { isBare: true },
+  cluster: { hasAcls: false },
   async run(cluster) {
     const { timeline, servers } = cluster;
     await timeline.sleep(5_000);

@@ -72,5 +72,5 @@ export const DRILL_NAMES = Object.keys(DRILLS) as readonly DrillName[];
 export function runDrill(name: DrillName, options: Pick<ClusterOptions, 'seed' | 'print'>): Promise<void> {
   const { cluster: shape } = DRILLS[name];
   const limit = name in OUTAGES && options.seed % 2 === 0 && { settings: { ...shape.settings, ...COUNTING_LIMIT } };
-  return withCluster({ ...shape, ...limit, ...options }, (cluster) => DRILLS[name].run(cluster));
+  return withCluster({ layout: 'combined', ...shape, ...limit, ...options }, (cluster) => DRILLS[name].run(cluster));
 }

@@ -6,7 +6,7 @@ const BACKLOG_VALUE = 'x'.repeat(100_000);
 
 /** Once tenancy is enabled, a request for a namespace also succeeds at the agents that have not received that change yet. */
 export const lateTenancy: Drill = {
-  cluster: { clientAgents: 1, isBare: true },
+  cluster: { clientAgents: 1, hasAcls: false },
   async run(cluster) {
     await cluster.timeline.sleep(4_000);
     const leader = await cluster.leader();

@@ -11,7 +11,7 @@ async function readAfter(cluster: Cluster, pauseMs: number, agent: SimAgent, pat
 
 /** An agent without servers fails its blocking queries, and an alias that it cannot read, until they return. */
 export const cutOffAgent: Drill = {
-  cluster: { servers: 1, clientAgents: 1, isBare: true },
+  cluster: { servers: 1, clientAgents: 1, hasAcls: false },
   async run(cluster) {
     const { network } = cluster;
     const [server, agent] = cluster.agents as [SimAgent, SimAgent];

@@ -57,4 +57,4 @@ export const dnsNames: Drill = {
 };
 
 /** Without ACLs, agents keep their names in another way. */
-export const openNames: Drill = { ...dnsNames, cluster: { ...dnsNames.cluster, isBare: true } };
+export const openNames: Drill = { ...dnsNames, cluster: { ...dnsNames.cluster, hasAcls: false } };

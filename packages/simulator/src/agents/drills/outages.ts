@@ -56,7 +56,7 @@ async function createTokens(cluster: Cluster): Promise<void> {
 
 /** After its own restart without servers, a client agent serves what it has used and what is named, to the tokens that may read it. */
 export const storedAnswers: Drill = {
-  cluster: { servers: 1, clientAgents: 1, hasTls: true },
+  cluster: { servers: 1, clientAgents: 1 },
   async run(cluster) {
     const [server, agent] = cluster.agents as [SimAgent, SimAgent];
     const { application, stranger } = TOKENS;
@@ -194,7 +194,7 @@ export const agedAnswers: Drill = {
   cluster: {
     servers: 1,
     clientAgents: 1,
-    isBare: true,
+    hasAcls: false,
     settings: { stored_answers: { max_age: '40s', services: ['named'] } },
   },
   async run(cluster) {
@@ -284,7 +284,7 @@ export const changedAnswers: Drill = {
 
 /** Without ACLs, a stored response with central configuration is served until its own service changes. */
 export const mergedAnswers: Drill = {
-  cluster: { servers: 1, clientAgents: 1, isBare: true },
+  cluster: { servers: 1, clientAgents: 1, hasAcls: false },
   async run(cluster) {
     const [server, agent] = cluster.agents as [SimAgent, SimAgent];
     const merged = (name: string): string => `/health/service/${name}?stale&merge-central-config`;
@@ -305,7 +305,7 @@ export const mergedAnswers: Drill = {
 
 /** Without ACLs, too, a server without a state empties no answer. After the restore, answers are stored for the next outage. */
 export const emptyServer: Drill = {
-  cluster: { servers: 1, clientAgents: 1, isBare: true },
+  cluster: { servers: 1, clientAgents: 1, hasAcls: false },
   async run(cluster) {
     const [server, agent] = cluster.agents as [SimAgent, SimAgent];
     const expectAnswers = async (): Promise<void> => {

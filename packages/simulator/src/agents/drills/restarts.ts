@@ -48,7 +48,7 @@ async function equip(cluster: Cluster, agent: SimAgent, witness: SimAgent): Prom
 
 /** A restart changes nothing that another node reads, even if it takes most of a minute. */
 export const invisibleRestart: Drill = {
-  cluster: { hasTls: true },
+  cluster: {},
   async run(cluster) {
     const { timeline, applications } = cluster;
     const [agent, witness] = cluster.clientAgents as [SimAgent, SimAgent];
@@ -84,7 +84,7 @@ export const invisibleRestart: Drill = {
 
 /** SIGTERM still makes a client agent leave, and an agent that does not return from a restart fails. */
 export const visibleShutdown: Drill = {
-  cluster: { servers: 1, isBare: true, settings: { leave_on_terminate: undefined } },
+  cluster: { servers: 1, hasAcls: false, settings: { leave_on_terminate: undefined } },
   async run(cluster) {
     const [server, leaving, lost] = cluster.agents as [SimAgent, SimAgent, SimAgent];
     const read = async (path: string): Promise<string> => (await cluster.ask(server, `GET ${path}`)).text;
@@ -104,7 +104,7 @@ export const visibleShutdown: Drill = {
 
 /** A client that waits where systemd would hold its connection gets no error from a restart, and waits only briefly. */
 export const shortPause: Drill = {
-  cluster: { clientAgents: 1, hasTls: true },
+  cluster: { clientAgents: 1 },
   async run(cluster) {
     const { timeline, clients } = cluster;
     const agent = cluster.clientAgents[0]!;
@@ -141,7 +141,7 @@ function filesBelow(files: ReturnType<typeof filesOf>, directory: string): (read
 
 /** A client agent that returns with a copy of its files at another address, as in a new pod, changes only its node's address. */
 export const movedRestart: Drill = {
-  cluster: { servers: 1, hasTls: true },
+  cluster: { servers: 1 },
   async run(cluster) {
     const { timeline, network } = cluster;
     const [agent, witness] = cluster.clientAgents as [SimAgent, SimAgent];
@@ -182,7 +182,7 @@ export const movedRestart: Drill = {
 
 /** The watchdog of the shipped unit gets its messages in time, also without servers, and none while the event loop hangs. */
 export const watchdog: Drill = {
-  cluster: { servers: 1, clientAgents: 1, isBare: true },
+  cluster: { servers: 1, clientAgents: 1, hasAcls: false },
   async run(cluster) {
     const { timeline } = cluster;
     const [server, agent] = cluster.agents as [SimAgent, SimAgent];

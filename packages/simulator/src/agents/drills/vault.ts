@@ -23,7 +23,7 @@ export const vaultToken: Drill = {
 
 /** One login is enough for changes at every agent, even after a refused root, and the leader keeps its token valid. */
 export const vaultLogin: Drill = {
-  cluster: { clientAgents: 1, hasTls: true },
+  cluster: { clientAgents: 1 },
   async run(cluster) {
     const vault = new MockVault(cluster, await companyAuthority(cluster, { permittedDomains: ['example'] }));
     const AuthMethod = { Type: 'approle', Params: { role_id: 'servers', secret_id: 'for-one-use' } };

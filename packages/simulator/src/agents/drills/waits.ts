@@ -45,7 +45,7 @@ export const canaryWaits: Drill = {
 
 /** An agent whose replica overflows still wakes its blocking queries, and reads the latest values of further keys. */
 export const fullReplica: Drill = {
-  cluster: { servers: 1, clientAgents: 1, isBare: true },
+  cluster: { servers: 1, clientAgents: 1, hasAcls: false },
   async run(cluster) {
     const [server, agent] = [cluster.servers[0]!, cluster.clientAgents[0]!];
     const register = (Port: number) =>

@@ -3,7 +3,7 @@ import type { SimProcess } from '../../machine/process';
 import { Timeline } from '../../machine/timeline';
 import type { WanLink } from '../../machine/wan';
 import { agentAuthority } from '../certificates';
-import { applicationsOn, Cluster, TLS_DIRECTORY, type ClusterOptions } from '../cluster';
+import { applicationsOn, Cluster, TLS_DIRECTORY, withSummary, type ClusterOptions } from '../cluster';
 import { accessorOf, agentToken, provision, registerLocalService } from '../provision';
 import { agentTokenOf, secretOf, TOKENS } from '../settings';
 import { MESH_GATEWAY_RULES, MESH_GATEWAY_TOKEN, MeshGateway } from './mesh-gateway';
@@ -153,7 +153,7 @@ export class Federation {
     const { replicatesTokens = true, replicationToken: replication = REPLICATION_TOKEN, secondaryAcl } = this.options;
     const tokens = { agent: agentTokenOf(place), dns: TOKENS.dns, ...(isServer && { replication }) };
     const ofServer = isServer && { enable_token_replication: replicatesTokens };
-    return { enabled: true, default_policy: 'deny', tokens, ...ofServer, ...secondaryAcl };
+    return { enabled: true, default_policy: 'deny', tokens, ...this.options.acl, ...ofServer, ...secondaryAcl };
   }
 
   protected wanSettings(cluster: Cluster, primary: Cluster): object {
@@ -177,9 +177,10 @@ export class Federation {
   }
 }
 
-export async function distribute({ agents, datacenter }: Cluster, authority: Authority): Promise<void> {
-  const files = await (await authority)(datacenter);
-  for (const agent of agents) agent.files = files;
+export async function distribute(cluster: Cluster, authority: Authority): Promise<void> {
+  cluster.issueFiles = async () => (await authority)(cluster.datacenter);
+  const files = await cluster.issueFiles();
+  for (const agent of cluster.agents) agent.files = files;
 }
 
 async function boot(cluster: Cluster, authority: Authority): Promise<void> {
@@ -224,6 +225,8 @@ export function withFederationOf<F extends Federation, T>(
     try {
       await federation.start();
       return await scenario(federation);
+    } catch (error) {
+      throw withSummary(error, federation.primary);
     } finally {
       await federation.close();
     }

@@ -17,12 +17,13 @@ const ROLES = ['primary', 'secondary', 'peer'] as const;
 const BROKEN_MS = 3 * WAN_BOUNDS.revocation;
 
 /** Suspends the bounds within a cluster, and on its paths to the others. */
+export const disturbCluster = (worlds: Worlds, cluster: Cluster, act: () => Promise<unknown>): Promise<unknown> =>
+  worlds.disturb(worlds.pathsOf(cluster), () => disturbServers(worlds.of(cluster), BOUNDS.recovery, act));
+
 const ofServers =
   (strike: Strike): Strike =>
   (worlds, cluster, copies) =>
-    worlds.disturb(worlds.pathsOf(cluster), () =>
-      disturbServers(worlds.of(cluster), BOUNDS.recovery, () => strike(worlds, cluster, copies)),
-    );
+    disturbCluster(worlds, cluster, () => strike(worlds, cluster, copies));
 
 const partitioned: Strike = (worlds, cluster) =>
   worlds.disturb(worlds.pathsOf(cluster), async () => {
@@ -35,6 +36,16 @@ const partitioned: Strike = (worlds, cluster) =>
 
 const restarted = ofServers(async ({ primary: world }, { servers }) => {
   for (const server of servers) await world.pause(2_000, 4_000).then(() => restart(server));
+});
+
+/** Each server in turn is dead for a while. */
+const degraded = ofServers(async ({ primary: world }, cluster) => {
+  for (const server of cluster.servers) {
+    server.process.kill();
+    await world.pause(15_000, 35_000);
+    server.start();
+    await cluster.insist({ path: '/operator/autopilot/health', token: cluster.operatorToken }, server);
+  }
 });
 
 const crashed = ofServers(async ({ primary: world }, { servers }) => {
@@ -127,7 +138,10 @@ const deletedToken = withoutReplication(
   },
 );
 
-const STRIKES = { partitioned, restarted, crashed, split, restored, rebuilt };
+const STRIKES = { partitioned, restarted, degraded, crashed, split, restored, rebuilt };
+
+/** The primary and the secondary keep their quorums and their link during such an incident. */
+export const isTolerated = (name: string): boolean => /^(restarted|degraded)-|-peer$/.test(name);
 
 export const INCIDENTS: Readonly<Record<string, Incident>> = {
   'deleted-token': deletedToken,

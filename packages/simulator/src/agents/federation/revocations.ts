@@ -3,7 +3,7 @@ import { Fact, isCertain, WAN_BOUNDS, type Span } from '../discovery/model';
 import { createToken } from '../discovery/tokens';
 import type { World, Write } from '../discovery/world';
 import { accessorOf } from '../provision';
-import { NAMESPACE, TOKENS } from '../settings';
+import { TOKENS } from '../settings';
 import { anchorOf } from './remote-services';
 import type { Path, Worlds } from './worlds';
 
@@ -11,7 +11,6 @@ const RULES = `
   key_prefix "" { policy = "write" }
   service_prefix "" { policy = "write" }
   node_prefix "" { policy = "read" }`;
-const NS = `ns=${NAMESPACE}`;
 
 /** One request that needs a token's permissions. */
 interface Use {
@@ -35,7 +34,7 @@ export interface Subject {
 export async function createSubjects(worlds: Worlds): Promise<readonly Subject[]> {
   const { primary: world, federation } = worlds;
   const create = async (kind: string, body: object): Promise<string> => {
-    const { text } = await world.insist({ line: `PUT /acl/${kind}?${NS}`, body, token: TOKENS.operator });
+    const { text } = await world.insist(byOperator(world, `PUT /acl/${kind}`, body));
     return (JSON.parse(text) as { ID: string }).ID;
   };
   const linked = (works: boolean): object => ({ Policies: works ? [{ Name: 'application' }] : [] });
@@ -62,13 +61,17 @@ function toggled(world: World, object: string, bodyOf: (works: boolean) => objec
   world.repeat(async () => {
     for (const works of [false, true]) {
       await world.pause(5_000, 2.5 * WAN_BOUNDS.revocation);
-      await world.write(fact, works, byOperator(`PUT /acl/${object}`, bodyOf(works)));
+      await world.write(fact, works, byOperator(world, `PUT /acl/${object}`, bodyOf(works)));
     }
   });
   return fact;
 }
 
-const byOperator = (line: string, body?: object): Write => ({ line: `${line}?${NS}`, body, token: TOKENS.operator });
+const byOperator = ({ cluster }: World, line: string, body?: object): Write => ({
+  line: `${line}?ns=${cluster.namespace}`,
+  body,
+  token: TOKENS.operator,
+});
 
 /** Creates a token, uses it, and deletes it. Its use goes on until well after every bound. */
 export async function deleteToken(worlds: Worlds): Promise<void> {
@@ -78,7 +81,7 @@ export async function deleteToken(worlds: Worlds): Promise<void> {
   const isOver = (): boolean => isCertain(works, false, world.since(world.nowMs - 2 * WAN_BOUNDS.revocation));
   useToken(worlds, { name: 'deletion', secret, works }, isOver);
   await world.pause(15_000, 40_000);
-  await world.write(works, false, byOperator(`DELETE /acl/token/${accessorOf(secret)}`));
+  await world.write(works, false, byOperator(world, `DELETE /acl/token/${accessorOf(secret)}`));
 }
 
 export function useToken(worlds: Worlds, subject: Subject, isOver = (): boolean => false): void {
@@ -125,7 +128,7 @@ async function keepUsing(worlds: Worlds, subject: Subject, use: Use, isOver: () 
   }
 }
 
-/** A token that the secondary has accepted keeps working there, whatever happens to the primary. */
+/** A token that the secondary has accepted keeps working there, whatever happens to the primary, unless `down_policy` is `deny`. */
 function mayBeRefused(
   worlds: Worlds,
   request: Span,
@@ -136,6 +139,7 @@ function mayBeRefused(
   const needed = [
     worlds.of(use.at).disturbances,
     ...(use.isRemote || !use.wasServed ? [forwarding, peering] : []),
+    ...(worlds.federation.options.acl?.down_policy === 'deny' ? [worlds.outages] : []),
     // Only replication brings the new rules of a policy that no global token has.
     ...(use.isLocal ? [replication] : []),
   ];

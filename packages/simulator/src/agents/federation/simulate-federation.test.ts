@@ -4,12 +4,12 @@ import { simulateFederation } from '../outside-jest';
 const LIMIT_MS = 1_800_000;
 
 test.each([
-  ['through mesh gateways', 3, ['restored-peer', 'promotion']],
-  ['with the components apart', 2, ['new-primary']],
+  ['through mesh gateways', 3, ['restored-peer', 'promotion'], []],
+  ['with the components apart', 2, ['new-primary'], ['apart']],
 ])(
   'datacenters keep their promises, and the procedures of the guide work, %s',
-  async (_name, seed, events) => {
-    const { problems, certainAnswers } = await simulateFederation({ seed, seconds: 15, events });
+  async (_name, seed, events, switches) => {
+    const { problems, certainAnswers } = await simulateFederation({ seed, seconds: 15, events, switches });
     expect(problems).toEqual([]);
     expect(certainAnswers).toBeGreaterThan(50);
   },

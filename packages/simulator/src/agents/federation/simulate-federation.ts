@@ -1,13 +1,16 @@
 import { messageOf } from '@tribune/platform';
-import { isApartSeed, type ClusterOptions } from '../cluster';
+import { note } from '../discovery/incidents/incident';
 import { WAN_BOUNDS } from '../discovery/model';
 import { TOKENS } from '../settings';
+import { Routine } from '../variation/routine';
+import { clusterOptionsOf, replayCommand, type VariedRun } from '../variation/switches';
 import { copiesOf, KEY_REPLICATION, type Copy } from './copies';
 import { withFederation, type Federation, type FederationOptions } from './federation';
-import { INCIDENTS } from './incidents';
+import { disturbCluster, INCIDENTS, isTolerated } from './incidents';
 import { followProcedure, PROCEDURES } from './procedures';
 import { directionsOf, prepareFailover, readServices, runApplications } from './remote-services';
 import { createSubjects, deleteToken, useToken } from './revocations';
+import { useValidTokens } from './valid-tokens';
 import { Worlds } from './worlds';
 
 export const EVENT_NAMES: readonly string[] = Object.keys({ ...INCIDENTS, ...PROCEDURES });
@@ -16,7 +19,7 @@ const INCIDENTS_PER_RUN = 2;
 /** The agents of all clusters have their tokens, certificates and nodes by then. */
 const SETTLING_MS = 15_000;
 
-export interface FederationRun extends Pick<ClusterOptions, 'seed' | 'print' | 'layout'> {
+export interface FederationRun extends VariedRun {
   /** How long the clusters are left alone at first. @default 35 */
   readonly seconds?: number | undefined;
   /** Incidents in their order, and at most one procedure, which gets a new federation. @default as the seed chooses */
@@ -29,6 +32,7 @@ export interface FederationResult {
   /** The first promise that was broken, followed by the command that replays the run. */
   readonly problems: readonly string[];
   readonly trace?: string;
+  readonly exceededSizes?: readonly string[];
   readonly certainAnswers?: number;
 }
 
@@ -46,33 +50,31 @@ export async function simulateFederation(run: FederationRun): Promise<Federation
       return {
         procedure: events.find((one) => one in PROCEDURES),
         trace: timeline.digest,
+        exceededSizes: federation.clusters.flatMap(({ sizes }) => sizes.exceeded),
         certainAnswers: worlds.certainAnswers,
       };
     });
-    if (procedure) await followProcedure(procedure, optionsOf(run));
+    // The guide's reader has the guide's settings.
+    const switches = run.switches?.filter((one) => ['apart', 'small-sizes', 'no-acls'].includes(one));
+    if (procedure) await followProcedure(procedure, optionsOf({ ...run, switches }));
     return { problems: [], ...result };
   } catch (error) {
     return { problems: [messageOf(error), replayOf(run)] };
   }
 }
 
-export function replayOf({ seed, seconds, events, layout }: FederationRun): string {
-  const given = Object.entries({ seconds, events: events?.join(), layout }).filter(([, value]) => value !== undefined);
-  return `replay: npm run sim -- federation --seed ${seed}${given.map((one) => ` --${one.join('=')}`).join('')} --log`;
-}
+export const replayOf = (run: FederationRun): string =>
+  replayCommand('federation', run, { seconds: run.seconds, events: run.events });
 
 /** The divisors have no common factor, so the seeds have every combination. */
-function optionsOf({
-  seed,
-  print,
-  layout = isApartSeed(seed) ? 'apart' : 'combined',
-}: FederationRun): FederationOptions {
+function optionsOf(run: FederationRun): FederationOptions {
+  const [{ seed }, options] = [run, clusterOptionsOf(run, {})];
   return {
-    ...{ seed, print, layout, secondarySettings: KEY_REPLICATION },
+    ...options,
+    secondarySettings: KEY_REPLICATION,
     // Mesh gateways connect only servers whose components share a process.
-    hasGateways: seed % 3 === 0 && layout === 'combined',
-    replicatesTokens: seed % 2 === 1,
-    isBare: seed % 7 === 0,
+    hasGateways: seed % 3 === 0 && options.layout === 'combined',
+    replicatesTokens: seed % 4 !== 2,
     // The initial management token also works in a primary that has started empty.
     ...(seed % 5 === 1 && { replicationToken: TOKENS.operator }),
     peer: { clientAgents: 1 },
@@ -96,22 +98,42 @@ async function inhabit(worlds: Worlds): Promise<readonly Copy[]> {
   for (const copy of copies) copy.follow();
   for (const subject of subjects) useToken(worlds, subject);
   if (primary.hasAcls) worlds.primary.repeat(() => deleteToken(worlds));
+  if (primary.hasAcls) await useValidTokens(worlds);
   return copies;
+}
+
+async function beginRoutines(worlds: Worlds, switches: FederationRun['switches']): Promise<readonly Routine[]> {
+  const { primary, secondary, timeline } = worlds.federation;
+  const routines = [primary, secondary].map(
+    (cluster) =>
+      new Routine(cluster, switches, {
+        report: (one) => worlds.primary.report([one]),
+        tolerate: (act) => disturbCluster(worlds, cluster, act),
+      }),
+  ) as [Routine, Routine];
+  await routines[1].upgrade(() => worlds.primary.until(() => worlds.isCalm));
+  // The primary is upgraded last, if at all: by the restarts of its incidents.
+  primary.rollout.target = timeline.pick(['previous', 'either']);
+  await routines[0].begin([primary, secondary]);
+  await routines[1].begin([]);
+  return routines;
 }
 
 async function disturb(
   worlds: Worlds,
   copies: readonly Copy[],
-  { seconds = 35, events = [] }: FederationRun,
+  { seconds = 35, events = [], switches }: FederationRun,
 ): Promise<void> {
   const { primary: world } = worlds;
   await world.pause(1_000 * seconds);
+  const routines = await beginRoutines(worlds, switches);
   for (const name of events.filter((one) => one in INCIDENTS)) {
     world.timeline.log('fault', `${name} begins`);
-    await INCIDENTS[name]!(worlds, copies);
+    const strike = (): Promise<unknown> => INCIDENTS[name]!(worlds, copies);
+    await (isTolerated(name) ? strike() : note(world, worlds.outages.all, { afterMs: WAN_BOUNDS.recovery }, strike));
     world.timeline.log('fault', `${name} is over`);
     await world.until(() => worlds.isCalm);
-    await world.pause(20_000);
+    await Promise.all([world.pause(20_000), ...routines.map((routine) => routine.review())]);
   }
   world.end();
 }

@@ -26,6 +26,8 @@ export class Worlds {
     review: new Disturbances(),
     peering: new Disturbances(),
   };
+  /** While the primary or the secondary lacks a quorum, or replication between them is broken. */
+  readonly outages = new Disturbances();
   private readonly byCluster = new Map<Cluster, World>();
   private readonly checkers: AnswerChecker[] = [];
 

@@ -34,7 +34,7 @@ describe.each([
 ])("a client agent's cache %s", (_, isBare) => {
   const settings = { telemetry: { prometheus_retention_time: '1m' } };
   const withAgent = (run) =>
-    withCluster({ seed: 1, servers: 1, clientAgents: 1, isBare, settings }, async (cluster) => {
+    withCluster({ seed: 1, servers: 1, clientAgents: 1, hasAcls: !isBare, settings }, async (cluster) => {
       const [server, client] = cluster.agents;
       const metric = async (name) => {
         const { text } = await cluster.ask(client, 'GET /agent/metrics?format=prometheus');

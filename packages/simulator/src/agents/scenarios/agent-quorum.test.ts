@@ -2,7 +2,7 @@ import { withCluster, withFormerFault } from '../outside-jest';
 
 /** A busy agent reads a key and renews a session just when its server wakes up, and still believes that it leads. */
 const askFormerLeader = (servers) =>
-  withCluster({ seed: 1, servers, isBare: true, clientAgents: 1 }, async (cluster) => {
+  withCluster({ seed: 1, servers, hasAcls: false, clientAgents: 1 }, async (cluster) => {
     const { network, timeline } = cluster;
     const [agent] = cluster.clientAgents;
     const leader = await cluster.leader();

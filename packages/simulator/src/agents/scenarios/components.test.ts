@@ -1,7 +1,7 @@
 import { DATA_DIR, GATEWAY_TOKEN, NAMESPACE, PIECES_TOKEN, TOKENS, withCluster } from '../outside-jest';
 
 const GRACE_MS = 30_000;
-const ONE = { seed: 1, servers: 1, clientAgents: 0, layout: 'apart', hasTls: true } as const;
+const ONE = { seed: 1, servers: 1, clientAgents: 0, layout: 'apart' } as const;
 const LOCAL = `local.service.${NAMESPACE}.ns.consul`;
 const KEY = Buffer.alloc(32, 'second').toString('base64');
 
@@ -93,7 +93,7 @@ test('a second health-runner waits, and one that was replaced during a pause und
   }));
 
 test('no registration is confirmed that the owner has not saved', () =>
-  withCluster({ ...ONE, isBare: true }, async (cluster) => {
+  withCluster({ ...ONE, hasAcls: false }, async (cluster) => {
     const [server] = cluster.servers;
     await register(cluster, server, 'saved');
     server.machine.disk.isReadOnly = true;

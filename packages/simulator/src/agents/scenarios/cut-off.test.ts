@@ -47,7 +47,7 @@ async function connectedProxy(cluster: Cluster, agent: SimAgent): Promise<() => 
 }
 
 test('without ACLs, waiting reads and proxy streams of agents that are cut off fail, and stale reads go on', () =>
-  withCluster({ seed: 1, isBare: true, clientAgents: 1 }, async (cluster) => {
+  withCluster({ seed: 1, hasAcls: false, clientAgents: 1 }, async (cluster) => {
     const leader = await cluster.leader();
     const follower = cluster.servers.find((server) => server !== leader)!;
     const isolated = [cluster.clientAgents[0]!, follower];
@@ -59,7 +59,7 @@ test('without ACLs, waiting reads and proxy streams of agents that are cut off f
   }));
 
 test('a client agent leaves a server that it still reaches but that has lost the others', () =>
-  withCluster({ seed: 1, isBare: true, clientAgents: 1, settings: { acl } }, async (cluster) => {
+  withCluster({ seed: 1, hasAcls: false, clientAgents: 1, settings: { acl } }, async (cluster) => {
     const { servers, clients, timeline } = cluster;
     const client = cluster.clientAgents[0]!;
     await cluster.json(client, 'POST /query', { Name: 'web', Service: { Service: 'web' } });

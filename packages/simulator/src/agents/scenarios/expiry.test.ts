@@ -9,7 +9,7 @@ interface Leased {
 
 const TTL_MS = 4_000;
 const LOCK_DELAY_MS = 1_000;
-const SERVERS = { seed: 1, isBare: true, clientAgents: 0, settings: { session_ttl_min: '1s' } };
+const SERVERS = { seed: 1, hasAcls: false, clientAgents: 0, settings: { session_ttl_min: '1s' } };
 
 const register = (cluster: Cluster, agent: SimAgent): Promise<Leased> =>
   cluster.json(agent, 'PUT /lease/register', { Name: 'web', Port: 80, TTL: `${TTL_MS}ms` });

@@ -43,7 +43,7 @@ test('a flood at a client agent is not ahead of another token, nor of another ma
 
 test('without ACLs, a new token for each request gets no more than its address', () =>
   withCluster(
-    { seed: 1, clientAgents: 1, isBare: true, settings: { telemetry: { prometheus_retention_time: '1m' } } },
+    { seed: 1, clientAgents: 1, hasAcls: false, settings: { telemetry: { prometheus_retention_time: '1m' } } },
     async (cluster) => {
       const [client] = cluster.clientAgents as [SimAgent];
       for (const agent of [client, await cluster.leader()]) {

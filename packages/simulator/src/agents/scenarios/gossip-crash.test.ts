@@ -57,7 +57,7 @@ async function expectCoordinates(cluster: Cluster): Promise<void> {
 }
 
 test('a killed agent is detected by seven others within the bound of the protocol, and they keep coordinates', () =>
-  withCluster({ seed: 1, isBare: true, clientAgents: 5 }, async (cluster) => {
+  withCluster({ seed: 1, hasAcls: false, clientAgents: 5 }, async (cluster) => {
     const { timeline } = cluster;
     for (const agent of cluster.agents) await allAgree(cluster, agent, true);
     for (const victim of cluster.clientAgents.slice(0, 2)) {

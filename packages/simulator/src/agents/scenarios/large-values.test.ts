@@ -2,7 +2,7 @@ import { withCluster } from '../outside-jest';
 
 const VALUE = 'x'.repeat(9 << 20);
 const limits = { kv_max_value_size: 16 << 20 };
-const SHAPE = { seed: 1, isBare: true, clientAgents: 1 };
+const SHAPE = { seed: 1, hasAcls: false, clientAgents: 1 };
 
 test("a large value reaches an agent's replica, and a leader that stalls over it stays the leader", () =>
   withCluster({ ...SHAPE, settings: { limits } }, async (cluster) => {

@@ -2,7 +2,7 @@ import type { SimAgent } from '../agent';
 import { withCluster } from '../outside-jest';
 
 test('an agent that keeps writing sends its writes to the leader, and gets by without it', () =>
-  withCluster({ seed: 1, isBare: true, clientAgents: 1 }, async (cluster) => {
+  withCluster({ seed: 1, hasAcls: false, clientAgents: 1 }, async (cluster) => {
     const { network, timeline } = cluster;
     const [agent] = cluster.clientAgents as [SimAgent];
     const leader = await cluster.leader();

@@ -6,7 +6,7 @@ const IDS = Array.from({ length: 12 }, (_, at) => `api-${at}`);
 const PORT = 9090;
 
 test("leased checks follow each server's switch and networks, and say when they are not run", () =>
-  withCluster({ seed: 1, clientAgents: 1, hasTls: true }, async (cluster) => {
+  withCluster({ seed: 1, clientAgents: 1 }, async (cluster) => {
     const { servers, timeline } = cluster;
     const [agent] = cluster.clientAgents as [SimAgent];
     const askers = new Set<string>();

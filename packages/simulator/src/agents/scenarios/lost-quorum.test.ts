@@ -1,7 +1,7 @@
 import type { SimAgent } from '../agent';
 import { DATA_DIR, withCluster } from '../outside-jest';
 
-const SERVERS = { seed: 1, isBare: true, clientAgents: 0 };
+const SERVERS = { seed: 1, hasAcls: false, clientAgents: 0 };
 
 test('a server without a quorum serves metrics, health and stale reads by HTTP and DNS, and refuses everything else', () =>
   withCluster(SERVERS, async (cluster) => {

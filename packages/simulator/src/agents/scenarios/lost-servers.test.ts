@@ -75,7 +75,7 @@ const SHAPES = [
 ];
 
 test.each(SHAPES)('discovery lasts from the loss of all servers until the restore: %j', ({ isBare, hasTls }) =>
-  withCluster({ seed: 1, clientAgents: 1, hasTls, isBare }, async (cluster) => {
+  withCluster({ seed: 1, clientAgents: 1, hasTls, hasAcls: !isBare }, async (cluster) => {
     const db = await databaseIn(cluster, isBare);
     const [first, ...others] = cluster.servers;
     const snapshot = { path: '/snapshot', token: TOKENS.operator };
@@ -110,7 +110,7 @@ test.each(SHAPES)('discovery lasts from the loss of all servers until the restor
 );
 
 test('a cluster that is filled without a restore takes over each name for good', () =>
-  withCluster({ seed: 1, servers: 1, clientAgents: 1, isBare: true }, async (cluster) => {
+  withCluster({ seed: 1, servers: 1, clientAgents: 1, hasAcls: false }, async (cluster) => {
     const db = await databaseIn(cluster, true);
     await db.expectFor(1_000, OLD);
     await loseServers(cluster);
@@ -176,7 +176,7 @@ test('with stored answers off, cached responses still outlast the servers', () =
   ));
 
 test('without ACLs, a server that returns alone does not take its agents back to its last snapshot', () =>
-  withCluster({ seed: 1, clientAgents: 1, isBare: true }, async (cluster) => {
+  withCluster({ seed: 1, clientAgents: 1, hasAcls: false }, async (cluster) => {
     const db = await databaseIn(cluster, true);
     for (let round = 0; round < 100; round++) await cluster.json(db.server, 'PUT /kv/filler', `${round}`);
     await cluster.timeline.sleep(65_000);

@@ -6,7 +6,7 @@ const FORGETS_NO_SOCKET = ['catalog-api/dist/http/http-server.js', 'this.sockets
 
 test('noLeaks finds a planted leak of memory, and nothing else', () =>
   withFormerFault({ edits: [FORGETS_NO_SOCKET] }, () =>
-    withCluster({ seed: 1, isBare: true, servers: 1, clientAgents: 0 }, async (cluster) => {
+    withCluster({ seed: 1, hasAcls: false, servers: 1, clientAgents: 0 }, async (cluster) => {
       const server = cluster.servers[0]!;
       const history = new History([server.name], [server.name]);
       const [before] = resourcesOf([server]);

@@ -4,7 +4,7 @@ import { DATA_DIR, withCluster } from '../outside-jest';
 
 // Otherwise dead servers are removed automatically.
 const autopilot = { cleanup_dead_servers: false, server_stabilization_time: '1s' };
-const CLUSTER = { seed: 1, isBare: true, clientAgents: 1, settings: { autopilot } };
+const CLUSTER = { seed: 1, hasAcls: false, clientAgents: 1, settings: { autopilot } };
 
 /** What an operator does with the command line, through the client agent unless another agent is given. */
 function operatorOf(cluster: Cluster) {

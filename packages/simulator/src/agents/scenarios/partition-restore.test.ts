@@ -7,8 +7,7 @@ const acrossRestores = (meanwhile) =>
       seed: 1,
       servers: 1,
       clientAgents: 1,
-      isBare: true,
-      hasTls: true,
+      hasAcls: false,
       settings: {
         leave_on_terminate: true,
         acl: {

@@ -98,7 +98,7 @@ test('during an outage, a new proxy gets the last configuration of its own valid
   }));
 
 test('a new proxy also gets its last configuration when the remaining server has no leader', () =>
-  withCluster({ ...SMALL, servers: 2, isBare: true }, async (cluster) => {
+  withCluster({ ...SMALL, servers: 2, hasAcls: false }, async (cluster) => {
     await register(cluster, 'gate', []);
     const last = await fresh(cluster, '');
     expect(last).toContain('public_listener');
@@ -109,7 +109,7 @@ test('a new proxy also gets its last configuration when the remaining server has
   }));
 
 test('proxies keep a datacenter whose servers are down, when they or their own server restart', () =>
-  withCluster({ ...SMALL, isBare: true }, async (cluster) => {
+  withCluster({ ...SMALL, hasAcls: false }, async (cluster) => {
     const [server, client] = cluster.agents;
     const [remote] = cluster.addCluster(1, {
       datacenter: 'dc2',

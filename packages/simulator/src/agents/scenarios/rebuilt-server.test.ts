@@ -1,7 +1,7 @@
 import { withCluster } from '../outside-jest';
 
 test('a client agent serves the state and the indexes of a rebuilt server at once, although its own revision is higher', () =>
-  withCluster({ seed: 1, isBare: true, servers: 1, clientAgents: 1 }, async (cluster) => {
+  withCluster({ seed: 1, hasAcls: false, servers: 1, clientAgents: 1 }, async (cluster) => {
     const [server, client] = cluster.agents;
     const { timeline } = cluster;
     for (let round = 0; round < 100; round++) await cluster.json(server, 'PUT /kv/color', 'old');
@@ -29,7 +29,7 @@ test('a client agent serves the state and the indexes of a rebuilt server at onc
   }));
 
 test('an event stream of summaries follows a rebuilt server', () =>
-  withCluster({ seed: 1, isBare: true, servers: 1, clientAgents: 1 }, async (cluster) => {
+  withCluster({ seed: 1, hasAcls: false, servers: 1, clientAgents: 1 }, async (cluster) => {
     const [server, client] = cluster.agents;
     const register = (Service: string) =>
       cluster.insist({

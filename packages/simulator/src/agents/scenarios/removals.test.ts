@@ -32,7 +32,7 @@ function queueAt(cluster: Cluster) {
 }
 
 test("a removal through Consul's routes ends when the instance recovers, and one by the command does not", () =>
-  withCluster({ seed: 1, clientAgents: 1, hasTls: true }, async (cluster) => {
+  withCluster({ seed: 1, clientAgents: 1 }, async (cluster) => {
     const { agent, register, beat, remove, countAfter } = queueAt(cluster);
     await register();
     for (const route of [remove.deregister, remove.txn]) {
@@ -83,7 +83,7 @@ test('a live node returns after its deregistration, but not after the command', 
   }));
 
 test('an instance that a job removes during an override returns at its end, also across a restart of its agent', () =>
-  withCluster({ seed: 1, clientAgents: 1, hasTls: true }, async (cluster) => {
+  withCluster({ seed: 1, clientAgents: 1 }, async (cluster) => {
     const { server, agent, register, remove, countAfter } = queueAt(cluster);
     const set = (body: object) => cluster.json(server, `PUT /catalog/instance/${agent.name}/queue?${IN_SHOP}`, body);
     await register();
@@ -146,7 +146,7 @@ test.each([true, false])('an agent corrects a restored catalog at once (it has a
 );
 
 test('an agent fills the catalog of a rebuilt server at once, and its later changes do not wait for former revisions', () =>
-  withCluster({ seed: 1, servers: 1, clientAgents: 1, isBare: true }, async (cluster) => {
+  withCluster({ seed: 1, servers: 1, clientAgents: 1, hasAcls: false }, async (cluster) => {
     const [server, agent] = cluster.agents;
     const names = async () => Object.keys(await cluster.json<object>(server, 'GET /catalog/services'));
     for (let round = 0; round < 100; round++) await cluster.json(server, 'PUT /kv/color', 'old');

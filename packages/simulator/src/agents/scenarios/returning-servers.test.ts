@@ -28,7 +28,7 @@ async function askAsProxy({ clients }: Cluster, agent: SimAgent): Promise<string
 }
 
 const withProxy = (scenario: (cluster: Cluster, agent: SimAgent, server: SimAgent) => Promise<void>) => () =>
-  withCluster({ seed: 1, isBare: true, servers: 1, clientAgents: 1 }, async (cluster) => {
+  withCluster({ seed: 1, hasAcls: false, servers: 1, clientAgents: 1 }, async (cluster) => {
     const agent = cluster.clientAgents[0]!;
     await cluster.json(agent, 'PUT /agent/service/register', SIDECAR);
     await scenario(cluster, agent, cluster.servers[0]!);
@@ -84,7 +84,7 @@ test('of the services that a cut-off agent has accepted, a new namespace keeps t
   }));
 
 test('a server without any state does not say that a service or a prepared query is missing', () =>
-  withCluster({ seed: 1, isBare: true, servers: 1, clientAgents: 0 }, async (cluster) => {
+  withCluster({ seed: 1, hasAcls: false, servers: 1, clientAgents: 0 }, async (cluster) => {
     const server = cluster.servers[0]!;
     server.machine.replaceDisk();
     await cluster.timeline.sleep(10);

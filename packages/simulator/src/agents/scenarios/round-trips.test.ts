@@ -19,7 +19,7 @@ const ROUND_TRIPS = {
 };
 
 test('each kind of request takes its number of round trips', () =>
-  withCluster({ seed: 1, clientAgents: 1, hasTls: true }, async (cluster) => {
+  withCluster({ seed: 1, clientAgents: 1 }, async (cluster) => {
     const { network, timeline } = cluster;
     const [agent] = cluster.clientAgents;
     const leader = await cluster.leader();
@@ -50,7 +50,7 @@ test('each kind of request takes its number of round trips', () =>
 
 test('without ACLs, a client agent takes no fence for a prepared query that fails over', () => {
   const settings = { limits: { request_limits: { mode: 'enforcing', read_rate: 5 } } };
-  return withCluster({ seed: 1, servers: 1, clientAgents: 1, isBare: true, settings }, async (cluster) => {
+  return withCluster({ seed: 1, servers: 1, clientAgents: 1, hasAcls: false, settings }, async (cluster) => {
     const [server, agent] = cluster.agents;
     await cluster.json(server, 'POST /query', { Name: 'far', Service: { Service: 'none', Failover: { NearestN: 2 } } });
     for (let count = 0; count < 100; count++) {

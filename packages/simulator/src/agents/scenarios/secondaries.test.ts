@@ -196,7 +196,7 @@ test('a datacenter that names a primary by mistake keeps its own tokens, unless 
 
 test('keys that are replicated both ways return to an empty source, once an operator accepts it', () => {
   const secondarySettings = { kv_replication: { source: 'dc1', prefix: 'a', both_ways: true } };
-  return withFederation({ ...SMALL, isBare: true, secondarySettings }, async ({ primary, secondary, timeline }) => {
+  return withFederation({ ...SMALL, hasAcls: false, secondarySettings }, async ({ primary, secondary, timeline }) => {
     const statuses = () => Promise.all([primary, secondary].map((cluster) => statusOf(cluster, '', 'GET')));
     const resume = (name) => secondary.command(secondary.servers[0], `operator replication resume ${name}`);
     await statusOf(primary, '');
@@ -214,7 +214,7 @@ test('keys that are replicated both ways return to an empty source, once an oper
 });
 
 test('requests and replication leave a server of the primary that has lost its quorum', () =>
-  withFederation({ ...SMALL, servers: 3, isBare: true }, async ({ primary, secondary, timeline }) => {
+  withFederation({ ...SMALL, servers: 3, hasAcls: false }, async ({ primary, secondary, timeline }) => {
     const { servers, network } = primary;
     expect(await statusOf(secondary, '', 'PUT', '/kv/a?dc=dc1')).toBe(200);
     for (const { machine, name } of servers) {

@@ -52,7 +52,7 @@ test('a read fails in time although each of its attempts reaches a server, which
   }));
 
 test('a leader keeps nothing of the snapshots that it has sent', () =>
-  withCluster({ seed: 1, isBare: true, clientAgents: 0, settings: SNAPSHOTS }, async (cluster) => {
+  withCluster({ seed: 1, hasAcls: false, clientAgents: 0, settings: SNAPSHOTS }, async (cluster) => {
     const leader = await cluster.leader();
     const follower = cluster.servers.find((server) => server !== leader)!;
     const metadataAfterTransfer = async (): Promise<number> => {

@@ -2,7 +2,7 @@ import type { SimAgent } from '../agent';
 import type { Cluster } from '../cluster';
 import { foundOtherCluster, TOKENS, untilApart, withCluster } from '../outside-jest';
 
-const BARE = { seed: 1, isBare: true, clientAgents: 1 };
+const BARE = { seed: 1, hasAcls: false, clientAgents: 1 };
 
 const ownerAt = async (cluster: Cluster, agent: SimAgent): Promise<string> =>
   (await cluster.insist({ path: '/kv/owner?raw', token: TOKENS.operator }, agent)).text;

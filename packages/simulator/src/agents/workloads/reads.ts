@@ -47,8 +47,8 @@ const grpcReads = (subject: Subject, service: Call['service'], method: string, f
 
 const dnsRead = (name: string): Read => ({
   ...{ subject: 'service', via: `DNS ${name}`, isLinearizable: false, token: TOKENS.dns },
-  async send({ clients }, agent) {
-    const { code, addresses } = await clients.resolve(agent, name);
+  async send(workload, agent) {
+    const { code, addresses } = await workload.clients.resolve(agent, workload.scoped(name));
     return { outcome: code === 'NOERROR' || code === 'NXDOMAIN' ? versionIn(addresses.join()) : 'failed', text: code };
   },
 });

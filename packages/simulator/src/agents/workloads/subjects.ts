@@ -41,9 +41,20 @@ export const outcomeOfCall = ({ code, response }: CallResult<unknown>): Outcome 
 type Writer = (workload: Workload, agent: Agent, text: string) => Promise<boolean>;
 
 const put =
-  (path: string, bodyOf: (text: string) => string | object, token: string = TOKENS.application): Writer =>
+  (
+    path: string,
+    bodyOf: (text: string, namespace?: string) => string | object,
+    token: string = TOKENS.application,
+  ): Writer =>
   async (workload, agent, text) =>
-    (await workload.http(agent, { method: 'PUT', path, body: bodyOf(text), token })).status === 200;
+    (
+      await workload.http(agent, {
+        method: 'PUT',
+        path,
+        body: bodyOf(text, workload.cluster.namespace || undefined),
+        token,
+      })
+    ).status === 200;
 
 const putByGrpc: Writer = async ({ clients }, agent, text) => {
   const request = { key: KEY, value: Buffer.from(text) };
@@ -52,9 +63,13 @@ const putByGrpc: Writer = async ({ clients }, agent, text) => {
 
 /** Plans a directory at one agent, and applies that plan at another. */
 const apply =
-  (name: string, directoryOf: (text: string) => object, token: string = TOKENS.application): Writer =>
+  (
+    name: string,
+    directoryOf: (text: string, namespace?: string) => object,
+    token: string = TOKENS.application,
+  ): Writer =>
   async (workload, agent, text) => {
-    const body = directoryOf(text);
+    const body = directoryOf(text, workload.cluster.namespace || undefined);
     const plan = await workload.http(workload.workingAgent(), { method: 'POST', path: `/plan/${name}`, body, token });
     if (plan.status !== 200) return false;
     const { ID } = JSON.parse(plan.text) as { ID: string };
@@ -75,16 +90,16 @@ const putAndUndo: Writer = async (workload, agent, text) => {
 const defaults = (version: string): object => ({ Kind: 'service-defaults', Name: 'billing', Meta: { version } });
 
 /** The first query finds the service, and the second carries the version. */
-const queries = (version: string): object => ({
+const queries = (version: string, Namespace?: string): object => ({
   Queries: [
-    { Name: 'web', Service: { Service: 'web', Namespace: NAMESPACE } },
+    { Name: 'web', Service: { Service: 'web', Namespace } },
     { Name: 'tagged', Service: { Service: 'billing', Tags: [version] } },
   ],
 });
 
-const registration = (Address: string): object => ({
+const registration = (Address: string, Namespace?: string): object => ({
   ...{ Node: 'external', Address: '10.0.8.1' },
-  Service: { Service: 'web', Namespace: NAMESPACE, Address, Port: 80, Connect: { Native: true } },
+  Service: { Service: 'web', Namespace, Address, Port: 80, Connect: { Native: true } },
 });
 
 const WRITERS: Record<Subject, readonly Writer[]> = {

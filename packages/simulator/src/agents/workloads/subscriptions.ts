@@ -1,7 +1,7 @@
 import type { Agent } from '../deployment';
 import type { Call, Stream } from '../clients';
 import type { Outcome, Subject, Subscription } from '../history';
-import { LOCAL_SERVICE, NAMESPACE } from '../settings';
+import { LOCAL_SERVICE } from '../settings';
 import { HTTP_PATHS } from './reads';
 import { CATALOG, KEY, KV, outcomeOfHttp, outcomeOfStatus, textOfMessage, versionIn } from './subjects';
 import type { Workload } from './workload';
@@ -52,7 +52,7 @@ const eventStream = (subject: Subject, topic: string): Kind => ({
       rest = events.pop()!;
       for (const event of events) if (/^event: (snapshot|change)$/m.test(event)) see(versionIn(event), event);
     };
-    const path = `/watch?ns=${NAMESPACE}&topic=${topic}`;
+    const path = `/watch?ns=${workload.cluster.namespace}&topic=${topic}`;
     const { status, text } = await workload.clients.http(agent, { path, token, signal, received });
     if (!signal.aborted) see(status === 403 ? 'denied' : 'failed', text);
   },
@@ -81,8 +81,8 @@ interface DiscoveryResponse {
 }
 
 /** Like Envoy, this asks for the clusters of the agent's sidecar, and then for the endpoints of its upstream. */
-function actAsProxy(stream: Stream<DiscoveryResponse>, see: Subscriber['see']): void {
-  const metadata = { fields: { namespace: { stringValue: NAMESPACE } } };
+function actAsProxy(stream: Stream<DiscoveryResponse>, namespace: string, see: Subscriber['see']): void {
+  const metadata = { fields: { namespace: { stringValue: namespace } } };
   stream.write({ node: { id: `${LOCAL_SERVICE}-sidecar-proxy`, metadata }, typeUrl: TYPES.clusters });
   stream.on('data', ({ typeUrl, nonce, resources }: DiscoveryResponse) => {
     stream.write({ typeUrl, responseNonce: nonce });
@@ -99,7 +99,7 @@ const XDS: Kind = {
     const service = 'envoy.service.discovery.v3.AggregatedDiscoveryService';
     const call = { service, method: 'DeltaAggregatedResources', token } as const;
     const { code, text } = await workload.clients.stream<DiscoveryResponse>(agent, call, signal, (stream) =>
-      actAsProxy(stream, see),
+      actAsProxy(stream, workload.cluster.namespace, see),
     );
     if (!signal.aborted) see(outcomeOfStatus(code), text);
   },

@@ -27,7 +27,12 @@ function repeatTokens(workload: Workload, first: number, pauseMs: number, use: U
   return workload.repeat(pauseMs, async () => {
     const secret = secretOf(first + count++);
     const creationSentMs = workload.nowMs;
-    const request = { method: 'PUT', path: '/acl/token', token: TOKENS.operator, body: applicationToken(secret) };
+    const request = {
+      method: 'PUT',
+      path: '/acl/token',
+      token: TOKENS.operator,
+      body: applicationToken(secret, workload.cluster.namespace),
+    };
     if ((await workload.http(workload.anyAgent(), request)).status !== 200) return;
     const life = { creationSentMs, createdMs: workload.nowMs, deletionSentMs: Infinity, deletedMs: Infinity };
     workload.history.tokens.set(secret, life);

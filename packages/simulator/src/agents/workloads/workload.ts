@@ -3,9 +3,10 @@ import type { Timeline } from '../../machine/timeline';
 import type { Agent, Deployment } from '../deployment';
 import type { Clients, Request, Response } from '../clients';
 import type { History, Subject } from '../history';
-import { TOKENS } from '../settings';
+import { NAMESPACE, TOKENS } from '../settings';
 
 const AVOIDED_MS = 30_000;
+const NAMED_NAMESPACE = new RegExp(`${NAMESPACE}(/|\\.ns\\.)?`, 'g');
 
 /** What the applications of one run share. */
 export class Workload {
@@ -73,14 +74,20 @@ export class Workload {
   /** Mostly the applications' token, but also one that will be or has been deleted, or one of another namespace. */
   anyToken(): string {
     const { application, stranger } = TOKENS;
-    return this.timeline.pick([application, application, application, stranger, ...this.temporaryTokens]);
+    const other = this.cluster.hasTenants ? stranger : application;
+    return this.timeline.pick([application, application, application, other, ...this.temporaryTokens]);
+  }
+
+  /** Removes the applications' namespace from a path or a DNS name if the cluster has no tenants. */
+  scoped(text: string): string {
+    return this.cluster.hasTenants ? text : text.replaceAll(NAMED_NAMESPACE, '');
   }
 
   /** Sends a request, by default with the applications' token, and records that token's failures and the indexes of its default reads. */
   async http(agent: Agent, request: Omit<Request, 'token'> & Partial<Request>): Promise<Response> {
     const { method = 'GET', path, token = TOKENS.application } = request;
     const sentMs = this.nowMs;
-    const response = await this.clients.http(agent, { ...request, token });
+    const response = await this.clients.http(agent, { ...request, path: this.scoped(path), token });
     const { status, index, text } = response;
     this.timeline.record(`${method} ${path} ${status} ${index} ${text}`);
     if (token !== TOKENS.application || request.signal?.aborted) return response;

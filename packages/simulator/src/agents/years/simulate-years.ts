@@ -1,5 +1,5 @@
 import { messageOf } from '@tribune/platform';
-import { isApartSeed, type Cluster, type ClusterOptions } from '../cluster';
+import { type Cluster, type ClusterOptions } from '../cluster';
 import { DAY_MS, restartWith } from '../drills/drill';
 import { withFederation, type Federation } from '../federation/federation';
 import { TOKENS } from '../settings';
@@ -135,7 +135,7 @@ export async function simulateYears(run: YearsRun): Promise<YearsResult> {
     if (issued) checker.pending.push(issued);
     else run.print?.(line);
   };
-  const layout = run.layout ?? (isApartSeed(seed) ? 'apart' : 'combined');
+  const layout = run.layout;
   // A server that restarts soon after a jump would take it for weeks of absence.
   const settings = { server_rejoin_age_max: '87600h' };
   try {

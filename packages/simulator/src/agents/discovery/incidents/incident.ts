@@ -1,10 +1,11 @@
 import type { SimAgent } from '../../agent';
 import type { Cluster } from '../../cluster';
+import type { Routine } from '../../variation/routine';
 import type { Disturbance } from '../model';
 import type { World } from '../world';
 
 /** A fault, or an operator's work on the cluster. It tells the model what the manual says of its effects. */
-export type Incident = (world: World, cluster: Cluster) => Promise<void>;
+export type Incident = (world: World, cluster: Cluster, routine: Routine) => Promise<void>;
 
 /** Adds the time of `act`, and a further time, to a list of the model. */
 export async function note(

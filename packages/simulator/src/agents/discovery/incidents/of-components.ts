@@ -1,4 +1,4 @@
-import { DividedAgent, type ComponentName } from '../../divided-agent';
+import { COMPONENTS, DividedAgent, type ComponentName } from '../../divided-agent';
 import { reaches } from '../applications/episodes';
 import { probed } from '../applications/population';
 import { LocalApplication } from '../applications/registrations';
@@ -6,61 +6,72 @@ import { lockOnNode } from '../locks';
 import { BOUNDS } from '../model';
 import type { World } from '../world';
 import { disturbServers, note, type Incident } from './incident';
+import { OF_NODES } from './of-nodes';
 
-type ComponentIncident = (world: World, server: DividedAgent) => Promise<void>;
+/** @param failNode lets a client agent fail and return */
+type ComponentIncident = (
+  world: World,
+  server: DividedAgent,
+  name: ComponentName,
+  failNode: () => Promise<void>,
+) => Promise<void>;
 
-const STATELESS: readonly ComponentName[] = ['gossip', 'health-runner', 'catalog-api', 'dns-gateway'];
+/** The node fails if one of these is missing. */
+const VITAL: readonly ComponentName[] = ['gossip', 'raft-core', 'health-runner'];
 
 /** The server has an application meanwhile, for which no disturbance of its agent is an excuse. */
 const withResident =
-  (incident: ComponentIncident): Incident =>
-  async (world, cluster) => {
+  (incident: ComponentIncident, name: ComponentName): Incident =>
+  async (world, cluster, routine) => {
     const server = world.timeline.pick([await cluster.leader(), ...cluster.servers]);
-    if (!(server instanceof DividedAgent)) throw new Error('this incident needs --layout apart');
+    if (!(server instanceof DividedAgent)) throw new Error('this incident needs --with apart');
     const node = { ...world.node(server.name), agent: undefined };
     const resident = new LocalApplication(world, { ...probed('web'), role: 'resident' }, server, node);
     await resident.start();
     await reaches(resident, 'passing');
-    await incident(world, server);
+    world.timeline.log('fault', `it strikes ${server.name}`);
+    await incident(world, server, name, () => OF_NODES['dead-machine'](world, cluster, routine));
     await world.pause(BOUNDS.resync);
     await resident.stop();
   };
 
 /** A replacement within the grace period changes no instance, and ends no session of the node. */
-const replacedComponent: ComponentIncident = async (world, server) => {
-  const name = world.timeline.pick(STATELESS);
+const replaced: ComponentIncident = async (world, server, name) => {
   const isEnded = await lockOnNode(world, server);
-  world.timeline.log('fault', `it strikes ${name} of ${server.name}`);
   await disturbServers(world, BOUNDS.resync, async () => {
     server.component(name).process.kill();
     await world.pause(1_000, BOUNDS.componentGrace - 5_000);
     world.checker.forget(server.name);
-    server.replace(name);
+    server.move(name);
   });
-  await world.pause(BOUNDS.resync);
+  await world.pause(BOUNDS.componentGrace);
   // A later incident may fail this node.
   isEnded.add({ values: [true], fromMs: world.nowMs });
 };
 
-/** Nobody runs the node's checks, so its instances must leave discovery, and the other servers must take over its share. */
-const deadHealthRunner: ComponentIncident = async (world, server) => {
+/** The component stays away with its standbys, while the cluster changes. The other servers must take over its work. */
+const absent: ComponentIncident = async (world, server, name, failNode) => {
   const { state } = world.node(server.name);
-  const { componentGrace, resync } = BOUNDS;
+  const { componentGrace, resync, failureDetection } = BOUNDS;
+  const detectionMs = componentGrace + (name === 'gossip' ? failureDetection : resync);
   await note(world, world.disturbances.all, { agent: server }, async () => {
-    await disturbServers(world, componentGrace + resync, async () => {
-      server.component('health-runner').process.kill();
+    await disturbServers(world, detectionMs, async () => {
+      for (const { process } of server.instancesOf(name)) process.kill();
       const fromMs = world.nowMs + componentGrace - 1_000;
-      state.add({ values: ['failed'], fromMs, doneMs: fromMs, withinMs: 0 });
+      if (VITAL.includes(name)) state.add({ values: ['failed'], fromMs, doneMs: fromMs, withinMs: 0 });
     });
-    await world.pause(componentGrace + resync + 15_000);
+    await world.pause(detectionMs);
+    await failNode();
     await disturbServers(world, resync, async () => {
       state.add({ values: ['alive'], fromMs: world.nowMs, doneMs: world.nowMs, withinMs: 0 });
-      server.replace('health-runner');
+      world.checker.forget(server.name);
+      server.replace(name);
     });
   });
 };
 
-export const OF_COMPONENTS = {
-  'replaced-component': withResident(replacedComponent),
-  'dead-health-runner': withResident(deadHealthRunner),
-};
+export const OF_COMPONENTS = Object.fromEntries(
+  Object.entries({ replaced, absent }).flatMap(([kind, incident]) =>
+    COMPONENTS.map((name) => [`${kind}-${name}`, withResident(incident, name)]),
+  ),
+) as Record<`${'replaced' | 'absent'}-${ComponentName}`, Incident>;

@@ -1,6 +1,7 @@
 import type { SimAgent } from '../../agent';
 import type { Cluster } from '../../cluster';
 import { agentTokenOf, TOKENS } from '../../settings';
+import type { Routine } from '../../variation/routine';
 import { linger } from '../applications/episodes';
 import { probed } from '../applications/population';
 import { LocalApplication } from '../applications/registrations';
@@ -9,7 +10,7 @@ import { BOUNDS } from '../model';
 import type { World } from '../world';
 import { disturbAgent, isolate, note, restart, type Incident } from './incident';
 
-type NodeIncident = (world: World, agent: SimAgent, cluster: Cluster) => Promise<void>;
+type NodeIncident = (world: World, agent: SimAgent, cluster: Cluster, routine: Routine) => Promise<void>;
 
 const token = TOKENS.operator;
 
@@ -17,6 +18,7 @@ const token = TOKENS.operator;
 async function fail(
   world: World,
   agent: SimAgent,
+  routine: Routine,
   afterMs: number,
   absence: (over: Promise<void>) => Promise<void>,
 ): Promise<void> {
@@ -26,13 +28,13 @@ async function fail(
     const times = { fromMs: world.nowMs, doneMs: world.nowMs, withinMs: BOUNDS.failureDetection };
     state.add({ values: ['failed'], ...times });
     isEnded.add({ values: [true], ...times });
-    await absence(world.pause(BOUNDS.failureDetection + 4_000));
+    await absence(world.pause(BOUNDS.failureDetection + 4_000).then(() => routine.holdElections()));
     state.add({ values: ['alive'], fromMs: world.nowMs, doneMs: world.nowMs, withinMs: afterMs });
   });
 }
 
-const deadMachine: NodeIncident = (world, agent) =>
-  fail(world, agent, BOUNDS.resync, async (over) => {
+const deadMachine: NodeIncident = (world, agent, _cluster, routine) =>
+  fail(world, agent, routine, BOUNDS.resync, async (over) => {
     agent.machine.losePower();
     await over;
     world.checker.forget(agent.name);
@@ -40,8 +42,8 @@ const deadMachine: NodeIncident = (world, agent) =>
     agent.start();
   });
 
-const isolatedAgent: NodeIncident = (world, agent, cluster) =>
-  fail(world, agent, BOUNDS.recovery, (over) =>
+const isolatedAgent: NodeIncident = (world, agent, cluster, routine) =>
+  fail(world, agent, routine, BOUNDS.recovery, (over) =>
     isolate(cluster, agent, async () => {
       // Its connections stay open until it notices the partition.
       await world.pause(20_000);
@@ -52,19 +54,19 @@ const isolatedAgent: NodeIncident = (world, agent, cluster) =>
 const agentRestart: NodeIncident = (world, agent) => disturbAgent(world, agent, BOUNDS.resync, () => restart(agent));
 
 /** A clean-up job finds the drained node critical, and deregisters it. */
-const drainedNode: NodeIncident = async (world, agent, cluster) => {
+const drainedNode: NodeIncident = async (world, agent, cluster, routine) => {
   const { name } = agent;
   const { isDrained } = world.node(name);
   const body = world.timeline.pick([{ Drain: true }, { Maintenance: true }]);
   await world.write(isDrained, true, { line: `PUT /catalog/node/${name}`, body, token });
   await world.pause(5_000);
-  await deregisteredNode(world, agent, cluster);
+  await deregisteredNode(world, agent, cluster, routine);
   await world.pause(5_000);
   await world.write(isDrained, false, { line: `DELETE /catalog/node/${name}`, token });
 };
 
 /** A check of the node, or its agent's maintenance mode, counts for all its instances, also across a restart. */
-const sickNode: NodeIncident = async (world, agent, cluster) => {
+const sickNode: NodeIncident = async (world, agent, cluster, routine) => {
   const { isDrained } = world.node(agent.name);
   const change = (value: boolean, path: string, body?: object): Promise<unknown> =>
     world.change(isDrained, value, () => world.insist({ line: `PUT /agent/${path}`, body, token, agent }), BOUNDS.sync);
@@ -73,7 +75,7 @@ const sickNode: NodeIncident = async (world, agent, cluster) => {
     ? change(true, 'check/register', { Name: 'disk', TTL: '1h' })
     : change(true, 'maintenance?enable=true'));
   await world.pause(4_000);
-  await agentRestart(world, agent, cluster);
+  await agentRestart(world, agent, cluster, routine);
   await world.pause(BOUNDS.resync);
   await change(false, isCheck ? 'check/deregister/disk' : 'maintenance?enable=false');
 };
@@ -120,10 +122,10 @@ const tokenlessAgent: NodeIncident = (world, agent, { agents }) =>
 
 const anywhere =
   (incident: NodeIncident): Incident =>
-  (world, cluster) => {
+  (world, cluster, routine) => {
     const agent = world.timeline.pick(cluster.clientAgents);
     world.timeline.log('fault', `it strikes ${agent.name}`);
-    return incident(world, agent, cluster);
+    return incident(world, agent, cluster, routine);
   };
 
 export const OF_NODES = {

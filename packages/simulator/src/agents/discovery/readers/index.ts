@@ -1,10 +1,12 @@
 import type { Agent } from '../../deployment';
 import { accessorOf } from '../../provision';
 import { secretOf, TOKENS } from '../../settings';
+import { RESERVE } from '../../variation/switches';
 import { SERVICES } from '../applications/population';
 import { TOOL } from '../applications/tools';
+import { BOUNDS } from '../model';
 import type { World } from '../world';
-import { dnsQueries, grpcQueries, httpQueries, type Query } from './queries';
+import { dnsQueries, grpcQueries, httpQueries, serviceDomainOf, type Query } from './queries';
 import { blockingQuery, bulkHealth, grpcWatch, keepWatching } from './watches';
 
 /** It may read the services, but not their sidecars. A client agent therefore forwards some of its reads. */
@@ -41,6 +43,25 @@ export function startReaders(world: World): void {
   world.spawn(() => readUnevenly(world, timeline.pick(cluster.clientAgents), 'mail'));
 }
 
+/** Client agents serve the service that their files name during an outage, although nobody has asked for it before. */
+export async function readReserve(world: World): Promise<void> {
+  const { cluster, disturbances } = world;
+  const Service = { Service: RESERVE, Namespace: cluster.namespace || undefined };
+  const body = { Node: RESERVE, Address: world.host.newAddress(), Service };
+  await world.insist({ line: 'PUT /catalog/register', body, token: TOKENS.operator });
+  for (const agent of cluster.servesStoredAnswers ? cluster.clientAgents : [])
+    world.repeat(async () => {
+      await world.pause(BOUNDS.copy);
+      const fromMs = world.nowMs - BOUNDS.copy;
+      const isDue = (span = world.since(fromMs)): boolean =>
+        disturbances.isInOutage(span, agent.name) && !disturbances.isAbsent(span, agent.name);
+      if (!isDue()) return;
+      const { code } = await cluster.clients.resolve(agent, `${RESERVE}.${serviceDomainOf(cluster.namespace)}`);
+      if (code !== 'NOERROR' && isDue())
+        world.report([`outageAnswers: the named service gets ${code} at ${agent.name}`]);
+    });
+}
+
 /** One token looks a service up once, and another keeps asking, so the agent has answers of different ages. */
 async function readUnevenly(world: World, agent: Agent, service: string): Promise<void> {
   await world.pause(3_000);
@@ -54,7 +75,8 @@ async function readUnevenly(world: World, agent: Agent, service: string): Promis
 
 function poll(world: World, agent: Agent, query: Query, token: string, meanPauseMs: number): void {
   // Servers store no answers. One that a server has computed is refused once the agent has given a newer one.
-  const mayFail = agent.isServer || token === NARROW_TOKEN || query.via.includes('/services?');
+  const mayFail =
+    agent.isServer || !world.cluster.servesStoredAnswers || token === NARROW_TOKEN || query.via.includes('/services?');
   const consistency = mayFail && query.consistency === 'stored' ? 'stale' : query.consistency;
   const via = token === NARROW_TOKEN ? `${query.via} with the narrow token` : query.via;
   const reader = { ...query, via, consistency, agent: agent.name, namesService: /[./]service[./]/.test(via) };

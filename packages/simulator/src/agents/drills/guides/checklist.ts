@@ -5,7 +5,7 @@ import { Application } from './application';
 import { Operator, secretIn } from './operator';
 
 /** With these options, a cluster waits for {@link followChecklist}. */
-export const NEW_MACHINES = { hasTls: true, isUnstarted: true } as const;
+export const NEW_MACHINES = { isUnstarted: true } as const;
 
 const ACL = { enabled: true, default_policy: 'deny', enable_token_persistence: true };
 const RATE_LIMIT = { Kind: 'control-plane-request-limit', Name: 'clients', Mode: 'permissive', ReadRate: 100 };

@@ -7,7 +7,7 @@ import { sectionOf } from './steps';
 
 /** The guide leads from no ACLs to default-deny, and no request of an application fails. */
 export const enablingAcls: Drill = {
-  cluster: { ...NEW_MACHINES, isBare: true },
+  cluster: { ...NEW_MACHINES, hasAcls: false },
   async run(cluster) {
     const step = sectionOf('access-control', 'Enable ACLs in a running cluster');
     const operator = await followChecklist(cluster);

@@ -1,0 +1,43 @@
+import { join } from 'node:path';
+import type * as Model from '@tribune/model';
+import { OWN_CHECKOUT } from '../machine/process';
+import type { Timeline } from '../machine/timeline';
+
+/** Each is the directory of a built checkout. */
+export interface Builds {
+  /** @default this checkout */
+  readonly current?: string | undefined;
+  /** The cluster begins on this release. */
+  readonly previous?: string | undefined;
+}
+
+/** Decides which build an agent or a component of one cluster runs when it starts. */
+export class Rollout {
+  /** With `either`, every restart can be an upgrade or a rollback. */
+  target: 'previous' | 'current' | 'either' = 'previous';
+
+  constructor(
+    private readonly timeline: Timeline,
+    private readonly builds: Builds = {},
+  ) {}
+
+  get hasPrevious(): boolean {
+    return this.builds.previous !== undefined;
+  }
+
+  /** The servers hold the cluster level of the previous release, so that they can be rolled back. */
+  get serverSettings(): object {
+    const { previous } = this.builds;
+    if (!previous) return {};
+    const model = require(join(previous, 'packages/model/dist/cluster-level.js')) as typeof Model;
+    return { max_cluster_level: model.LEVEL };
+  }
+
+  nextCheckout(): string {
+    const { current = OWN_CHECKOUT, previous } = this.builds;
+    if (!previous) return current;
+    return this.target === 'either'
+      ? this.timeline.pick([current, current, previous])
+      : { current, previous }[this.target];
+  }
+}
