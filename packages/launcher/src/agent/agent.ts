@@ -191,7 +191,9 @@ export class Agent {
     const { SnapshotProcess } = require('../snapshots/snapshot-process') as typeof SnapshotModule;
     return new SnapshotProcess(config, {
       ...{ clock: ports.clock, logger: ports.logger.child('snapshot-agent'), dataPath: this.dataPath },
-      ...{ api: () => this.node.api(), secret: () => composition.secret(), isReady: () => this.readiness().ready },
+      ...{ api: () => this.node.api(), secret: () => composition.secret() },
+      // DNS is not ready while its token is rejected, and backups must not wait for that.
+      isReady: () => this.supervisor.readiness('dns-gateway').ready,
     });
   }
 

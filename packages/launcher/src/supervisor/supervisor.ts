@@ -96,8 +96,9 @@ export class Supervisor implements Startable {
   }
 
   /** Ready when every component is; otherwise the first that is not, and why. */
-  readiness(): Readiness {
-    return firstNotReady(...this.steps.flatMap(partsOf).map((component) => component.readiness()));
+  readiness(ignored?: string): Readiness {
+    const components = this.steps.flatMap(partsOf).filter(({ name }) => name !== ignored);
+    return firstNotReady(...components.map((component) => component.readiness()));
   }
 
   private async startFirst(component: Component): Promise<void> {

@@ -52,3 +52,13 @@ test('an event stream of summaries follows a rebuilt server', () =>
     await cluster.until('the change', () => events.includes('later'));
     expect(events.length).toBeLessThan(20_000);
   }));
+
+test('a server saves its scheduled snapshots although its DNS token does not exist', () => {
+  const settings = { snapshot_agent: { local_storage: { path: '/tmp/saved' } } };
+  return withCluster({ seed: 1, servers: 1, clientAgents: 0, isUnstarted: true, settings }, async (cluster) => {
+    const [server] = cluster.servers;
+    server.start();
+    await cluster.timeline.sleep(10_000);
+    expect([...server.machine.disk.directory('/tmp/saved').entries.keys()]).toEqual([expect.stringMatching(/\.snap$/)]);
+  });
+});
