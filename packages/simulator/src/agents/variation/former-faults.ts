@@ -38,7 +38,14 @@ export const VARIED_FAULTS: Readonly<Record<string, FormerFault>> = {
     incidents: ['outage'],
     shows: /^outageAnswers: the named/,
   },
-  'ended-backups': { ...DISCOVERY, switches: ['snapshots'], incidents: ['rebuild'], shows: /^scheduledWork/ },
+  'ended-backups': {
+    ...DISCOVERY,
+    builds: {},
+    edits: [['launcher/dist/components/secret-holder.js', "[given, ''].includes(this.secret())", 'true']],
+    switches: ['snapshots'],
+    incidents: ['rebuild'],
+    shows: /^scheduledWork/,
+  },
   'undone-reload': {
     ...DISCOVERY,
     switches: ['apart', 'operator'],
