@@ -95,9 +95,9 @@ export class Supervisor implements Startable {
       await Promise.all(components.map((component) => this.stopComponent(component)));
   }
 
-  /** Ready when every component is; otherwise the first that is not, and why. */
+  /** Ready when every component is; otherwise the first that is not, and why. An ignored component's workers are ignored, too. */
   readiness(ignored?: string): Readiness {
-    const components = this.steps.flatMap(partsOf).filter(({ name }) => name !== ignored);
+    const components = this.steps.flatMap(partsOf).filter(({ name }) => name.split(' ')[0] !== ignored);
     return firstNotReady(...components.map((component) => component.readiness()));
   }
 
