@@ -131,6 +131,23 @@ describe('a read from LevelDB during changes', () => {
   afterEach(() => rm(directory, { recursive: true, force: true }));
   afterEach(() => jest.restoreAllMocks());
 
+  it('finds nothing, as does a compaction, while a snapshot is replacing the log', async () => {
+    const store = new LevelLogStore({ directory, serverId: 'a' });
+    await store.open();
+    await store.append({ entries: [entry({ index: 1, term: 1 }), entry({ index: 2, term: 1 })] });
+    const { batch } = LevelDatabase.prototype;
+    let read;
+    jest.spyOn(LevelDatabase.prototype, 'batch').mockImplementationOnce(function () {
+      const changes = batch.call(this);
+      const write = changes.write.bind(changes);
+      changes.write = (head) => write(head).then(() => void (read = store.read(1, 2, 1_000)));
+      return changes;
+    });
+    await Promise.all([store.append({ reset: { index: 9, term: 2 }, entries: [] }), store.compact(1)]);
+    expect(await read).toEqual([]);
+    await store.close();
+  });
+
   it.each([
     ['compacted', 10, (log: LogStore) => log.compact(50)],
     ['truncated', 90, (log: LogStore) => log.append({ entries: entries(60, 61, 2) })],

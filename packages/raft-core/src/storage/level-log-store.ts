@@ -90,6 +90,17 @@ export class LevelLogStore implements LogStore {
 
   async read(from: LogIndex, to: LogIndex, bytesMax: number): Promise<readonly Entry[]> {
     if (from <= this.head.base.index) return [];
+    try {
+      return await this.readStored(from, to, bytesMax);
+    } catch (error) {
+      // A snapshot may be replacing the log. LevelDB shows that write before the head does.
+      await this.writing;
+      if (from <= this.head.base.index) return [];
+      throw error;
+    }
+  }
+
+  private async readStored(from: LogIndex, to: LogIndex, bytesMax: number): Promise<readonly Entry[]> {
     const entries: Entry[] = [];
     let bytes = 0;
     let previous: Link | undefined;
@@ -111,6 +122,8 @@ export class LevelLogStore implements LogStore {
     const from = this.head.base.index + 1;
     if (index < from) return;
     await this.exclusively(async () => {
+      // A snapshot may have replaced the log while this waited for its turn.
+      if (index <= this.head.base.index) return;
       const { entry, link } = entryIn(await this.database!.runAt(index), index);
       await this.write(this.changes(), { ...this.head, base: { index, term: entry.term }, baseLink: link });
     });
