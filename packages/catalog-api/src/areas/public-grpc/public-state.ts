@@ -43,6 +43,8 @@ export interface PublicStateCollaborators {
   readonly watches: Watches;
   readonly guards: Guards;
   readonly pages: Pages;
+  /** The name of this agent's node. */
+  readonly node: string;
 }
 
 interface Followed<Item, Key> {
@@ -141,10 +143,15 @@ export class PublicState {
     );
   }
 
-  /** A server without any state would say that nothing exists, so even its stale reads wait for a leader. */
+  /**
+   * A server without any state would say that nothing exists, and a restarted one would take another agent's clients back to its last
+   * snapshot. In both cases, even a stale read waits for a leader.
+   */
   private get stale(): typeof LOCAL {
-    const { revision, isPartial } = this.collaborators.watches.view;
-    return revision === 0 && !isPartial ? LINEARIZABLE : LOCAL;
+    const { watches, node } = this.collaborators;
+    const { revision, isPartial, hasCaughtUp } = watches.view;
+    const isOutdated = hasCaughtUp?.() === false && this.caller.origin.node !== node;
+    return isOutdated || (revision === 0 && !isPartial) ? LINEARIZABLE : LOCAL;
   }
 
   private evaluate<T>(

@@ -187,4 +187,12 @@ test('without ACLs, a server that returns alone does not take its agents back to
     db.server.start();
     await db.expectFor(30_000, NEW);
     expect((await cluster.ask(db.server, 'GET /catalog/service/db?stale')).text).toContain(OLD);
+    const call = { service: 'tribune.catalog.v1.Catalog', token: '', request: { service: 'db', consistency: 'STALE' } };
+    const read = async (agent) => JSON.stringify(await cluster.clients.call(agent, { ...call, method: 'Instances' }));
+    expect(await read(db.server)).toContain(OLD);
+    expect(await read(db.agent)).not.toContain(OLD);
+    const events = [];
+    const follow = (stream) => stream.on('data', (event) => events.push(event));
+    await cluster.clients.stream(db.agent, { ...call, method: 'Watch' }, new AbortController().signal, follow);
+    expect(events).toEqual([]);
   }));
