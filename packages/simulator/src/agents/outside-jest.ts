@@ -22,6 +22,7 @@ export const {
   planRound,
   pairsOf,
   allPairs,
+  SEARCHES,
   resourcesOf,
   withFormerFault,
   foundOtherCluster,

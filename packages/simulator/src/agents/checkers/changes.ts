@@ -4,6 +4,7 @@ import {
   allReadings,
   describe,
   describeFailure,
+  isDownRefusal,
   lastBefore,
   mayInclude,
   nameOf,
@@ -116,7 +117,7 @@ export const completeStreams: Checker = function* ({ bursts, recoveredMs }) {
 function failsOrLags(history: History, reading: Reading): boolean {
   const { outcome, token, sentMs } = reading;
   if (typeof outcome !== 'number')
-    return outcome === 'failed' && (token === TOKENS.application || token === TOKENS.dns);
+    return (outcome === 'failed' || isDownRefusal(reading)) && (token === TOKENS.application || token === TOKENS.dns);
   const last = lastBefore(history, reading, sentMs - LAG_MS);
   return last !== undefined && !mayInclude(history, outcome, last);
 }

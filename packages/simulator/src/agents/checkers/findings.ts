@@ -15,6 +15,10 @@ export const describe = (reading: Reading): string =>
 export const describeFailure = ({ request, agent, sentMs, status, text }: Failure): string =>
   `${request} at ${agent}, sent at ${seconds(sentMs)}, got ${status} (${text.trim().slice(0, 200)})`;
 
+/** This is how a request fails with `down_policy = "deny"`. It is allowed wherever an error is, and nowhere else. */
+export const isDownRefusal = ({ text = '' }: { readonly text?: string }): boolean =>
+  text.includes('down_policy is deny');
+
 /** Responses and messages of streams alike. */
 export const allReadings = ({ readings, subscriptions }: History): Reading[] => [
   ...readings,

@@ -5,6 +5,7 @@ import {
   allReadings,
   describe,
   describeFailure,
+  isDownRefusal,
   lastBefore,
   mayInclude,
   seconds,
@@ -60,10 +61,15 @@ const isBlank = ({ outages }: History, { agent, sentMs }: Pick<Reading, 'agent' 
 /** No interface tells a valid token that something is missing which has always existed, or refuses it. An error is allowed. */
 export const noFalseAnswers: Checker = function* (history) {
   for (const failure of history.failures)
-    if (failure.status === 403 && !isBlank(history, failure)) yield describeFailure(failure);
+    if (failure.status === 403 && !isDownRefusal(failure) && !isBlank(history, failure)) yield describeFailure(failure);
   for (const reading of allReadings(history)) {
     if (reading.outcome === 'empty' && reading.token !== TOKENS.stranger) yield describe(reading);
-    if (reading.outcome === 'denied' && isTokenValid(history, reading) && !isBlank(history, reading))
+    if (
+      reading.outcome === 'denied' &&
+      !isDownRefusal(reading) &&
+      isTokenValid(history, reading) &&
+      !isBlank(history, reading)
+    )
       yield describe(reading);
   }
 };
