@@ -25,7 +25,7 @@ import { digest, PolicyAuthorizer, type AuthorizerOptions } from './policy-autho
 import type { Policy } from './rule-table';
 
 /** An authorizer remembers the rules of this many tenants. */
-const REMEMBERED_MAX = declareSize({ name: 'acl.rememberedTenants', default: 256, min: 1 });
+const REMEMBERED_MAX = declareSize({ name: 'acl.rememberedTenants', default: 256, min: 2 });
 /** No label contains this, so a prefix that ends with it stands for the names that only this prefix selects. */
 const OTHER = '?';
 const DEFAULT_PARTITION: Tenant = { partition: DEFAULT_NAME, namespace: ANY_NAMESPACE };
