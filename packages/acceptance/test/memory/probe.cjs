@@ -10,9 +10,17 @@ const { Size, SIZE_CHOOSER } = require('@tribune/platform/size');
 
 const MALLINFO = 'arena ordblks smblks hblks hblkhd usmblks fsmblks uordblks fordblks keepcost'.split(' ');
 
+/** These caches are not `BoundedMap`s. Other sizes keep their defaults, because a connection that is often replaced would hide a leak. */
+const CACHES = [
+  'acl.outdatedAccessors',
+  'catalog-api.encodedMemberNames',
+  'raft-core.logCacheBytes',
+  'raft-core.missedTopics',
+];
+
 // An agent keeps some things up to a count or an age that would take hours to reach. With their smallest sizes, they are full before
 // the first measurement, and whatever still grows afterwards has no bound.
-process[SIZE_CHOOSER] = ({ min }) => new Size(min);
+process[SIZE_CHOOSER] = (size) => new Size(size.changesResults || CACHES.includes(size.name) ? size.min : size.default);
 
 /** Returns the bytes that glibc has handed out. Unlike the resident size, they do not depend on what it keeps for later. */
 function allocatedBytes() {
