@@ -11,6 +11,7 @@ import { proxyVariables, type ProxyVariables } from './refusing-proxy';
 
 /** It is long enough for a busy machine, and leaves a wait the time to repeat a query that was lost in a restart. */
 const DNS_TIMEOUT_MS = 30_000;
+const PROGRAMS_APART = 5;
 
 export interface AgentPorts {
   readonly http: number;
@@ -19,12 +20,16 @@ export interface AgentPorts {
   readonly serf_lan: number;
   readonly serf_wan: number;
   readonly server: number;
+  readonly https?: number;
+  readonly grpc_tls?: number;
 }
+
+/** The script of a build of Tribune, or the words before `agent` of any program, such as Consul. */
+export type Program = string | readonly string[];
 
 /** How a benchmark runs an agent, which can be Consul's. */
 export interface Launch extends Pick<ChildOptions, 'logFile' | 'isDetached'> {
-  /** The words before `agent`. */
-  readonly program: readonly string[];
+  readonly program: Program;
 }
 
 interface CompleteConfiguration {
@@ -38,7 +43,7 @@ export class AgentProcess {
   readonly http: HttpClient;
   private child: Child | undefined;
   private environment: Record<string, string> = {};
-  private binary = TRIBUNE;
+  private program: Program = TRIBUNE;
 
   private constructor(
     readonly name: string,
@@ -80,8 +85,7 @@ export class AgentProcess {
     const { node_name: name, ports, client_addr: host } = configuration;
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, 'agent.json'), JSON.stringify({ data_dir: join(folder, 'data'), ...configuration }));
-    // Consul would ask its maker for updates.
-    return new AgentProcess(name, ports, folder, [], host, {}, launch).surround({ CHECKPOINT_DISABLE: '1' });
+    return new AgentProcess(name, ports, folder, [], host, {}, launch).run(launch.program);
   }
 
   static async choosePorts(): Promise<AgentPorts> {
@@ -108,12 +112,12 @@ export class AgentProcess {
   }
 
   start(...flags: string[]): this {
-    const [executable, ...words] = this.launch?.program ?? [process.execPath, this.binary];
+    const { program } = this;
+    const [executable, ...words] = typeof program === 'string' ? [process.execPath, program] : program;
     const argv = [...words, 'agent', `-config-file=${join(this.folder, 'agent.json')}`, ...flags];
-    // Releases up to 0.4.0 form no cluster behind a proxy.
-    const environment = [binaryOf(ROOT), TRIBUNE_APART].includes(this.binary)
-      ? { ...this.proxy, ...this.environment }
-      : this.environment;
+    // Releases up to 0.4.0 form no cluster behind a proxy, and Consul would ask its maker for updates.
+    const isThisBuild = program === binaryOf(ROOT) || program === TRIBUNE_APART;
+    const environment = { ...(isThisBuild ? this.proxy : { CHECKPOINT_DISABLE: '1' }), ...this.environment };
     this.child = new Child(this.name, argv, environment, this.prefix, { ...this.launch, executable });
     return this;
   }
@@ -126,8 +130,8 @@ export class AgentProcess {
   }
 
   /** The program that the next start runs. */
-  run(binary: string): this {
-    this.binary = binary;
+  run(program: Program): this {
+    this.program = program;
     return this;
   }
 
@@ -136,7 +140,8 @@ export class AgentProcess {
     const serves = async (): Promise<boolean> => {
       // It will not serve any more.
       if (!this.process.running) return true;
-      return !isStarting(this.process.output) && (await this.http.send('GET', '/v1/kv/?keys')).status !== 500;
+      if (isStarting(this.process.output, this.program === TRIBUNE_APART ? PROGRAMS_APART : 1)) return false;
+      return (await this.http.send('GET', '/v1/kv/?keys')).status !== 500;
     };
     await eventually(`${this.name} serves`, serves, { details: () => this.process.output.slice(-4000) });
     if (!this.process.running) throw new Error(`${this.name} ended:\n${this.process.output}`);
@@ -170,11 +175,13 @@ export class AgentProcess {
 
   async kill(): Promise<void> {
     await this.child?.stop('SIGKILL');
+    // The other components hold their ports until they notice, and share the output.
+    if (this.program === TRIBUNE_APART) await this.child?.ended;
   }
 
   async dispose(): Promise<void> {
     this.http.close();
-    await this.child?.stop('SIGKILL');
+    await this.kill();
     rmSync(this.folder, { recursive: true, force: true });
   }
 
@@ -185,8 +192,8 @@ export class AgentProcess {
 }
 
 /** HTTP listens before DNS does. Only a log that is at the level `info` and still has its banner tells of the end of the start. */
-const isStarting = (output: string): boolean =>
-  output.includes('==> Starting') && output.includes('[INFO]') && !output.includes('agent running');
+const isStarting = (output: string, programs: number): boolean =>
+  output.includes('==> Starting') && output.includes('[INFO]') && output.split('agent running').length <= programs;
 
 /** Ports that no other test uses, also while the process that has one is down. */
 export function freePorts(count: number): Promise<number[]> {
