@@ -1,25 +1,29 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
+import { type ProcessCluster } from '@tribune/testkit';
 import { pasted } from './harness/pasted';
-import { Servers } from './harness/servers';
+import { startServers, urlOf } from './harness/servers';
 import { TestBrowser } from './harness/test-browser';
 
-let servers: Servers;
+let cluster: ProcessCluster;
 let browser: TestBrowser;
 beforeAll(async () => {
-  servers = new Servers({ count: 1, hcl: 'connect { enabled = false } peering { enabled = false }' });
-  await servers.leader();
+  cluster = await startServers({
+    servers: 1,
+    hasTls: false,
+    settings: { connect: { enabled: false }, peering: { enabled: false } },
+  });
   browser = await TestBrowser.launch();
 });
 afterAll(async () => {
   await browser?.close();
-  await servers.close();
+  await cluster.dispose();
 });
 
 async function open(path: string): Promise<Page> {
   const page = await (await browser.window()).newPage();
-  await page.goto(`${servers.url(0)}/ui/dc1/${path}`);
+  await page.goto(`${urlOf(cluster)}/ui/dc1/${path}`);
   return page;
 }
 
@@ -28,7 +32,7 @@ test('a new cluster: the command that the page shows registers a service, and th
   await overview.getByRole('heading', { name: 'Nothing is registered yet.' }).waitFor();
   await overview.getByText('Register a service.').waitFor();
   await page.getByText('Waiting for it.').waitFor();
-  const dnsPort = Number(new URL(servers.url(0)).port) + 1;
+  const dnsPort = cluster.servers[0]!.ports.dns;
   await page.getByText(`dig @127.0.0.1 -p ${dnsPort} web.service.consul SRV`).waitFor();
   await page.getByRole('button', { name: 'Copy' }).first().click();
   await page.getByRole('status').getByText('Copied').waitFor();
@@ -45,6 +49,6 @@ test('pages without a feature behind them are left out', async () => {
   const known = names.map((name) => name.split('\n')[0]!.trim());
   expect(known).toEqual(expect.arrayContaining(['Services', 'Nodes', 'Key/value', 'Raft', 'Gossip', 'Check timeline']));
   for (const name of ['Intentions', 'Peers', 'Access', 'Topology', 'Routing']) expect(known).not.toContain(name);
-  await page.goto(`${servers.url(0)}/ui/dc1/peers`);
+  await page.goto(`${urlOf(cluster)}/ui/dc1/peers`);
   await page.getByText('Page not found').waitFor();
 });

@@ -1,25 +1,24 @@
-import { randomBytes } from 'node:crypto';
 import type { Page } from 'playwright-core';
-import { Servers } from './harness/servers';
+import { type ProcessCluster } from '@tribune/testkit';
+import { registerAt, startServers, urlOf } from './harness/servers';
 import { TestBrowser } from './harness/test-browser';
 
 const CHANGES = 20;
 
-let servers: Servers;
+let cluster: ProcessCluster;
 let browser: TestBrowser;
 beforeAll(async () => {
-  servers = new Servers({ hcl: `encrypt = "${randomBytes(32).toString('base64')}"` });
-  await servers.leader();
+  cluster = await startServers();
   browser = await TestBrowser.launch();
 });
 afterAll(async () => {
   await browser?.close();
-  await servers.close();
+  await cluster.dispose();
 });
 
 /** Gossip tells how it came to be known, and Raft who took over. */
 async function showsFailure(page: Page, here: number, lost: number): Promise<void> {
-  await page.goto(`${servers.url(here)}/ui/dc1/gossip`);
+  await page.goto(`${urlOf(cluster, here)}/ui/dc1/gossip`);
   const steps = page.getByRole('table', { name: 'Joins, failures and suspicions' }).locator('[data-row]');
   const ofLost = steps.filter({ has: page.getByText(`s${lost}`, { exact: true }) });
   await ofLost.getByText('failed', { exact: true }).waitFor();
@@ -27,7 +26,7 @@ async function showsFailure(page: Page, here: number, lost: number): Promise<voi
     .getByText(/^suspected by s\d$/)
     .first()
     .waitFor();
-  await page.goto(`${servers.url(here)}/ui/dc1/raft`);
+  await page.goto(`${urlOf(cluster, here)}/ui/dc1/raft`);
   // On a busy machine a server can be lost more than once.
   await page.getByText(`elected after contact with s${lost} was lost`).first().waitFor();
   await page.close();
@@ -35,10 +34,10 @@ async function showsFailure(page: Page, here: number, lost: number): Promise<voi
 
 test('the gossip key is replaced while all members go on', async () => {
   const page = await (await browser.window()).newPage();
-  await page.goto(`${servers.url(0)}/ui/dc1/gossip`);
+  await page.goto(`${urlOf(cluster)}/ui/dc1/gossip`);
   await page.getByText('3 members alive. Encrypted with 1 key, known to all members').waitFor();
   const keys = async (): Promise<string[]> => {
-    const answer = await fetch(`${servers.url(1)}/v1/operator/keyring`);
+    const answer = await fetch(`${urlOf(cluster, 1)}/v1/operator/keyring`);
     return ((await answer.json()) as { Keys: object }[]).flatMap(({ Keys }) => Object.keys(Keys));
   };
   const [before] = await keys();
@@ -50,7 +49,7 @@ test('the gossip key is replaced while all members go on', async () => {
 
 test('each server tells the free space of its disk', async () => {
   const page = await (await browser.window()).newPage();
-  await page.goto(`${servers.url(0)}/ui/dc1/raft`);
+  await page.goto(`${urlOf(cluster)}/ui/dc1/raft`);
   const rows = page.getByRole('table', { name: 'Servers' }).locator('[data-row]');
   await rows
     .filter({ hasText: /\d (GB|TB|MB)/ })
@@ -60,24 +59,24 @@ test('each server tells the free space of its disk', async () => {
 });
 
 test('without a leader the page says so; afterwards it goes on and has missed nothing', async () => {
-  const leader = await servers.leader();
+  const leader = cluster.indexOf(await cluster.leader());
   const [here, other] = [0, 1, 2].filter((at) => at !== leader) as [number, number];
   const context = await browser.window();
   const overview = await context.newPage();
-  await overview.goto(`${servers.url(here)}/ui/dc1/overview`);
+  await overview.goto(`${urlOf(cluster, here)}/ui/dc1/overview`);
   await overview.getByText('Failure tolerance: 1 server').waitFor();
   const list = await context.newPage();
-  await list.goto(`${servers.url(here)}/ui/dc1/services?filter=after`);
+  await list.goto(`${urlOf(cluster, here)}/ui/dc1/services?filter=after`);
   await list.getByText('No services yet').waitFor();
 
-  await servers.kill(leader);
-  for (let at = 0; at < CHANGES; at++) await servers.register(here, `after-${at}`);
+  await cluster.servers[leader]!.kill();
+  for (let at = 0; at < CHANGES; at++) await registerAt(cluster.servers[here]!, `after-${at}`);
   await list.waitForFunction((count) => document.querySelectorAll('[data-row]').length === count, CHANGES);
 
   await showsFailure(await context.newPage(), here, leader);
 
   await overview.bringToFront();
-  await servers.kill(other);
+  await cluster.servers[other]!.kill();
   await overview.getByRole('heading', { name: 'The cluster has no leader.' }).waitFor();
   await overview
     .getByText(/\d s old/)
@@ -86,13 +85,13 @@ test('without a leader the page says so; afterwards it goes on and has missed no
 
   // Pages that are opened now have what was known.
   const timeline = await context.newPage();
-  await timeline.goto(`${servers.url(here)}/ui/dc1/services/after-3/timeline`);
+  await timeline.goto(`${urlOf(cluster, here)}/ui/dc1/services/after-3/timeline`);
   await timeline.getByText('Check output').waitFor();
   await timeline.close();
 
-  servers.start(leader);
-  servers.start(other);
-  await servers.register(here, 'after-all');
+  cluster.servers[leader]!.start();
+  cluster.servers[other]!.start();
+  await registerAt(cluster.servers[here]!, 'after-all');
   await overview.getByText('Failure tolerance: 1 server').waitFor();
   await list.bringToFront();
   await list.locator('[data-row]', { hasText: 'after-all' }).waitFor();

@@ -1,17 +1,17 @@
 import type { Page } from 'playwright-core';
-import { Servers } from './harness/servers';
+import { type ProcessCluster } from '@tribune/testkit';
+import { startServers, urlOf } from './harness/servers';
 import { TestBrowser } from './harness/test-browser';
 
-let servers: Servers;
+let cluster: ProcessCluster;
 let browser: TestBrowser;
 beforeAll(async () => {
-  servers = new Servers();
-  await servers.leader();
+  cluster = await startServers();
   browser = await TestBrowser.launch();
 });
 afterAll(async () => {
   await browser?.close();
-  await servers.close();
+  await cluster.dispose();
 });
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -19,7 +19,7 @@ const row = (page: Page, text: string) => page.locator('[data-row]', { hasText: 
 
 async function open(): Promise<Page> {
   const page = await (await browser.window()).newPage();
-  await page.goto(`${servers.url(0)}/ui/dc1/overview`);
+  await page.goto(`${urlOf(cluster)}/ui/dc1/overview`);
   await page.getByRole('link', { name: 'Limits' }).first().click();
   return page;
 }
@@ -36,8 +36,8 @@ async function saveLimit(page: Page, Mode: string): Promise<void> {
 
 /** The statuses of three reads, once this server knows the limit. */
 async function readAt(server: number): Promise<readonly number[]> {
-  await fetch(`${servers.url(server)}/v1/config/control-plane-request-limit/clients?consistent`);
-  const read = async (): Promise<number> => (await fetch(`${servers.url(server)}/v1/session/list`)).status;
+  await fetch(`${urlOf(cluster, server)}/v1/config/control-plane-request-limit/clients?consistent`);
+  const read = async (): Promise<number> => (await fetch(`${urlOf(cluster, server)}/v1/session/list`)).status;
   return [await read(), await read(), await read()];
 }
 
@@ -80,11 +80,11 @@ test('all clients together have a limit, and its event leads to the difference',
 
 test('the page names the costliest client', async () => {
   for (let i = 0; i < 5; i++)
-    await fetch(`${servers.url(0)}/v1/kv/large`, { method: 'PUT', body: 'x'.repeat(400_000) });
+    await fetch(`${urlOf(cluster)}/v1/kv/large`, { method: 'PUT', body: 'x'.repeat(400_000) });
   await (await open()).getByRole('table', { name: 'Costliest clients' }).getByText('PUT /v1/kv/').waitFor();
 });
 
 test('the counts say when a server is missing', async () => {
-  await servers.kill((await servers.leader()) === 2 ? 1 : 2);
+  await cluster.servers[cluster.indexOf(await cluster.leader()) === 2 ? 1 : 2]!.kill();
   await (await open()).getByText('The counts omit 1 server that did not respond.').waitFor();
 });
