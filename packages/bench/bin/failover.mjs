@@ -12,10 +12,10 @@ import http from 'node:http';
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { AgentProcess, eventually } from '@tribune/testkit';
-import { TRIBUNE, wordsOf } from '../dist/agents/comparison.js';
+import { eventually, ProcessCluster } from '@tribune/testkit';
+import { TRIBUNE } from '../dist/agents/comparison.js';
 import { percentile } from '../dist/measure.js';
-import { portsFrom } from '../dist/agents/agent.js';
+import { benchmarkOf } from '../dist/agents/cluster.js';
 
 const { values: options } = parseArgs({
   options: {
@@ -41,16 +41,26 @@ class Pool {
   acknowledged = new Set();
   lost = 0;
   stale = 0;
+  #cluster;
   #processes = [];
   #written = 0;
   #folder = fs.mkdtempSync(path.join(os.tmpdir(), 'failover-'));
 
   constructor(name, binary, base) {
-    Object.assign(this, { name, binary: wordsOf(binary), base });
+    Object.assign(this, { name, binary, base });
     process.on('exit', () => this.#processes.forEach((_, i) => this.#kill(i)));
   }
 
   async start() {
+    const settings = {
+      log_level: options.explain ? 'info' : 'warn',
+      ...(options.multiplier && { performance: { raft_multiplier: Number(options.multiplier) } }),
+    };
+    this.#cluster = await ProcessCluster.create({
+      ...benchmarkOf(this.binary, this.#folder, this.base),
+      isDetached: true,
+      settings,
+    });
     const began = performance.now();
     for (const i of SERVERS) this.#launch(i);
     const serves = async () => (await this.#ask(0, 'GET', '/v1/kv/up?consistent')).status === 404;
@@ -117,22 +127,7 @@ class Pool {
   }
 
   #launch(i) {
-    const folder = path.join(this.#folder, `s${i}`);
-    const port = this.base + i * 10;
-    const configuration = {
-      server: true,
-      bootstrap_expect: SERVERS.length,
-      node_name: `s${i}`,
-      bind_addr: '127.0.0.1',
-      client_addr: '127.0.0.1',
-      log_level: options.explain ? 'info' : 'warn',
-      retry_join: SERVERS.map((j) => `127.0.0.1:${this.base + j * 10 + 2}`),
-      retry_interval: '1s',
-      ports: portsFrom(port),
-      ...(options.multiplier ? { performance: { raft_multiplier: Number(options.multiplier) } } : {}),
-    };
-    const launch = { program: this.binary, logFile: path.join(folder, 'log'), isDetached: true };
-    this.#processes[i] = AgentProcess.inFolder(folder, configuration, launch).start().process;
+    this.#processes[i] = this.#cluster.servers[i].start().process;
   }
 
   #kill(i) {
@@ -199,7 +194,7 @@ class Pool {
   #explain(live, wallMs, gap, steps) {
     for (const step of steps) console.log(`    writer ${step}`);
     for (const i of live) {
-      for (const line of fs.readFileSync(path.join(this.#folder, `s${i}`, 'log'), 'utf8').split('\n')) {
+      for (const line of fs.readFileSync(path.join(this.#folder, `s${i}.log`), 'utf8').split('\n')) {
         const stamp = /\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-][\d:]+)/.exec(line)?.[0] ?? '';
         const at = Date.parse(stamp) - wallMs;
         if (at > -500 && at < gap + 100) console.log(`    s${i} ${at} ${line.replace(stamp, '').slice(0, 200)}`);

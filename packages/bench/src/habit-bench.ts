@@ -9,7 +9,7 @@ import { figure, printCells, printHead, TRIBUNE } from './agents/comparison';
 import { HABITS, type Host } from './habits/habits';
 import { populate, TOKENS } from './habits/population';
 import { median } from './measure';
-import { startSecuredCluster, type SecuredCluster } from './mixes/secured-cluster';
+import { type Cluster, SECURED, startCluster } from './agents/cluster';
 import { Api } from './scale/api';
 
 const USAGE = `Each habit gets a new client agent of three servers, with ACLs and TLS. The programs alternate. Prints a Markdown table.
@@ -51,7 +51,7 @@ export async function main(argv: readonly string[]): Promise<void> {
 async function compare(programs: readonly string[], habits: readonly string[]): Promise<Results> {
   const directory = mkdtempSync(join(tmpdir(), 'tribune-habits-'));
   const started: AgentUnderTest[] = [];
-  const clusters: SecuredCluster[] = [];
+  const clusters: Cluster[] = [];
   const results: Results = new Map();
   const recorderOf =
     (at: number) =>
@@ -66,7 +66,7 @@ async function compare(programs: readonly string[], habits: readonly string[]): 
   try {
     for (const [at, program] of programs.entries()) {
       const place = { folder: mkdtempSync(join(directory, 'cluster-')), port: FIRST_PORT + 1_000 * at, started };
-      clusters.push(await startSecuredCluster(program, place, { clientCount: 0 }));
+      clusters.push(await startCluster(program, place, SECURED));
     }
     await Promise.all(clusters.map((cluster) => populate(operatorOf(cluster))));
     for (const habit of habits)
@@ -78,9 +78,9 @@ async function compare(programs: readonly string[], habits: readonly string[]): 
   }
 }
 
-const operatorOf = ({ servers }: SecuredCluster): Api => new Api(['127.0.0.1'], servers[0]!.httpPort, '');
+const operatorOf = ({ servers }: Cluster): Api => new Api(['127.0.0.1'], servers[0]!.httpPort, '');
 
-async function run(habit: string, cluster: SecuredCluster, record: Host['record']): Promise<void> {
+async function run(habit: string, cluster: Cluster, record: Host['record']): Promise<void> {
   const agent = await cluster.addClient();
   const application = new Api(['127.0.0.1'], agent.httpPort, TOKENS.application);
   const serverSeconds = (): number => cluster.servers.reduce((sum, server) => sum + server.cpuSeconds(), 0);

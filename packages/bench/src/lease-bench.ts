@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { AgentUnderTest } from './agents/agent';
+import type { AgentUnderTest } from './agents/agent';
+import { startCluster } from './agents/cluster';
 import { TRIBUNE } from './agents/comparison';
 import { LeaseHolders } from './load/lease-holders';
 import { cpuSeconds, Latencies } from './measure';
@@ -16,7 +17,7 @@ const USAGE = `Leases on three servers: what renewals cost, whether a change of 
   --rounds 6        of renewals that are measured
 `;
 
-const PORTS = [24_500, 24_510, 24_520];
+const FIRST_PORT = 24_500;
 const REQUESTS_IN_FLIGHT = 192;
 /** After their start, servers reserve disk space and write their first snapshots. */
 const SETTLE_MS = 15_000;
@@ -38,18 +39,12 @@ export async function main(argv: readonly string[]): Promise<void> {
   });
   if (values.help) return void process.stdout.write(USAGE);
   const folder = mkdtempSync(join(tmpdir(), 'tribune-leases-'));
-  const cluster = {
-    bootstrap_expect: 3,
-    retry_join: PORTS.map((port) => `127.0.0.1:${port + 2}`),
-    retry_interval: '1s',
-  };
-  const servers = await Promise.all(
-    PORTS.map((port, i) => AgentUnderTest.start(`server-${i + 1}`, values.bin, folder, port, cluster)),
-  );
+  const started: AgentUnderTest[] = [];
   try {
+    const { servers } = await startCluster(values.bin, { folder, port: FIRST_PORT, started });
     await measure(servers, { leases: Number(values.leases), ttlS: Number(values.ttl), rounds: Number(values.rounds) });
   } finally {
-    await Promise.all(servers.map((server) => server.stop()));
+    await Promise.all(started.map((server) => server.stop()));
     rmSync(folder, { recursive: true, force: true });
   }
 }

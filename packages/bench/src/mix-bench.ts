@@ -8,7 +8,7 @@ import type { AgentUnderTest } from './agents/agent';
 import { figure, printCells, printHead, TRIBUNE } from './agents/comparison';
 import { Contender } from './mixes/contender';
 import { drawMix, type Mix } from './mixes/mix';
-import { startSecuredCluster, type SecuredCluster } from './mixes/secured-cluster';
+import { type Cluster, SECURED, startCluster } from './agents/cluster';
 
 const USAGE = `Three servers and three client agents, with ACLs and TLS, get the load that a seed draws. Prints Markdown tables.
   --seeds 1,2,3       one mix for each
@@ -58,11 +58,11 @@ export async function main(argv: readonly string[]): Promise<void> {
 async function compare(programs: readonly string[], mix: Mix, run: Run): Promise<readonly Contender[]> {
   const directory = mkdtempSync(join(tmpdir(), 'tribune-mixes-'));
   const started: AgentUnderTest[] = [];
-  const clusters: SecuredCluster[] = [];
+  const clusters: Cluster[] = [];
   try {
     for (const [at, program] of programs.entries()) {
       const place = { folder: mkdtempSync(join(directory, 'cluster-')), port: FIRST_PORT + 100 * at, started };
-      clusters.push(await startSecuredCluster(program, place));
+      clusters.push(await startCluster(program, place, { ...SECURED, clientAgents: 3 }));
     }
     // An idle Tribune drops its compiled code, so both must begin as idle, and neither may wait for the other's data.
     await pause(IDLE_MS);

@@ -77,7 +77,7 @@ export async function main(argv: readonly string[]): Promise<void> {
     program: values.bin,
     directory: mkdtempSync(join(tmpdir(), 'tribune-scale-')),
   };
-  const run = runOf(plan, times);
+  const run = runOf(plan, await Datacenter.create(plan), times);
   cleanUpAtExit(run, values.keep);
   await run.datacenter.start();
   await seed(plan, (await run.datacenter.leader()).host, kind === 'agents' && !values.unseeded);
@@ -101,8 +101,11 @@ async function playAll(run: Run, names: readonly string[]): Promise<boolean> {
   return areCalm;
 }
 
-function runOf(plan: Plan, { idleMs, limitMs }: { readonly idleMs: number; readonly limitMs: number }): Run {
-  const datacenter = new Datacenter(plan);
+function runOf(
+  plan: Plan,
+  datacenter: Datacenter,
+  { idleMs, limitMs }: { readonly idleMs: number; readonly limitMs: number },
+): Run {
   const zones = new Zones(plan);
   const waiting = (): WaitOptions => ({ timeoutMs: limitMs - performance.now() });
   const allHaveSeen = async (change: number): Promise<void> => {

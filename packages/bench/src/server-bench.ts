@@ -24,6 +24,8 @@ Needs wrk.
 
 const FIRST_PORTS = [25_500, 25_600] as const;
 const ROLES = ['leader', 'follower', 'client'] as const;
+const agentOf = (cluster: Cluster, role: (typeof ROLES)[number]): AgentUnderTest =>
+  role === 'client' ? cluster.clients[0]! : cluster[role];
 const WRITES = [
   ['leader', 64],
   ['follower', 64],
@@ -49,8 +51,10 @@ export async function main(argv: readonly string[]): Promise<void> {
   const started: AgentUnderTest[] = [];
   try {
     const programs = [programOf(values.bin), values.beside];
+    // Each program keeps its default timing.
+    const request = { servers: Number(values.servers), clientAgents: 1, settings: { performance: {} } };
     const start = (program: string, i: number): Promise<Cluster> =>
-      startCluster(program, Number(values.servers), { port: FIRST_PORTS[i]!, folder, started });
+      startCluster(program, { port: FIRST_PORTS[i]!, folder, started }, request);
     const clusters = await Promise.all(programs.map(start));
     const [only, seconds, turns] = [values.only.split(','), Number(values.seconds), Number(values.turns)];
     printHead();
@@ -64,14 +68,14 @@ export async function main(argv: readonly string[]): Promise<void> {
 }
 
 async function atRest(clusters: readonly Cluster[], seconds: number): Promise<void> {
-  const used = (): number[][] => ROLES.map((role) => clusters.map((cluster) => cluster[role].cpuSeconds()));
+  const used = (): number[][] => ROLES.map((role) => clusters.map((cluster) => agentOf(cluster, role).cpuSeconds()));
   await pause(seconds * 1_000);
   const before = used();
   await pause(seconds * 1_000);
   const after = used();
   for (const [r, role] of ROLES.entries()) {
     const cpuMs = after[r]!.map((one, i) => ((one - before[r]![i]!) * 1_000) / seconds);
-    const memory = clusters.map((cluster) => cluster[role].memoryMiB());
+    const memory = clusters.map((cluster) => agentOf(cluster, role).memoryMiB());
     printRow(`${role} at rest, processor time, ms per s`, cpuMs, true);
     printRow(`${role} at rest, memory, MiB`, memory, true);
   }
@@ -81,7 +85,8 @@ async function underWrites(clusters: readonly Cluster[], tools: LoadTools, turns
   for (const [role, clients] of WRITES) {
     const rates: number[][] = clusters.map(() => []);
     for (let turn = 0; turn < turns; turn++)
-      for (const [i, cluster] of clusters.entries()) rates[i]!.push((await tools.put(cluster[role], clients)).rate);
+      for (const [i, cluster] of clusters.entries())
+        rates[i]!.push((await tools.put(agentOf(cluster, role), clients)).rate);
     printRow(`KV put at the ${role}, ${clients === 1 ? '1 client' : `${clients} clients`}, per s`, rates.map(median));
   }
 }

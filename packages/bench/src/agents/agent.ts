@@ -11,6 +11,13 @@ export interface Response {
   readonly body: string;
 }
 
+/** All agents of both programs have these settings. */
+export const SETTINGS = {
+  log_level: 'warn',
+  limits: { http_max_conns_per_client: 10_000 },
+  performance: { raft_multiplier: 1 },
+};
+
 const START_TIMEOUT_MS = 60_000;
 const KILL_AFTER_MS = 5_000;
 
@@ -19,11 +26,13 @@ export class AgentUnderTest {
   private readonly connections = new HttpAgent({ keepAlive: true, maxSockets: Infinity });
   startupMs = 0;
 
-  private constructor(
-    readonly name: string,
-    readonly httpPort: number,
-    private readonly agent: AgentProcess,
-  ) {}
+  readonly name: string;
+  readonly httpPort: number;
+
+  constructor(private readonly agent: AgentProcess) {
+    this.name = agent.name;
+    this.httpPort = agent.ports.http;
+  }
 
   get dnsPort(): number {
     return this.httpPort + 1;
@@ -45,7 +54,7 @@ export class AgentUnderTest {
     const launch = { program: wordsOf(binary), logFile: join(home, 'log') };
     const process = AgentProcess.inFolder(home, { ...configuration(name, firstPort), ...settings }, launch);
     const startMs = performance.now();
-    const agent = new AgentUnderTest(name, firstPort, process.start());
+    const agent = new AgentUnderTest(process.start());
     await agent.firstWrite();
     agent.startupMs = performance.now() - startMs;
     return agent;
@@ -122,7 +131,7 @@ export class AgentUnderTest {
     await this.agent.process.stop('SIGTERM', KILL_AFTER_MS);
   }
 
-  private async firstWrite(): Promise<void> {
+  async firstWrite(): Promise<void> {
     const serves = async (): Promise<boolean> => {
       if (!this.agent.isRunning) throw new PermanentError('it has ended');
       return [200, 404].includes((await this.send('GET', '/v1/kv/ready?consistent')).status);
@@ -140,9 +149,7 @@ export function configuration(name: string, port: number) {
     node_name: name,
     bind_addr: '127.0.0.1',
     client_addr: '127.0.0.1',
-    log_level: 'warn',
-    limits: { http_max_conns_per_client: 10_000 },
-    performance: { raft_multiplier: 1 },
+    ...SETTINGS,
     ports: portsFrom(port),
   };
 }

@@ -1,31 +1,70 @@
-import { AgentUnderTest } from './agent';
+import { join } from 'node:path';
+import { type AgentProcess, ProcessCluster, type ProcessRequest, TOKENS, UNSECURED, UNVARIED } from '@tribune/testkit';
+import { AgentUnderTest, portsFrom, SETTINGS } from './agent';
+import { wordsOf } from './comparison';
 
 export interface Cluster {
+  /** It holds the certificates. */
+  readonly directory: string;
+  readonly servers: readonly AgentUnderTest[];
+  readonly clients: readonly AgentUnderTest[];
+  readonly all: readonly AgentUnderTest[];
+  /** It led when the cluster had started. */
   readonly leader: AgentUnderTest;
   readonly follower: AgentUnderTest;
-  readonly client: AgentUnderTest;
-  readonly all: readonly AgentUnderTest[];
+  /** Starts a further client agent. */
+  addClient(): Promise<AgentUnderTest>;
 }
 
 export interface ClusterPlace {
+  /** Each agent has ten ports, from this one on. */
   readonly port: number;
   readonly folder: string;
-  /** Gets each agent that runs, also if another one fails to start. */
+  /** Gets each agent that the caller has to stop. */
   readonly started: AgentUnderTest[];
 }
 
-/** Servers and one client agent, with the default timing of the program. */
-export async function startCluster(program: string, servers: number, place: ClusterPlace): Promise<Cluster> {
-  const ports = Array.from({ length: servers + 1 }, (_, i) => place.port + 10 * i);
-  const joining = { retry_join: ports.slice(0, servers).map((one) => `127.0.0.1:${one + 2}`), retry_interval: '1s' };
-  const start = async (port: number, i: number): Promise<AgentUnderTest> => {
-    const role = { server: i < servers, bootstrap_expect: i < servers ? servers : 0, performance: {} };
-    const agent = await AgentUnderTest.start(`agent-${port}`, program, place.folder, port, { ...joining, ...role });
+/** The benchmark creates this token. */
+export const DNS_TOKEN = TOKENS.dns;
+
+/** Requests without a token use the management token, which is for the setup alone. */
+export const SECURED: ProcessRequest = {
+  hasAcls: true,
+  hasTls: true,
+  hasAutoEncrypt: false,
+  hasPublicTls: true,
+  tokens: { default: TOKENS.operator, agent: TOKENS.operator, dns: DNS_TOKEN },
+};
+
+/** Describes a cluster of either program, which a seed never varies. */
+export const benchmarkOf = (program: string, directory: string, port: number): ProcessRequest => ({
+  ...UNSECURED,
+  ...UNVARIED,
+  program: wordsOf(program),
+  directory,
+  clientAgents: 0,
+  portsOf: (index) => portsFrom(port + 10 * index),
+});
+
+/** Starts such a cluster, and wraps its agents for measurements. */
+export async function startCluster(
+  program: string,
+  place: ClusterPlace,
+  request: ProcessRequest = {},
+): Promise<Cluster> {
+  const directory = join(place.folder, `cluster-${place.port}`);
+  // A client agent that has done its part leaves, so that it does not count as failed.
+  const settings = { ...SETTINGS, leave_on_terminate: undefined, ...request.settings };
+  const cluster = await ProcessCluster.start({ ...benchmarkOf(program, directory, place.port), ...request, settings });
+  const measured = async (process: AgentProcess): Promise<AgentUnderTest> => {
+    const agent = new AgentUnderTest(process);
     place.started.push(agent);
+    await agent.firstWrite();
     return agent;
   };
-  const all = await Promise.all(ports.map(start));
-  const { body } = await all[0]!.send('GET', '/v1/status/leader');
-  const leader = all.find(({ httpPort }) => body.includes(`:${httpPort + 4}`))!;
-  return { leader, follower: all.find((agent) => agent !== leader)!, client: all[servers]!, all };
+  const all = await Promise.all(cluster.agents.map(measured));
+  const [servers, clients] = [all.slice(0, cluster.servers.length), all.slice(cluster.servers.length)];
+  const leader = all[cluster.indexOf(await cluster.leader())]!;
+  const addClient = async (): Promise<AgentUnderTest> => measured((await cluster.addClientAgent()).start());
+  return { directory, servers, clients, all, leader, follower: all.find((one) => one !== leader)!, addClient };
 }

@@ -1,7 +1,6 @@
 import { ok } from 'node:assert';
 import { execFileSync, spawn } from 'node:child_process';
-import { join } from 'node:path';
-import { eventually, freePort } from '@tribune/testkit';
+import { eventually, freePort, tlsPathsIn } from '@tribune/testkit';
 import { stopProcess } from '../clusters/child';
 import { flagsOf } from '../clusters/etcd-cluster';
 import { PREFIX, type Application, type Endpoint } from './application';
@@ -26,11 +25,8 @@ export async function startSecuredEtcd(
 ): Promise<readonly number[]> {
   const all = await Promise.all(Array.from({ length: 6 }, freePort));
   const [ports, peers] = [all.slice(0, 3), all.slice(3).map((port, n) => `etcd-${n}=http://127.0.0.1:${port}`)];
-  const [authority, certificate] = [join(directory, 'consul-agent-ca.pem'), join(directory, 'dc1-server-consul-0')];
-  const tls = ['', 'peer-'].flatMap((side) => [
-    `--${side}cert-file=${certificate}.pem`,
-    `--${side}key-file=${certificate}-key.pem`,
-  ]);
+  const { ca_file: authority, cert_file, key_file } = tlsPathsIn(directory);
+  const tls = ['', 'peer-'].flatMap((side) => [`--${side}cert-file=${cert_file}`, `--${side}key-file=${key_file}`]);
   for (const [n, port] of ports.entries()) {
     const flags = flagsOf(n, port, peers, directory).map((flag) => flag.replaceAll('http:', 'https:'));
     const child = spawn(binary, [...flags, ...tls, `--peer-trusted-ca-file=${authority}`], { stdio: 'ignore' });

@@ -4,10 +4,11 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { tlsPathsIn } from '@tribune/testkit';
 import { portsFrom, type AgentUnderTest } from '../agents/agent';
 import { TRIBUNE } from '../agents/comparison';
 import type { Latencies } from '../measure';
-import { startSecuredCluster } from '../mixes/secured-cluster';
+import { type Cluster, SECURED, startCluster } from '../agents/cluster';
 import { PREFIX, type Application } from './application';
 import { overEtcd, startSecuredEtcd } from './etcd';
 import { overGrpc, overHttp } from './tribune';
@@ -35,10 +36,7 @@ const RULES = `key_prefix "${PREFIX}" { policy = "write" } session "leased" { po
 const TOKEN = randomUUID();
 
 const tlsPorts = (first: number) => ({ https: first + 5, grpc_tls: first + 6 });
-const settingsAt = (port: number): object => ({
-  ports: { ...portsFrom(port), ...tlsPorts(port) },
-  limits: { http_max_conns_per_client: 20_000, grpc_max_conns_per_client: 20_000 },
-});
+const SETTINGS = { limits: { http_max_conns_per_client: 20_000, grpc_max_conns_per_client: 20_000 } };
 
 export async function main(args: string[]): Promise<void> {
   const { values: options } = parseArgs({ args, options: OPTIONS });
@@ -49,9 +47,10 @@ export async function main(args: string[]): Promise<void> {
   const started: AgentUnderTest[] = [];
   const members: { stop(): Promise<unknown> }[] = [];
   try {
-    const agents = await startTribune(directory, Number(options.port), started);
-    const ca = readFileSync(join(directory, 'consul-agent-ca.pem'));
-    const etcdPorts = hasEtcd ? (await startSecuredEtcd(options.etcd, directory, ca, members)).slice(0, 2) : [];
+    const cluster = await startTribune(directory, Number(options.port), started);
+    const agents = [cluster.leader, cluster.follower, cluster.clients[0]!];
+    const ca = readFileSync(tlsPathsIn(cluster.directory).ca_file);
+    const etcdPorts = hasEtcd ? (await startSecuredEtcd(options.etcd, cluster.directory, ca, members)).slice(0, 2) : [];
     console.log('| median ms (p99) | gRPC / HTTP | HTTP | gRPC | etcd |\n| --- | --- | --- | --- | --- |');
     for (const [at, place] of PLACES.entries())
       await measureAt(place, await applicationsAt(agents[at]!, etcdPorts[at], ca), options);
@@ -61,23 +60,21 @@ export async function main(args: string[]): Promise<void> {
   }
 }
 
-/** Returns the agents of {@link PLACES}. */
-async function startTribune(
-  folder: string,
-  port: number,
-  started: AgentUnderTest[],
-): Promise<readonly AgentUnderTest[]> {
-  const { servers, clients } = await startSecuredCluster(
+async function startTribune(folder: string, port: number, started: AgentUnderTest[]): Promise<Cluster> {
+  const cluster = await startCluster(
     TRIBUNE,
     { folder, port, started },
-    { clientCount: 1, settingsAt },
+    {
+      ...SECURED,
+      clientAgents: 1,
+      settings: SETTINGS,
+      portsOf: (index) => ({ ...portsFrom(port + 10 * index), ...tlsPorts(port + 10 * index) }),
+    },
   );
-  const client = clients[0]!;
+  const client = cluster.clients[0]!;
   await client.put('/v1/acl/policy', JSON.stringify({ Name: 'application', Rules: RULES }));
   await client.put('/v1/acl/token', JSON.stringify({ SecretID: TOKEN, Policies: [{ Name: 'application' }] }));
-  const { body } = await client.send('GET', '/v1/status/leader');
-  const leader = servers.find(({ httpPort }) => body.includes(`:${portsFrom(httpPort).server}`))!;
-  return [leader, servers.find((one) => one !== leader)!, client];
+  return cluster;
 }
 
 async function applicationsAt(

@@ -1,6 +1,6 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { range } from '../mixes/dice';
-import { DNS_TOKEN } from '../mixes/secured-cluster';
+import { DNS_TOKEN } from '../agents/cluster';
 import type { Api } from '../scale/api';
 
 export const KEYS = 6_000;

@@ -4,7 +4,7 @@ import { Api } from '../scale/api';
 import { Load } from './load';
 import type { Mix } from './mix';
 import { populate } from './population';
-import type { SecuredCluster } from './secured-cluster';
+import type { Cluster } from '../agents/cluster';
 import { Site } from './site';
 
 const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
@@ -45,7 +45,7 @@ export class Contender {
     private readonly usages: readonly Usage[],
   ) {}
 
-  static async on(cluster: SecuredCluster, mix: Mix, scale: number): Promise<Contender> {
+  static async on(cluster: Cluster, mix: Mix, scale: number): Promise<Contender> {
     const tokens = await populate(new Api(['127.0.0.1'], cluster.servers[0]!.httpPort, ''), mix);
     const sites = cluster.clients.map((agent) => new Site(agent, tokens));
     await Promise.all(sites.map((site) => site.start()));

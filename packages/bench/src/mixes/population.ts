@@ -2,7 +2,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { inParallel, type Api } from '../scale/api';
 import { Dice, range } from './dice';
 import type { Mix } from './mix';
-import { DNS_TOKEN } from './secured-cluster';
+import { DNS_TOKEN } from '../agents/cluster';
 
 const KEYS_PER_PREFIX = 10;
 const WRITERS = 8;

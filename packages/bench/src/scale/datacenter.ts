@@ -1,8 +1,6 @@
-import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { type AgentProcess, eventually } from '@tribune/testkit';
+import { type AgentProcess, eventually, ProcessCluster } from '@tribune/testkit';
 import { treeCpuSeconds, treeMemoryMiB } from '../agents/agent';
-import { wordsOf } from '../agents/comparison';
 import { Api, inParallel } from './api';
 import {
   allMembers,
@@ -12,11 +10,10 @@ import {
   portsOf,
   proxyOf,
   ROOT_TOKEN,
-  serverName,
   SERVERS,
   type Plan,
 } from './plan';
-import { logOf, securedAgent } from './secured-agent';
+import { logOf, serversOf } from './secured-agent';
 
 const APP_RULES = `service_prefix "" { policy = "write" } node_prefix "" { policy = "read" } session_prefix "" { policy = "write" }`;
 const FAILURE_LINE = /member failed, marking health critical: member=(\S+)/g;
@@ -24,18 +21,20 @@ const WRITERS = 64;
 
 /** Three real servers, and what an operator does with them. */
 export class Datacenter {
-  readonly servers: readonly AgentProcess[];
   readonly api: Api;
   /** The CPU time of processes that were killed. */
   private pastCpuSeconds = 0;
   private changes = 0;
 
-  constructor(private readonly plan: Plan) {
-    const [program = '', ...words] = wordsOf(plan.program);
-    for (const command of ['tls ca create', 'tls cert create -server', 'tls cert create -client'])
-      execFileSync(program, [...words, ...command.split(' ')], { cwd: plan.directory, stdio: 'ignore' });
-    this.servers = SERVERS.map((host, place) => securedAgent(plan, serverName(place), host, 'server'));
+  private constructor(
+    private readonly plan: Plan,
+    readonly servers: readonly AgentProcess[],
+  ) {
     this.api = new Api(SERVERS, portsOf(plan).http, ROOT_TOKEN);
+  }
+
+  static async create(plan: Plan): Promise<Datacenter> {
+    return new Datacenter(plan, (await ProcessCluster.create(serversOf(plan))).servers);
   }
 
   async start(): Promise<void> {

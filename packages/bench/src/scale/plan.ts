@@ -1,6 +1,6 @@
 /** The size, names, addresses and secrets of a run. Every process derives them from the same plan. */
 import { createHash } from 'node:crypto';
-import { join } from 'node:path';
+import { TOKENS } from '@tribune/testkit';
 
 export interface Plan {
   readonly kind: 'virtual-agents' | 'real-agents' | 'proxies';
@@ -15,7 +15,7 @@ export interface Plan {
 
 export const ZONES = 3;
 export const SERVERS = ['127.0.0.1', '127.0.0.2', '127.0.0.3'] as const;
-export const serverName = (place: number): string => `server-${place + 1}`;
+export const serverName = (place: number): string => `s${place}`;
 
 export const portsOf = ({ firstPort }: Plan): Record<'http' | 'server' | 'serf_lan' | 'grpc_tls', number> => ({
   http: firstPort,
@@ -24,16 +24,9 @@ export const portsOf = ({ firstPort }: Plan): Record<'http' | 'server' | 'serf_l
   grpc_tls: firstPort + 3,
 });
 
-export const certificatesOf = ({ directory }: Plan, role: 'server' | 'client') => ({
-  ca_file: join(directory, 'consul-agent-ca.pem'),
-  cert_file: join(directory, `dc1-${role}-consul-0.pem`),
-  key_file: join(directory, `dc1-${role}-consul-0-key.pem`),
-});
-
 export const SERVER_NAME = 'server.dc1.consul';
 /** This is OpenSSL's default. A system's configuration can prefer P-384, whose handshakes take twice the CPU time. */
 export const KEY_EXCHANGE = 'X25519';
-export const GOSSIP_KEY = Buffer.alloc(32, 7);
 
 /** The same text always gives the same id. */
 export const uuidOf = (text: string): string =>
@@ -43,7 +36,7 @@ export const uuidOf = (text: string): string =>
     .replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 
 export const secretOf = (owner: string): string => uuidOf(`token of ${owner}`);
-export const ROOT_TOKEN = secretOf('the operator');
+export const ROOT_TOKEN = TOKENS.operator;
 export const APP_TOKEN = secretOf('the applications');
 
 const PROXIES_PER_NODE = 20;

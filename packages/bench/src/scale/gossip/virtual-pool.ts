@@ -13,7 +13,8 @@ import {
   type StateExchange,
 } from '@tribune/gossip/testing';
 import { Metrics, systemRandom } from '@tribune/platform';
-import { GOSSIP_KEY, nodeOf, portsOf, serverName, SERVERS, ZONES, type Plan } from '../plan';
+import { GOSSIP_KEY } from '@tribune/testkit';
+import { nodeOf, portsOf, serverName, SERVERS, ZONES, type Plan } from '../plan';
 import { newsOf, PoolMembers, zoneHost, type News } from './pool-members';
 
 const NOTHING = new Uint8Array();
@@ -69,7 +70,12 @@ export class VirtualPool {
   }
 
   private transportOf(zone: number, port: number): PoolTransport {
-    const security = { label: '', keyring: new Keyring([GOSSIP_KEY]), verifyIncoming: true, verifyOutgoing: true };
+    const security = {
+      label: '',
+      keyring: new Keyring([Buffer.from(GOSSIP_KEY, 'base64')]),
+      verifyIncoming: true,
+      verifyOutgoing: true,
+    };
     const limits = { streamTimeoutMs: profile.streamTimeoutMs, connectionsMax: 128 };
     return new PoolTransport(
       { pool: 'lan', name: '', bindAddress: zoneHost(zone), port, ...security, ...limits },

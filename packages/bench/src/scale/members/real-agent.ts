@@ -33,7 +33,7 @@ export class RealAgent implements Member {
     private readonly member: number,
   ) {
     const host = `127.1.${member >> 7}.${1 + (member & 127)}`;
-    this.process = securedAgent(plan, nodeOf(plan, member), host, 'client');
+    this.process = securedAgent(plan, nodeOf(plan, member), host);
     this.api = new Api([host], portsOf(plan).http, APP_TOKEN);
   }
 
