@@ -1,5 +1,5 @@
 import type { OperationName } from '@tribune/http-api';
-import { GOSSIP_KEY } from '../fixture/cluster';
+import { GOSSIP_KEY } from '@tribune/testkit';
 import {
   ADDRESS,
   authMethod,
