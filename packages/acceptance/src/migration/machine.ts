@@ -1,10 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
+import { type AgentProcess, eventually, TOKENS, TRIBUNE } from '@tribune/testkit';
 import { run, RunningClient } from '../client-program';
 
 export const CONSUL = process.env.CONSUL_BINARY ?? 'consul';
-export const MANAGEMENT = '5b3d2a52-8a1c-4d59-9e0a-0d1f6f2b7c11';
+export const MANAGEMENT = TOKENS.operator;
 
 /** A node with one configuration and one `data_dir`, on which either program can run. */
 export class Machine {

@@ -1,16 +1,12 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type AgentPorts, AgentProcess, eventually } from '@tribune/testkit';
-import { run } from '../client-program';
-import { CONSUL, Machine, MANAGEMENT } from './machine';
+import { aclOf, AgentProcess, eventually, loopbackFrom, type Member, ProcessCluster, UNVARIED } from '@tribune/testkit';
+import { Machine, MANAGEMENT } from './machine';
 
 /** The default token of the client agents, with which applications work. */
 const APPLICATION = '7c1e5f0e-3a52-4c0b-8d6e-2f4b9a1c6d22';
 const APPLICATION_RULES = `key_prefix "" { policy = "write" } session_prefix "" { policy = "write" }
   service_prefix "" { policy = "write" } node_prefix "" { policy = "read" } agent_prefix "" { policy = "read" }`;
-const GOSSIP_KEY = 'pUqJrVyVRj5jsiYEkM/tFQYfWyJIv4s3XkvDwy7Cu5s=';
-const SERVER_ADDRESSES = [11, 12, 13];
 /** Each machine has an address of its own. */
 const GRPC_TLS_PORT = 8503;
 const KEYS_PER_TRANSACTION = 100;
@@ -19,31 +15,51 @@ interface RaftConfiguration {
   readonly Servers: readonly { readonly Node: string; readonly Voter: boolean; readonly Leader: boolean }[];
 }
 
-/** Three servers and two client agents of Consul, with ACLs that deny by default, mutual TLS, `auto_encrypt` and sidecars. */
+const SIDECAR = { sidecar_service: { proxy: { upstreams: [{ destination_name: 'db', local_bind_port: 9191 }] } } };
+
+const clientSettingsOf = ({ index }: Member): object => ({
+  acl: aclOf(false, index, { agent: MANAGEMENT, default: APPLICATION, dns: undefined }),
+  service: { name: 'web', port: 8080, check: { ttl: '1h', status: 'passing' }, connect: SIDECAR },
+});
+
+/** A cluster of Consul with applications, sidecars and data, whose machines can change their program. */
 export class ProductionCluster {
-  readonly folder = mkdtempSync(join(tmpdir(), 'tribune-migration-'));
-  readonly servers: Machine[] = [];
-  readonly clients: Machine[] = [];
+  readonly folder: string;
+  readonly servers: Machine[];
+  readonly clients: Machine[];
 
-  private constructor(private readonly ports: AgentPorts) {}
+  private constructor(private readonly processes: ProcessCluster) {
+    this.folder = processes.directory;
+    this.servers = processes.servers.map((agent) => new Machine(agent));
+    this.clients = processes.clientAgents.map((agent) => new Machine(agent));
+  }
 
-  static async create(): Promise<ProductionCluster> {
-    return new ProductionCluster(await AgentProcess.choosePorts());
+  static async create(serverSettings: object = {}): Promise<ProductionCluster> {
+    const ports = { ...(await AgentProcess.choosePorts()), grpc_tls: GRPC_TLS_PORT };
+    const processes = await ProcessCluster.create({
+      ...UNVARIED,
+      hasTenants: false,
+      hasPublicTls: true,
+      tokens: { dns: undefined },
+      network: loopbackFrom(11),
+      portsOf: () => ports,
+      settings: { leave_on_terminate: undefined },
+      settingsOf: (member) => (member.isServer ? serverSettings : clientSettingsOf(member)),
+    });
+    return new ProductionCluster(processes);
   }
 
   /** Resolves when everything runs, with this many keys of 100 bytes. */
-  async start(keys: number, serverSettings: object = {}): Promise<void> {
-    await run(CONSUL, ['tls', 'ca', 'create'], { cwd: this.folder });
-    await run(CONSUL, ['tls', 'cert', 'create', '-server'], { cwd: this.folder });
-    for (const address of SERVER_ADDRESSES) (await this.addServer(address, serverSettings)).startConsul();
+  async start(keys: number): Promise<void> {
+    for (const server of this.servers) server.startConsul();
     const first = this.servers[0]!;
-    await this.hasVoters(SERVER_ADDRESSES.length);
+    await this.hasVoters(this.servers.length, first);
     await first.api('PUT', '/v1/acl/policy', { Name: 'application', Rules: APPLICATION_RULES });
     await first.api('PUT', '/v1/acl/token', { SecretID: APPLICATION, Policies: [{ Name: 'application' }] });
     await first.api('PUT', '/v1/config', { Kind: 'service-defaults', Name: 'web', Protocol: 'http' });
     await first.api('PUT', '/v1/connect/intentions/exact?source=api&destination=web', { Action: 'allow' });
     await first.api('POST', '/v1/query', { Name: 'nearest-web', Service: { Service: 'web' } });
-    for (const address of [21, 22]) (await this.addClient(address)).startConsul();
+    for (const client of this.clients) client.startConsul();
     await this.fill(keys);
     await eventually('all instances and their sidecars', async () => {
       const sidecars = await this.clients[0]!.api<unknown[]>('GET', '/v1/catalog/service/web-sidecar-proxy');
@@ -52,33 +68,19 @@ export class ProductionCluster {
     });
   }
 
-  async addServer(address: number, settings: object = {}): Promise<Machine> {
-    const certificate = {
-      cert_file: join(this.folder, 'dc1-server-consul-0.pem'),
-      key_file: join(this.folder, 'dc1-server-consul-0-key.pem'),
-    };
-    const server = await this.machine(`s${address}`, address, {
-      server: true,
-      bootstrap_expect: SERVER_ADDRESSES.length,
-      connect: { enabled: true },
-      auto_encrypt: { allow_tls: true },
-      tls: this.tls(certificate, { verify_incoming: true }),
-      acl: { enabled: true, default_policy: 'deny', tokens: { initial_management: MANAGEMENT, agent: MANAGEMENT } },
-      ...settings,
-    });
+  async addServer(settings: object): Promise<Machine> {
+    const server = new Machine(await this.processes.addServer(settings));
     this.servers.push(server);
     return server;
   }
 
-  /** The Raft configuration as a client agent, or before those a server, gets it. */
-  async raft(): Promise<RaftConfiguration['Servers']> {
-    const asked = this.clients[0] ?? this.servers[0]!;
+  async raft(asked: Machine = this.clients[0]!): Promise<RaftConfiguration['Servers']> {
     return (await asked.api<RaftConfiguration>('GET', '/v1/operator/raft/configuration')).Servers;
   }
 
-  async hasVoters(count: number): Promise<void> {
+  async hasVoters(count: number, asked?: Machine): Promise<void> {
     await eventually(`${count} voters`, async () => {
-      const servers = await this.raft();
+      const servers = await this.raft(asked);
       return servers.length === count && servers.every(({ Voter }) => Voter);
     });
   }
@@ -96,41 +98,8 @@ export class ProductionCluster {
     await Promise.all(machines.map((machine) => machine.stop()));
     const logs = process.env.TRIBUNE_LOGS && join(process.env.TRIBUNE_LOGS, name.replace(/\W+/g, '-'));
     if (logs) mkdirSync(logs, { recursive: true });
-    for (const machine of machines) {
-      if (logs) writeFileSync(join(logs, `${machine.name}.log`), machine.output);
-      await machine.agent.dispose();
-    }
-    rmSync(this.folder, { recursive: true });
-  }
-
-  private async addClient(address: number): Promise<Machine> {
-    const sidecar = { sidecar_service: { proxy: { upstreams: [{ destination_name: 'db', local_bind_port: 9191 }] } } };
-    const client = await this.machine(`c${address}`, address, {
-      auto_encrypt: { tls: true },
-      tls: this.tls({}, {}),
-      acl: { enabled: true, default_policy: 'deny', tokens: { agent: MANAGEMENT, default: APPLICATION } },
-      service: { name: 'web', port: 8080, check: { ttl: '1h', status: 'passing' }, connect: sidecar },
-    });
-    this.clients.push(client);
-    return client;
-  }
-
-  private tls(certificate: object, rpc: object): object {
-    const defaults = { ca_file: join(this.folder, 'consul-agent-ca.pem'), verify_outgoing: true, ...certificate };
-    return { defaults, internal_rpc: { verify_server_hostname: true, ...rpc } };
-  }
-
-  private async machine(name: string, last: number, settings: object): Promise<Machine> {
-    const address = `127.0.0.${last}`;
-    const retry_join = SERVER_ADDRESSES.map((server) => `127.0.0.${server}:${this.ports.serf_lan}`);
-    const common = { bind_addr: address, client_addr: address, encrypt: GOSSIP_KEY, retry_join, retry_interval: '1s' };
-    return new Machine(
-      await AgentProcess.create(
-        name,
-        { ...common, ports: { ...this.ports, grpc_tls: GRPC_TLS_PORT }, ...settings },
-        this.ports,
-      ),
-    );
+    if (logs) for (const machine of machines) writeFileSync(join(logs, `${machine.name}.log`), machine.output);
+    await this.processes.dispose();
   }
 
   private async fill(keys: number): Promise<void> {

@@ -1,6 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { rmSync } from 'node:fs';
-import { eventually, type AgentProcess } from '@tribune/testkit';
+import { type AgentProcess, AS_OPERATOR, eventually, TOKENS } from '@tribune/testkit';
 import {
   allSettle,
   callsSucceed,
@@ -12,7 +12,7 @@ import {
   restart,
   type Scene,
 } from './checks';
-import { AS_OPERATOR, ask, MANAGEMENT_TOKEN } from './clusters';
+import { ask } from './clusters';
 import type { EnvoyProcess } from './envoy-process';
 
 /** What the search does to the mesh. After each step, it starts the agents that are down, and expects all calls to succeed. */
@@ -103,7 +103,7 @@ export const STEPS: Readonly<Record<string, (scene: Scene) => Promise<void>>> = 
     const running = await proxy.settled();
     await stop(scene, ...clusters.servers);
     for (const { dataFolder } of clusters.servers) rmSync(dataFolder, { recursive: true });
-    await Promise.all(clusters.servers.map((server) => server.start().accepts(MANAGEMENT_TOKEN)));
+    await Promise.all(clusters.servers.map((server) => server.start().accepts(TOKENS.operator)));
     try {
       await ask(clusters.primary, `PUT /agent/join/127.0.0.1:${clusters.client.ports.serf_lan}`);
       await equalsFresh({ ...scene, awaitsRestore: true }, proxy, running);

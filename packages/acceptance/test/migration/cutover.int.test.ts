@@ -17,8 +17,8 @@ const AT_STREAM_RESET = /^blocking query: (\S+) returned 0 instances with index 
 let cluster;
 let applications;
 async function start(keys, { withVault = false, settings = {} } = {}) {
-  cluster = await ProductionCluster.create();
-  await cluster.start(keys, settings);
+  cluster = await ProductionCluster.create(settings);
+  await cluster.start(keys);
   applications = new Applications(cluster.clients);
   await applications.start(withVault);
   return cluster.leaderLast();
@@ -128,8 +128,7 @@ test('new servers follow, one of them from a snapshot, and `consul leave` of the
   const [first, second, last] = await start(1_000, { settings });
   await eventually('a compacted log', async () => last.output.includes('compacting logs'));
   const added = [];
-  for (const address of [14, 15, 16])
-    added.push((await cluster.addServer(address, { follow_consul: true })).startTribune());
+  while (added.length < 3) added.push((await cluster.addServer({ follow_consul: true })).startTribune());
   await Promise.all(added.map((server) => server.follows()));
   // The leader leaves first, and may offer its office to a follower.
   for (const server of [last, first]) await server.leave();

@@ -11,8 +11,8 @@ let cluster: ProductionCluster;
 const digests = new Map<string, string>();
 
 beforeAll(async () => {
-  cluster = await ProductionCluster.create();
-  await cluster.start(0, { limits: { kv_max_value_size: LARGEST + 1 } });
+  cluster = await ProductionCluster.create({ limits: { kv_max_value_size: LARGEST + 1 } });
+  await cluster.start(0);
 });
 afterAll(() => cluster.dispose('large values'));
 
