@@ -1,26 +1,27 @@
 import { once, setMaxListeners } from 'node:events';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import * as x509 from '@tribune/platform/x509';
 import {
   Clients,
   Deployment,
   provision,
   RealTimeline,
-  settingsOf,
-  tlsFilesOf,
-  tlsSettingsOf,
   type Agent,
   type Resources,
 } from '@tribune/simulator/real-agents';
-import { type AgentPorts, AgentProcess } from '@tribune/testkit';
+import {
+  aclOf,
+  type AgentPorts,
+  AgentProcess,
+  FREQUENT_SNAPSHOTS,
+  type Member,
+  ProcessCluster,
+} from '@tribune/testkit';
+import { chosenLinks } from './links/chosen-links';
 import type { Links } from './links/links';
 import { NamespaceLinks } from './links/namespace-links';
-import { ProxiedLinks } from './links/proxied-links';
-import { NETWORK } from './soak';
 
 const NAMES = ['server-1', 'server-2', 'server-3', 'client-1', 'client-2'];
 
@@ -84,11 +85,14 @@ function isSocket(descriptor: string): boolean {
 export class SoakDeployment extends Deployment<SoakAgent> {
   readonly agents: SoakAgent[] = [];
   readonly clients = new Clients({ require, after: (delayMs, run) => this.timeline.after(delayMs, run) });
-  readonly links: Links = NETWORK === 'namespaces' ? new NamespaceLinks(NAMES.length) : new ProxiedLinks();
+  readonly links: Links = chosenLinks(NAMES.length);
   private readonly application = createServer((_request, response) => response.end());
-  private readonly directory = mkdtempSync(join(tmpdir(), 'tribune-soak-'));
+  private processes: ProcessCluster | undefined;
 
-  constructor(seed: number, print: (line: string) => void) {
+  constructor(
+    private readonly seed: number,
+    print: (line: string) => void,
+  ) {
     super(new RealTimeline(seed, print));
   }
 
@@ -104,42 +108,35 @@ export class SoakDeployment extends Deployment<SoakAgent> {
   async start(): Promise<void> {
     const { links, agents } = this;
     await once(this.application.listen(0, links instanceof NamespaceLinks ? links.outside : '127.0.0.1'), 'listening');
-    for (const [path, text] of Object.entries(await tlsFilesOf(x509, this.directory, this.wallMs)))
-      writeFileSync(path, text);
-    // A client agent asks for its certificate at the port that it would use as a server.
+    // With the same ports, a client agent can ask any server for its certificate.
     const ports = await AgentProcess.choosePorts();
-    for (const place of NAMES.keys()) agents.push(await this.agentAt(place, ports));
-    if (links instanceof ProxiedLinks)
-      await links.open(
-        agents.map(({ real }) => ({ ports, pid: () => (real.isRunning ? real.process.pid : undefined) })),
-      );
+    const settingsOf = (member: Member): object => this.settingsOf(member);
+    // The faults and the counts of sockets concern one process for each agent.
+    this.processes = await ProcessCluster.create({
+      seed: this.seed,
+      layout: 'combined',
+      network: links,
+      portsOf: () => ports,
+      settingsOf,
+    });
+    for (const real of this.processes.agents) agents.push(new SoakAgent(real, this.processes.servers.includes(real)));
     for (const agent of agents) agent.start();
     await provision(this);
   }
 
   async dispose(): Promise<void> {
     for (const agent of this.agents) this.clients.disconnect(agent);
-    await Promise.all(this.agents.map(({ real }) => real.dispose()));
-    await this.links.close();
+    await (this.processes?.dispose() ?? this.links.close());
     this.application.close().closeAllConnections();
-    rmSync(this.directory, { recursive: true });
   }
 
-  private async agentAt(place: number, ports: AgentPorts): Promise<SoakAgent> {
-    const places = NAMES.map((name, at) => ({
-      ...{ name, isServer: name.startsWith('server') },
-      address: `${this.links.place(at).advertise}:${ports.serf_lan}`,
-    }));
-    const { name, isServer } = places[place]!;
-    const { bind, advertise, prefix } = this.links.place(place);
-    const { data_dir: _simulated, ...settings } = settingsOf(places, place) as Record<string, unknown>;
-    const addresses = {
-      bind_addr: bind,
-      client_addr: bind,
-      advertise_addr: advertise,
-      ports: { ...ports, serf_wan: -1 },
+  private settingsOf({ index, isServer }: Member): object {
+    return {
+      node_name: NAMES[index],
+      client_addr: this.links.place(index).bind,
+      // The simulator's provisioning gives the servers their own tokens, too.
+      acl: aclOf(isServer, index),
+      ...(isServer && FREQUENT_SNAPSHOTS),
     };
-    const configuration = { ...settings, ...tlsSettingsOf(isServer, this.directory), ...addresses };
-    return new SoakAgent(await AgentProcess.create(name, configuration, ports, prefix), isServer);
   }
 }

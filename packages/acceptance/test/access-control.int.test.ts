@@ -1,8 +1,7 @@
 import { generateKeyPairSync, X509Certificate } from 'node:crypto';
 import { Metadata } from '@grpc/grpc-js';
 import { newPrivateKey, requestFor } from '@tribune/platform/x509';
-import { AgentProcess, eventually } from '@tribune/testkit';
-import { ServerCluster } from '../src/server-cluster';
+import { AgentProcess, eventually, OPERATOR_BY_DEFAULT, ProcessCluster, TOKENS } from '@tribune/testkit';
 import { signedToken } from '../src/signed-token';
 import { call, plainClient } from '../src/plain-grpc';
 
@@ -163,14 +162,13 @@ describe('a client agent with access control', () => {
 });
 
 describe('a client agent whose servers go away one after the other', () => {
-  const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, default: ROOT } };
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
 
-  beforeAll(async () => void (cluster = await ServerCluster.start(3, { clients: 1, configuration: { acl } })));
+  beforeAll(async () => void (cluster = await ProcessCluster.start({ ...OPERATOR_BY_DEFAULT, clientAgents: 1 })));
   afterAll(() => cluster.dispose());
 
   it('answers reads and writes, and a blocking query gets the next change', async () => {
-    const { http } = await cluster.clients[0]!.accepts(ROOT);
+    const { http } = await cluster.clientAgents[0]!.accepts(TOKENS.operator);
     await http.put('/v1/kv/a', '0');
     for (const [round, server] of cluster.servers.entries()) {
       const index = String((await http.read('/v1/kv/a')).headers['x-consul-index']);

@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { eventually, textOf } from '@tribune/testkit';
-import { ServerCluster } from '../src/server-cluster';
+import { eventually, ProcessCluster, textOf, TOKENS } from '@tribune/testkit';
 
-const ROOT = '11111111-2222-3333-4444-555555555555';
+const ROOT = TOKENS.operator;
 const ALL = 'service_prefix "" { policy = "read" } node_prefix "" { policy = "read" }';
 const AS_ROOT = { 'X-Consul-Token': ROOT };
 
@@ -43,10 +42,9 @@ async function serverWatches() {
 }
 
 beforeAll(async () => {
-  const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, agent: ROOT } };
-  cluster = await ServerCluster.start(3, { clients: 1, configuration: { acl } });
-  [client, servers] = [cluster.clients[0], [...cluster.servers]];
-  await cluster.registered(ROOT);
+  cluster = await ProcessCluster.start({ clientAgents: 1, hasTenants: false });
+  [client, servers] = [cluster.clientAgents[0], [...cluster.servers]];
+  await cluster.registered();
 });
 beforeEach(() => cluster.revive());
 afterAll(() => cluster.dispose());

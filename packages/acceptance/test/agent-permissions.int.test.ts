@@ -1,15 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { type AgentProcess, type Answer, eventually } from '@tribune/testkit';
-import { ServerCluster } from '../src/server-cluster';
+import { type AgentProcess, type Answer, eventually, ProcessCluster, TOKENS } from '@tribune/testkit';
 
-const ROOT = '11111111-2222-3333-4444-555555555555';
+const ROOT = TOKENS.operator;
 const WIDE =
   'key_prefix "app/" { policy = "write" } service_prefix "" { policy = "read" } node_prefix "" { policy = "read" }';
 const NARROW = `key_prefix "app/" { policy = "read" } key_prefix "app/hidden" { policy = "deny" }
   service "web" { policy = "read" } node "n1" { policy = "read" }`;
 
-let cluster: ServerCluster;
+let cluster: ProcessCluster;
 let server: AgentProcess;
 let client: AgentProcess;
 let wide: string;
@@ -47,13 +46,14 @@ const parksAt = (agent: AgentProcess, count: number) =>
 const indexOf = ({ headers }: Answer) => String(headers['x-consul-index']);
 
 beforeAll(async () => {
-  const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, agent: ROOT } };
-  cluster = await ServerCluster.start(1, {
-    clients: 1,
-    configuration: { acl, performance: { rpc_hold_timeout: '2s' } },
+  cluster = await ProcessCluster.start({
+    servers: 1,
+    clientAgents: 1,
+    hasTenants: false,
+    settings: { performance: { rpc_hold_timeout: '2s' } },
   });
-  [server, client] = [cluster.servers[0]!, cluster.clients[0]!];
-  await cluster.registered(ROOT);
+  [server, client] = [cluster.servers[0]!, cluster.clientAgents[0]!];
+  await cluster.registered();
   [wide, narrow] = [(await newToken(WIDE, 'the shop')).SecretID, (await newToken(NARROW)).SecretID];
   for (const key of ['app/a', 'app/dir/b', 'app/hidden', 'other']) await manage('PUT', `/kv/${key}`, key);
   for (const [Node, Service] of [

@@ -1,16 +1,13 @@
 import { connect } from 'node:net';
-import { AgentProcess } from '@tribune/testkit';
-import { ServerCluster } from '../src/server-cluster';
+import { ProcessCluster, TOKENS } from '@tribune/testkit';
 
-const ROOT = '11111111-2222-3333-4444-555555555555';
-const ACL = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, agent: ROOT } };
+const ROOT = TOKENS.operator;
 const LARGE = 'x'.repeat(600_000);
 const CHUNKED = { 'Transfer-Encoding': 'chunked' };
 
 let cluster;
 let server;
 let client;
-const others = [];
 
 const ask = (agent, line, body, headers = {}) =>
   agent.http.send(line.split(' ')[0], `/v1${line.split(' ')[1]}`, body, { 'X-Consul-Token': ROOT, ...headers });
@@ -18,17 +15,15 @@ const statusOf = async (...request) => (await ask(...request)).status;
 
 /** Starts a further client agent with these settings. */
 async function startClient(settings) {
-  const configuration = { acl: ACL, retry_join: [`127.0.0.1:${server.ports.serf_lan}`] };
-  const agent = await AgentProcess.create(`other-${others.length}`, configuration);
-  others.push(agent);
+  const agent = await cluster.addClientAgent();
   return agent.start(`-hcl=${settings}`).ready();
 }
 
 beforeAll(async () => {
-  cluster = await ServerCluster.start(1, { clients: 1, configuration: { acl: ACL } });
-  [server, client] = [cluster.servers[0], cluster.clients[0]];
+  cluster = await ProcessCluster.start({ servers: 1, clientAgents: 1 });
+  [server, client] = [cluster.servers[0], cluster.clientAgents[0]];
 });
-afterAll(() => Promise.all([cluster, ...others].map((one) => one.dispose())));
+afterAll(() => cluster.dispose());
 
 test('a client agent does not report the statistics of its server as its own', async () => {
   const { Stats } = JSON.parse((await ask(client, 'GET /agent/self')).text);

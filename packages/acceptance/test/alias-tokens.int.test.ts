@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { eventually, textOf } from '@tribune/testkit';
-import { ServerCluster } from '../src/server-cluster';
+import { eventually, ProcessCluster, textOf, TOKENS } from '@tribune/testkit';
 
-const ROOT = '11111111-2222-3333-4444-555555555555';
+const ROOT = TOKENS.operator;
 const OWN = 'service_prefix "alias" { policy = "write" }';
 const READER = `${OWN} node "far" { policy = "read" } service "db" { policy = "read" }`;
 
@@ -45,15 +44,14 @@ async function alias(agent, { SecretID }) {
 }
 
 beforeAll(async () => {
-  const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT } };
-  cluster = await ServerCluster.start(1, { clients: 1, configuration: { acl } });
+  cluster = await ProcessCluster.start({ servers: 1, clientAgents: 1 });
   const NodeIdentities = [{ NodeName: 'c0', Datacenter: 'dc1' }];
   const { SecretID } = await manage('PUT', '/acl/token', { NodeIdentities });
-  await ask(cluster.clients[0], 'PUT', '/agent/token/agent', { Token: SecretID });
+  await ask(cluster.clientAgents[0], 'PUT', '/agent/token/agent', { Token: SecretID });
 });
 afterAll(() => cluster.dispose());
 
-describe.each(['clients', 'servers'])('an alias of another node on one of the %s', (role) => {
+describe.each(['clientAgents', 'servers'])('an alias of another node on one of the %s', (role) => {
   beforeEach(() => setTarget('warning', 'secret'));
 
   test('follows its target with its own token, across a restart of the server, until that token is deleted', async () => {

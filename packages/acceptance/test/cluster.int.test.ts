@@ -1,17 +1,16 @@
-import { type AgentProcess, eventually } from '@tribune/testkit';
-import { ServerCluster } from '../src/server-cluster';
+import { type AgentProcess, eventually, OPERATOR_BY_DEFAULT, ProcessCluster } from '@tribune/testkit';
 
 /** Three servers and two clients as processes on loopback. */
 describe('a cluster of three servers and two clients', () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
   let servers: readonly AgentProcess[];
   let clients: readonly AgentProcess[];
   const acknowledged = new Set<string>();
   let written = 0;
 
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3, { clients: 2 });
-    ({ servers, clients } = cluster);
+    cluster = await ProcessCluster.start(OPERATOR_BY_DEFAULT);
+    ({ servers, clientAgents: clients } = cluster);
   });
   beforeEach(async () => {
     await cluster.revive();

@@ -1,6 +1,6 @@
-import { type AgentProcess, onLinux } from '@tribune/testkit';
+import { type AgentProcess, onLinux, ProcessCluster } from '@tribune/testkit';
 import { describeClient } from '../src/client-program';
-import { CONSUL_PROGRAMS, MixedDatacenters } from '../src/mixed-datacenters';
+import { BESIDE_CONSUL, CONSUL_PROGRAMS, consulSecondaryOf, knowEachOther } from '../src/beside-consul';
 
 /** A client that is not woken gives up before this time. */
 const WAIT = '&wait=10m';
@@ -16,14 +16,19 @@ async function srv({ dns }: AgentProcess, name: string): Promise<readonly number
 }
 
 describeClient("Consul's datacenters", CONSUL_PROGRAMS, () => {
-  let datacenters: MixedDatacenters;
-  beforeAll(async () => void (datacenters = await MixedDatacenters.start()));
-  afterAll(() => datacenters?.stop());
+  let tribune: ProcessCluster;
+  let consul: ProcessCluster;
+  beforeAll(async () => {
+    tribune = await ProcessCluster.start({ ...BESIDE_CONSUL, hasAcls: false });
+    consul = await ProcessCluster.start(await consulSecondaryOf(tribune));
+    await knowEachOther(tribune, consul);
+  });
+  afterAll(() => Promise.all([tribune?.dispose(), consul?.dispose()]));
 
   onLinux('further loopback addresses').test(
     'ask Tribune, and are asked: health, names, keys, prepared queries and changes',
     async () => {
-      const { tribune: here, consul: there } = datacenters;
+      const [here, there] = [tribune.servers[0]!, consul.servers[0]!];
       const sides = [
         { asked: here, asker: there, name: 'here', port: 80, dc: 'dc1' },
         { asked: there, asker: here, name: 'there', port: 81, dc: 'dc2' },

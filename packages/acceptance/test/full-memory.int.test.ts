@@ -1,14 +1,13 @@
-import { AgentProcess, eventually } from '@tribune/testkit';
-import { ServerCluster } from '../src/server-cluster';
+import { AgentProcess, eventually, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
 
 const NOTES = 'x'.repeat(500_000);
 /** The default heap of the other server would hold all of these. */
 const CHECKS_MAX = 400;
 
 test('a cluster refuses writes before its smallest heap is used up, restarts, and takes writes after deletions', async () => {
-  const cluster = await ServerCluster.start(2, {
-    prepare: ([small]) => void small!.surround({ NODE_OPTIONS: '--max-old-space-size=160' }),
-  });
+  const cluster = await ProcessCluster.create({ ...UNSECURED, ...UNVARIED, servers: 2, clientAgents: 0 });
+  cluster.servers[0]!.surround({ NODE_OPTIONS: '--max-old-space-size=160' });
+  await cluster.start();
   try {
     const [small, large] = cluster.servers;
     const send = (action: string, body: object) =>

@@ -1,5 +1,4 @@
-import { type AgentProcess, eventually } from '@tribune/testkit';
-import { ServerCluster } from '../src/server-cluster';
+import { type AgentProcess, eventually, OPERATOR_BY_DEFAULT, ProcessCluster } from '@tribune/testkit';
 
 interface Entry {
   readonly Key: string;
@@ -49,7 +48,11 @@ async function differencesAt({ http }: AgentProcess): Promise<readonly string[]>
 }
 
 test('after kill -9 of all servers during writes, journal and state agree on each of them', async () => {
-  const cluster = await ServerCluster.start(3, { configuration: { raft_snapshot_threshold: WRITES } });
+  const cluster = await ProcessCluster.start({
+    ...OPERATOR_BY_DEFAULT,
+    clientAgents: 0,
+    settings: { raft_snapshot_threshold: WRITES },
+  });
   try {
     await cluster.servers[0]!.http.put('/v1/kv/first', 'x');
     for (let round = 0; round < ROUNDS; round++) {

@@ -1,16 +1,14 @@
-import { AgentProcess } from '@tribune/testkit';
-import { ServerCluster } from '../src/server-cluster';
+import { type AgentProcess, ProcessCluster } from '@tribune/testkit';
 
-let cluster: ServerCluster;
-let client: AgentProcess;
+let cluster: ProcessCluster;
 
-afterAll(() => Promise.all([cluster.dispose(), client.dispose()]));
+afterAll(() => cluster.dispose());
 
 test('a client agent with a partition joins default while tenancy is off, and its partition after that', async () => {
-  cluster = await ServerCluster.start(1);
-  const [{ http, ports }] = cluster.servers as [AgentProcess];
-  const join = { retry_join: [`127.0.0.1:${ports.serf_lan}`], retry_interval: '1s' };
-  client = (await AgentProcess.create('c', { ...join, partition: 'eu', service: { name: 'web' } })).start();
+  cluster = await ProcessCluster.start({ servers: 1, clientAgents: 0, hasAcls: false });
+  const [{ http }] = cluster.servers as [AgentProcess];
+  const settings = { partition: 'eu', service: { name: 'web' }, leave_on_terminate: true };
+  const client = (await cluster.addClientAgent(settings)).start();
   const hasService = (query: string) =>
     http.until<object[]>(`/v1/health/service/web?passing${query}`, ({ length }) => length === 1);
   await hasService('');

@@ -1,14 +1,12 @@
 import { Metadata } from '@grpc/grpc-js';
-import { AgentProcess, eventually, textOf } from '@tribune/testkit';
+import { type AgentProcess, eventually, ProcessCluster, textOf, TOKENS } from '@tribune/testkit';
 import { call, plainClient } from '../src/plain-grpc';
-import { ServerCluster } from '../src/server-cluster';
 
-const ROOT = '11111111-2222-3333-4444-555555555555';
-const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT } };
+const ROOT = TOKENS.operator;
 const TEAM =
   'service_prefix "" { policy = "write" } key_prefix "" { policy = "write" } node_prefix "" { policy = "read" }';
 
-let cluster: ServerCluster;
+let cluster: ProcessCluster;
 /** A client agent in the partition `default`, and one in `eu`. */
 let agent: AgentProcess;
 let inEu: AgentProcess;
@@ -36,14 +34,6 @@ async function teamToken(tenant: object): Promise<string> {
   return (await manage('PUT acl/token', { Policies: [{ ID }], ...tenant })).SecretID;
 }
 
-async function startClient(name: string, more: object): Promise<AgentProcess> {
-  const retry_join = cluster.servers.map(({ ports }) => `127.0.0.1:${ports.serf_lan}`);
-  const own = { agent: ROOT, dns: ROOT, config_file_service_registration: ROOT };
-  return (
-    await AgentProcess.create(name, { retry_join, retry_interval: '1s', acl: { ...acl, tokens: own }, ...more })
-  ).start();
-}
-
 function portsInDns(at: AgentProcess, name: string): Promise<number[]> {
   return at.dns.resolveSrv(`${name}.consul`).then(
     (records) => records.map(({ port }) => port),
@@ -61,8 +51,12 @@ const register = (at: AgentProcess, token: string, Port: number) =>
   ask(at, token, 'PUT agent/service/register', { Name: 'web', Port, Check: { TTL: '1h', Status: 'passing' } });
 
 beforeAll(async () => {
-  cluster = await ServerCluster.start(3, {
-    configuration: { acl, connect: { enabled: true }, tenancy: { enabled: true } },
+  // The configuration enables tenancy here, instead of a request.
+  cluster = await ProcessCluster.start({
+    clientAgents: 0,
+    tokens: { agent: ROOT, dns: ROOT, config_file_service_registration: ROOT },
+    hasTenants: false,
+    settings: { tenancy: { enabled: true } },
   });
   await eventually('tenants are enabled', () => manage('GET partitions'));
   await manage('PUT partition', { Name: 'eu' });
@@ -75,8 +69,9 @@ beforeAll(async () => {
     { name: 'early', port: 8, namespace: 'later' },
     { name: 'plain', port: 9 },
   ];
-  [agent, inEu] = await Promise.all([startClient('c0', { services }), startClient('c1', { partition: 'eu' })]);
-  await Promise.all([agent.ready(), inEu.ready()]);
+  agent = await cluster.addClientAgent({ services });
+  inEu = await cluster.addClientAgent({ partition: 'eu' });
+  await cluster.revive();
 });
 beforeEach(async () => {
   await register(agent, tokens.a, 1);
@@ -86,9 +81,7 @@ beforeEach(async () => {
   for (const tenant of ['ns=a', 'ns=b', 'ns=a&partition=eu'])
     await agent.http.until(`/v1/health/service/web?passing&${tenant}&token=${ROOT}`, ({ length }) => length > 0);
 });
-afterAll(async () => {
-  await Promise.all([agent?.dispose(), inEu?.dispose(), cluster.dispose()]);
-});
+afterAll(() => cluster.dispose());
 
 test('teams that know nothing of namespaces use one name, and see only their own service', async () => {
   await resolves(agent, 'web.service.a.ns', 1);

@@ -1,13 +1,11 @@
 import { execFile } from 'node:child_process';
-import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { AgentProcess, Child, eventually, textOf, TRIBUNE } from '@tribune/testkit';
-import { ServerCluster } from '../src/server-cluster';
+import { Child, eventually, ProcessCluster, textOf, TOKENS, TRIBUNE } from '@tribune/testkit';
 
-const ROOT = 'b1gs3cret-0000-4000-8000-000000000000';
+const ROOT = TOKENS.operator;
 const KEYS = 6_400;
 
 const send = (agent, line, body, token = ROOT) => {
@@ -39,23 +37,13 @@ describe('a cluster with tenants', () => {
     (await ok(server, `GET health/node/${node}?partition=shop`)).map(({ Status }) => Status).join();
 
   beforeAll(async () => {
-    await tribune('tls ca create');
-    await tribune('tls cert create -server');
-    const [ca_file, cert_file, key_file] = ['consul-agent-ca', 'dc1-server-consul-0', 'dc1-server-consul-0-key'].map(
-      (name) => join(folder, `${name}.pem`),
-    );
-    const acl = { enabled: true, default_policy: 'deny' };
-    const encrypt = randomBytes(32).toString('base64');
-    const configuration = {
-      encrypt,
-      acl: { ...acl, tokens: { initial_management: ROOT, agent: ROOT } },
-      auto_encrypt: { allow_tls: true },
-      tls: {
-        defaults: { ca_file, cert_file, key_file, verify_outgoing: true },
-        internal_rpc: { verify_incoming: true, verify_server_hostname: true },
-      },
-    };
-    cluster = await ServerCluster.start(3, { configuration });
+    // A separate catalog-api reports a version without tenants just after a restart without a leader.
+    cluster = await ProcessCluster.start({
+      layout: 'combined',
+      clientAgents: 0,
+      hasTenants: false,
+      tokens: { dns: undefined },
+    });
     [server] = cluster.servers;
     await ok(server, 'PUT kv/old', 'before');
     await tribune('snapshot save plain.snap', server);
@@ -68,29 +56,20 @@ describe('a cluster with tenants', () => {
     });
     const identity = { NodeIdentities: [{ NodeName: 'c', Datacenter: 'dc1' }], Policies: [{ Name: 'exec' }] };
     const { SecretID: agent } = await ok(server, 'PUT acl/token?partition=shop', identity);
-    const ports = await AgentProcess.choosePorts();
-    const settings = {
-      encrypt,
+    client = await cluster.addClientAgent({
+      node_name: 'c',
       partition: 'shop',
       disable_remote_exec: false,
-      acl: { ...acl, tokens: { agent, config_file_service_registration: ROOT } },
+      acl: { enabled: true, default_policy: 'deny', tokens: { agent, config_file_service_registration: ROOT } },
       service: { name: 'web', namespace: 'a', port: 80 },
-      retry_join: cluster.servers.map((one) => `127.0.0.1:${one.ports.serf_lan}`),
-      retry_interval: '1s',
-      ports: { ...ports, server: server.ports.server },
-      auto_encrypt: { tls: true },
-      tls: { defaults: { ca_file, verify_outgoing: true } },
-    };
-    client = await AgentProcess.create('c', settings, ports);
+    });
   });
   beforeEach(async () => {
     await cluster.revive();
-    await client.revive();
     // Sessions need the node.
     await eventually('the node is alive', async () => (await health('c')) === 'passing');
   });
   afterAll(async () => {
-    await client?.dispose();
     await cluster?.dispose();
     rmSync(folder, { recursive: true, force: true });
   });

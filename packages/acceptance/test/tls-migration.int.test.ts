@@ -2,8 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type AgentProcess, TRIBUNE } from '@tribune/testkit';
-import { ServerCluster } from '../src/server-cluster';
+import { type AgentProcess, OPERATOR_BY_DEFAULT, ProcessCluster, TRIBUNE } from '@tribune/testkit';
 
 /** The rounds of "Enable TLS in a running cluster" in docs/guides/tls.md. */
 const ROUNDS = [
@@ -21,7 +20,7 @@ it('TLS is switched on in a running cluster by three restarts of each server', a
     cert_file: join(folder, 'dc1-server-consul-0.pem'),
     key_file: join(folder, 'dc1-server-consul-0-key.pem'),
   };
-  const cluster = await ServerCluster.start(3);
+  const cluster = await ProcessCluster.start({ ...OPERATOR_BY_DEFAULT, clientAgents: 0, hasTls: false });
   const restart = async (server: AgentProcess, internal_rpc: object): Promise<void> => {
     const path = join(server.folder, 'agent.json');
     const configuration = JSON.parse(readFileSync(path, 'utf8')) as object;

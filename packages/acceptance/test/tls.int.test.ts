@@ -6,8 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { connect, type DetailedPeerCertificate, type TLSSocket } from 'node:tls';
-import { AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
-import { ServerCluster } from '../src/server-cluster';
+import { AgentProcess, eventually, ProcessCluster, TRIBUNE, UNSECURED } from '@tribune/testkit';
 
 /** Each command of a rotation takes long enough to meet requests at this pace. */
 const PAUSE_MS = 50;
@@ -17,7 +16,7 @@ const newKey = (): string => randomBytes(32).toString('base64');
 /** Three servers and a client agent, with certificates made by the commands of the documentation. */
 describe('a cluster with TLS and encrypted gossip', () => {
   let folder: string;
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
   let client: AgentProcess;
   let gossipKey = newKey();
 
@@ -39,28 +38,19 @@ describe('a cluster with TLS and encrypted gossip', () => {
     const ca_file = file('consul-agent-ca.pem');
     const files = { ca_file, cert_file: file('server.pem'), key_file: file('server-key.pem') };
     const internal_rpc = { verify_incoming: true, verify_server_hostname: true };
-    const configuration = {
+    const settings = {
       encrypt: gossipKey,
       // An election on a busy machine would fail requests.
       performance: { raft_multiplier: 5 },
       auto_encrypt: { allow_tls: true },
       tls: { defaults: { ...files, verify_outgoing: true }, internal_rpc },
     };
-    cluster = await ServerCluster.start(3, { configuration });
-    const [{ ports }] = cluster.servers as [AgentProcess];
-    const ownPorts = await AgentProcess.choosePorts();
-    client = await AgentProcess.create(
-      'c',
-      {
-        encrypt: gossipKey,
-        retry_join: cluster.servers.map((server) => `127.0.0.1:${server.ports.serf_lan}`),
-        // Where the client asks for its first certificate.
-        ports: { ...ownPorts, server: ports.server },
-        auto_encrypt: { tls: true },
-        tls: { defaults: { ca_file, verify_outgoing: true } },
-      },
-      ownPorts,
-    );
+    cluster = await ProcessCluster.start({ ...UNSECURED, clientAgents: 0, settings });
+    client = await cluster.addClientAgent({
+      node_name: 'c',
+      auto_encrypt: { tls: true },
+      tls: { defaults: { ca_file, verify_outgoing: true } },
+    });
     await client.start().ready();
   });
   // A change of the keyring needs an answer from each member that counts as alive.
@@ -72,7 +62,6 @@ describe('a cluster with TLS and encrypted gossip', () => {
       });
   });
   afterAll(async () => {
-    await client?.dispose();
     await cluster?.dispose();
     rmSync(folder, { recursive: true, force: true });
   });

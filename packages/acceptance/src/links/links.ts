@@ -1,17 +1,11 @@
+import type { Network } from '@tribune/testkit';
+
 /** The network between the servers, without the connections of clients. */
-export interface Links {
-  /** Bind address, advertised address and command prefix of server `i`. */
-  place(i: number): Place;
+export interface Links extends Network {
   /** Drops everything from `from` to `to` until `heal`. */
   cut(from: number, to: number): void;
   heal(): void;
   close(): Promise<void>;
-}
-
-export interface Place {
-  readonly bind: string;
-  readonly advertise: string;
-  readonly prefix: readonly string[];
 }
 
 /** Cuts all links between the two sides in both directions. */

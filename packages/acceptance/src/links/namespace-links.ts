@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import type { Links, Place } from './links';
+import type { Place } from '@tribune/testkit';
+import type { Links } from './links';
 
 /** An unused hardware address: packets to it are lost. */
 const NOWHERE = '02:00:00:00:00:fe';
@@ -9,6 +10,7 @@ const NOWHERE = '02:00:00:00:00:fe';
  * invalid neighbour entry of the sender, so each direction can be cut separately. Needs root and iproute2.
  */
 export class NamespaceLinks implements Links {
+  readonly isLanOnly = true;
   private readonly tag = `t${(process.pid % 46_656).toString(36)}`;
   private readonly network = `10.${200 + (process.pid % 50)}.${(process.pid >> 6) % 256}`;
   /** At this address the agents reach the machine outside their namespaces. */

@@ -1,13 +1,9 @@
 import { createSocket, type Socket as Datagrams } from 'node:dgram';
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import type { Links, Place } from './links';
+import type { AgentProcess, Place } from '@tribune/testkit';
+import type { Links } from './links';
 import { socketOwners } from './socket-owners';
-
-export interface ProxiedServer {
-  readonly pid: () => number | undefined;
-  readonly ports: { readonly serf_lan: number; readonly server: number };
-}
 
 /** New connections are identified together. One search for each would fall behind for good when agents retry on a busy machine. */
 const GATHER_MS = 10;
@@ -31,19 +27,25 @@ interface Connection {
  * after the link is restored, as in a real partition. Needs Linux, but neither root nor other tools.
  */
 export class ProxiedLinks implements Links {
+  readonly isLanOnly = true;
   private readonly network = `127.${1 + Math.floor(Math.random() * 250)}.${Math.floor(Math.random() * 256)}`;
   private readonly cuts = new Set<string>();
   private readonly connections = new Set<Connection>();
   private readonly listeners: Server[] = [];
   private readonly datagrams: Datagrams[] = [];
   private readonly arrivals: Arrival[] = [];
-  private servers: readonly ProxiedServer[] = [];
+  private servers: readonly AgentProcess[] = [];
 
   place(i: number): Place {
-    return { bind: `${this.network}.${1 + i}`, advertise: `${this.network}.${101 + i}`, prefix: [] };
+    return {
+      bind: `${this.network}.${1 + i}`,
+      advertise: `${this.network}.${101 + i}`,
+      client: '127.0.0.1',
+      prefix: [],
+    };
   }
 
-  async open(servers: readonly ProxiedServer[]): Promise<void> {
+  async open(servers: readonly AgentProcess[]): Promise<void> {
     this.servers = servers;
     for (const [i, { ports }] of servers.entries()) {
       for (const port of [ports.server, ports.serf_lan]) await this.listen(i, port);
@@ -83,7 +85,7 @@ export class ProxiedLinks implements Links {
   }
 
   private identify(): void {
-    const ownerOf = socketOwners(this.servers.map(({ pid }) => pid()));
+    const ownerOf = socketOwners(this.servers.map((one) => (one.isRunning ? one.process.pid : undefined)));
     for (const one of this.arrivals.splice(0)) this.relay(one, ownerOf(one.near.remotePort ?? 0, one.port));
   }
 

@@ -3,7 +3,7 @@ import { randomInt } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Place } from './links';
+import type { Network, Place } from '@tribune/testkit';
 
 /** What makes the way between datacenters longer: the kernel's netem, or wirefilter where the kernel has none. */
 type Delay = 'netem' | 'wirefilter';
@@ -42,6 +42,11 @@ export class WanLinks {
   place(datacenter: number, server: number): Place {
     const address = `${this.wan}.${datacenter}.${1 + server}`;
     return { bind: address, advertise: address, prefix: this.within(datacenter) };
+  }
+
+  /** Returns the part of the network in which the cluster of a datacenter runs. */
+  networkOf(datacenter: number): Network {
+    return { place: (server) => ({ ...this.place(datacenter, server), client: this.clientAddress(datacenter) }) };
   }
 
   /** Where tests reach the servers of a datacenter. */

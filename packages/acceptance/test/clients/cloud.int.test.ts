@@ -2,10 +2,9 @@ import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { eventually, freePort, TRIBUNE } from '@tribune/testkit';
+import { eventually, freePort, ProcessCluster, TRIBUNE, UNSECURED, UNVARIED } from '@tribune/testkit';
 import { describeClient, installed, pythonPackages, run, RunningClient } from '../../src/client-program';
 import { Kubernetes } from '../../src/lab/kubernetes/cluster';
-import { ServerCluster } from '../../src/server-cluster';
 
 /** The command gets none of this machine's credentials or proxies. */
 async function tribune(words, variables = {}) {
@@ -87,7 +86,7 @@ describeClient('Azurite as Azure Blob Storage', ['npm'], () => {
     ];
     const program = join(folder, 'node_modules/.bin/azurite-blob');
     const azurite = new RunningClient(program, flags, { environment: { AZURITE_ACCOUNTS: `shop:${key}` } });
-    const cluster = await ServerCluster.start(1);
+    const cluster = await ProcessCluster.start({ servers: 1, ...UNSECURED, ...UNVARIED, clientAgents: 0 });
     const [{ http, ports }] = cluster.servers;
     const variables = {
       AZURE_STORAGE_SERVICE_ENDPOINT: endpoint,

@@ -1,9 +1,9 @@
 import { X509Certificate } from 'node:crypto';
-import { eventually } from '@tribune/testkit';
+import { eventually, ProcessCluster, TOKENS } from '@tribune/testkit';
 import { describeClient } from '../../src/client-program';
-import { CONSUL_PROGRAMS, MixedDatacenters } from '../../src/mixed-datacenters';
+import { BESIDE_CONSUL, CONSUL_PROGRAMS, consulSecondaryOf, knowEachOther } from '../../src/beside-consul';
 
-const MANAGEMENT = '5b3d2a52-8a1c-4d59-9e0a-0d1f6f2b7c11';
+const MANAGEMENT = TOKENS.operator;
 
 interface Root {
   readonly RootCert: string;
@@ -11,18 +11,16 @@ interface Root {
 }
 
 describeClient("Consul's datacenters", CONSUL_PROGRAMS, () => {
-  let datacenters: MixedDatacenters | undefined;
-  afterEach(() => datacenters?.stop());
+  let tribune: ProcessCluster;
+  let consul: ProcessCluster;
+  afterEach(() => Promise.all([tribune?.dispose(), consul?.dispose()]));
 
   test('follow a primary datacenter of Tribune', async () => {
-    const acl = { enabled: true, default_policy: 'deny' };
-    const shared = { primary_datacenter: 'dc1', connect: { enabled: true } };
-    const tokens = { agent: MANAGEMENT, replication: MANAGEMENT };
-    datacenters = await MixedDatacenters.start(
-      { ...shared, acl: { ...acl, tokens: { initial_management: MANAGEMENT } } },
-      { ...shared, acl: { ...acl, enable_token_replication: true, tokens } },
-    );
-    const { tribune: here, consul: there } = datacenters;
+    const settings = { primary_datacenter: 'dc1', connect: { enabled: true } };
+    tribune = await ProcessCluster.start({ ...BESIDE_CONSUL, settings });
+    consul = await ProcessCluster.start(await consulSecondaryOf(tribune, settings));
+    await knowEachOther(tribune, consul);
+    const [here, there] = [tribune.servers[0]!, consul.servers[0]!];
     const by = (token: string) => `token=${token}`;
     const policy = { Name: 'app', Rules: 'key_prefix "app/" { policy = "write" }' };
     await here.http.put(`/v1/acl/policy?${by(MANAGEMENT)}`, policy);

@@ -1,9 +1,8 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
+import { eventually, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
 import { describeClient, goProgram, RunningClient } from '../../src/client-program';
-import { ServerCluster } from '../../src/server-cluster';
 
 const TEMPLATE = `color {{ key "app/color" }}
 {{ range ls "app" }}{{ .Key }} {{ end }}
@@ -12,11 +11,11 @@ const TEMPLATE = `color {{ key "app/color" }}
 
 describeClient('consul-template 0.41.1', ['go'], () => {
   const folder = mkdtempSync(join(tmpdir(), 'tribune-template-'));
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
   let client: RunningClient;
 
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3);
+    cluster = await ProcessCluster.start({ ...UNSECURED, ...UNVARIED, clientAgents: 0 });
   });
   afterAll(async () => {
     await client?.stop();

@@ -2,9 +2,8 @@ import { Resolver } from 'node:dns/promises';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually, freePorts } from '@tribune/testkit';
+import { eventually, freePorts, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
 import { debianProgram, describeClient, RunningClient } from '../../src/client-program';
-import { ServerCluster } from '../../src/server-cluster';
 
 const QUESTIONS = [
   ['web.service.consul', 'A'],
@@ -19,11 +18,11 @@ const QUESTIONS = [
 ] as const;
 
 const folder = mkdtempSync(join(tmpdir(), 'tribune-forwarder-'));
-let cluster: ServerCluster;
+let cluster: ProcessCluster;
 let forwarder: RunningClient | undefined;
 
 beforeAll(async () => {
-  cluster = await ServerCluster.start(3);
+  cluster = await ProcessCluster.start({ ...UNSECURED, ...UNVARIED, clientAgents: 0 });
   const { http } = cluster.servers[0]!;
   for (const ID of ['a', 'b'])
     await http.put('/v1/agent/service/register', { ID, Name: 'web', Tags: ['v2'], Address: '10.0.0.7', Port: 80 });

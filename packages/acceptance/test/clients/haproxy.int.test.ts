@@ -2,9 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually, freePorts, HttpClient } from '@tribune/testkit';
+import { eventually, freePorts, HttpClient, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
 import { debianProgram, describeClient, RunningClient } from '../../src/client-program';
-import { ServerCluster } from '../../src/server-cluster';
 
 const configuration = (port: number, dns: number): string => `
 defaults
@@ -29,12 +28,12 @@ backend web
 describeClient('HAProxy (Debian)', ['haproxy', 'apt-get'], () => {
   const folder = mkdtempSync(join(tmpdir(), 'tribune-haproxy-'));
   const backends: Server[] = [];
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
   let haproxy: RunningClient;
   let http: HttpClient;
 
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3);
+    cluster = await ProcessCluster.start({ ...UNSECURED, ...UNVARIED, clientAgents: 0 });
   });
   afterAll(async () => {
     http?.close();

@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
 import { condaProgram, describeClient, run } from '../../src/client-program';
-import { ServerCluster } from '../../src/server-cluster';
 
 /** Each run replaces one resource, and writes down when it begins and ends. */
 const configuration = (port: number, log: string): string => `
@@ -28,9 +28,9 @@ output "last" {
 describeClient("OpenTofu's backend consul", ['tofu', 'micromamba'], () => {
   const folder = mkdtempSync(join(tmpdir(), 'tribune-tofu-'));
   const log = join(folder, 'log');
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3);
+    cluster = await ProcessCluster.start({ ...UNSECURED, ...UNVARIED, clientAgents: 0 });
   });
   afterAll(async () => {
     await cluster.dispose();

@@ -1,15 +1,14 @@
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
+import { eventually, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
 import { describeClient, pythonPackages, RunningClient } from '../../src/client-program';
-import { ServerCluster } from '../../src/server-cluster';
 
 const PACKAGES = ['patroni==4.1.5', 'py-consul==1.8.0', 'psycopg2-binary==2.9.13'];
 
 describeClient("Patroni's Consul layer 4.1.5", ['python3'], () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
   const members: RunningClient[] = [];
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3);
+    cluster = await ProcessCluster.start({ ...UNSECURED, ...UNVARIED, clientAgents: 0 });
   });
   afterAll(async () => {
     await Promise.all(members.map((member) => member.stop()));

@@ -1,8 +1,7 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '@tribune/testkit';
+import { eventually, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
 import { describeClient, installed, run, RunningClient } from '../../src/client-program';
-import { ServerCluster } from '../../src/server-cluster';
 
 const VERSION = 'v0.316.0';
 
@@ -21,11 +20,11 @@ async function compile(folder: string): Promise<void> {
 }
 
 describeClient(`Prometheus' Consul discovery ${VERSION}`, ['go'], () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
   const clients: RunningClient[] = [];
 
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3);
+    cluster = await ProcessCluster.start({ ...UNSECURED, ...UNVARIED, clientAgents: 0 });
   });
   afterAll(async () => {
     await Promise.all(clients.map((client) => client.stop()));

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
+import { ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
 import { describeClient, pythonPackages, run } from '../../src/client-program';
-import { ServerCluster } from '../../src/server-cluster';
 
 describeClient('py-consul 1.8.0', ['python3'], () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3);
+    cluster = await ProcessCluster.start({ ...UNSECURED, ...UNVARIED, clientAgents: 0 });
   });
   afterAll(() => cluster.dispose());
 

@@ -1,16 +1,15 @@
 import { createServer, type Server } from 'node:http';
-import { eventually, freePorts, HttpClient } from '@tribune/testkit';
+import { eventually, freePorts, HttpClient, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
 import { condaProgram, describeClient, RunningClient } from '../../src/client-program';
-import { ServerCluster } from '../../src/server-cluster';
 
 describeClient('Traefik', ['traefik', 'micromamba'], () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
   let backend: Server;
   let traefik: RunningClient;
   let http: HttpClient;
 
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3);
+    cluster = await ProcessCluster.start({ ...UNSECURED, ...UNVARIED, clientAgents: 0 });
   });
   afterAll(async () => {
     http?.close();

@@ -3,11 +3,10 @@ import { join } from 'node:path';
 import { certificatesIn } from '@tribune/platform';
 import { subjectKeyIdOf } from '@tribune/platform/x509';
 import { opensslProblem } from '@tribune/simulator/real-agents';
-import { AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
+import { AgentProcess, eventually, ProcessCluster, TOKENS, TRIBUNE, UNVARIED } from '@tribune/testkit';
 import { describeClient, run } from '../../src/client-program';
-import { CONSUL_PROGRAMS, MixedDatacenters } from '../../src/mixed-datacenters';
+import { BESIDE_CONSUL, CONSUL_PROGRAMS, consulSecondaryOf, knowEachOther } from '../../src/beside-consul';
 import { RealVault, VAULT_ROOT_TOKEN } from '../../src/real-vault';
-import { ServerCluster } from '../../src/server-cluster';
 
 interface Root {
   readonly Active: boolean;
@@ -17,7 +16,7 @@ interface Root {
 }
 
 const CONFIGURATION = '/v1/connect/ca/configuration';
-const MANAGEMENT = '5b3d2a52-8a1c-4d59-9e0a-0d1f6f2b7c11';
+const MANAGEMENT = TOKENS.operator;
 const OPERATOR = { 'X-Consul-Token': MANAGEMENT };
 const FEDERATED = { primary_datacenter: 'dc1', connect: { enabled: true } };
 
@@ -45,7 +44,7 @@ describeClient('Vault as certificate authority', ['vault', 'micromamba'], () => 
   afterAll(() => vault.stop());
 
   describe('of three servers', () => {
-    let cluster: ServerCluster;
+    let cluster: ProcessCluster;
     let server: AgentProcess;
     let client: AgentProcess;
     let fromFiles: object;
@@ -56,13 +55,14 @@ describeClient('Vault as certificate authority', ['vault', 'micromamba'], () => 
       const AuthMethod = { Type: 'approle', Params: await vault.appRoleFiles('first') };
       fromFiles = { Address: vault.tlsAddress, CAPath: vault.caPath, RootPKIPath: 'first', AuthMethod };
       const connect = { enabled: true, ca_provider: 'vault', ca_config: fromFiles };
-      const acl = {
-        enabled: true,
-        default_policy: 'deny',
-        tokens: { initial_management: MANAGEMENT, agent: MANAGEMENT },
-      };
-      cluster = await ServerCluster.start(3, { clients: 1, configuration: { connect, acl } });
-      [server, client] = [cluster.servers[0]!, cluster.clients[0]!];
+      cluster = await ProcessCluster.start({
+        ...UNVARIED,
+        clientAgents: 1,
+        hasTls: false,
+        hasTenants: false,
+        settings: { connect },
+      });
+      [server, client] = [cluster.servers[0]!, cluster.clientAgents[0]!];
       await validLeaf(client, firstRoot);
     });
     afterAll(() => cluster?.dispose());
@@ -203,13 +203,16 @@ describeClient('Vault as certificate authority', ['vault', 'micromamba'], () => 
   });
 
   describeClient('with a secondary datacenter of Consul', CONSUL_PROGRAMS, () => {
-    let datacenters: MixedDatacenters;
+    let tribune: ProcessCluster;
+    let consul: ProcessCluster;
     beforeAll(async () => {
-      datacenters = await MixedDatacenters.start(FEDERATED, FEDERATED);
-      await validLeaf(datacenters.consul);
+      tribune = await ProcessCluster.start({ ...BESIDE_CONSUL, hasAcls: false, settings: FEDERATED });
+      consul = await ProcessCluster.start(await consulSecondaryOf(tribune, FEDERATED));
+      await knowEachOther(tribune, consul);
+      await validLeaf(consul.servers[0]!);
     });
-    afterAll(() => datacenters?.stop());
+    afterAll(() => Promise.all([tribune?.dispose(), consul?.dispose()]));
 
-    servesSecondary(() => [datacenters.tribune, datacenters.consul]);
+    servesSecondary(() => [tribune.servers[0]!, consul.servers[0]!]);
   });
 });

@@ -18,8 +18,8 @@ describe('what requests to another datacenter cost', () => {
   beforeAll(async () => {
     // Clients can also go to the other datacenter directly.
     const addresses = { http: '0.0.0.0' };
-    const configuration = () => ({ addresses, limits: { http_max_conns_per_client: 10_000 } });
-    federation = await Federation.start({ servers: [1, 1], configuration });
+    const settings = { addresses, limits: { http_max_conns_per_client: 10_000 } };
+    federation = await Federation.start({ servers: [1, 1], settings });
     await federation.first('dc2').http.put('/v1/kv/color', 'blue');
     await federation.first('dc1').http.put('/v1/kv/own', 'x');
   });

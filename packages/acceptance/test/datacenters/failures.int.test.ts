@@ -35,8 +35,8 @@ describe('between datacenters', () => {
     const limits = { http_max_conns_per_client: 2_000 };
     // Gossip notices a cut within seconds instead of a minute.
     const gossip_wan = { probe_interval: '500ms', probe_timeout: '300ms', suspicion_mult: 2 };
-    const configuration = () => ({ limits, gossip_wan });
-    federation = await Federation.start({ servers: [3, 3, 3], configuration });
+    const settings = { limits, gossip_wan };
+    federation = await Federation.start({ servers: [3, 3, 3], settings });
     near = federation.first('dc1');
     await near.http.put('/v1/kv/color?dc=dc2', 'blue');
   });

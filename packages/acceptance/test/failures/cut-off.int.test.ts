@@ -1,22 +1,34 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type AgentProcess, Child, eventually, onLinux, TRIBUNE } from '@tribune/testkit';
+import {
+  type AgentProcess,
+  Child,
+  eventually,
+  onLinux,
+  OPERATOR_BY_DEFAULT,
+  ProcessCluster,
+  TRIBUNE,
+} from '@tribune/testkit';
 import { split } from '../../src/links/links';
-import { ServerCluster } from '../../src/server-cluster';
+import { ProxiedLinks } from '../../src/links/proxied-links';
 
-const ROOT = '11111111-2222-3333-4444-555555555555';
-const SETTINGS = {
-  acl: { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, default: ROOT } },
-  // A busy machine should cause no election.
-  performance: { raft_multiplier: 5 },
-};
+/** A busy machine should cause no election. */
+const settings = { performance: { raft_multiplier: 5 } };
 
 /** Runs the scene with a follower and a client agent that `cut` separates from each other and from the other servers. */
 async function withCluster(
   scene: (parts: { leader: AgentProcess; isolated: AgentProcess[]; cut: () => void }) => Promise<void>,
 ) {
-  const cluster = await ServerCluster.start(3, { network: 'proxied', clients: 1, configuration: SETTINGS });
+  const network = new ProxiedLinks();
+  // The relays know an agent by the ID of its one process.
+  const cluster = await ProcessCluster.start({
+    ...OPERATOR_BY_DEFAULT,
+    clientAgents: 1,
+    layout: 'combined',
+    network,
+    settings,
+  });
   try {
     // Sessions need the nodes.
     await cluster.registered();
@@ -25,12 +37,12 @@ async function withCluster(
     const cut = () => {
       for (const one of [cluster.indexOf(follower), 3])
         split(
-          cluster.links!,
+          network,
           [one],
           [0, 1, 2, 3].filter((i) => i !== one),
         );
     };
-    await scene({ leader, isolated: [cluster.clients[0]!, follower], cut });
+    await scene({ leader, isolated: [cluster.clientAgents[0]!, follower], cut });
   } finally {
     await cluster.dispose();
   }

@@ -2,9 +2,8 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type AgentProcess, eventually } from '@tribune/testkit';
+import { type AgentProcess, eventually, OPERATOR_BY_DEFAULT, ProcessCluster } from '@tribune/testkit';
 import { flipByte } from '../../src/faults/flip';
-import { ServerCluster } from '../../src/server-cluster';
 import { bound, IS_SOAK, ROUND_MS, rounds } from '../../src/soak';
 import { SteadyWriter } from '../../src/workload/steady-writer';
 
@@ -16,12 +15,14 @@ interface RaftServer {
 
 /** Damaged, failing, full and lost disks during writes. */
 describe('three servers and their disks', () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
 
   beforeAll(async () => {
     // A new server becomes a voter after this time: ten seconds by default.
-    const configuration = { autopilot: { server_stabilization_time: `${bound(10, 1)}s` } };
-    cluster = await ServerCluster.start(3, { configuration, prepare: IS_SOAK ? mountSmallDisks : undefined });
+    const settings = { autopilot: { server_stabilization_time: `${bound(10, 1)}s` } };
+    cluster = await ProcessCluster.create({ ...OPERATOR_BY_DEFAULT, clientAgents: 0, settings });
+    if (IS_SOAK) mountSmallDisks(cluster.servers);
+    await cluster.start();
   });
   afterAll(async () => {
     await Promise.all(cluster.servers.map((server) => server.kill()));

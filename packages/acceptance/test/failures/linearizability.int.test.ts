@@ -1,7 +1,7 @@
-import { eventually, onLinux } from '@tribune/testkit';
-import { split } from '../../src/links/links';
-import { ServerCluster } from '../../src/server-cluster';
-import { bound, IS_SOAK, NETWORK, ROUND_MS, rounds } from '../../src/soak';
+import { eventually, onLinux, OPERATOR_BY_DEFAULT, ProcessCluster } from '@tribune/testkit';
+import { chosenLinks } from '../../src/links/chosen-links';
+import { type Links, split } from '../../src/links/links';
+import { bound, IS_SOAK, ROUND_MS, rounds } from '../../src/soak';
 import { Workload } from '../../src/workload/workload';
 
 /** Longer than an election and the first writes after it. */
@@ -10,10 +10,6 @@ const FAULT_MS = 2_500;
 const PAUSE_MS = bound(10_000, 2_500);
 /** The average pause of a client between two requests. */
 const THINK_MS = bound(30, 80);
-const ROOT = '11111111-2222-3333-4444-555555555555';
-const WITH_ACLS = {
-  acl: { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, default: ROOT } },
-};
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /**
@@ -25,15 +21,21 @@ onLinux('further loopback addresses and /proc').describe.each([
   ...(IS_SOAK ? [3, 5] : [3]).map((count) => [count, 0] as const),
   [3, 2] as const,
 ])('%i servers and %i client agents', (count, clients) => {
-  const doors = () => (clients > 0 ? cluster.clients : cluster.servers);
-  let cluster: ServerCluster;
+  const doors = () => (clients > 0 ? cluster.clientAgents : cluster.servers);
+  let cluster: ProcessCluster;
+  let links: Links;
   let workload: Workload;
 
   beforeAll(async () => {
-    cluster = await ServerCluster.start(count, {
-      network: NETWORK,
-      clients,
-      configuration: clients > 0 ? WITH_ACLS : {},
+    links = chosenLinks(count + clients);
+    // The relays know an agent by the ID of its one process.
+    cluster = await ProcessCluster.start({
+      ...OPERATOR_BY_DEFAULT,
+      servers: count,
+      clientAgents: clients,
+      hasAcls: clients > 0,
+      layout: 'combined',
+      network: links,
     });
     // Sessions need the nodes.
     await cluster.registered();
@@ -45,7 +47,7 @@ onLinux('further loopback addresses and /proc').describe.each([
     await progress();
   });
   afterEach(async () => {
-    cluster.links!.heal();
+    links.heal();
     await workload.stop();
     workload.close();
   });
@@ -57,11 +59,11 @@ onLinux('further loopback addresses and /proc').describe.each([
   }
 
   async function expectSound(): Promise<void> {
-    cluster.links!.heal();
+    links.heal();
     await progress();
     await workload.stop();
     await cluster.ready();
-    await Promise.all(cluster.clients.map((client) => client.ready()));
+    await Promise.all(cluster.clientAgents.map((client) => client.ready()));
     expect(await workload.judge()).toBe('linearizable');
     for (const server of cluster.servers) expect(await workload.missing(server.http)).toEqual([]);
   }
@@ -86,20 +88,20 @@ onLinux('further loopback addresses and /proc').describe.each([
     'partition: the leader is separated from all others': async () => {
       const leader = cluster.indexOf(await cluster.leader());
       const others = cluster.servers.map((_, i) => i).filter((i) => i !== leader);
-      split(cluster.links!, [leader], others);
+      split(links, [leader], others);
       await sleep(FAULT_MS);
     },
     'partition in one direction: the leader receives messages and its own are lost': async () => {
       const leader = cluster.indexOf(await cluster.leader());
-      for (let i = 0; i < count; i++) if (i !== leader) cluster.links!.cut(leader, i);
+      for (let i = 0; i < count; i++) if (i !== leader) links.cut(leader, i);
       await sleep(FAULT_MS);
     },
     'random partitions, changed every 500 ms': async () => {
       for (let i = 0; i < FAULT_MS / 500; i++) {
-        cluster.links!.heal();
+        links.heal();
         for (let cuts = 0; cuts < count; cuts++) {
           const [from, to] = [0, 0].map(() => Math.floor(Math.random() * count));
-          if (from !== to) cluster.links!.cut(from!, to!);
+          if (from !== to) links.cut(from!, to!);
         }
         await sleep(500);
       }

@@ -1,8 +1,7 @@
 import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type AgentProcess, eventually } from '@tribune/testkit';
+import { type AgentProcess, eventually, ProcessCluster } from '@tribune/testkit';
 import { flipText } from '../../src/faults/flip';
-import { ServerCluster } from '../../src/server-cluster';
 import { bound } from '../../src/soak';
 
 interface RaftServer {
@@ -12,12 +11,13 @@ interface RaftServer {
 
 /** A majority of disks is lost, or all logs are damaged: no wrong data is served. */
 describe('three servers', () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
 
   beforeEach(async () => {
     // A new server becomes a voter after this time: ten seconds by default.
-    const configuration = { autopilot: { server_stabilization_time: `${bound(10, 1)}s` } };
-    cluster = await ServerCluster.start(3, { configuration });
+    const settings = { autopilot: { server_stabilization_time: `${bound(10, 1)}s` } };
+    // Servers without a leader and without their state could not resolve a token.
+    cluster = await ProcessCluster.start({ hasAcls: false, clientAgents: 0, settings });
   });
   afterEach(() => cluster.dispose());
 

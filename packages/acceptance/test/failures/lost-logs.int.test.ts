@@ -1,14 +1,13 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type AgentProcess } from '@tribune/testkit';
-import { ServerCluster } from '../../src/server-cluster';
+import { type AgentProcess, OPERATOR_BY_DEFAULT, ProcessCluster } from '@tribune/testkit';
 
 /** A server keeps its identity and loses its log: its volume is not mounted, or the folder was deleted. */
 describe('a server that lost its log', () => {
   const RAFT = 'raft';
 
   it('refuses to start when no other server has the log, and says what to do', async () => {
-    const cluster = await ServerCluster.start(1);
+    const cluster = await ProcessCluster.start({ ...OPERATOR_BY_DEFAULT, servers: 1, clientAgents: 0 });
     try {
       const [server] = cluster.servers as [AgentProcess];
       await server.http.put('/v1/kv/kept');

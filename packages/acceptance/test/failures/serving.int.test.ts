@@ -1,5 +1,4 @@
-import { eventually } from '@tribune/testkit';
-import { ServerCluster } from '../../src/server-cluster';
+import { eventually, OPERATOR_BY_DEFAULT, ProcessCluster } from '@tribune/testkit';
 import { bound, IS_SOAK, ROUND_MS, rounds } from '../../src/soak';
 import { quantile } from '../../src/workload/steady-writer';
 import { StaleReader } from '../../src/workload/stale-reader';
@@ -12,10 +11,11 @@ const RATE = bound(100, 40);
 
 /** Behaviour for clients during leadership transfers and restarts. */
 describe('three servers', () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
 
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3);
+    // SIGTERM must reach the process that serves HTTP.
+    cluster = await ProcessCluster.start({ ...OPERATOR_BY_DEFAULT, clientAgents: 0, layout: 'combined' });
   });
   afterAll(() => cluster.dispose());
 

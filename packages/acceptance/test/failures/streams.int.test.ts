@@ -1,6 +1,5 @@
 import { seededRandom } from '@tribune/platform';
-import { AgentProcess, eventually } from '@tribune/testkit';
-import { ServerCluster } from '../../src/server-cluster';
+import { type AgentProcess, eventually, OPERATOR_BY_DEFAULT, ProcessCluster } from '@tribune/testkit';
 import { bound, ROUND_MS, rounds } from '../../src/soak';
 import { SteadyWriter } from '../../src/workload/steady-writer';
 import { StreamFollower } from '../../src/workload/stream-follower';
@@ -19,19 +18,15 @@ const above = (revision: number, keys: readonly string[]): string[] =>
 
 /** Clients come and go at random while servers are killed and started again. */
 describe('event streams and servers that restart', () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
   /** It passes requests on to one of the servers. */
   let client: AgentProcess;
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3);
-    const join = cluster.servers.map(({ ports }) => `127.0.0.1:${ports.serf_lan}`);
-    client = await AgentProcess.create('client', { retry_join: join, retry_interval: '1s' });
-    await client.start().ready();
+    // The bursts of writes must meet no election, which fifteen processes can cause on a small machine.
+    cluster = await ProcessCluster.start({ layout: 'combined', ...OPERATOR_BY_DEFAULT, clientAgents: 1 });
+    client = cluster.clientAgents[0]!;
   });
-  afterAll(async () => {
-    await client.dispose();
-    await cluster.dispose();
-  });
+  afterAll(() => cluster.dispose());
 
   it(
     `a client that resumes on any server sees every revision exactly once (TRIBUNE_SEED=${seed})`,

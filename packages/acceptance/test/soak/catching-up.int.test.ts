@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { type AgentProcess, eventually, HttpClient } from '@tribune/testkit';
-import { ServerCluster } from '../../src/server-cluster';
+import { type AgentProcess, eventually, HttpClient, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
 import { quantile } from '../../src/workload/steady-writer';
 import { SteadyWriter } from '../../src/workload/steady-writer';
 import { speedGoal } from '../../src/speed-goal';
@@ -15,10 +14,10 @@ const LANES = 64;
 
 /** Servers that lag far behind. */
 describe('a follower', () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
 
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3);
+    cluster = await ProcessCluster.start({ ...UNSECURED, ...UNVARIED, clientAgents: 0 });
   });
   afterAll(() => cluster.dispose());
 

@@ -1,6 +1,5 @@
-import { eventually } from '@tribune/testkit';
+import { eventually, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
 import { DiskShim } from '../../src/faults/disk-shim';
-import { ServerCluster } from '../../src/server-cluster';
 import { rounds } from '../../src/soak';
 import { quantile } from '../../src/workload/steady-writer';
 import { SteadyWriter } from '../../src/workload/steady-writer';
@@ -12,10 +11,12 @@ const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 /** Power cuts that lose unsynced data, and slow disks. */
 describe('three servers', () => {
   const shim = new DiskShim();
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
 
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3, { prepare: (servers) => servers.forEach((server) => shim.under(server)) });
+    cluster = await ProcessCluster.create({ ...UNSECURED, ...UNVARIED, clientAgents: 0 });
+    for (const server of cluster.servers) shim.under(server);
+    await cluster.start();
   });
   afterEach(() => cluster.servers.forEach((server) => shim.slow(server, 0)));
   afterAll(() => cluster.dispose());

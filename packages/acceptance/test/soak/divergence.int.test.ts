@@ -1,14 +1,13 @@
-import { eventually } from '@tribune/testkit';
+import { eventually, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
 import { rewriteLog } from '../../src/faults/rewrite-log';
-import { ServerCluster } from '../../src/server-cluster';
 
 const KEY = 'differs-on-one-server';
 
 describe('three servers, one of which applies another value', () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
 
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3);
+    cluster = await ProcessCluster.start({ ...UNSECURED, ...UNVARIED, clientAgents: 0 });
   });
   afterAll(() => cluster.dispose());
 

@@ -1,8 +1,7 @@
-import { type AgentProcess, eventually } from '@tribune/testkit';
+import { eventually, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
 import { STALLABLE, stall } from '../../src/faults/stall';
-import { split } from '../../src/links/links';
-import { ServerCluster } from '../../src/server-cluster';
-import { NETWORK } from '../../src/soak';
+import { chosenLinks } from '../../src/links/chosen-links';
+import { type Links, split } from '../../src/links/links';
 import { quantile } from '../../src/workload/steady-writer';
 import { SteadyWriter } from '../../src/workload/steady-writer';
 import { speedGoal } from '../../src/speed-goal';
@@ -15,16 +14,15 @@ const P99_MS = 2_000;
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Number of won elections. */
-function elections({ servers }: ServerCluster): number {
+function elections({ servers }: ProcessCluster): number {
   return servers.reduce((sum, { process }) => sum + process.output.split('"role":"leader"').length - 1, 0);
 }
 
 /** Runs a fault that may cause one election at most. */
-async function expectOneAtMost(cluster: ServerCluster, what: string, fault: () => Promise<void>): Promise<void> {
+async function expectOneAtMost(cluster: ProcessCluster, what: string, fault: () => Promise<void>): Promise<void> {
   await cluster.ready();
   const before = elections(cluster);
   await fault();
-  cluster.links?.heal();
   await cluster.ready();
   const held = elections(cluster) - before;
   process.stdout.write(`${what}: ${held} elections\n`);
@@ -32,21 +30,24 @@ async function expectOneAtMost(cluster: ServerCluster, what: string, fault: () =
 }
 
 describe('three servers with cut links hold one election at most', () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
+  let links: Links;
 
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3, { network: NETWORK });
+    links = chosenLinks(3);
+    cluster = await ProcessCluster.start({ ...UNSECURED, ...UNVARIED, clientAgents: 0, network: links });
   });
   afterAll(() => cluster.dispose());
-  afterEach(() => cluster.links!.heal());
+  afterEach(() => links.heal());
 
   it.each(['leader', 'follower'])('when the %s receives nothing from the other', async (deaf) => {
     const leader = await cluster.leader();
     const pair = [leader, cluster.followersOf(leader)[0]!].map((server) => cluster.indexOf(server));
     const [to, from] = deaf === 'leader' ? pair : pair.reverse();
     await expectOneAtMost(cluster, `the ${deaf} receives nothing from the other for ${CUT_MS / 1000} s`, async () => {
-      cluster.links!.cut(from!, to!);
+      links.cut(from!, to!);
       await sleep(CUT_MS);
+      links.heal();
     });
   });
 
@@ -57,7 +58,7 @@ describe('three servers with cut links hold one election at most', () => {
     const majority = new SteadyWriter(others, 'majority/');
     await expectOneAtMost(cluster, `the leader is partitioned for ${CUT_MS / 1000} s`, async () => {
       split(
-        cluster.links!,
+        links,
         [cluster.indexOf(leader)],
         others.map((server) => cluster.indexOf(server)),
       );
@@ -70,6 +71,7 @@ describe('three servers with cut links hold one election at most', () => {
       expect(stale?.status).not.toBe(404);
       await sleep(CUT_MS);
       expect(minority.acknowledged).toEqual([]);
+      links.heal();
     });
     await minority.stop();
     await majority.stop();
@@ -83,14 +85,11 @@ describe('three servers with cut links hold one election at most', () => {
 });
 
 describe('three servers hold one election at most', () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
 
   beforeAll(async () => {
     // Loopback, because the inspectors must be reachable.
-    const prepare = (servers: readonly AgentProcess[]): void => {
-      for (const server of servers) server.surround(STALLABLE);
-    };
-    cluster = await ServerCluster.start(3, { prepare });
+    cluster = await ProcessCluster.start({ ...UNSECURED, ...UNVARIED, clientAgents: 0, environment: STALLABLE });
   });
   afterAll(() => cluster.dispose());
 

@@ -1,7 +1,6 @@
-import { type AgentProcess } from '@tribune/testkit';
-import { split } from '../../src/links/links';
-import { ServerCluster } from '../../src/server-cluster';
-import { NETWORK } from '../../src/soak';
+import { type AgentProcess, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
+import { chosenLinks } from '../../src/links/chosen-links';
+import { type Links, split } from '../../src/links/links';
 import { Workload } from '../../src/workload/workload';
 
 const MINUTES = Number(process.env.TRIBUNE_MINUTES ?? 30);
@@ -11,11 +10,13 @@ const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 
 /** Kills, pauses and network cuts in sequence and sometimes together, while eight clients send requests. */
 describe('three servers under continuous faults', () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
+  let links: Links;
   let running = true;
 
   beforeAll(async () => {
-    cluster = await ServerCluster.start(3, { network: NETWORK });
+    links = chosenLinks(3);
+    cluster = await ProcessCluster.start({ ...UNSECURED, ...UNVARIED, clientAgents: 0, network: links });
   });
   afterAll(() => cluster.dispose());
 
@@ -37,7 +38,7 @@ describe('three servers under continuous faults', () => {
     async () => {
       const alone = cluster.indexOf(anyone());
       split(
-        cluster.links!,
+        links,
         [alone],
         [0, 1, 2].filter((i) => i !== alone),
       );
@@ -45,7 +46,7 @@ describe('three servers under continuous faults', () => {
     },
     async () => {
       const [from, to] = [anyone(), anyone()].map((server) => cluster.indexOf(server));
-      if (from !== to) cluster.links!.cut(from!, to!);
+      if (from !== to) links.cut(from!, to!);
       await sleep(Math.random() * 5_000);
     },
   ];
@@ -54,10 +55,10 @@ describe('three servers under continuous faults', () => {
     for (; running; count++) {
       await faults[count % faults.length]!();
       // Every second cut lasts until after the next fault.
-      if (Math.random() < 0.5) cluster.links!.heal();
+      if (Math.random() < 0.5) links.heal();
       await sleep(Math.random() * 2_000);
     }
-    cluster.links!.heal();
+    links.heal();
     return count;
   }
 

@@ -1,5 +1,4 @@
-import { eventually, HttpClient } from '@tribune/testkit';
-import { ServerCluster } from '../../src/server-cluster';
+import { eventually, HttpClient, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
 import { Watcher } from '../../src/workload/watcher';
 
 const CHANGES = Number(process.env.TRIBUNE_CHANGES ?? 100_000);
@@ -9,7 +8,7 @@ const CHANGES_PER_STEP = 50;
 
 describe('blocking queries', () => {
   it(`return the last of ${CHANGES} changes although leaders are killed`, async () => {
-    const cluster = await ServerCluster.start(3);
+    const cluster = await ProcessCluster.start({ ...UNSECURED, ...UNVARIED, clientAgents: 0 });
     const clients = cluster.servers.map((server) => new HttpClient(server.ports.http));
     const keys = Array.from({ length: KEYS }, (_, i) => `watched/${i}`);
     for (const key of keys) await clients[0]!.put(`/v1/kv/${key}`, 'begin');

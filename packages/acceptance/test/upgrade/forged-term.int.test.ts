@@ -1,20 +1,18 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Metadata, type ClientDuplexStream } from '@grpc/grpc-js';
-import { TRIBUNE } from '@tribune/testkit';
+import { ProcessCluster, TRIBUNE, UNSECURED } from '@tribune/testkit';
 import { plainClient } from '../../src/plain-grpc';
 import { isFirstRelease, PREVIOUS } from '../../src/previous-release';
-import { ServerCluster } from '../../src/server-cluster';
 
 /** In the first release, any process that could connect to port 8300 could end all elections with one message. */
 (isFirstRelease ? describe : describe.skip)('a cluster of the first release with a forged term', () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
   const keys = Array.from({ length: 20 }, (_, i) => `kept/${String(i).padStart(2, '0')}`);
   const idOf = (folder: string): string => readFileSync(join(folder, 'node-id'), 'utf8').trim();
 
   beforeAll(async () => {
-    const prepare = (servers: ServerCluster['servers']): void => servers.forEach((server) => void server.run(PREVIOUS));
-    cluster = await ServerCluster.start(3, { prepare });
+    cluster = await ProcessCluster.start({ ...UNSECURED, program: PREVIOUS, clientAgents: 0 });
   });
   afterAll(() => cluster.dispose());
 

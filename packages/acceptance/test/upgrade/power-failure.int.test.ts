@@ -1,16 +1,15 @@
-import { type AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
-import { hasNewCommands, PREVIOUS, usesNewCommands } from '../../src/previous-release';
-import { ServerCluster } from '../../src/server-cluster';
+import { type AgentProcess, eventually, type ProcessCluster, TRIBUNE, UNSECURED } from '@tribune/testkit';
+import { hasNewCommands, usesNewCommands } from '../../src/previous-release';
+import { disposeWithPrimary, startPrevious } from '../../src/upgraded-cluster';
 
 /** Gossip on the upgraded servers does not know the third one when they start: it must be treated as an earlier version. */
 describe('a power failure after two of three servers were upgraded', () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
 
   beforeAll(async () => {
-    const prepare = (servers: ServerCluster['servers']): void => servers.forEach((server) => void server.run(PREVIOUS));
-    cluster = await ServerCluster.start(3, { prepare });
+    cluster = await startPrevious({ ...UNSECURED, clientAgents: 0 });
   });
-  afterAll(() => cluster.dispose());
+  afterAll(() => disposeWithPrimary(cluster));
 
   it('does not stop the server of the previous release when it returns', async () => {
     const [a, b, previous] = cluster.servers as [AgentProcess, AgentProcess, AgentProcess];

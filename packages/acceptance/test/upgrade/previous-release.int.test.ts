@@ -1,6 +1,6 @@
-import { AgentProcess, eventually, TRIBUNE } from '@tribune/testkit';
-import { hasNewCommands, isFirstRelease, PREVIOUS, usesNewCommands } from '../../src/previous-release';
-import { ServerCluster } from '../../src/server-cluster';
+import { type AgentProcess, eventually, type ProcessCluster, TRIBUNE, UNSECURED } from '@tribune/testkit';
+import { hasNewCommands, isFirstRelease, usesNewCommands } from '../../src/previous-release';
+import { disposeWithPrimary, startPrevious } from '../../src/upgraded-cluster';
 import { SteadyReader } from '../../src/workload/steady-reader';
 import { SteadyWriter } from '../../src/workload/steady-writer';
 
@@ -17,7 +17,7 @@ interface Instance {
 
 /** The steps of docs/guides/upgrade.md, with real processes of both versions. */
 describe('three servers and a client agent of the previous release', () => {
-  let cluster: ServerCluster;
+  let cluster: ProcessCluster;
   let client: AgentProcess;
   let writer: SteadyWriter;
   let reader: SteadyReader;
@@ -29,11 +29,8 @@ describe('three servers and a client agent of the previous release', () => {
   const registered = new Map<string, string>();
 
   beforeAll(async () => {
-    const prepare = (servers: readonly AgentProcess[]): void => servers.forEach((server) => void server.run(PREVIOUS));
-    cluster = await ServerCluster.start(3, { prepare });
-    const join = cluster.servers.map(({ ports }) => `127.0.0.1:${ports.serf_lan}`);
-    client = await AgentProcess.create('client', { retry_join: join, retry_interval: '1s' });
-    await client.run(PREVIOUS).start().ready();
+    cluster = await startPrevious({ ...UNSECURED, clientAgents: 1 });
+    client = cluster.clientAgents[0]!;
     const mayAsk = (server: number): boolean => !away.has(cluster.servers[server]!);
     writer = new SteadyWriter(cluster.servers, 'load/', mayAsk);
     reader = new SteadyReader(cluster.servers, writer.acknowledged, mayAsk);
@@ -41,8 +38,7 @@ describe('three servers and a client agent of the previous release', () => {
   afterAll(async () => {
     await writer.stop();
     await reader.stop();
-    await client.dispose();
-    await cluster.dispose();
+    await disposeWithPrimary(cluster);
   });
 
   /** Every process that is not being upgraded runs, and none has reported a different state. */

@@ -1,38 +1,41 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type AgentProcess, eventually, skipUnless, TRIBUNE } from '@tribune/testkit';
+import {
+  type AgentProcess,
+  eventually,
+  OPERATOR_BY_DEFAULT,
+  type ProcessCluster,
+  skipUnless,
+  TRIBUNE,
+} from '@tribune/testkit';
 import { EarlierJobs } from '../../src/earlier-jobs';
 import { hasCurrentLevel, hasKeyRules, PREVIOUS } from '../../src/previous-release';
-import { ServerCluster } from '../../src/server-cluster';
+import { disposeWithPrimary, startPrevious } from '../../src/upgraded-cluster';
 
 const raisesLevel = skipUnless(!hasCurrentLevel, 'a release of a lower cluster level');
-const MANAGEMENT = '11111111-1111-4111-8111-111111111111';
-const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: MANAGEMENT, default: MANAGEMENT } };
 const UNNUMBERED_LEVEL = 3;
 const SNAPSHOT_THRESHOLD = 40;
 
 skipUnless(hasKeyRules, 'a release of cluster level 3 or higher').describe(
   'three servers of the previous release',
   () => {
-    let cluster: ServerCluster;
+    let cluster: ProcessCluster;
     let jobs: EarlierJobs;
     let previousLevel: number;
     const written: string[] = [];
 
     beforeAll(async () => {
-      const prepare = (servers: readonly AgentProcess[]): void =>
-        servers.forEach((server) => void server.run(PREVIOUS));
-      cluster = await ServerCluster.start(3, {
-        prepare,
-        configuration: { acl, raft_snapshot_threshold: SNAPSHOT_THRESHOLD },
+      cluster = await startPrevious({
+        ...OPERATOR_BY_DEFAULT,
+        clientAgents: 0,
+        settings: { raft_snapshot_threshold: SNAPSHOT_THRESHOLD },
       });
-      for (const server of cluster.servers) await server.accepts(MANAGEMENT);
       await cluster.registered();
       jobs = new EarlierJobs(cluster.servers[0]!);
       const [member] = await cluster.servers[0]!.http.json<{ Tags: { level?: string } }[]>('/v1/agent/members');
       previousLevel = Number(member!.Tags.level ?? UNNUMBERED_LEVEL);
     });
-    afterAll(() => cluster.dispose());
+    afterAll(() => disposeWithPrimary(cluster));
 
     const holdFile = ({ folder }: AgentProcess): string => join(folder, 'hold.hcl');
 
