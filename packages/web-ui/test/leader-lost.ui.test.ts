@@ -8,7 +8,8 @@ const CHANGES = 20;
 let cluster: ProcessCluster;
 let browser: TestBrowser;
 beforeAll(async () => {
-  cluster = await startServers();
+  // A browser and fifteen processes would overload a small machine.
+  cluster = await startServers({ layout: 'combined' });
   browser = await TestBrowser.launch();
 });
 afterAll(async () => {

@@ -8,7 +8,8 @@ const MINUTE_MS = 60_000;
 let cluster: ProcessCluster;
 let browser: TestBrowser;
 beforeAll(async () => {
-  cluster = await startServers({ servers: 1 });
+  // With separate components, the overview dates the failure from the restart.
+  cluster = await startServers({ servers: 1, layout: 'combined' });
   await registerAt(cluster.servers[0]!, 'payments');
   browser = await TestBrowser.launch();
 });
