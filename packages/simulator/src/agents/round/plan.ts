@@ -37,7 +37,7 @@ export function allPairs(): Set<string> {
     choices.map((switches) => ({
       search,
       switches,
-      faults: kindsOf(search).filter((kind) => SEARCHES[search].allows(kind, switches)),
+      faults: kindsOf(search).filter((kind) => SEARCHES[search].isPossible(kind, switches)),
     })),
   );
   return new Set(shapes.flatMap(pairsOf));
@@ -64,7 +64,7 @@ export function planRound(seed: number): PlannedRun[] {
 
 /** Chooses the values that one kind of fault still lacks, and then the faults that gain the most from them. */
 function candidateOf(search: SearchName, missing: ReadonlySet<string>, random: Random): Shape {
-  const { groups, allows } = SEARCHES[search];
+  const { groups, isPossible } = SEARCHES[search];
   const lead = kindsOf(search)[random.integer(kindsOf(search).length)]!;
   const lacks = (one: Switch, isOn: boolean): boolean => missing.has(pairOf(search, lead, valueOf(one, isOn)));
   const switches = consistent(
@@ -72,7 +72,7 @@ function candidateOf(search: SearchName, missing: ReadonlySet<string>, random: R
   );
   const pairsWith = (kind: string): string[] => valuesOf(switches).map((value) => pairOf(search, kind, value));
   const faults = groups.flatMap(({ kinds, perRun }) => {
-    const possible = shuffled<string>(kinds, random).filter((kind) => allows(kind, switches));
+    const possible = shuffled<string>(kinds, random).filter((kind) => isPossible(kind, switches));
     return mostUseful(possible, pairsWith, missing).slice(0, perRun);
   });
   return { search, switches, faults };

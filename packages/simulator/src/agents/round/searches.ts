@@ -17,7 +17,7 @@ export interface PlannedSearch {
   readonly seconds: number;
   readonly groups: readonly FaultGroup[];
   /** Returns whether this kind of fault can happen with these switches. */
-  allows(kind: string, switches: readonly Switch[]): boolean;
+  isPossible(kind: string, switches: readonly Switch[]): boolean;
 }
 
 export const SEARCHES = {
@@ -25,13 +25,13 @@ export const SEARCHES = {
     option: 'incidents',
     seconds: 10,
     groups: [{ kinds: INCIDENT_NAMES, perRun: 3 }],
-    allows: (kind, switches) => switches.includes('apart') || !(kind in OF_COMPONENTS),
+    isPossible: (kind, switches) => switches.includes('apart') || !(kind in OF_COMPONENTS),
   },
   federation: {
     option: 'events',
     seconds: 10,
     groups: [{ kinds: Object.keys(INCIDENTS), perRun: 3 }],
-    allows: (kind, switches) =>
+    isPossible: (kind, switches) =>
       !switches.includes('no-tls') && !(kind.endsWith('-token') && switches.includes('no-acls')),
   },
   agents: {
@@ -41,7 +41,7 @@ export const SEARCHES = {
       { kinds: DISASTER_NAMES, perRun: 1 },
       { kinds: FAULT_NAMES, perRun: 4 },
     ],
-    allows: (kind, switches) => switches.includes('apart') || !isOfComponent(kind),
+    isPossible: (kind, switches) => switches.includes('apart') || !isOfComponent(kind),
   },
 } satisfies Record<string, PlannedSearch>;
 
