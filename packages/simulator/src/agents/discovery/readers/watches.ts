@@ -60,18 +60,25 @@ export const bulkHealth = (services: readonly string[]): Watch => ({
 });
 
 interface WatchEvent {
-  readonly snapshot?: { readonly instances: readonly GrpcInstance[] };
-  readonly delta?: { readonly upserts: readonly GrpcInstance[]; readonly removals: readonly { serviceId: string }[] };
+  readonly snapshot?: { readonly instances: readonly GrpcInstance[]; readonly more: boolean };
+  readonly delta?: {
+    readonly more: boolean;
+    readonly upserts: readonly GrpcInstance[];
+    readonly removals: readonly { serviceId: string }[];
+  };
 }
 
 export const grpcWatch = (service: string): Watch => ({
   ...{ via: `gRPC Watch ${service}`, services: [service], selection: 'usable' },
   async follow({ cluster, ended }, agent, see) {
     const copy = new Map<string, GrpcInstance>();
+    let awaitsPart = false;
     const apply = ({ snapshot, delta }: WatchEvent): void => {
-      if (snapshot) copy.clear();
+      if (snapshot && !awaitsPart) copy.clear();
       for (const { serviceId } of delta?.removals ?? []) copy.delete(serviceId);
       for (const instance of snapshot?.instances ?? delta?.upserts ?? []) copy.set(instance.service.id, instance);
+      awaitsPart = (snapshot ?? delta)?.more === true;
+      if (awaitsPart) return;
       const usable = [...copy.values()].filter(({ status }) => status !== 'critical');
       see(usable.map((instance) => ({ address: instance.service.address })));
     };
