@@ -1,5 +1,6 @@
 import type { Locality } from '@tribune/model';
 import { localName } from '@tribune/tenancy';
+import { CACHED_ANSWERS, CACHED_RECORDS } from './cache/answer-cache';
 
 /** Values of the SOA record, in seconds. `minTtl` is the TTL of negative answers (RFC 2308). */
 export interface SoaSettings {
@@ -123,8 +124,8 @@ export const dnsBoundsDefaults: DnsBounds = {
   waitingMax: 4096,
   watchesMax: 8192,
   watchIdleMs: 10 * 60_000,
-  cachedAnswersMax: 16_384,
-  cachedRecordsMax: 100_000,
+  cachedAnswersMax: CACHED_ANSWERS.value,
+  cachedRecordsMax: CACHED_RECORDS.value,
   udpSocketsMax: 256,
   tcpConnectionsMax: 512,
   tcpConnectionsPerSourceMax: 128,

@@ -1,5 +1,5 @@
 import type { FollowerStore, LogEntry } from '@tribune/consul-data/follower';
-import { sleep, type Clock } from '@tribune/platform';
+import { declareSize, sleep, type Clock } from '@tribune/platform';
 import { RemoteError } from '../servers/remote-calls';
 import { RESPONSE_MS } from './election';
 import { entryFields, REQUEST, type Sender } from './messages';
@@ -9,7 +9,7 @@ import type { Peer } from './peers';
 const HEARTBEAT_MS = 150;
 /** A server that fails to answer this many heartbeats in a row has stopped. */
 const FAILURES_MAX = 10;
-const BATCH_ENTRIES = 16;
+const BATCH_ENTRIES = declareSize({ name: 'consul-rpc.sentEntries', default: 16, min: 1 });
 /** Consul's leader gives up a transfer after a second at the earliest. */
 const CATCH_UP_MS = 800;
 const CATCH_UP_POLL_MS = 10;
@@ -66,7 +66,7 @@ export async function bringUpToDate({ client }: Peer, self: Sender, term: number
   for (let previous = end; store.vote.term === term;) {
     const previousTerm = store.termAt(previous);
     if (previousTerm === undefined) throw new Error('it lacks entries that this server has compacted');
-    const length = Math.min(BATCH_ENTRIES, end - previous);
+    const length = BATCH_ENTRIES.limit(end - previous);
     const entries = Array.from({ length }, (_, at): LogEntry => store.entryAt(previous + 1 + at)!);
     const request = { Term: term, Leader: self.address, PrevLogEntry: previous, PrevLogTerm: previousTerm };
     const response = await client.ask(REQUEST.append, { ...request, Entries: entries.map(entryFields) }, RESPONSE_MS);

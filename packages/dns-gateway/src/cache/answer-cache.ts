@@ -1,4 +1,4 @@
-import { BoundedMap } from '@tribune/platform';
+import { BoundedMap, declareSize } from '@tribune/platform';
 import type { Source } from '../catalog/catalog-reader';
 import type { AnswerSet } from '../wire/answer-set';
 
@@ -14,6 +14,9 @@ export interface CacheBounds {
   readonly cachedAnswersMax: number;
   readonly cachedRecordsMax: number;
 }
+
+export const CACHED_ANSWERS = declareSize({ name: 'dns-gateway.cachedAnswers', default: 16_384, min: 1 });
+export const CACHED_RECORDS = declareSize({ name: 'dns-gateway.cachedRecords', default: 100_000, min: 8 });
 
 const recordsOf = ({ set }: CachedAnswer): number => 1 + set.groups.length + set.totals.additionalCount;
 
@@ -47,6 +50,8 @@ export class AnswerCache {
   put(nameKey: string, type: number, answer: CachedAnswer): void {
     const { cachedAnswersMax, cachedRecordsMax } = this.bounds;
     const records = recordsOf(answer);
+    CACHED_ANSWERS.observe(this.count);
+    CACHED_RECORDS.observe(this.records + records);
     if (records > cachedRecordsMax) return;
     const isFull = (): boolean => this.count >= cachedAnswersMax || this.records + records > cachedRecordsMax;
     while (isFull()) if (!this.byName.evictOldest()) return;

@@ -1,4 +1,4 @@
-import type { Logger } from '@tribune/platform';
+import { declareSize, type Logger } from '@tribune/platform';
 import { displayName, type StoredName } from '@tribune/tenancy';
 import { entityNamed, placeIn, recordsUnder } from '../format/keys';
 import type { Store } from '../store/store';
@@ -11,7 +11,7 @@ export interface Purge {
 }
 
 /** Records removed at once. */
-const STEP = 256;
+const STEP = declareSize({ name: 'journal.purgedRecords', default: 256, min: 1 });
 
 /** The last revision for which a key, or every key below a prefix, has no history. It is 0 if nothing was purged. */
 export const purgedThrough = (purges: readonly Purge[], key: string): number =>
@@ -44,7 +44,8 @@ export class Purger {
     const { store } = this;
     const range = recordsUnder(entityNamed({ of: 'keyPrefix', name: prefix }));
     let changes = 0;
-    for await (const step of store.database.scan(range, STEP)) {
+    for await (const step of store.database.scan(range, STEP.value)) {
+      STEP.observe(step.length);
       const records = step.filter(([key]) => placeIn(key).revision <= throughRevision);
       if (records.length === 0) continue;
       // A value and its deletion that reach a file together both stay in it. So the values go there first.

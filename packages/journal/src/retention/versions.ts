@@ -7,7 +7,7 @@ import { readRecord } from '../format/record';
 import type { Store } from '../store/store';
 
 /** Records removed at once. */
-const STEP = 64;
+const STEP = declareSize({ name: 'journal.removedVersions', default: 64, min: 1 });
 /** Entities for which it is remembered where their versions begin. */
 const STARTS_MAX = declareSize({ name: 'journal.cachedVersionStarts', default: 1_000, min: 1 });
 
@@ -80,7 +80,8 @@ export class VersionLimit {
 
   private async remove(entity: Entity, end: Place): Promise<void> {
     const range = recordsOf(entity, { from: this.startOf(entity), to: end });
-    for await (const step of this.store.database.scan(range, STEP)) {
+    for await (const step of this.store.database.scan(range, STEP.value)) {
+      STEP.observe(step.length);
       const records = step.filter(([key]) => isIn(key, range));
       await this.store.removeRecords(records, entity.startsWith('k') ? [] : records.map(keyByKind));
     }

@@ -1,6 +1,6 @@
 import { join, posix } from 'node:path';
 import { REGISTRATION_DIRECTORIES } from '@tribune/model';
-import type { StateFiles } from '@tribune/platform';
+import { declareSize, type StateFiles } from '@tribune/platform';
 import { AGENT_TOKENS, type AgentTokenName, type NodeFile } from '@tribune/protocol';
 
 /** The part of the node's state that one kind of component gets. */
@@ -28,7 +28,7 @@ export const MARKS_DIRECTORY = 'components';
 export const DIRECTORY_ID_FILE = `${MARKS_DIRECTORY}/directory-id`;
 
 /** This many files are read or written in one step. */
-const STEP = 32;
+const STEP = declareSize({ name: 'launcher.filesPerStep', default: 32, min: 1 });
 
 export const canAttach = (kind: string): boolean => SHARES.has(kind);
 
@@ -55,7 +55,7 @@ export async function readShare(disk: StateFiles, root: string, kinds: readonly 
       const path = `${directory}/${name}`;
       const text = isFileOf(kinds, path) ? disk.read(join(root, path)) : undefined;
       // The owner's event loop also carries the heartbeats of Raft.
-      if (text !== undefined && files.push({ path, text }) % STEP === 0) await new Promise(setImmediate);
+      if (text !== undefined && files.push({ path, text }) % STEP.value === 0) await new Promise(setImmediate);
     }
   return files;
 }
@@ -68,5 +68,5 @@ export async function writeShare(
 ): Promise<void> {
   const write = ({ path, text }: NodeFile): Promise<void> =>
     text === undefined ? disk.remove(join(root, path)) : disk.write(join(root, path), text, { durable });
-  for (let at = 0; at < files.length; at += STEP) await Promise.all(files.slice(at, at + STEP).map(write));
+  for (const step of STEP.batches(files)) await Promise.all(step.map(write));
 }

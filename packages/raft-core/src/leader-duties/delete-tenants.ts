@@ -9,7 +9,7 @@ const KINDS = [NAMESPACE, PARTITION];
 /** Several deletions run at a time, so that a small one does not wait for a large one. */
 const DELETIONS_MAX = 8;
 const ENTRIES_PER_STEP = declareSize({ name: 'raft-core.deletedEntriesPerStep', default: 64, min: 2 });
-const ENTRIES_PER_TURN = 4_096;
+const ENTRIES_PER_TURN = declareSize({ name: 'raft-core.examinedEntriesPerTurn', default: 4_096, min: 2 });
 const RETRY_MS = 1_000;
 
 /**
@@ -98,7 +98,8 @@ export class DeleteTenants implements Duty {
     let examined = 0;
     for (const row of frozenTables(view.tables).entries.rows()) {
       if (isEntryOf(scope, row)) found.push(row);
-      if (++examined % ENTRIES_PER_TURN === 0) await sleep(clock, 0, signal);
+      if (ENTRIES_PER_TURN.isReachedBy(++examined) && examined % ENTRIES_PER_TURN.value === 0)
+        await sleep(clock, 0, signal);
     }
     return found;
   }

@@ -15,7 +15,7 @@ import { ANY_NAMESPACE, isWithin, type Tenant } from '@tribune/tenancy';
 const ROWS_PER_STEP = declareSize({ name: 'raft-core.deletedRowsPerStep', default: 256, min: 2 });
 /** A session or a node takes its locks or instances with it, so fewer of them make a step. */
 const OWNERS_PER_STEP = declareSize({ name: 'raft-core.deletedOwnersPerStep', default: 32, min: 1 });
-const NAME_LENGTH_PER_STEP = 128 * 1024;
+const NAME_LENGTH_PER_STEP = declareSize({ name: 'raft-core.deletedNameLength', default: 128 * 1024, min: 1024 });
 
 /** Returns the commands of the next step, and none when the tenant has only entries left. */
 export function nextRemovals(all: ReadTables, scope: Tenant): readonly Command[] {
@@ -36,7 +36,7 @@ function keyDeletions({ kv }: ReadTables): readonly TxnOperation[] {
   let length = 0;
   for (const { key } of first(kv.rows(), ROWS_PER_STEP)) {
     operations.push({ kind: 'kv', operation: { verb: 'delete', key } });
-    if ((length += key.length) > NAME_LENGTH_PER_STEP) break;
+    if (NAME_LENGTH_PER_STEP.isExceededBy((length += key.length))) break;
   }
   return operations;
 }

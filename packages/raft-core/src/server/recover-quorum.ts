@@ -1,4 +1,4 @@
-import type { Logger } from '@tribune/platform';
+import { declareSize, type Logger } from '@tribune/platform';
 import { StateMachine } from '@tribune/state-store';
 import { isVoter } from '../core/membership';
 import {
@@ -28,7 +28,7 @@ export interface RecoveryParts {
 }
 
 /** Bytes of entries per read. */
-const PAGE_BYTES = 4 << 20;
+const PAGE_BYTES = declareSize({ name: 'raft-core.recoveredPageBytes', default: 4 << 20, min: 256 });
 /**
  * Higher than the lost majority can have been ahead. If their indexes were reused, clients could mistake new writes for
  * lost ones, also in a check-and-set.
@@ -166,7 +166,7 @@ async function allOf({ id, logStore, snapshotStore, logger }: Omit<RecoveryParts
 
 async function* entriesOf(logStore: LogStore, first: LogIndex, last: LogIndex): AsyncGenerator<Entry> {
   for (let from = first; from <= last;) {
-    const entries = await logStore.read(from, last, PAGE_BYTES);
+    const entries = await logStore.read(from, last, PAGE_BYTES.value);
     yield* entries;
     from = entries.at(-1)!.index + 1;
   }

@@ -4,10 +4,11 @@ import { notFound } from '@tribune/platform/http-error';
 import type { JournalKind, JournalPage, JournalQuery } from '@tribune/protocol';
 import { decodeChange, tenantOfRow, type Change, type EntryRow } from '@tribune/state-store';
 import { isSameTenant, type Tenant } from '@tribune/tenancy';
+import { declareSize } from '@tribune/platform';
 import { HistoryError } from '../../http/history-error';
 import type { JournalReads } from '../journal/journal-reads';
 
-const PAGE = 1_000;
+const PAGE = declareSize({ name: 'catalog-api.deletedNamespacePage', default: 1_000, min: 2 });
 
 type Pages = (query: Omit<JournalQuery, 'limit'>) => AsyncIterable<JournalPage>;
 
@@ -28,7 +29,7 @@ export class DeletedNamespace {
     tenant: Tenant,
     throughRevision: number,
   ): Promise<DeletedNamespace> {
-    const pages: Pages = (query) => journal.pages({ ...query, limit: PAGE, includesDeleted: true }, token);
+    const pages: Pages = (query) => journal.pages({ ...query, limit: PAGE.value, includesDeleted: true }, token);
     const subject = { of: 'entry', kind: NAMESPACE, name: namespaceEntryName(tenant) } as const;
     let last: JournalPage | undefined;
     for await (last of pages({ subject, throughRevision, order: 'newestFirst' }))

@@ -21,7 +21,8 @@ import type { Exceptions } from './copy-trust';
 import type { TokenCopier } from './token-copier';
 
 const KINDS = [ACL_KINDS.token, ACL_KINDS.role, ACL_KINDS.policy, NAMESPACE];
-const COMPARISONS_AT_ONCE = 8;
+const COMPARED_ROWS = declareSize({ name: 'federation.comparedRows', default: FINGERPRINTS_MAX, min: 4 });
+const COMPARISONS_AT_ONCE = declareSize({ name: 'federation.comparisonsAtOnce', default: 8, min: 1 });
 const TOKENS_AT_ONCE = declareSize({ name: 'federation.comparedTokens', default: 64, min: 2 });
 /** A token can lose its link to the policy for which it was fetched. Another one is tried then. */
 const PASSES_MAX = 3;
@@ -63,7 +64,7 @@ export class CopyComparison {
   private async compare(rows: readonly EntryRow[]): Promise<readonly EntryRow[] | undefined> {
     if (this.copier.primary.remote.isOfConsul) return undefined;
     const verdicts: CopyVerdict[] = [];
-    for (const batches of batchesOf(batchesOf(rows, FINGERPRINTS_MAX), COMPARISONS_AT_ONCE))
+    for (const batches of COMPARISONS_AT_ONCE.batches(COMPARED_ROWS.batches(rows)))
       for (const answer of await Promise.all(batches.map((batch) => this.verdictsOn(batch)))) {
         if (!answer) return undefined;
         verdicts.push(...answer);
@@ -89,7 +90,7 @@ export class CopyComparison {
   private async tokensFor(rows: readonly EntryRow[]): Promise<readonly EntryRow[]> {
     const chosen = new Set(rows.filter(({ kind }) => kind === ACL_KINDS.token));
     const wanted = new Set(rows.filter((row) => !chosen.has(row)).map(({ kind, name }) => entryKey(kind, name)));
-    for (const tokens of batchesOf(this.copiesOf(ACL_KINDS.token), FINGERPRINTS_MAX)) {
+    for (const tokens of COMPARED_ROWS.batches(this.copiesOf(ACL_KINDS.token))) {
       if (wanted.size === 0) break;
       for (const token of tokens)
         for (const key of policySet(this.view.tables, tokenOf(token), '').dependsOn)
@@ -121,6 +122,3 @@ export class CopyComparison {
     return rows.filter((row) => !primary.hasSent(row));
   }
 }
-
-const batchesOf = <T>(items: readonly T[], size: number): readonly (readonly T[])[] =>
-  Array.from({ length: Math.ceil(items.length / size) }, (_, at) => items.slice(at * size, (at + 1) * size));
