@@ -33,10 +33,20 @@ interface RetryingCall {
 
 interface Attempt {
   readonly nextMessageToSend: number;
-  readonly call: {
-    readonly child?: { readonly http2Stream: Http2Stream; readonly decoder: { readonly maxReadMessageLength: number } };
-  };
+  readonly call: { readonly child?: SubchannelCall };
 }
+
+interface SubchannelCall {
+  readonly http2Stream: Http2Stream;
+  readonly unpushedReadMessages?: readonly unknown[];
+  /** Its `readState` is 0 between two messages. */
+  readonly decoder: { readonly maxReadMessageLength: number; readonly readState: number };
+}
+
+/** Data that arrives with the headers can reach grpc-js first. It then keeps reading, so that no message is torn or overtaken. */
+const isAmidMessages = ({ http2Stream: stream, unpushedReadMessages, decoder }: SubchannelCall): boolean =>
+  stream.readableDidRead &&
+  (decoder.readState !== 0 || unpushedReadMessages?.length !== 0 || stream.readableLength > 0);
 
 /** One end of a call, with what grpc-js would use for its messages. */
 interface End<Call> {
@@ -67,7 +77,7 @@ export function callDirectly<Response>(
     const { code, details } = toServiceError(thrown);
     call.call!.cancelWithStatus(code!, details!);
   };
-  // From then on grpc-js does not repeat the call on another stream. No message has been read yet.
+  // From then on grpc-js does not repeat the call on another stream.
   call.once('metadata', () => {
     const retrying = (call.call as { readonly call?: { readonly child?: RetryingCall } } | undefined)?.call?.child;
     const attempt = retrying?.underlyingCalls?.at(-1);
@@ -75,7 +85,7 @@ export function callDirectly<Response>(
     const { http2Stream: stream, decoder } = attempt.call.child;
     const end = { call, stream, codec: call as unknown as Codec, fail };
     call.once('status', () => stream.removeAllListeners('data'));
-    readDirectly(end, decoder.maxReadMessageLength);
+    if (!isAmidMessages(attempt.call.child)) readDirectly(end, decoder.maxReadMessageLength);
     if ('write' in call)
       writeDirectly({ ...end, call }, () => attempt.nextMessageToSend === retrying!.getNextBufferIndex());
   });
