@@ -78,10 +78,10 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
     get securePort() {
       return server?.securePort ?? 0;
     },
-    reload({ enableDebug, debugConfig, limits }) {
-      const { httpMaxConnsPerClient = catalogApiDefaults.limits.httpMaxConnsPerClient } = limits ?? {};
-      Object.assign(options, { enableDebug, debugConfig });
-      Object.assign(options.limits, { httpMaxConnsPerClient, rpcRate: limits?.rpcRate });
+    reload({ limits, ...others }) {
+      // The providers keep these two objects.
+      Object.assign(options, others);
+      Object.assign(options.limits, catalogApiDefaults.limits, { rpcRate: undefined }, limits);
     },
     findToken(secret) {
       return context?.get(TokenLookup).find(secret);

@@ -78,6 +78,8 @@ export class HealthRunner implements AgentApi, Startable {
   private readonly syncer: Syncer;
   private readonly syncWait: SyncWait;
   private hasDefinitions = false;
+  /** The files have had these mistakes since the start, which skips such definitions. */
+  private skipped: ReadonlyMap<string, string> = new Map();
   /** `discard_check_output`; can change at run time. */
   discardsOutput: boolean;
   private localNode: LocalNode;
@@ -215,6 +217,7 @@ export class HealthRunner implements AgentApi, Startable {
 
   private async restore(): Promise<void> {
     await this.registry.load(this.settings.restartMs);
+    this.skipped = this.registrar.refusalsOf(this.settings.services, this.settings.checks);
     await loadDefinitions(this.restoring, this.settings.services, this.settings.checks);
     await restoreStored(this.restoring);
     await this.formerTenants.start();
@@ -340,6 +343,14 @@ export class HealthRunner implements AgentApi, Startable {
     });
   }
 
+  /** Returns what prevents a reload. A definition that is already skipped does not, or it would block every new certificate. */
+  newRefusalsOf(services: readonly ServiceDefinition[], checks: readonly CheckDefinition[]): readonly string[] {
+    if (this.settings.awaitDefinitions && !this.hasDefinitions) return [];
+    return [...this.registrar.refusalsOf(services, checks)].flatMap(([id, reason]) =>
+      this.skipped.has(id) ? [] : reason,
+    );
+  }
+
   /** Removes what the files no longer define; unchanged definitions keep their status and schedule. */
   reload(
     services: readonly ServiceDefinition[],
@@ -354,6 +365,9 @@ export class HealthRunner implements AgentApi, Startable {
     checks: readonly CheckDefinition[],
     nodeMeta: Readonly<Record<string, string>>,
   ): Promise<AgentOutcome> {
+    const refusals = this.newRefusalsOf(services, checks);
+    if (refusals.length > 0) return failed(refusals.join('\n'));
+    this.skipped = this.registrar.refusalsOf(services, checks);
     this.registrar.takeDefined();
     const problems = await loadDefinitions(this.restoring, services, checks);
     const defined = this.registrar.takeDefined();

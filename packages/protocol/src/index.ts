@@ -12,6 +12,8 @@ export {
   type WatchCollaborators,
   type WatchHandler,
 } from './client/watched-items';
+export { isConnected } from './link/connection';
+export { followMembership } from './client/follow-membership';
 export {
   COMMAND_BYTES_MAX,
   COMMAND_MESSAGE_BYTES_MAX,

@@ -1,5 +1,5 @@
 import { bool, choice, duration, objects, opaque, secret, text } from './kinds';
-import { group, ignored, retired } from './field';
+import { group, ignored, reloadable, retired } from './field';
 import { ENTERPRISE, GONE } from './unsupported-fields';
 import type { GivenAgent } from './agent-fields';
 
@@ -18,12 +18,12 @@ export const accessControlFields = {
     role_ttl: duration('0s'),
     tokens: group({
       initial_management: secret(),
-      agent: secret(),
-      agent_recovery: secret(),
-      default: secret(),
-      dns: secret(),
-      config_file_service_registration: secret(),
-      replication: secret(),
+      agent: reloadable(secret()),
+      agent_recovery: reloadable(secret()),
+      default: reloadable(secret()),
+      dns: reloadable(secret()),
+      config_file_service_registration: reloadable(secret()),
+      replication: reloadable(secret()),
       managed_service_provider: ignored(objects(), ENTERPRISE),
       master: retired(secret(), 'acl.tokens.initial_management'),
       agent_master: retired(secret(), 'acl.tokens.agent_recovery'),

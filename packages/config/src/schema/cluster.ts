@@ -1,6 +1,6 @@
 import { LEVEL, RELEASED_LEVEL } from '@tribune/model';
 import { bool, duration, int, objects, opaque, optionalBool, secret, size, text, texts } from './kinds';
-import { group, ignored, inert, retired } from './field';
+import { group, ignored, inert, reloadable, retired } from './field';
 
 const OWN_LOG = 'the log of the servers has a format of its own';
 
@@ -24,7 +24,7 @@ export const clusterFields = {
   leave_on_terminate: optionalBool(),
   skip_leave_on_interrupt: optionalBool(),
   server_rejoin_age_max: duration('168h', '6h'),
-  max_cluster_level: int(LEVEL, { min: RELEASED_LEVEL }),
+  max_cluster_level: reloadable(int(LEVEL, { min: RELEASED_LEVEL })),
   reconnect_timeout: duration('72h'),
   reconnect_timeout_wan: duration('72h'),
 
@@ -95,9 +95,9 @@ export const clusterFields = {
     int(3, { min: 2, max: 3 }, { flag: 'raft-protocol', help: 'Sets the Raft protocol version. Defaults to latest.' }),
     'version 3 is used',
   ),
-  raft_snapshot_threshold: int(16_384, { min: 0 }),
+  raft_snapshot_threshold: reloadable(int(16_384, { min: 0 })),
   raft_snapshot_interval: ignored(duration('30s'), 'a snapshot is taken as soon as raft_snapshot_threshold is reached'),
-  raft_trailing_logs: int(10_240, { min: 0 }),
+  raft_trailing_logs: reloadable(int(10_240, { min: 0 })),
   raft_prevote_disabled: ignored(bool(false), 'elections always begin with a pre-vote'),
   raft_logstore: ignored(opaque(), OWN_LOG),
   raft_boltdb: ignored(opaque(), OWN_LOG),

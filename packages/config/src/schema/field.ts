@@ -26,6 +26,8 @@ export interface Leaf<T> {
   readonly flag?: string;
   readonly help?: string;
   readonly support: Support<T>;
+  /** A reload applies a new value. Any other key needs a restart. */
+  readonly isReloadable?: true;
   /** The key that took the place of this older one. */
   readonly replacedBy?: string;
 }
@@ -52,6 +54,13 @@ export type Given<F extends Fields> = {
 };
 
 export const group = <F extends Fields>(fields: F): Group<F> => ({ kind: 'group', fields });
+
+/** Marks a key, or all keys of a group. */
+export function reloadable<Field extends Fields[string]>(field: Field): Field {
+  if (field.kind === 'leaf') return { ...field, isReloadable: true };
+  const entries = Object.entries(field.fields).map(([key, one]) => [key, reloadable(one)]);
+  return { ...field, fields: Object.fromEntries(entries) as Fields };
+}
 
 export const inert = <T>(leaf: Leaf<T>): Leaf<T> => ignored(leaf, 'this tunes an internal detail of Consul');
 

@@ -1,5 +1,5 @@
 import { bool, choice, duration, int, objects, opaque, optionalBool, positive, text, textMap, texts } from './kinds';
-import { group, ignored, inert } from './field';
+import { group, ignored, inert, reloadable } from './field';
 import { GONE } from './unsupported-fields';
 
 const noUpdateCheck = ignored(bool(false), 'an agent never checks for updates', true);
@@ -25,10 +25,12 @@ export const identityFields = {
     flag: 'node-id',
     help: 'A unique ID for this node across space and time. Defaults to a randomly-generated ID that persists in the data-dir.',
   }),
-  node_meta: textMap({
-    flag: 'node-meta',
-    help: 'An arbitrary metadata key/value pair for this node, of the format `key:value`. Can be specified multiple times.',
-  }),
+  node_meta: reloadable(
+    textMap({
+      flag: 'node-meta',
+      help: 'An arbitrary metadata key/value pair for this node, of the format `key:value`. Can be specified multiple times.',
+    }),
+  ),
   disable_host_node_id: bool(true, {
     flag: 'disable-host-node-id',
     help: 'Setting this to false derives a new node ID from the ID of the host instead of making a random one.',
@@ -60,10 +62,12 @@ export const identityFields = {
     help: 'How the components of the agent run: "inline" in one process, or "processes", each in its own.',
   }),
 
-  log_level: choice('info', ['trace', 'debug', 'info', 'warn', 'err', 'error'], {
-    flag: 'log-level',
-    help: 'Log level of the agent.',
-  }),
+  log_level: reloadable(
+    choice('info', ['trace', 'debug', 'info', 'warn', 'err', 'error'], {
+      flag: 'log-level',
+      help: 'Log level of the agent.',
+    }),
+  ),
   log_json: bool(false, { flag: 'log-json', help: 'Output logs in JSON format.' }),
   log_file: text('', { flag: 'log-file', help: 'Path to the file the logs get written to' }),
   log_rotate_bytes: int(
@@ -84,24 +88,26 @@ export const identityFields = {
   syslog_facility: text('LOCAL0'),
 
   telemetry: group({
-    prometheus_retention_time: duration('0s'),
-    disable_hostname: bool(false),
-    metrics_prefix: text('consul'),
-    prefix_filter: texts(),
-    filter_default: bool(true),
+    prometheus_retention_time: reloadable(duration('0s')),
+    disable_hostname: reloadable(bool(false)),
+    metrics_prefix: reloadable(text('consul')),
+    prefix_filter: reloadable(texts()),
+    filter_default: reloadable(bool(true)),
     enable_host_metrics: bool(false),
-    disable_per_tenancy_usage_metrics: bool(false),
+    disable_per_tenancy_usage_metrics: reloadable(bool(false)),
     disable_compat_1_9: ignored(opaque(), GONE),
     'disable_compat_1.9': ignored(opaque(), GONE),
     retry_failed_connection: inert(bool(true)),
-    certificate: group({
-      enabled: bool(true),
-      critical_threshold_days: int(7, { min: 0 }),
-      warning_threshold_days: int(30, { min: 0 }),
-      info_threshold_days: ignored(int(90), 'the log warns of certificates from warning_threshold_days on'),
-      exclude_auto_renewable: ignored(bool(false), 'all certificates have metrics'),
-      cache_duration: ignored(duration('5m'), 'metrics of certificates are always current'),
-    }),
+    certificate: reloadable(
+      group({
+        enabled: bool(true),
+        critical_threshold_days: int(7, { min: 0 }),
+        warning_threshold_days: int(30, { min: 0 }),
+        info_threshold_days: ignored(int(90), 'the log warns of certificates from warning_threshold_days on'),
+        exclude_auto_renewable: ignored(bool(false), 'all certificates have metrics'),
+        cache_duration: ignored(duration('5m'), 'metrics of certificates are always current'),
+      }),
+    ),
     dogstatsd_tags: texts(),
     statsd_address: text(''),
     statsite_address: text(''),
@@ -110,7 +116,7 @@ export const identityFields = {
   }),
   disable_update_check: noUpdateCheck,
   disable_anonymous_signature: noUpdateCheck,
-  enable_debug: bool(false),
+  enable_debug: reloadable(bool(false)),
   experiments: ignored(texts(), 'there are no experiments'),
   snapshot_agent: opaque(),
   follow_consul: optionalBool(),

@@ -13,7 +13,7 @@ import {
   texts,
   type LeafOptions,
 } from './kinds';
-import { group, ignored, inert } from './field';
+import { group, ignored, inert, reloadable } from './field';
 
 const OWN_RPC = 'the RPC between agents has limits of its own';
 const STREAMS = 'changes are always streamed';
@@ -107,24 +107,26 @@ export const networkFields = {
   disable_http_unprintable_char_filter: bool(false),
   disable_kv_key_validation: bool(false),
   limits: group({
-    http_max_conns_per_client: int(200),
+    http_max_conns_per_client: reloadable(int(200)),
     /** Consul has it since 2.0.3. */
-    grpc_max_conns_per_client: int(100),
+    grpc_max_conns_per_client: reloadable(int(100)),
     https_handshake_timeout: duration('5s'),
     rpc_handshake_timeout: duration('5s'),
     rpc_client_timeout: ignored(duration('60s'), OWN_RPC),
-    rpc_max_conns_per_client: int(100),
-    rpc_rate: float(-1),
-    rpc_max_burst: int(1000, { min: 0 }),
+    rpc_max_conns_per_client: reloadable(int(100)),
+    rpc_rate: reloadable(float(-1)),
+    rpc_max_burst: reloadable(int(1000, { min: 0 })),
     /** For bodies that have no limit of their own. */
     http_max_request_body_size: int(1_048_576, { min: 1 }),
     kv_max_value_size: int(524288, { min: 0 }),
     txn_max_req_len: int(524288, { min: 1 }),
-    request_limits: group({
-      mode: choice('disabled', ['disabled', 'permissive', 'enforcing', '']),
-      read_rate: float(-1),
-      write_rate: float(-1),
-    }),
+    request_limits: reloadable(
+      group({
+        mode: choice('disabled', ['disabled', 'permissive', 'enforcing', '']),
+        read_rate: float(-1),
+        write_rate: float(-1),
+      }),
+    ),
   }),
   default_query_time: duration('300s', '1ms', {
     flag: 'default-query-time',

@@ -1,5 +1,5 @@
 import { bool, choice, duration, float, objects, opaque, optionalBool, text, texts } from './kinds';
-import { group, ignored, inert } from './field';
+import { group, ignored, inert, reloadable } from './field';
 
 export const ENTERPRISE = 'this is a feature of Consul Enterprise';
 export const GONE = 'later versions of Consul do not have it and reject it';
@@ -30,7 +30,7 @@ export const unsupportedFields = {
   }),
   primary_gateways_interval: duration('30s'),
   xds: group({ update_max_per_second: inert(float(250)) }),
-  config_entries: group({ bootstrap: objects() }),
+  config_entries: reloadable(group({ bootstrap: objects() })),
   federation_state_anti_entropy_sync_interval: inert(opaque()),
 
   cloud: ignored(opaque(), 'HashiCorp Cloud Platform is not supported', {}),

@@ -1,9 +1,6 @@
-import { messageOf, sleep, type Clock, type Logger, type Random, type Startable } from '@tribune/platform';
+import type { Clock, Logger, Random, Startable } from '@tribune/platform';
 import { isFollower, isOfConsul, type Member } from '@tribune/model';
-import { ServerRotation, type MembershipApi, type MembershipEvent } from '@tribune/protocol';
-
-/** Pause before the membership is watched again after it went away. */
-const RETRY_MS = 500;
+import { followMembership, ServerRotation, type MembershipApi, type MembershipEvent } from '@tribune/protocol';
 
 /** The servers of all datacenters, as the WAN pool knows them. Those of Consul stand apart: they speak another protocol. */
 export class WanServers implements Startable {
@@ -42,7 +39,7 @@ export class WanServers implements Startable {
 
   async start(): Promise<void> {
     this.stopping = new AbortController();
-    void this.follow(this.stopping.signal);
+    void followMembership(this.collaborators, this.stopping.signal, (event) => this.take(event));
   }
 
   async stop(): Promise<void> {
@@ -51,18 +48,6 @@ export class WanServers implements Startable {
 
   private of(datacenter: string): ServerRotation | undefined {
     return this.own.of(datacenter) ?? this.ofConsul.of(datacenter);
-  }
-
-  private async follow(signal: AbortSignal): Promise<void> {
-    const { membership, clock, logger } = this.collaborators;
-    while (!signal.aborted) {
-      try {
-        for await (const event of membership.watch(signal)) this.take(event);
-      } catch (error) {
-        logger.debug('membership watch interrupted', { reason: messageOf(error) });
-      }
-      await sleep(clock, RETRY_MS, signal);
-    }
   }
 
   private take(event: MembershipEvent): void {

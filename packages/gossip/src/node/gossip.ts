@@ -64,6 +64,8 @@ export interface GossipCollaborators {
   readonly metrics: Metrics;
   /** The files below `dataDir`. @default those on the local disk */
   readonly files?: StateFiles;
+  /** Called when a member of the LAN pool asks the others which of two agents has this agent's name. */
+  readonly nameClaimed?: () => void;
   /** Called when another agent has this agent's name and keeps it; the pool has stopped. */
   readonly nameLost?: (pool: Pool) => void;
   /** Called when this agent is in a partition, and the server at this address says that tenancy is disabled. `hasJoined` tells whether the agent has been in the partition's pool since it started. */
@@ -336,6 +338,7 @@ export class Gossip implements MembershipApi, Startable {
       userEvent: (event) => this.userEventSeen(plan, event),
       asked: (query) =>
         this.inbox.receive(pool, query, (asked, payload) => this.pool(pool, segment)?.answer(asked, payload)),
+      nameClaimed: () => plan.pool === 'lan' && !plan.isGuest && this.collaborators.nameClaimed?.(),
       nameLost: () => this.nameLost(plan),
       admit: admissionTo(this.options, plan),
     });

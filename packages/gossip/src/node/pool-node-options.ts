@@ -67,6 +67,7 @@ export interface PoolNodeCollaborators {
   readonly userEvent: (event: EventMessage) => void;
   /** Most members know another agent with this name. */
   readonly nameLost: () => void;
+  readonly nameClaimed?: () => void;
   /** The server at this address has refused the pool of a partition, because tenancy is disabled. */
   readonly tenancyOff?: (server: string, hasJoined: boolean) => void;
   /** Why a member must not enter the pool; undefined accepts it. */

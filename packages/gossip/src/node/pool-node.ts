@@ -287,6 +287,8 @@ export class PoolNode implements Startable {
         return void this.exchanger.pushPull(output);
       case 'call':
         return this.swim?.call(output.member);
+      case 'nameClaimed':
+        return this.collaborators.nameClaimed?.();
       case 'nameLost':
         this.logger.error('name conflict lost: most members know another agent by this name');
         return this.collaborators.nameLost();

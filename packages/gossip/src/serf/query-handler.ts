@@ -36,6 +36,8 @@ interface Collaborators {
   readonly matches: (expression: string, text: string) => boolean;
   /** A user query addressed to this member. It is already acknowledged; `answer` answers it. */
   readonly asked: (query: QueryMessage) => void;
+  /** Another member asks who has the name of this one. */
+  readonly claimed: () => void;
   readonly send: (to: Endpoint, body: Uint8Array) => void;
   readonly broadcast: (body: Uint8Array) => void;
 }
@@ -147,7 +149,9 @@ export class QueryHandler {
   private internalAnswer(query: QueryMessage): Uint8Array | undefined {
     if (query.name === CONFLICT_QUERY) {
       const name = Buffer.from(query.payload).toString('utf8');
-      return name === this.config.name ? undefined : encodeConflictAnswer(this.collaborators.members.get(name));
+      return name === this.config.name
+        ? void this.collaborators.claimed()
+        : encodeConflictAnswer(this.collaborators.members.get(name));
     }
     const answer = answerKeyQuery(query.name, query.payload, this.collaborators.keys);
     return answer && fittingAnswer(answer, (encoded) => this.fits(query, encoded));

@@ -26,6 +26,7 @@ export type SerfOutput =
   | { readonly kind: 'send'; readonly to: Endpoint; readonly body: Uint8Array }
   | { readonly kind: 'reconnect'; readonly to: Endpoint; readonly node: string }
   | { readonly kind: 'call'; readonly member: MemberRecord }
+  | { readonly kind: 'nameClaimed' }
   | { readonly kind: 'nameLost' };
 
 /** Calls that a missing server gets in each interval, from all members together. */
@@ -83,6 +84,7 @@ export class Serf implements SwimDelegate {
       members: this.members,
       timers: this.timers,
       asked: (query) => this.outputs.push({ kind: 'query', query: { ...query, payload: Buffer.from(query.payload) } }),
+      claimed: () => this.outputs.push({ kind: 'nameClaimed' }),
       send: (to, body) => this.outputs.push({ kind: 'send', to, body }),
       broadcast: (body) => enqueue(this.queryQueue, body),
     });

@@ -12,6 +12,8 @@ import { localName, withSuffix, type StoredName } from '@tribune/tenancy';
 import type { PortRange } from '../options';
 import type { LocalServiceRecord } from './local-records';
 
+export type Registered = Pick<LocalServiceRecord, 'id' | 'service'>;
+
 export interface SidecarOptions {
   readonly sidecarPorts: PortRange;
   readonly node: Pick<LocalNode, 'address' | 'meta'>;
@@ -23,7 +25,7 @@ export interface SidecarOptions {
  */
 export function expandSidecar(
   parent: ServiceDefinition,
-  registered: readonly LocalServiceRecord[],
+  registered: readonly Registered[],
   { sidecarPorts: ports, node }: SidecarOptions,
 ): { readonly definition: ServiceDefinition } | { readonly problem: string } {
   const given = parent.sidecar!;
@@ -81,7 +83,7 @@ function localService(given: JsonObject, owner: ServiceDefinition['service'], lo
 }
 
 /** Its previous port, or the lowest that no service of this agent uses. */
-function freePort(id: string, registered: readonly LocalServiceRecord[], { min, max }: PortRange): number | undefined {
+function freePort(id: string, registered: readonly Registered[], { min, max }: PortRange): number | undefined {
   if (max <= 0) return undefined;
   const inRange = registered.filter(({ service }) => service.port >= min && service.port <= max);
   const before = inRange.find((record) => record.id === id);

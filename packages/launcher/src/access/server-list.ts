@@ -1,6 +1,7 @@
 import { messageOf, sleep, type Clock, type Logger, type Random, type Timer } from '@tribune/platform';
 import { isOfConsul, serverOf, type Member } from '@tribune/model';
 import {
+  followMembership,
   LinkState,
   ServerRotation,
   type ListedServer,
@@ -8,8 +9,6 @@ import {
   type MembershipEvent,
 } from '@tribune/protocol';
 
-/** Pause before the membership is watched again after it went away. */
-const RETRY_MS = 500;
 /** Joining takes less. */
 const UNKNOWN_MS = 3_000;
 const POLL_MS = 10;
@@ -86,7 +85,7 @@ export class ServerList {
   }
 
   start(): void {
-    void this.follow();
+    void followMembership(this.collaborators, this.stopping.signal, (event) => this.take(event));
     void this.warnIfAlone();
   }
 
@@ -111,19 +110,6 @@ export class ServerList {
     if (!signal.aborted && this.addresses().length === 0)
       logger.warn(this.consulServers.size > 0 ? ONLY_CONSUL : NONE_KNOWN);
     this.hasWaited = true;
-  }
-
-  private async follow(): Promise<void> {
-    const { membership, clock, logger } = this.collaborators;
-    const { signal } = this.stopping;
-    while (!signal.aborted) {
-      try {
-        for await (const event of membership.watch(signal)) this.take(event);
-      } catch (error) {
-        logger.debug('membership watch interrupted', { reason: messageOf(error) });
-      }
-      await sleep(clock, RETRY_MS, signal);
-    }
   }
 
   private get hasOnlyConsul(): boolean {

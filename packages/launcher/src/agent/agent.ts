@@ -24,13 +24,20 @@ import { RemoteExec } from '../remote-exec/remote-exec';
 import type * as SnapshotModule from '../snapshots/snapshot-process';
 import { Supervisor } from '../supervisor/supervisor';
 import { WatchRunner } from '../watches/watch-runner';
-import type { AgentPorts, Composition, CompositionInput, Listening } from '../composition/composition';
+import type {
+  AgentPorts,
+  Composition,
+  CompositionInput,
+  Listening,
+  PreparedReload,
+  ReloadStep,
+} from '../composition/composition';
 import type { AgentIdentity } from '../options/identity';
 import type { ReceivedConfig } from '../enrolment/auto-config';
 import { issuedCertificate } from '../enrolment/issued-certificate';
 import { ExpiryWarnings } from './expiry-warnings';
 import { joinPool, rejoinPool } from './join';
-import { keysForRestart, takenOver } from './reload';
+import { Reloader } from './reloader';
 import type { Attachment } from '../node/component/attachment';
 import type { LocalNode } from '../node/local-node';
 import { nodeOf } from './node-role';
@@ -73,6 +80,7 @@ export class Agent {
   private readonly telemetry: Telemetry;
   private readonly dataPath: string;
   private readonly stopping = new AbortController();
+  private readonly reloader: Reloader;
   private leaving: Promise<void> | undefined;
 
   constructor(
@@ -90,8 +98,9 @@ export class Agent {
     const tokenFiles = new TokenFiles(config.keys.acl.token_files, this.tokens, ports);
     const { security, tokens } = this;
     const composition = (): Composition => this.composition;
+    const prepareReload = (): Promise<PreparedReload> => this.prepareReload();
     this.node = nodeOf(
-      { ...this.ownControl(), config, identity, ports, security, tokens, composition, readiness },
+      { ...this.ownControl(), config, identity, ports, security, tokens, composition, readiness, prepareReload },
       attachment,
     );
     const control: AgentControl = { ...(owner?.control ?? this.control()), readiness };
@@ -108,6 +117,8 @@ export class Agent {
       ownControl: owner?.ownControl ?? this.ownControl(),
       onFatal: hooks.onFatal,
     });
+    const { logger } = ports;
+    this.reloader = new Reloader(config, this.reloadSteps(), owner ? { ...logger, info: logger.debug } : logger);
     this.tokens.follow((name) => this.useToken(name));
     this.watches = new WatchRunner(config.watches, {
       ...ports,
@@ -267,33 +278,29 @@ export class Agent {
     return this.hooks.attachment ? this.reloadHere() : this.node.reload();
   }
 
+  /** Prepares the reload of this process, and of those that it has started. */
+  prepareReload(read = this.hooks.readConfig): Promise<PreparedReload> {
+    return this.reloader.prepare(read);
+  }
+
+  get inForce(): AgentConfig {
+    return this.reloader.inForce;
+  }
+
   private async reloadHere(): Promise<readonly string[]> {
-    const { logger } = this.ports;
-    const tell = this.hooks.owner ? logger.debug : logger.info;
-    tell('reloading configuration');
-    try {
-      const next = this.hooks.readConfig();
-      this.security.reload(next);
-      logger.setLevel(next.log.level);
-      this.tokens.reload(next.accessControl.tokens);
-      const outcome = await this.composition.reloadDefinitions(next.services, next.checks, next.nodeMeta);
-      if (!outcome.ok) throw new Error(outcome.reason);
-      const running = takenOver(this.config, next);
-      this.composition.reloadSettings(running);
-      const problems = (await this.processes?.reload(running)) ?? [];
-      if (problems.length > 0) throw new Error(problems.join('\n'));
-      await this.watches.replace(next.watches);
-      if (!this.hooks.owner) await this.node.holdLevel(next.keys.max_cluster_level);
-      this.telemetry.reload(telemetryOptionsOf(next));
-      const keys = keysForRestart(running, next);
-      if (keys.length > 0) logger.warn('some changed settings need a restart of the agent', { keys: keys.join(', ') });
-      tell('configuration reloaded');
-      return [];
-    } catch (error) {
-      const problems = messageOf(error).split('\n');
-      logger.error('reload failed, keeping the previous configuration', { problems });
-      return problems;
-    }
+    return (await this.prepareReload()).commit();
+  }
+
+  private reloadSteps(): readonly ReloadStep[] {
+    return [
+      (next) => this.security.prepareReload(next),
+      (next) => () => this.ports.logger.setLevel(next.log.level),
+      (next) => () => this.tokens.reload(next.accessControl.tokens),
+      ...this.composition.reloadSteps,
+      (next) => () => this.watches.replace(next.watches),
+      (next) => () => this.hooks.owner ?? this.node.holdLevel(next.keys.max_cluster_level),
+      (next) => () => this.telemetry.reload(telemetryOptionsOf(next)),
+    ];
   }
 
   /** Changes one of the agent's own access tokens in this process. */

@@ -2,40 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { agentFields, leavesOf, valueAt, type AgentConfig, type DecodedAgent, type PathedLeaf } from '@tribune/config';
 import { isKeyInstalled } from '../host/installed-key';
 
-/** The keys that a running agent takes over. A group stands for all its keys. */
-const RELOADED = [
-  'acl.tokens',
-  'check',
-  'checks',
-  'config_entries',
-  'discard_check_output',
-  'dns_config',
-  'enable_debug',
-  'limits.grpc_max_conns_per_client',
-  'limits.http_max_conns_per_client',
-  'limits.request_limits',
-  'limits.rpc_max_burst',
-  'limits.rpc_max_conns_per_client',
-  'limits.rpc_rate',
-  'log_level',
-  'max_cluster_level',
-  'node_meta',
-  'raft_snapshot_threshold',
-  'raft_trailing_logs',
-  'recursors',
-  'service',
-  'services',
-  'telemetry',
-  'tls',
-  'watches',
-];
-
-/** These keys are in such a group, but need a restart. */
-const NOT_RELOADED = /^(acl\.tokens\.initial_management|telemetry\.(statsd|statsite|dogstatsd)_\w+)$/;
-
-export function isReloaded({ path, leaf }: PathedLeaf): boolean {
-  const key = leaf.replacedBy ?? path.join('.');
-  return !NOT_RELOADED.test(key) && RELOADED.some((one) => key === one || key.startsWith(`${one}.`));
+/** An older name is reloadable if its successor is. */
+export function isReloaded({ leaf }: PathedLeaf): boolean {
+  const successor = leaf.replacedBy && leavesOf(agentFields).find(({ path }) => path.join('.') === leaf.replacedBy);
+  return (successor ? successor.leaf : leaf).isReloadable === true;
 }
 
 /** The configuration that is in force after a reload: what a running agent does not take over stays as it is. */
@@ -47,7 +17,7 @@ export function takenOver(running: AgentConfig, next: AgentConfig): AgentConfig 
     services: next.services,
     checks: next.checks,
     watches: next.watches,
-    telemetry: next.telemetry,
+    telemetry: { ...next.telemetry, hasHostMetrics: running.telemetry.hasHostMetrics },
     tls: next.tls,
     dnsServiceTtlMs: next.dnsServiceTtlMs,
     dnsRecursors: next.dnsRecursors,

@@ -7,7 +7,7 @@ import { withFormerAddresses } from '../host/former-address';
 import { openLog } from '../host/log-output';
 import { protectConfiguration } from '../host/private-paths';
 import { awaitServers, SystemdSockets, systemdWatchdog } from '../host/systemd';
-import { Run, type StartedUp } from './run';
+import { Run, type FormerRun, type StartedUp } from './run';
 
 /**
  * An agent that cannot start in `default` within this time tries its own partition again. The token of a partition gets no
@@ -29,14 +29,17 @@ export async function runAgent(argv: readonly string[], startedUp: StartedUp = (
     const config = flags === given ? first : loadConfig(flags);
     const received = config.autoConfig.isEnabled ? await fromServers(config) : undefined;
     const complete = received ? loadConfig(flags, undefined, received.settings) : config;
+    let former: FormerRun | undefined;
     for (let onStart = startedUp; ;) {
       const run = new Run(
         flags,
         { ...complete, warnings: [...complete.warnings, ...warnings, ...exposures] },
         received,
+        former,
       );
       const code = await run.untilStopped(sockets, onStart);
       if (run.hasStarted) onStart = () => undefined;
+      former = run.asFormer;
       if (run.isOutdated) continue;
       if (run.serverWithoutTenancy === undefined) return code;
       const next = runInDefault(flags, complete.partition, run.serverWithoutTenancy, received);

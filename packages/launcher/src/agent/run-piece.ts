@@ -124,6 +124,7 @@ class PieceRun {
 
   private calls(): PieceCalls {
     return {
+      checkReload: async (config) => (await this.agent?.prepareReload(() => config))?.problems ?? [],
       reload: async (config) => {
         this.config = config;
         return (await this.agent?.reload()) ?? [];

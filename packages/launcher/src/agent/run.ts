@@ -8,6 +8,7 @@ import {
   inSequence,
   messageOf,
   Metrics,
+  sleep,
   splitHostPort,
   systemClock,
   systemRandom,
@@ -37,10 +38,19 @@ import { protectDataFolder } from '../host/private-paths';
 import { markRestart, takeRestartMark } from '../host/restart-mark';
 import { awaitServers, notifyStarted, notifySystemd, SystemdSockets, systemdWatchdog } from '../host/systemd';
 import type * as AttachmentModule from '../node/component/attachment';
+import { takenOver } from './reload';
 import { followSignals } from './signals';
 
 export type StartedUp = (options: HeapOptions) => void;
 
+/** What was in force when a program had to start again, and the last reload of its node that this includes. */
+export interface FormerRun {
+  readonly config: AgentConfig;
+  readonly reloadId: string | undefined;
+}
+
+/** A program that must read its files, and finds a mistake, tries again after this time. */
+const REREAD_MS = 3_000;
 /** Limit for a graceful leave, as in Consul. */
 const LEAVE_TIMEOUT_MS = 15_000;
 /** Limit for announcing a restart. */
@@ -71,9 +81,11 @@ export class Run {
 
   constructor(
     private readonly flags: Flags,
-    private readonly config: AgentConfig,
+    private config: AgentConfig,
     private received?: ReceivedConfig,
+    private readonly former?: FormerRun,
   ) {
+    if (former) this.config = takenOver(config, former.config);
     this.log = logDestination(config.log, process.stdout);
     this.logger = logTo(config.log, this.log);
     this.ended = new Promise((resolve) => (this.end = resolve));
@@ -82,6 +94,10 @@ export class Run {
   /** Whether the run has ended because the node's state has changed under it, so that another run must follow. */
   get isOutdated(): boolean {
     return this.mustRestart && !this.isSignalled;
+  }
+
+  get asFormer(): FormerRun {
+    return { config: this.config, reloadId: this.attachment?.reloadId };
   }
 
   async untilStopped(sockets: SystemdSockets, startedUp: StartedUp, startTimeoutMs?: number): Promise<number> {
@@ -117,12 +133,32 @@ export class Run {
     try {
       await probes.start();
       const attached = awaitServers(attachment.start(), process.env, systemClock, logger, 'the owner of this node');
-      return await Promise.race([attached.then(() => true), this.ended.then(() => false)]);
+      const beforeEnd = (work: Promise<void>): Promise<boolean> =>
+        Promise.race([this.ended.then(() => false), work.then(() => true)]);
+      if (!(await beforeEnd(attached))) return false;
+      while (!this.catchUp(attachment)) if (!(await beforeEnd(sleep(systemClock, REREAD_MS)))) return false;
+      return true;
     } finally {
       await probes.stop();
       signals.stop();
       alive.cancel();
     }
+  }
+
+  /** Takes the configuration that is in force. A standby has missed the node's reloads, and reads its files again. */
+  private catchUp(attachment: AttachmentModule.Attachment): boolean {
+    const { former, config } = this;
+    const { reloadId = '' } = attachment.state.node.last ?? {};
+    const isKnown = reloadId === '' || reloadId === former?.reloadId;
+    try {
+      if (!isKnown) attachment.security.reload((this.config = takenOver(config, this.readConfig())));
+    } catch (error) {
+      this.logger.error('this component cannot start until its configuration is valid', { reason: messageOf(error) });
+      return false;
+    }
+    this.logger.setLevel(this.config.log.level);
+    attachment.reloadId = reloadId;
+    return true;
   }
 
   private async runComponents(sockets: SystemdSockets, startedUp: StartedUp, startTimeoutMs?: number): Promise<number> {
@@ -203,6 +239,7 @@ export class Run {
       return 1;
     } finally {
       const hasStopped = await within(STOP_TIMEOUT_MS, agent.stop());
+      if (attachment) this.config = takenOver(this.config, agent.inForce);
       await admin.stop();
       await this.watcher?.stop();
       await lastSeen.stop();

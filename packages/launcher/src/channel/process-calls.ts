@@ -54,7 +54,8 @@ export interface AgentCalls extends ControlApi {
 
 /** What these processes do for their agent. */
 export interface PieceCalls {
-  /** Returns the problems that prevented it. */
+  /** Returns the problems that would prevent a reload, and changes nothing. */
+  checkReload(config: AgentConfig): Promise<readonly string[]>;
   reload(config: AgentConfig): Promise<readonly string[]>;
   setToken(name: AgentTokenName, secret: string): void;
   useIssued(issued: IssuedCertificate): void;

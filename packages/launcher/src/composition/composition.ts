@@ -61,19 +61,33 @@ export interface CompositionInput {
   readonly log?: NodeJS.WritableStream;
 }
 
+/** Applies what a part of the agent has prepared for a reload. */
+export type Commit = () => unknown;
+
+/** Throws if a part of the agent cannot use the configuration. It changes nothing until its result is called. */
+export type ReloadStep = (config: AgentConfig) => Commit | Promise<Commit>;
+
+export interface PreparedReload {
+  readonly problems: readonly string[];
+  /** Changes nothing if there are problems, and returns them. */
+  commit(): Promise<readonly string[]>;
+}
+
+export function failOn(problems: readonly string[]): void {
+  if (problems.length > 0) throw new Error([...new Set(problems)].join('\n'));
+}
+
 /** The components of an agent in start order, and the interfaces that the agent itself uses. */
 export interface Composition {
   readonly components: readonly Step[];
   readonly membership: MembershipApi;
   readonly agent: AgentApi;
-  readonly reloadDefinitions: AgentApi['reload'];
   readonly state: StateApi;
   /** On a server that leads: another one takes over. */
   transferLeadership(): Promise<OperatorResult>;
   /** With access control: a token with all permissions. */
   secret(): string;
-  /** @param config what is in force from now on */
-  reloadSettings(config: AgentConfig): void;
+  readonly reloadSteps: readonly ReloadStep[];
   /** Absent unless this process has started others for its pieces. */
   readonly processes?: PieceProcesses;
   /** Tells the pieces in other programs that have not attached. It exists only with fixed addresses. */
@@ -82,6 +96,8 @@ export interface Composition {
   readonly server?: ServerStanding | undefined;
   /** Where the pieces of this program serve the others, by their names. */
   pieceAddresses(): Readonly<Record<string, string>>;
+  /** Whether a front end of this process has lost the source of its catalog. */
+  isCutOff(): boolean;
   listening(): Listening;
   /** After the components have stopped. */
   close(): void;
@@ -135,8 +151,6 @@ export interface Listening {
 }
 
 export interface PieceProcesses {
-  /** Has them take over a configuration. Returns the problems that prevented it. */
-  reload(config: AgentConfig): Promise<readonly string[]>;
   /** Resolves when the event loop of each has had a turn. */
   readonly respond: () => Promise<void>;
   /** Accepts no further connection for them, and resolves when they have those that were on their way. */

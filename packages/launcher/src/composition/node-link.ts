@@ -22,10 +22,14 @@ export interface NodeLink {
   components(): readonly ComponentStatus[];
   /** Returns where the instances of a component in other processes serve the others, the best first. */
   addressesOf(name: PieceName): readonly string[];
+  /** Returns whether such an address is the RPC port of another server. */
+  isOtherServer(address: string): boolean;
   /** Returns the tags that `gossip` starts with, given those that follow from its own configuration. */
   tagsOf(configured: Member['tags']): Member['tags'];
   /** Resolves when no other process can have taken over this one's state. Without it, none ever can. */
   confirmHolder?(): Promise<void>;
+  /** Another member of the pool has the name of this node. */
+  nameClaimed?(): void;
   /** Calls the listener whenever any of this may have changed, until the result is called. */
   follow(listener: () => void): () => void;
 }

@@ -28,12 +28,13 @@ export function securityAt({ pieces }: AgentConfig, { internalRpc }: AgentSecuri
 
 /** How a piece in another process is reached. */
 export function settingsAt(
-  { config, security }: Pick<CompositionInput, 'config' | 'security'>,
+  { config, security, node }: Pick<CompositionInput, 'config' | 'security'> & Partial<Pick<CompositionInput, 'node'>>,
   name: PieceName,
   address: string,
 ): PieceChannel {
   const { program, role } = config.pieces;
-  const own = name === 'raft-core' && program ? security.internalRpc : securityAt(config, security, address);
+  const isServerRpc = (name === 'raft-core' && program) || node?.isOtherServer(address);
+  const own = isServerRpc ? security.internalRpc : securityAt(config, security, address);
   return {
     address,
     security: name === 'dns-gateway' && own !== 'plain' ? own.withAnyRole() : own,

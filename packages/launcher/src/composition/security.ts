@@ -59,7 +59,11 @@ export class AgentSecurity {
   }
 
   /** Reads the files again. Throws if one is wrong; the certificates in use then stay. */
-  reload({ tls, https, grpcTls, telemetry }: Settings): void {
+  reload(settings: Settings): void {
+    this.prepareReload(settings)();
+  }
+
+  prepareReload({ tls, https, grpcTls, telemetry }: Settings): () => void {
     const names = [
       'internalRpc' as const,
       ...(https.length > 0 ? ['https' as const] : []),
@@ -70,10 +74,12 @@ export class AgentSecurity {
       this.warnOfRestart(name, tls[name]);
       return security === 'plain' ? () => undefined : security.prepareReload(tls[name]);
     });
-    for (const apply of changes) apply();
-    this.failure = undefined;
-    this.warnings = telemetry.expiryWarnings;
-    this.warnOfExpiry();
+    return () => {
+      for (const apply of changes) apply();
+      this.failure = undefined;
+      this.warnings = telemetry.expiryWarnings;
+      this.warnOfExpiry();
+    };
   }
 
   /** When the certificate for other agents expires; undefined: there is none. Unix time in milliseconds. */

@@ -5,7 +5,7 @@ import { BUILD, DiskFiles, joinHostPort, type Readiness, type StateFiles } from 
 import type { AgentTokenName, ComponentStatus, ControlApi } from '@tribune/protocol';
 import type { Component } from '../components/component';
 import type { AgentTokenStore } from '../composition/agent-token-store';
-import type { AgentPorts, Composition } from '../composition/composition';
+import type { AgentPorts, Composition, PreparedReload } from '../composition/composition';
 import type { NodeLink } from '../composition/node-link';
 import { ownApi, type ApiAddress } from '../composition/own-api';
 import type { AgentSecurity } from '../composition/security';
@@ -24,6 +24,7 @@ export interface LocalAgent extends ControlApi {
   /** This is known from the start on. */
   composition(): Composition;
   readiness(): Readiness;
+  prepareReload(): Promise<PreparedReload>;
 }
 
 /** A node whose state is in this process, as that of a combined agent is. The other roles extend it. */
@@ -82,6 +83,10 @@ export class LocalNode implements NodeLink, ControlApi {
 
   addressesOf(name: PieceName): readonly string[] {
     return this.agent.config.pieces.addresses[name].split(',');
+  }
+
+  isOtherServer(_address: string): boolean {
+    return false;
   }
 
   tagsOf(configured: Member['tags']): Member['tags'] {

@@ -1,5 +1,12 @@
 import type { Duplex } from 'node:stream';
-import { createCatalogApi, servePublicGrpc, Watches, type AuditSink, type CatalogApi } from '@tribune/catalog-api';
+import {
+  createCatalogApi,
+  servePublicGrpc,
+  Watches,
+  type AuditSink,
+  type CatalogApi,
+  type CatalogApiSettings,
+} from '@tribune/catalog-api';
 import { Datacenters, Peers, type GatewayRoutes } from '@tribune/federation';
 import type { Startable } from '@tribune/platform';
 import {
@@ -102,7 +109,7 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
     },
     accept,
     findToken,
-    reload: (next) => http.reload(next),
+    reload: (next) => () => http.reload(next),
     listening,
     close() {
       api.made?.close();
@@ -134,7 +141,7 @@ class HttpPart {
   }
 
   start(): Startable {
-    const { config, identity, ports, security, control, tokens, owner } = this.input;
+    const { config, ports, security, control, tokens, owner } = this.input;
     const { state, membership, agent } = this.needs;
     const { audit, peers, ...parts } = this.parts;
     const collaborators = {
@@ -153,12 +160,7 @@ class HttpPart {
       dnsRules: () => this.dnsRules && { ...this.dnsRules, token: dnsTokenOf(tokens) },
     };
     const https = security.https === 'plain' ? undefined : { addresses: config.https, security: security.https };
-    const options = config.pieces.program?.options['catalog-api'] ?? httpOptionsOf(this.current, identity);
-    const peering = {
-      ...options.peering,
-      identity: peeringIdentity(config, security.peering ?? security.grpc, ports.clock),
-    };
-    this.server = createCatalogApi({ ...options, peering }, { ...collaborators, https });
+    this.server = createCatalogApi(this.options(), { ...collaborators, https });
     return withSocketRights(config, this.server);
   }
 
@@ -170,7 +172,14 @@ class HttpPart {
   reload(next: CompositionInput['config']): void {
     this.current = next;
     this.dnsRules = dnsRulesOf(next);
-    this.server?.reload(httpOptionsOf(next, this.input.identity));
+    this.server?.reload(this.options());
+  }
+
+  private options(): CatalogApiSettings {
+    const { config, ports, security } = this.input;
+    const options = config.pieces.program?.options['catalog-api'] ?? httpOptionsOf(this.current, this.input.identity);
+    const identity = peeringIdentity(config, security.peering ?? security.grpc, ports.clock);
+    return { ...options, peering: { ...options.peering, identity } };
   }
 }
 

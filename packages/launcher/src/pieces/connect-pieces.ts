@@ -91,17 +91,15 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
     ],
     membership,
     agent,
-    reloadDefinitions: health.reloadDefinitions,
     state: state.data.state,
     transferLeadership: () => state.transferLeadership(),
     secret: () => state.secret?.() ?? '',
-    reloadSettings(next) {
-      for (const [, piece] of pieces) piece.reload?.(next);
-    },
+    reloadSteps: pieces.flatMap(([, piece]) => piece.reload ?? []),
     unattached: fixed && new fixed.UnattachedControl(input, others),
     server: state.server,
     pieceAddresses: () =>
       Object.fromEntries([...listeners].flatMap(([name, one]) => (one ? [[name, one.address()]] : []))),
+    isCutOff: () => pieces.some(([, piece]) => piece.isCutOff?.()),
     listening: () => ({
       ...{ ...catalog.listening(), dns: dns.port(), serverRpc: state.port?.() ?? 0 },
       ...{ serfLan: gossip.port('lan') ?? 0, serfWan: gossip.port('wan') },

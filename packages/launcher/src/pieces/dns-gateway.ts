@@ -1,5 +1,5 @@
 import { fairnessOf } from '@tribune/client-limits';
-import { createDnsGateway, type DnsGateway } from '@tribune/dns-gateway';
+import { createDnsGateway, validateDnsSettings, type DnsGateway } from '@tribune/dns-gateway';
 import {
   DNS_SERVICE,
   dnsService,
@@ -13,7 +13,7 @@ import type { StoredAnswers, TenancySwitch } from '@tribune/replica';
 import { catalogForDns } from '../access/dns-catalog';
 import { storedCatalog } from '../access/stored-catalog';
 import { dnsTokenOf } from '../composition/agent-token-store';
-import type { CompositionInput } from '../composition/composition';
+import { failOn, type CompositionInput } from '../composition/composition';
 import { dnsOptionsOf, dnsSettingsOf } from '../options/dns-options';
 import { InlineComponent } from '../components/component';
 import type { DnsPiece } from './piece';
@@ -80,8 +80,12 @@ export function dnsGatewayPiece(
     port: () => gateway?.port ?? 0,
     serve: (grpc) => void grpc.add(DNS_SERVICE, dnsService(dns)),
     reload(next) {
-      current = next;
-      gateway?.reload(dnsSettingsOf(next));
+      const settings = dnsSettingsOf(next);
+      if (isUsed) failOn(validateDnsSettings(settings));
+      return () => {
+        current = next;
+        gateway?.reload(settings);
+      };
     },
   };
 }

@@ -14,13 +14,14 @@ import {
   connectSessions,
   connectMembership,
   connectState,
+  isConnected,
   openClient,
   openTunnel,
   PUBLIC_SERVICES,
   ServerLink,
   type PublicClient,
 } from '@tribune/protocol';
-import { Metrics } from '@tribune/platform';
+import { Metrics, type Security } from '@tribune/platform';
 import { needsNode } from '@tribune/platform/http-error';
 import { createReplica, TokenUseReport } from '@tribune/replica';
 import { type Tenant } from '@tribune/tenancy';
@@ -52,9 +53,16 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const { config, ports, tokens } = input;
   const { here, token, program } = config.pieces;
   const servers = (): readonly string[] => input.node.addressesOf('raft-core');
-  const { security } = settingsAt(input, 'raft-core', servers()[0]!);
-  const options = { ...ports, servers, security, holdMs: config.keys.performance.rpc_hold_timeout };
+  const securityAt = (address: string): Security => settingsAt(input, 'raft-core', address).security;
+  const options = {
+    ...ports,
+    servers,
+    security: securityAt(servers()[0]!),
+    securityAt,
+    holdMs: config.keys.performance.rpc_hold_timeout,
+  };
   const link = new ServerLink(options);
+  input.node.follow(() => link.abandonUnlisted());
   const toServer = { ...options, link };
   const state = withRecentStatus(connectState(toServer), ports.clock);
   const journal = connectJournal(toServer);
@@ -109,6 +117,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
       access: access.isEnabled ? withRecoveryToken(held, tokens, config.nodeName) : access,
     },
     transferLeadership: () => state.transferLeadership(undefined, token),
+    isCutOff: () => here.includes('catalog-api') && !view.readiness().ready,
     secret: () => serverSecret(view.tables) ?? token,
     close() {
       for (const client of [link, state, answering, xds]) client?.close();
@@ -133,8 +142,6 @@ export function healthRunnerElsewhere(input: CompositionInput): HealthPiece {
   return {
     components: [],
     agent: input.config.pieces.role === 'replica' ? refusing() : heldDuringReplacement(input, 'health-runner', agent),
-    // It reads the same files.
-    reloadDefinitions: async () => ({ ok: true }),
     close: () => agent.close(),
   };
 }
@@ -159,6 +166,7 @@ export function catalogApiElsewhere(input: CompositionInput): CatalogPiece {
   return {
     components: [],
     api: () => api,
+    isCutOff: () => config.pieces.here.includes('dns-gateway') && config.dns.length > 0 && !isConnected(client),
     serveAgents(grpc) {
       for (const name of FOR_AGENTS) addRelay(grpc, name, { client: () => client });
     },

@@ -50,6 +50,7 @@ export function gossipPiece(
           if (hasJoined) ports.logger.warn(STAYS_IN_PARTITION, { partition: config.partition, server });
           else onFatal(new TenancyOffError(server));
         },
+        nameClaimed: () => node.nameClaimed?.(),
         nameLost(pool) {
           const message = `another agent of the ${pool} pool has the name ${config.nodeName}`;
           const error = new NameLostError({ code: 'NODE_NAME_LOST', pool }, message);
@@ -62,7 +63,7 @@ export function gossipPiece(
   );
   return {
     components: role === 'component' && config.mode === 'server' ? [relay, component] : [component],
-    reload: (next) => void (current = next),
+    reload: (next) => () => (current = next),
     membership: proxy.service,
     port: (pool) => gossip?.port(pool),
     accept: (socket, kind) => (gossip ? gossip.accept(socket, kind) : socket.destroy()),

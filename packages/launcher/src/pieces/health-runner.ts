@@ -4,7 +4,7 @@ import { Metrics } from '@tribune/platform';
 import { AgentService, FOR_SERVERS, refused, type AgentApi } from '@tribune/protocol';
 import { createReplica } from '@tribune/replica';
 import { tokenFeed } from '../access/token-feed';
-import type { CompositionInput, DataPlane } from '../composition/composition';
+import { failOn, type CompositionInput, type DataPlane } from '../composition/composition';
 import { healthOptionsOf } from '../options/health-options';
 import { InlineComponent } from '../components/component';
 import { ComponentProxy } from '../components/component-proxy';
@@ -37,14 +37,19 @@ export function healthRunnerPiece(input: CompositionInput, data: DataPlane): Hea
   return {
     components: [component],
     agent: proxy.service,
-    reloadDefinitions: (...next) => proxy.service.reload(...next),
     serve(grpc) {
       const service = new AgentService({ api: proxy.service, clock: ports.clock });
       grpc.add(AGENT, service.implementation(), { agents: refused(AGENT, FOR_SERVERS) });
     },
     reload(next) {
-      current = next;
-      if (runner) runner.discardsOutput = next.keys.discard_check_output;
+      failOn(runner?.newRefusalsOf(next.services, next.checks) ?? []);
+      return async () => {
+        current = next;
+        if (!runner) return;
+        runner.discardsOutput = next.keys.discard_check_output;
+        const outcome = await runner.reload(next.services, next.checks, next.nodeMeta);
+        if (!outcome.ok) throw new Error(outcome.reason);
+      };
     },
   };
 }

@@ -1,9 +1,9 @@
 import type { PieceName } from '@tribune/config';
+import { holdsWithin } from '@tribune/platform';
 import type { ChannelSettings } from '@tribune/protocol';
 import { RoutedChannel } from '@tribune/protocol/node';
 import type { CompositionInput } from '../composition/composition';
 import { settingsAt } from '../composition/piece-channel';
-import { until } from '../node/changes';
 
 /** Returns the settings of a client whose calls go to a current instance of a component in another process. */
 export function channelTo(input: CompositionInput, name: PieceName): ChannelSettings {
@@ -39,6 +39,6 @@ export function heldDuringReplacement<T extends object>(input: CompositionInput,
     node.addressesOf(name).length > 0 ||
     node.components().some(({ kind, state }) => kind === name && state === 'missing');
   const replaced = (): Promise<boolean> =>
-    until(isDecided, (changed) => node.follow(changed), ports.clock, config.keys.performance.rpc_hold_timeout);
+    holdsWithin(isDecided, (changed) => node.follow(changed), ports.clock, config.keys.performance.rpc_hold_timeout);
   return waitingFor(api, replaced, (method) => ['watch', 'queries', 'close'].includes(method));
 }

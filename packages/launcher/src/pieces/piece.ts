@@ -1,6 +1,5 @@
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { AgentConfig } from '@tribune/config';
 import type { FarConnection } from '@tribune/gossip';
 import type {
   AgentApi,
@@ -13,7 +12,7 @@ import type {
   PublicClient,
 } from '@tribune/protocol';
 import type { ServerStanding } from '@tribune/raft-core';
-import type { ClientPlane, DataPlane, Listening } from '../composition/composition';
+import type { ClientPlane, DataPlane, Listening, ReloadStep } from '../composition/composition';
 import type { Component } from '../components/component';
 
 /** A service of the agent. Whether it runs in this process or in another one, the others see the same interface. */
@@ -22,8 +21,9 @@ export interface Piece {
   readonly components: readonly Component[];
   /** Adds what it provides to a listener for pieces in other processes. The returned function ends what would hold up its end. */
   serve?(grpc: GrpcServer): (() => void) | void;
-  /** @param config what is in force from now on */
-  reload?(config: AgentConfig): void;
+  readonly reload?: ReloadStep;
+  /** Whether a front end of this process reads the catalog from this piece, and cannot reach it now. */
+  isCutOff?(): boolean;
   /** After the components have stopped. */
   close?(): void;
 }
@@ -52,8 +52,6 @@ export interface StatePiece extends Piece {
 
 export interface HealthPiece extends Piece {
   readonly agent: AgentApi;
-  /** Definitions of services and checks from files. */
-  readonly reloadDefinitions: AgentApi['reload'];
 }
 
 export interface CatalogPiece extends Piece {

@@ -118,7 +118,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
       server.serve(grpc);
       relayProxies(grpc);
     },
-    reload(next) {
+    reload: (next) => () => {
       server.reload(raftOptionsOf(next, identity));
       xds.reloadCertificates?.();
     },

@@ -17,7 +17,13 @@ import {
 } from '@tribune/platform';
 import type { AgentTokenName } from '@tribune/protocol';
 import { clientSockets } from '../host/client-sockets';
-import type { Composition, CompositionInput, PieceProcesses } from '../composition/composition';
+import {
+  failOn,
+  type Commit,
+  type Composition,
+  type CompositionInput,
+  type PieceProcesses,
+} from '../composition/composition';
 import { rpcRateOf } from '../options/rpc-rate';
 import { makeSocketFolder } from '../host/temporary-folder';
 import { connectPieces } from '../pieces/connect-pieces';
@@ -38,6 +44,7 @@ export function composeProcesses(input: CompositionInput): Composition {
   return {
     ...composition,
     processes,
+    reloadSteps: [...composition.reloadSteps, (next) => processes.prepareReload(next)],
     close() {
       composition.close();
       processes.close();
@@ -96,13 +103,14 @@ class AgentProcesses implements PieceProcesses {
     return processes;
   }
 
-  async reload(config: AgentConfig): Promise<readonly string[]> {
-    this.current = { ...config, pieces: this.own.pieces };
-    this.useRate(config);
-    const reload = (one: PieceProcess): Promise<readonly string[]> | undefined =>
-      one.calls?.reload(this.configOf(one)).catch((error: unknown) => [`${one.name}: ${messageOf(error)}`]);
-    const problems = await Promise.all(this.all.map(reload));
-    return [...new Set(problems.flatMap((some) => some ?? []))];
+  async prepareReload(config: AgentConfig): Promise<Commit> {
+    const next = { ...config, pieces: this.own.pieces };
+    await this.askAll('checkReload', next);
+    return () => {
+      this.current = next;
+      this.useRate(next);
+      return this.askAll('reload', next);
+    };
   }
 
   readonly respond = async (): Promise<void> => {
@@ -146,6 +154,13 @@ class AgentProcesses implements PieceProcesses {
     if (from) this.input.ports.clientLimits?.charge(spent);
     for (const one of this.all)
       if (one !== from && (one.piece === 'catalog-api' || one.piece === 'dns-gateway')) one.offer('spent', spent);
+  }
+
+  private async askAll(call: 'checkReload' | 'reload', config: AgentConfig): Promise<void> {
+    const ask = async (one: PieceProcess): Promise<readonly string[]> =>
+      one.calls?.[call](this.configOf(one, config)).catch((error: unknown) => [`${one.name}: ${messageOf(error)}`]) ??
+      [];
+    failOn((await Promise.all(this.all.map(ask))).flat());
   }
 
   private useRate(config: AgentConfig): void {
@@ -206,8 +221,8 @@ class AgentProcesses implements PieceProcesses {
   }
 
   /** The same for all, except for what belongs to the process. Tokens that were set by the API count, too. */
-  private configOf({ piece, worker }: PieceProcess): AgentConfig {
-    const { accessControl, pieces, log, ...config } = this.current;
+  private configOf({ piece, worker }: PieceProcess, agents = this.current): AgentConfig {
+    const { accessControl, pieces, log, ...config } = agents;
     const sharesProxies = piece === 'catalog-api' && worker.count > 1;
     const firstAt = sharesProxies ? `unix:${join(this.folder, 'proxies.sock')}` : undefined;
     return {

@@ -63,6 +63,7 @@ export class ProgramRun implements Startable {
       tokens,
       composition: () => this.composition,
       readiness: () => this.readiness(),
+      prepareReload: async () => ({ problems: [], commit: () => control.reload() }),
     });
     this.composition = connectPieces({
       node,

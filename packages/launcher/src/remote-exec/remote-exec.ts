@@ -1,6 +1,6 @@
 import type * as CatalogApiModule from '@tribune/catalog-api';
-import { messageOf, sleep, type Clock, type Logger, type Startable } from '@tribune/platform';
-import type { AgentApi, MembershipApi, UserEvent } from '@tribune/protocol';
+import { messageOf, type Clock, type Logger, type Startable } from '@tribune/platform';
+import { followMembership, type AgentApi, type MembershipApi, type UserEvent } from '@tribune/protocol';
 import { parseJobSpec, runJob, type JobSpec } from './job';
 import type { ApiAddress } from '../composition/own-api';
 import { JobStore } from './job-store';
@@ -22,7 +22,6 @@ export interface RemoteExecCollaborators {
 const EVENT_NAME = '_rexec';
 /** Jobs above this number are refused: the agent does not acknowledge them. */
 const JOBS_MAX = 16;
-const RETRY_MS = 1_000;
 
 /**
  * The agent's side of `exec`: runs the commands that `_rexec` events name, and writes their output into the KV store. Only
@@ -35,25 +34,13 @@ export class RemoteExec implements Startable {
   constructor(private readonly collaborators: RemoteExecCollaborators) {}
 
   async start(): Promise<void> {
-    void this.watchEvents(this.stopping.signal);
+    void followMembership(this.collaborators, this.stopping.signal, (event) => {
+      if (event.kind === 'userEvent' && event.event.name === EVENT_NAME) void this.handle(event.event);
+    });
   }
 
   async stop(): Promise<void> {
     this.stopping.abort();
-  }
-
-  private async watchEvents(signal: AbortSignal): Promise<void> {
-    const { membership, clock, logger } = this.collaborators;
-    while (!signal.aborted) {
-      try {
-        for await (const event of membership.watch(signal)) {
-          if (event.kind === 'userEvent' && event.event.name === EVENT_NAME) void this.handle(event.event);
-        }
-      } catch (error) {
-        if (!signal.aborted) logger.warn('remote exec events cannot be watched', { reason: messageOf(error) });
-      }
-      await sleep(clock, RETRY_MS, signal);
-    }
   }
 
   private async handle(event: UserEvent): Promise<void> {

@@ -63,6 +63,9 @@ const LANE_OPTIONS: Readonly<Record<Lane, ChannelOptions>> = {
   proxies: { ...PINGED, 'grpc.service_config': JSON.stringify({ methodConfig: [PROXY_RETRY] }) },
 };
 
+export const isConnected = (client: Client): boolean =>
+  client.getChannel().getConnectivityState(false) === connectivityState.READY;
+
 /** A channel to one server, whose address can have a host name. */
 export class Connection {
   readonly stub: StateStub;
@@ -100,7 +103,7 @@ export class Connection {
   }
 
   get isReady(): boolean {
-    return this.stub.getChannel().getConnectivityState(false) === connectivityState.READY;
+    return isConnected(this.stub);
   }
 
   stubOf<Stub extends Client>(service: ServiceName): Stub {

@@ -7,6 +7,7 @@ import {
   type Clock,
   type Metrics,
   type Random,
+  type Security,
 } from '@tribune/platform';
 import { unavailable } from '../grpc/state-service';
 import { Connection, type DialOptions, type Lane } from './connection';
@@ -19,6 +20,8 @@ import { waysOf, type Ways } from './ways';
 export interface LinkOptions extends DialOptions {
   /** Returns `host:port` of the servers, preferred ones first. */
   readonly servers: () => readonly string[];
+  /** @default `security` for every server */
+  readonly securityAt?: (address: string) => Security;
   /** How long a request that was not sent may wait for a server (Consul's `rpc_hold_timeout`). @default 7000 */
   readonly holdMs?: number | undefined;
   /** A {@link LeaderProbe} watches this lane. @default only a feed notices a server without a leader */
@@ -123,6 +126,11 @@ export class ServerLink {
     for (const listener of Array.from(this.listeners)) listener(address);
   }
 
+  abandonUnlisted(): void {
+    const listed = this.options.servers();
+    for (const { address } of this.usable) if (!listed.includes(address)) this.abandon(address);
+  }
+
   /** Calls the listener for each server that is abandoned, until the returned function is called. */
   onAbandon(listener: (address: string) => void): () => void {
     this.listeners.add(listener);
@@ -181,7 +189,8 @@ export class ServerLink {
   private connectionTo(address: string | undefined, lane: Lane): Connection | undefined {
     if (address === undefined || this.isClosed) return undefined;
     for (const one of this.usable) if (one.lane === lane && one.address === address) return one;
-    const connection = new Connection(address, lane, this.options);
+    const security = this.options.securityAt?.(address) ?? this.options.security;
+    const connection = new Connection(address, lane, { ...this.options, security });
     this.usable.push(connection);
     return connection;
   }

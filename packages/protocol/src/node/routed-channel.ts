@@ -14,11 +14,14 @@ export interface Routes {
 
 interface Route {
   readonly channel: ChannelInterface;
+  readonly watches: Set<Call>;
   connectingSinceMs: number | undefined;
 }
 
 /** An address that has neither accepted nor refused a connection within this time is passed over. */
 const CONNECT_MS = 3_000;
+/** The clients of these methods resume after an interruption. */
+const WATCH = /\/Watch\w*$/;
 
 /** A channel to a component whose instances come and go. Each call goes to the first address that is not known to fail. */
 export class RoutedChannel implements Pick<ChannelInterface, 'createCall' | 'getConnectivityState' | 'close'> {
@@ -40,7 +43,8 @@ export class RoutedChannel implements Pick<ChannelInterface, 'createCall' | 'get
     this.isUsed = true;
     const address = this.choose();
     if (address === undefined) return failedCall(`${this.routes.name} is not attached`);
-    return this.routeTo(address).channel.createCall(...call);
+    const { channel, watches } = this.routeTo(address);
+    return WATCH.test(call[0]) ? listedIn(watches, channel.createCall(...call)) : channel.createCall(...call);
   }
 
   getConnectivityState(): connectivityState {
@@ -50,9 +54,11 @@ export class RoutedChannel implements Pick<ChannelInterface, 'createCall' | 'get
       : this.routeTo(address).channel.getConnectivityState(false);
   }
 
-  /** Follows a change of the addresses, so that the next call need not find out which of them fail. */
+  /** Follows a change of the addresses, so that the next call need not find out which of them fail. Watches move to the best one. */
   refresh(): void {
-    if (this.isUsed) this.choose();
+    const best = this.isUsed ? this.open.get(this.choose() ?? '') : undefined;
+    if (best?.channel.getConnectivityState(false) !== connectivityState.READY) return;
+    for (const route of this.open.values()) if (route !== best) this.endWatches(route);
   }
 
   close(): void {
@@ -63,18 +69,23 @@ export class RoutedChannel implements Pick<ChannelInterface, 'createCall' | 'get
   /** This also closes the connections to addresses that are no longer listed, which fails the calls that wait for them. */
   private choose(): string | undefined {
     const addresses = this.isClosed ? [] : this.routes.addresses();
-    for (const [address, { channel }] of this.open) {
+    for (const [address, route] of this.open) {
       if (addresses.includes(address)) continue;
       this.open.delete(address);
-      channel.close();
+      this.endWatches(route);
+      route.channel.close();
     }
     return addresses.find((one) => this.isUsable(this.routeTo(one))) ?? addresses[0];
+  }
+
+  private endWatches({ watches }: Route): void {
+    for (const call of watches) call.cancelWithStatus(status.UNAVAILABLE, `${this.routes.name} has moved`);
   }
 
   private routeTo(address: string): Route {
     if (!this.open.has(address)) {
       const channel = openClient('grpc.health.v1.Health', this.routes.settingsOf(address)).getChannel();
-      this.open.set(address, { channel, connectingSinceMs: undefined });
+      this.open.set(address, { channel, watches: new Set(), connectingSinceMs: undefined });
     }
     return this.open.get(address)!;
   }
@@ -87,6 +98,23 @@ export class RoutedChannel implements Pick<ChannelInterface, 'createCall' | 'get
     if (state === connectivityState.IDLE) route.connectingSinceMs = nowMs;
     return nowMs - (route.connectingSinceMs ??= nowMs) < CONNECT_MS;
   }
+}
+
+/** The call stays in the set until it has ended. */
+function listedIn(calls: Set<Call>, call: Call): Call {
+  const start = call.start.bind(call);
+  call.start = (metadata, listener): void => {
+    calls.add(call);
+    start(metadata, {
+      onReceiveMetadata: (received) => listener.onReceiveMetadata(received),
+      onReceiveMessage: (message) => listener.onReceiveMessage(message),
+      onReceiveStatus(ended) {
+        calls.delete(call);
+        listener.onReceiveStatus(ended);
+      },
+    });
+  };
+  return call;
 }
 
 function failedCall(details: string): Call {

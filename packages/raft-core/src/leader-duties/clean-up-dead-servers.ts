@@ -71,10 +71,10 @@ export class CleanUpDeadServers implements Duty {
 
   end(): void {
     this.timer?.cancel();
+    this.timer = undefined;
   }
 
   private async work(): Promise<void> {
-    if (!this.members.isComplete) return;
     for (const server of deadServers(this.control.status(), this.servers(), this.settings())) {
       // A removal takes seconds: the next server may have returned meanwhile.
       if (this.isStillGone(server.id)) await this.tryToRemove(server);
@@ -94,16 +94,19 @@ export class CleanUpDeadServers implements Duty {
 
   /** It has failed, and neither Raft nor a session needs it. */
   private isLeftOver({ id, name, status }: GossipServer): boolean {
-    if (status !== 'failed' || !this.settings().cleanupDeadServers || this.hasSessions(name)) return false;
+    if (status !== 'failed' || !this.settings().cleanupDeadServers || !this.mayLeaveGossip(name)) return false;
     return this.control.status().peers.every((peer) => peer.id !== id);
   }
 
-  private hasSessions(node: StoredName): boolean {
-    return this.collaborators.view.tables.sessions.onNode(node).length > 0;
+  /** A `gossip` that has outlived its `raft-core` would refute that it has left. */
+  private mayLeaveGossip(node: StoredName): boolean {
+    const hasSessions = this.collaborators.view.tables.sessions.onNode(node).length > 0;
+    return !hasSessions && this.members.get(node)?.status !== 'alive';
   }
 
   /** After a failure, the next round tries again. */
   private async tryToRemove({ name, id }: DeadServer): Promise<void> {
+    if (!this.timer) return;
     const { logger } = this.collaborators;
     logger.warn('removing a dead server', { node: name, id });
     await this.remove({ name, id }).catch((error: unknown) =>
@@ -117,7 +120,7 @@ export class CleanUpDeadServers implements Duty {
   }
 
   private async remove({ name, id }: DeadServer): Promise<void> {
-    if (name !== undefined && !this.hasSessions(name)) return void (await this.collaborators.forceLeave(name));
+    if (name !== undefined && this.mayLeaveGossip(name)) return void (await this.collaborators.forceLeave(name));
     const outcome = await this.control.changeMembership([{ kind: 'remove', id }]);
     if (outcome.kind !== 'changed') throw new Error('reason' in outcome ? outcome.reason : outcome.kind);
   }

@@ -81,7 +81,7 @@ export class ReconcileMembers implements Duty {
     this.timer = this.collaborators.clock.setTimer(FULL_RECONCILE_MS, () => this.reconcileAll());
     const startedMs = this.collaborators.clock.monotonicMs();
     for (const member of this.members.all()) this.enqueue({ kind: 'known', member });
-    if (this.members.isComplete) for (const node of this.absentNodes()) this.reconcileAbsent(node);
+    for (const node of this.absentNodes()) this.reconcileAbsent(node);
     this.metrics.reconcileSeconds.observe((this.collaborators.clock.monotonicMs() - startedMs) / 1000);
   }
 

@@ -1,10 +1,11 @@
-import { sleep, type Clock, type Logger, type Startable } from '@tribune/platform';
+import { Followed, type Clock, type Logger, type Startable } from '@tribune/platform';
 import {
   COMPONENT_GRACE_MS,
   hasSeparateGossip,
   isOfConsul,
   LEVEL,
   MISSING_TAG,
+  missingComponents,
   nodeOfMember,
   RESTART_TAG,
   serverOf,
@@ -13,7 +14,7 @@ import {
   type MemberStatus,
   type ServerTags,
 } from '@tribune/model';
-import type { MembershipApi, MembershipEvent } from '@tribune/protocol';
+import { followMembership, type MembershipApi, type MembershipEvent } from '@tribune/protocol';
 import type { StoredName } from '@tribune/tenancy';
 
 /** A member with the stored name of its node. */
@@ -24,6 +25,7 @@ export interface NodeMember extends Member {
 /** A server of this datacenter, according to gossip. */
 export interface GossipServer extends ServerTags {
   readonly name: StoredName;
+  /** A server without its `raft-core` has failed, even if its `gossip` is alive. */
   readonly status: MemberStatus;
 }
 
@@ -36,7 +38,6 @@ export interface MemberChange {
   readonly member: NodeMember;
 }
 
-const RETRY_MS = 250;
 /** An agent that has announced a restart may be away for this long after gossip has missed it. */
 const RESTART_GRACE_MS = 60_000;
 
@@ -45,6 +46,8 @@ const asNode = (member: Member): NodeMember => ({ ...member, name: nodeOfMember(
 
 /** The members of the LAN pools by the names of their nodes, and the servers by id. */
 export class LanMembers implements Startable {
+  /** The members stay as they were while `gossip` is away. Whatever changes the cluster must get them from here. */
+  readonly copy = new Followed<LanMembers>();
   private readonly byName = new Map<StoredName, NodeMember>();
   /** Needed for every request; there are few servers among thousands of members. */
   private readonly serversByName = new Map<string, GossipServer>();
@@ -54,7 +57,6 @@ export class LanMembers implements Startable {
   private readonly listeners = new Set<(change: MemberChange) => void>();
   private readonly abort = new AbortController();
   private watching: Promise<void> | undefined;
-  private complete = false;
   private lowest = LEVEL;
   /** Whether the gossip of this server is missing, so that the members are as it last saw them. */
   lacksGossip = false;
@@ -70,17 +72,17 @@ export class LanMembers implements Startable {
   ) {}
 
   async start(): Promise<void> {
-    this.watching ??= this.watch();
+    this.watching ??= followMembership(
+      this.collaborators,
+      this.abort.signal,
+      (event) => this.observe(event),
+      () => this.copy.lose(),
+    );
   }
 
   async stop(): Promise<void> {
     this.abort.abort();
     await this.watching;
-  }
-
-  /** False until the first snapshot: before that, a missing member has no meaning. */
-  get isComplete(): boolean {
-    return this.complete;
   }
 
   all(): readonly NodeMember[] {
@@ -150,7 +152,8 @@ export class LanMembers implements Startable {
     // One that waits is a server for the others.
     const tags = isOfConsul(member) ? undefined : serverOf({ ...member, tags: servingTags(member.tags) });
     if (!tags || tags.id === '' || tags.datacenter !== this.datacenter) return undefined;
-    return { ...tags, name: member.name, status: member.status };
+    const isDead = member.status === 'alive' && missingComponents(member.tags).includes('raft-core');
+    return { ...tags, name: member.name, status: isDead ? 'failed' : member.status };
   }
 
   /** If several use the id (a copied data directory), the one at `knownAddress`, the address in the configuration. */
@@ -169,25 +172,6 @@ export class LanMembers implements Startable {
     return () => void this.listeners.delete(listener);
   }
 
-  private async watch(): Promise<void> {
-    const { membership, clock, logger } = this.collaborators;
-    const { signal } = this.abort;
-    let isLost = false;
-    while (!signal.aborted) {
-      try {
-        for await (const event of membership.watch(signal)) {
-          isLost = false;
-          this.observe(event);
-        }
-      } catch (error) {
-        // Once for each outage, not for each attempt.
-        if (!signal.aborted && !isLost) logger.warn('watching the members failed, retrying', { error });
-        isLost = true;
-      }
-      await sleep(clock, RETRY_MS, signal);
-    }
-  }
-
   private observe(event: MembershipEvent): void {
     if (event.kind === 'userEvent' || event.pool !== 'lan') return;
     if (event.kind === 'snapshot') return this.replaceAll(event.members.map(asNode));
@@ -198,11 +182,11 @@ export class LanMembers implements Startable {
   }
 
   private replaceAll(members: readonly NodeMember[]): void {
-    this.complete = true;
     const names = new Set(members.map(({ name }) => name));
     for (const name of [...this.byName.keys()]) if (!names.has(name)) this.forget(name);
     for (const member of members) this.keep(member);
     for (const member of members) this.notify({ kind: 'known', member });
+    this.copy.set(this);
   }
 
   private keep(member: NodeMember): void {

@@ -27,7 +27,8 @@ import { CreateAccessObjects } from '../leader-duties/create-access-objects';
 import { CleanUpDeadServers } from '../leader-duties/clean-up-dead-servers';
 import { DeleteTenants } from '../leader-duties/delete-tenants';
 import { DropStalledRestore } from '../leader-duties/drop-stalled-restore';
-import { HandOverWithoutGossip } from '../leader-duties/hand-over-without-gossip';
+import { LeadWithoutGossip } from '../leader-duties/lead-without-gossip';
+import { WhileCurrent } from '../leader-duties/while-current';
 import { KeepClusterId } from '../leader-duties/keep-cluster-id';
 import { KeepVirtualNetwork } from '../leader-duties/keep-virtual-network';
 import { LeaderDuties, type DutyCollaborators, type DutyProposal } from '../leader-duties/duty';
@@ -141,10 +142,16 @@ export function serverDuties(
           new BindApiGateways(duty, allApplyEntries),
         ]
       : []),
-    new ReconcileMembers({ datacenter, own: { name, taggedAddresses, meta } }, members, duty, metrics),
-    new MaintainPeers(node, members, duty, health, votes),
+    new WhileCurrent(
+      members.copy,
+      (current) => [
+        new ReconcileMembers({ datacenter, own: { name, taggedAddresses, meta } }, current, duty, metrics),
+        new MaintainPeers(node, current, duty, health, votes),
+        new CleanUpDeadServers(node, current, settings, { ...duty, forceLeave }),
+      ],
+      new LeadWithoutGossip(node, members, health, duty),
+    ),
     new AuditState(duty, replicated.audit, options.auditMs),
-    new CleanUpDeadServers(node, members, settings, { ...duty, forceLeave }),
     sessions,
     leases,
     new ExpireLockDelays(duty),
@@ -154,7 +161,6 @@ export function serverDuties(
     new DropStalledRestore(replicated.machine, duty),
     new ReapTombstones(duty),
     new AnnounceLeader(name, collaborators.membership),
-    ...(collaborators.tags ? [new HandOverWithoutGossip(node, members, health, duty)] : []),
   ];
   return { sessions, leases, health, votes, seeds, all: new LeaderDuties(duties, duty.logger) };
 }

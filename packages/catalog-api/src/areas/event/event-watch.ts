@@ -1,58 +1,47 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
-import type { MembershipApi } from '@tribune/protocol';
+import { Followed, until, type Clock, type Logger } from '@tribune/platform';
+import { followMembership, type MembershipApi } from '@tribune/protocol';
 import { CLOCK, LOGGER, MEMBERSHIP } from '../../http/tokens';
 
-/** Delay before a failed watch is restarted. Milliseconds. */
-const RETRY_MS = 1_000;
-
-/** Waits for the next user event. Watches the membership service only while there are waiters. */
+/** Tells blocking queries when the list of user events may have changed. It watches `gossip` only while some of them wait. */
 @Injectable()
 export class EventWatch {
-  private readonly waiters = new Set<() => void>();
+  /** This rises with each event, and with each new connection, before which events may have been missed. */
+  private readonly version = new Followed<number>();
   private watching: AbortController | undefined;
-  private readonly logger: Logger;
+  private readers = 0;
 
   constructor(
     @Inject(MEMBERSHIP) private readonly membership: MembershipApi,
     @Inject(CLOCK) private readonly clock: Clock,
-    @Inject(LOGGER) logger: Logger,
-  ) {
-    this.logger = logger.child('event');
-  }
+    @Inject(LOGGER) private readonly logger: Logger,
+  ) {}
 
-  /** Resolves at the next event, or when `signal` aborts. */
-  next(signal: AbortSignal): Promise<void> {
-    return new Promise((resolve) => {
-      const done = (): void => {
-        if (!this.waiters.delete(done)) return;
-        signal.removeEventListener('abort', done);
-        if (this.waiters.size === 0) this.stop();
-        resolve();
-      };
-      this.waiters.add(done);
-      signal.addEventListener('abort', done, { once: true });
-      if (!this.watching) void this.watch();
-    });
-  }
-
-  stop(): void {
-    this.watching?.abort();
-    this.watching = undefined;
-  }
-
-  private async watch(): Promise<void> {
-    const aborter = new AbortController();
-    this.watching = aborter;
-    while (!aborter.signal.aborted) {
-      try {
-        for await (const event of this.membership.watch(aborter.signal)) {
-          if (event.kind === 'userEvent') for (const wake of [...this.waiters]) wake();
-        }
-      } catch (error) {
-        this.logger.warn('watch of user events failed, retrying', { error: messageOf(error) });
-        await sleep(this.clock, RETRY_MS, aborter.signal);
+  /** Reads the list now and after each change, until the result is new or the signal aborts. */
+  async read<T>(list: () => Promise<T>, isNew: (result: T) => boolean, signal: AbortSignal): Promise<T> {
+    const { version } = this;
+    if (this.readers++ === 0) this.watch();
+    try {
+      for (;;) {
+        const before = version.current;
+        const result = await list();
+        if (isNew(result) || signal.aborted) return result;
+        await until(() => (version.current ?? before) !== before, version.follow, signal);
       }
+    } finally {
+      if (--this.readers === 0) this.watching?.abort();
     }
+  }
+
+  private watch(): void {
+    const { membership, clock, version } = this;
+    const { signal } = (this.watching = new AbortController());
+    version.lose();
+    void followMembership(
+      { membership, clock, logger: this.logger.child('event') },
+      signal,
+      ({ kind }) => (kind === 'userEvent' || kind === 'snapshot') && version.set((version.last ?? 0) + 1),
+      () => signal.aborted || version.lose(),
+    );
   }
 }

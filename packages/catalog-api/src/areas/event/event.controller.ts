@@ -58,14 +58,10 @@ export class EventController {
     const { index, waitMs } = blockingOptions(call);
     const given = call.query.get('index') === '' ? 0n : BigInt(call.query.get('index'));
     const name = call.query.get('name');
-    const until = async (signal: AbortSignal): Promise<Visible<UserEvent>> => {
-      for (;;) {
-        const events = await this.events(call.caller, name);
-        // An event for other agents does not end the wait.
-        if (indexOf(events.rows) !== given || signal.aborted) return events;
-        await this.watch.next(signal);
-      }
-    };
+    // An event for other agents does not end the wait.
+    const isNew = ({ rows }: Visible<UserEvent>): boolean => indexOf(rows) !== given;
+    const until = (signal: AbortSignal): Promise<Visible<UserEvent>> =>
+      this.watch.read(() => this.events(call.caller, name), isNew, signal);
     const { rows, headers } = await (index > 0
       ? call.wait({ isFiltered: true, timeoutMs: waitLimitMs(waitMs, this.options, this.random), until })
       : this.events(call.caller, name));

@@ -10,7 +10,7 @@ import {
   missingComponents,
   OWNER_TAG,
 } from '@tribune/model';
-import { every, messageOf, type StateFiles, type Timer } from '@tribune/platform';
+import { holdsWithin, every, messageOf, type Followed, type StateFiles, type Timer } from '@tribune/platform';
 import { needsNode, serverError } from '@tribune/platform/http-error';
 import {
   unavailable,
@@ -21,24 +21,30 @@ import {
 } from '@tribune/protocol';
 import { REPORT_INTERVAL_MS } from '@tribune/protocol/node';
 import { InlineComponent, type Component } from '../../components/component';
+import type { PreparedReload } from '../../composition/composition';
 import { LAYOUT_TAGS, TagSync, without, withOwnersTags, type Tags } from '../announced-tags';
-import { until } from '../changes';
 import { routesTo, statusesOf } from '../component-status';
 import { LocalNode, type LocalAgent } from '../local-node';
 import type { Attachment, Reporter } from './attachment';
+import { ISOLATED, Isolation } from './isolation';
 import { OwnerAudit } from './owner-audit';
 
 /** A replica moves to the next server when its own has been of no use for this long. */
 const REPLICA_PATIENCE_MS = 5_000;
+/** An isolated front end without an owner drops its answers after this time. With one, it waits for a replacement of its source. */
+const ISOLATION_MS = 10_000;
 
 /** The node as a program sees it that has attached to the owner. It applies each state that the owner sends. */
 export class AttachedNode extends LocalNode {
   override readonly files: StateFiles;
+  private readonly state: Followed<NodeState>;
+  private readonly isolation: Isolation;
   private readonly tagSync: TagSync;
   private readonly routes = new Map<PieceName, readonly string[]>();
   private ownerAudit: OwnerAudit | undefined;
   private applied: NodeState | undefined;
   private applying = Promise.resolve();
+  private prepared: (PreparedReload & { readonly id: string }) | undefined;
   private errors: readonly string[] = [];
   private levelMax: number;
   /** These count only the time in which this process has run. */
@@ -53,6 +59,8 @@ export class AttachedNode extends LocalNode {
     super(agent);
     const { config, ports } = agent;
     this.files = attachment.files;
+    this.state = attachment.state.node;
+    this.isolation = new Isolation(agent.composition);
     this.levelMax = config.keys.max_cluster_level;
     this.tagSync = new TagSync(
       () => agent.composition().membership,
@@ -61,7 +69,7 @@ export class AttachedNode extends LocalNode {
     );
     attachment.reporter = { report: () => this.report(), setTokens: () => agent.tokens.setSecrets };
     attachment.changes.follow(() => this.update());
-    if (attachment.state) this.use((this.applied = attachment.state));
+    if (this.state.last) this.use((this.applied = this.state.last));
   }
 
   override get directory(): string {
@@ -69,7 +77,7 @@ export class AttachedNode extends LocalNode {
   }
 
   override get isFirstApi(): boolean {
-    return super.isFirstApi && (this.isAlone || this.attachment.state!.isFirst);
+    return super.isFirstApi && (this.isAlone || this.state.current?.isFirst === true);
   }
 
   override get savesSnapshots(): boolean {
@@ -88,12 +96,19 @@ export class AttachedNode extends LocalNode {
   }
 
   override steps(): readonly Component[] {
-    return [new InlineComponent('attachment', () => ({ start: () => this.start(), stop: () => this.stop() }))];
+    const step = { start: () => this.start(), stop: () => this.stop() };
+    return [
+      new InlineComponent(
+        'attachment',
+        () => step,
+        () => this.isolation.readiness(),
+      ),
+    ];
   }
 
   override savedClusters(): readonly string[] {
     const own = super.savedClusters();
-    return own.length > 0 ? own : (this.attachment.state?.clusterIds ?? []);
+    return own.length > 0 ? own : (this.state.last?.clusterIds ?? []);
   }
 
   /** With fixed addresses, the audit log stays where it was, unless it cannot be written there. */
@@ -110,25 +125,22 @@ export class AttachedNode extends LocalNode {
 
   override components(): readonly ComponentStatus[] {
     if (this.isAlone || this.isReplica) return statusesOf({ ...this.ownStatus(), isReplica: this.isReplica });
-    const { components } = this.attachment.state!;
+    const { components = [] } = this.state.last ?? {};
     if (!this.isDetached) return components;
     const lost = { state: this.isOwnerMissing ? 'missing' : 'detached', reason: 'it cannot be reached' };
     return components.map((one) => (one.isOwner ? { ...one, ...lost } : one));
   }
 
   override addressesOf(name: PieceName): readonly string[] {
-    const { pieces } = this.agent.config;
-    const { components = [], fallbackApis = [] } = this.applied ?? {};
-    if (name === pieces.ownerPiece) return [...new Set([this.attachment.address, ...pieces.owners])];
-    if (!this.routes.has(name)) this.routes.set(name, routesTo(name, pieces, components, fallbackApis));
+    if (!this.routes.has(name)) this.routes.set(name, this.routesTo(name));
     return this.routes.get(name)!;
   }
 
   override tagsOf(current: Tags): Tags {
-    const { state, ownerLevel } = this.attachment;
+    const { ownerLevel } = this.attachment;
     // An owner that was rolled back would never withdraw what its successor has announced.
     const tags = this.isAlone
-      ? without(current, state ? LAYOUT_TAGS : [])
+      ? without(current, this.state.last ? LAYOUT_TAGS : [])
       : withOwnersTags(current, this.ownersTags(current));
     if (this.agent.config.mode === 'client') return tags;
     return { ...tags, ...levelTags(Math.min(this.levelMax, this.isAlone ? ownerLevel : levelOf(tags))) };
@@ -137,6 +149,11 @@ export class AttachedNode extends LocalNode {
   async confirmHolder(): Promise<void> {
     const isHolder = (): boolean => this.isAlone || (!this.isDetached && this.attachment.stream!.isConfirmed);
     if (!(await this.hold(isHolder))) throw unavailable('this component is not attached to its owner');
+  }
+
+  /** Only the owner can say which of two `gossip` is the node's, so one that has lost the owner gives way. */
+  nameClaimed(): void {
+    if (this.isDetached) this.attachment.outdate('another gossip has joined with the name of this node');
   }
 
   override follow(listener: () => void): () => void {
@@ -168,11 +185,11 @@ export class AttachedNode extends LocalNode {
   }
 
   private get isAlone(): boolean {
-    return this.attachment.standing === 'alone';
+    return this.attachment.state.phase === 'alone';
   }
 
   private get isDetached(): boolean {
-    return this.attachment.standing === 'detached';
+    return !this.isAlone && !this.state.current;
   }
 
   private get isReplica(): boolean {
@@ -183,9 +200,23 @@ export class AttachedNode extends LocalNode {
     return this.isDetached && this.detachedMs > COMPONENT_GRACE_MS;
   }
 
+  /** Without the owner, nothing is known to be ready, and the other servers stand in for this one. */
+  private routesTo(name: PieceName): readonly string[] {
+    const { pieces } = this.agent.config;
+    const { components = [], fallbackApis = [], fallbackServers = [] } = this.state.last ?? {};
+    if (name === pieces.ownerPiece)
+      return [...new Set([this.attachment.address, ...pieces.owners, ...(this.isDetached ? fallbackServers : [])])];
+    const known = this.isDetached ? components.map((one) => ({ ...one, state: 'not-ready' })) : components;
+    return routesTo(name, pieces, known, fallbackApis.length > 0 ? fallbackApis : fallbackServers);
+  }
+
+  override isOtherServer(address: string): boolean {
+    return this.state.last?.fallbackServers.includes(address) ?? false;
+  }
+
   /** An owner that has just restarted does not know its `catalog-api` yet, whose address therefore stays until it is missing. */
   private ownersTags(current: Tags): Tags {
-    const { tags } = this.attachment.state!;
+    const { tags = {} } = this.state.last ?? {};
     const missing = [...missingComponents(tags), ...(this.isOwnerMissing ? [tags[OWNER_TAG]!] : [])];
     const api = missing.includes('catalog-api') ? undefined : current[API_TAG];
     return { ...(api && { [API_TAG]: api }), ...tags, ...(missing.length > 0 && { [MISSING_TAG]: missing.join() }) };
@@ -208,14 +239,14 @@ export class AttachedNode extends LocalNode {
   }
 
   private report(): ReturnType<Reporter['report']> {
-    const { errors } = this;
-    if (!this.timer) return { hasStarted: false, problem: 'it is starting or stopping', addresses: {}, errors };
+    const ofReloads = { errors: this.errors, refusals: this.prepared?.problems ?? [] };
+    if (!this.timer) return { hasStarted: false, problem: 'it is starting or stopping', addresses: {}, ...ofReloads };
     const { problem, addresses } = this.ownStatus();
-    return { hasStarted: true, problem, addresses, errors };
+    return { hasStarted: true, problem, addresses, ...ofReloads };
   }
 
   private tick(): void {
-    const { state, stream } = this.attachment;
+    const [state, { stream }] = [this.state.current, this.attachment];
     this.detachedMs = this.isDetached ? this.detachedMs + REPORT_INTERVAL_MS : 0;
     const isUseful = this.isDetached || (state?.hasLeader && this.addressesOf('gossip').length > 0);
     this.uselessMs = isUseful ? 0 : this.uselessMs + REPORT_INTERVAL_MS;
@@ -223,20 +254,22 @@ export class AttachedNode extends LocalNode {
       this.uselessMs = 0;
       stream?.end('that server has no leader or no gossip');
     }
+    this.isolation.tick(REPORT_INTERVAL_MS);
+    if (this.isolation.outdatedMs > (state ? COMPONENT_GRACE_MS : ISOLATION_MS)) this.attachment.outdate(ISOLATED);
     void this.ownerAudit?.flush();
     this.update();
   }
 
   private update(): void {
-    const { state, stream, standing } = this.attachment;
+    const [state, { stream }] = [this.state.current, this.attachment];
+    this.routes.clear();
     if (!this.timer) return;
-    if (standing === 'attached' && state && (state !== this.applied || stream!.applied === 0)) {
+    if (state && (state !== this.applied || stream!.applied === 0)) {
       const outdated = this.outdatedSetting();
-      if (outdated) return this.attachment.hooks.onOutdated(`the node has another ${outdated} now`);
-      const isReload = state.reloadId !== '' && state.reloadId !== this.applied?.reloadId;
+      if (outdated) return this.attachment.outdate(`the node has another ${outdated} now`);
       this.use((this.applied = state));
       this.applying = this.applying.then(async () => {
-        if (isReload) this.errors = await this.agent.reload();
+        await this.followReloads(state);
         stream!.applied = state.revision;
         stream!.report();
       });
@@ -245,10 +278,19 @@ export class AttachedNode extends LocalNode {
     if (this.agent.config.pieces.here.includes('gossip')) void this.tagSync.run();
   }
 
+  /** A program that has missed the preparation of a reload reads its files when it learns of the commit. */
+  private async followReloads({ preparedId, reloadId }: NodeState): Promise<void> {
+    const { agent, attachment, prepared } = this;
+    if (reloadId !== '' && reloadId !== attachment.reloadId)
+      this.errors = await (reloadId === prepared?.id ? prepared.commit() : agent.reload());
+    attachment.reloadId = reloadId;
+    if (preparedId !== '' && preparedId !== prepared?.id)
+      this.prepared = { ...(await agent.prepareReload()), id: preparedId };
+  }
+
   private use({ setTokens, configuredTokens, certificate }: NodeState): void {
     const { tokens, security, config } = this.agent;
     const hasOwn = config.mode === 'client' && this.requestsCertificate;
-    this.routes.clear();
     tokens.useOwners(setTokens, configuredTokens, this.attachment.volume?.isShared === false);
     if (certificate && !hasOwn && !isDeepStrictEqual(certificate, security.issued)) security.useIssued(certificate);
   }
@@ -264,12 +306,12 @@ export class AttachedNode extends LocalNode {
 
   private hold(holds: () => boolean): Promise<boolean> {
     const { ports, config } = this.agent;
-    return until(holds, this.attachment.changes.follow, ports.clock, config.keys.performance.rpc_hold_timeout);
+    return holdsWithin(holds, this.attachment.changes.follow, ports.clock, config.keys.performance.rpc_hold_timeout);
   }
 
   private async request(request: ComponentRequest): Promise<readonly string[]> {
     const { attachment } = this;
-    if (await this.hold(() => attachment.standing === 'attached')) return attachment.stream!.request(request);
+    if (await this.hold(() => this.state.current !== undefined)) return attachment.stream!.request(request);
     throw serverError(`the owner of this node cannot be reached at ${attachment.address}`);
   }
 }

@@ -1,20 +1,20 @@
 import type { AgentConfig } from '@tribune/config';
 import { ATTACH_LEVEL, COMPONENT_GRACE_MS, LEVEL } from '@tribune/model';
-import { BUILD, messageOf, sleep, type Readiness } from '@tribune/platform';
-import type { ChannelSettings, ComponentReport, Detachment, NodeState, OwnerWelcome } from '@tribune/protocol';
+import { Changes, BUILD, messageOf, sleep, until, type Readiness } from '@tribune/platform';
+import type { ChannelSettings, ComponentReport, Detachment, OwnerWelcome } from '@tribune/protocol';
 import { releasedLevelAt } from '@tribune/protocol/node';
 import type { AgentPorts } from '../../composition/composition';
 import { securityAt } from '../../composition/piece-channel';
 import { AgentSecurity } from '../../composition/security';
-import { Changes } from '../changes';
 import { hasFiles } from '../shares';
+import { AttachmentState } from './attachment-state';
 import { FileCopy } from './file-copy';
 import { OwnerStream } from './owner-stream';
 import { Volume } from './volume';
 
 /** What the components of this process tell their owner. */
 export interface Reporter {
-  report(): Pick<ComponentReport, 'hasStarted' | 'problem' | 'addresses' | 'errors'>;
+  report(): Pick<ComponentReport, 'hasStarted' | 'problem' | 'addresses' | 'errors' | 'refusals'>;
   setTokens(): Readonly<Record<string, string>>;
 }
 
@@ -29,30 +29,23 @@ const RETRY_MS = { detached: 250, refused: 1_000, alone: 3_000 };
 /** At a stop, the last changes have this long to reach the owner. */
 const STOP_MS = 1_000;
 const STARTING: Reporter = {
-  report: () => ({ hasStarted: false, problem: 'it is starting', addresses: {}, errors: [] }),
+  report: () => ({ hasStarted: false, problem: 'it is starting', addresses: {}, errors: [], refusals: [] }),
   setTokens: () => ({}),
 };
 
-/**
- * Keeps a program attached to the owner of its node. It begins before the program's components, which need the node's state.
- *
- *   detached ──(welcome)──► attached ──(the stream ends)──► detached
- *      └──(fixed addresses, and the owner cannot admit it)──► alone ──(welcome)──► attached
- *
- * A program that is alone works as it did in earlier versions: with its own configuration and volume.
- */
+/** Keeps a program attached to the owner of its node. It begins before the program's components, which need the node's state. */
 export class Attachment {
   readonly security: AgentSecurity;
   readonly volume: Volume | undefined;
   readonly files: FileCopy;
   readonly changes = new Changes();
-  standing: 'detached' | 'attached' | 'alone' = 'detached';
-  /** The last state stays in force while the program is detached. */
-  state: NodeState | undefined;
+  readonly state: AttachmentState;
   stream: OwnerStream | undefined;
   /** While `gossip` is alone: the level of its `raft-core`. */
   ownerLevel = LEVEL;
   reporter = STARTING;
+  /** The last reload of the node that the components have applied. */
+  reloadId: string | undefined;
   private readonly instance: string;
   private readonly stopping = new AbortController();
   private attempts: number;
@@ -69,6 +62,8 @@ export class Attachment {
     this.security = new AgentSecurity(config, logger.child('tls'), clock);
     this.volume = Volume.of(config);
     const kept = config.pieces.here.some(hasFiles) ? this.volume : undefined;
+    this.state = new AttachmentState(config.pieces.here.some(hasFiles));
+    this.state.node.follow(() => this.changes.notify());
     this.instance = random.uuid();
     this.files = new FileCopy(kept?.copyId ?? random.uuid(), kept, clock);
     // Replicas spread over the servers.
@@ -81,7 +76,7 @@ export class Attachment {
   }
 
   get isStateless(): boolean {
-    return this.state !== undefined && this.volume === undefined;
+    return this.state.node.last !== undefined && this.volume === undefined;
   }
 
   /** How long the node has been without this program's predecessor, unless it has long been missing. */
@@ -93,13 +88,13 @@ export class Attachment {
   /** Attaches in the background, and resolves when the components can start. */
   start(): Promise<void> {
     this.run().catch(this.hooks.onFatal);
-    return new Promise((resolve) => {
-      const unfollow = this.changes.follow(() => {
-        if (this.standing === 'detached' || this.lacksAddress) return;
-        unfollow();
-        resolve();
-      });
-    });
+    return until(() => ['attached', 'alone'].includes(this.state.phase) && !this.lacksAddress, this.changes.follow);
+  }
+
+  /** Makes the program start again, because what its components have got is no longer true. */
+  outdate(reason: string): void {
+    this.state.outdate();
+    this.hooks.onOutdated(reason);
   }
 
   async stop(): Promise<void> {
@@ -112,14 +107,15 @@ export class Attachment {
   readiness(): Readiness {
     const { here, hasFixedAddresses, ownerPiece = 'the owner' } = this.config.pieces;
     if (hasFixedAddresses && here.join() === 'gossip' && this.isOwnerAway) return { ready: true };
-    if (this.lacksAddress && this.state) return { ready: false, reason: 'waiting for gossip, which has the address' };
+    if (this.lacksAddress && this.state.node.current)
+      return { ready: false, reason: 'waiting for gossip, which has the address' };
     const reason = `waiting for ${ownerPiece} at ${this.address}${this.reason && `: ${this.reason}`}`;
     return this.security.explain({ ready: false, reason });
   }
 
   /** Returns the configuration with what only the node knows. */
   completed(config: AgentConfig): AgentConfig {
-    const { state } = this;
+    const state = this.state.node.last;
     if (!state || config.pieces.role === 'replica') return config;
     const { nodeId, nodeName, address, wanAddress } = state;
     if (config.pieces.hasFixedAddresses) return { ...config, nodeId };
@@ -136,7 +132,7 @@ export class Attachment {
   }
 
   private get lacksAddress(): boolean {
-    return this.takesAddress && !this.state?.address;
+    return this.takesAddress && !this.state.node.current?.address;
   }
 
   private get settings(): ChannelSettings {
@@ -148,13 +144,13 @@ export class Attachment {
     for (; !signal.aborted; this.attempts++) {
       const detachment = await this.attempt();
       if (signal.aborted) return;
-      if (detachment.cause === 'superseded') return this.hooks.onOutdated(detachment.reason);
+      this.state.ended(detachment);
+      if (this.state.phase === 'outdated') return this.hooks.onOutdated(detachment.reason);
       this.isOwnerAway = detachment.cause === 'lost';
-      if (this.standing === 'attached') this.standing = 'detached';
       if (this.mayRunAlone(detachment)) await this.runAlone(detachment);
       this.log(detachment);
       this.changes.notify();
-      const pause = this.standing === 'alone' ? 'alone' : this.isOwnerAway ? 'detached' : 'refused';
+      const pause = this.state.phase === 'alone' ? 'alone' : this.isOwnerAway ? 'detached' : 'refused';
       await sleep(this.ports.clock, RETRY_MS[pause], signal);
     }
   }
@@ -168,6 +164,7 @@ export class Attachment {
       instance: this.instance,
       copy: this.files.id,
       isRunning: this.files.isLoaded,
+      isStandby: this.state.isStandby,
       isReplica: role === 'replica',
       hasVolume: this.volume !== undefined,
       nodeName: hasFixedAddresses || role === 'replica' ? '' : this.config.keys.node_name,
@@ -178,10 +175,7 @@ export class Attachment {
       clock: this.ports.clock,
       report: () => ({ ...this.reporter.report(), isSaved: this.files.isSaved }),
       welcomed: (welcome) => (loading = this.load(welcome, stream).catch(this.hooks.onFatal)),
-      received: (state) => {
-        this.state = state;
-        this.changes.notify();
-      },
+      received: (state) => this.state.phase === 'attached' && this.state.received(state),
       confirmed: () => {
         void this.files.flush();
         this.changes.notify();
@@ -195,14 +189,12 @@ export class Attachment {
 
   private async load(welcome: OwnerWelcome, stream: OwnerStream): Promise<void> {
     const { clock, logger } = this.ports;
-    this.state = welcome.state!;
     this.absentSinceMs = clock.monotonicMs() - welcome.absentMs;
     this.volume?.compareWith(welcome.directoryId);
     await this.files.attach(welcome, (files, durable) => stream.request({ writeFiles: { files, durable } }));
-    logger.info('attached to the owner', { node: this.state.nodeName, address: this.address });
-    this.standing = 'attached';
+    logger.info('attached to the owner', { node: stream.state!.nodeName, address: this.address });
     this.reason = '';
-    this.changes.notify();
+    this.state.welcomed(stream.state!);
   }
 
   /** A DNS gateway may have no owner at all. It waits for one only if it would lack its token. */
@@ -212,7 +204,7 @@ export class Attachment {
     if (cause !== 'lost') return this.files.isLoaded || !!this.volume || isDev || !pieces.here.some(hasFiles);
     const hasOwn = [accessControl.tokens, keys.acl.token_files].some((tokens) => tokens.dns || tokens.default);
     const expectsToken = accessControl.isEnabled && !hasOwn && pieces.token + pieces.gatewayToken !== '';
-    return pieces.here.join() === 'dns-gateway' && !this.state && !expectsToken;
+    return pieces.here.join() === 'dns-gateway' && !this.state.node.last && !expectsToken;
   }
 
   private async runAlone({ cause }: Detachment): Promise<void> {
@@ -223,12 +215,12 @@ export class Attachment {
       this.ownerLevel = level;
     }
     await this.files.loadAlone();
-    this.standing = 'alone';
+    this.state.runAlone();
   }
 
   private log({ cause, reason: given }: Detachment): void {
     const { logger } = this.ports;
-    const isAlone = this.standing === 'alone';
+    const isAlone = this.state.phase === 'alone';
     const remedy = isAlone ? '' : ': upgrade it, or give this component its data_dir and fixed addresses';
     const reason = cause === 'unsupported' ? `it is older than 0.5.0, or no owner${remedy}` : given;
     // The texts of failed connections differ from one attempt to the next.

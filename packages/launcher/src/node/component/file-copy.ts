@@ -1,7 +1,14 @@
 import { join, posix } from 'node:path';
-import { declareSize, messageOf, type Clock, type StateFiles, type WriteOptions } from '@tribune/platform';
+import {
+  Changes,
+  holdsWithin,
+  declareSize,
+  messageOf,
+  type Clock,
+  type StateFiles,
+  type WriteOptions,
+} from '@tribune/platform';
 import type { NodeFile, OwnerWelcome } from '@tribune/protocol';
-import { Changes, until } from '../changes';
 import type { Volume } from './volume';
 
 export type SaveFiles = (files: readonly NodeFile[], durable: boolean) => Promise<unknown>;
@@ -82,7 +89,7 @@ export class FileCopy implements StateFiles {
 
   /** Resolves when the owner has all changes, or is away. */
   async settled(limitMs: number): Promise<void> {
-    await until(() => this.unsaved.size === 0 || !this.save, this.changes.follow, this.clock, limitMs);
+    await holdsWithin(() => this.unsaved.size === 0 || !this.save, this.changes.follow, this.clock, limitMs);
   }
 
   read(path: string): string | undefined {
@@ -135,7 +142,7 @@ export class FileCopy implements StateFiles {
     this.unsaved.set(path, { durable });
     void this.flush();
     const isDone = (): boolean => !this.unsaved.has(path) || (!needsOwner && !this.save);
-    while (!(await until(isDone, this.changes.follow, this.clock, SAVE_MS)) && needsOwner)
+    while (!(await holdsWithin(isDone, this.changes.follow, this.clock, SAVE_MS)) && needsOwner)
       if (!this.isStarting || this.save)
         throw new Error(`the owner of this node has not saved ${path}: ${this.failure || 'it cannot be reached'}`);
   }

@@ -29,6 +29,8 @@ export class OwnerStream {
   readonly ended: Promise<Detachment>;
   /** The revision of the last state that the component has applied. */
   applied = 0;
+  /** The last state that has arrived. */
+  state: NodeState | undefined;
   private readonly stream: NodeStream<ComponentMessage>;
   private readonly waiting = new Map<number, (response: Omit<Response, 'id'>) => void>();
   private detachment: Detachment | undefined;
@@ -97,6 +99,7 @@ export class OwnerStream {
   private receive({ welcome, state, echoMs, response }: OwnerMessage): void {
     const { welcomed, received, confirmed } = this.collaborators;
     this.silentMs = 0;
+    this.state = welcome?.state ?? state ?? this.state;
     if (welcome) welcomed(welcome);
     if (state) received(state);
     if (response) this.waiting.get(response.id)?.(response);

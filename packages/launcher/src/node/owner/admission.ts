@@ -19,12 +19,17 @@ export function clearanceOf({ pieces, accessControl }: AgentConfig, caller: Atta
 
 export const denied = (reason: string): Detachment => ({ cause: 'denied', reason });
 
-/** Returns why a program may not attach beside the `others`, or undefined if it may. */
+/**
+ * Returns why a program may not attach beside the `others`, or undefined if it may.
+ *
+ * @param reserved the kinds whose program may be about to attach again
+ */
 export function refusalOf(
-  { kinds, nodeName, isReplica }: ComponentHello,
+  { kinds, nodeName, isReplica, isRunning, isStandby }: ComponentHello,
   clearance: Clearance,
   config: AgentConfig,
   others: readonly ComponentHello[],
+  reserved: readonly string[],
 ): Detachment | undefined {
   const isKnown = (kind: string): boolean => canAttach(kind) && (!isReplica || isRepeated(kind as PieceName));
   if (kinds.length === 0 || !kinds.every(isKnown)) return denied('this kind of component cannot attach');
@@ -33,7 +38,9 @@ export function refusalOf(
   if (nodeName !== '' && nodeName !== config.nodeName)
     return denied(`pieces.owner leads to the node ${config.nodeName}, but node_name is another one`);
   if (others.length >= PROGRAMS_MAX) return { cause: 'standby', reason: `${PROGRAMS_MAX} programs are attached` };
-  const running = [...config.pieces.here, ...others.flatMap((other) => other.kinds)];
+  const running = [...config.pieces.here, ...others.flatMap((other) => other.kinds), ...(isStandby ? reserved : [])];
   const taken = kinds.find((kind) => hasFiles(kind) && running.includes(kind));
-  return taken === undefined ? undefined : { cause: 'standby', reason: `this node already has a ${taken}` };
+  return taken === undefined
+    ? undefined
+    : { cause: isRunning ? 'superseded' : 'standby', reason: `this node already has a ${taken}` };
 }

@@ -1,6 +1,6 @@
-import { PIECES, type PieceName } from '@tribune/config';
-import { levelOf, levelTags } from '@tribune/model';
-import { every, splitHostPort, type Timer } from '@tribune/platform';
+import { isRepeated, PIECES, type PieceName } from '@tribune/config';
+import { levelOf, levelTags, serverOf } from '@tribune/model';
+import { Changes, holdsWithin, every, splitHostPort, type Timer } from '@tribune/platform';
 import type { AgentTokenName, ComponentHello, ComponentStatus } from '@tribune/protocol';
 import { REPORT_INTERVAL_MS, serveAttachments, serveNodeStatus } from '@tribune/protocol/node';
 import { InlineComponent, type Component } from '../../components/component';
@@ -8,7 +8,6 @@ import type { Ownership } from '../../composition/node-link';
 import type { ApiAddress } from '../../composition/own-api';
 import { settingsAt, withPiecesToken } from '../../composition/piece-channel';
 import { TagSync, withOwnersTags, type Tags } from '../announced-tags';
-import { Changes, until } from '../changes';
 import { reachedAt, routesTo } from '../component-status';
 import { LocalNode, type LocalAgent } from '../local-node';
 import { tokensFor } from '../shares';
@@ -35,8 +34,12 @@ export class NodeOwner extends LocalNode {
   private readonly bridge: ApiBridge | undefined;
   private statuses: readonly ComponentStatus[] = [];
   private fallbackApis: readonly string[] = [];
+  private fallbackServers: readonly string[] = [];
   private routes = new Map<PieceName, readonly string[]>();
-  private reloadId = '';
+  private reloadId: string;
+  private preparedId = '';
+  private reloading: Promise<readonly string[]> = Promise.resolve([]);
+  private hasReloaded = false;
   private hasLeft = false;
   private timer: Timer | undefined;
 
@@ -46,6 +49,7 @@ export class NodeOwner extends LocalNode {
     const { clock, logger } = ports;
     const changed = (): void => this.publish();
     this.kept = new OwnerFiles(this.files, this.directory, ports.random.uuid());
+    this.reloadId = this.kept.reloadId();
     this.roster = new Roster(config, {
       clock,
       logger,
@@ -93,6 +97,10 @@ export class NodeOwner extends LocalNode {
     return this.routes.get(name)!;
   }
 
+  override isOtherServer(address: string): boolean {
+    return this.fallbackServers.includes(address);
+  }
+
   /** A `gossip` that has not attached would go on announcing a higher level after a rollback of this process, so it keeps its own. */
   override tagsOf(configured: Tags): Tags {
     const tags = withOwnersTags(configured, this.announcement.tags);
@@ -108,16 +116,8 @@ export class NodeOwner extends LocalNode {
     if (this.agent.config.mode === 'server') await this.announcement.holdLevel(levelMax);
   }
 
-  override async reload(): Promise<readonly string[]> {
-    const problems = await super.reload();
-    if (problems.length > 0) return problems;
-    this.reloadId = this.agent.ports.random.uuid();
-    const { applied, late } = await this.distribute();
-    const named = ({ hello }: AttachedProgram, problem: string): string => `${hello.kinds.join()}: ${problem}`;
-    return [
-      ...new Set(applied.flatMap((program) => program.report.errors.map((error) => named(program, error)))),
-      ...late.map((program) => named(program, `the reload has not ended within ${APPLY_MS / 1000} s`)),
-    ];
+  override reload(): Promise<readonly string[]> {
+    return (this.reloading = this.reloading.then(() => this.reloadAll()));
   }
 
   override async setToken(name: AgentTokenName, secret: string): Promise<void> {
@@ -157,7 +157,9 @@ export class NodeOwner extends LocalNode {
     const { server } = this.agent.composition();
     presence.observe(elapsedMs);
     this.statuses = this.collectStatuses();
-    this.fallbackApis = fallbackApisAmong(server?.liveServers() ?? []);
+    const others = server?.liveServers() ?? [];
+    this.fallbackApis = fallbackApisAmong(others);
+    this.fallbackServers = others.flatMap((one) => serverOf(one)?.rpcAddress ?? []);
     this.routes.clear();
     this.announcement.observe(this.statuses, presence.missing);
     server?.noteMissing(presence.missing);
@@ -186,17 +188,47 @@ export class NodeOwner extends LocalNode {
       address: splitHostPort(serf_lan)?.host ?? '',
       wanAddress: splitHostPort(serf_wan)?.host ?? '',
       reloadId: this.reloadId,
+      preparedId: this.preparedId,
       setTokens: tokensFor(kinds, tokens.setSecrets),
       configuredTokens: tokensFor(kinds, tokens.configuredSecrets),
       certificate: (needsCertificate && security.issued) || null,
       tags: kinds.includes('gossip') ? this.announcement.tags : {},
       components: this.statuses,
       fallbackApis: this.fallbackApis,
+      fallbackServers: kinds.some((kind) => isRepeated(kind as PieceName)) ? this.fallbackServers : [],
       isFirst: !this.isFirstApi && this.roster.running('catalog-api') === program,
       hasLeader: this.agent.composition().server?.hasLeader ?? false,
       hasLeft: this.hasLeft,
       clusterIds: config.mode === 'client' && !program.hello.isRunning ? [...this.savedClusters()] : [],
     };
+  }
+
+  /** Every program of the node prepares before any commits. A replica belongs to no node, so it cannot refuse. */
+  private async reloadAll(): Promise<readonly string[]> {
+    const { random, logger } = this.agent.ports;
+    const own = await this.agent.prepareReload();
+    if (own.problems.length > 0) return own.problems;
+    const id = (this.preparedId = random.uuid());
+    const problems = await this.problemsOf(({ hello, report }) => (hello.isReplica ? [] : report.refusals));
+    this.preparedId = '';
+    if (problems.length > 0) {
+      logger.error('reload failed, keeping the previous configuration', { problems });
+      return problems;
+    }
+    await this.kept.saveReloadId(id);
+    const ofOwner = await own.commit();
+    this.reloadId = id;
+    this.hasReloaded = true;
+    return [...ofOwner, ...(await this.problemsOf(({ report }) => report.errors))];
+  }
+
+  private async problemsOf(reported: (program: AttachedProgram) => readonly string[]): Promise<readonly string[]> {
+    const { applied, late } = await this.distribute();
+    const named = ({ hello }: AttachedProgram, problem: string): string => `${hello.kinds.join()}: ${problem}`;
+    return [
+      ...new Set(applied.flatMap((program) => reported(program).map((problem) => named(program, problem)))),
+      ...late.map((program) => named(program, `the reload has not ended within ${APPLY_MS / 1000} s`)),
+    ];
   }
 
   /** Waits until the running programs have applied the state. One that detaches meanwhile gets it when it returns. */
@@ -205,14 +237,14 @@ export class NodeOwner extends LocalNode {
     const tests = new Map(this.roster.programs.map((program) => [program, program.catchingUp()]));
     const those = (hasApplied: boolean): readonly AttachedProgram[] =>
       this.roster.programs.filter((program) => program.report.hasStarted && tests.get(program)?.() === hasApplied);
-    await until(() => those(false).length === 0, this.changes.follow, this.agent.ports.clock, APPLY_MS);
+    await holdsWithin(() => those(false).length === 0, this.changes.follow, this.agent.ports.clock, APPLY_MS);
     return { applied: those(true), late: those(false) };
   }
 
   /** Tokens that are not persisted last until a reload, or until all programs of the node have stopped. */
   private recoverTokens({ kinds, setTokens }: ComponentHello): void {
     const { tokens, config } = this.agent;
-    if (this.reloadId !== '' || config.accessControl.persistTokens) return;
+    if (this.hasReloaded || config.accessControl.persistTokens) return;
     for (const [name, secret] of Object.entries(tokensFor(kinds, setTokens)))
       if (!(name in tokens.setSecrets)) tokens.set(name as AgentTokenName, secret);
   }

@@ -7,6 +7,7 @@ import type { Attendance } from './absences';
 type Holder = Pick<ComponentHello, 'kinds' | 'copy' | 'hasVolume'>;
 
 const ATTENDANCE_FILE = `${MARKS_DIRECTORY}/attendance`;
+const RELOAD_FILE = `${MARKS_DIRECTORY}/reload-id`;
 const holderFileOf = (kind: string): string => `${MARKS_DIRECTORY}/${kind}.holder`;
 
 /**
@@ -61,6 +62,16 @@ export class OwnerFiles {
     return this.inOrder(() =>
       this.save([{ path: ATTENDANCE_FILE, text: `${expected.join()}\n${missing.join()}\n` }], true),
     );
+  }
+
+  /** A component that was away during a reload learns of it even after a restart of the owner. */
+  reloadId(): string {
+    return this.disk.read(join(this.root, RELOAD_FILE)) ?? '';
+  }
+
+  /** A full disk must not keep the attached components from their reload, so this never rejects. */
+  saveReloadId(text: string): Promise<void> {
+    return this.inOrder(() => this.save([{ path: RELOAD_FILE, text }], false)).catch(() => undefined);
   }
 
   async settled(): Promise<void> {

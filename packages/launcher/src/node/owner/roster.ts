@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { AgentConfig } from '@tribune/config';
+import { PIECES, type AgentConfig } from '@tribune/config';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import type {
   AttachingCaller,
@@ -39,6 +39,8 @@ interface Connection {
 
 /** One program can have this many requests in progress. */
 const REQUESTS_MAX = 64;
+/** A program that has lost its stream, or its owner, has this long to attach again before a standby may take its place. */
+const RESERVED_MS = 3_000;
 const NO_TOKEN = 'neither pieces.token nor pieces.dns-gateway.token of the owner matches the token of this component';
 
 /** The owner's side of the streams of `node.v1`. */
@@ -46,6 +48,7 @@ export class Roster {
   private readonly connections = new Set<Connection>();
   /** When a started component of each kind has last reported. */
   private readonly seenMs = new Map<string, number>();
+  private readonly reservedMs = new Map<string, number>(PIECES.map((kind) => [kind, RESERVED_MS]));
   private readonly beganMs: number;
 
   constructor(
@@ -77,6 +80,9 @@ export class Roster {
 
   /** Ends the streams that have been silent for too long. */
   tick(elapsedMs: number): void {
+    for (const [kind, leftMs] of this.reservedMs)
+      if (leftMs > elapsedMs) this.reservedMs.set(kind, leftMs - elapsedMs);
+      else this.reservedMs.delete(kind);
     for (const connection of this.connections) {
       // The last message may have arrived at the very end of the first interval.
       if (connection.silentMs >= SILENCE_MS_MAX) connection.stream.end({ cause: 'lost', reason: 'it does not report' });
@@ -107,7 +113,7 @@ export class Roster {
     const { stream, host, clearance } = connection;
     const former = this.programs.find((one) => one.hello.instance === hello.instance);
     const others = this.programs.filter((one) => one !== former).map((one) => one.hello);
-    const refusal = refusalOf(hello, clearance, this.config, others);
+    const refusal = refusalOf(hello, clearance, this.config, others, [...this.reservedMs.keys()]);
     if (refusal) return stream.end(refusal);
     former?.stream.end({ cause: 'lost', reason: 'it has attached again' });
     const program = (connection.program = new AttachedProgram(hello, report, host, stream));
@@ -151,6 +157,7 @@ export class Roster {
   private remove(connection: Connection, reason: string): void {
     const { program, host } = connection;
     if (!this.connections.delete(connection) || !program) return;
+    for (const kind of program.hello.kinds) this.reservedMs.set(kind, RESERVED_MS);
     this.collaborators.logger.info('a component has detached', { component: program.hello.kinds.join(), host, reason });
     this.collaborators.changed();
   }
