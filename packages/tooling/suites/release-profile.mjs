@@ -59,6 +59,10 @@ const PROCESSES = {
     STORED_DATA,
     tests('upgrade'),
   ),
+  'upgrade-secondary': {
+    ...sample('upgrade', ['--secondary'], DATACENTERS, CONSUL, tests('upgrade')),
+    needs: SUITES.migration.needs,
+  },
   'stored-data': sample('upgrade', ['--files', 'stored-data', ...unnumbered], STORED_DATA, tests('upgrade')),
 };
 

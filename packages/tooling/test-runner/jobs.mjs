@@ -20,7 +20,10 @@ const SLOW_FILES = [
   [/^acceptance\/test\/matrix\/paths\./, 200],
   [/^acceptance\/test\/matrix\/(leaks|large-values)\./, 100],
   [/^(acceptance\/test\/matrix\/sample|simulator\/src\/agents\/scenarios\/components)\./, 60],
-  [/^(conformance\/test\/(consul|namespace)|simulator\/src\/agents\/(drills\/drills|round\/round|.*simulate-\w+))\./, 60],
+  [
+    /^(conformance\/test\/(consul|namespace)|simulator\/src\/agents\/(drills\/drills|round\/round|.*simulate-\w+))\./,
+    60,
+  ],
   [/^(client\/test\/package|gossip\/test\/stock-consul|nestjs\/test\/leader)\./, 40],
   [/^(simulator\/.*\.smoke|conformance\/test\/sample)\./, 30],
   [/^(acceptance|bench)\/.*\.int\.|^simulator\/src\/agents\//, 10],

@@ -1,14 +1,21 @@
 import type * as Http from 'node:http';
 import { dirname, join } from 'node:path';
 import type * as X509 from '@tribune/platform/x509';
-import { describeCluster, SizeChoice, summaryOf, type ClusterDescription, type ClusterRequest } from '@tribune/testkit';
+import {
+  agentAuthority,
+  describeCluster,
+  SizeChoice,
+  summaryOf,
+  tlsSettingsOf,
+  type ClusterDescription,
+  type ClusterRequest,
+} from '@tribune/testkit';
 import { Machine } from '../machine/machine';
 import { Network } from '../machine/network';
 import type { SimProcess } from '../machine/process';
 import { Timeline } from '../machine/timeline';
 import { SimAgent } from './agent';
 import { Rollout, type Builds } from './rollout';
-import { agentAuthority, tlsSettingsOf } from './certificates';
 import { Clients } from './clients';
 import { Deployment, type Agent } from './deployment';
 import { DividedAgent } from './divided-agent';
@@ -210,7 +217,11 @@ export class Cluster extends Deployment<SimAgent> {
     const agent = isDivided
       ? new DividedAgent(machine, isServer, settings, address)
       : new SimAgent(machine, isServer, settings);
-    agent.launch = () => ({ checkout: this.rollout.nextCheckout(), chooseSize: this.sizes.choose });
+    agent.launch = () => ({
+      checkout: this.rollout.nextCheckout(agent.name),
+      chooseSize: this.sizes.choose,
+      program: this.timeline,
+    });
     return agent;
   }
 

@@ -17,9 +17,11 @@ const RETURN_MS = 3_000;
 /** An agent compares its services with the catalog within this time. */
 const ANTI_ENTROPY_MS = 130_000;
 const MINORITY_MS = 55_000;
+/** The cluster is healthy again this long after a disaster. */
+const RECOVERY_MS = 45_000;
 const GUEST = 'guest';
 
-/** Something that happens to a whole, healthy cluster. A run has at most one, before its other faults. */
+/** Something that happens to a whole, healthy cluster. A run has them before its other faults. */
 type Disaster = (cluster: Cluster, workload: Workload) => Promise<void>;
 
 export async function without(
@@ -187,13 +189,24 @@ const DISASTERS = {
 } satisfies Record<string, Disaster>;
 
 export type DisasterName = keyof typeof DISASTERS;
-export const DISASTER_NAMES = Object.keys(DISASTERS) as readonly DisasterName[];
+/** A run can have one disaster of each stage, in this order. */
+export const DISASTER_STAGES: readonly (readonly DisasterName[])[] = [
+  ['deposed-leader', 'minority', 'two-clusters'],
+  ['restored-servers', 'new-servers', 'hibernation'],
+  ['dead-server', 'demoted-server', 'months'],
+];
+export const DISASTER_NAMES = DISASTER_STAGES.flat();
 
-export async function injectDisaster(cluster: Cluster, workload: Workload, name: DisasterName): Promise<void> {
+export async function injectDisasters(cluster: Cluster, workload: Workload, chosen: readonly string[]): Promise<void> {
   const { timeline } = cluster;
-  // The applications have their subscriptions and sessions by then.
-  await timeline.sleep(10_000);
-  timeline.log('fault', `${name} begins`);
-  await DISASTERS[name](cluster, workload);
-  timeline.log('fault', `${name} is over`);
+  const stages = DISASTER_STAGES.map((stage) => stage.filter((name) => chosen.includes(name)));
+  for (const [at, names] of stages.filter((stage) => stage.length > 0).entries()) {
+    const name = timeline.pick(names);
+    if (at > 0) await workload.rest(RECOVERY_MS).then(() => reconnection(cluster));
+    // The applications have their subscriptions and sessions by then.
+    await timeline.sleep(10_000);
+    timeline.log('fault', `${name} begins`);
+    await DISASTERS[name](cluster, workload);
+    timeline.log('fault', `${name} is over`);
+  }
 }

@@ -1,6 +1,6 @@
 /** What runs the simulator's workloads and checkers against real processes. */
 export { RealTimeline } from './real-timeline';
-export { tlsFilesOf, tlsSettingsOf } from './certificates';
+export { tlsFilesOf, tlsSettingsOf } from '@tribune/testkit';
 export { check } from './checkers';
 export { Clients } from './clients';
 export { Deployment, type Agent } from './deployment';

@@ -15,6 +15,8 @@ export interface Builds {
 export class Rollout {
   /** With `either`, every restart can be an upgrade or a rollback. */
   target: 'previous' | 'current' | 'either' = 'previous';
+  /** The agents with these names stay on the current build. */
+  readonly upgraded = new Set<string>();
 
   constructor(
     private readonly timeline: Timeline,
@@ -33,9 +35,14 @@ export class Rollout {
     return { max_cluster_level: model.LEVEL };
   }
 
-  nextCheckout(): string {
+  /** The defects of a release's components can no longer be fixed, so a run provokes them only where none of them runs. */
+  isCurrent({ name }: { readonly name: string }): boolean {
+    return !this.hasPrevious || this.upgraded.has(name);
+  }
+
+  nextCheckout(agent: string): string {
     const { current = OWN_CHECKOUT, previous } = this.builds;
-    if (!previous) return current;
+    if (!previous || this.upgraded.has(agent)) return current;
     return this.target === 'either'
       ? this.timeline.pick([current, current, previous])
       : { current, previous }[this.target];

@@ -1,7 +1,7 @@
 import { messageOf } from '@tribune/platform';
 import { check } from './checkers';
 import { withCluster, type Cluster } from './cluster';
-import { DISASTER_NAMES, injectDisaster, without, type DisasterName } from './disasters';
+import { DISASTER_NAMES, injectDisasters, without, type DisasterName } from './disasters';
 import { exercise } from './exercise';
 import { FAULT_NAMES, injectFaults, isOfComponent, type FaultName } from './faults';
 import type { History } from './history';
@@ -97,10 +97,9 @@ async function disturb(
   // Leaving kinds out lets the others strike more often, and in combinations that a full mix seldom has.
   const chosen = faults ?? [
     ...FAULT_NAMES.filter((name) => (isOfComponent(name) ? layout !== 'combined' : isHeads())),
-    ...(isHeads() ? DISASTER_NAMES : []),
+    ...(isHeads() ? [timeline.pick(DISASTER_NAMES)] : []),
   ];
-  const disasters = DISASTER_NAMES.filter((name) => chosen.includes(name));
-  if (disasters.length > 0) await injectDisaster(cluster, workload, timeline.pick(disasters));
+  await injectDisasters(cluster, workload, chosen);
   const kinds = FAULT_NAMES.filter((name) => chosen.includes(name));
   const elections = timeline.sleep(timeline.between(0, seconds * 1000)).then(() => routine.holdElections());
   await Promise.all([injectFaults(cluster, workload, kinds, timeline.nowMs + seconds * 1000), elections]);

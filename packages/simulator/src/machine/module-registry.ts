@@ -24,7 +24,7 @@ interface Module {
 type Body = (exports: unknown, require: unknown, module: Module, filename: string, dirname: string) => void;
 type BodyWith = (globals: NodeApi['globals']) => Body;
 
-/** All processes share the compiled code of a file, but each runs it. */
+/** All registries share the compiled code of a file, but each runs it. */
 interface Source {
   readonly script: Script;
   readonly require: NodeJS.Require;
@@ -53,16 +53,20 @@ const nameOf = (path: string): string => path.replace(/.*\/(node_modules|package
 const isShared = (path: string): boolean =>
   !/\.c?js$/.test(path) || (path.includes('/node_modules/') && !path.includes('/node_modules/@grpc/grpc-js/'));
 
-/** The modules of one simulated process. */
+/** The modules of one simulated process, or those that several share. */
 export class ModuleRegistry {
   private readonly modules = new Map<string, Module>();
 
-  constructor(private readonly api: NodeApi) {}
+  /** @param elsewhere returns the exports of a module that another registry has */
+  constructor(
+    private readonly api: NodeApi,
+    private readonly elsewhere?: (path: string) => unknown,
+  ) {}
 
   load(path: string): unknown {
     if (isBuiltin(path)) return this.api.module(path.replace(/^node:/, ''));
     if (isShared(path)) return require(path);
-    return (this.modules.get(path) ?? this.evaluate(path)).exports;
+    return this.modules.get(path)?.exports ?? this.elsewhere?.(path) ?? this.evaluate(path).exports;
   }
 
   private evaluate(path: string): Module {

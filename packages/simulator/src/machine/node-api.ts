@@ -19,6 +19,7 @@ import { UdpSocket } from './udp';
 
 /** These modules of Node only compute. */
 const UNCHANGED = new Set(['assert', 'buffer', 'events', 'path', 'stream', 'stream/promises', 'url', 'util', 'vm']);
+export const isUnchanged = (name: string): boolean => UNCHANGED.has(name);
 
 const MEMORY_BYTES = 8 * 2 ** 30;
 const USED_BYTES = 64 * 2 ** 20;
@@ -48,7 +49,7 @@ export function nodeApiOf(owner: SimProcess): NodeApi {
       [TRACK]: owner.collections.track,
       Math: Object.create(Math, { random: { value: owner.timeline.random.next } }),
     },
-    module: (name) => (UNCHANGED.has(name) ? require(`node:${name}`) : (modules[name] ?? only(name))),
+    module: (name) => (isUnchanged(name) ? require(`node:${name}`) : (modules[name] ?? only(name))),
   };
 }
 

@@ -1,10 +1,12 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
 import { resolve as resolvePath } from 'node:path';
 import type { SizeChooser, Timer } from '@tribune/platform';
 import { Collections } from './collections';
 import type { Machine } from './machine';
-import { ModuleRegistry } from './module-registry';
+import { ModuleRegistry, type NodeApi } from './module-registry';
 import { nodeApiOf } from './node-api';
+import { hasProcessState, sharedCode } from './shared-code';
 import type { Actor, Timeline } from './timeline';
 
 const LINES_MAX = 200;
@@ -19,11 +21,18 @@ export interface Launch {
   /** These variables are added to those of its machine. */
   readonly env?: NodeJS.ProcessEnv | undefined;
   readonly chooseSize?: SizeChooser;
+  /** Processes with the same key share their code. They need the same sizes, and must run only within their own events. */
+  readonly program?: object;
 }
 
-/** A process of Node on a simulated machine. It has its own copy of every module, which sees only that machine. */
+/** Node's HTTP/2 can call a process back after its event has ended, so the timeline's actor would not be exact. */
+const RUNNING = new AsyncLocalStorage<SimProcess>();
+const programs = new WeakMap<object, ModuleRegistry>();
+
+/** A process of Node on a simulated machine. Its modules see only that machine. */
 export class SimProcess implements Actor {
   readonly timeline: Timeline;
+  readonly api: NodeApi;
   readonly signals = new EventEmitter();
   readonly collections = new Collections();
   /** The error that nothing caught, and that therefore ended the process. */
@@ -46,7 +55,9 @@ export class SimProcess implements Actor {
     readonly launch: Launch = { checkout: OWN_CHECKOUT },
   ) {
     this.timeline = machine.timeline;
-    this.modules = new ModuleRegistry(nodeApiOf(this));
+    this.api = nodeApiOf(this);
+    const shared = launch.program && codeOf(launch.program, this.api);
+    this.modules = new ModuleRegistry(this.api, (path) => (hasProcessState(path) ? undefined : shared?.load(path)));
   }
 
   /** @param name the absolute path of a module, or the name of one of Node's */
@@ -63,8 +74,7 @@ export class SimProcess implements Actor {
   enter(run: () => void): void {
     if (!this.isAlive) return;
     if (this.held) return void this.held.push(run);
-    this.timeline.actor = this;
-    run();
+    this.act(run);
   }
 
   /** The result of `work`, which the machine does after a delay. */
@@ -120,10 +130,7 @@ export class SimProcess implements Actor {
     for (const child of this.children) child.kill();
     this.held = undefined;
     // Closing its sockets runs its listeners once more. They can reach nothing, and their errors mean nothing.
-    this.timeline.after(0, () => {
-      this.timeline.actor = this;
-      for (const cleanup of this.cleanups) cleanup();
-    });
+    this.timeline.after(0, () => this.act(() => this.cleanups.forEach((cleanup) => cleanup())));
   }
 
   fail(error: unknown): void {
@@ -137,7 +144,21 @@ export class SimProcess implements Actor {
     const next = this.held?.shift();
     if (!next) return void (this.held = undefined);
     this.timeline.after(0, () => this.catchUp());
-    this.timeline.actor = this;
-    next();
+    this.act(next);
   }
+
+  private act(run: () => void): void {
+    this.timeline.actor = this;
+    RUNNING.run(this, run);
+  }
+}
+
+function codeOf(program: object, api: NodeApi): ModuleRegistry {
+  const running = (): SimProcess => {
+    const actor = RUNNING.getStore();
+    if (actor?.launch.program !== program) throw new Error('shared code runs outside of the events of its processes');
+    return actor;
+  };
+  if (!programs.has(program)) programs.set(program, sharedCode(api, running));
+  return programs.get(program)!;
 }

@@ -2,6 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import { Duplex } from 'node:stream';
 import { checkServerIdentity, type ConnectionOptions, type SecureContextOptions, type TlsOptions } from 'node:tls';
+import { BoundedMap } from '@tribune/platform';
 import { only } from './errors';
 import type { SimProcess } from './process';
 import { TcpSocket } from './tcp-socket';
@@ -21,6 +22,15 @@ interface Greeting {
   readonly wantsCertificate?: boolean | undefined;
 }
 
+/** Every handshake needs the same few certificates. */
+const parsed = new BoundedMap<string, X509Certificate>({ sizeMax: 256 });
+
+function parse(pem: string): X509Certificate {
+  const certificate = new X509Certificate(pem);
+  parsed.set(pem, certificate);
+  return certificate;
+}
+
 /** Whatever follows the certificate in a trusted one is ignored. */
 const certificatesIn = (pem: unknown): X509Certificate[] =>
   (
@@ -28,7 +38,7 @@ const certificatesIn = (pem: unknown): X509Certificate[] =>
       .flat()
       .join('\n')
       .match(/-----BEGIN[^-]+-----[^-]+-----END[^-]+-----/g) ?? []
-  ).map((one) => new X509Certificate(one));
+  ).map((one) => parsed.get(one) ?? parse(one));
 
 /** Returns OpenSSL's code for the first reason not to trust a chain. */
 function problemOf(chain: readonly X509Certificate[], ca: unknown, nowMs: number): string | undefined {

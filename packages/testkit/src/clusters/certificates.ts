@@ -54,12 +54,13 @@ export type AgentAuthority = (datacenter: string, holder?: Holder) => Promise<Fi
 /** Creates a CA for agents. */
 export async function agentAuthority(x509: typeof X509, home: string, nowMs: number): Promise<AgentAuthority> {
   const validity = { notBefore: new Date(nowMs - YEAR_MS), notAfter: new Date(nowMs + 5 * YEAR_MS) };
-  const [privateKey, serverKey] = [x509.newPrivateKey(), x509.newPrivateKey()];
+  const privateKey = x509.newPrivateKey();
+  let serial = 0x1000;
   const authority = { ...validity, commonName: 'Agent CA', serialNumber: '01', isAuthority: true };
   const certificate = await x509.selfSign(authority, privateKey);
   return async (datacenter, { role = 'server', directory = home, isLocal = false } = {}) => {
     const name = `${role}.${datacenter}.consul`;
-    const [key, serialNumber] = role === 'server' ? [serverKey, '02'] : [x509.newPrivateKey(), '03'];
+    const [key, serialNumber] = [x509.newPrivateKey(), (++serial).toString(16)];
     const names = isLocal ? { dnsNames: [name, 'localhost'], ipAddresses: ['127.0.0.1'] } : { dnsNames: [name] };
     const subject = { ...validity, commonName: name, serialNumber, ...names };
     const issuer = { certificate, privateKey };

@@ -1,7 +1,7 @@
 import { deepStrictEqual, match, ok } from 'node:assert';
 import type * as X509 from '@tribune/platform/x509';
+import { tlsFilesOf } from '@tribune/testkit';
 import type { SimAgent } from '../agent';
-import { tlsFilesOf } from '../certificates';
 import type { Cluster } from '../cluster';
 import { NAMESPACE, secretOf, TOKENS } from '../settings';
 import { DAY_MS, filesOf, restartWith, shipped, type Drill } from './drill';

@@ -1,8 +1,8 @@
 import type * as X509 from '@tribune/platform/x509';
+import { agentAuthority } from '@tribune/testkit';
 import type { SimProcess } from '../../machine/process';
 import { Timeline } from '../../machine/timeline';
 import type { WanLink } from '../../machine/wan';
-import { agentAuthority } from '../certificates';
 import { applicationsOn, Cluster, TLS_DIRECTORY, withSummary, type ClusterOptions } from '../cluster';
 import { accessorOf, agentToken, provision, registerLocalService } from '../provision';
 import { agentTokenOf, secretOf, TOKENS } from '../settings';

@@ -141,11 +141,29 @@ const deletedToken = withoutReplication(
 const STRIKES = { partitioned, restarted, degraded, crashed, split, restored, rebuilt };
 
 /** The primary and the secondary keep their quorums and their link during such an incident. */
-export const isTolerated = (name: string): boolean => /^(restarted|degraded)-|-peer$/.test(name);
+export const isTolerated = (name: string): boolean => /^(restarted|degraded)|-peer$/.test(name);
 
-export const INCIDENTS: Readonly<Record<string, Incident>> = {
+export const OF_REPLICATION: Readonly<Record<string, Incident>> = {
   'deleted-token': deletedToken,
   'missing-token': withoutReplication((worlds) => setReplicationToken(worlds, '')),
+};
+
+/** A tolerated incident strikes all clusters at once. For another, the seed chooses the cluster. */
+export const OF_ANY_CLUSTER = Object.fromEntries(
+  Object.entries(STRIKES).map(([name, strike]): [string, Incident] => [
+    name,
+    (worlds, copies) => {
+      const { clusters, timeline } = worlds.federation;
+      const struck = isTolerated(name) ? clusters : [timeline.pick(clusters)];
+      timeline.log('fault', `it strikes ${struck.map(({ datacenter }) => datacenter).join()}`);
+      return Promise.all(struck.map((cluster) => strike(worlds, cluster, copies)));
+    },
+  ]),
+);
+
+export const INCIDENTS: Readonly<Record<string, Incident>> = {
+  ...OF_REPLICATION,
+  ...OF_ANY_CLUSTER,
   ...Object.fromEntries(
     Object.entries(STRIKES).flatMap(([name, strike]) =>
       ROLES.map((role): [string, Incident] => [

@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync } from 'node:fs';
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -8,7 +8,7 @@ import { OWN_CHECKOUT } from '../../machine/process';
 import { integer, say } from '../arguments';
 import { buildsOf } from '../builds';
 import { SearchJournal, type Searched } from '../journal';
-import { allPairs, pairsOf, planRound, type PlannedRun } from './plan';
+import { allPairs, planRound, uncovered, type PlannedRun } from './plan';
 import { SEARCHES } from './searches';
 
 const USAGE = `sim round --seed 42      covers every pair of switches, and of a switch and a kind of fault
@@ -31,6 +31,8 @@ const OPTIONS = {
 } as const;
 /** A run hangs if it takes this long, even on a busy machine. */
 const RUN_MS_MAX = 1_800_000;
+/** Every core has a run, so none is free for the threads of V8. */
+const V8_FLAGS = ['--single-threaded-gc', '--no-turbofan', '--min-semi-space-size=32', '--initial-old-space-size=1000'];
 
 async function main(): Promise<void> {
   const { values } = parseArgs({ options: OPTIONS });
@@ -63,37 +65,40 @@ async function perform(run: PlannedRun, journal: string, builds: readonly string
   const search = run.search === 'agents' ? [] : [`--${run.search}`];
   const args = [
     ...process.execArgv,
+    ...V8_FLAGS,
     join(__dirname, '../main.js'),
     ...search,
     ...optionsOf(run),
     ...builds,
+    '--log',
     '--journal',
     journal,
   ];
+  const log = `${journal}.${run.seed}.log`;
+  const output = openSync(log, 'a');
   const [status, signal] = await once(
-    spawn(process.execPath, args, { stdio: ['ignore', 'ignore', 2], timeout: RUN_MS_MAX }),
+    spawn(process.execPath, args, { stdio: ['ignore', output, 2], timeout: RUN_MS_MAX }),
     'exit',
   );
+  closeSync(output);
   const crash = { seed: run.seed, problems: [`the simulator has ended with ${signal ?? status}`, commandOf(run)] };
   const result: Searched = new SearchJournal(journal).find(run.seed) ?? crash;
   say(
     `${run.search} ${run.seed} ${result.problems.length === 0 ? 'passed' : 'FAILED'}, ${result.cpuSeconds ?? '?'} s of CPU`,
   );
   for (const problem of result.problems) say(`  ${problem}`);
+  if (result.problems.length > 0) say(`  log: ${log}`);
+  else rmSync(log);
   return result;
 }
 
 /** A run that has failed covers no pair, because it may have ended before some of its faults. */
 function report(results: ReadonlyMap<PlannedRun, Searched>): void {
   const passed = [...results].filter(([, { problems }]) => problems.length === 0).map(([run]) => run);
-  const covered = new Set(passed.flatMap(pairsOf));
   const exceeded = new Set([...results.values()].flatMap(({ exceededSizes = [] }) => exceededSizes));
   const list = (title: string, names: readonly string[]): void =>
     say(`${names.length} ${title}${names.map((one) => `\n  ${one}`).join('')}`);
-  list(
-    'missed pairs',
-    [...allPairs()].filter((pair) => !covered.has(pair)),
-  );
+  list('missed pairs', uncovered(allPairs(), passed));
   list(
     'sizes that no run exceeded',
     declaredSizes().filter((name) => !exceeded.has(name)),

@@ -1,6 +1,6 @@
 import { seededRandom, type Random } from '@tribune/platform';
 import { consistent, SWITCHES, type Switch } from '../variation/switches';
-import { SEARCHES, type SearchName } from './searches';
+import { FAMILIES, type Family, type SearchName } from './searches';
 
 export interface PlannedRun {
   readonly search: SearchName;
@@ -11,75 +11,76 @@ export interface PlannedRun {
 
 type Shape = Omit<PlannedRun, 'seed'>;
 
-const SEARCH_NAMES = Object.keys(SEARCHES) as SearchName[];
-/** The planner takes the best of this many candidates for each run. */
-const CANDIDATES = 40;
+/** A run without faults has the best of this many choices of switches. */
+const CANDIDATES = 200;
 const SEEDS_PER_ROUND = 1_000;
 
-const valueOf = (one: Switch, isOn: boolean): string => `${isOn ? 'with' : 'without'} ${one}`;
-const valuesOf = (switches: readonly Switch[]): string[] => SWITCHES.map((one) => valueOf(one, switches.includes(one)));
-const pairOf = (search: SearchName, kind: string, value: string): string => `${kind} (${search}) ${value}`;
-const kindsOf = (search: SearchName): string[] => SEARCHES[search].groups.flatMap<string>(({ kinds }) => kinds);
+/** Such a switch loses much of its effect beside these others, so it does not count as paired with the faults of that run. */
+const WEAKENED_BY: Partial<Record<Switch, readonly Switch[]>> = {
+  'short-ttls': ['no-acls'],
+  snapshots: ['no-acls'],
+  'rate-limits': ['no-stored-answers', 'down-deny'],
+};
 
 /** Returns the pairs that a run covers: those of two switches' values, and those of a kind of fault and a switch's value. */
 export function pairsOf({ search, switches, faults }: Shape): string[] {
-  const values = valuesOf(switches);
-  return values.flatMap((value, at) => [
-    ...values.slice(at + 1).map((other) => `${value}, ${other}`),
-    ...faults.map((kind) => pairOf(search, kind, value)),
+  const has = (one: Switch): boolean => switches.includes(one);
+  const valueOf = (one: Switch): string => `${has(one) ? 'with' : 'without'} ${one}`;
+  return SWITCHES.flatMap((one, at) => [
+    ...SWITCHES.slice(at + 1).map((other) => `${valueOf(one)}, ${valueOf(other)}`),
+    ...(has(one) && WEAKENED_BY[one]?.some(has) ? [] : faults.map((kind) => `${kind} (${search}) ${valueOf(one)}`)),
   ]);
 }
 
-/** Returns all possible pairs. None of them needs more than two switches. */
-export function allPairs(): Set<string> {
-  const choices = SWITCHES.flatMap((one) => SWITCHES.map((other) => consistent([one, other])));
-  const shapes = SEARCH_NAMES.flatMap((search) =>
-    choices.map((switches) => ({
-      search,
-      switches,
-      faults: kindsOf(search).filter((kind) => SEARCHES[search].isPossible(kind, switches)),
-    })),
-  );
-  return new Set(shapes.flatMap(pairsOf));
+const switchesWhere = (isOn: (one: Switch) => boolean, fixed: Family['fixed'] = {}): Switch[] =>
+  consistent(SWITCHES.filter((one) => fixed[one] ?? isOn(one)));
+
+/** No pair needs more than two switches. */
+function possiblePairs({ search, fixed }: Family, faults: readonly string[]): Set<string> {
+  const choices = SWITCHES.flatMap((a) => SWITCHES.map((b) => switchesWhere((one) => one === a || one === b, fixed)));
+  return new Set(choices.flatMap((switches) => pairsOf({ search, switches, faults })));
 }
 
-/** Adds the run that covers the most missing pairs, until none is missing. The searches take turns. */
+export const allPairs = (): Set<string> =>
+  new Set(FAMILIES.flatMap((family) => [...possiblePairs(family, family.lists.flat())]));
+
+/** Each kind of fault happens in two runs with opposite switches. Short runs without faults then add the missing pairs of switches. */
 export function planRound(seed: number): PlannedRun[] {
-  const [random, missing] = [seededRandom(seed), allPairs()];
-  const runs: PlannedRun[] = [];
-  for (let turn = 0; missing.size > 0; turn++) {
-    const search = SEARCH_NAMES[turn % SEARCH_NAMES.length]!;
-    const candidates = Array.from({ length: CANDIDATES }, () => candidateOf(search, missing, random));
-    const [best] = mostUseful(
-      candidates.filter(({ faults }) => faults.length > 0),
-      pairsOf,
-      missing,
-    );
-    if (!best || !pairsOf(best).some((pair) => missing.has(pair))) continue;
-    for (const pair of pairsOf(best)) missing.delete(pair);
-    runs.push({ ...best, seed: seed * SEEDS_PER_ROUND + runs.length });
+  const [random, all] = [seededRandom(seed), [...allPairs()]];
+  const runs = FAMILIES.flatMap((family) => partsOf(family, random).flatMap((part) => twinsOf(family, part, random)));
+  for (let missing = uncovered(all, runs); missing.length > 0; missing = uncovered(missing, runs)) {
+    const candidates = Array.from({ length: CANDIDATES }, (): Shape => ({
+      search: 'discovery',
+      switches: switchesWhere(() => random.next() < 0.5),
+      faults: [],
+    }));
+    runs.push(descending(candidates, (one) => -uncovered(missing, [one]).length)[0]!);
   }
-  return runs;
+  return runs.map((run, at) => ({ ...run, seed: seed * SEEDS_PER_ROUND + at }));
 }
 
-/** Chooses the values that one kind of fault still lacks, and then the faults that gain the most from them. */
-function candidateOf(search: SearchName, missing: ReadonlySet<string>, random: Random): Shape {
-  const { groups, isPossible } = SEARCHES[search];
-  const lead = kindsOf(search)[random.integer(kindsOf(search).length)]!;
-  const lacks = (one: Switch, isOn: boolean): boolean => missing.has(pairOf(search, lead, valueOf(one, isOn)));
-  const switches = consistent(
-    SWITCHES.filter((one) => (lacks(one, true) === lacks(one, false) ? random.next() < 0.5 : lacks(one, true))),
-  );
-  const pairsWith = (kind: string): string[] => valuesOf(switches).map((value) => pairOf(search, kind, value));
-  const faults = groups.flatMap(({ kinds, perRun }) => {
-    const possible = shuffled<string>(kinds, random).filter((kind) => isPossible(kind, switches));
-    return mostUseful(possible, pairsWith, missing).slice(0, perRun);
-  });
-  return { search, switches, faults };
+export function uncovered(pairs: Iterable<string>, runs: readonly Shape[]): string[] {
+  const covered = new Set(runs.flatMap(pairsOf));
+  return [...pairs].filter((pair) => !covered.has(pair));
 }
 
-const mostUseful = <T>(choices: readonly T[], pairs: (one: T) => string[], missing: ReadonlySet<string>): T[] =>
-  descending(choices, (one) => pairs(one).filter((pair) => missing.has(pair)).length);
+function partsOf({ lists, parts }: Family, random: Random): string[][] {
+  const kinds = lists.flatMap((list) => shuffled(list, random));
+  return Array.from({ length: parts }, (_, part) => kinds.filter((_kind, at) => at % parts === part));
+}
+
+function twinsOf(family: Family, faults: readonly string[], random: Random): Shape[] {
+  const wanted = [...possiblePairs(family, faults)].filter((pair) => !pair.startsWith('with'));
+  for (;;) {
+    const half = SWITCHES.filter(() => random.next() < 0.5);
+    const twins = [true, false].map((isOn) => ({
+      search: family.search,
+      switches: switchesWhere((one) => half.includes(one) === isOn, family.fixed),
+      faults: shuffled(faults, random),
+    }));
+    if (uncovered(wanted, twins).length === 0) return twins;
+  }
+}
 
 const shuffled = <T>(choices: readonly T[], random: Random): T[] => descending(choices, () => random.next());
 

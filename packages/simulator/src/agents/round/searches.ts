@@ -1,48 +1,40 @@
-import { DISASTER_NAMES } from '../disasters';
+import { DISASTER_STAGES } from '../disasters';
 import { OF_COMPONENTS } from '../discovery/incidents/of-components';
 import { INCIDENT_NAMES } from '../discovery/simulate-discovery';
 import { FAULT_NAMES, isOfComponent } from '../faults';
-import { INCIDENTS } from '../federation/incidents';
+import { OF_ANY_CLUSTER, OF_REPLICATION } from '../federation/incidents';
 import type { Switch } from '../variation/switches';
 
-/** A run has at most `perRun` faults of one group. */
-export interface FaultGroup {
-  readonly kinds: readonly string[];
-  readonly perRun: number;
-}
-
-export interface PlannedSearch {
-  /** The option that names a run's faults. */
-  readonly option: string;
-  readonly seconds: number;
-  readonly groups: readonly FaultGroup[];
-  /** Returns whether this kind of fault can happen with these switches. */
-  isPossible(kind: string, switches: readonly Switch[]): boolean;
-}
-
+/** The option that names a run's faults, and the value of its `--seconds`. */
 export const SEARCHES = {
-  discovery: {
-    option: 'incidents',
-    seconds: 10,
-    groups: [{ kinds: INCIDENT_NAMES, perRun: 3 }],
-    isPossible: (kind, switches) => switches.includes('apart') || !(kind in OF_COMPONENTS),
-  },
-  federation: {
-    option: 'events',
-    seconds: 10,
-    groups: [{ kinds: Object.keys(INCIDENTS), perRun: 3 }],
-    isPossible: (kind, switches) =>
-      !switches.includes('no-tls') && !(kind.endsWith('-token') && switches.includes('no-acls')),
-  },
-  agents: {
-    option: 'faults',
-    seconds: 40,
-    groups: [
-      { kinds: DISASTER_NAMES, perRun: 1 },
-      { kinds: FAULT_NAMES, perRun: 4 },
-    ],
-    isPossible: (kind, switches) => switches.includes('apart') || !isOfComponent(kind),
-  },
-} satisfies Record<string, PlannedSearch>;
+  discovery: { option: 'incidents', seconds: 5 },
+  federation: { option: 'events', seconds: 5 },
+  agents: { option: 'faults', seconds: 30 },
+} as const;
 
 export type SearchName = keyof typeof SEARCHES;
+
+/** Kinds of fault that can happen in the same clusters. */
+export interface Family {
+  readonly search: SearchName;
+  /** Each list is dealt evenly into `parts`. The start of a run costs about as much as one fault, so a part has several. */
+  readonly lists: readonly (readonly string[])[];
+  readonly parts: number;
+  /** These faults need such a switch to be on, or off. */
+  readonly fixed?: Readonly<Partial<Record<Switch, boolean>>>;
+}
+
+/** The longest runs come first, so that all cores finish together. */
+export const FAMILIES: readonly Family[] = [
+  { search: 'discovery', lists: [Object.keys(OF_COMPONENTS)], parts: 2, fixed: { apart: true } },
+  { search: 'discovery', lists: [INCIDENT_NAMES.filter((name) => !(name in OF_COMPONENTS))], parts: 2 },
+  { search: 'agents', lists: [...DISASTER_STAGES, FAULT_NAMES.filter((name) => !isOfComponent(name))], parts: 3 },
+  { search: 'federation', lists: [Object.keys(OF_ANY_CLUSTER)], parts: 2, fixed: { 'no-tls': false } },
+  {
+    search: 'federation',
+    lists: [Object.keys(OF_REPLICATION)],
+    parts: 1,
+    fixed: { 'no-tls': false, 'no-acls': false },
+  },
+  { search: 'agents', lists: [FAULT_NAMES.filter(isOfComponent)], parts: 1, fixed: { apart: true } },
+];

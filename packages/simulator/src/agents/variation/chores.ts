@@ -10,7 +10,7 @@ const isAlone = (server: DividedAgent, name: ComponentName): boolean =>
 
 /** Gives each server the standbys that it lacks. */
 export function startStandbys(cluster: Cluster): void {
-  for (const server of dividedServersOf(cluster))
+  for (const server of dividedServersOf(cluster).filter((one) => cluster.rollout.isCurrent(one)))
     for (const name of ['gossip', 'health-runner'] as const) if (isAlone(server, name)) server.add(name);
 }
 
@@ -51,7 +51,7 @@ export async function transferLeadership(cluster: Cluster, to: SimAgent): Promis
 export async function reinstall(cluster: Cluster, agent: SimAgent): Promise<void> {
   const { timeline, rollout } = cluster;
   timeline.log('operator', `installs the ${rollout.target} build on ${agent.name}`);
-  if (agent instanceof DividedAgent && timeline.random.next() < 0.5) {
+  if (agent instanceof DividedAgent && !rollout.isCurrent(agent) && timeline.random.next() < 0.5) {
     const name = timeline.pick(agent.names);
     await agent.component(name).stop('SIGQUIT');
     agent.replace(name);

@@ -11,8 +11,15 @@ const MISTAKES: readonly object[] = [
   { dns_config: { node_ttl: 'soon' } },
   { ports: { dns: 'none' } },
 ];
+/** Only a running component can tell that these are wrong. Release 0.5.1 applies the rest of such a file. */
+const LATE_MISTAKES: readonly object[] = [
+  { check: { name: 'typo', service_id: 'edtied', ttl: '1m' } },
+  { dns_config: { recursor_timeout: '0s' } },
+];
 
-/** An operator moves a service in the file of one agent. The catalog must have the last version that a reload has accepted. */
+const recoveryTokenOf = (address: string): string => `recovery-${address}`;
+
+/** An operator moves a service in the file of one agent, and rotates its recovery token. The catalog must have the last version that a reload has accepted. */
 export class EditedFile {
   private version = 0;
   /** These are the address of the last accepted reload, and those of later ones whose outcome is unknown. */
@@ -37,7 +44,8 @@ export class EditedFile {
   async review(): Promise<void> {
     const { timeline } = this.cluster;
     for (const endMs = timeline.nowMs + BOUNDS.resync; ; await timeline.sleep(1_000)) {
-      const seen = await this.read();
+      const address = await this.read();
+      const seen = (await this.hasTokenOf(address)) ? address : `${address}, whose recovery token is refused,`;
       if (this.possible.includes(seen)) return;
       if (timeline.nowMs > endMs)
         throw new Error(
@@ -54,13 +62,16 @@ export class EditedFile {
   }
 
   private async makeMistake(): Promise<void> {
-    this.agent.misconfigure({ ...this.settingsWith(REFUSED_ADDRESS), ...this.cluster.timeline.pick(MISTAKES) });
+    const mistakes = [...MISTAKES, ...(this.cluster.rollout.isCurrent(this.agent) ? LATE_MISTAKES : [])];
+    this.agent.misconfigure({ ...this.settingsWith(REFUSED_ADDRESS), ...this.cluster.timeline.pick(mistakes) });
     await this.reload();
     this.agent.configure({});
   }
 
   private settingsWith(address: string): object {
+    const { acl } = this.agent.settings as { readonly acl: { readonly tokens?: object } };
     return {
+      acl: { ...acl, tokens: { ...acl.tokens, agent_recovery: recoveryTokenOf(address) } },
       service: { name: SERVICE, address, namespace: this.cluster.namespace || undefined, token: TOKENS.application },
     };
   }
@@ -69,6 +80,11 @@ export class EditedFile {
     const { status, text } = await this.cluster.ask(this.agent, 'PUT /agent/reload');
     this.cluster.timeline.log('operator', `reloads ${this.agent.name}: ${status} ${text}`);
     return status === 200;
+  }
+
+  private async hasTokenOf(address: string): Promise<boolean> {
+    const request = { path: '/agent/members', token: recoveryTokenOf(address) };
+    return address === 'nothing' || (await this.cluster.clients.http(this.agent, request)).status !== 403;
   }
 
   private async read(): Promise<string> {

@@ -59,6 +59,7 @@ export class FrontEnds {
       if (this.isInMinority(agent)) return [];
       const port = agent.ports.http;
       if (!(agent instanceof DividedAgent)) return [{ program: agent, interfaces: ['HTTP', 'DNS'], port }];
+      if (!this.cluster.rollout.isCurrent(agent)) return [];
       return [
         ...agent.instancesOf('catalog-api').map((program): FrontEnd => ({ program, interfaces: ['HTTP'], port })),
         ...agent

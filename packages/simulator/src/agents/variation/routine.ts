@@ -55,7 +55,7 @@ export class Routine {
   }
 
   /**
-   * Runs each server on the previous release beside an upgraded one, and rolls one back. Afterwards, any restart can change a version.
+   * Runs each server on the previous release beside an upgraded one, and rolls one back. One server stays upgraded, and any other restart can change a version.
    *
    * @param settle waits until the search's checkers expect a healthy cluster again
    */
@@ -65,7 +65,9 @@ export class Routine {
     const first = timeline.pick(servers);
     await this.install('current', [first]);
     await settle();
-    await this.install('current', [...servers.filter((one) => one !== first), timeline.pick(clientAgents)]);
+    const others = servers.filter((one) => one !== first);
+    rollout.upgraded.add(timeline.pick(others).name);
+    await this.install('current', [...others, timeline.pick(clientAgents)]);
     await this.install('previous', [first]);
     await settle();
     rollout.target = 'either';

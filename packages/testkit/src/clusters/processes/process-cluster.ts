@@ -7,7 +7,7 @@ import { type AgentAuthority, agentAuthority } from '../certificates';
 import { type ClusterDescription, summaryOf } from '../description';
 import { TOKENS } from '../production-shape';
 import { AgentFactory } from './agent-factory';
-import { createAgentToken, createDnsToken, createTenants } from './provisioning';
+import { createAgentToken, createDnsToken, createTenants, useAgentToken } from './provisioning';
 import { describeProcesses, type Member, type ProcessRequest } from './request';
 import { noteForFailures } from './running-test';
 
@@ -145,7 +145,8 @@ export class ProcessCluster {
     if (hasAcls) for (const server of this.servers) await server.accepts(TOKENS.operator);
     if (hasTenants && !this.request.primary) await createTenants(await this.leader());
     if (this.needsToken('dns')) await createDnsToken(await this.leader(), this.description);
-    for (const agent of this.clientAgents) await this.admit(agent);
+    for (const agent of this.agents) await this.admit(agent);
+    if (this.needsToken('agent')) for (const server of this.servers) await useAgentToken(server, this.indexOf(server));
     await this.revive();
   }
 

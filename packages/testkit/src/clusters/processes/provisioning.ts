@@ -33,6 +33,12 @@ export function createAgentToken(
   return createToken(server, agentTokenOf(index), { NodeIdentities: [{ NodeName, Datacenter }] });
 }
 
+/** A server starts with the management token, because its own cannot exist yet. It then has its own until a reload or a restart. */
+export async function useAgentToken(server: AgentProcess, index: number): Promise<void> {
+  await server.accepts(agentTokenOf(index));
+  await server.http.put('/v1/agent/token/agent', { Token: agentTokenOf(index) }, AS_OPERATOR);
+}
+
 function createToken(server: AgentProcess, SecretID: string, links: object): Promise<void> {
   const AccessorID = `a${SecretID.slice(1)}`;
   return ensure(server, '/v1/acl/token', AccessorID, { SecretID, AccessorID, ...links });

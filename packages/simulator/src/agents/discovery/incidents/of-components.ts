@@ -23,7 +23,9 @@ const VITAL: readonly ComponentName[] = ['gossip', 'raft-core', 'health-runner']
 const withResident =
   (incident: ComponentIncident, name: ComponentName): Incident =>
   async (world, cluster, routine) => {
-    const server = world.timeline.pick([await cluster.leader(), ...cluster.servers]);
+    const server = world.timeline.pick(
+      [await cluster.leader(), ...cluster.servers].filter((one) => cluster.rollout.isCurrent(one)),
+    );
     if (!(server instanceof DividedAgent)) throw new Error('this incident needs --with apart');
     const node = { ...world.node(server.name), agent: undefined };
     const resident = new LocalApplication(world, { ...probed('web'), role: 'resident' }, server, node);

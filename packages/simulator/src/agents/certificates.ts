@@ -1,1 +1,0 @@
-export { agentAuthority, tlsFilesOf, tlsSettingsOf } from '@tribune/testkit';
