@@ -45,7 +45,7 @@ export class EditedFile {
     const { timeline } = this.cluster;
     for (const endMs = timeline.nowMs + BOUNDS.resync; ; await timeline.sleep(1_000)) {
       const address = await this.read();
-      const seen = (await this.hasTokenOf(address)) ? address : `${address}, whose recovery token is refused,`;
+      const seen = (await this.hasPossibleToken()) ? address : `${address}, but no recovery token works,`;
       if (this.possible.includes(seen)) return;
       if (timeline.nowMs > endMs)
         throw new Error(
@@ -82,9 +82,13 @@ export class EditedFile {
     return status === 200;
   }
 
-  private async hasTokenOf(address: string): Promise<boolean> {
-    const request = { path: '/agent/members', token: recoveryTokenOf(address) };
-    return address === 'nothing' || (await this.cluster.clients.http(this.agent, request)).status !== 403;
+  /** A program that restarts after a failed reload reads the edited file, so the token can be newer than the address. */
+  private async hasPossibleToken(): Promise<boolean> {
+    for (const address of this.possible) {
+      const request = { path: '/agent/members', token: recoveryTokenOf(address) };
+      if (address === 'nothing' || (await this.cluster.clients.http(this.agent, request)).status !== 403) return true;
+    }
+    return false;
   }
 
   private async read(): Promise<string> {
