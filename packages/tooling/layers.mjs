@@ -2,8 +2,8 @@
 export const LAYERS = {
   'catalog-api': [['areas'], ['http'], ['watch']],
   launcher: [
-    ['programs'],
     ['agent'],
+    ['legacy'],
     ['processes'],
     ['pieces'],
     ['node'],

@@ -1,14 +1,12 @@
 import type { CatalogApiSettings, IntroTokenSettings } from '@tribune/catalog-api';
-import type { DnsGatewayOptions } from '@tribune/dns-gateway';
-import type { GossipOptions, ProfileName } from '@tribune/gossip';
-import type { HealthRunnerOptions } from '@tribune/health-runner';
+import type { ProfileName } from '@tribune/gossip';
 import type { RaftServerOptions } from '@tribune/raft-core';
 import type { CheckDefinition, GateChoices, ServiceDefinition } from '@tribune/model';
 import type { AgentTokenSecrets } from '@tribune/protocol';
 import type { LogLevel, RotatingFileOptions, TlsSettings } from '@tribune/platform';
 import type { SegmentConfig } from './build/segments';
+import type { Plan } from './plan/plan';
 import type { DecodedAgent } from './schema/agent-fields';
-import type { PieceName } from './schema/pieces';
 import type { TelemetrySettings } from './telemetry-settings';
 import type { WatchPlan } from './watch-plan';
 
@@ -18,62 +16,6 @@ export type ListenAddress = { readonly host: string; readonly port: number } | {
 export interface HostPort {
   readonly host: string;
   readonly port: number;
-}
-
-/** Which pieces of the agent run in this process, and where the others are. */
-export interface PiecesConfig {
-  readonly here: readonly PieceName[];
-  /** Those that the agent has, wherever they run: a client agent has no consensus. */
-  readonly all: readonly PieceName[];
-  readonly role: NodeRole;
-  /** Where the owner listens. Only a replica has several. */
-  readonly owners: readonly string[];
-  /** The piece whose listener that is. The other programs of a client agent with `pieces.owner` do not know it. */
-  readonly ownerPiece: PieceName | undefined;
-  /** Without `pieces.owner` and `pieces.servers`, the pieces find each other at `addresses`, as in earlier versions. */
-  readonly hasFixedAddresses: boolean;
-  /** With this, a program can attach only as a DNS gateway. */
-  readonly gatewayToken: string;
-  /** Where each serves the others: `host:port` or `unix:/path`. */
-  readonly addresses: Readonly<Record<PieceName, string>>;
-  /** The same for further DNS gateways. */
-  readonly otherGateways: readonly string[];
-  /** With access control: what gives the pieces of a server all permissions. */
-  readonly token: string;
-  /** Pieces of `here` that this process starts as others, and how many of each. */
-  readonly processes: Partial<Readonly<Record<PieceName, number>>>;
-  /** Processes that share the ports of `here`, and which of them this is. At `firstAt`, the first serves the others' proxies. */
-  readonly worker: { readonly count: number; readonly index: number; readonly firstAt?: string | undefined };
-  /** Undefined: this process is configured by the agent's files and flags. */
-  readonly program?: ProgramConfig;
-}
-
-/**
- * What a program is to its node. Nothing attaches to a `whole` one. A `component` attaches to the `owner` of the node's state, and a
- * `replica` to that of any server.
- */
-export type NodeRole = 'whole' | 'owner' | 'component' | 'replica';
-
-/** What the flags of `gossip.js`, `raft-core.js`, … can say, and files cannot (decision 0015). */
-export interface ProgramConfig {
-  /** In the place of those that follow from the other settings. */
-  readonly options: {
-    readonly gossip?: GossipOptions;
-    readonly 'raft-core'?: RaftServerOptions;
-    readonly 'health-runner'?: HealthRunnerOptions;
-    readonly 'catalog-api'?: CatalogApiSettings;
-    readonly 'dns-gateway'?: DnsGatewayOptions;
-  };
-  /** Where the piece serves the others; '' for nowhere. */
-  readonly listensAt: string;
-  /** Who configures Envoy proxies; '' for nobody. */
-  readonly proxiesAt: string;
-  /** The agent that reloads and leaves; '' for none. */
-  readonly controlAt: string;
-  /** Pieces and clients of the public gRPC API use `tls.internal_rpc`, wherever they are. Servers always do. */
-  readonly hasLocalTls: boolean;
-  /** `catalog-api` copies only what is read, and asks servers for other datacenters. @default false */
-  readonly readsOnDemand?: boolean;
 }
 
 /** How servers reach those of other datacenters through mesh gateways. */
@@ -91,8 +33,7 @@ export interface AgentConfig {
   readonly mode: 'server' | 'client';
   /** `-dev`: data in a temporary folder that goes with the process. */
   readonly isDev: boolean;
-  readonly layout: 'inline' | 'processes';
-  readonly pieces: PiecesConfig;
+  readonly pieces: Plan;
   readonly nodeName: string;
   /** '' until the agent has read or made `data_dir/node-id`. */
   readonly nodeId: string;

@@ -9,12 +9,9 @@ export type {
   JoinPlan,
   ListenAddress,
   MetricsPushOptions,
-  ProgramConfig,
-  PiecesConfig,
 } from './agent-config';
 export { parseHostPort } from './build/addresses';
 export { isConnectEnabled } from './build/certificate-authority';
-export { isLocal } from './build/node-role';
 export { cloud, discoveryFindings, isDiscoveryQuery, shownEntry } from './discovery-query';
 export { gossipTags } from './gossip-tags';
 export { grpcPortsOf } from './grpc-ports';
@@ -24,6 +21,9 @@ export { findFiles } from './load/find-files';
 export { parseFlags, type Flags } from './load/flags';
 export { readSource, type SourceFormat } from './load/read-source';
 export { advertisedRpcHost, ownRpcAddress } from './own-rpc';
+export { isInline, isLocal } from './plan/layout';
+export type { Listener, NodePlan, Plan } from './plan/plan';
+export { planOf, type Invocation, type ProgramFlags } from './plan/plan-of';
 export { readServiceFiles } from './read-service-files';
 export { agentFields, leavesOf, valueAt, type DecodedAgent, type PathedLeaf } from './schema/agent-fields';
 export type { AnyLeaf } from './schema/field';

@@ -1,6 +1,6 @@
 import { joinHostPort, splitHostPort } from '@tribune/platform';
 import type { AgentConfig } from './agent-config';
-import { isLocal } from './build/node-role';
+import { isLocal } from './plan/layout';
 
 /** Where other processes of this machine reach the state of this server. */
 export function ownRpcAddress({ serverRpc }: AgentConfig, port = serverRpc.port): string {

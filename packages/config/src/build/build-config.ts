@@ -21,8 +21,9 @@ import { buildFeatureGates, featureGateWarnings } from './feature-gates';
 import { buildGatewayFederation } from './gateway-federation';
 import { buildVirtualNetwork } from './virtual-network';
 import { buildKvReplication } from './kv-replication';
-import { checkNode, nodeWarnings } from './node-rules';
-import { buildPieces } from './pieces';
+import { checkLayout, layoutWarnings } from '../plan/layout-rules';
+import { planOf } from '../plan/plan-of';
+import { processesOf } from '../plan/workers';
 import { buildMetricsPush, buildTelemetry, telemetryWarnings } from './telemetry';
 import { buildTls, tlsWarnings } from './tls';
 import { buildSegments, checkSegmentTags } from './segments';
@@ -56,8 +57,7 @@ export function buildConfig(given: DecodedAgent, isDev: boolean, machine: Machin
     keys: given,
     mode: given.server ? 'server' : 'client',
     isDev,
-    layout: given.layout as AgentConfig['layout'],
-    pieces: buildPieces(given, report),
+    pieces: planOf(given, { processes: processesOf(given) }),
     ...buildIdentity(given, machine, report),
     tls,
     ...addresses,
@@ -89,7 +89,7 @@ export function buildConfig(given: DecodedAgent, isDev: boolean, machine: Machin
     warnings: [],
   };
   checkListeners(config, report);
-  checkNode(config, report);
+  checkLayout(config, report);
   checkSegmentTags(config, report);
   checkSocketRights(given, config, report);
   return {
@@ -101,7 +101,7 @@ export function buildConfig(given: DecodedAgent, isDev: boolean, machine: Machin
       ...authorityWarnings(given),
       ...featureGateWarnings(given),
       ...tenancyWarnings(given, config),
-      ...nodeWarnings(config),
+      ...layoutWarnings(config),
       ...definitionWarnings(given),
       ...reader.warnings,
     ],

@@ -4,7 +4,7 @@ import type { AgentConfig, HostPort, ListenAddress } from '../agent-config';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { SYSLOG_FACILITIES } from '../schema/identity';
 import type { Report } from './addresses';
-import { placementOf } from './node-role';
+import { keepsState } from '../plan/layout';
 import { checkSystem } from './system-rules';
 
 /** Checks that involve several keys, or more than the type of a value. */
@@ -12,8 +12,7 @@ export function checkRules(given: DecodedAgent, isDev: boolean, report: Report):
   checkServer(given, isDev, report);
   checkClusterPorts(given, report);
   checkPortRanges(given, report);
-  const keepsState = ['whole', 'owner'].includes(placementOf(given).role);
-  if (given.data_dir === '' && !isDev && keepsState) report('data_dir', 'cannot be empty');
+  if (given.data_dir === '' && !isDev && keepsState(given)) report('data_dir', 'cannot be empty');
   const idProblem = given.node_id === '' ? undefined : nodeIdProblem(given.node_id);
   if (idProblem !== undefined) report('node_id', `${idProblem}, got ${JSON.stringify(given.node_id)}`);
   const metaProblem = nodeMetadataProblem(given.node_meta);

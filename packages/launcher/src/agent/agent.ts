@@ -177,7 +177,7 @@ export class Agent {
     const job = (name: string, create: () => Component, isWanted = (): boolean => node.isFirstApi): Component =>
       new ConditionalComponent(name, create, isWanted, (changed) => node.follow(changed));
     // The program with the API has the metrics of the other pieces, too.
-    const pushes = (): boolean => node.isFirstApi || config.pieces.role === 'replica';
+    const pushes = (): boolean => node.isFirstApi || config.pieces.node.isReplica;
     return [
       job('watches', () => new InlineComponent('watches', () => this.watches)),
       ...measured,

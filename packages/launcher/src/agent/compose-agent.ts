@@ -1,5 +1,6 @@
 import type { PieceName } from '@tribune/config';
 import type { Composition, CompositionInput } from '../composition/composition';
+import type * as FixedModule from '../legacy/fixed-addresses';
 import type * as PiecesModule from '../pieces/connect-pieces';
 import type * as ProcessesModule from '../processes/agent-processes';
 import type * as LimitsModule from './limited-clients';
@@ -14,8 +15,11 @@ export function composeAgent(input: CompositionInput): Composition {
 }
 
 function composePieces(input: CompositionInput): Composition {
-  const { processes } = input.config.pieces;
-  if (Object.keys(processes).length > 0)
-    return (require('../processes/agent-processes') as typeof ProcessesModule).composeProcesses(input);
-  return (require('../pieces/connect-pieces') as typeof PiecesModule).connectPieces(input);
+  const { processes, fixed } = input.config.pieces;
+  const composition =
+    Object.keys(processes).length > 0
+      ? (require('../processes/agent-processes') as typeof ProcessesModule).composeProcesses(input)
+      : (require('../pieces/connect-pieces') as typeof PiecesModule).connectPieces(input);
+  if (!fixed) return composition;
+  return (require('../legacy/fixed-addresses') as typeof FixedModule).withFixedAddresses(input, composition);
 }

@@ -1,15 +1,19 @@
-import type * as AttachedModule from '../node/component/attached-node';
+import type * as FixedModule from '../legacy/fixed-addresses';
 import type { Attachment } from '../node/component/attachment';
+import type * as AttachedModule from '../node/component/attached-node';
+import type * as StandaloneModule from '../legacy/standalone-node';
 import { LocalNode, type LocalAgent } from '../node/local-node';
 import type * as OwnerModule from '../node/owner/node-owner';
 
 /** Returns the node as this process sees it. A combined agent loads nothing that only separate programs need. */
 export function nodeOf(agent: LocalAgent, attachment: Attachment | undefined): LocalNode {
-  if (attachment) {
-    const { AttachedNode } = require('../node/component/attached-node') as typeof AttachedModule;
-    return new AttachedNode(agent, attachment);
-  }
-  if (agent.config.pieces.role !== 'owner') return new LocalNode(agent);
+  const { node, fixed } = agent.config.pieces;
+  if (attachment && fixed)
+    return new (require('../legacy/standalone-node') as typeof StandaloneModule).StandaloneNode(agent, attachment);
+  if (attachment)
+    return new (require('../node/component/attached-node') as typeof AttachedModule).AttachedNode(agent, attachment);
+  if (!node.isOwner) return new LocalNode(agent);
   const { NodeOwner } = require('../node/owner/node-owner') as typeof OwnerModule;
-  return new NodeOwner(agent);
+  const legacy = fixed && (require('../legacy/fixed-addresses') as typeof FixedModule);
+  return new NodeOwner(agent, legacy && ((kinds) => legacy.probe(agent, kinds)));
 }

@@ -37,6 +37,7 @@ import { logDestination, logTo } from '../host/log-output';
 import { protectDataFolder } from '../host/private-paths';
 import { markRestart, takeRestartMark } from '../host/restart-mark';
 import { awaitServers, notifyStarted, notifySystemd, SystemdSockets, systemdWatchdog } from '../host/systemd';
+import type * as StandaloneModule from '../legacy/standalone';
 import type * as AttachmentModule from '../node/component/attachment';
 import { takenOver } from './reload';
 import { followSignals } from './signals';
@@ -101,9 +102,8 @@ export class Run {
   }
 
   async untilStopped(sockets: SystemdSockets, startedUp: StartedUp, startTimeoutMs?: number): Promise<number> {
-    const { role } = this.config.pieces;
     try {
-      const mayStart = role === 'whole' || role === 'owner' || (await this.attach());
+      const mayStart = !this.config.pieces.node.attaches || (await this.attach());
       return await (mayStart ? this.runComponents(sockets, startedUp, startTimeoutMs) : this.ended);
     } finally {
       await this.attachment?.stop();
@@ -114,8 +114,10 @@ export class Run {
   private async attach(): Promise<boolean> {
     const { logger } = this;
     const { Attachment } = require('../node/component/attachment') as typeof AttachmentModule;
+    const { standaloneOf } = require('../legacy/standalone') as typeof StandaloneModule;
     const attachment = (this.attachment = new Attachment(
       this.config,
+      standaloneOf(this.config, logger),
       { clock: systemClock, random: systemRandom, logger },
       {
         onOutdated: (reason) => this.startAgain(reason),
@@ -278,9 +280,7 @@ export class Run {
   /** As Consul: a client leaves, a server only stops; `leave_on_terminate` and `skip_leave_on_interrupt` change that. */
   private onSignal(signal: 'SIGINT' | 'SIGTERM', agent: Agent): void {
     const { pieces, skipLeaveOnInterrupt, leaveOnTerminate } = this.config;
-    // Only one program of a node stands for it, and the others can be replaced.
-    const isNode = pieces.hasFixedAddresses ? pieces.here.includes('gossip') : pieces.role === 'owner';
-    const leaves = isNode && (signal === 'SIGINT' ? !skipLeaveOnInterrupt : leaveOnTerminate);
+    const leaves = pieces.node.leaves && (signal === 'SIGINT' ? !skipLeaveOnInterrupt : leaveOnTerminate);
     this.logger.info('caught signal', { signal, leaves });
     this.isSignalled = true;
     this.serverWithoutTenancy = undefined;

@@ -21,9 +21,9 @@ export const PIECE_SERVICES = {
 /** The calls to a separate program whose machine is gone end well within the grace period. */
 const KEEPALIVE = { timeMs: 3_000, timeoutMs: 7_000 };
 
-/** Between pieces. Only the machine itself can listen to what stays on it. */
+/** By default, pieces on one machine need no TLS, because only that machine can see their traffic. */
 export function securityAt({ pieces }: AgentConfig, { internalRpc }: AgentSecurity, address: string): Security {
-  return (pieces.program?.hasLocalTls ?? !isLocal(address)) ? internalRpc : 'plain';
+  return (pieces.tls === 'remote' ? !isLocal(address) : pieces.tls === 'all') ? internalRpc : 'plain';
 }
 
 /** How a piece in another process is reached. */
@@ -32,16 +32,18 @@ export function settingsAt(
   name: PieceName,
   address: string,
 ): PieceChannel {
-  const { program, role } = config.pieces;
-  const isServerRpc = (name === 'raft-core' && program) || node?.isOtherServer(address);
+  const { state, routes } = config.pieces;
+  const isServerRpc = (name === 'raft-core' && state.source === 'rpc-ports') || node?.isOtherServer(address);
   const own = isServerRpc ? security.internalRpc : securityAt(config, security, address);
   return {
     address,
     security: name === 'dns-gateway' && own !== 'plain' ? own.withAnyRole() : own,
-    ...(role !== 'whole' && { keepalive: KEEPALIVE }),
+    ...(routes[name] !== 'direct' && { keepalive: KEEPALIVE }),
   };
 }
 
 /** This is for the services that know no ACL tokens. */
 export const withPiecesToken = ({ pieces }: AgentConfig, settings: ChannelSettings): ChannelSettings =>
-  pieces.role === 'whole' ? settings : { ...settings, options: sendingToken(pieces.token || pieces.gatewayToken) };
+  pieces.node.isOwner || pieces.node.attaches
+    ? { ...settings, options: sendingToken(pieces.token || pieces.gatewayToken) }
+    : settings;

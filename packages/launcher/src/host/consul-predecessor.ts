@@ -48,7 +48,8 @@ export function consulDirOf(dataPath: string): string | undefined {
 export function followsConsul(config: AgentConfig, dataPath: string): boolean {
   const { follow_consul: isWanted } = config.keys;
   const raft = join(dataPath, 'raft');
-  if (!continuesConsul(config) || config.pieces.program || !config.pieces.all.includes('catalog-api')) return false;
+  const { options, all } = config.pieces;
+  if (!continuesConsul(config) || options['raft-core'] || !all.includes('catalog-api')) return false;
   if (existsSync(followerDirOf(dataPath))) return true;
   if (isWanted === false || existsSync(`${raft}.taking-over`)) return false;
   return hasState(raft) || (isWanted === true && !hasOwnLog(raft));

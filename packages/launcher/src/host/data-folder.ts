@@ -22,7 +22,7 @@ const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 const LASTING: readonly PieceName[] = ['gossip', 'raft-core', 'health-runner'];
 
 export function openDataFolder(config: AgentConfig, random: Random): DataFolder {
-  if (config.pieces.role !== 'owner' && !config.pieces.here.some((name) => LASTING.includes(name)))
+  if (!config.pieces.here.some((name) => LASTING.includes(name)) && !config.pieces.node.isOwner)
     return folderOfOthers(config);
   const isTemporary = config.keys.data_dir === '';
   const path = isTemporary ? makeTemporaryFolder() : config.keys.data_dir;

@@ -1,4 +1,4 @@
-import { isRepeated, type PieceName, type PiecesConfig } from '@tribune/config';
+import type { PieceName, Plan } from '@tribune/config';
 import { joinHostPort, splitHostPort, type Metrics } from '@tribune/platform';
 import { unreported, type ComponentStatus } from '@tribune/protocol';
 
@@ -41,12 +41,12 @@ export function reachedAt(host: string, addresses: Addresses): Addresses {
 /** Returns where to call a component: at the node's ready instances, else at other servers, else at those that are not ready. */
 export function routesTo(
   name: PieceName,
-  { hasFixedAddresses, addresses }: PiecesConfig,
+  { routes, addresses }: Plan,
   components: readonly ComponentStatus[],
   fallbackApis: readonly string[],
 ): readonly string[] {
-  const fixed = hasFixedAddresses ? [addresses[name]] : [];
-  if (hasFixedAddresses && !isRepeated(name)) return fixed;
+  if (routes[name] === 'fixed') return [addresses[name]];
+  const fixed = routes[name] === 'preferred' ? [addresses[name]] : [];
   const those = (wanted: string): readonly string[] =>
     components.flatMap((one) => (one.state === wanted && !one.isReplica && one.addresses[name]) || []);
   return [

@@ -74,6 +74,10 @@ export class LocalNode implements NodeLink, ControlApi {
   }
 
   audit(): AuditSink | undefined {
+    return this.auditFiles();
+  }
+
+  protected auditFiles(): AuditSink | undefined {
     return (this.sink ??= auditFiles(this.agent.config.audit, this.agent.ports.logger));
   }
 

@@ -171,7 +171,7 @@ function services({ log, ...config }: AgentConfig): Shown {
     EnableLocalScriptChecks: config.scriptChecks === 'local',
     EnableRemoteScriptChecks: config.scriptChecks === 'on',
     EnableUI: false,
-    Layout: config.layout,
+    Layout: config.keys.layout,
     Logging: {
       LogFilePath: log.file,
       LogJSON: log.json,

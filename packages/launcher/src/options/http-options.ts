@@ -27,7 +27,7 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
     server: config.mode === 'server',
     grpcPorts: grpcPortsOf(config),
     dataDir: config.keys.data_dir || undefined,
-    isReplica: config.pieces.role === 'replica',
+    isReplica: config.pieces.node.isReplica,
     downPolicy: config.accessControl.downPolicy,
     aclCopyTtlMs: Math.min(config.keys.acl.token_ttl, config.keys.acl.policy_ttl, config.keys.acl.role_ttl || Infinity),
     replicatesTokens: config.accessControl.replicateTokens,

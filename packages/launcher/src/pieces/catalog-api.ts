@@ -65,8 +65,8 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
   let listeners: PublicGrpc | undefined;
   const accept = (connection: Duplex): void => http.running.accept(connection);
   const serveAgents = (grpc: GrpcServer): void => {
-    // The program `raft-core` passes proxies on, too.
-    const discovery = config.pieces.program && clients.discovery;
+    // A `raft-core` that does not configure proxies passes them on to this piece.
+    const discovery = config.pieces.proxiesAt === undefined ? undefined : clients.discovery;
     grpc.add(
       'tribune.tunnel.v1.Tunnel',
       tunnelService(accept, (exchange) => http.running.serve(exchange)),
@@ -177,7 +177,7 @@ class HttpPart {
 
   private options(): CatalogApiSettings {
     const { config, ports, security } = this.input;
-    const options = config.pieces.program?.options['catalog-api'] ?? httpOptionsOf(this.current, this.input.identity);
+    const options = config.pieces.options['catalog-api'] ?? httpOptionsOf(this.current, this.input.identity);
     const identity = peeringIdentity(config, security.peering ?? security.grpc, ports.clock);
     return { ...options, peering: { ...options.peering, identity } };
   }

@@ -5,7 +5,6 @@ import type { Step } from '../supervisor/supervisor';
 import type * as CatalogModule from './catalog-api';
 import type * as DnsModule from './dns-gateway';
 import type * as ElsewhereModule from './elsewhere';
-import type * as FixedModule from './fixed-addresses';
 import type * as GossipModule from './gossip';
 import type * as HealthModule from './health-runner';
 import type * as ListenerModule from './piece-listener';
@@ -26,8 +25,8 @@ const elsewhere = (): typeof ElsewhereModule => require('./elsewhere') as typeof
  * @param processesOf what runs a piece in other processes that this one starts
  */
 export function connectPieces(input: CompositionInput, processesOf: (name: PieceName) => Step = () => []): Composition {
-  const { config } = input;
-  const isHere = (name: PieceName): boolean => config.pieces.here.includes(name);
+  const plan = input.config.pieces;
+  const isHere = (name: PieceName): boolean => plan.here.includes(name);
   const federation =
     isHere('gossip') && isHere('raft-core') ? gatewayFederation(input, () => state.data.view.tables) : undefined;
   const gossip: GossipPiece = isHere('gossip')
@@ -36,7 +35,7 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
   const { membership } = gossip;
   const state: StatePiece = withTenancy(
     input,
-    config.mode === 'client' && !config.pieces.program
+    plan.state.source === 'members'
       ? (require('./server-link') as typeof LinkModule).serverLink(input, membership)
       : isHere('raft-core')
         ? (require('./raft-core') as typeof RaftModule).raftCorePiece(input, {
@@ -68,20 +67,11 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
     ['catalog-api', catalog],
     ['dns-gateway', dns],
   ];
-  /** Who has started this process tells those that belong to it. */
-  const others = config.pieces.all.filter((name) => !input.owner && !isHere(name) && !config.pieces.processes[name]);
-  const hasApi = isHere('catalog-api') || Boolean(config.pieces.processes['catalog-api']);
-  const collectsMetrics = hasApi && others.length > 0 && !config.pieces.program && config.pieces.role !== 'replica';
-  const fixed =
-    config.pieces.hasFixedAddresses && others.length > 0
-      ? (require('./fixed-addresses') as typeof FixedModule)
-      : undefined;
   const listeners = new Map(pieces.map(([name, piece]) => [name, listenerOf(input, name, piece)]));
   return {
     components: [
-      ...(fixed ? [fixed.neighbours(input, others)] : []),
-      ...(collectsMetrics
-        ? [(require('./metrics-elsewhere') as typeof MetricsModule).metricsElsewhere(input, others)]
+      ...(plan.metricsOf.length > 0
+        ? [(require('./metrics-elsewhere') as typeof MetricsModule).metricsElsewhere(input, plan.metricsOf)]
         : []),
       ...pieces.flatMap(([name, piece]): readonly Step[] => [
         ...piece.components,
@@ -95,7 +85,6 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
     transferLeadership: () => state.transferLeadership(),
     secret: () => state.secret?.() ?? '',
     reloadSteps: pieces.flatMap(([, piece]) => piece.reload ?? []),
-    unattached: fixed && new fixed.UnattachedControl(input, others),
     server: state.server,
     pieceAddresses: () =>
       Object.fromEntries([...listeners].flatMap(([name, one]) => (one ? [[name, one.address()]] : []))),
@@ -103,7 +92,7 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
     listening: () => ({
       ...{ ...catalog.listening(), dns: dns.port(), serverRpc: state.port?.() ?? 0 },
       ...{ serfLan: gossip.port('lan') ?? 0, serfWan: gossip.port('wan') },
-      pieces: listeners.get(config.pieces.here[0]!)?.port() ?? 0,
+      pieces: listeners.get(plan.here[0]!)?.port() ?? 0,
     }),
     close() {
       for (const [, piece] of pieces.toReversed()) piece.close?.();
@@ -113,10 +102,6 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
 
 /** For the pieces that run in other processes, if there are any. */
 function listenerOf(input: CompositionInput, name: PieceName, piece: Piece): ListenerModule.PieceListener | undefined {
-  const { here, all, program, role } = input.config.pieces;
-  const isAsked = program
-    ? program.listensAt !== ''
-    : role === 'owner' || (role !== 'replica' && here.length < all.length);
-  if (!isAsked || !here.includes(name)) return undefined;
+  if (!input.config.pieces.listeners[name]) return undefined;
   return (require('./piece-listener') as typeof ListenerModule).pieceListener(input, name, piece);
 }

@@ -32,6 +32,7 @@ export function dnsGatewayPiece(
   { config, ports, tokens }: CompositionInput,
   { api, catalogFor, tenancy, stored }: DnsNeeds,
 ): DnsPiece {
+  const given = config.pieces.options['dns-gateway'];
   let current = config;
   const { charge } = fairnessOf(ports);
   // Queries by gRPC reach a process of its own from the one that has the API.
@@ -43,7 +44,7 @@ export function dnsGatewayPiece(
   const component = new InlineComponent(
     'dns-gateway',
     () =>
-      (gateway = createDnsGateway(config.pieces.program?.options['dns-gateway'] ?? dnsOptionsOf(current), {
+      (gateway = createDnsGateway(given ?? dnsOptionsOf(current), {
         ...ports,
         tenancy: tenancy && stored ? withFormerTenants(tenancy, stored) : (tenancy ?? probed),
         countQueries: (sender, token, requests) =>
@@ -72,8 +73,7 @@ export function dnsGatewayPiece(
     },
   };
   // Queries also come by gRPC.
-  const isUsed =
-    config.pieces.program !== undefined || config.dns.length + config.grpc.length + config.grpcTls.length > 0;
+  const isUsed = given !== undefined || config.dns.length + config.grpc.length + config.grpcTls.length > 0;
   return {
     components: isUsed ? [...probing, component] : [],
     dns,

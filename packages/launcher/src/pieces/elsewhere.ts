@@ -32,7 +32,7 @@ import { InlineComponent } from '../components/component';
 import { trustIssued } from '../enrolment/trust-issued';
 import { settingsAt, withPiecesToken } from '../composition/piece-channel';
 import { channelTo, heldDuringReplacement, waitingFor } from './piece-routes';
-import { proxiesOfProgram, xdsElsewhere } from './xds-elsewhere';
+import { proxiesAt, xdsElsewhere } from './xds-elsewhere';
 import { withRecentStatus } from './recent-status';
 import type { CatalogPiece, DnsPiece, GossipPiece, HealthPiece, StatePiece } from './piece';
 
@@ -51,7 +51,8 @@ export function gossipElsewhere(input: CompositionInput): GossipPiece {
 /** The state of this server: a copy, if a piece of this process reads it. */
 export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const { config, ports, tokens } = input;
-  const { here, token, program } = config.pieces;
+  const { here, token } = config.pieces;
+  const { copy } = config.pieces.state;
   const servers = (): readonly string[] => input.node.addressesOf('raft-core');
   const securityAt = (address: string): Security => settingsAt(input, 'raft-core', address).security;
   const options = {
@@ -67,13 +68,10 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const state = withRecentStatus(connectState(toServer), ports.clock);
   const journal = connectJournal(toServer);
   const authority = connectAuthority(toServer);
-  const answering = program?.readsOnDemand ? connectAnsweringServers(toServer) : undefined;
-  const topics = here.includes('catalog-api') && !answering ? 'all' : 'on-demand';
+  const answering = here.includes('catalog-api') && copy !== 'all' ? connectAnsweringServers(toServer) : undefined;
+  const topics = copy === 'all' ? 'all' : 'on-demand';
   const feed = { feed: (signal: AbortSignal) => state.feed(signal, token) };
   const isRead = here.includes('catalog-api') || here.includes('health-runner');
-  // DNS reads only the switch for tenants, and answers without it. With fixed addresses it may know only the public API.
-  const knowsServer = !program && (Boolean(input.owner) || !config.pieces.hasFixedAddresses);
-  const isStarted = isRead || (here.includes('dns-gateway') && knowsServer);
   // The metrics of a copy that nobody starts would say that it has lost its servers.
   const view = createReplica({ topics }, { ...ports, state: feed, ...(!isRead && { metrics: new Metrics() }) });
   const { accessControl, datacenter, primaryDatacenter } = config;
@@ -90,7 +88,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   );
   const data = { state, journal, authority, view, access };
   const uses = new TokenUseReport({ access, view, state, clock: ports.clock, node: config.nodeName });
-  const xds = xdsElsewhere(program ? proxiesOfProgram(input) : channelTo(input, 'raft-core'));
+  const xds = xdsElsewhere(proxiesAt(input));
   let untrust = (): void => undefined;
   const component = new InlineComponent(
     'replica',
@@ -109,7 +107,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
     () => (isRead ? view.readiness() : { ready: true }),
   );
   return {
-    components: isStarted ? [component] : [],
+    components: copy === 'none' ? [] : [component],
     data,
     clients: {
       ...{ ...data, discovery: xds.relay },
@@ -141,7 +139,10 @@ export function healthRunnerElsewhere(input: CompositionInput): HealthPiece {
     );
   return {
     components: [],
-    agent: input.config.pieces.role === 'replica' ? refusing() : heldDuringReplacement(input, 'health-runner', agent),
+    agent:
+      input.config.pieces.routes['health-runner'] === 'none'
+        ? refusing()
+        : heldDuringReplacement(input, 'health-runner', agent),
     close: () => agent.close(),
   };
 }

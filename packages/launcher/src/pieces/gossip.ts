@@ -26,7 +26,7 @@ export function gossipPiece(
   { config, identity, ports, onFatal, node }: CompositionInput,
   far?: FarMembers,
 ): GossipPiece {
-  const { program, role } = config.pieces;
+  const given = config.pieces.options.gossip;
   const options = (): GossipOptions => {
     const configured = gossipOptionsOf(config, identity, node.directory);
     return { ...configured, tags: node.tagsOf(configured.tags) };
@@ -40,8 +40,8 @@ export function gossipPiece(
   const proxy = new ComponentProxy<MembershipApi>('gossip');
   const component = new InlineComponent('gossip', (failed) =>
     proxy.set(
-      (gossip = createGossip(program?.options.gossip ?? options(), {
-        ...{ ...ports, logger: program ? ports.logger : ports.logger.child(config.mode) },
+      (gossip = createGossip(given ?? options(), {
+        ...{ ...ports, logger: given ? ports.logger : ports.logger.child(config.mode) },
         far,
         files: node.files,
         tenancyOff(server, hasJoined) {
@@ -54,15 +54,15 @@ export function gossipPiece(
         nameLost(pool) {
           const message = `another agent of the ${pool} pool has the name ${config.nodeName}`;
           const error = new NameLostError({ code: 'NODE_NAME_LOST', pool }, message);
-          // A program is restarted by whoever has started it.
-          if (!program) failed(error);
+          // Whoever has given the options restarts the process.
+          if (!given) failed(error);
           else if (pool === 'lan') onFatal(error);
         },
       })),
     ),
   );
   return {
-    components: role === 'component' && config.mode === 'server' ? [relay, component] : [component],
+    components: config.pieces.node.relaysRpc ? [relay, component] : [component],
     reload: (next) => () => (current = next),
     membership: proxy.service,
     port: (pool) => gossip?.port(pool),

@@ -19,7 +19,7 @@ export function healthRunnerPiece(input: CompositionInput, data: DataPlane): Hea
   const { internalRpc } = security;
   const agentTls =
     config.keys.enable_agent_tls_for_checks && internalRpc !== 'plain' ? () => internalRpc.clientOptions() : undefined;
-  const given = config.pieces.program?.options['health-runner'];
+  const given = config.pieces.options['health-runner'];
   const proxy = new ComponentProxy<AgentApi>('health-runner');
   /** What is in force; a component that is restarted begins with it. */
   let current = config;

@@ -1,4 +1,4 @@
-import { isLocal, isRepeated, type AgentConfig, type PieceName } from '@tribune/config';
+import { isLocal, type AgentConfig, type Listener, type PieceName } from '@tribune/config';
 import { joinHostPort, splitHostPort } from '@tribune/platform';
 import {
   COMMAND_MESSAGE_BYTES_MAX,
@@ -16,7 +16,11 @@ import { PIECE_SERVICES, securityAt } from '../composition/piece-channel';
 
 const CONTROL = 'tribune.control.v1.Control';
 /** These services know no ACL tokens, or act as a client on this machine. */
-const WITHOUT_ACLS = [PIECE_SERVICES.gossip, PIECE_SERVICES['health-runner'], NODE_HTTP] as const;
+const GUARDED = {
+  all: [PIECE_SERVICES.gossip, PIECE_SERVICES['health-runner'], NODE_HTTP],
+  http: [NODE_HTTP],
+  none: [],
+};
 
 export interface PieceListener {
   readonly component: Component;
@@ -32,26 +36,27 @@ export function pieceListener(
   name: PieceName,
   piece: Piece,
 ): PieceListener {
-  const { addresses, program, hasFixedAddresses, ownerPiece } = config.pieces;
-  const address = addresses[name];
+  const listener = config.pieces.listeners[name]!;
+  const address = config.pieces.addresses[name];
   const options = {
     address:
-      program?.listensAt ?? (isLocal(address) ? address : joinHostPort(config.bindHost, splitHostPort(address)!.port)),
+      listener.bind ?? (isLocal(address) ? address : joinHostPort(config.bindHost, splitHostPort(address)!.port)),
     security: securityAt(config, security, address),
     messageBytesMax: COMMAND_MESSAGE_BYTES_MAX,
-    reflection: program !== undefined,
-    interceptors: [requiringToken((path) => tokensFor(path, config))],
+    reflection: listener.control === 'none',
+    interceptors: [requiringToken((path) => tokensFor(path, listener, config))],
   };
   let running: GrpcServer | undefined;
   const component = new InlineComponent(`${name}-listener`, () => {
     const grpc = (running = new GrpcServer(options, ports.logger.child('pieces')));
     const ending = piece.serve?.(grpc);
-    const detach = name === ownerPiece ? node.ownership?.serve(grpc) : undefined;
+    const detach = name === config.pieces.node.ownerPiece ? node.ownership?.serve(grpc) : undefined;
     const control = controlService(ownControl);
-    const served = hasFixedAddresses
-      ? control
-      : { ...refused(CONTROL, 'only the owner changes a node'), metrics: control.metrics };
-    if (!program) grpc.add(CONTROL, served, { agents: refused(CONTROL, FOR_SERVERS) });
+    const served =
+      listener.control === 'all'
+        ? control
+        : { ...refused(CONTROL, 'only the owner changes a node'), metrics: control.metrics };
+    if (listener.control !== 'none') grpc.add(CONTROL, served, { agents: refused(CONTROL, FOR_SERVERS) });
     return {
       start: () => grpc.start(),
       async stop() {
@@ -62,20 +67,16 @@ export function pieceListener(
     };
   });
   const port = (): number => running?.port ?? 0;
-  // A fixed address names only one of several instances.
-  const isOwn = /^0\.0\.0\.0:|:0$/.test(address) || (hasFixedAddresses && isRepeated(name) && !isLocal(address));
   return {
     component,
     port,
-    address: () => (isOwn ? joinHostPort(splitHostPort(options.address)!.host, port()) : address),
+    address: () => (listener.isOneOfMany ? joinHostPort(splitHostPort(options.address)!.host, port()) : address),
   };
 }
 
 /** Returns the tokens that admit a call, or undefined if it needs none. */
-function tokensFor(path: string, { mode, pieces }: AgentConfig): readonly string[] | undefined {
-  // Earlier versions send no token, and a server without one has no ACLs to protect.
-  const guarded = pieces.hasFixedAddresses ? (pieces.token === '' ? [] : [NODE_HTTP]) : WITHOUT_ACLS;
-  if (!guarded.some((service) => path.startsWith(`/${service}/`))) return undefined;
+function tokensFor(path: string, { guarded }: Listener, { mode, pieces }: AgentConfig): readonly string[] | undefined {
+  if (!GUARDED[guarded].some((service) => path.startsWith(`/${service}/`))) return undefined;
   // The gateway of a client agent finds the servers among the members.
   const isForGateway = mode === 'client' && path === `/${PIECE_SERVICES.gossip}/Watch`;
   return isForGateway ? [pieces.token, pieces.gatewayToken] : [pieces.token];

@@ -44,7 +44,7 @@ export function publicGrpc(
   const { state, membership, dns, api, audit, running, connectionsMax, streams } = needs;
   const { access = NO_ACCESS_CONTROL, discovery } = state.clients;
   const { nodeName, partition } = config;
-  const { all, program } = config.pieces;
+  const { all, options, tls } = config.pieces;
   const logger = ports.logger.child('grpc');
   const members = new MembershipService({ api: membership, logger });
   const canServe = async (service: string, patienceMs: number): Promise<boolean> =>
@@ -75,13 +75,13 @@ export function publicGrpc(
         dnsService(dns, (token) => access.knows?.(token)),
       );
     // This API can change the cluster and read its encryption keys, and knows no tokens.
-    if (isOfThisMachine(address) && !config.accessControl.isEnabled && !program)
+    if (isOfThisMachine(address) && !config.accessControl.isEnabled && !options['catalog-api'])
       one.add('tribune.membership.v1.Membership', members.implementation());
   };
   const addresses = [
     ...config.grpc.map((address) => ({
       address,
-      security: program?.hasLocalTls ? security.internalRpc : ('plain' as const),
+      security: tls === 'all' ? security.internalRpc : ('plain' as const),
     })),
     ...config.grpcTls.map((address) => ({ address, security: security.grpc })),
   ];

@@ -20,7 +20,7 @@ import { trustIssued } from '../enrolment/trust-issued';
 import { LeaderlessDrain } from '../xds/leaderless-drain';
 import { OwnXds } from '../xds/own-xds';
 import type { CatalogPiece, GossipPiece, StatePiece } from './piece';
-import { proxiesOfProgram, xdsElsewhere, type Xds } from './xds-elsewhere';
+import { proxiesAt, xdsElsewhere, type Xds } from './xds-elsewhere';
 
 export interface RaftCoreNeeds {
   readonly gossip: GossipPiece;
@@ -43,11 +43,12 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
     whenCurrent: (token) => server.whenCurrent(token),
     isTenancyOff: () => server.isTenancyOff,
   }));
-  const { all, program } = config.pieces;
+  const { all, options } = config.pieces;
+  const given = options['raft-core'];
   let consul: ConsulAgents | undefined;
   let follower: ConsulFollower | undefined;
-  const server = createRaftServer(program?.options['raft-core'] ?? raftOptionsOf(config, identity), {
-    ...{ ...ports, logger: program ? ports.logger : ports.logger.child('server') },
+  const server = createRaftServer(given ?? raftOptionsOf(config, identity), {
+    ...{ ...ports, logger: given ? ports.logger : ports.logger.child('server') },
     membership,
     tags: node.ownership?.tags,
     isRelay: node.ownership?.isRelay,
@@ -63,13 +64,13 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
       federation?.serve(grpc, gossip.accept);
     },
     findToken: (secret) => catalog().findToken(secret),
-    ...(continuesConsul(config) && !program && { predecessor: predecessorOf(input, (one) => (follower = one)) }),
+    ...(continuesConsul(config) && !given && { predecessor: predecessorOf(input, (one) => (follower = one)) }),
     onFatal,
   });
   const { state, journal, authority, view, access } = server;
   const data = { state, journal, authority, view, access };
-  const xds: Xds = program
-    ? xdsElsewhere(proxiesOfProgram(input))
+  const xds: Xds = given
+    ? xdsElsewhere(proxiesAt(input))
     : new OwnXds(input, {
         state: () => ownRpcAddress(config, server.rpcPort),
         secret: () => serverSecret(server.view.tables) ?? '',

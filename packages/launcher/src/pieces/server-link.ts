@@ -101,19 +101,19 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
     // Clients that have waited at a socket during a restart go on waiting until the agent has rejoined.
     () => serverCount() > 0 || (identity.restartMs !== undefined && !servers.hasWaited),
   );
-  const isUnused = config.pieces.role === 'component' && config.pieces.here.join() === 'gossip';
   return {
-    components: isUnused
-      ? []
-      : [
-          new InlineComponent(
-            'server-link',
-            () => component,
-            // A DNS gateway of its own answers from its cache during an outage.
-            () => (config.pieces.here.join() === 'dns-gateway' ? { ready: true } : view.readiness()),
-          ),
-          ...xds.components,
-        ],
+    components:
+      config.pieces.state.copy === 'none'
+        ? []
+        : [
+            new InlineComponent(
+              'server-link',
+              () => component,
+              // A DNS gateway of its own answers from its cache during an outage.
+              () => (config.pieces.here.join() === 'dns-gateway' ? { ready: true } : view.readiness()),
+            ),
+            ...xds.components,
+          ],
     data,
     clients: {
       ...forUsers,

@@ -2,6 +2,7 @@ import { DISCOVERY_SERVICE, openClient, type ChannelSettings, type RelayOptions 
 import type { CompositionInput } from '../composition/composition';
 import type { Component } from '../components/component';
 import { securityAt } from '../composition/piece-channel';
+import { channelTo } from './piece-routes';
 
 /** What configures Envoy proxies for a piece. */
 export interface Xds {
@@ -12,15 +13,16 @@ export interface Xds {
   close(): void;
 }
 
-/** @param settings those of another process that does it, if there is one */
+/** Returns where the process is that configures proxies for this one, if there is any. */
+export function proxiesAt(input: CompositionInput): ChannelSettings | undefined {
+  const { config, security } = input;
+  const address = config.pieces.proxiesAt;
+  if (address === undefined) return channelTo(input, 'raft-core');
+  return address === '' ? undefined : { address, security: securityAt(config, security, address) };
+}
+
 export function xdsElsewhere(settings: ChannelSettings | undefined): Xds {
   let opened: ReturnType<typeof openClient> | undefined;
   const relay = settings && { client: () => (opened ??= openClient(DISCOVERY_SERVICE, settings)) };
   return { components: [], relay, close: () => opened?.close() };
-}
-
-/** Returns who configures proxies according to the flags of a program. */
-export function proxiesOfProgram({ config, security }: CompositionInput): ChannelSettings | undefined {
-  const address = config.pieces.program!.proxiesAt;
-  return address === '' ? undefined : { address, security: securityAt(config, security, address) };
 }

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Spent } from '@tribune/client-limits';
-import type { AgentConfig, PieceName } from '@tribune/config';
+import { planOf, type AgentConfig, type Invocation, type PieceName } from '@tribune/config';
 import {
   copyDescriptor,
   inheritedSockets,
@@ -56,6 +56,7 @@ class AgentProcesses implements PieceProcesses {
   /** The configuration of this process. */
   readonly own: AgentConfig;
   private readonly folder: string;
+  private readonly invocation: Invocation;
   private readonly all: PieceProcess[] = [];
   private readonly audit;
   private readonly followers: LogFollowers;
@@ -76,21 +77,9 @@ class AgentProcesses implements PieceProcesses {
       for (const one of this.all) one.tell('useIssued', issued);
     });
     input.ports.clientLimits?.share((spent) => this.charge(spent));
-    const { here, all, addresses, token, processes } = config.pieces;
-    // Pieces elsewhere know only the addresses of the configuration.
-    const addressOf = (name: PieceName): string =>
-      here.length === all.length ? `unix:${join(this.folder, `${name}.sock`)}` : addresses[name];
-    this.own = this.current = {
-      ...config,
-      pieces: {
-        ...config.pieces,
-        here: here.filter((name) => !processes[name]),
-        token: token || randomBytes(32).toString('base64url'),
-        addresses: Object.fromEntries(
-          Object.keys(addresses).map((name) => [name, addressOf(name as PieceName)]),
-        ) as typeof addresses,
-      },
-    };
+    const family = { directory: this.folder, token: randomBytes(32).toString('base64url') };
+    this.invocation = { processes: config.pieces.processes, family };
+    this.own = this.current = { ...config, pieces: planOf(config.keys, this.invocation) };
   }
 
   /** The processes that run a piece; none if it runs here or elsewhere. */
@@ -222,15 +211,13 @@ class AgentProcesses implements PieceProcesses {
 
   /** The same for all, except for what belongs to the process. Tokens that were set by the API count, too. */
   private configOf({ piece, worker }: PieceProcess, agents = this.current): AgentConfig {
-    const { accessControl, pieces, log, ...config } = agents;
-    const sharesProxies = piece === 'catalog-api' && worker.count > 1;
-    const firstAt = sharesProxies ? `unix:${join(this.folder, 'proxies.sock')}` : undefined;
+    const { accessControl, log, ...config } = agents;
     return {
       ...config,
       // This process writes the files.
       log: { ...log, file: '', syslogFacility: undefined },
       accessControl: { ...accessControl, persistTokens: false, tokens: this.input.tokens.secrets() },
-      pieces: { ...pieces, role: 'whole', here: [piece], processes: {}, worker: { ...worker, firstAt } },
+      pieces: planOf(config.keys, { ...this.invocation, worker: { piece, ...worker } }),
     };
   }
 }

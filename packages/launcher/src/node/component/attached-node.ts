@@ -10,7 +10,7 @@ import {
   missingComponents,
   OWNER_TAG,
 } from '@tribune/model';
-import { holdsWithin, every, messageOf, type Followed, type StateFiles, type Timer } from '@tribune/platform';
+import { holdsWithin, every, type Followed, type StateFiles, type Timer } from '@tribune/platform';
 import { needsNode, serverError } from '@tribune/platform/http-error';
 import {
   unavailable,
@@ -22,7 +22,7 @@ import {
 import { REPORT_INTERVAL_MS } from '@tribune/protocol/node';
 import { InlineComponent, type Component } from '../../components/component';
 import type { PreparedReload } from '../../composition/composition';
-import { LAYOUT_TAGS, TagSync, without, withOwnersTags, type Tags } from '../announced-tags';
+import { TagSync, withOwnersTags, type Tags } from '../announced-tags';
 import { routesTo, statusesOf } from '../component-status';
 import { LocalNode, type LocalAgent } from '../local-node';
 import type { Attachment, Reporter } from './attachment';
@@ -37,7 +37,7 @@ const ISOLATION_MS = 10_000;
 /** The node as a program sees it that has attached to the owner. It applies each state that the owner sends. */
 export class AttachedNode extends LocalNode {
   override readonly files: StateFiles;
-  private readonly state: Followed<NodeState>;
+  protected readonly state: Followed<NodeState>;
   private readonly isolation: Isolation;
   private readonly tagSync: TagSync;
   private readonly routes = new Map<PieceName, readonly string[]>();
@@ -46,7 +46,7 @@ export class AttachedNode extends LocalNode {
   private applying = Promise.resolve();
   private prepared: (PreparedReload & { readonly id: string }) | undefined;
   private errors: readonly string[] = [];
-  private levelMax: number;
+  protected levelMax: number;
   /** These count only the time in which this process has run. */
   private detachedMs = 0;
   private uselessMs = 0;
@@ -54,7 +54,7 @@ export class AttachedNode extends LocalNode {
 
   constructor(
     agent: LocalAgent,
-    private readonly attachment: Attachment,
+    protected readonly attachment: Attachment,
   ) {
     super(agent);
     const { config, ports } = agent;
@@ -77,21 +77,21 @@ export class AttachedNode extends LocalNode {
   }
 
   override get isFirstApi(): boolean {
-    return super.isFirstApi && (this.isAlone || this.state.current?.isFirst === true);
+    return super.isFirstApi && this.state.current?.isFirst === true;
   }
 
   override get savesSnapshots(): boolean {
-    return this.isFirstApi && (this.isAlone || this.attachment.volume !== undefined);
+    return this.isFirstApi && this.keepsOwnState;
   }
 
   override get requestsCertificate(): boolean {
-    return this.isAlone || this.attachment.volume !== undefined;
+    return this.keepsOwnState;
   }
 
   override get bootstrapReset(): BootstrapReset {
     return {
-      read: async () => (this.isAlone ? '' : (await this.request({ readReset: true }))[0]!),
-      remove: async () => void (this.isAlone || (await this.request({ removeReset: true }))),
+      read: async () => (await this.request({ readReset: true }))[0]!,
+      remove: async () => void (await this.request({ removeReset: true })),
     };
   }
 
@@ -111,20 +111,14 @@ export class AttachedNode extends LocalNode {
     return own.length > 0 ? own : (this.state.last?.clusterIds ?? []);
   }
 
-  /** With fixed addresses, the audit log stays where it was, unless it cannot be written there. */
   override audit(): AuditSink | undefined {
     const { config, ports } = this.agent;
-    try {
-      if (config.pieces.hasFixedAddresses || config.audit.length === 0) return super.audit();
-    } catch (error) {
-      if (this.isAlone) throw error;
-      ports.logger.info('the owner writes the audit log', { reason: messageOf(error) });
-    }
+    if (config.audit.length === 0) return undefined;
     return (this.ownerAudit ??= new OwnerAudit((audit) => this.request({ audit }), ports.logger));
   }
 
   override components(): readonly ComponentStatus[] {
-    if (this.isAlone || this.isReplica) return statusesOf({ ...this.ownStatus(), isReplica: this.isReplica });
+    if (this.isReplica) return statusesOf({ ...this.ownStatus(), isReplica: true });
     const { components = [] } = this.state.last ?? {};
     if (!this.isDetached) return components;
     const lost = { state: this.isOwnerMissing ? 'missing' : 'detached', reason: 'it cannot be reached' };
@@ -137,18 +131,13 @@ export class AttachedNode extends LocalNode {
   }
 
   override tagsOf(current: Tags): Tags {
-    const { ownerLevel } = this.attachment;
-    // An owner that was rolled back would never withdraw what its successor has announced.
-    const tags = this.isAlone
-      ? without(current, this.state.last ? LAYOUT_TAGS : [])
-      : withOwnersTags(current, this.ownersTags(current));
+    const tags = withOwnersTags(current, this.ownersTags(current));
     if (this.agent.config.mode === 'client') return tags;
-    return { ...tags, ...levelTags(Math.min(this.levelMax, this.isAlone ? ownerLevel : levelOf(tags))) };
+    return { ...tags, ...levelTags(Math.min(this.levelMax, levelOf(tags))) };
   }
 
   async confirmHolder(): Promise<void> {
-    const isHolder = (): boolean => this.isAlone || (!this.isDetached && this.attachment.stream!.isConfirmed);
-    if (!(await this.hold(isHolder))) throw unavailable('this component is not attached to its owner');
+    if (!(await this.hold(() => this.isHolder))) throw unavailable('this component is not attached to its owner');
   }
 
   /** Only the owner can say which of two `gossip` is the node's, so one that has lost the owner gives way. */
@@ -166,17 +155,17 @@ export class AttachedNode extends LocalNode {
   }
 
   override reload(): Promise<readonly string[]> {
-    return this.isAlone || this.isReplica ? super.reload() : this.request({ reload: true });
+    return this.isReplica ? super.reload() : this.request({ reload: true });
   }
 
   override async leave(): Promise<void> {
     if (this.isReplica) throw needsNode();
-    await (this.isAlone ? super.leave() : this.request({ leave: true }));
+    await this.request({ leave: true });
   }
 
   override async setToken(name: AgentTokenName, secret: string): Promise<void> {
     if (this.isReplica) throw needsNode();
-    await (this.isAlone ? super.setToken(name, secret) : this.request({ setToken: { name, secret } }));
+    await this.request({ setToken: { name, secret } });
   }
 
   /** The owner reports all components, but cannot report its own absence. */
@@ -184,16 +173,20 @@ export class AttachedNode extends LocalNode {
     return this.isDetached ? this.components().filter(({ isOwner }) => isOwner) : [];
   }
 
-  private get isAlone(): boolean {
-    return this.attachment.state.phase === 'alone';
+  protected get keepsOwnState(): boolean {
+    return this.attachment.volume !== undefined;
+  }
+
+  protected get isHolder(): boolean {
+    return !this.isDetached && this.attachment.stream!.isConfirmed;
   }
 
   private get isDetached(): boolean {
-    return !this.isAlone && !this.state.current;
+    return !this.attachment.state.mayAct;
   }
 
   private get isReplica(): boolean {
-    return this.agent.config.pieces.role === 'replica';
+    return this.agent.config.pieces.node.isReplica;
   }
 
   private get isOwnerMissing(): boolean {
@@ -204,8 +197,10 @@ export class AttachedNode extends LocalNode {
   private routesTo(name: PieceName): readonly string[] {
     const { pieces } = this.agent.config;
     const { components = [], fallbackApis = [], fallbackServers = [] } = this.state.last ?? {};
-    if (name === pieces.ownerPiece)
-      return [...new Set([this.attachment.address, ...pieces.owners, ...(this.isDetached ? fallbackServers : [])])];
+    if (name === pieces.node.ownerPiece)
+      return [
+        ...new Set([this.attachment.address, ...pieces.node.owners, ...(this.isDetached ? fallbackServers : [])]),
+      ];
     const known = this.isDetached ? components.map((one) => ({ ...one, state: 'not-ready' })) : components;
     return routesTo(name, pieces, known, fallbackApis.length > 0 ? fallbackApis : fallbackServers);
   }
@@ -250,7 +245,7 @@ export class AttachedNode extends LocalNode {
     this.detachedMs = this.isDetached ? this.detachedMs + REPORT_INTERVAL_MS : 0;
     const isUseful = this.isDetached || (state?.hasLeader && this.addressesOf('gossip').length > 0);
     this.uselessMs = isUseful ? 0 : this.uselessMs + REPORT_INTERVAL_MS;
-    if (this.uselessMs > REPLICA_PATIENCE_MS && this.agent.config.pieces.owners.length > 1) {
+    if (this.uselessMs > REPLICA_PATIENCE_MS && this.agent.config.pieces.node.owners.length > 1) {
       this.uselessMs = 0;
       stream?.end('that server has no leader or no gossip');
     }

@@ -1,16 +1,13 @@
 import type { AgentConfig } from '@tribune/config';
-import { ATTACH_LEVEL, COMPONENT_GRACE_MS, LEVEL } from '@tribune/model';
-import { Changes, BUILD, messageOf, sleep, until, type Readiness } from '@tribune/platform';
+import { COMPONENT_GRACE_MS, LEVEL } from '@tribune/model';
+import { Changes, BUILD, sleep, until, type Readiness } from '@tribune/platform';
 import type { ChannelSettings, ComponentReport, Detachment, OwnerWelcome } from '@tribune/protocol';
-import { releasedLevelAt } from '@tribune/protocol/node';
+import { AttachmentState, OwnerStream } from '@tribune/protocol/node';
 import type { AgentPorts } from '../../composition/composition';
 import { securityAt } from '../../composition/piece-channel';
 import { AgentSecurity } from '../../composition/security';
 import { hasFiles } from '../shares';
-import { AttachmentState } from './attachment-state';
-import { FileCopy } from './file-copy';
-import { OwnerStream } from './owner-stream';
-import { Volume } from './volume';
+import { FileCopy, type Volume } from './file-copy';
 
 /** What the components of this process tell their owner. */
 export interface Reporter {
@@ -23,6 +20,16 @@ export interface AttachmentHooks {
   readonly onOutdated: (reason: string) => void;
   readonly onLeft: () => void;
   readonly onFatal: (error: Error) => void;
+}
+
+/** What a program can do without its owner, because it comes from a layout of an earlier release. */
+export interface Standalone {
+  readonly volume: Volume | undefined;
+  /** Whether the program counts as ready while it waits for an owner that is away. */
+  readonly isReadyFirst: boolean;
+  /** The level of its `raft-core`, which `gossip` must not exceed while it runs alone. */
+  readonly ownerLevel: number;
+  mayRunAlone(detachment: Detachment, attachment: Attachment): Promise<boolean>;
 }
 
 const RETRY_MS = { detached: 250, refused: 1_000, alone: 3_000 };
@@ -41,8 +48,6 @@ export class Attachment {
   readonly changes = new Changes();
   readonly state: AttachmentState;
   stream: OwnerStream | undefined;
-  /** While `gossip` is alone: the level of its `raft-core`. */
-  ownerLevel = LEVEL;
   reporter = STARTING;
   /** The last reload of the node that the components have applied. */
   reloadId: string | undefined;
@@ -55,23 +60,24 @@ export class Attachment {
 
   constructor(
     private readonly config: AgentConfig,
+    readonly standalone: Standalone,
     private readonly ports: Omit<AgentPorts, 'metrics'>,
     readonly hooks: AttachmentHooks,
   ) {
     const { clock, random, logger } = ports;
     this.security = new AgentSecurity(config, logger.child('tls'), clock);
-    this.volume = Volume.of(config);
+    this.volume = standalone.volume;
     const kept = config.pieces.here.some(hasFiles) ? this.volume : undefined;
     this.state = new AttachmentState(config.pieces.here.some(hasFiles));
     this.state.node.follow(() => this.changes.notify());
     this.instance = random.uuid();
     this.files = new FileCopy(kept?.copyId ?? random.uuid(), kept, clock);
     // Replicas spread over the servers.
-    this.attempts = random.integer(config.pieces.owners.length);
+    this.attempts = random.integer(config.pieces.node.owners.length);
   }
 
   get address(): string {
-    const { owners } = this.config.pieces;
+    const { owners } = this.config.pieces.node;
     return owners[this.attempts % owners.length]!;
   }
 
@@ -88,7 +94,7 @@ export class Attachment {
   /** Attaches in the background, and resolves when the components can start. */
   start(): Promise<void> {
     this.run().catch(this.hooks.onFatal);
-    return until(() => ['attached', 'alone'].includes(this.state.phase) && !this.lacksAddress, this.changes.follow);
+    return until(() => this.state.mayAct && !this.lacksAddress, this.changes.follow);
   }
 
   /** Makes the program start again, because what its components have got is no longer true. */
@@ -103,10 +109,10 @@ export class Attachment {
     this.stream?.end('this component has stopped');
   }
 
-  /** This applies until the components start. Released layouts may start `raft-core` only once `gossip` is ready. */
+  /** This applies until the components start. */
   readiness(): Readiness {
-    const { here, hasFixedAddresses, ownerPiece = 'the owner' } = this.config.pieces;
-    if (hasFixedAddresses && here.join() === 'gossip' && this.isOwnerAway) return { ready: true };
+    const { ownerPiece = 'the owner' } = this.config.pieces.node;
+    if (this.standalone.isReadyFirst && this.isOwnerAway) return { ready: true };
     if (this.lacksAddress && this.state.node.current)
       return { ready: false, reason: 'waiting for gossip, which has the address' };
     const reason = `waiting for ${ownerPiece} at ${this.address}${this.reason && `: ${this.reason}`}`;
@@ -115,27 +121,21 @@ export class Attachment {
 
   /** Returns the configuration with what only the node knows. */
   completed(config: AgentConfig): AgentConfig {
+    const { inherits } = config.pieces.node;
     const state = this.state.node.last;
-    if (!state || config.pieces.role === 'replica') return config;
+    if (!state || !inherits.includes('id')) return config;
     const { nodeId, nodeName, address, wanAddress } = state;
-    if (config.pieces.hasFixedAddresses) return { ...config, nodeId };
-    if (!this.takesAddress || address === '') return { ...config, nodeId, nodeName };
+    if (!inherits.includes('name')) return { ...config, nodeId };
+    if (!inherits.includes('address') || address === '') return { ...config, nodeId, nodeName };
     const advertiseWanHost = config.keys.advertise_addr_wan === '' ? wanAddress || address : config.advertiseWanHost;
     return { ...config, nodeId, nodeName, advertiseHost: address, advertiseWanHost };
   }
 
-  /** `health-runner` registers the node, whose address is that of `gossip`. */
-  private get takesAddress(): boolean {
-    const { pieces, keys } = this.config;
-    const isApart = pieces.here.includes('health-runner') && !pieces.here.includes('gossip');
-    return isApart && !pieces.hasFixedAddresses && keys.advertise_addr === '';
-  }
-
   private get lacksAddress(): boolean {
-    return this.takesAddress && !this.state.node.current?.address;
+    return this.config.pieces.node.inherits.includes('address') && !this.state.node.current?.address;
   }
 
-  private get settings(): ChannelSettings {
+  get settings(): ChannelSettings {
     return { address: this.address, security: securityAt(this.config, this.security, this.address) };
   }
 
@@ -147,7 +147,8 @@ export class Attachment {
       this.state.ended(detachment);
       if (this.state.phase === 'outdated') return this.hooks.onOutdated(detachment.reason);
       this.isOwnerAway = detachment.cause === 'lost';
-      if (this.mayRunAlone(detachment)) await this.runAlone(detachment);
+      if (await this.standalone.mayRunAlone(detachment, this))
+        await this.files.loadAlone().then(() => this.state.runAlone());
       this.log(detachment);
       this.changes.notify();
       const pause = this.state.phase === 'alone' ? 'alone' : this.isOwnerAway ? 'detached' : 'refused';
@@ -156,7 +157,7 @@ export class Attachment {
   }
 
   private async attempt(): Promise<Detachment> {
-    const { here, role, hasFixedAddresses, token, gatewayToken } = this.config.pieces;
+    const { here, node, token, gatewayToken } = this.config.pieces;
     const hello = {
       kinds: here,
       version: BUILD.version,
@@ -165,9 +166,9 @@ export class Attachment {
       copy: this.files.id,
       isRunning: this.files.isLoaded,
       isStandby: this.state.isStandby,
-      isReplica: role === 'replica',
+      isReplica: node.isReplica,
       hasVolume: this.volume !== undefined,
-      nodeName: hasFixedAddresses || role === 'replica' ? '' : this.config.keys.node_name,
+      nodeName: node.inherits.includes('name') ? this.config.keys.node_name : '',
       setTokens: this.reporter.setTokens(),
     };
     let loading: Promise<void> | undefined;
@@ -195,27 +196,6 @@ export class Attachment {
     logger.info('attached to the owner', { node: stream.state!.nodeName, address: this.address });
     this.reason = '';
     this.state.welcomed(stream.state!);
-  }
-
-  /** A DNS gateway may have no owner at all. It waits for one only if it would lack its token. */
-  private mayRunAlone({ cause }: Detachment): boolean {
-    const { pieces, accessControl, keys, isDev } = this.config;
-    if (!pieces.hasFixedAddresses || cause === 'standby') return false;
-    if (cause !== 'lost') return this.files.isLoaded || !!this.volume || isDev || !pieces.here.some(hasFiles);
-    const hasOwn = [accessControl.tokens, keys.acl.token_files].some((tokens) => tokens.dns || tokens.default);
-    const expectsToken = accessControl.isEnabled && !hasOwn && pieces.token + pieces.gatewayToken !== '';
-    return pieces.here.join() === 'dns-gateway' && !this.state.node.last && !expectsToken;
-  }
-
-  private async runAlone({ cause }: Detachment): Promise<void> {
-    if (this.config.pieces.here.includes('gossip')) {
-      const level = cause === 'denied' ? ATTACH_LEVEL : await releasedLevelAt(this.settings).catch(messageOf);
-      if (typeof level === 'string')
-        return this.ports.logger.debug('raft-core has not told its level', { reason: level });
-      this.ownerLevel = level;
-    }
-    await this.files.loadAlone();
-    this.state.runAlone();
   }
 
   private log({ cause, reason: given }: Detachment): void {

@@ -1,4 +1,4 @@
-import { join, posix } from 'node:path';
+import { posix } from 'node:path';
 import {
   Changes,
   holdsWithin,
@@ -9,7 +9,18 @@ import {
   type WriteOptions,
 } from '@tribune/platform';
 import type { NodeFile, OwnerWelcome } from '@tribune/protocol';
-import type { Volume } from './volume';
+
+/** A component's own disk, which is kept current beside the owner's. */
+export interface Volume extends Pick<StateFiles, 'write' | 'append' | 'remove'> {
+  /** It is the owner's own directory, so the owner needs no changes. */
+  readonly isShared: boolean;
+  readonly copyId: string | undefined;
+  compareWith(directoryId: string): void;
+  read(): Promise<readonly NodeFile[]>;
+  /** Returns the files that the component starts with, and stores them. */
+  merge(welcome: OwnerWelcome, copyId: string): Promise<readonly NodeFile[]>;
+  name(copyId: string): Promise<void>;
+}
 
 export type SaveFiles = (files: readonly NodeFile[], durable: boolean) => Promise<unknown>;
 
@@ -55,8 +66,8 @@ export class FileCopy implements StateFiles {
 
   async attach(welcome: OwnerWelcome, save: SaveFiles): Promise<void> {
     const owners = textsOf(welcome.files);
-    if (!this.isLoaded) this.texts = await this.merged(owners, welcome.isCopyCurrent);
-    else await this.volume?.fill([], this.id);
+    if (!this.isLoaded) this.texts = textsOf((await this.volume?.merge(welcome, this.id)) ?? welcome.files);
+    else await this.volume?.name(this.id);
     this.isLoaded = true;
     this.unsaved.clear();
     for (const path of [...owners.keys(), ...this.texts.keys()])
@@ -102,34 +113,18 @@ export class FileCopy implements StateFiles {
   }
 
   async write(path: string, text: string, options: WriteOptions): Promise<void> {
-    await this.volume?.disk.write(join(this.volume.path, path), text, options);
+    await this.volume?.write(path, text, options);
     await this.change(keyOf(path), text, options.durable);
   }
 
   async append(path: string, text: string): Promise<void> {
-    await this.volume?.disk.append(join(this.volume.path, path), text);
+    await this.volume?.append(path, text);
     await this.change(keyOf(path), (this.read(path) ?? '') + text, false);
   }
 
   async remove(path: string): Promise<void> {
-    await this.volume?.disk.remove(join(this.volume.path, path));
+    await this.volume?.remove(path);
     await this.change(keyOf(path), undefined, true);
-  }
-
-  /**
-   * A volume has the last word if no other copy has run since. Otherwise nothing is dropped from either side. Of two versions of
-   * one file, the owner's is then the newer one, unless the volume comes from a release that did not attach.
-   */
-  private async merged(owners: Map<string, string>, isCopyCurrent: boolean): Promise<Map<string, string>> {
-    const { volume } = this;
-    if (!volume) return new Map(owners);
-    const own = textsOf(await volume.read());
-    const isNamed = volume.copyId !== undefined;
-    const both = new Map(isNamed ? [...own, ...owners] : [...owners, ...own]);
-    const texts = isCopyCurrent && (isNamed || own.size > 0) ? own : both;
-    const lacking = [...texts].filter(([path, text]) => own.get(path) !== text).map(([path, text]) => ({ path, text }));
-    await volume.fill(lacking, this.id);
-    return texts;
   }
 
   private async change(path: string, text: string | undefined, durable: boolean): Promise<void> {

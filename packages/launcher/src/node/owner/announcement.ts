@@ -27,9 +27,9 @@ export class Announcement implements TagStore {
     identity: AgentIdentity,
     private readonly changed: () => void,
   ) {
-    const { here, ownerPiece } = config.pieces;
+    const { here, node } = config.pieces;
     const ofGossip = ['segment', 'wan_join_port', ...config.segments.map(({ name }) => segmentAddressTag(name))];
-    const owner = here.includes('gossip') ? 'gossip' : ownerPiece!;
+    const owner = here.includes('gossip') ? 'gossip' : node.ownerPiece!;
     this.own = { ...without(startingTagsOf(config, identity), ofGossip), [OWNER_TAG]: owner };
   }
 

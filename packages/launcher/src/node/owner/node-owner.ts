@@ -15,7 +15,7 @@ import { Announcement, fallbackApisAmong } from './announcement';
 import { ApiBridge } from './api-bridge';
 import type { AttachedProgram, UnnumberedState } from './attached-program';
 import { OwnerFiles } from './owner-files';
-import { Presence } from './presence';
+import { Presence, type Probe } from './presence';
 import { execute } from './requests';
 import { Roster } from './roster';
 
@@ -43,7 +43,7 @@ export class NodeOwner extends LocalNode {
   private hasLeft = false;
   private timer: Timer | undefined;
 
-  constructor(agent: LocalAgent) {
+  constructor(agent: LocalAgent, probe?: Probe) {
     super(agent);
     const { config, identity, ports, tokens, security } = agent;
     const { clock, logger } = ports;
@@ -59,7 +59,7 @@ export class NodeOwner extends LocalNode {
       respond: ({ hello }, request) => execute(request, hello, this, this.kept),
       recovered: (hello) => this.recoverTokens(hello),
     });
-    this.presence = new Presence(agent, this.roster, this.kept);
+    this.presence = new Presence(agent, this.roster, this.kept, probe);
     this.announcement = new Announcement(config, identity, changed);
     this.announcement.observe([], this.presence.missing);
     this.tagSync = new TagSync(
@@ -72,7 +72,7 @@ export class NodeOwner extends LocalNode {
     tokens.follow(changed);
     security.followIssued(changed);
     // A wrong path stops the start, as it does in a combined agent.
-    if (!config.pieces.hasFixedAddresses) this.audit();
+    if (!probe) this.audit();
   }
 
   override get savesSnapshots(): boolean {
@@ -169,7 +169,7 @@ export class NodeOwner extends LocalNode {
   }
 
   private collectStatuses(): readonly ComponentStatus[] {
-    const host = splitHostPort(this.agent.config.pieces.owners[0]!)?.host ?? '';
+    const host = splitHostPort(this.agent.config.pieces.node.owners[0]!)?.host ?? '';
     const own = super.components().map((one) => ({ ...one, addresses: reachedAt(host, one.addresses) }));
     const attached = this.roster.programs.flatMap((program) => (program.isWelcome ? program.statuses() : []));
     const all = [...own, ...attached, ...this.presence.statuses()];

@@ -1,7 +1,7 @@
+import type { PieceName } from '@tribune/config';
 import { COMPONENT_GRACE_MS } from '@tribune/model';
-import { messageOf, silentLogger, type Startable } from '@tribune/platform';
-import { RequiredServices, unreported, type ComponentStatus } from '@tribune/protocol';
-import { PIECE_SERVICES, settingsAt } from '../../composition/piece-channel';
+import { messageOf, type Startable } from '@tribune/platform';
+import { unreported, type ComponentStatus, type RequiredServices } from '@tribune/protocol';
 import type { LocalAgent } from '../local-node';
 import { Absences } from './absences';
 import type { OwnerFiles } from './owner-files';
@@ -10,37 +10,35 @@ import type { Roster } from './roster';
 const UNATTACHED = 'it responds at its address, but has not attached: it is older than 0.5.0, or lacks pieces.token';
 const GRACE = `${COMPONENT_GRACE_MS / 1000} s`;
 
+/** Watches the addresses of components that may run without attaching. */
+export type Probe = (kinds: readonly PieceName[]) => RequiredServices;
+
 /** Knows which of the node's components are there. Those of earlier versions do not attach, and count while their address responds. */
 export class Presence implements Startable {
   private readonly absences: Absences;
-  private readonly probes: RequiredServices;
+  private readonly probes: RequiredServices | undefined;
 
   constructor(
     private readonly agent: LocalAgent,
     private readonly roster: Roster,
     private readonly files: OwnerFiles,
+    probe: Probe | undefined,
   ) {
-    const { config, ports } = agent;
-    const { all, here, hasFixedAddresses, addresses } = config.pieces;
+    const { config } = agent;
+    const { all, here } = config.pieces;
     const kinds = all.filter((name) => !here.includes(name) && (name !== 'dns-gateway' || config.dns.length > 0));
     const saved = files.attendance();
     // A released layout may lack a component, or keep the owner from its port, and must not fail for that.
-    this.absences = new Absences(kinds, hasFixedAddresses ? saved : { ...saved, expected: kinds });
-    const probed = (hasFixedAddresses ? kinds : []).map((name) => ({
-      ...settingsAt(agent, name, addresses[name]),
-      name,
-      addresses: [addresses[name]],
-      service: PIECE_SERVICES[name],
-    }));
-    this.probes = new RequiredServices(probed, { clock: ports.clock, logger: silentLogger });
+    this.absences = new Absences(kinds, probe ? saved : { ...saved, expected: kinds });
+    this.probes = probe?.(kinds);
   }
 
-  start(): Promise<void> {
-    return this.probes.start();
+  async start(): Promise<void> {
+    await this.probes?.start();
   }
 
-  stop(): Promise<void> {
-    return this.probes.stop();
+  async stop(): Promise<void> {
+    await this.probes?.stop();
   }
 
   get missing(): readonly string[] {
@@ -48,7 +46,7 @@ export class Presence implements Startable {
   }
 
   isUnattached(kind: string): boolean {
-    return this.probes.isReached(kind) && !this.hasAttached(kind);
+    return this.probes?.isReached(kind) === true && !this.hasAttached(kind);
   }
 
   observe(elapsedMs: number): void {

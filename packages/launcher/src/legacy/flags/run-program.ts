@@ -1,9 +1,9 @@
 import type { PieceName } from '@tribune/config';
 import { createLogger, readOptions, runService, useHostResolver, type LogLevel } from '@tribune/platform';
-import { keepHeapSmall } from '../host/heap-size';
-import { configOf, type Program } from './program';
+import { keepHeapSmall } from '../../host/heap-size';
+import { settingsOf, type Program } from './program';
 import { ProgramRun } from './program-run';
-import { hostWarnings } from '../host/host-warnings';
+import { hostWarnings } from '../../host/host-warnings';
 
 const PROGRAMS: Readonly<Record<PieceName, () => unknown>> = {
   gossip: () => require('./gossip'),
@@ -26,13 +26,12 @@ export function runProgram(name: PieceName): void {
     const format = flags['log-json'] === 'true' ? 'json' : 'text';
     const logger = createLogger({ level: flags['log-level'] as LogLevel, format });
     for (const warning of hostWarnings()) logger.warn(warning);
-    const translation = await program.translate(flags, logger);
-    const config = configOf(name, flags, translation);
-    const run = new ProgramRun(config, translation.admin, logger);
+    const settings = await settingsOf(name, program, flags, logger);
+    const run = new ProgramRun(settings, logger);
     onShutdown(() => run.stop());
     process.on('SIGHUP', () => run.reloadCertificates());
     await run.start();
     startedUp();
-    logger.info(...program.started(run.ports, config));
+    logger.info(...program.started(run.ports, settings.config));
   });
 }

@@ -1,4 +1,4 @@
-import type { AgentConfig, HostPort } from '@tribune/config';
+import type { AgentConfig } from '@tribune/config';
 import {
   AdminServer,
   endProcess,
@@ -16,21 +16,23 @@ import {
   type Startable,
 } from '@tribune/platform';
 import { connectControl, type ControlApi } from '@tribune/protocol';
-import { AgentTokenStore } from '../composition/agent-token-store';
-import type { Composition } from '../composition/composition';
-import { AgentSecurity } from '../composition/security';
-import { LocalNode } from '../node/local-node';
-import { connectPieces } from '../pieces/connect-pieces';
-import { securityAt } from '../composition/piece-channel';
-import { Supervisor } from '../supervisor/supervisor';
-import { certificateMetric } from '../telemetry/certificate-metric';
-import type { ProgramPorts } from './program';
+import { AgentTokenStore } from '../../composition/agent-token-store';
+import type { Composition, CompositionInput } from '../../composition/composition';
+import { AgentSecurity } from '../../composition/security';
+import { LocalNode } from '../../node/local-node';
+import { connectPieces } from '../../pieces/connect-pieces';
+import { withFixedAddresses } from '../fixed-addresses';
+import { securityAt } from '../../composition/piece-channel';
+import { Supervisor } from '../../supervisor/supervisor';
+import { certificateMetric } from '../../telemetry/certificate-metric';
+import type { ProgramPorts, ProgramSettings } from './program';
 
 /** Time for the answer to `PUT /v1/agent/leave` to reach its client. */
 const ANSWER_GRACE_MS = 50;
 
 /** The piece of a program, without what an agent does besides its pieces. */
 export class ProgramRun implements Startable {
+  private readonly config: AgentConfig;
   private readonly security: AgentSecurity;
   private readonly tokens: AgentTokenStore;
   private readonly composition: Composition;
@@ -40,15 +42,15 @@ export class ProgramRun implements Startable {
   private isStopping = false;
 
   constructor(
-    private readonly config: AgentConfig,
-    admin: HostPort,
+    { config, admin, controlAt }: ProgramSettings,
     private readonly logger: LogSource,
   ) {
-    const { here, program } = config.pieces;
+    this.config = config;
+    const { here, options } = config.pieces;
     const ports = { clock: systemClock, random: systemRandom, logger, metrics: new Metrics() };
-    const api = program!.options['catalog-api'];
+    const api = options['catalog-api'];
     const telemetry = new Telemetry(ports, api?.telemetry ?? TELEMETRY_DEFAULTS);
-    const control = program!.controlAt === '' ? this.ownControl() : this.controlAt(program!.controlAt);
+    const control = controlAt === '' ? this.ownControl() : this.controlAt(controlAt);
     this.security = new AgentSecurity(config, logger);
     certificateMetric(ports.metrics, this.security);
     this.tokens = new AgentTokenStore({ given: config.accessControl.tokens, folder: undefined }, logger);
@@ -65,7 +67,7 @@ export class ProgramRun implements Startable {
       readiness: () => this.readiness(),
       prepareReload: async () => ({ problems: [], commit: () => control.reload() }),
     });
-    this.composition = connectPieces({
+    const input: CompositionInput = {
       node,
       ...{ config, security: this.security, tokens: this.tokens, control },
       ownControl: {
@@ -75,7 +77,8 @@ export class ProgramRun implements Startable {
       identity,
       ports: { ...ports, telemetry },
       onFatal: (error) => this.fail(error),
-    });
+    };
+    this.composition = withFixedAddresses(input, connectPieces(input));
     this.supervisor = new Supervisor(this.composition.components, ports);
     this.admin = new AdminServer(admin, { metrics: ports.metrics, readiness: () => this.readiness() });
     this.parts = inSequence([

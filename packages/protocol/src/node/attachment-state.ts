@@ -15,7 +15,7 @@
  * components run is never a standby; `outdated` is final.
  */
 import { assert, Followed } from '@tribune/platform';
-import type { Detachment, NodeState } from '@tribune/protocol';
+import type { Detachment, NodeState } from '../api/node';
 
 export type AttachmentPhase = 'waiting' | 'attached' | 'detached' | 'alone' | 'outdated';
 
@@ -27,6 +27,11 @@ export class AttachmentState {
 
   /** @param isSingle whether a node may have only one program with these components */
   constructor(private readonly isSingle: boolean) {}
+
+  /** Whether the components can start, and act for the node. */
+  get mayAct(): boolean {
+    return this.phase === 'attached' || this.phase === 'alone';
+  }
 
   welcomed(state: NodeState): void {
     assert(this.phase !== 'attached', 'a stream has one welcome');

@@ -1,33 +1,19 @@
 import { availableParallelism } from 'node:os';
 import { memoryLimitBytes } from '@tribune/platform/memory-limit';
-import type { PiecesConfig } from '../agent-config';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { isRepeated, REPEATED_PIECES, type PieceName } from '../schema/pieces';
-import type { Report } from './addresses';
-import { placementOf, targetOf } from './node-role';
-
-/** Which pieces run here, where the others are, and how often some of them run. */
-export function buildPieces(given: DecodedAgent, report: Report): PiecesConfig {
-  const { pieces } = given;
-  const placement = placementOf(given);
-  const { here, role } = placement;
-  if (!given.server && pieces.run.includes('raft-core')) report('pieces.run', "raft-core requires 'server = true'");
-  // The pieces with a share of the node's files stay in the process that attaches.
-  const isolated = role === 'whole' ? here : here.filter(isRepeated);
-  return {
-    ...placement,
-    token: pieces.token,
-    gatewayToken: pieces['dns-gateway'].token,
-    otherGateways: pieces['dns-gateway'].other_addresses.map(targetOf),
-    processes: processesOf(given, isolated),
-    worker: { count: 1, index: 0 },
-  };
-}
+import { layoutOf } from './layout';
+import type { Plan } from './plan';
 
 /** A worker needs about this much memory under load, with the replica of a small catalog. */
 const WORKER_BYTES = 128 << 20;
 
-function processesOf({ layout, pieces }: DecodedAgent, here: readonly PieceName[]): PiecesConfig['processes'] {
+/** Returns how many worker processes each piece gets on this machine. */
+export function processesOf(given: DecodedAgent): Plan['processes'] {
+  const { layout, pieces } = given;
+  // The pieces with a share of the node's files stay in the process that attaches.
+  const { role, here: all } = layoutOf(given);
+  const here = role === 'whole' ? all : all.filter(isRepeated);
   const counts = new Map<PieceName, number | 'auto'>(layout === 'processes' ? here.map((name) => [name, 1]) : []);
   for (const name of REPEATED_PIECES)
     if (here.includes(name) && pieces[name].instances !== 1) counts.set(name, pieces[name].instances);

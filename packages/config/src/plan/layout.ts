@@ -1,16 +1,23 @@
 import { isIP } from 'node:net';
 import { joinHostPort, splitHostPort } from '@tribune/platform';
-import type { NodeRole, PiecesConfig } from '../agent-config';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { defaultAddressOf, isRepeated, PIECE_PORTS, PIECES, type PieceName } from '../schema/pieces';
 
-export type Placement = Pick<
-  PiecesConfig,
-  'here' | 'all' | 'role' | 'owners' | 'ownerPiece' | 'hasFixedAddresses' | 'addresses'
->;
+/** How the files place a program. Only this directory asks. */
+export interface Layout {
+  /** The pieces of this program, including those of its worker processes. */
+  readonly here: readonly PieceName[];
+  readonly all: readonly PieceName[];
+  /** Nothing attaches to a `whole` program. A `component` attaches to its node's `owner`, and a `replica` to that of any server. */
+  readonly role: 'whole' | 'owner' | 'component' | 'replica';
+  readonly owners: readonly string[];
+  readonly ownerPiece: PieceName | undefined;
+  /** Without `pieces.owner` and `pieces.servers`, the pieces find each other at `addresses`. */
+  readonly hasFixedAddresses: boolean;
+  readonly addresses: Readonly<Record<PieceName, string>>;
+}
 
-/** Decides which components this process runs, what it is to its node, and where it finds the node's owner. */
-export function placementOf(given: DecodedAgent): Placement {
+export function layoutOf(given: DecodedAgent): Layout {
   const { run, owner, servers } = given.pieces;
   const all = PIECES.filter((name) => given.server || name !== 'raft-core');
   const here = run.length === 0 ? all : all.filter((name) => run.includes(name));
@@ -20,16 +27,24 @@ export function placementOf(given: DecodedAgent): Placement {
   const role = isWhole ? 'whole' : roleOf(given, here, ownerPiece);
   const named = hasFixedAddresses ? [given.pieces[ownerPiece!].address] : servers.length > 0 ? servers : [owner];
   const owners = named.map(targetOf);
-  const addressOf = (name: PieceName): string => {
+  const addresses = byPiece((name) => {
     const { address } = given.pieces[name];
     if (name === ownerPiece) return owners[0]!;
     if (hasFixedAddresses || address !== defaultAddressOf(name)) return targetOf(address);
     // The component reports where it listens, so any number of them can share a machine with their owner.
     return isLocal(owners[0]!) ? '127.0.0.1:0' : joinHostPort('0.0.0.0', PIECE_PORTS[name]);
-  };
-  const addresses = Object.fromEntries(PIECES.map((name) => [name, addressOf(name)])) as Placement['addresses'];
+  });
   return { here, all, role, owners, ownerPiece, hasFixedAddresses, addresses };
 }
+
+export const byPiece = <T>(valueOf: (name: PieceName) => T): Record<PieceName, T> =>
+  Object.fromEntries(PIECES.map((name) => [name, valueOf(name)])) as Record<PieceName, T>;
+
+/** Whether this program needs a `data_dir` for the node's state. */
+export const keepsState = (given: DecodedAgent): boolean => ['whole', 'owner'].includes(layoutOf(given).role);
+
+/** Whether every piece runs in the process of its program, apart from further `instances`. */
+export const isInline = ({ layout }: DecodedAgent): boolean => layout === 'inline';
 
 function ownerPieceOf(given: DecodedAgent, here: readonly PieceName[], isFixed: boolean): PieceName | undefined {
   if (given.server) return 'raft-core';
@@ -38,7 +53,11 @@ function ownerPieceOf(given: DecodedAgent, here: readonly PieceName[], isFixed: 
   return given.data_dir === '' ? undefined : here[0];
 }
 
-function roleOf({ pieces }: DecodedAgent, here: readonly PieceName[], ownerPiece: PieceName | undefined): NodeRole {
+function roleOf(
+  { pieces }: DecodedAgent,
+  here: readonly PieceName[],
+  ownerPiece: PieceName | undefined,
+): Layout['role'] {
   if (pieces.servers.length > 0 && here.every(isRepeated)) return 'replica';
   return ownerPiece && here.includes(ownerPiece) ? 'owner' : 'component';
 }

@@ -3,7 +3,8 @@ import { testMachine } from '../testing';
 import { loadConfig } from '../load-config';
 import { parseFlags } from '../load/flags';
 import { ConfigError, problemLine } from '../schema/problem';
-import { autoCount } from './pieces';
+import { planOf } from './plan-of';
+import { autoCount } from './workers';
 
 const machine = testMachine('eth0 10.0.0.11/24');
 const load = (hcl: string, ...flags: string[]) =>
@@ -82,4 +83,59 @@ test.each([
   [['auto'], 64, 128, 1],
 ] as const)('among %j, with %d cores and %d MiB, auto is %d', (counts, cores, mib, expected) => {
   expect(autoCount(counts, cores, mib * 2 ** 20)).toBe(expected);
+});
+
+describe('every way to run components apart becomes a plan', () => {
+  const planWith = (hcl: string, invocation = {}) =>
+    planOf(loadConfig(parseFlags(['-data-dir=/d', '-server', '-hcl', hcl]), machine).keys, invocation);
+  const family = { processes: { 'catalog-api': 2 }, family: { directory: '/s', token: 'random' } };
+
+  onPosix('workers').test('an agent and its workers find each other at the sockets of their family', () => {
+    const common = { token: 'random', addresses: { gossip: 'unix:/s/gossip.sock' }, routes: { gossip: 'direct' } };
+    expect(planWith('', family)).toMatchObject({
+      ...common,
+      here: ['gossip', 'raft-core', 'health-runner', 'dns-gateway'],
+    });
+    const worker = planWith('', { ...family, worker: { piece: 'catalog-api', count: 2, index: 1 } });
+    expect(worker).toMatchObject({ ...common, here: ['catalog-api'], state: { copy: 'all' }, metricsOf: [] });
+    expect([worker.processes, worker.fixed, worker.worker.firstAt]).toEqual([{}, undefined, 'unix:/s/proxies.sock']);
+  });
+
+  test.each([
+    ['run = ["raft-core"] owner = "a:1"', { node: { isOwner: true, leaves: true }, routes: { gossip: 'reported' } }],
+    ['run = ["gossip"] owner = "a:1"', { node: { attaches: true, relaysRpc: true, leaves: false } }],
+    [
+      'run = ["health-runner"] owner = "a:1"',
+      { node: { inherits: ['id', 'name', 'address'] }, listeners: { 'health-runner': { guarded: 'all' } } },
+    ],
+    [
+      'run = ["catalog-api"] servers = ["a:1", "b:1"]',
+      { node: { isReplica: true, owners: ['a:1', 'b:1'] }, routes: { 'health-runner': 'none' }, metricsOf: [] },
+    ],
+    [
+      'run = ["dns-gateway"]',
+      { node: { inherits: ['id'] }, routes: { gossip: 'fixed', 'catalog-api': 'preferred' }, state: { copy: 'none' } },
+    ],
+  ])('pieces { %s }', (pieces, expected) => {
+    const plan = planWith(`pieces { token = "t" ${pieces} }`);
+    expect(plan).toMatchObject(expected);
+    expect(plan.fixed === undefined).toBe(/owner|servers/.test(pieces));
+  });
+
+  test('a program with flags has only the neighbours that they name', () => {
+    const flags = {
+      piece: 'raft-core',
+      options: {},
+      neighbours: { gossip: 'g:1', 'catalog-api': '' },
+      hasLocalTls: true,
+    };
+    const plan = planWith('', { flags });
+    expect(plan).toMatchObject({
+      all: ['gossip', 'raft-core'],
+      addresses: { gossip: 'g:1' },
+      tls: 'all',
+      proxiesAt: '',
+    });
+    expect([plan.listeners, plan.fixed.pieces, plan.node.attaches]).toEqual([{}, ['gossip'], false]);
+  });
 });

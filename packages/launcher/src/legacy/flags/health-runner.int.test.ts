@@ -5,7 +5,7 @@ import { serviceDefinitionFromJson, type JsonObject } from '@tribune/model';
 import { OptionsError, silentLogger, systemClock } from '@tribune/platform';
 import { connectAgent, GrpcServer, StateService, type AgentClient } from '@tribune/protocol';
 import { LocalState } from '@tribune/testkit';
-import { TestPrograms } from '../testing/test-programs';
+import { TestPrograms } from '../../testing/test-programs';
 import type { ProgramPorts } from './program';
 
 const programs = new TestPrograms();

@@ -1,15 +1,18 @@
 import { splitHostPort, usesTls } from '@tribune/platform';
 import type { AgentConfig } from '../agent-config';
 import { isRepeated, REPEATED_PIECES } from '../schema/pieces';
-import type { Report } from './addresses';
-import { isLocal } from './node-role';
+import type { Report } from '../build/addresses';
+import { isLocal, layoutOf } from './layout';
 
 const RANDOM = 'a long random string, the same for all components of';
 const NEEDS_ONE_PROCESS = 'needs gossip, raft-core and catalog-api in one process';
 
 /** Checks the settings of a node whose components run apart. */
-export function checkNode(config: AgentConfig, report: Report): void {
-  const { here, role, hasFixedAddresses, token, gatewayToken } = config.pieces;
+export function checkLayout(config: AgentConfig, report: Report): void {
+  const { here, role, hasFixedAddresses } = layoutOf(config.keys);
+  const { token, gatewayToken } = config.pieces;
+  if (config.mode === 'client' && config.keys.pieces.run.includes('raft-core'))
+    report('pieces.run', "raft-core requires 'server = true'");
   if (role === 'whole') return;
   if (gatewayToken !== '' && gatewayToken === token)
     report('pieces.dns-gateway.token', 'must differ from pieces.token, which grants all permissions');
@@ -21,7 +24,8 @@ export function checkNode(config: AgentConfig, report: Report): void {
 
 function checkAttachment(config: AgentConfig, report: Report): void {
   const { keys, mode, tls, pieces } = config;
-  const { here, role, owners, token, gatewayToken } = pieces;
+  const { here, role, owners } = layoutOf(keys);
+  const { token, gatewayToken } = pieces;
   const key = keys.pieces.servers.length > 0 ? 'pieces.servers' : 'pieces.owner';
   const isOnlyGateway = role !== 'owner' && here.join() === 'dns-gateway';
   if (token === '' && !(isOnlyGateway && gatewayToken !== ''))
@@ -41,13 +45,14 @@ function checkAttachment(config: AgentConfig, report: Report): void {
 }
 
 /** Names the settings that have no effect because of where the components run. */
-export function nodeWarnings(config: AgentConfig): readonly string[] {
-  const { here, role, hasFixedAddresses, otherGateways, token } = config.pieces;
+export function layoutWarnings(config: AgentConfig): readonly string[] {
+  const { here, role, hasFixedAddresses } = layoutOf(config.keys);
+  const { token, 'dns-gateway': gateways } = config.keys.pieces;
   if (role === 'whole') return [];
   const warnings: string[] = [];
-  if (!hasFixedAddresses && otherGateways.length > 0)
+  if (!hasFixedAddresses && gateways.other_addresses.length > 0)
     warnings.push('pieces.dns-gateway.other_addresses has no effect: the gateways attach to pieces.owner');
-  if (config.layout === 'processes' && here.length > 1 && !here.every(isRepeated))
+  if (config.keys.layout === 'processes' && here.length > 1 && !here.every(isRepeated))
     warnings.push('with pieces.run, layout = "processes" applies only to catalog-api and dns-gateway');
   if (lacksGatewayFederation(config))
     warnings.push(`connect.enable_mesh_gateway_wan_federation has no effect: it ${NEEDS_ONE_PROCESS}`);

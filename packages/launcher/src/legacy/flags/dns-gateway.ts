@@ -1,20 +1,20 @@
-import { parseGoDuration } from '@tribune/http-api';
-import { LOG_LEVELS, logJsonSpec, tlsSpecs, type LogLevel, type OptionSpec } from '@tribune/platform';
+import { LOG_LEVELS, type OptionSpec } from '@tribune/platform';
 import { parseLocality } from '@tribune/model';
 import { dnsGatewayDefaults, type DnsGatewayOptions } from '@tribune/dns-gateway';
-import { listOf, refuse, type Program } from './program';
+import { listOf, type FlagReader } from './flag-reader';
+import { commonSpecs, type Program } from './program';
 
 const dnsSettingsDefaults = dnsGatewayDefaults.settings;
 
-/** Flags of the gateway alone; each also `TRIBUNE_…` in the environment. The names are those of Consul's `dns_config`. */
-export const commandLineSpecs = {
+/** The names are those of Consul's `dns_config`. */
+const specs = {
   'catalog-address': { help: 'host:port of the public gRPC API', default: '127.0.0.1:8502', format: 'address' },
   'dns-address': {
     help: 'host:port to listen at, UDP and TCP; several hosts by comma, one port; empty: none',
     default: '127.0.0.1:8600',
   },
   'grpc-address': { help: 'host:port for DNS queries by gRPC; empty: none', default: '' },
-  'admin-address': { help: 'host:port of /healthz, /readyz and /metrics', default: '127.0.0.1:8601' },
+  ...commonSpecs(8601),
   domain: { help: 'the domain served', default: dnsGatewayDefaults.domain },
   'alt-domain': { help: 'a second domain', default: '' },
   datacenter: { help: 'name of our datacenter', default: dnsGatewayDefaults.datacenter },
@@ -40,22 +40,18 @@ export const commandLineSpecs = {
   'soa-expire': { help: 'seconds', default: String(dnsSettingsDefaults.soa.expire) },
   'soa-min-ttl': { help: 'seconds a "no" may be kept', default: String(dnsSettingsDefaults.soa.minTtl) },
   locality: { help: 'instances of this <region>/<zone> first; empty: in random order', default: '' },
-  'log-level': { help: LOG_LEVELS.join(', ') + '; debug logs queries', default: 'info' },
-  'log-json': logJsonSpec,
-  ...tlsSpecs,
   'dns-token': { help: 'access token for all queries', default: '', isSecret: true },
 } satisfies Record<string, OptionSpec>;
 
-export type Flags = Record<keyof typeof commandLineSpecs, string>;
-
-export const program: Program<keyof Flags> = {
-  specs: commandLineSpecs,
-  translate(flags) {
-    const { gateway, admin, catalogAddress } = readCommandLine(flags);
+export const program: Program<keyof typeof specs> = {
+  specs,
+  translate(read) {
+    read.oneOf('log-level', LOG_LEVELS);
+    const { flags } = read;
     return {
-      admin,
-      neighbours: { 'catalog-api': catalogAddress },
-      program: { options: { 'dns-gateway': gateway }, listensAt: flags['grpc-address'] },
+      options: { 'dns-gateway': gatewayOptionsOf(read) },
+      neighbours: { 'catalog-api': flags['catalog-address'] },
+      listensAt: flags['grpc-address'],
       settings: ({ accessControl }) => ({
         accessControl: { ...accessControl, tokens: { ...accessControl.tokens, dns: flags['dns-token'] } },
       }),
@@ -67,16 +63,10 @@ export const program: Program<keyof Flags> = {
   ],
 };
 
-export interface CommandLine {
-  readonly gateway: DnsGatewayOptions;
-  readonly admin: { readonly host: string; readonly port: number };
-  readonly catalogAddress: string;
-  readonly logLevel: LogLevel;
-}
-
-/** All problems at once. The gateway checks the ranges itself. */
-export function readCommandLine(flags: Flags): CommandLine {
-  const read = new FlagReader(flags);
+/** The gateway checks the ranges itself. */
+function gatewayOptionsOf(read: FlagReader<keyof typeof specs>): DnsGatewayOptions {
+  const { flags } = read;
+  const ttls = Object.entries(read.pairs('service-ttl'));
   const dns = flags['dns-address'] === '' ? { host: '', port: 0 } : read.address('dns-address');
   const soa = {
     refresh: read.number('soa-refresh'),
@@ -84,7 +74,7 @@ export function readCommandLine(flags: Flags): CommandLine {
     expire: read.number('soa-expire'),
     minTtl: read.number('soa-min-ttl'),
   };
-  const gateway: DnsGatewayOptions = {
+  return {
     ...dnsGatewayDefaults,
     domain: flags.domain,
     altDomain: flags['alt-domain'],
@@ -93,8 +83,8 @@ export function readCommandLine(flags: Flags): CommandLine {
     datacenter: flags.datacenter,
     catalogScope: read.oneOf('catalog-scope', ['full', 'on-demand']),
     settings: {
-      nodeTtl: Math.floor(read.seconds('node-ttl', flags['node-ttl'])),
-      serviceTtl: read.serviceTtl('service-ttl'),
+      nodeTtl: Math.floor(read.seconds('node-ttl')),
+      serviceTtl: Object.fromEntries(ttls.map(([name, ttl]) => [name, Math.floor(read.seconds('service-ttl', ttl))])),
       onlyPassing: read.boolean('only-passing'),
       enableTruncate: read.boolean('enable-truncate'),
       udpAnswerLimit: read.number('udp-answer-limit'),
@@ -105,63 +95,9 @@ export function readCommandLine(flags: Flags): CommandLine {
       enableAdditionalNodeMetaTxt: read.boolean('enable-additional-node-meta-txt'),
       recursors: listOf(flags.recursors),
       recursorStrategy: read.oneOf('recursor-strategy', ['sequential', 'random']),
-      recursorTimeoutMs: read.seconds('recursor-timeout', flags['recursor-timeout']) * 1000,
+      recursorTimeoutMs: read.seconds('recursor-timeout') * 1000,
       soa,
       locality: parseLocality(flags.locality),
     },
   };
-  const admin = read.address('admin-address');
-  const logLevel = read.oneOf('log-level', LOG_LEVELS);
-  refuse(read.problems);
-  return { gateway, admin, catalogAddress: flags['catalog-address'], logLevel };
-}
-
-/** Reads values and collects the problems. */
-class FlagReader {
-  readonly problems: string[] = [];
-
-  constructor(private readonly flags: Flags) {}
-
-  number(name: keyof Flags): number {
-    const text = this.flags[name];
-    if (/^\d+$/.test(text)) return Number(text);
-    return this.refuse(name, text, 'a whole number', 0);
-  }
-
-  boolean(name: keyof Flags): boolean {
-    return this.oneOf(name, ['true', 'false']) === 'true';
-  }
-
-  oneOf<T extends string>(name: keyof Flags, choices: readonly T[]): T {
-    const text = this.flags[name];
-    return (
-      choices.find((choice) => choice === text) ?? this.refuse(name, text, `one of ${choices.join(', ')}`, choices[0]!)
-    );
-  }
-
-  seconds(name: keyof Flags, text: string): number {
-    const nanoseconds = parseGoDuration(text);
-    if (nanoseconds !== undefined && nanoseconds >= 0) return nanoseconds / 1e9;
-    return this.refuse(name, text, 'a duration like 10s', 0);
-  }
-
-  serviceTtl(name: keyof Flags): Record<string, number> {
-    const pairs = listOf(this.flags[name]).map((pair): [string, number] => {
-      const [service = '', ttl = ''] = pair.split('=');
-      return [service, Math.floor(this.seconds(name, ttl))];
-    });
-    return Object.fromEntries(pairs);
-  }
-
-  address(name: keyof Flags): { host: string; port: number } {
-    const text = this.flags[name];
-    const match = /^(?:\[([^\]]+)\]|(.+)):(\d{1,5})$/.exec(text);
-    if (!match) return this.refuse(name, text, 'host:port', { host: '', port: 0 });
-    return { host: match[1] ?? match[2]!, port: Number(match[3]) };
-  }
-
-  private refuse<T>(name: keyof Flags, text: string, rule: string, instead: T): T {
-    this.problems.push(`--${name}: ${JSON.stringify(text)} is not ${rule}`);
-    return instead;
-  }
 }

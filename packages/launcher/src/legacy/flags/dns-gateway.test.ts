@@ -1,18 +1,24 @@
 import { dnsGatewayDefaults } from '@tribune/dns-gateway';
-import { readOptions, type OptionsError } from '@tribune/platform';
-import { commandLineSpecs, readCommandLine } from './dns-gateway';
+import { translated } from '../../testing/test-programs';
 
-const read = (...argv: string[]) => readCommandLine(readOptions(commandLineSpecs, argv, {}));
+async function read(...argv: string[]) {
+  const { config, admin } = await translated('dns-gateway', ...argv);
+  return {
+    gateway: config.pieces.options['dns-gateway'],
+    admin,
+    catalogAddress: config.pieces.addresses['catalog-api'],
+  };
+}
 
 describe('the command line', () => {
-  it('means the defaults when nothing is given', () => {
-    const { gateway, admin, catalogAddress } = read();
+  it('means the defaults when nothing is given', async () => {
+    const { gateway, admin, catalogAddress } = await read();
     expect(gateway).toEqual(dnsGatewayDefaults);
     expect([admin, catalogAddress]).toEqual([{ host: '127.0.0.1', port: 8601 }, '127.0.0.1:8502']);
   });
 
-  it('takes every setting of dns_config', () => {
-    const { gateway } = read(
+  it('takes every setting of dns_config', async () => {
+    const { gateway } = await read(
       ...['--dns-address=10.0.0.1, 10.0.0.2:53', '--domain', 'corp', '--alt-domain=alt.corp', '--datacenter', 'east'],
       ...['--node-ttl=10s', '--service-ttl=web=1m,*=5s', '--only-passing=true', '--enable-truncate=true'],
       ...['--udp-answer-limit=5', '--a-record-limit=7', '--disable-compression=true', '--order-by-weight=true'],
@@ -36,16 +42,11 @@ describe('the command line', () => {
     });
   });
 
-  it('tells all that is wrong at once, by name', () => {
-    let problems: readonly string[] = [];
-    try {
-      read('--dns-address=nowhere', '--node-ttl=soon', '--only-passing=perhaps', '--soa-retry=-1');
-    } catch (thrown) {
-      problems = (thrown as OptionsError).detail.problems;
-    }
-    expect(problems).toEqual([
+  it('tells all that is wrong at once, by name', async () => {
+    const wrong = ['--dns-address=nowhere', '--node-ttl=soon', '--only-passing=perhaps', '--soa-retry=-1'];
+    expect(await read(...wrong).catch((error) => error.detail.problems)).toEqual([
       '--dns-address: "nowhere" is not host:port',
-      '--soa-retry: "-1" is not a whole number',
+      '--soa-retry: "-1" is not a number of 0 or more',
       '--node-ttl: "soon" is not a duration like 10s',
       '--only-passing: "perhaps" is not one of true, false',
     ]);

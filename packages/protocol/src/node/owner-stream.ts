@@ -1,6 +1,5 @@
 import { every, type Clock } from '@tribune/platform';
 import type {
-  ChannelSettings,
   ComponentHello,
   ComponentMessage,
   ComponentReport,
@@ -10,8 +9,10 @@ import type {
   NodeStream,
   OwnerMessage,
   OwnerWelcome,
-} from '@tribune/protocol';
-import { attachTo, REPORT_INTERVAL_MS, SILENCE_MS_MAX } from '@tribune/protocol/node';
+} from '../api/node';
+import { REPORT_INTERVAL_MS, SILENCE_MS_MAX } from '../api/node';
+import type { ChannelSettings } from '../grpc/channel';
+import { attachTo } from './attach-stream';
 
 export interface OwnerStreamCollaborators {
   readonly clock: Clock;

@@ -1,10 +1,11 @@
 /** This is what only layouts with fixed addresses need, whose components may be of versions that do not attach. */
 import type { PieceName } from '@tribune/config';
-import { messageOf } from '@tribune/platform';
+import { messageOf, silentLogger } from '@tribune/platform';
 import { connectControl, RequiredServices, type ControlApi } from '@tribune/protocol';
 import { InlineComponent, type Component } from '../components/component';
-import type { CompositionInput } from '../composition/composition';
+import type { Composition, CompositionInput } from '../composition/composition';
 import { PIECE_SERVICES, settingsAt } from '../composition/piece-channel';
+import type { LocalAgent } from '../node/local-node';
 import { tokensFor } from '../node/shares';
 
 /** What each piece cannot do without. */
@@ -16,27 +17,41 @@ const NEEDED: Readonly<Record<PieceName, readonly PieceName[]>> = {
   'dns-gateway': ['catalog-api'],
 };
 
+export function withFixedAddresses(input: CompositionInput, composition: Composition): Composition {
+  const { fixed } = input.config.pieces;
+  if (!fixed) return composition;
+  const components = [neighbours(input, fixed.pieces), ...composition.components];
+  return { ...composition, components, unattached: new UnattachedControl(input, fixed.pieces) };
+}
+
+/** Follows whether these pieces respond at their addresses. */
+export function probe(
+  agent: Pick<LocalAgent, 'config' | 'security' | 'ports'>,
+  names: readonly PieceName[],
+  logger = silentLogger,
+): RequiredServices {
+  const services = names.map((name) => {
+    const addresses = agent.config.pieces.addresses[name].split(',');
+    return { ...settingsAt(agent, name, addresses[0]!), name, addresses, service: PIECE_SERVICES[name] };
+  });
+  return new RequiredServices(services, { clock: agent.ports.clock, logger });
+}
+
 /** Logs which pieces elsewhere cannot be reached. This process is ready when it has reached each of them once. */
-export function neighbours(input: CompositionInput, elsewhere: readonly PieceName[]): Component {
-  const { config, ports } = input;
-  const needed = new Set(config.pieces.here.flatMap((name) => NEEDED[name]));
-  const required = elsewhere
-    .filter((name) => needed.has(name))
-    .map((name) => {
-      const addresses = config.pieces.addresses[name].split(',');
-      return { ...settingsAt(input, name, addresses[0]!), name, addresses, service: PIECE_SERVICES[name] };
-    });
+function neighbours(input: CompositionInput, elsewhere: readonly PieceName[]): Component {
+  const { here, processes } = input.config.pieces;
+  const needed = elsewhere.filter((other) => here.some((name) => !processes[name] && NEEDED[name].includes(other)));
   return new InlineComponent(
     'neighbours',
-    () => new RequiredServices(required, ports),
-    (services) => services.readiness(),
+    () => probe(input, needed, input.ports.logger),
+    (one) => one.readiness(),
   );
 }
 
 type ControlCall<T> = (control: ControlApi) => Promise<T>;
 
 /** Pushes reloads and tokens to the components that the owner has not told, because they or this process have not attached. */
-export class UnattachedControl implements Omit<ControlApi, 'leave'> {
+class UnattachedControl implements Omit<ControlApi, 'leave'> {
   constructor(
     private readonly input: CompositionInput,
     private readonly elsewhere: readonly PieceName[],
@@ -65,7 +80,10 @@ export class UnattachedControl implements Omit<ControlApi, 'leave'> {
   /** Of several DNS gateways, some may be stopped or be other programs. Returns the results of those that responded. */
   private async ask<T>(name: PieceName, call: ControlCall<T>): Promise<readonly T[]> {
     const { config, node, ports } = this.input;
-    const addresses = [config.pieces.addresses[name], ...(name === 'dns-gateway' ? config.pieces.otherGateways : [])];
+    const addresses = [
+      config.pieces.addresses[name],
+      ...(name === 'dns-gateway' ? config.pieces.fixed!.otherGateways : []),
+    ];
     const attached = node.components().filter(({ kind, version, isReplica }) => kind === name && version && !isReplica);
     if (attached.length >= addresses.length) return [];
     const results = await Promise.allSettled(addresses.map((address) => this.askOnce(name, address, call)));

@@ -4,7 +4,7 @@ import { silentLogger, systemClock, systemRandom, TransportSecurity, type Securi
 import { TestAuthority } from '@tribune/platform/testing';
 import { connectCatalog, connectKv, connectMembership, connectTunnel, TunnelAgent } from '@tribune/protocol';
 import { eventually, freePort } from '@tribune/testkit';
-import { TestPrograms } from '../testing/test-programs';
+import { TestPrograms } from '../../testing/test-programs';
 
 const ID = '6b6dd1a4-5a4e-4c0f-9a3e-2f0f6c1d7b10';
 const ROOT = '5e2f1c1e-7a53-4f0b-8c55-0d2f6f6f1a01';
