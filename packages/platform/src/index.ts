@@ -72,6 +72,7 @@ export { IpAddress } from './network/ip-address';
 export { ipVersion } from './network/ip-version';
 export { isLocalClient } from './network/local-client';
 export { isNetwork, Networks } from './network/networks';
+export { splice } from './network/splice';
 export { readLimited } from './network/read-limited';
 export { useHostResolver } from './names/process-lookup';
 export { libc, type Libc } from './child/libc';

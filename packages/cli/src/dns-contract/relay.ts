@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
-import { pipeline } from 'node:stream';
+import { splice } from '@tribune/platform';
 
 export const LOOPBACK = '127.0.0.1';
 const CONNECTIONS_MAX = 256;
@@ -34,9 +34,7 @@ export class Relay {
 
   private accept(socket: Socket): void {
     if (this.target === undefined) return void socket.destroy();
-    this.sockets.add(socket);
-    pipeline(socket, connect({ host: LOOPBACK, port: this.target, noDelay: true }), socket, () =>
-      this.sockets.delete(socket),
-    );
+    this.sockets.add(socket.once('close', () => this.sockets.delete(socket)));
+    splice(socket, connect({ host: LOOPBACK, port: this.target, noDelay: true }));
   }
 }

@@ -1,6 +1,5 @@
 import type { Socket } from 'node:net';
-import { pipeline } from 'node:stream';
-import { messageOf, sleep, type Clock, type Security } from '@tribune/platform';
+import { messageOf, sleep, splice, type Clock, type Security } from '@tribune/platform';
 import { MsgpackWriter, type PackedMap, type PackedValue } from '@tribune/platform/msgpack';
 import { PROTOCOL, type Detour, type RelayedCall } from '../detour';
 import { NO_LEADER } from '../http/server-api';
@@ -102,7 +101,7 @@ export class CallRelay implements Detour {
     const upstream = this.source.upstream();
     if (upstream === undefined) return false;
     const there = await dialServer(upstream, this.security, protocol, CONNECT_MS);
-    pipeline(connection, there, connection, () => undefined);
+    splice(connection, there);
     return true;
   }
 

@@ -1,9 +1,9 @@
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { connect } from 'node:net';
-import { pipeline, type Duplex } from 'node:stream';
+import type { Duplex } from 'node:stream';
 import { connect as connectTls, type ConnectionOptions } from 'node:tls';
 import type { AgentConfig, ListenAddress } from '@tribune/config';
-import type { Security } from '@tribune/platform';
+import { splice, type Security } from '@tribune/platform';
 import { sendRequest, type Asked, type RequestBody } from '@tribune/platform/http';
 import type { Listening } from './composition';
 
@@ -36,7 +36,7 @@ function reached(address: ListenAddress | undefined, port: number): ApiAddress {
 /** Serves a connection of HTTP without TLS as if its client were on this machine. */
 export function passToOwnApi({ tls, ...address }: ApiAddress, connection: Duplex): void {
   const target = 'socketPath' in address ? { path: address.socketPath } : address;
-  pipeline(connection, tls ? connectTls({ ...target, ...tls }) : connect(target), connection, () => undefined);
+  splice(connection, tls ? connectTls({ ...target, ...tls }) : connect(target));
 }
 
 export function requestOwnApi(

@@ -1,4 +1,3 @@
-import { pipeline } from 'node:stream';
 import { NO_ACCESS_CONTROL, serverSecret, TokenResolver, withRecoveryToken } from '@tribune/acl';
 import type * as FederationModule from '@tribune/federation';
 import {
@@ -21,7 +20,7 @@ import {
   ServerLink,
   type PublicClient,
 } from '@tribune/protocol';
-import { Metrics, type Security } from '@tribune/platform';
+import { Metrics, splice, type Security } from '@tribune/platform';
 import { needsNode } from '@tribune/platform/http-error';
 import { createReplica, TokenUseReport } from '@tribune/replica';
 import { type Tenant } from '@tribune/tenancy';
@@ -171,11 +170,7 @@ export function catalogApiElsewhere(input: CompositionInput): CatalogPiece {
     serveAgents(grpc) {
       for (const name of FOR_AGENTS) addRelay(grpc, name, { client: () => client });
     },
-    async accept(connection) {
-      const other = await openTunnel(settings, ports.clock);
-      // Each end closes the other one, and needs no further care.
-      pipeline(connection, other, connection, () => undefined);
-    },
+    accept: async (connection) => splice(connection, await openTunnel(settings, ports.clock)),
     findToken(secret) {
       if (config.primaryDatacenter === config.datacenter) return undefined;
       const { TokenFinder } = require('../access/token-finder') as typeof TokenFinderModule;

@@ -1,13 +1,13 @@
 import { lookup } from 'node:dns/promises';
 import { connect, type Server, type Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import { pipeline } from 'node:stream';
 import { advertisedRpcHost, type AgentConfig } from '@tribune/config';
 import {
   ClientConnections,
   joinHostPort,
   listenDualStack,
   listenErrorText,
+  splice,
   type Logger,
   type Startable,
 } from '@tribune/platform';
@@ -70,8 +70,6 @@ export class RpcRelay implements Startable {
       one.setKeepAlive(true, KEEPALIVE_MS);
       this.sockets.add(one.once('close', () => this.sockets.delete(one)));
     }
-    const ended = (error: Error | null): void => void (error && [socket, target].forEach((one) => one.destroy()));
-    pipeline(socket, target, ended);
-    pipeline(target, socket, ended);
+    splice(socket, target);
   }
 }

@@ -1,8 +1,7 @@
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
-import { pipeline } from 'node:stream';
-import type { Startable } from '@tribune/platform';
+import { splice, type Startable } from '@tribune/platform';
 import { localSocket } from '@tribune/platform/system';
 import type { ChannelSettings } from '@tribune/protocol';
 import { connectNodeHttp } from '@tribune/protocol/node';
@@ -27,7 +26,7 @@ export class ApiBridge implements Startable {
     this.directory = makeSocketFolder(this.dataPath);
     this.server = createServer((socket) => {
       const target = this.target();
-      if (target) pipeline(socket, connectNodeHttp(target), socket, () => undefined);
+      if (target) splice(socket, connectNodeHttp(target));
       else socket.destroy();
     });
     await once(this.server.listen(this.address.socketPath), 'listening');
