@@ -10,7 +10,7 @@ export const consistency: Stage<Read> = (parts, next) => {
   const briefFence = new BriefFence(parts.fence, parts.view);
   const wait = (read: Read): void | Promise<void> => {
     if (read.permit && read.query.needsServerSettings) return briefFence.pass();
-    if (isLinearizable(read)) return parts.fence.pass(read.fence);
+    if (isLinearizable(read) || isOutdatedFor(read, parts)) return parts.fence.pass(read.fence);
     const { isLocal, cached } = read.options;
     // A repeated `?cached` read counts as a hit even if the first one has failed, but an empty view has nothing to give.
     return isLocal && !(cached && parts.view.revision === 0) ? undefined : checkAge(read, parts);
@@ -22,6 +22,10 @@ export const consistency: Stage<Read> = (parts, next) => {
 };
 
 export const isLinearizable = ({ options }: Read): boolean => !options.isLocal && options.consistency !== 'stale';
+
+/** A query without topics reads no rows, so an operator can still ask for the Raft configuration through any agent. */
+const isOutdatedFor = ({ query, operation }: Read, { view }: Parts): boolean =>
+  query.topics.length > 0 && view.isOutdatedFor?.(operation.caller.origin.node) === true;
 
 /** A stale read reports the age of its view, and takes a fence if that is above its limit or the view is still empty. */
 function checkAge(read: Read, { status, view, fence }: Parts): void | Promise<void> {

@@ -133,6 +133,8 @@ class Server implements RaftServer {
         isCurrent: () => this.canCheckTokens,
       },
     );
+    this.replicated.machine.view.isOutdatedFor = (node) =>
+      !this.canCheckTokens && node !== '' && node !== options.nodeName;
     this.members = new LanMembers(
       options.datacenter,
       collaborators,

@@ -28,7 +28,6 @@ export class ReplicatedState implements RaftStateMachine {
     voters: () => readonly string[] = () => [],
     feedOptions: Pick<FeedHubOptions, 'valueBytesMax' | 'intentionPolicy' | 'isCurrent'> = {},
   ) {
-    this.machine.view.hasCaughtUp = feedOptions.isCurrent;
     this.audit = new StateAudit(this.machine, clock, voters);
     this.feed = new FeedHub(feedSourceOf(this.machine), clock, { ...feedHubDefaults, history, ...feedOptions });
   }

@@ -15,7 +15,7 @@ interface RevisionWaiter {
 export class LiveView implements View {
   /** Whoever keeps the tables knows better. */
   readonly disconnectedMs = 0;
-  hasCaughtUp: View['hasCaughtUp'];
+  isOutdatedFor: View['isOutdatedFor'];
   private readonly waiting = new WaitIndex();
   private readonly listeners = new Map<ChangeListener, readonly TableName[]>();
   private behind: RevisionWaiter[] = [];

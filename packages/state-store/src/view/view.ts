@@ -14,8 +14,11 @@ export interface View {
   readonly disconnectedMs: number;
   /** A replica has no recent sign that its server follows a leader. The view of a state machine does not have this member. */
   readonly isUnconfirmed?: boolean;
-  /** A server sets this on its own view. It returns false from a restart until the server has caught up with a leader. */
-  hasCaughtUp?: (() => boolean) | undefined;
+  /**
+   * A server sets this on its own view. After a restart it has only its last snapshot, which is too old for the clients of other agents
+   * until it has caught up with a leader.
+   */
+  isOutdatedFor?: ((node: string) => boolean) | undefined;
   /** Says when the feed has last confirmed a replica's rows, and how long before that its server had heard from a leader. */
   readonly lastProgress?: { readonly atMs: number; readonly lastContactMs: number } | undefined;
   /** A replica has the `kv_max_value_size` of its latest server, if that is below the default. */

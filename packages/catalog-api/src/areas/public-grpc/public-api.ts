@@ -139,8 +139,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   const { tenancy = tenancyOf(view) } = collaborators;
   const parts = { pipeline, deadlines, access, tenancy };
   const own: Sender = { node: options.nodeName, address: '' };
-  const stateOf = (call: GrpcCall): PublicState =>
-    new PublicState({ leader, writes, watches, guards, pages, node: own.node }, call);
+  const stateOf = (call: GrpcCall): PublicState => new PublicState({ leader, writes, watches, guards, pages }, call);
   const catalogSources = (
     token: () => string,
     sender?: Sender,

@@ -43,8 +43,6 @@ export interface PublicStateCollaborators {
   readonly watches: Watches;
   readonly guards: Guards;
   readonly pages: Pages;
-  /** The name of this agent's node. */
-  readonly node: string;
 }
 
 interface Followed<Item, Key> {
@@ -148,9 +146,8 @@ export class PublicState {
    * snapshot. In both cases, even a stale read waits for a leader.
    */
   private get stale(): typeof LOCAL {
-    const { watches, node } = this.collaborators;
-    const { revision, isPartial, hasCaughtUp } = watches.view;
-    const isOutdated = hasCaughtUp?.() === false && this.caller.origin.node !== node;
+    const { revision, isPartial, isOutdatedFor } = this.collaborators.watches.view;
+    const isOutdated = isOutdatedFor?.(this.caller.origin.node);
     return isOutdated || (revision === 0 && !isPartial) ? LINEARIZABLE : LOCAL;
   }
 

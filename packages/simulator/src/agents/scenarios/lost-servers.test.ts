@@ -187,6 +187,9 @@ test('without ACLs, a server that returns alone does not take its agents back to
     db.server.start();
     await db.expectFor(30_000, NEW);
     expect((await cluster.ask(db.server, 'GET /catalog/service/db?stale')).text).toContain(OLD);
+    // The agent has stored no answer to this request.
+    expect(await db.http('', '/catalog/node/ext?stale')).not.toBe(OLD);
+    expect(await db.http('', '/operator/raft/configuration?stale')).toBe('none');
     const call = { service: 'tribune.catalog.v1.Catalog', token: '', request: { service: 'db', consistency: 'STALE' } };
     const read = async (agent) => JSON.stringify(await cluster.clients.call(agent, { ...call, method: 'Instances' }));
     expect(await read(db.server)).toContain(OLD);
