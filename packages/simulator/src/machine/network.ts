@@ -1,6 +1,7 @@
 import { isIPv4, isIPv6 } from 'node:net';
 import { systemError } from './errors';
 import type { Machine } from './machine';
+import type { SimProcess } from './process';
 import type { Timeline } from './timeline';
 import { Wan } from './wan';
 
@@ -53,6 +54,8 @@ export class Network {
   lossless: Machine | undefined;
   /** A quarter of the connections from this machine are read slowly. All sockets then have small buffers. */
   slowReader: Machine | undefined;
+  /** Release 0.5.1 tears messages and truncates relayed responses with small buffers, so its connections keep the usual ones. */
+  releasedCheckout: string | undefined;
   readonly wan = new Wan();
   readonly tcp = new Ports<object>();
   readonly udp = new Ports<object>();
@@ -73,9 +76,9 @@ export class Network {
     return /^(127\.|localhost$|0\.0\.0\.0$|::1?$)/.test(address) ? from : this.machines.get(address);
   }
 
-  /** Returns the buffers of a new connection from this machine. */
-  buffersAt(machine: Machine): SocketBuffers {
-    if (!this.slowReader) return BUFFERS.usual;
+  /** Returns the buffers of a new connection from this process. */
+  buffersAt({ machine, launch }: SimProcess): SocketBuffers {
+    if (!this.slowReader || launch.checkout === this.releasedCheckout) return BUFFERS.usual;
     return machine === this.slowReader && this.timeline.random.next() < 0.25 ? BUFFERS.slow : BUFFERS.small;
   }
 

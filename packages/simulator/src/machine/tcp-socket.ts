@@ -47,7 +47,7 @@ export class TcpSocket extends Duplex {
   constructor(
     private readonly owner: SimProcess,
     allowHalfOpen = false,
-    private readonly buffers = owner.machine.network.buffersAt(owner.machine),
+    private readonly buffers = owner.machine.network.buffersAt(owner),
   ) {
     super({ allowHalfOpen, highWaterMark: Math.min(HIGH_WATER_MARK, buffers.bytes) });
     owner.sockets.add(this);

@@ -26,11 +26,8 @@ const BOUNDED = [
   ...['@grpc/grpc-js/build/src/channelz', 'gossip/dist/node/detection-log'],
   ...['raft-core/dist/core/entry-cache', 'raft-core/dist/server/log-times', 'raft-core/dist/server/state-audit'],
   ...['history', 'feed-hub', 'topic-registry'].map((name) => `raft-core/dist/server/feed/${name}`),
-  ...[
-    'state-store/dist/transaction/transaction',
-    'catalog-api/dist/watch/recent-changes',
-    'catalog-api/dist/watch/service-changes',
-  ],
+  'state-store/dist/transaction/transaction',
+  ...['change-log', 'recent-changes', 'service-changes'].map((name) => `catalog-api/dist/watch/${name}`),
   // These have an entry for each route and status.
   ...['platform/dist/metrics/', 'platform/dist/telemetry/read-series', 'catalog-api/dist/http/request-metrics'],
 ];
