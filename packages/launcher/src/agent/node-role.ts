@@ -8,10 +8,14 @@ import type * as OwnerModule from '../node/owner/node-owner';
 /** Returns the node as this process sees it. A combined agent loads nothing that only separate programs need. */
 export function nodeOf(agent: LocalAgent, attachment: Attachment | undefined): LocalNode {
   const { node, fixed } = agent.config.pieces;
-  if (attachment && fixed)
-    return new (require('../legacy/standalone-node') as typeof StandaloneModule).StandaloneNode(agent, attachment);
-  if (attachment)
-    return new (require('../node/component/attached-node') as typeof AttachedModule).AttachedNode(agent, attachment);
+  if (attachment && fixed) {
+    const { StandaloneNode } = require('../legacy/standalone-node') as typeof StandaloneModule;
+    return new StandaloneNode(agent, attachment);
+  }
+  if (attachment) {
+    const { AttachedNode } = require('../node/component/attached-node') as typeof AttachedModule;
+    return new AttachedNode(agent, attachment);
+  }
   if (!node.isOwner) return new LocalNode(agent);
   const { NodeOwner } = require('../node/owner/node-owner') as typeof OwnerModule;
   const legacy = fixed && (require('../legacy/fixed-addresses') as typeof FixedModule);
