@@ -23,6 +23,7 @@ import {
 import { Metrics, splice, type Security } from '@tribune/platform';
 import { needsNode } from '@tribune/platform/http-error';
 import { createReplica, TokenUseReport } from '@tribune/replica';
+import { holdBack } from '@tribune/state-store';
 import { type Tenant } from '@tribune/tenancy';
 import type { CompositionInput } from '../composition/composition';
 import { heldAccess } from '../access/held-access';
@@ -73,6 +74,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const isRead = here.includes('catalog-api') || here.includes('health-runner');
   // The metrics of a copy that nobody starts would say that it has lost its servers.
   const view = createReplica({ topics }, { ...ports, state: feed, ...(!isRead && { metrics: new Metrics() }) });
+  holdBack(view, config.nodeName, () => Number.isFinite(view.lastProgress?.lastContactMs));
   const { accessControl, datacenter, primaryDatacenter } = config;
   const rules = { ...accessControl, datacenter, serviceSecret: token, isSecondary: primaryDatacenter !== datacenter };
   const access = accessControl.isEnabled

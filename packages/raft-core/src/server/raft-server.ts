@@ -20,7 +20,7 @@ import {
   type StateApi,
   type StateProto,
 } from '@tribune/protocol';
-import { hasFirstQuota, hasTenants, type StateMachine, type View } from '@tribune/state-store';
+import { hasFirstQuota, hasTenants, holdBack, type StateMachine, type View } from '@tribune/state-store';
 import type { NodeStatus } from '../node/outcomes';
 import { GrpcPeerTransport } from '../transport/grpc-peer-transport';
 import { hashesAnswer } from '../leader-duties/audit-state';
@@ -133,8 +133,7 @@ class Server implements RaftServer {
         isCurrent: () => this.canCheckTokens,
       },
     );
-    this.replicated.machine.view.isOutdatedFor = (node) =>
-      !this.canCheckTokens && node !== '' && node !== options.nodeName;
+    holdBack(this.replicated.machine.view, options.nodeName, () => this.canCheckTokens);
     this.members = new LanMembers(
       options.datacenter,
       collaborators,

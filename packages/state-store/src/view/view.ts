@@ -14,10 +14,7 @@ export interface View {
   readonly disconnectedMs: number;
   /** A replica has no recent sign that its server follows a leader. The view of a state machine does not have this member. */
   readonly isUnconfirmed?: boolean;
-  /**
-   * A server sets this on its own view. After a restart it has only its last snapshot, which is too old for the clients of other agents
-   * until it has caught up with a leader.
-   */
+  /** Returns whether the rows are too old for the clients of that node. See {@link holdBack}. */
   isOutdatedFor?: ((node: string) => boolean) | undefined;
   /** Says when the feed has last confirmed a replica's rows, and how long before that its server had heard from a leader. */
   readonly lastProgress?: { readonly atMs: number; readonly lastContactMs: number } | undefined;
@@ -76,4 +73,9 @@ export interface Indexed<T> {
 export interface DeferredFence {
   /** Must be called once. Returns whether the view includes everything that was committed before the fence began. */
   end(): boolean;
+}
+
+/** After a restart, a server has only its last snapshot. That is too old for the clients of other agents until it has caught up. */
+export function holdBack(view: View, ownNode: string, hasCaughtUp: () => boolean): void {
+  view.isOutdatedFor = (node) => node !== '' && node !== ownNode && !hasCaughtUp();
 }

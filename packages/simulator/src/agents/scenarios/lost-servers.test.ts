@@ -175,27 +175,34 @@ test('with stored answers off, cached responses still outlast the servers', () =
     },
   ));
 
-test('without ACLs, a server that returns alone does not take its agents back to its last snapshot', () =>
-  withCluster({ seed: 1, clientAgents: 1, hasAcls: false }, async (cluster) => {
-    const db = await databaseIn(cluster, true);
-    for (let round = 0; round < 100; round++) await cluster.json(db.server, 'PUT /kv/filler', `${round}`);
-    await cluster.timeline.sleep(65_000);
-    await db.place(NEW);
-    await db.expectFor(1_000, NEW);
-    for (const { process } of cluster.servers) process.kill();
-    await cluster.timeline.sleep(1_000);
-    db.server.start();
-    await db.expectFor(30_000, NEW);
-    expect((await cluster.ask(db.server, 'GET /catalog/service/db?stale')).text).toContain(OLD);
-    // The agent has stored no answer to this request.
-    expect(await db.http('', '/catalog/node/ext?stale')).not.toBe(OLD);
-    expect(await db.http('', '/operator/raft/configuration?stale')).toBe('none');
-    const call = { service: 'tribune.catalog.v1.Catalog', token: '', request: { service: 'db', consistency: 'STALE' } };
-    const read = async (agent) => JSON.stringify(await cluster.clients.call(agent, { ...call, method: 'Instances' }));
-    expect(await read(db.server)).toContain(OLD);
-    expect(await read(db.agent)).not.toContain(OLD);
-    const events = [];
-    const follow = (stream) => stream.on('data', (event) => events.push(event));
-    await cluster.clients.stream(db.agent, { ...call, method: 'Watch' }, new AbortController().signal, follow);
-    expect(events).toEqual([]);
-  }));
+test.each(['combined', 'apart'])(
+  'without ACLs, a %s server that returns alone does not take its agents back to its last snapshot',
+  (layout) =>
+    withCluster({ seed: 1, layout, clientAgents: 1, hasAcls: false }, async (cluster) => {
+      const db = await databaseIn(cluster, true);
+      for (let round = 0; round < 100; round++) await cluster.json(db.server, 'PUT /kv/filler', `${round}`);
+      await cluster.timeline.sleep(65_000);
+      await db.place(NEW);
+      await db.expectFor(1_000, NEW);
+      for (const { process } of cluster.servers) process.kill();
+      await cluster.timeline.sleep(1_000);
+      db.server.start();
+      await db.expectFor(30_000, NEW);
+      expect((await cluster.ask(db.server, 'GET /catalog/service/db?stale')).text).toContain(OLD);
+      // The agent has stored no answer to this request.
+      expect(await db.http('', '/catalog/node/ext?stale')).not.toBe(OLD);
+      expect(await db.http('', '/operator/raft/configuration?stale')).toBe('none');
+      const call = {
+        service: 'tribune.catalog.v1.Catalog',
+        token: '',
+        request: { service: 'db', consistency: 'STALE' },
+      };
+      const read = async (agent) => JSON.stringify(await cluster.clients.call(agent, { ...call, method: 'Instances' }));
+      expect(await read(db.server)).toContain(OLD);
+      expect(await read(db.agent)).not.toContain(OLD);
+      const events = [];
+      const follow = (stream) => stream.on('data', (event) => events.push(event));
+      await cluster.clients.stream(db.agent, { ...call, method: 'Watch' }, new AbortController().signal, follow);
+      expect(events).toEqual([]);
+    }),
+);
