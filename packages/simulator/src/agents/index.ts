@@ -13,3 +13,4 @@ export { createToken, REPLICATION_TOKEN, withFederation } from './federation/fed
 export { simulateFederation } from './federation/simulate-federation';
 export { allPairs, pairsOf, planRound } from './round/plan';
 export { SEARCHES } from './round/searches';
+export { clusterOptionsOf } from './variation/switches';

@@ -21,6 +21,7 @@ export const {
   runDrill,
   planRound,
   pairsOf,
+  clusterOptionsOf,
   allPairs,
   SEARCHES,
   resourcesOf,

@@ -33,7 +33,7 @@ const METRICS = { telemetry: { prometheus_retention_time: '1m' } };
 /** Runs whole agents with all workloads and random faults, and checks what the applications saw. */
 export async function simulateAgents(run: AgentsRun): Promise<AgentsResult> {
   try {
-    return await withCluster(clusterOptionsOf(run, METRICS, ['apart', 'all-apart']), async (cluster) => {
+    return await withCluster(clusterOptionsOf(run, METRICS, 'all-apart'), async (cluster) => {
       if (!cluster.hasAcls) await provision(cluster);
       const { history, findings } = await exerciseWithRoutine(cluster, run);
       return {

@@ -148,18 +148,24 @@ export const OF_REPLICATION: Readonly<Record<string, Incident>> = {
   'missing-token': withoutReplication((worlds) => setReplicationToken(worlds, '')),
 };
 
-/** A tolerated incident strikes all clusters at once. For another, the seed chooses the cluster. */
-export const OF_ANY_CLUSTER = Object.fromEntries(
-  Object.entries(STRIKES).map(([name, strike]): [string, Incident] => [
+/** A tolerated incident strikes all clusters at once. Another strikes the primary or the secondary, as the seed chooses. */
+const OF_ANY_CLUSTER = Object.fromEntries(
+  Object.entries({ partitioned, restarted, degraded, crashed, split }).map(([name, strike]): [string, Incident] => [
     name,
     (worlds, copies) => {
-      const { clusters, timeline } = worlds.federation;
-      const struck = isTolerated(name) ? clusters : [timeline.pick(clusters)];
+      const { clusters, primary, secondary, timeline } = worlds.federation;
+      const struck = isTolerated(name) ? clusters : [timeline.pick([primary, secondary])];
       timeline.log('fault', `it strikes ${struck.map(({ datacenter }) => datacenter).join()}`);
       return Promise.all(struck.map((cluster) => strike(worlds, cluster, copies)));
     },
   ]),
 );
+
+/** A round has these kinds. A backup means something else to each role, and a rebuild includes a restore. */
+export const OF_DATACENTERS: readonly string[] = [
+  ...Object.keys(OF_ANY_CLUSTER),
+  ...['restored-primary', 'restored-secondary', ...ROLES.map((role) => `rebuilt-${role}`)],
+];
 
 export const INCIDENTS: Readonly<Record<string, Incident>> = {
   ...OF_REPLICATION,

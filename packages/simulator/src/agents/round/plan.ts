@@ -18,6 +18,7 @@ const SEEDS_PER_ROUND = 1_000;
 /** Such a switch loses much of its effect beside these others, so it does not count as paired with the faults of that run. */
 const WEAKENED_BY: Partial<Record<Switch, readonly Switch[]>> = {
   'short-ttls': ['no-acls'],
+  'down-deny': ['no-acls'],
   snapshots: ['no-acls'],
   'rate-limits': ['no-stored-answers', 'down-deny'],
 };
@@ -47,7 +48,11 @@ export const allPairs = (): Set<string> =>
 /** Each kind of fault happens in two runs with opposite switches. Short runs without faults then add the missing pairs of switches. */
 export function planRound(seed: number): PlannedRun[] {
   const [random, all] = [seededRandom(seed), [...allPairs()]];
-  const runs = FAMILIES.flatMap((family) => partsOf(family, random).flatMap((part) => twinsOf(family, part, random)));
+  const runs = FAMILIES.flatMap((family) => {
+    const endings = shuffled(family.endings ?? [], random);
+    const twins = partsOf(family, random).flatMap((part) => twinsOf(family, part, random));
+    return twins.map((run, at): Shape => ({ ...run, faults: [...run.faults, ...endings.slice(at, at + 1)] }));
+  });
   for (let missing = uncovered(all, runs); missing.length > 0; missing = uncovered(missing, runs)) {
     const candidates = Array.from({ length: CANDIDATES }, (): Shape => ({
       search: 'discovery',

@@ -2,7 +2,8 @@ import { DISASTER_STAGES } from '../disasters';
 import { OF_COMPONENTS } from '../discovery/incidents/of-components';
 import { INCIDENT_NAMES } from '../discovery/simulate-discovery';
 import { FAULT_NAMES, isOfComponent } from '../faults';
-import { OF_ANY_CLUSTER, OF_REPLICATION } from '../federation/incidents';
+import { OF_DATACENTERS, OF_REPLICATION } from '../federation/incidents';
+import { PROCEDURES } from '../federation/procedures';
 import type { Switch } from '../variation/switches';
 
 /** The option that names a run's faults, and the value of its `--seconds`. */
@@ -20,6 +21,8 @@ export interface Family {
   /** Each list is dealt evenly into `parts`. The start of a run costs about as much as one fault, so a part has several. */
   readonly lists: readonly (readonly string[])[];
   readonly parts: number;
+  /** Each of these ends one run. */
+  readonly endings?: readonly string[];
   /** These faults need such a switch to be on, or off. */
   readonly fixed?: Readonly<Partial<Record<Switch, boolean>>>;
 }
@@ -29,7 +32,13 @@ export const FAMILIES: readonly Family[] = [
   { search: 'discovery', lists: [Object.keys(OF_COMPONENTS)], parts: 2, fixed: { apart: true } },
   { search: 'discovery', lists: [INCIDENT_NAMES.filter((name) => !(name in OF_COMPONENTS))], parts: 2 },
   { search: 'agents', lists: [...DISASTER_STAGES, FAULT_NAMES.filter((name) => !isOfComponent(name))], parts: 3 },
-  { search: 'federation', lists: [Object.keys(OF_ANY_CLUSTER)], parts: 2, fixed: { 'no-tls': false } },
+  {
+    search: 'federation',
+    lists: [OF_DATACENTERS],
+    parts: 2,
+    endings: Object.keys(PROCEDURES),
+    fixed: { 'no-tls': false },
+  },
   {
     search: 'federation',
     lists: [Object.keys(OF_REPLICATION)],

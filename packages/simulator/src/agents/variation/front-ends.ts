@@ -25,6 +25,7 @@ interface FrontEnd {
 export class FrontEnds {
   private version = 0;
   private failedWrites = 0;
+  private hasJustFailed = false;
   private leader: Machine | undefined;
   /** Since when each program has been ready and wrong. */
   private wrongSinceMs = new Map<Agent, number>();
@@ -35,12 +36,15 @@ export class FrontEnds {
   async poll(): Promise<string[]> {
     const { timeline } = this.cluster;
     const address = `10.201.${++this.version >> 8}.${this.version & 255}`;
-    const before = this.wrongSinceMs;
-    this.wrongSinceMs = new Map();
     if (!(await this.promptly(this.write(address)))) {
+      // The next write goes to another server, so only two failures in a row mean that the quorum may be lost.
+      if (this.hasJustFailed) this.wrongSinceMs.clear();
+      this.hasJustFailed = true;
       this.failedWrites++;
       return [];
     }
+    const before = this.wrongSinceMs;
+    [this.wrongSinceMs, this.hasJustFailed] = [new Map(), false];
     await timeline.sleep(LAG_MS);
     const findings = this.frontEnds.map(async (frontEnd) => {
       const { program } = frontEnd;
@@ -59,7 +63,8 @@ export class FrontEnds {
       if (this.isInMinority(agent)) return [];
       const port = agent.ports.http;
       if (!(agent instanceof DividedAgent)) return [{ program: agent, interfaces: ['HTTP', 'DNS'], port }];
-      if (!this.cluster.rollout.isCurrent(agent)) return [];
+      // In release 0.5.1, a front end stays with its lost `raft-core`.
+      if (agent.names.some((name) => this.cluster.rollout.isPrevious(agent.component(name).process))) return [];
       return [
         ...agent.instancesOf('catalog-api').map((program): FrontEnd => ({ program, interfaces: ['HTTP'], port })),
         ...agent

@@ -49,12 +49,8 @@ export function switchesOf(seed: number): Switch[] {
   return consistent(SWITCHES.filter((one) => random.next() < (one.startsWith('no-') ? 0.2 : 0.5)));
 }
 
-/** @param apart the layouts that the search supports with the switch `apart` */
-export function clusterOptionsOf(
-  run: VariedRun,
-  settings: object,
-  apart: readonly Layout[] = ['apart'],
-): ClusterOptions {
+/** @param apart the layout that the switch `apart` means in this search */
+export function clusterOptionsOf(run: VariedRun, settings: object, apart: Layout = 'apart'): ClusterOptions {
   const { seed, print, switches = [], builds } = run;
   const has = (one: Switch): boolean => consistent(switches).includes(one);
   const random = seededRandom(seed + 1);
@@ -64,7 +60,7 @@ export function clusterOptionsOf(
   const snapshot = { interval: `${SNAPSHOTS.intervalMs}ms`, retain: 2 };
   return {
     ...{ seed, print, hasAcls: !has('no-acls'), hasTenants: !has('no-tenants'), hasTls: !has('no-tls') },
-    layout: run.layout ?? (has('apart') ? pick(apart) : 'combined'),
+    layout: run.layout ?? (has('apart') ? apart : 'combined'),
     sizes: has('small-sizes') ? pick(['mixed', 'mixed', 'smallest']) : 'default',
     hasSlowReaders: has('slow-readers'),
     builds: has('upgrade') ? builds : { current: builds?.current },
