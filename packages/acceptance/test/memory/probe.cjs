@@ -14,6 +14,10 @@ const MALLINFO = 'arena ordblks smblks hblks hblkhd usmblks fsmblks uordblks for
 const CACHES = [
   'acl.outdatedAccessors',
   'catalog-api.encodedMemberNames',
+  'catalog-api.idleRecentRevisions',
+  'catalog-api.recentRevisions',
+  'catalog-api.subjectDeltas',
+  'raft-core.feedRevisions',
   'raft-core.logCacheBytes',
   'raft-core.missedTopics',
 ];

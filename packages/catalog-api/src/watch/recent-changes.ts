@@ -21,13 +21,11 @@ const REVISIONS_MAX = declareSize({
   name: 'catalog-api.recentRevisions',
   default: 8_192,
   min: 32,
-  changesResults: true,
 });
 const IDLE_REVISIONS_MAX = declareSize({
   name: 'catalog-api.idleRecentRevisions',
   default: 1_000,
   min: 32,
-  changesResults: true,
 });
 
 export const recentDefaults: RecentLimits = {

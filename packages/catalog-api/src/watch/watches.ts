@@ -20,7 +20,7 @@ export interface WatchLimits extends SubjectLimits, SubjectsLimits {
   readonly recent: RecentLimits;
 }
 
-const DELTAS_MAX = declareSize({ name: 'catalog-api.subjectDeltas', default: 2_048, min: 32, changesResults: true });
+const DELTAS_MAX = declareSize({ name: 'catalog-api.subjectDeltas', default: 2_048, min: 32 });
 
 export const watchDefaults: WatchLimits = {
   watchesMax: 50_000,

@@ -1,5 +1,5 @@
 import { visibleChange, visiblePerson, type Authorizer } from '@tribune/acl';
-import type { Clock } from '@tribune/platform';
+import { declareSize, type Clock } from '@tribune/platform';
 import type { JournalEntry, JournalPage, JournalQuery } from '@tribune/protocol';
 import { encodeChange, kindOf, spansNamespaces } from '@tribune/state-store';
 import { decodedName, isInTenant, NO_NAME } from '@tribune/tenancy';
@@ -22,7 +22,7 @@ import { concerns } from '../format/share';
 /** A page ends after this time, with what was found until then. */
 const SEARCH_MS = 200;
 /** Bytes of rows per page. */
-const PAGE_BYTES = 4 << 20;
+const PAGE_BYTES = declareSize({ name: 'journal.pageBytes', default: 4 << 20, min: 256 });
 /** Up to so many changes below a prefix are sorted; all others are found in the list of all changes. */
 const SORTED_MAX = 4_000;
 
@@ -56,7 +56,7 @@ export class Reader {
         const entry = entryOf(each.place, stored, authorizer);
         if (!entry || !accepts(entry)) continue;
         bytes += entry.change.length;
-        if (entries.push(entry) === query.limit || bytes >= PAGE_BYTES) return page(each.place);
+        if (entries.push(entry) === query.limit || PAGE_BYTES.isReachedBy(bytes)) return page(each.place);
       }
       if (this.clock.monotonicMs() > deadlineMs) return page(through);
     }

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { createServer } from 'node:http2';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Client, compressionAlgorithms, credentials, Metadata, ServerInterceptingCall, status } from '@grpc/grpc-js';
 import { silentLogger } from '@tribune/platform';
@@ -57,6 +58,30 @@ it('keeps the order of messages of any size, also of those from before the answe
   const [first, later] = [numbered(20, 70_000), [...numbered(200, 0), ...numbered(200, 999), ...numbered(3, 1 << 20)]];
   const all = await echoed(await open({ first }), later);
   expect(all.map((one) => [one.length, one[0]])).toEqual([...first, ...later].map((one) => [one.length, one[0]]));
+});
+
+it('tears no message whose first part arrives with the headers', async () => {
+  const message = Buffer.alloc(100, 7);
+  const framed = Buffer.concat([Buffer.from([0, 0, 0, 0, message.length]), message]);
+  const server = createServer().on('stream', (stream) => {
+    stream.on('error', () => undefined).respond({ 'content-type': 'application/grpc' });
+    stream.write(framed.subarray(0, 50));
+    stream.once('data', () => stream.write(framed.subarray(50)));
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const client = new Client(`127.0.0.1:${server.address().port}`, credentials.createInsecure());
+  const call: any = client.makeBidiStreamRequest('/tribune.state.v1.State/Propose', asIs, asIs);
+  ends.push(
+    () => call.cancel(),
+    () => client.close(),
+    () => server.close(),
+  );
+  // The headers are reported late, so that grpc-js reads the first part.
+  const emit = call.emit.bind(call);
+  call.emit = (name, ...rest) => (name === 'metadata' ? !!setTimeout(emit, 50, name, ...rest) : emit(name, ...rest));
+  callDirectly(call.on('error', () => undefined));
+  call.once('metadata', () => call.write(message));
+  expect(await once(call, 'data')).toEqual([message]);
 });
 
 it.each([

@@ -169,6 +169,7 @@ async function* entriesOf(logStore: LogStore, first: LogIndex, last: LogIndex): 
     const entries = await logStore.read(from, last, PAGE_BYTES.value);
     yield* entries;
     from = entries.at(-1)!.index + 1;
+    if (from <= last) PAGE_BYTES.observe(PAGE_BYTES.value);
   }
 }
 

@@ -1,11 +1,11 @@
-import type { Clock } from '@tribune/platform';
+import { declareSize, type Clock } from '@tribune/platform';
 import type { TokenTopics } from '../tokens/token-topics';
 import type { StoredEntries } from './stored-entries';
 
 /** A token that is in use is confirmed more often than this, and a server reports its change unasked. */
 const IDLE_MS = 15_000;
 const ROUND_MS = 30_000;
-const STEP_TOKENS_MAX = 256;
+const STEP_TOKENS_MAX = declareSize({ name: 'replica.reviewedTokensPerStep', default: 256, min: 4 });
 
 /** Asks a server about the stored tokens that are not in use, and forgets those that were deleted or changed. */
 export class TokenReview {
@@ -24,7 +24,7 @@ export class TokenReview {
   step(): void {
     if (!this.permits.areServed) return;
     if (this.waiting.length === 0 && this.clock.monotonicMs() >= this.roundEndsMs) this.beginRound();
-    for (const key of this.waiting.splice(0, STEP_TOKENS_MAX)) {
+    for (const key of this.waiting.splice(0, STEP_TOKENS_MAX.limit(this.waiting.length))) {
       const hashes = this.entries.hashesOf(key);
       if (hashes) this.asked.set(this.permits.review(hashes), key);
     }

@@ -29,7 +29,12 @@ export class DeletedNamespace {
     tenant: Tenant,
     throughRevision: number,
   ): Promise<DeletedNamespace> {
-    const pages: Pages = (query) => journal.pages({ ...query, limit: PAGE.value, includesDeleted: true }, token);
+    const pages: Pages = async function* (query) {
+      for await (const page of journal.pages({ ...query, limit: PAGE.value, includesDeleted: true }, token)) {
+        PAGE.observe(page.entries.length);
+        yield page;
+      }
+    };
     const subject = { of: 'entry', kind: NAMESPACE, name: namespaceEntryName(tenant) } as const;
     let last: JournalPage | undefined;
     for await (last of pages({ subject, throughRevision, order: 'newestFirst' }))

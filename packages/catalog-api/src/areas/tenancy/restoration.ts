@@ -33,7 +33,7 @@ const PUBLIC_METHODS: readonly unknown[] = ['jwt', 'aws-iam'];
 const ACL_OBJECTS: readonly string[] = Object.values(ACL_KINDS);
 
 const KEYS_PER_WRITE = declareSize({ name: 'catalog-api.restoredKeysPerWrite', default: 256, min: 2 });
-const BYTES_PER_WRITE = 512 * 1024;
+const BYTES_PER_WRITE = declareSize({ name: 'catalog-api.restoredBytesPerWrite', default: 512 << 10, min: 256 });
 
 /** Writes the rows of a deleted namespace again. Rows that exist are left alone, so it can be repeated after a failure. */
 export class Restoration {
@@ -89,7 +89,8 @@ export class Restoration {
     if (row.session !== '') return this.lose('sessionKey');
     if (isRecordKey(row.key) && isConfirmed(this.view.tables, row)) return this.restoreRecord(row);
     const bytes = bytesOfKey(row);
-    if (KEYS_PER_WRITE.isReachedBy(this.keys.length) || this.keyBytes + bytes > BYTES_PER_WRITE) await this.writeKeys();
+    if (KEYS_PER_WRITE.isReachedBy(this.keys.length) || BYTES_PER_WRITE.isExceededBy(this.keyBytes + bytes))
+      await this.writeKeys();
     this.keys.push(row);
     this.keyBytes += bytes;
   }

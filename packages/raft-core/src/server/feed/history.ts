@@ -92,7 +92,7 @@ export interface HistoryLimits {
 /** Used without subscribers: enough for those that reconnect from another server. */
 const IDLE_REVISIONS_MAX = 1_000;
 
-const REVISIONS_MAX = declareSize({ name: 'raft-core.feedRevisions', default: 20_000, min: 32, changesResults: true });
+const REVISIONS_MAX = declareSize({ name: 'raft-core.feedRevisions', default: 20_000, min: 32 });
 
 /** Default limits for subscribers that reconnect or fall behind. */
 export const historyDefaults: HistoryLimits = {
