@@ -9,7 +9,8 @@ import { FAULT_NAMES } from './faults';
 import { EVENT_NAMES } from './federation/simulate-federation';
 import { FORMER_FAULTS, withFormerFault } from './former-faults';
 import { SearchJournal, type Searched } from './journal';
-import { replayOf, simulate, type Run } from './run';
+import { runsFor } from './round/calibration';
+import { replayOf, simulate, type FormerFault, type Run } from './run';
 import { SWITCHES, switchesOf } from './variation/switches';
 
 const NAMES = [...FAULT_NAMES, ...DISASTER_NAMES];
@@ -30,6 +31,7 @@ sim federation --seeds 100           the same for a primary, a secondary and a p
     --events rebuilt-primary         these in this order, of: ${EVENT_NAMES.join(', ')}
 sim years --seeds 10                 lets three years pass in a federation, while OpenSSL judges every certificate
 sim agents --calibrate all           puts former faults back, and searches each in --seeds 10, of: ${Object.keys(FORMER_FAULTS).join(', ')}
+    --round 42                       searches in the planned runs of that round instead
 `;
 
 const text = { type: 'string' } as const;
@@ -49,6 +51,7 @@ const OPTIONS = {
   events: text,
   years: { type: 'boolean' },
   calibrate: text,
+  round: text,
   journal: text,
   log: { type: 'boolean' },
 } as const;
@@ -61,8 +64,13 @@ const INTERRUPTS = new Set(['SIGINT', 'SIGTERM', 'SIGHUP']);
 
 async function main(): Promise<void> {
   const { values } = parseArgs({ options: OPTIONS });
-  if (values.calibrate)
-    return calibrate(values.calibrate, integer('first', values.first) ?? 1, integer('seeds', values.seeds) ?? 10);
+  if (values.calibrate) {
+    const [round, from] = [integer('round', values.round), integer('first', values.first) ?? 1];
+    const seeds = Array.from({ length: integer('seeds', values.seeds) ?? 10 }, (_, at) => from + at);
+    return calibrate(values.calibrate, (fault) =>
+      round === undefined ? seeds.map((seed) => ({ switches: [], ...fault, seed })) : runsFor(fault, round),
+    );
+  }
   const count = values.seed === undefined ? integer('seeds', values.seeds) : 1;
   if (count === undefined) return void process.stdout.write(USAGE);
   const first = integer('seed', values.seed ?? values.first) ?? 1;
@@ -118,16 +126,17 @@ function searchInBatches(first: number, end: number, run: Omit<Run, 'seed'>, pat
   }
 }
 
-async function calibrate(chosen: string, first: number, count: number): Promise<void> {
+async function calibrate(chosen: string, runsOf: (fault: FormerFault) => readonly Run[]): Promise<void> {
   for (const name of chosen === 'all' ? Object.keys(FORMER_FAULTS) : chosen.split(',')) {
     const fault = FORMER_FAULTS[name];
     if (!fault) throw new Error(`former fault ${name} must be one of ${Object.keys(FORMER_FAULTS).join(', ')}`);
     let finding: string | undefined;
-    for (let seed = first; seed < first + count && !finding; seed++) {
-      const { problems } = await withFormerFault(fault, () => simulate(completed({ switches: [], ...fault, seed })));
+    for (const run of runsOf(fault)) {
+      if (finding) break;
+      const { problems } = await withFormerFault(fault, () => simulate(completed(run)));
       finding = problems.find((problem) => fault.shows.test(problem));
       say(
-        `${name}, seed ${seed}: ${finding ? `found, ${finding}` : `missed${problems[0] ? ` (${problems[0]})` : ''}`}`,
+        `${name}, seed ${run.seed}: ${finding ? `found, ${finding}` : `missed${problems[0] ? ` (${problems[0]})` : ''}`}`,
       );
     }
     if (!finding) process.exitCode = 1;

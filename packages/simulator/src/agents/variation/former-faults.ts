@@ -1,11 +1,8 @@
 import type { FormerFault } from '../run';
 
-/** The agents run release 0.5.0 itself, which has these faults, and an upgrade begins on 0.4.0. */
-const RELEASE = {
-  edits: [],
-  seconds: 3,
-  builds: { current: '8e7876b6929cd3be221eff4fabad38124d677f87', previous: 'eab2cbb261d06128885237c3ae3e4f9981de39b8' },
-};
+/** The agents run release 0.5.0 itself, which has these faults. */
+const RELEASE = { edits: [], seconds: 3, builds: { current: '8e7876b6929cd3be221eff4fabad38124d677f87' } };
+const FROM_0_4 = { ...RELEASE.builds, previous: 'eab2cbb261d06128885237c3ae3e4f9981de39b8' };
 const ACL_COPIES = 'federation/dist/replication/acl';
 const DISCOVERY = { ...RELEASE, isDiscovery: true };
 const FEDERATION = { ...RELEASE, isFederation: true, shows: /^validTokens: .* local token/ };
@@ -19,7 +16,7 @@ export const VARIED_FAULTS: Readonly<Record<string, FormerFault>> = {
     shows: /^(noMissedChanges|completeStreams|convergence|noHangs)/,
     edits: [['protocol/dist/link/exchange/received-message.js', 'this.giveCredit(this.owedBytes);', '']],
   },
-  'upgraded-secondary': { ...FEDERATION, switches: ['upgrade'], events: [] },
+  'upgraded-secondary': { ...FEDERATION, builds: FROM_0_4, switches: ['upgrade'], events: [] },
   'slow-takeover': {
     ...FEDERATION,
     // In 0.5.0, the fault above would hide this one. The first edit gives the primary the behavior of 0.4.0 and of Consul.
@@ -30,7 +27,7 @@ export const VARIED_FAULTS: Readonly<Record<string, FormerFault>> = {
       [`${ACL_COPIES}/copy-trust.js`, 'get isReplicationBroken() {', 'get isReplicationBroken() { return true;'],
     ],
     switches: ['short-ttls'],
-    events: ['degraded-secondary'],
+    events: ['degraded'],
   },
   'limited-answers': {
     ...DISCOVERY,
