@@ -85,6 +85,7 @@ export { runService, type OnShutdown } from './lifecycle/service-main';
 export { Changes, holdsWithin, until, type Follow } from './lifecycle/changes';
 export { Followed, type Current } from './lifecycle/followed';
 export { firstNotReady, inSequence, type Readiness, type Startable } from './lifecycle/startable';
+export { FlagReader, listOf } from './environment/flag-reader';
 export { accessOptions, accessSpecs, type AccessOptions } from './environment/access-options';
 export { isCipherSuite } from './tls/cipher-suites';
 export { hasEcdhCurve, isEcdhCurve } from './tls/ecdh-curves';

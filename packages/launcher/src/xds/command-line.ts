@@ -1,10 +1,10 @@
-import { defaultIntentionOf, isAllowedByDefault, type DefaultIntention, type IntentionSettings } from '@tribune/model';
+import { defaultIntentionOf, isAllowedByDefault } from '@tribune/model';
 import {
   accessSpecs,
-  CodedError,
+  FlagReader,
+  listOf,
   LOG_LEVELS,
   logJsonSpec,
-  splitHostPort,
   tlsSpecs,
   type LogLevel,
   type OptionSpec,
@@ -42,32 +42,18 @@ export interface CommandLine {
   readonly logLevel: LogLevel;
 }
 
-class CommandLineError extends CodedError<{ code: 'COMMAND_LINE_INVALID'; problems: readonly string[] }> {}
-
 /** Throws with all problems at once. */
 export function readCommandLine(flags: Flags): CommandLine {
-  const admin = splitHostPort(flags['admin-address']);
-  const logLevel = LOG_LEVELS.find((level) => level === flags['log-level']);
-  const policy = flags['default-intention-policy'];
-  const problems = [
-    ...(admin ? [] : [`--admin-address: ${flags['admin-address']} is not host:port`]),
-    ...(logLevel ? [] : [`--log-level: ${flags['log-level']} is none of ${LOG_LEVELS.join(', ')}`]),
-    ...(['', 'allow', 'deny'].includes(policy)
-      ? []
-      : [`--default-intention-policy is "${policy}", must be allow or deny`]),
-  ];
-  if (!admin || !logLevel || problems.length > 0)
-    throw new CommandLineError({ code: 'COMMAND_LINE_INVALID', problems }, problems.join('\n'));
-  return {
-    servers: flags['state-address'].split(',').map((address) => address.trim()),
-    admin,
+  const read = new FlagReader(flags);
+  const defaultIntentionPolicy = read.oneOf('default-intention-policy', ['', 'allow', 'deny']) || undefined;
+  const accessControl = { defaultPolicy: flags['acl-default-policy'] === 'deny' ? 'deny' : 'allow' } as const;
+  const line = {
+    servers: listOf(flags['state-address']),
+    admin: read.address('admin-address'),
     isSecondary: !['', flags.datacenter].includes(flags['primary-datacenter']),
-    isAllowedByDefault: isAllowedByDefault(defaultIntentionOf(intentionSettings(flags))),
-    logLevel,
+    isAllowedByDefault: isAllowedByDefault(defaultIntentionOf({ defaultIntentionPolicy, accessControl })),
+    logLevel: read.oneOf('log-level', LOG_LEVELS),
   };
+  read.finish();
+  return line;
 }
-
-const intentionSettings = (flags: Flags): IntentionSettings => ({
-  defaultIntentionPolicy: (flags['default-intention-policy'] || undefined) as DefaultIntention | undefined,
-  accessControl: { defaultPolicy: flags['acl-default-policy'] === 'deny' ? 'deny' : 'allow' },
-});

@@ -7,9 +7,10 @@ import {
   tlsSettingsOf,
   withOptionsJson,
   type OptionSpec,
+  listOf,
+  type FlagReader,
 } from '@tribune/platform';
 import { catalogApiDefaults, type CatalogApiOptions } from '@tribune/catalog-api';
-import { listOf, type FlagReader } from './flag-reader';
 import { commonSpecs, type Program } from './program';
 
 const specs = {

@@ -1,7 +1,7 @@
-import { LOG_LEVELS, type OptionSpec } from '@tribune/platform';
+import { LOG_LEVELS, type OptionSpec, listOf, type FlagReader } from '@tribune/platform';
+import { parseGoDuration } from '@tribune/http-api';
 import { parseLocality } from '@tribune/model';
 import { dnsGatewayDefaults, type DnsGatewayOptions } from '@tribune/dns-gateway';
-import { listOf, type FlagReader } from './flag-reader';
 import { commonSpecs, type Program } from './program';
 
 const dnsSettingsDefaults = dnsGatewayDefaults.settings;
@@ -66,6 +66,10 @@ export const program: Program<keyof typeof specs> = {
 /** The gateway checks the ranges itself. */
 function gatewayOptionsOf(read: FlagReader<keyof typeof specs>): DnsGatewayOptions {
   const { flags } = read;
+  const seconds = (name: keyof typeof specs, text = flags[name]): number => {
+    const nanoseconds = parseGoDuration(text) ?? -1;
+    return nanoseconds >= 0 ? nanoseconds / 1e9 : read.refuse(name, 'a duration like 10s', 0, text);
+  };
   const ttls = Object.entries(read.pairs('service-ttl'));
   const dns = flags['dns-address'] === '' ? { host: '', port: 0 } : read.address('dns-address');
   const soa = {
@@ -83,8 +87,8 @@ function gatewayOptionsOf(read: FlagReader<keyof typeof specs>): DnsGatewayOptio
     datacenter: flags.datacenter,
     catalogScope: read.oneOf('catalog-scope', ['full', 'on-demand']),
     settings: {
-      nodeTtl: Math.floor(read.seconds('node-ttl')),
-      serviceTtl: Object.fromEntries(ttls.map(([name, ttl]) => [name, Math.floor(read.seconds('service-ttl', ttl))])),
+      nodeTtl: Math.floor(seconds('node-ttl')),
+      serviceTtl: Object.fromEntries(ttls.map(([name, ttl]) => [name, Math.floor(seconds('service-ttl', ttl))])),
       onlyPassing: read.boolean('only-passing'),
       enableTruncate: read.boolean('enable-truncate'),
       udpAnswerLimit: read.number('udp-answer-limit'),
@@ -95,7 +99,7 @@ function gatewayOptionsOf(read: FlagReader<keyof typeof specs>): DnsGatewayOptio
       enableAdditionalNodeMetaTxt: read.boolean('enable-additional-node-meta-txt'),
       recursors: listOf(flags.recursors),
       recursorStrategy: read.oneOf('recursor-strategy', ['sequential', 'random']),
-      recursorTimeoutMs: read.seconds('recursor-timeout') * 1000,
+      recursorTimeoutMs: seconds('recursor-timeout') * 1000,
       soa,
       locality: parseLocality(flags.locality),
     },

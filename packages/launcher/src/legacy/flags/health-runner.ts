@@ -1,8 +1,7 @@
 import { isIP } from 'node:net';
 import type { HealthRunnerOptions } from '@tribune/health-runner';
-import { accessSpecs, optionsJsonSpec, withOptionsJson, type OptionSpec } from '@tribune/platform';
+import { accessSpecs, optionsJsonSpec, withOptionsJson, type OptionSpec, listOf } from '@tribune/platform';
 import { loadDefinitionFiles } from './definition-files';
-import { listOf } from './flag-reader';
 import { commonSpecs, type Program } from './program';
 
 const specs = {

@@ -15,9 +15,9 @@ import {
   type Logger,
   type LogFields,
   type OptionSpec,
+  FlagReader,
 } from '@tribune/platform';
 import type { Listening } from '../../composition/composition';
-import { FlagReader } from './flag-reader';
 
 /** Every program has these flags. Each flag can also be set as `TRIBUNE_<NAME>` in the environment. */
 export const commonSpecs = (adminPort: number) => ({

@@ -6,6 +6,7 @@ import {
   systemRandom,
   withOptionsJson,
   type OptionSpec,
+  type FlagReader,
 } from '@tribune/platform';
 import {
   autopilotDefaults,
@@ -14,7 +15,6 @@ import {
   validateServerOptions,
   type RaftServerOptions,
 } from '@tribune/raft-core';
-import type { FlagReader } from './flag-reader';
 import { commonSpecs, type Program } from './program';
 
 const specs = {

@@ -1,6 +1,9 @@
-import type { HostPort, ListenAddress } from '@tribune/config';
-import { parseGoDuration } from '@tribune/http-api';
-import { OptionsError } from '@tribune/platform';
+import { OptionsError } from './options';
+
+interface HostPort {
+  readonly host: string;
+  readonly port: number;
+}
 
 /** Returns the items of a list with commas between them. */
 export const listOf = (text: string): string[] => text.split(',').flatMap((item) => item.trim() || []);
@@ -25,11 +28,6 @@ export class FlagReader<Name extends string> {
     return chosen ?? this.refuse(name, `one of ${choices.join(', ')}`, choices[0]!);
   }
 
-  seconds(name: Name, text = this.flags[name]): number {
-    const nanoseconds = parseGoDuration(text) ?? -1;
-    return nanoseconds >= 0 ? nanoseconds / 1e9 : this.refuse(name, 'a duration like 10s', 0, text);
-  }
-
   /** Reads `k=v,k=v`, where a value can contain `=`. */
   pairs(name: Name, items = listOf(this.flags[name])): Record<string, string> {
     const pairOf = (item: string): string[] =>
@@ -43,7 +41,7 @@ export class FlagReader<Name extends string> {
     return { host: host.replace(/^\[|\]$/g, ''), port: Number(port) };
   }
 
-  listeners(name: Name): ListenAddress[] {
+  listeners(name: Name): (HostPort | { readonly path: string })[] {
     return listOf(this.flags[name]).map((text) =>
       text.startsWith('unix:') ? { path: text.slice('unix:'.length) } : this.address(name, text),
     );
