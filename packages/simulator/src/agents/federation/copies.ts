@@ -1,3 +1,4 @@
+import { isDownRefusal } from '../checkers/findings';
 import type { Response } from '../clients';
 import type { Cluster } from '../cluster';
 import { Fact, WAN_BOUNDS } from '../discovery/model';
@@ -64,7 +65,8 @@ export class Copy {
       const sentMs = here.nowMs;
       const response = await cluster.ask(agent, `GET ${readPath}`);
       const [request, seen] = [here.since(sentMs), this.seenIn(response)];
-      // A copy is served whatever happens to its source.
+      // A copy is served whatever happens to its source, unless `down_policy` refuses the reader's token.
+      if (isDownRefusal(response) && !this.worlds.outages.isCalm(request)) return;
       if (seen === undefined) here.report(here.checker.checkFailure(reader, request, response.text));
       else here.report(checker.checkValue('trueCopies', reader, request, this.fact, seen));
     });
