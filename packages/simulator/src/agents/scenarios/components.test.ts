@@ -92,6 +92,100 @@ test('a second health-runner waits, and one that was replaced during a pause und
     expect([before.length, await cluster.json(server, 'GET /catalog/service/late')]).toEqual([1, before]);
   }));
 
+test('exactly one gossip and one health-runner act beside their standbys, also across restarts of the owner', () =>
+  withCluster({ ...ONE, clientAgents: 1 }, async (cluster) => {
+    const { agents, applications, network, timeline } = cluster;
+    const [server, client] = agents;
+    const names = ['gossip', 'health-runner'];
+    const [originals, standbys] = [names.map((name) => server.component(name)), names.map((name) => server.add(name))];
+    for (const standby of standbys) await cluster.until('a standby', () => standby.hasPrinted(/already has a/));
+    const checkers = new Set();
+    const checked = applications.require('node:http').createServer({});
+    checked.on('request', ({ socket }, response) => response.end(void checkers.add(socket.remoteAddress)));
+    checked.listen({ port: 8081 });
+    await register(cluster, server, 'job', {
+      Check: { HTTP: `http://${applications.machine.address}:8081`, Interval: '1s' },
+    });
+    const { ID } = await cluster.json(server, 'PUT /session/create');
+
+    /** The standbys reach the new owner first. Returns the addresses that gossip, are the node's, and run its check afterwards. */
+    async function restartOwner(lateMs) {
+      server.component('raft-core').process.kill();
+      const heals = originals.map(({ machine }) => network.cut(machine, server.machine));
+      server.replace('raft-core');
+      await timeline.sleep(lateMs);
+      for (const heal of heals) heal();
+      await timeline.sleep(GRACE_MS);
+      checkers.clear();
+      await timeline.sleep(10_000);
+      const { connect } = applications.require('node:net');
+      const gossiping = [];
+      for (const { address } of server.instancesOf('gossip')) {
+        const socket = connect({ host: address, port: 8301 });
+        socket.on('connect', () => gossiping.push(address)).on('error', () => undefined);
+        await timeline.sleep(1_000);
+        socket.destroy();
+      }
+      const { Addr } = (await cluster.json(client, 'GET /agent/members')).find(({ Name }) => Name === server.name);
+      expect(await cluster.json(server, `GET /session/info/${ID}`)).toHaveLength(1);
+      return [gossiping, Addr, [...checkers]];
+    }
+    const only = ([gossip, runner]) => [[gossip.address], gossip.address, [runner.address]];
+    expect(await restartOwner(900)).toEqual(only(originals));
+    // The owner keeps their places for only a few seconds.
+    expect(await restartOwner(10_000)).toEqual(only(standbys));
+  }));
+
+test('an event watch wakes for an event that is fired as it begins, or while its link to gossip is down', () =>
+  withCluster({ ...ONE, clientAgents: 1 }, async (cluster) => {
+    const { agents, network, timeline } = cluster;
+    const [server, client] = agents;
+    let fired = 0;
+    async function expectWake(fire) {
+      const { headers } = await cluster.ask(server, 'GET /event/list');
+      const watched = cluster.ask(server, `GET /event/list?index=${String(headers['x-consul-index'])}&wait=10m`);
+      const name = `event-${++fired}`;
+      await fire(`PUT /event/fire/${name}`);
+      // The client gives up long before the wait ends.
+      expect(await watched).toMatchObject({ status: 200, text: expect.stringContaining(`"${name}"`) });
+    }
+    for (let delayMs = 0; delayMs < 10; delayMs += 0.25)
+      await expectWake((line) => timeline.sleep(delayMs).then(() => cluster.json(server, line)));
+    await expectWake(async (line) => {
+      await timeline.sleep(1_000);
+      const [api, gossip] = ['catalog-api', 'gossip'].map((name) => server.component(name));
+      const heal = network.cut(api.machine, gossip.machine);
+      const links = [...api.process.sockets].filter(({ remoteAddress }) => remoteAddress === gossip.address);
+      expect(links).not.toEqual([]);
+      api.process.enter(() => links.forEach((socket) => socket.destroy()));
+      await cluster.json(client, line);
+      await timeline.sleep(5_000);
+      heal();
+    });
+    await expectWake(async (line) => {
+      await timeline.sleep(1_000);
+      server.component('gossip').process.kill();
+      await runs(cluster, server.replace('gossip'));
+      await cluster.json(server, line);
+    });
+  }));
+
+test('autopilot replaces a dead raft-core whose gossip lives', () =>
+  withCluster({ ...ONE, servers: 3, hasAcls: false }, async (cluster) => {
+    const leader = await cluster.leader();
+    const dead = cluster.servers.find((one) => one !== leader);
+    const peers = async () => (await cluster.json(leader, 'GET /operator/raft/configuration')).Servers;
+    const voters = async () => (await peers()).flatMap(({ Node, Voter }) => (Voter ? [Node] : [])).sort();
+    dead.component('raft-core').process.kill();
+    await cluster.timeline.sleep(GRACE_MS + 15_000);
+    expect(await voters()).toContain(dead.name);
+    const expected = [...cluster.servers.filter((one) => one !== dead), cluster.addServer('server-4')];
+    await cluster.until('the replacement', async () => !(await voters()).includes(dead.name), 120_000);
+    await cluster.timeline.sleep(GRACE_MS);
+    expect([await voters(), (await peers()).length]).toEqual([expected.map(({ name }) => name), 3]);
+    expect(dead.component('gossip').process.isAlive).toBe(true);
+  }));
+
 test('no registration is confirmed that the owner has not saved', () =>
   withCluster({ ...ONE, hasAcls: false }, async (cluster) => {
     const [server] = cluster.servers;
