@@ -54,7 +54,12 @@ const changesConfig = ({ path }: PathedLeaf): boolean =>
 
 /** A component gets the group `token_files` whole. */
 const namesOf = ({ path }: PathedLeaf): readonly string[] => (path[1] === 'token_files' ? path.slice(0, 2) : path);
-const isRead = (key: PathedLeaf): boolean => files.some((words) => namesOf(key).every((name) => words.has(name)));
+const isRead = (key: PathedLeaf): boolean =>
+  files.some((words) =>
+    namesOf(key)
+      .flatMap((name) => name.split('-'))
+      .every((word) => words.has(word)),
+  );
 
 onPosix('workers').test('every key is read by the agent, or changes a computed setting, or gets a warning', () => {
   const unused = leavesOf(agentFields).filter(
