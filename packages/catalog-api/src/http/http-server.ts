@@ -311,7 +311,11 @@ export class HttpServer implements Startable {
 function newServer(security: Security, logger: Logger, options: ServerOptions): Server {
   if (security === 'plain') return createServer(options);
   const server = createSecureServer({ ...options, ...security.serverOptions(), ALPNProtocols: ['h2', 'http/1.1'] });
-  const unfollow = security.follow(() => server.setSecureContext(security.contextOptions()));
+  const unfollow = security.follow(() => {
+    const { requestCert, rejectUnauthorized } = security.serverOptions();
+    // Node reads these two properties for each connection.
+    Object.assign(server, { requestCert, rejectUnauthorized }).setSecureContext(security.contextOptions());
+  });
   server.once('close', unfollow);
   const refusals = new RefusalLog(logger);
   server.on('tlsClientError', (_error, socket) => {

@@ -111,7 +111,7 @@ export const networkFields = {
     /** Consul has it since 2.0.3. */
     grpc_max_conns_per_client: reloadable(int(100)),
     https_handshake_timeout: duration('5s'),
-    rpc_handshake_timeout: duration('5s'),
+    rpc_handshake_timeout: reloadable(duration('5s')),
     rpc_client_timeout: ignored(duration('60s'), OWN_RPC),
     rpc_max_conns_per_client: reloadable(int(100)),
     rpc_rate: reloadable(float(-1)),

@@ -2,24 +2,23 @@ import { group, ignored, reloadable, retired } from './field';
 import { bool, opaque, optionalBool, optionalText, secret, text, texts } from './kinds';
 
 const files = () => ({
-  ca_file: reloadable(optionalText()),
-  ca_path: reloadable(optionalText()),
-  cert_file: reloadable(optionalText()),
-  key_file: reloadable(optionalText()),
-  tls_min_version: reloadable(optionalText()),
-  tls_cipher_suites: reloadable(optionalText()),
-  tls_ecdh_curves: reloadable(optionalText()),
+  ca_file: optionalText(),
+  ca_path: optionalText(),
+  cert_file: optionalText(),
+  key_file: optionalText(),
+  tls_min_version: optionalText(),
+  tls_cipher_suites: optionalText(),
+  tls_ecdh_curves: optionalText(),
   verify_incoming: optionalBool(),
   verify_outgoing: optionalBool(),
 });
 
 /** In each part, what is not given comes from `defaults`. */
-const protocol = () =>
-  group({ ...files(), verify_server_hostname: reloadable(optionalBool()), use_auto_cert: optionalBool() });
+const protocol = () => group({ ...files(), verify_server_hostname: optionalBool(), use_auto_cert: optionalBool() });
 
 /** How connections are encrypted and authenticated. The keys outside `tls` are older names, which still work. */
 export const tlsFields = {
-  tls: group({ defaults: protocol(), internal_rpc: protocol(), https: protocol(), grpc: protocol() }),
+  tls: reloadable(group({ defaults: protocol(), internal_rpc: protocol(), https: protocol(), grpc: protocol() })),
   ca_file: retired(optionalText(), 'tls.defaults.ca_file'),
   ca_path: retired(optionalText(), 'tls.defaults.ca_path'),
   cert_file: retired(optionalText(), 'tls.defaults.cert_file'),

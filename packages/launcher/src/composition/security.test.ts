@@ -73,9 +73,7 @@ describe("the agent's transport security", () => {
     expect(messages()).toEqual(['the certificate expires soon']);
     await ca.write('a', { notAfter: new Date(Date.now() - 1_000) });
     security.reload({ tls: tlsOf({ ...settings, verifyOutgoing: true }), ...NONE });
-    expect(messages().slice(1)).toEqual([
-      'to switch TLS or its checks on or off needs a restart',
-      'the certificate has expired',
-    ]);
+    security.reload({ tls: tlsOf(tlsDefaults), ...NONE });
+    expect(messages().slice(1)).toEqual(['the certificate has expired', 'to switch TLS on or off needs a restart']);
   });
 });

@@ -21,8 +21,6 @@ type Settings = Pick<AgentConfig, 'tls' | 'https' | 'grpcTls'> & {
   readonly telemetry: Pick<AgentConfig['telemetry'], 'expiryWarnings'>;
 };
 const PROTOCOLS = { internalRpc: 'internal_rpc', https: 'https', grpc: 'grpc' } as const;
-/** What listeners and clients decide once. */
-const FIXED = ['verifyIncoming', 'verifyOutgoing'] as const;
 /** Connections are retried all the time, so failed handshakes are logged only this often. */
 const FAILURE_LOG_MS = 10_000;
 /** A failure that was not repeated in this time no longer explains anything. */
@@ -71,11 +69,13 @@ export class AgentSecurity {
     ];
     const changes = names.map((name) => {
       const security = this[name];
-      this.warnOfRestart(name, tls[name]);
       return security === 'plain' ? () => undefined : security.prepareReload(tls[name]);
     });
     return () => {
       for (const apply of changes) apply();
+      for (const name of names) this.warnOfRestart(name, tls[name]);
+      // A listener that now has `use_auto_cert` must not wait for the next renewal.
+      for (const one of this.all()) if (this.issued && one.settings.takesIssued) one.useIssued(this.issued);
       this.failure = undefined;
       this.warnings = telemetry.expiryWarnings;
       this.warnOfExpiry();
@@ -149,10 +149,8 @@ export class AgentSecurity {
   }
 
   private warnOfRestart(name: keyof Tls, next: TlsSettings): void {
-    const security = this[name];
-    const isSwitched = security === 'plain' ? usesTls(next) : FIXED.some((key) => security.settings[key] !== next[key]);
-    if (isSwitched)
-      this.logger.warn('to switch TLS or its checks on or off needs a restart', { protocol: PROTOCOLS[name] });
+    if (usesTls(next) === (this[name] === 'plain'))
+      this.logger.warn('to switch TLS on or off needs a restart', { protocol: PROTOCOLS[name] });
   }
 }
 

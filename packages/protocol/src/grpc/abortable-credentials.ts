@@ -33,11 +33,12 @@ export abstract class AbortableCredentials extends ChannelCredentials {
       connect: async (connection) => {
         if (isClosed) throw new Error('the channel is closed');
         const { socket, ready } = this.begin(connection);
+        const secure = this._isSecure();
         latest = socket;
         const limit = systemClock.setTimer(RESPONSE_MS_MAX, () => abortUnanswered(socket));
         socket.once('close', () => limit.cancel());
         await ready;
-        return { socket, secure: this._isSecure() };
+        return { socket, secure };
       },
       waitForReady: () => Promise.resolve(),
       getCallCredentials: () => calls,

@@ -7,16 +7,15 @@ import { TlsCredentials } from './tls-credentials';
 /** A server asks the other servers for this name in the TLS handshake. It proves nothing, and only spares it the wait for its turn. */
 export const nameAmongServers = ({ settings }: TransportSecurity): string => `raft.${settings.serverName}`;
 
-/** How a channel connects: each new connection uses the current certificates. */
+/** How a channel connects: each new connection uses the current settings and certificates. */
 export function channelCredentials(security: Security, isAmongServers = false): ChannelCredentials {
-  if (security === 'plain' || !security.dialsSecurely) return new PlainCredentials();
+  if (security === 'plain') return new PlainCredentials();
   const servername = isAmongServers ? nameAmongServers(security) : security.settings.serverName;
-  // Only an agent that asks servers for its first certificate may have no authorities.
-  const rejectUnauthorized = security.authorities.length > 0;
   const current = (): ConnectionOptions => ({
     // The system's authorities stay out of the context, also if the agent has none of its own.
     ...withTrust({ ...security.clientOptions(), rejectUnauthorized: false }),
-    rejectUnauthorized,
+    // Only an agent that asks servers for its first certificate may have no authorities.
+    rejectUnauthorized: security.authorities.length > 0,
     servername,
     // The name is that of the role, not of the host: agents find one another by address.
     checkServerIdentity: (_host, certificate) =>
