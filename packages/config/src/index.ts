@@ -25,6 +25,7 @@ export { isInline, isLocal } from './plan/layout';
 export type { Listener, NodePlan, Plan } from './plan/plan';
 export { planOf, type Invocation, type ProgramFlags } from './plan/plan-of';
 export { readServiceFiles } from './read-service-files';
+export { isReloaded, takenOver } from './reload';
 export { agentFields, leavesOf, valueAt, type DecodedAgent, type PathedLeaf } from './schema/agent-fields';
 export type { AnyLeaf } from './schema/field';
 export { isRepeated, PIECES, type PieceName } from './schema/pieces';

@@ -1,6 +1,5 @@
-import { agentFields, leavesOf, type AnyLeaf, type PathedLeaf } from '@tribune/config';
+import { agentFields, isReloaded, leavesOf, type AnyLeaf, type PathedLeaf } from '@tribune/config';
 import { TOPICS } from '@tribune/config/meanings';
-import { isReloaded } from './reload';
 
 /** One row of the configuration reference describes one key. */
 export interface KeyRow {

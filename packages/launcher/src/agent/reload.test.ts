@@ -1,9 +1,9 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { loadConfig, parseFlags } from '@tribune/config';
+import { loadConfig, parseFlags, takenOver } from '@tribune/config';
 import { onPosix } from '@tribune/testkit';
-import { keysForRestart, takenOver } from './reload';
+import { keysForRestart } from './reload';
 
 const dataDir = mkdtempSync(join(tmpdir(), 'reload-'));
 afterAll(() => rmSync(dataDir, { recursive: true }));
@@ -14,7 +14,7 @@ const load = (hcl: string) => loadConfig(parseFlags([`-data-dir=${dataDir}`, '-b
 /** What a reload from one configuration to another leaves for the next restart. */
 function pending(before: string, after: string) {
   const [running, next] = [load(before), load(after)];
-  return keysForRestart(takenOver(running, next), next);
+  return keysForRestart(takenOver(running, next, machine), next);
 }
 
 test('what Consul takes over needs no restart', () => {
@@ -40,6 +40,11 @@ test('other settings are named by their keys', () => {
 test('an older name counts as its present key, and so do the exceptions within a group', () => {
   expect(pending('', 'acl_token = "a" tls_min_version = "TLSv1_3" telemetry { metrics_prefix = "x" }')).toEqual([]);
   expect(pending('', 'telemetry { statsd_address = "127.0.0.1:8125" }')).toEqual(['telemetry.statsd_address']);
+});
+
+test('a first certificate opens its listener only after a restart', () => {
+  const port = 'ports { https = 8501 }';
+  expect(pending(port, `${port} tls { https { cert_file = "a" key_file = "b" } }`)).toEqual(['ports.https']);
 });
 
 test('a gossip key that a rotation has installed needs no restart', () => {

@@ -1,7 +1,7 @@
-import type { AgentConfig } from '@tribune/config';
+import { takenOver, type AgentConfig } from '@tribune/config';
 import { messageOf, type Logger } from '@tribune/platform';
 import type { Commit, PreparedReload, ReloadStep } from '../composition/composition';
-import { keysForRestart, takenOver } from './reload';
+import { keysForRestart } from './reload';
 
 /** Reloads a process in two phases: every part prepares, and then all commit, or none does. */
 export class Reloader {

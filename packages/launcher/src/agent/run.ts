@@ -1,5 +1,5 @@
 import { rmSync, writeFileSync } from 'node:fs';
-import { loadConfig, type AgentConfig, type Flags } from '@tribune/config';
+import { loadConfig, takenOver, type AgentConfig, type Flags } from '@tribune/config';
 import {
   AdminServer,
   eventLoopLag,
@@ -39,7 +39,6 @@ import { markRestart, takeRestartMark } from '../host/restart-mark';
 import { awaitServers, notifyStarted, notifySystemd, SystemdSockets, systemdWatchdog } from '../host/systemd';
 import type * as StandaloneModule from '../legacy/standalone';
 import type * as AttachmentModule from '../node/component/attachment';
-import { takenOver } from './reload';
 import { followSignals } from './signals';
 
 export type StartedUp = (options: HeapOptions) => void;

@@ -1,0 +1,50 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { AgentConfig } from './agent-config';
+import { buildConfig, systemMachine, type Machine } from './build/build-config';
+import { agentFields, leavesOf, valueAt, type PathedLeaf } from './schema/agent-fields';
+import { ConfigError, type Problem } from './schema/problem';
+
+/** An older name is reloadable if its successor is. */
+export function isReloaded({ leaf }: PathedLeaf): boolean {
+  const successor = leaf.replacedBy && leavesOf(agentFields).find(({ path }) => path.join('.') === leaf.replacedBy);
+  return (successor ? successor.leaf : leaf).isReloadable === true;
+}
+
+/**
+ * Returns the configuration that is in force after a reload: the reloadable keys have their next values, and whatever is computed
+ * from them follows. Throws if such a value is valid only with the next value of a key that needs a restart.
+ */
+export function takenOver(running: AgentConfig, next: AgentConfig, machine: Machine = systemMachine()): AgentConfig {
+  const paths = leavesOf(agentFields).flatMap((one) => (isReloaded(one) ? [one.path] : []));
+  const keys = paths.reduce((tree, path) => withValue(tree, path, valueAt(next.keys, path)), running.keys);
+  const problems: Problem[] = [];
+  const before = buildConfig(running.keys, running.isDev, machine, () => undefined);
+  const after = buildConfig(keys, running.isDev, machine, (key, message) => {
+    if (paths.some((path) => key.startsWith(path.join('.'))))
+      problems.push({ key, message: `${message} until the agent restarts`, source: '' });
+  });
+  if (problems.length > 0) throw new ConfigError(problems);
+  return {
+    ...withChanges(running, before, after),
+    // A certificate decides whether these listeners exist, but they open only at the start.
+    https: running.https,
+    grpcTls: running.grpcTls,
+    // An unchanged template can yield other addresses by now.
+    dnsRecursors: after.dnsRecursors,
+  };
+}
+
+function withValue<T>(tree: T, [key, ...rest]: readonly string[], value: unknown): T {
+  return { ...tree, [key!]: rest.length === 0 ? value : withValue(tree[key as keyof T], rest, value) };
+}
+
+/** Applies the differences between `before` and `after`, so that what the agent has learnt or chosen since its start stays. */
+function withChanges<T>(own: T, before: T, after: T): T {
+  if (isDeepStrictEqual(before, after)) return own;
+  if (isDeepStrictEqual(own, before) || ![own, before, after].every(isRecord)) return after;
+  const changed = { ...own };
+  for (const key in { ...before, ...after }) changed[key] = withChanges(own[key], before[key], after[key]);
+  return changed;
+}
+
+const isRecord = (value: unknown): boolean => typeof value === 'object' && value !== null && !Array.isArray(value);
