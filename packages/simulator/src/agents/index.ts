@@ -6,6 +6,7 @@ export { simulateYears } from './years/simulate-years';
 export { Envoy } from './discovery/readers/envoy';
 export { runDrill } from './drills';
 export { resourcesOf } from './exercise';
+export { provision } from './provision';
 export { withFormerFault } from './former-faults';
 export { foundOtherCluster, untilApart } from './two-clusters';
 export { GATEWAY_TOKEN, PIECES_TOKEN } from './divided-agent';

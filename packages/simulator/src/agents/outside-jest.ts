@@ -25,6 +25,7 @@ export const {
   allPairs,
   SEARCHES,
   resourcesOf,
+  provision,
   withFormerFault,
   foundOtherCluster,
   untilApart,
