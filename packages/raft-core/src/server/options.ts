@@ -161,14 +161,14 @@ export interface RaftServerCollaborators {
 /** What a running server takes over; of `raft` only when snapshots are taken. */
 export type ReloadableOptions = Pick<
   RaftServerOptions,
-  'seedEntries' | 'hasNamespaceMetrics' | 'requestLimits' | 'rpcConnectionsPerClientMax' | 'raft'
+  'seedEntries' | 'nodeMeta' | 'hasNamespaceMetrics' | 'requestLimits' | 'rpcConnectionsPerClientMax' | 'raft'
 >;
 
 /** The parts of a server before consensus starts. */
 export interface ServerParts {
   readonly options: RaftServerOptions;
   /** As configured now. */
-  readonly seedEntries: () => readonly SeedEntry[];
+  readonly inForce: () => ReloadableOptions;
   readonly collaborators: RaftServerCollaborators;
   readonly replicated: ReplicatedState;
   readonly members: LanMembers;

@@ -294,7 +294,7 @@ class Server implements RaftServer {
       ...{ options, collaborators, replicated, members, transport, metrics, access },
       limits: this.limits,
       congestedAtMs: () => grpc.congestedAtMs,
-      seedEntries: () => this.options.seedEntries ?? [],
+      inForce: () => this.options,
       ...{ dataDir, address },
     };
     const plan = await collaborators.predecessor?.follow();

@@ -64,7 +64,7 @@ export interface ServerDuties {
 
 /** The duties of this server while it leads. */
 export function serverDuties(
-  { options, seedEntries, collaborators, replicated, members, identity, access, metrics, congestedAtMs }: ServerParts,
+  { options, inForce, collaborators, replicated, members, identity, access, metrics, congestedAtMs }: ServerParts,
   node: VoteControl,
   proposer: Proposer,
   level: ClusterLevel,
@@ -77,7 +77,14 @@ export function serverDuties(
     congestedAtMs,
     propose: (command, message) => proposeDuty(proposer, command, message),
   };
-  const { nodeName: name, datacenter, taggedAddresses = {}, nodeMeta: meta = {} } = options;
+  const { nodeName: name, datacenter, taggedAddresses = {} } = options;
+  const own = {
+    name,
+    taggedAddresses,
+    get meta() {
+      return inForce().nodeMeta ?? {};
+    },
+  };
   const sessions = new ExpireSessions(duty);
   const leases = new ExpireLeases(duty);
   const configured = options.autopilot ?? autopilotDefaults;
@@ -95,7 +102,11 @@ export function serverDuties(
     { ...PEER_ADDRESSES, value: '{}' },
     ...(configuration ? [{ ...AUTHORITY_CONFIGURATION, value: JSON.stringify(configuration) }] : []),
   ];
-  const seeds = new SeedEntries(() => [...ownEntries, ...(isSecondary ? [] : seedEntries())], duty, allApplyEntries);
+  const seeds = new SeedEntries(
+    () => [...ownEntries, ...(isSecondary ? [] : (inForce().seedEntries ?? []))],
+    duty,
+    allApplyEntries,
+  );
   const duties = [
     new RaiseLevel(level, replicated.machine, duty),
     new KeepClusterId(identity, collaborators.random, duty, allApplyEntries),
@@ -145,7 +156,7 @@ export function serverDuties(
     new WhileCurrent(
       members.copy,
       (current) => [
-        new ReconcileMembers({ datacenter, own: { name, taggedAddresses, meta } }, current, duty, metrics),
+        new ReconcileMembers({ datacenter, own }, current, duty, metrics),
         new MaintainPeers(node, current, duty, health, votes),
         new CleanUpDeadServers(node, current, settings, { ...duty, forceLeave }),
       ],

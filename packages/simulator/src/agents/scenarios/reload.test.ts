@@ -39,7 +39,8 @@ const CONNECTIONS_MAX = 30;
 /** Only a running `health-runner` can tell that this is wrong, when the other components have already prepared. */
 const MISTAKE = { check: { name: 'typo', service_id: 'unknown', ttl: '1h' } };
 
-const distinct = <T>(values: readonly T[]): T[] => [...new Set(values)].sort();
+const distinct = <T>(values: readonly T[]): T[] =>
+  [...new Set(values)].sort((a, b) => String(a).localeCompare(String(b)));
 const serviceName = (name: string): string => `${name}.service.${NAMESPACE}.ns.consul`;
 
 async function repeat<T>(count: number, act: (at: number) => Promise<T>): Promise<T[]> {
@@ -518,3 +519,16 @@ describe.each<[Layout, number]>([
     });
   });
 });
+
+test('a leader that registers its own node again keeps the metadata of the last reload', () =>
+  withCluster({ seed: 1, servers: 1, clientAgents: 0, settings: { node_meta: { rack: 'a' } } }, async (cluster) => {
+    const [server] = cluster.servers;
+    server.configure({ node_meta: { rack: 'b' } });
+    await cluster.json(server, 'PUT /agent/reload');
+    // With this token, the agent cannot correct what the leader writes.
+    await cluster.json(server, 'PUT /agent/token/agent', { Token: TOKENS.stranger });
+    await cluster.json(server, 'PUT /catalog/deregister', { Node: server.name });
+    const nodes = () => cluster.json<{ Meta: object }[]>(server, 'GET /catalog/nodes');
+    await cluster.until('the registration', async () => (await nodes()).length > 0, 120_000);
+    expect(await nodes()).toMatchObject([{ Meta: { rack: 'b' } }]);
+  }));
