@@ -54,19 +54,22 @@ const crashed = ofServers(async ({ primary: world }, { servers }) => {
   for (const server of servers) server.start();
 });
 
-/** One server loses its own cluster, while the others still reach it. They must move to the majority, if there is one. */
-const split: Strike = async (worlds, cluster, copies) => {
+/** One server loses its own cluster, while the others still reach it. They must move to the majority. */
+const split: Strike = async (worlds, cluster) => {
   const world = worlds.of(cluster);
   const server = world.timeline.pick(cluster.servers);
-  const unsettle = (): Promise<unknown> => ofServers(async () => mayFailAll(world, cluster))(worlds, cluster, copies);
+  const unsettle = (): Promise<unknown> => disturbCluster(worlds, cluster, async () => mayFailAll(world, cluster));
+  // Without its only server, the whole cluster is disturbed.
+  if (cluster.servers.length === 1)
+    return disturbCluster(worlds, cluster, async () => {
+      mayFailAll(world, cluster);
+      await isolate(cluster, server, () => world.pause(30_000));
+      mayFailAll(world, cluster);
+    });
   const absence = { fromMs: world.nowMs, toMs: Infinity, agent: server.name };
   for (const { all } of [world.disturbances, ...Object.values(worlds.disturbances)]) all.push(absence);
-  const cutOff = async (spanMs: number): Promise<void> => {
-    await world.pause(spanMs);
-    await unsettle();
-  };
   await unsettle();
-  await isolate(cluster, server, () => cutOff(cluster.servers.length > 1 ? WAN_BOUNDS.recovery + 45_000 : 30_000));
+  await isolate(cluster, server, () => world.pause(WAN_BOUNDS.recovery + 45_000).then(unsettle));
   absence.toMs = world.nowMs;
 };
 
