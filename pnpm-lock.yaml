@@ -848,12 +848,12 @@ importers:
       '@tribune/cli':
         specifier: workspace:*
         version: link:../cli
+      '@tribune/config':
+        specifier: workspace:*
+        version: link:../config
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
-      '@tribune/launcher':
-        specifier: workspace:*
-        version: link:../launcher
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform

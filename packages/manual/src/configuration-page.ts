@@ -1,5 +1,5 @@
 import { formatGoDuration } from '@tribune/http-api';
-import { keyReference, type KeyReference, type KeyRow } from '@tribune/launcher/key-reference';
+import { keyReference, type KeyReference, type KeyRow } from '@tribune/config/key-reference';
 import { code, groupBy, page, prose, sentence, table } from './markdown';
 
 const INTRODUCTION = `An agent reads HCL and JSON files from \`-config-file\` and \`-config-dir\`, the latter in alphabetical order. A later file overrides single values and extends lists, and flags override all files. \`tribune validate DIRECTORY\` checks them.

@@ -1,5 +1,7 @@
-import { agentFields, isReloaded, leavesOf, type AnyLeaf, type PathedLeaf } from '@tribune/config';
-import { TOPICS } from '@tribune/config/meanings';
+import { isReloaded } from '../reload';
+import { agentFields, leavesOf, type PathedLeaf } from '../schema/agent-fields';
+import type { AnyLeaf } from '../schema/field';
+import { TOPICS } from './index';
 
 /** One row of the configuration reference describes one key. */
 export interface KeyRow {
