@@ -1,3 +1,5 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { ClientDuplexStream } from '@grpc/grpc-js';
 import { AgentProcess, eventually } from '@tribune/testkit';
 import { plainClient } from '../src/plain-grpc';
@@ -83,6 +85,15 @@ describe('a growing mesh moves to a process of its own', () => {
     expect(proxies.map(({ sent }) => sent)).toEqual(proxies.map(() => 1));
     await register(81);
     await eventually('a change', async () => proxies.every(({ sent }) => sent === 2));
+
+    const before = proxies.map(({ connections }) => connections);
+    const file = join(agent.folder, 'agent.json');
+    writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), recursors: ['127.0.0.1:5353'] }));
+    await agent.http.put('/v1/agent/reload');
+    await agent.process.prints(/its settings have changed/);
+    await eventually('all have reconnected', async () => proxies.every((one, at) => one.connections > before[at]));
+    await register(82);
+    await eventually('a change after the reload', async () => proxies.every(({ sent }) => sent === 3));
   });
 
   test('with many registered proxies, before the first one connects', async () => {

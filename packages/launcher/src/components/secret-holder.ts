@@ -3,7 +3,7 @@ import type { Component } from './component';
 
 const POLL_MS = 250;
 
-/** Runs a process that gets the servers' secret at its start, and restarts it when a restore has replaced that secret. */
+/** Runs a process that gets the servers' secret at its start, and restarts it when that secret or its settings have changed. */
 export class SecretHolder implements Component {
   readonly name: string;
   private timer: Timer | undefined;
@@ -14,7 +14,7 @@ export class SecretHolder implements Component {
   constructor(
     private readonly process: Component,
     private readonly secret: () => string,
-    private readonly ports: { readonly clock: Clock; readonly logger: Logger },
+    private readonly ports: { readonly clock: Clock; readonly logger: Logger; readonly settings?: () => string },
     /** Removes what the former process could no longer remove with its secret. */
     private readonly cleanUp?: () => Promise<void>,
   ) {
@@ -23,11 +23,12 @@ export class SecretHolder implements Component {
 
   async start(failed: (reason: Error) => void): Promise<void> {
     const run = (this.run = {});
-    const given = this.secret();
+    const [given, settings] = [this.secret(), this.ports.settings?.()];
     const check = (): void => {
       if (this.run !== run) return;
       // After a backup without a secret, there is none until the leader has created one.
-      if ([given, ''].includes(this.secret())) this.timer = this.ports.clock.setTimer(POLL_MS, check);
+      if ([given, ''].includes(this.secret()) && settings === this.ports.settings?.())
+        this.timer = this.ports.clock.setTimer(POLL_MS, check);
       else this.restart(failed).catch((reason: Error) => this.run && failed(reason));
     };
     await this.process.start((reason) => {
@@ -49,7 +50,9 @@ export class SecretHolder implements Component {
 
   private async restart(failed: (reason: Error) => void): Promise<void> {
     const { run } = this;
-    this.ports.logger.info("component restarts, because the servers' secret has changed", { component: this.name });
+    this.ports.logger.info("component restarts, because the servers' secret or its settings have changed", {
+      component: this.name,
+    });
     await (this.ending = this.process.stop());
     if (this.run === run) await this.cleanUp?.();
     if (this.run === run) await this.start(failed);

@@ -121,7 +121,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
     },
     reload: (next) => () => {
       server.reload(raftOptionsOf(next, identity));
-      xds.reloadCertificates?.();
+      xds.reload?.(next);
     },
     close() {
       consul?.close();

@@ -9,7 +9,7 @@ export interface Xds {
   readonly components: readonly Component[];
   /** Undefined: nothing does. */
   readonly relay: RelayOptions | undefined;
-  reloadCertificates?(): void;
+  reload?(next: CompositionInput['config']): void;
   close(): void;
 }
 

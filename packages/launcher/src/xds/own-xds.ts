@@ -1,4 +1,5 @@
 import { rmSync } from 'node:fs';
+import type { AgentConfig } from '@tribune/config';
 import type { OfferedStream, RelayOptions } from '@tribune/protocol';
 import { localSocket } from '@tribune/platform/system';
 import type { CompositionInput } from '../composition/composition';
@@ -35,11 +36,13 @@ export class OwnXds {
   private readonly dataPath: string;
   private readonly hasTls: boolean;
   private readonly stopFollowing: () => void;
+  private inForce: AgentConfig;
   private folder: string | undefined;
   private hasMoved = false;
 
   constructor(input: CompositionInput, { state, secret, canCheckTokens, data }: OwnXdsOptions) {
     const { identity, security } = input;
+    this.inForce = input.config;
     this.dataPath = identity.dataPath;
     this.hasTls = security.internalRpc !== 'plain';
     this.workers = new XdsWorkers(input, {
@@ -48,6 +51,7 @@ export class OwnXds {
       canCheckTokens,
       socket: (name) => this.socket(name),
       view: data.view,
+      inForce: () => this.inForce,
     });
     this.large = this.workers.servers[0]!;
     this.small = this.inAgent(new SmallMesh(input, { state, secret, data, hasCaughtUp: canCheckTokens }));
@@ -55,7 +59,8 @@ export class OwnXds {
     this.stopFollowing = data.view.follow(() => expectsProxies(data.view.tables) && this.large.component.use(), []);
   }
 
-  reloadCertificates(): void {
+  reload(next: AgentConfig): void {
+    this.inForce = next;
     if (this.hasTls) this.workers.reloadCertificates();
   }
 

@@ -23,6 +23,9 @@ export function xdsArguments(config: AgentConfig, state: string, sockets: Record
   });
 }
 
+/** The worker restarts when a reload changes these. A new log level is not worth the reconnection of its proxies. */
+export const xdsSettings = (config: AgentConfig): string => JSON.stringify([tlsArguments(config), config.dnsRecursors]);
+
 /** On a server, for its RPC port. The services of one agent talk on loopback, in plain text. */
 function tlsArguments({ mode, tls: { internalRpc: tls } }: AgentConfig): Flags {
   if (mode !== 'server') return {};

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { AgentConfig } from '@tribune/config';
 import { senderNode, type OfferedStream } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import type { CompositionInput } from '../composition/composition';
@@ -8,7 +9,7 @@ import { ProcessComponent } from '../components/process-component';
 import { SecretHolder } from '../components/secret-holder';
 import { envoyMethod } from './envoy-method';
 import { FairShare } from './fair-share';
-import { xdsArguments } from './process-arguments';
+import { xdsArguments, xdsSettings } from './process-arguments';
 import { xdsEnvironment } from './process-environment';
 import { ProxyServer } from './proxy-server';
 import { StreamBalance } from './stream-balance';
@@ -25,6 +26,7 @@ export interface WorkerOptions {
   /** The path of a Unix socket in a private directory. */
   readonly socket: (name: string) => string;
   readonly view: View;
+  readonly inForce: () => AgentConfig;
 }
 
 interface Worker {
@@ -89,7 +91,7 @@ export class XdsWorkers {
 function workerAt(
   place: number,
   { config, ports }: CompositionInput,
-  { state, secret, canCheckTokens, socket }: WorkerOptions,
+  { state, secret, canCheckTokens, socket, inForce }: WorkerOptions,
 ): Worker {
   const name = place === 0 ? 'xds' : `xds-${place + 1}`;
   const grpc = (): string => socket(name);
@@ -98,7 +100,7 @@ function workerAt(
     {
       name,
       main: PROGRAM,
-      args: () => xdsArguments(config, state(), { grpc: grpc(), tunnel: tunnel() }),
+      args: () => xdsArguments(inForce(), state(), { grpc: grpc(), tunnel: tunnel() }),
       listensAt: () => ({ path: grpc() }),
       env: () => xdsEnvironment(config, secret()),
     },
@@ -107,7 +109,7 @@ function workerAt(
   // A restarted server has only an old state at first, which may also lack the worker's token.
   const isMet = (): boolean => canCheckTokens() && (!config.accessControl.isEnabled || secret() !== '');
   const deferred = new DeferredComponent(
-    new SecretHolder(process, secret, ports),
+    new SecretHolder(process, secret, { ...ports, settings: () => xdsSettings(inForce()) }),
     { description: 'this server has caught up with a leader', isMet },
     ports,
   );
