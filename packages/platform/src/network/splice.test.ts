@@ -12,7 +12,7 @@ function connection(allowHalfOpen: boolean) {
 test.each([true, false])('a slow reader gets all that came before the end, with half-open %j', async (isHalfOpen) => {
   const [client, server] = [connection(isHalfOpen), connection(false)];
   splice(client, server);
-  for (const part of [...'response', null]) server.push(part);
+  for (const part of ['re', 'sp', 'on', 'se', null]) server.push(part);
   await once(client, 'close');
   expect(client.written.join('')).toBe('response');
 });

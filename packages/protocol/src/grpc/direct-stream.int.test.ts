@@ -78,7 +78,8 @@ it('tears no message whose first part arrives with the headers', async () => {
   );
   // The headers are reported late, so that grpc-js reads the first part.
   const emit = call.emit.bind(call);
-  call.emit = (name, ...rest) => (name === 'metadata' ? !!setTimeout(emit, 50, name, ...rest) : emit(name, ...rest));
+  call.emit = (name, ...rest) =>
+    name === 'metadata' ? pause(50).then(() => emit(name, ...rest)) : emit(name, ...rest);
   callDirectly(call.on('error', () => undefined));
   call.once('metadata', () => call.write(message));
   expect(await once(call, 'data')).toEqual([message]);

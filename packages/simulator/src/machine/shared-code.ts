@@ -67,7 +67,11 @@ function standIn(current: () => unknown, shape: object = {}): object {
     const known = calls.get(name);
     if (known) return known;
     const member = members()[name];
-    if (typeof member !== 'function' || !/^[a-z]/.test(String(name)) || Reflect.ownKeys({ ...member }).length > 0)
+    if (
+      typeof member !== 'function' ||
+      !/^[a-z]/.test(String(name)) ||
+      Reflect.ownKeys(Object.assign({}, member)).length > 0
+    )
       return member;
     return calls.set(name, (...args) => (members()[name] as Call)(...args)).get(name);
   };
