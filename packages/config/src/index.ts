@@ -11,7 +11,6 @@ export type {
   MetricsPushOptions,
 } from './agent-config';
 export { parseHostPort } from './build/addresses';
-export { isConnectEnabled } from './build/certificate-authority';
 export { cloud, discoveryFindings, isDiscoveryQuery, shownEntry } from './discovery-query';
 export { gossipTags } from './gossip-tags';
 export { grpcPortsOf } from './grpc-ports';
@@ -21,7 +20,7 @@ export { findFiles } from './load/find-files';
 export { parseFlags, type Flags } from './load/flags';
 export { readSource, type SourceFormat } from './load/read-source';
 export { advertisedRpcHost, ownRpcAddress } from './own-rpc';
-export { isInline, isLocal } from './plan/layout';
+export { canServePeers, isLocal } from './plan/layout';
 export type { Listener, NodePlan, Plan } from './plan/plan';
 export { planOf, type Invocation, type ProgramFlags } from './plan/plan-of';
 export { readServiceFiles } from './read-service-files';

@@ -1,5 +1,4 @@
 import type { AgentConfig } from '../agent-config';
-import { isInline } from '../plan/layout';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { isConnectEnabled } from './certificate-authority';
 import type { AddressReader, Report } from './addresses';
@@ -27,7 +26,6 @@ export function buildGatewayFederation(
   if (!given.server) report(SETTING, "requires 'server = true'");
   if (given.node_name.includes('/')) report(SETTING, "requires that 'node_name' not contain '/' characters");
   if (given.retry_join_wan.length > 0) report('retry_join_wan', `is incompatible with '${SETTING} = true'`);
-  if (!isInline(given)) report(SETTING, "requires 'layout = inline'");
   const join = primaryGateways.length > 0 && !isPrimary ? [anyServerOf(primaryDatacenter)] : [];
   return { gatewayFederation: { primaryGateways, join } };
 }

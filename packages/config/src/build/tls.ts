@@ -8,10 +8,9 @@ import {
 } from '@tribune/platform';
 import { serverNameOf } from '@tribune/model';
 import type { AgentConfig } from '../agent-config';
-import { isInline } from '../plan/layout';
+import { canServePeers } from '../plan/layout';
 import type { DecodedAgent } from '../schema/agent-fields';
 import type { Report } from './addresses';
-import { isConnectEnabled } from './certificate-authority';
 
 type Stanza = DecodedAgent['tls'];
 type Protocol = Stanza['defaults'];
@@ -65,7 +64,7 @@ export function buildTls(given: DecodedAgent, report: Report): AgentConfig['tls'
 
 /** A server gets a certificate for gRPC from its own authority. */
 const issuesOwn = (given: DecodedAgent, { certFile }: TlsSettings): boolean =>
-  given.server && (given.ports.grpc_tls ?? -1) > 0 && isInline(given) && certFile === '' && isConnectEnabled(given);
+  canServePeers(given) && (given.ports.grpc_tls ?? -1) > 0 && certFile === '';
 
 /** Consul's sentences for values of older keys. The keys themselves have theirs, as all retired ones. */
 export function tlsWarnings(given: DecodedAgent): readonly string[] {

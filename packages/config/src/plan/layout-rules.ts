@@ -13,6 +13,8 @@ export function checkLayout(config: AgentConfig, report: Report): void {
   const { token, gatewayToken } = config.pieces;
   if (config.mode === 'client' && config.keys.pieces.run.includes('raft-core'))
     report('pieces.run', "raft-core requires 'server = true'");
+  if (config.gatewayFederation && config.keys.layout === 'processes')
+    report('connect.enable_mesh_gateway_wan_federation', "requires 'layout = inline'");
   if (role === 'whole') return;
   if (gatewayToken !== '' && gatewayToken === token)
     report('pieces.dns-gateway.token', 'must differ from pieces.token, which grants all permissions');

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { joinHostPort, splitHostPort } from '@tribune/platform';
+import { isConnectEnabled } from '../build/certificate-authority';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { defaultAddressOf, isRepeated, PIECE_PORTS, PIECES, type PieceName } from '../schema/pieces';
 
@@ -43,8 +44,9 @@ export const byPiece = <T>(valueOf: (name: PieceName) => T): Record<PieceName, T
 /** Whether this program needs a `data_dir` for the node's state. */
 export const keepsState = (given: DecodedAgent): boolean => ['whole', 'owner'].includes(layoutOf(given).role);
 
-/** Whether every piece runs in the process of its program, apart from further `instances`. */
-export const isInline = ({ layout }: DecodedAgent): boolean => layout === 'inline';
+/** Whether this server can issue the certificate of its own gRPC port, which its peers connect to. */
+export const canServePeers = (given: DecodedAgent): boolean =>
+  given.server && given.layout === 'inline' && isConnectEnabled(given);
 
 function ownerPieceOf(given: DecodedAgent, here: readonly PieceName[], isFixed: boolean): PieceName | undefined {
   if (given.server) return 'raft-core';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { isConnectEnabled, isInline, type AgentConfig, type Flags } from '@tribune/config';
+import { canServePeers, type AgentConfig, type Flags } from '@tribune/config';
 
 /** A `data_dir` has one of these before and after Tribune takes it over from a Consul server. */
 const CONSUL_FILES = ['raft/raft.db', 'raft/wal', 'raft.consul'];
@@ -11,7 +11,6 @@ const CONSUL_FILES = ['raft/raft.db', 'raft/wal', 'raft.consul'];
  */
 export function withPeeringPort(flags: Flags, { keys, grpc, grpcTls }: AgentConfig): Flags {
   const isUnset = keys.ports.grpc_tls === undefined && grpc.length + grpcTls.length === 0;
-  const canServe = keys.server && isInline(keys) && isConnectEnabled(keys);
-  if (!isUnset || !canServe || !CONSUL_FILES.some((name) => existsSync(join(keys.data_dir, name)))) return flags;
+  if (!isUnset || !canServePeers(keys) || !CONSUL_FILES.some((name) => existsSync(join(keys.data_dir, name)))) return flags;
   return { ...flags, hcl: [...flags.hcl, 'ports { grpc_tls = 8503 }'] };
 }
