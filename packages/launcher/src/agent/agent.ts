@@ -117,8 +117,8 @@ export class Agent {
       ownControl: owner?.ownControl ?? this.ownControl(),
       onFatal: hooks.onFatal,
     });
-    const { logger } = ports;
-    this.reloader = new Reloader(config, this.reloadSteps(), owner ? { ...logger, info: logger.debug } : logger);
+    const logger = owner ? { ...ports.logger, info: ports.logger.debug } : ports.logger;
+    this.reloader = new Reloader(config, this.reloadSteps(), logger, owner !== undefined);
     this.tokens.follow((name) => this.useToken(name));
     this.watches = new WatchRunner(config.watches, {
       ...ports,

@@ -7,18 +7,22 @@ import { keysForRestart } from './reload';
 export class Reloader {
   private committing: Promise<readonly string[]> = Promise.resolve([]);
 
-  /** @param inForce the configuration of the start, and later that of the last reload */
+  /**
+   * @param inForce the configuration of the start, and later that of the last reload
+   * @param isWorker a worker gets what is in force from its agent, including tokens that no file has
+   */
   constructor(
     public inForce: AgentConfig,
     private readonly steps: readonly ReloadStep[],
     private readonly logger: Pick<Logger, 'info' | 'warn' | 'error'>,
+    private readonly isWorker: boolean,
   ) {}
 
   async prepare(read: () => AgentConfig): Promise<PreparedReload> {
     this.logger.info('reloading configuration');
     try {
       const files = read();
-      const config = takenOver(this.inForce, files);
+      const config = this.isWorker ? files : takenOver(this.inForce, files);
       const commits = await Promise.all(this.steps.map(async (step) => step(config)));
       const commit = (): Promise<readonly string[]> => this.commit(config, commits, keysForRestart(config, files));
       return { problems: [], commit: () => (this.committing = this.committing.then(commit)) };

@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ConsulClient } from '@tribune/consul-rpc/testing';
-import { eventually, freePort, onLinux } from '@tribune/testkit';
+import { AgentProcess, AS_OPERATOR, TOKENS, eventually, freePort, onLinux, onPosix } from '@tribune/testkit';
 
 // These start what users start, so they need the build: `npm run build` (which `npm test` does first).
 const TRIBUNE = join(__dirname, '../../../../dist/tribune.js');
@@ -123,6 +123,23 @@ onLinux('/proc').test(
     await expect(fetch(`http://127.0.0.1:${http}/v1/status/leader`)).rejects.toThrow();
   },
 );
+
+onPosix('workers').test('a reload leaves the workers a persisted token that was set through the API', async () => {
+  const acl = { enabled: true, default_policy: 'deny', enable_token_persistence: true };
+  const tokens = { initial_management: TOKENS.operator, default: TOKENS.operator };
+  const settings = { server: true, bootstrap: true, layout: 'processes', acl: { ...acl, tokens } };
+  const agent = await (await AgentProcess.create('worker-tokens', settings)).start().ready();
+  const write = async (): Promise<number> => (await agent.http.send('PUT', '/v1/kv/a', 'b')).status;
+  try {
+    await eventually('a write with the default token', async () => (await write()) === 200);
+    await agent.http.put('/v1/agent/token/default', { Token: TOKENS.dns }, AS_OPERATOR);
+    await eventually('the replacement', async () => (await write()) === 403);
+    await agent.http.put('/v1/agent/reload', '', AS_OPERATOR);
+    expect(await write()).toBe(403);
+  } finally {
+    await agent.dispose();
+  }
+});
 
 /** The process of a component, found as an operator would find it. */
 function childOf(parent: number, component: string): number {
