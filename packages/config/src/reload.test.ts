@@ -32,3 +32,31 @@ test('a definition that is valid only after a restart fails the reload', () => {
   const after = 'partition = "other" service { name = "web" partition = "other" }';
   expect(() => reloaded('', after)).toThrow(/partition.*until the agent restarts/);
 });
+
+describe.each([
+  ['https', 'https'],
+  ['grpc_tls', 'grpc'],
+])('a listener at ports.%s', (port, protocol) => {
+  const defaults = 'defaults { ca_file = "a" cert_file = "b" key_file = "c" }';
+  const files = `tls { ${defaults} }`;
+  const guarded = `ports { ${port} = 9000 } tls { ${defaults} ${protocol} { verify_incoming = true } }`;
+
+  test.each([
+    ['is removed', files],
+    ['moves', `${files} ports { ${port} = 9001 }`],
+    ['loses all of TLS', ''],
+  ])('keeps its protection until the restart if it %s', (_, after) => {
+    expect(reloaded(guarded, after).tls[protocol]).toEqual(load(guarded).tls[protocol]);
+  });
+
+  test('follows its settings if it stays', () => {
+    const after = `${files} ports { ${port} = 9000 }`;
+    expect(reloaded(guarded, after).tls[protocol].verifyIncoming).toBe(false);
+    expect(takenOver(reloaded(guarded, files), load(after), machine).tls).toEqual(load(after).tls);
+  });
+});
+
+test('connections between agents keep TLS until the restart', () => {
+  const before = 'tls { internal_rpc { ca_file = "a" verify_outgoing = true } }';
+  expect(reloaded(before, '').tls.internalRpc).toEqual(load(before).tls.internalRpc);
+});

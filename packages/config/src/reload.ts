@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { AgentConfig } from './agent-config';
+import { usesTls, type TlsSettings } from '@tribune/platform';
+import type { AgentConfig, ListenAddress } from './agent-config';
 import { buildConfig, systemMachine, type Machine } from './build/build-config';
 import { agentFields, leavesOf, valueAt, type PathedLeaf } from './schema/agent-fields';
 import { ConfigError, type Problem } from './schema/problem';
@@ -29,9 +30,26 @@ export function takenOver(running: AgentConfig, next: AgentConfig, machine: Mach
     // A certificate decides whether these listeners exist, but they open only at the start.
     https: running.https,
     grpcTls: running.grpcTls,
+    tls: {
+      internalRpc: tlsAfter(running.tls.internalRpc, after.tls.internalRpc, [running.serverRpc], [next.serverRpc]),
+      https: tlsAfter(running.tls.https, after.tls.https, running.https, next.https),
+      grpc: tlsAfter(running.tls.grpc, after.tls.grpc, running.grpcTls, next.grpcTls),
+    },
     // An unchanged template can yield other addresses by now.
     dnsRecursors: after.dnsRecursors,
   };
+}
+
+/** Listeners move and close only at a restart. Until then, settings that are meant for that time must not expose or break them. */
+function tlsAfter(
+  own: TlsSettings,
+  given: TlsSettings,
+  open: readonly ListenAddress[],
+  wanted: readonly ListenAddress[],
+): TlsSettings {
+  if (open.length === 0 || !usesTls(own)) return given;
+  if (wanted.length === 0 || !usesTls(given)) return own;
+  return own.verifyIncoming && !isDeepStrictEqual(open, wanted) ? { ...given, verifyIncoming: true } : given;
 }
 
 function withValue<T>(tree: T, [key, ...rest]: readonly string[], value: unknown): T {
