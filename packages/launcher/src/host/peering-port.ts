@@ -11,6 +11,7 @@ const CONSUL_FILES = ['raft/raft.db', 'raft/wal', 'raft.consul'];
  */
 export function withPeeringPort(flags: Flags, { keys, grpc, grpcTls }: AgentConfig): Flags {
   const isUnset = keys.ports.grpc_tls === undefined && grpc.length + grpcTls.length === 0;
-  if (!isUnset || !canServePeers(keys) || !CONSUL_FILES.some((name) => existsSync(join(keys.data_dir, name)))) return flags;
+  if (!isUnset || !canServePeers(keys) || !CONSUL_FILES.some((name) => existsSync(join(keys.data_dir, name))))
+    return flags;
   return { ...flags, hcl: [...flags.hcl, 'ports { grpc_tls = 8503 }'] };
 }

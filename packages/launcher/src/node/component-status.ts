@@ -47,10 +47,18 @@ export function routesTo(
 ): readonly string[] {
   if (routes[name] === 'fixed') return [addresses[name]];
   const fixed = routes[name] === 'preferred' ? [addresses[name]] : [];
+  const own = components.filter(({ kind }) => kind === name);
+  const first = own.length === 0 || own.some(({ state }) => state === 'ready') ? fixed : [];
   const those = (wanted: string): readonly string[] =>
     components.flatMap((one) => (one.state === wanted && !one.isReplica && one.addresses[name]) || []);
   return [
-    ...new Set([...fixed, ...those('ready'), ...(name === 'catalog-api' ? fallbackApis : []), ...those('not-ready')]),
+    ...new Set([
+      ...first,
+      ...those('ready'),
+      ...(name === 'catalog-api' ? fallbackApis : []),
+      ...fixed,
+      ...those('not-ready'),
+    ]),
   ];
 }
 

@@ -31,7 +31,7 @@ import { OwnerAudit } from './owner-audit';
 
 /** A replica moves to the next server when its own has been of no use for this long. */
 const REPLICA_PATIENCE_MS = 5_000;
-/** An isolated front end without an owner drops its answers after this time. With one, it waits for a replacement of its source. */
+/** An isolated gateway without an owner drops its answers after this time. Other programs keep working for the grace period. */
 const ISOLATION_MS = 10_000;
 
 /** The node as a program sees it that has attached to the owner. It applies each state that the owner sends. */
@@ -76,8 +76,9 @@ export class AttachedNode extends LocalNode {
     return '.';
   }
 
+  /** The jobs outlast a restart of the owner, because a watch that starts again would repeat its events. */
   override get isFirstApi(): boolean {
-    return super.isFirstApi && this.state.current?.isFirst === true;
+    return super.isFirstApi && this.state.last?.isFirst === true && !this.isOwnerMissing;
   }
 
   override get savesSnapshots(): boolean {
@@ -189,6 +190,10 @@ export class AttachedNode extends LocalNode {
     return this.agent.config.pieces.node.isReplica;
   }
 
+  private get isGateway(): boolean {
+    return this.agent.config.pieces.here.join() === 'dns-gateway';
+  }
+
   private get isOwnerMissing(): boolean {
     return this.isDetached && this.detachedMs > COMPONENT_GRACE_MS;
   }
@@ -250,7 +255,8 @@ export class AttachedNode extends LocalNode {
       stream?.end('that server has no leader or no gossip');
     }
     this.isolation.tick(REPORT_INTERVAL_MS);
-    if (this.isolation.outdatedMs > (state ? COMPONENT_GRACE_MS : ISOLATION_MS)) this.attachment.outdate(ISOLATED);
+    if (this.isolation.outdatedMs > (!state && this.isGateway ? ISOLATION_MS : COMPONENT_GRACE_MS))
+      this.attachment.outdate(ISOLATED);
     void this.ownerAudit?.flush();
     this.update();
   }
@@ -292,7 +298,7 @@ export class AttachedNode extends LocalNode {
 
   private outdatedSetting(): string | undefined {
     const { config, identity } = this.agent;
-    if (this.isReplica || config.pieces.here.join() === 'dns-gateway') return undefined;
+    if (this.isReplica || this.isGateway) return undefined;
     const { nodeId, nodeName, advertiseHost } = this.attachment.completed(config);
     if (nodeId !== identity.nodeId) return 'ID';
     if (nodeName !== config.nodeName) return 'name';

@@ -186,6 +186,36 @@ test('autopilot replaces a dead raft-core whose gossip lives', () =>
     expect(dead.component('gossip').process.isAlive).toBe(true);
   }));
 
+test('without secrets for another server, a restart of the owner ends no session and repeats no watch', () =>
+  withCluster({ ...ONE, servers: 3, hasTenants: false }, async (cluster) => {
+    const { timeline, servers } = cluster;
+    const [server, other] = servers;
+    const handler = { handler_type: 'http', http_handler_config: { path: 'http://127.0.0.1:9/' } };
+    server.configure({
+      pieces: { token: 'its own' },
+      watches: [{ type: 'event', token: TOKENS.operator, ...handler }],
+    });
+    await server.stop('SIGQUIT');
+    server.start();
+    await timeline.sleep(10_000);
+    await cluster.json(server, 'PUT /agent/check/register', { Name: 'beat', TTL: '8s', Status: 'passing' });
+    await cluster.json(server, 'PUT /event/fire/deploy', 'one');
+    await timeline.sleep(2_000);
+    const { ID } = await cluster.json(server, 'PUT /session/create', { NodeChecks: ['serfHealth', 'beat'] });
+    const api = server.component('catalog-api');
+    const calls = () => api.process.lastLines.filter((line) => line.includes('agent.watch')).length;
+    const before = calls();
+    expect(before).toBeGreaterThan(0);
+    server.component('raft-core').process.kill();
+    for (let second = 0; second < 45; second++) {
+      if (second === 25) server.replace('raft-core');
+      await cluster.json(server, 'PUT /agent/check/pass/beat');
+      await timeline.sleep(1_000);
+    }
+    expect(await cluster.json(other, `GET /session/info/${ID}`)).toHaveLength(1);
+    expect(calls()).toBe(before);
+  }));
+
 test('no registration is confirmed that the owner has not saved', () =>
   withCluster({ ...ONE, hasAcls: false }, async (cluster) => {
     const [server] = cluster.servers;
