@@ -1267,6 +1267,9 @@ importers:
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
+      tar:
+        specifier: 7.5.24
+        version: 7.5.24
 
   packages/web-ui:
     dependencies:

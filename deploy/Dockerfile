@@ -1,4 +1,5 @@
-# Images of the agent and of each service. `npm run images` builds them all; one alone, after `npm run build`:
+# Images of the agent and of each service. `npm run images` builds them all, and `npm run images -- dns-gateway` one.
+# On Linux, this also works after `npm run build`, and with Podman if you add `--format docker`:
 #   docker build -f deploy/Dockerfile --target dns-gateway -t tribune/dns-gateway .
 
 ARG NODE_IMAGE=node:24-bookworm-slim
@@ -8,12 +9,19 @@ FROM ${NODE_IMAGE} AS program
 WORKDIR /usr/lib/tribune
 COPY dist ./
 COPY packages/tooling/bundle/code-cache.cjs /tmp/
-RUN platform="linux-$(node -p process.arch)" \
- && find native/*/prebuilds -mindepth 1 -maxdepth 1 ! -name "$platform" -exec rm -r {} + \
- && rm -rf native/koffi/build/koffi/musl_* ./*.map ./*.code-cache \
- && chmod +x ./*.js \
+COPY deploy/docker /scripts
+RUN arch=$(node -p process.arch) \
+ && case "$arch" in x64 | arm64) \
+      ls "native/koffi/build/koffi/linux_$arch" "native/msgpackr-extract/prebuilds/linux-$arch" \
+      || { echo "dist lacks the native modules for linux-$arch, which 'npm run images' adds" >&2; exit 1; } \
+    esac \
+ && find native -mindepth 3 \( -path '*/prebuilds/*' -o -path '*/build/koffi/*' \) -prune \
+      ! -name "linux[-_]$arch" -exec rm -r {} + \
+ && rm -f ./*.map ./*.code-cache \
  && node /tmp/code-cache.cjs "$PWD" \
  && ls ./*.code-cache
+# The modes of the copied files depend on the umask of the checkout.
+RUN chmod -R u=rwX,go=rX . /scripts && chmod a+x ./*.js /scripts/*
 
 # Everything that the images share.
 FROM ${NODE_IMAGE} AS base
@@ -30,7 +38,7 @@ RUN groupadd --non-unique --gid 1000 consul \
  && install -d -o 1000 -g 1000 -m 1777 /tribune/data /consul/data \
  && ln -s /usr/lib/tribune/tribune.js /usr/bin/tribune \
  && ln -s tribune /usr/bin/consul
-COPY deploy/docker/ /usr/local/bin/
+COPY --from=program /scripts /usr/local/bin
 COPY --from=program /usr/lib/tribune /usr/lib/tribune
 # By number, so that Kubernetes can see that it is not root.
 USER 1000:1000

@@ -18,14 +18,26 @@ export function program(platforms, { musl }) {
   const isWanted = (path) => musl || !path.includes('musl');
   for (const folder of readdirSync(join(dist, LEVEL)).filter((name) => platforms.some((one) => covers(name, one))))
     tree.copy(join(dist, LEVEL, folder), `${LEVEL}/${folder}`, isWanted);
-  for (const platform of platforms.filter((name) => !name.startsWith('darwin-'))) {
-    const folders = {
-      [`native/msgpackr-extract/prebuilds/${platform}`]: `@msgpackr-extract/msgpackr-extract-${platform}`,
-      'native/koffi/build/koffi': `@koromix/koffi-${platform}`,
-    };
-    for (const [folder, name] of Object.entries(folders))
-      for (const [path, content] of compiledFiles(name)) if (isWanted(path)) tree.add(`${folder}/${path}`, content);
-  }
+  for (const platform of platforms.filter((name) => !name.startsWith('darwin-')))
+    tree.include(optionalModules(platform, isWanted), '');
+  return tree;
+}
+
+/**
+ * Returns the native modules that npm installs only for the machine's own platform, at their paths in the bundle.
+ *
+ * @param {string} platform
+ * @param {(path: string) => boolean} [isWanted]
+ * @returns {FileTree}
+ */
+export function optionalModules(platform, isWanted = () => true) {
+  const tree = new FileTree();
+  const folders = {
+    [`native/msgpackr-extract/prebuilds/${platform}`]: `@msgpackr-extract/msgpackr-extract-${platform}`,
+    'native/koffi/build/koffi': `@koromix/koffi-${platform}`,
+  };
+  for (const [folder, name] of Object.entries(folders))
+    for (const [path, content] of compiledFiles(name)) if (isWanted(path)) tree.add(`${folder}/${path}`, content);
   return tree;
 }
 

@@ -4,6 +4,7 @@ import { ROOT } from '@tribune/testkit';
 
 /** `docker` or `podman`; `npm run test:containers` sets it. */
 export const ENGINE = process.env.TRIBUNE_ENGINE ?? 'docker';
+export const IMAGES = ['agent', 'raft-core', 'gossip', 'catalog-api', 'dns-gateway', 'health-runner'] as const;
 const OUTPUT_BYTES_MAX = 64 << 20;
 
 /** Runs a command of the container engine and returns what it prints. Rejects with its error output. */
