@@ -67,7 +67,11 @@ export class AttachedNode extends LocalNode {
       (tags) => this.tagsOf(tags),
       ports.logger,
     );
-    attachment.reporter = { report: () => this.report(), setTokens: () => agent.tokens.setSecrets };
+    attachment.reporter = {
+      report: () => this.report(),
+      setTokens: () => agent.tokens.setSecrets,
+      flush: () => (this.isDetached ? undefined : this.ownerAudit?.flush()),
+    };
     attachment.changes.follow(() => this.update());
     if (this.state.last) this.use((this.applied = this.state.last));
   }
@@ -235,7 +239,6 @@ export class AttachedNode extends LocalNode {
     this.timer?.cancel();
     this.timer = undefined;
     this.attachment.stream?.report();
-    if (!this.isDetached) await this.ownerAudit?.flush();
   }
 
   private report(): ReturnType<Reporter['report']> {

@@ -13,6 +13,8 @@ import { FileCopy, type Volume } from './file-copy';
 export interface Reporter {
   report(): Pick<ComponentReport, 'hasStarted' | 'problem' | 'addresses' | 'errors' | 'refusals'>;
   setTokens(): Readonly<Record<string, string>>;
+  /** Sends the audit events of the requests that the stop has ended. */
+  flush?(): Promise<void> | undefined;
 }
 
 export interface AttachmentHooks {
@@ -104,7 +106,7 @@ export class Attachment {
   }
 
   async stop(): Promise<void> {
-    await this.files.settled(STOP_MS);
+    await Promise.all([this.files.settled(STOP_MS), this.reporter.flush?.()]);
     this.stopping.abort();
     this.stream?.end('this component has stopped');
   }
