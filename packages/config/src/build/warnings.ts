@@ -40,15 +40,12 @@ function bootstrapWarnings({ bootstrap, bootstrap_expect: expect }: DecodedAgent
   const alone = 'bootstrap = true: do not enable unless necessary';
   if (expect === 1) return ['BootstrapExpect is set to 1; this is the same as Bootstrap mode.', alone];
   if (expect === 0) return bootstrap ? [alone] : [];
-  const size =
-    expect === 2
-      ? [`bootstrap_expect = 2: A cluster with 2 servers will provide no failure tolerance. ${QUORUM_TABLE}`]
-      : expect % 2 === 0
-        ? [
-            `bootstrap_expect is even number: A cluster with an even number of servers does not achieve optimum fault tolerance. ${QUORUM_TABLE}`,
-          ]
-        : [];
-  return [...size, `bootstrap_expect > 0: expecting ${expect} servers`];
+  if (expect === 2)
+    return [`bootstrap_expect = 2: A cluster with 2 servers will provide no failure tolerance. ${QUORUM_TABLE}`];
+  if (expect % 2 === 1) return [];
+  return [
+    `bootstrap_expect is even number: A cluster with an even number of servers does not achieve optimum fault tolerance. ${QUORUM_TABLE}`,
+  ];
 }
 
 const SCRIPT_WARNING =

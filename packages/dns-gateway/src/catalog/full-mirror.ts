@@ -1,4 +1,5 @@
 import type { CheckServiceNode, Node } from '@tribune/model';
+import type { Timer } from '@tribune/platform';
 import {
   FirstSnapshot,
   keepWatching,
@@ -16,6 +17,8 @@ import { nodeItems } from './on-demand-mirror';
 
 /** A restarted server has no catalog until it has caught up. For this long, queries wait for it instead of failing at once. */
 const START_MS = 15_000;
+/** A new token or another server interrupts the watches for less than this, which is worth no warning. */
+const RECONNECT_MS = 3_000;
 
 /**
  * Keeps all service names and all nodes, and the instances of the services that are requested. Names that do not exist need no
@@ -36,6 +39,7 @@ export class FullMirror implements CatalogMirror {
   private watching: Promise<unknown> | undefined;
   private isReachable = true;
   private startedMs = 0;
+  private warning: Timer | undefined;
 
   constructor(
     options: PoolOptions,
@@ -76,6 +80,7 @@ export class FullMirror implements CatalogMirror {
     this.aborter?.abort();
     this.aborter = undefined;
     await Promise.all([this.watching, this.pool.stop()]);
+    this.warning?.cancel();
   }
 
   node(name: StoredName): Lookup<Node | undefined> {
@@ -179,8 +184,10 @@ export class FullMirror implements CatalogMirror {
     this.isReachable = isReachable;
     // Before the first connection nothing is lost, and `Neighbours` logs what the process waits for.
     if (!this.loaded) return;
-    const { logger } = this.collaborators;
+    const { clock, logger } = this.collaborators;
+    this.warning?.cancel();
     if (isReachable) logger.info('catalog connection restored');
-    else logger.warn('catalog connection lost, answering from memory');
+    else
+      this.warning = clock.setTimer(RECONNECT_MS, () => logger.warn('catalog connection lost, answering from memory'));
   }
 }

@@ -220,6 +220,8 @@ test('a full mirror reports a lost connection only when it had one', async () =>
   expect(mirror.loaded).toBe(true);
   catalog.cut();
   await settle();
+  expect(logger.messages('warn')).toEqual([]);
+  clock.advance(3_000);
   expect(logger.messages('warn')).toEqual(['catalog connection lost, answering from memory']);
   await mirror.stop();
 });

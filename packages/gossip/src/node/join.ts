@@ -56,5 +56,6 @@ export async function rejoin(
     const outcome = await pool.join([`${name}/${address}`]).catch(() => ({ joined: 0 }));
     reached += outcome.joined;
   }
-  if (reached === 0) logger.warn('failed to re-join any previously known member');
+  // This is usual when all members have restarted with new addresses. A failure of `retry_join` has its own warning.
+  if (reached === 0) logger.info('failed to re-join any previously known member');
 }

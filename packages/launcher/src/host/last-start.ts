@@ -42,8 +42,12 @@ function hasIpv6(): boolean {
   }
 }
 
-/** Records this start, and logs the listeners that are not known to have accepted IPv6 clients before. */
+/**
+ * Records this start, and logs the listeners that are not known to have accepted IPv6 clients before.
+ * The process that runs `gossip` does that for the whole node, because it knows the node's addresses.
+ */
 export function recordStart(config: AgentConfig, hasRunBefore: boolean, logger: Logger): void {
+  if (!config.pieces.here.includes('gossip')) return;
   const dataDir = config.isDev ? '' : config.keys.data_dir;
   const before = dataDir === '' ? undefined : lastStartIn(dataDir);
   const listeners = dualStackListeners(config);
@@ -55,7 +59,7 @@ export function recordStart(config: AgentConfig, hasRunBefore: boolean, logger: 
       { listeners: added.join(' ') },
     );
   const now = { lan: config.advertiseHost, wan: config.advertiseWanHost, ipv6 };
-  if (dataDir === '' || !config.pieces.here.includes('gossip') || isDeepStrictEqual(before, now)) return;
+  if (dataDir === '' || isDeepStrictEqual(before, now)) return;
   const path = join(dataDir, FILE);
   try {
     replacePrivateFile(path, JSON.stringify(now));

@@ -80,7 +80,7 @@ describe('configuration that Consul accepts', () => {
       'advertise_addr = "{{ GetInterfaceIP \\"eth9\\" }}"',
       ['advertise_addr: ignored, "{{ GetInterfaceIP \\"eth9\\" }}" matches no address of this machine'],
     ],
-    ['server = true bootstrap_expect = 3', ['bootstrap_expect > 0: expecting 3 servers']],
+    ['server = true bootstrap_expect = 3', []],
     [
       'server = true bootstrap_expect = 1 bootstrap = true',
       [

@@ -4,6 +4,8 @@ import type { AwaitedServers } from './awaited-servers';
 import type { ReadFence } from './read-fence';
 
 const RETRY_MS = 100;
+/** Servers that start together have this long to find each other, before a missing leader is worth a warning. */
+const QUIET_MS = 30_000;
 
 /**
  * A server is ready when it has caught up with the leader once since its start, so that a rolling restart can continue with the next
@@ -38,6 +40,7 @@ export class CatchUp {
 
   private async run(): Promise<void> {
     const { signal } = this.stopping;
+    const quietUntilMs = this.clock.monotonicMs() + QUIET_MS;
     while (!signal.aborted) {
       const fence = await this.fence.get();
       if (fence.kind === 'confirmed') {
@@ -47,7 +50,7 @@ export class CatchUp {
         return this.awaited.leaderFound();
       }
       if (signal.aborted) return;
-      this.awaited.log();
+      if (this.clock.monotonicMs() >= quietUntilMs) this.awaited.log();
       await sleep(this.clock, RETRY_MS, signal);
     }
   }

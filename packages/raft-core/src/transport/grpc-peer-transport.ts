@@ -52,6 +52,8 @@ export interface GrpcPeerTransportCollaborators {
 const PROGRESS_TIMEOUT_MS = 2_000;
 /** Minimum time between two log lines about rejected connections. */
 const REPORT_INTERVAL_MS = 10_000;
+/** After its start, a server may need this long to learn the addresses at which it can verify its peers. */
+const LEARNING_MS = 30_000;
 
 type Service = Implementation<RaftProto['RaftTransport']>;
 type Exchange = Parameters<Service['exchange']>[0];
@@ -83,6 +85,7 @@ export class GrpcPeerTransport implements PeerTransport {
   private readonly identity: PeerIdentity;
   private isRunning = false;
   private nextReportMs = 0;
+  private startedMs = 0;
 
   constructor(
     private readonly options: GrpcPeerTransportOptions,
@@ -97,6 +100,7 @@ export class GrpcPeerTransport implements PeerTransport {
 
   async start(): Promise<void> {
     this.isRunning = true;
+    this.startedMs = this.collaborators.clock.monotonicMs();
   }
 
   async stop(): Promise<void> {
@@ -232,7 +236,8 @@ export class GrpcPeerTransport implements PeerTransport {
     const nowMs = this.collaborators.clock.monotonicMs();
     if (nowMs < this.nextReportMs) return;
     this.nextReportMs = nowMs + REPORT_INTERVAL_MS;
-    this.collaborators.logger.warn('rejected a connection: it does not come from the server that it names', {
+    const level = !this.isRunning || nowMs - this.startedMs < LEARNING_MS ? 'info' : 'warn';
+    this.collaborators.logger[level]('rejected a connection: it does not come from the server that it names', {
       server,
       remote: unmappedAddress(stream.getPeer()),
     });
