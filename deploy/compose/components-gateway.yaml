@@ -6,6 +6,7 @@ services:
     image: ${GATEWAY_IMAGE:-examples/dns-gateway}
     command: !reset null
     healthcheck: !reset null
+    depends_on: { tokens: { condition: service_completed_successfully } }
     environment:
       TRIBUNE_CATALOG_ADDRESS: catalog-api:8503
       TRIBUNE_DNS_ADDRESS: 0.0.0.0:8600

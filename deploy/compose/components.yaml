@@ -29,7 +29,6 @@ x-components:
   - &dns-gateway
     <<: *component
     image: tribune/dns-gateway
-    depends_on: { tokens: *done }
     volumes: [*config, "gateway-secrets:/tribune/secrets:ro"]
 
 x-servers:
@@ -53,7 +52,7 @@ x-admin: &admin
   healthcheck: { disable: true }
   working_dir: /secrets/admin
   environment:
-    TRIBUNE_HTTP_ADDR: https://catalog-api-1:8501
+    TRIBUNE_HTTP_ADDR: https://catalog-api-1:8501 # Or the next that is ready.
     TRIBUNE_HTTP_TOKEN_FILE: management.token
     TRIBUNE_CACERT: consul-agent-ca.pem
   volumes:
@@ -118,11 +117,33 @@ services:
     entrypoint: [sh, /tribune/config/secrets.sh]
     user: root # New volumes belong to root.
     network_mode: none
+    volumes:
+      - ./components:/tribune/config # It makes these files readable for the components.
+      - admin-secrets:/secrets/admin
+      - server-secrets:/secrets/server
+      - gateway-secrets:/secrets/gateway
+      - owner-secrets-1:/secrets/owner-1
+      - owner-secrets-2:/secrets/owner-2
+      - owner-secrets-3:/secrets/owner-3
   tokens:
     <<: *admin
     entrypoint: [init.sh, sh, /tribune/config/tokens.sh]
     depends_on: { secrets: *done }
-  cli: { <<: *admin, command: members, profiles: [cli] }
+  token-keeper:
+    <<: *admin
+    entrypoint: [init.sh, sh, /tribune/config/keep-tokens.sh]
+    healthcheck: { test: [CMD, test, -s, /secrets/gateway/dns.token] }
+    restart: unless-stopped
+    depends_on: # It stops before the servers, so that they can audit its last requests.
+      tokens: *done
+      raft-core-1: &started { condition: service_started }
+      raft-core-2: *started
+      raft-core-3: *started
+  cli:
+    <<: *admin
+    entrypoint: [sh, /tribune/config/at-a-server.sh]
+    command: members
+    profiles: [cli]
 
 volumes:
   data-1:

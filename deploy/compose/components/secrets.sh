@@ -16,11 +16,9 @@ generate() {
   tribune tls ca create -days=1825
   tribune tls cert create -days=1825 -client
   tribune tls cert create -days=1825 -server -additional-dnsname=catalog-api \
-    -additional-dnsname=catalog-api-1 -additional-dnsname=catalog-api-2 -additional-dnsname=catalog-api-3
+    -additional-dnsname=catalog-api-1 -additional-dnsname=catalog-api-2 -additional-dnsname=catalog-api-3 >/dev/null
   key=$(tribune keygen)
   echo "encrypt = \"$key\"" >gossip.hcl
-  echo "pieces { token = \"$(uuid)\" }" >server.hcl
-  echo "pieces { dns-gateway { token = \"$(uuid)\" } }" >gateway.hcl
   uuid >management.new
   cat >owner.hcl <<END
 acl {
@@ -53,8 +51,20 @@ share() {
   for file; do copy "$file" "$volume/$file"; done
 }
 
+# A checkout under a strict umask hides these files, which hold no secrets, from the components' user.
+(cd /tribune/config && find . agent.hcl ./*.sh ./*.mjs -maxdepth 0 ! -perm -o=r -exec chmod a+rX {} +)
+
 [ -e management.token ] || generate
+# To rotate one of these tokens, delete its file.
+[ -s server.hcl ] || echo "pieces { token = \"$(uuid)\" }" >server.hcl
+[ -s gateway.hcl ] || echo "pieces { dns-gateway { token = \"$(uuid)\" } }" >gateway.hcl
+sync server.hcl gateway.hcl
 share gateway client gateway.hcl
 share server server gateway.hcl server.hcl gossip.hcl
 for n in 1 2 3; do share "owner-$n" server gateway.hcl server.hcl gossip.hcl owner.hcl; done
+# These stand in until tokens.sh has replaced them, so that a new server can register itself at once.
+for owner in /secrets/owner-*; do
+  [ -s "$owner/agent.token" ] || cut -d'"' -f2 server.hcl >"$owner/agent.token"
+  [ -s "$owner/dns.token" ] || echo anonymous >"$owner/dns.token"
+done
 chown -R 1000:1000 /secrets/*

@@ -5,6 +5,8 @@ import { envoyBinary } from '../bin/envoy.mjs';
 import { root } from '../bin/installation.mjs';
 import { engine } from '../containers/engine.mjs';
 import { runAcceptance, runNode } from './acceptance.mjs';
+import { checkout } from './release-checkout.mjs';
+import { VERSIONS } from './releases.mjs';
 import {
   browser,
   containerEngine,
@@ -109,9 +111,16 @@ export const SUITES = {
   },
   containers: {
     command: script('test:containers'),
-    run: (args) => make('images') || runAcceptance('containers', { TRIBUNE_ENGINE: engine() }, args),
+    run: (args) =>
+      make('images') ||
+      runAcceptance(
+        'containers',
+        { TRIBUNE_ENGINE: engine(), TRIBUNE_RELEASED_COMPONENTS: checkout(VERSIONS['0.5.0']) },
+        args,
+      ),
     needs: [
       containerEngine,
+      gitHistory,
       ...['curl', 'grpcurl', 'prometheus', 'promtool'].map((name) => program(name)),
       program('dig', 'dnsutils'),
     ],

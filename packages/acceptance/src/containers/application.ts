@@ -1,7 +1,9 @@
+import type { Resolver } from 'node:dns/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, type HttpClient } from '@tribune/testkit';
 
 const RETRY_MS = 500;
+const PAUSE_MS = 200;
 
 /** An application at one agent, which registers a service, watches it, and holds a lock. All three have its name. */
 export class Application {
@@ -38,6 +40,24 @@ export class Application {
     const read = (): Promise<{ Session?: string }[]> => this.http.json(`/v1/kv/${this.name}?consistent`, this.headers);
     const [entry] = await eventually('the lock', read, { pauseMs: RETRY_MS });
     return entry!.Session === this.session;
+  }
+
+  /** Resolves its own name, reads its lock and writes a key until the work is done, and repeats no request. Returns the failures. */
+  async failuresDuring(resolver: Resolver, work: () => Promise<unknown>): Promise<readonly string[]> {
+    const failures: string[] = [];
+    let isDone = false;
+    const repeat = async (request: () => Promise<void>): Promise<void> => {
+      for (; !isDone; await sleep(PAUSE_MS))
+        await request().catch((error: unknown) => failures.push(`${new Date().toISOString()} ${String(error)}`));
+    };
+    const key = `/v1/kv/${this.name}`;
+    const requests = [
+      async () => expect(await resolver.resolve4(`${this.name}.service.consul`)).toEqual(['192.0.2.1']),
+      async () => expect(await this.http.json(key, this.headers)).toMatchObject([{ Session: this.session }]),
+      async () => expect(await this.http.put(`${key}/time`, Date.now().toString(), this.headers)).toBe('true'),
+    ];
+    await Promise.all([work().finally(() => (isDone = true)), ...requests.map(repeat)]);
+    return failures;
   }
 
   stop(): void {

@@ -18,6 +18,8 @@ export interface ComposeOptions {
   readonly images?: Readonly<Record<string, string>>;
   /** The folder that takes the place of `certificates` beside the file. */
   readonly certificates?: string;
+  /** The ports on the host stay as the files name them, so they outlast a container. */
+  readonly keepsPorts?: boolean;
 }
 
 /** The containers of compose files, beside others on the same machine: with free ports and a subnet of their own. */
@@ -29,7 +31,7 @@ export class ComposeProject {
 
   private readonly source: string;
 
-  /** `paths` from the project's root; later files add to the first. */
+  /** `paths` are absolute, or from the project's root; later files add to the first. */
   constructor(
     private readonly paths: readonly [string, ...string[]],
     private readonly options: ComposeOptions = {},
@@ -39,7 +41,7 @@ export class ComposeProject {
 
   /** Creates and starts these services, or all; also again after a change. */
   async up(...services: readonly string[]): Promise<void> {
-    await this.configure(this.paths);
+    await this.configure();
     await this.compose('up', '--detach', ...services);
   }
 
@@ -49,9 +51,10 @@ export class ComposeProject {
     await this.compose('up', '--detach', '--no-deps', service);
   }
 
-  private async configure(paths: readonly string[]): Promise<void> {
-    const { images = {}, certificates = '' } = this.options;
-    const files = paths.flatMap((path) => ['--file', join(ROOT, path)]);
+  /** Reads the files again, and changes no container. */
+  async configure(paths: readonly string[] = this.paths): Promise<void> {
+    const { images = {}, certificates = '', keepsPorts = false } = this.options;
+    const files = ['--profile', 'cli', ...paths.flatMap((path) => ['--file', resolve(ROOT, path)])];
     const text = await engine('compose', '--project-name', this.name, ...files, 'config', '--format', 'json');
     const configuration = JSON.parse(
       text
@@ -60,7 +63,7 @@ export class ComposeProject {
     ) as Configuration;
     for (const service of Object.values(configuration.services)) {
       service.image = images[service.image] ?? service.image;
-      for (const port of service.ports ?? []) delete port.published;
+      if (!keepsPorts) for (const port of service.ports ?? []) delete port.published;
     }
     writeFileSync(this.file, JSON.stringify(configuration));
   }
@@ -109,6 +112,11 @@ export class ComposeProject {
   compose(...args: readonly string[]): Promise<string> {
     const project = ['--project-name', this.name, '--project-directory', this.source];
     return engine('compose', ...project, '--file', this.file, ...args);
+  }
+
+  /** With these, a script's `docker compose` means this project. */
+  get variables(): Readonly<Record<string, string>> {
+    return { COMPOSE_PROJECT_NAME: this.name, COMPOSE_FILE: this.file };
   }
 
   /** With its volumes. */

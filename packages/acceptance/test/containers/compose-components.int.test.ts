@@ -1,11 +1,17 @@
-import { eventually } from '@tribune/testkit';
+import { Resolver } from 'node:dns/promises';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { eventually, ROOT } from '@tribune/testkit';
+import { run } from '../../src/client-program';
 import { Application } from '../../src/containers/application';
 import { ComposeProject } from '../../src/containers/compose-project';
 import { Container } from '../../src/containers/container';
 import { answers, underDnsLoad } from '../../src/containers/dns-load';
-import { build, engine } from '../../src/containers/engine';
+import { build, ENGINE, engine, IMAGES } from '../../src/containers/engine';
 import { httpsRequest } from '../../src/containers/https-request';
 import { expectNoFailedQuery } from '../../src/dns-load';
+import { ManualBlocks } from '../../src/manual-blocks';
 
 interface Inspection {
   readonly Config: { readonly Image: string };
@@ -20,10 +26,44 @@ const SERVERS = [1, 2, 3];
 const GRACE_MS = 30_000;
 const SLOWLY = { pauseMs: 1000 };
 const EXAMPLE = 'tribune-test/go-gateway';
-const project = new ComposeProject(['deploy/compose/components.yaml'], { images: { 'examples/dns-gateway': EXAMPLE } });
+/** This built checkout has the first release with the Compose file. */
+const RELEASED = process.env.TRIBUNE_RELEASED_COMPONENTS!;
+const blocks = new ManualBlocks();
+const checkout = mkdtempSync(join(tmpdir(), 'tribune-components-'));
+const FILE = join(checkout, 'deploy/compose/components.yaml');
+let project: ComposeProject;
 let credentials: { readonly ca: string; readonly token: string };
 let client: Container | undefined;
 let application: Application;
+
+/** Takes over the Compose files of a checkout, with the modes that a umask of 077 gives them. */
+async function checkOut(source: string, isPrivate = true): Promise<void> {
+  cpSync(join(source, 'deploy/compose'), join(checkout, 'deploy/compose'), { recursive: true });
+  if (isPrivate) await run('chmod', ['-R', 'go=', checkout]);
+}
+
+/** Runs the block of the guide that has this text. The suite has built the images, so `npm run images` only names them. */
+function follow(text: string): Promise<string> {
+  const prelude = `exec 2>&1 </dev/null; docker() { command ${ENGINE} "$@"; }
+    npm() { for name in ${IMAGES.join(' ')}; do docker tag tribune/$name tribune-test/$name; done; }`;
+  const script = `${prelude}\n${blocks.claim('components', text)}`;
+  return run('sh', ['-ec', script], { cwd: checkout, environment: project.variables });
+}
+
+const cli = (...words: readonly string[]): Promise<string> =>
+  project.compose('run', '--rm', '--no-TTY', 'cli', ...words);
+
+const componentsOf = (n: number): readonly string[] =>
+  IMAGES.filter((name) => name !== 'agent').map((kind) => `${kind}-${n}`);
+
+/** A starved process rightly warns, and so do the servers and members that then miss it. */
+const OF_A_BUSY_MACHINE =
+  /event loop was blocked|refuting a message|stepped down|leadership (was )?lost|noLeader|no server answered in time|has ended the handshake/;
+
+async function warnings(...options: readonly string[]): Promise<readonly string[]> {
+  const lines = (await project.compose('logs', ...options)).split('\n');
+  return lines.filter((line) => /WARN|ERROR|Failed/.test(line) && !OF_A_BUSY_MACHINE.test(line));
+}
 
 /** Runs a script with the command line and all secrets. */
 const admin = (script: string): Promise<string> =>
@@ -89,13 +129,20 @@ async function stopClient(): Promise<void> {
   client = undefined;
 }
 
-beforeAll(async () => {
-  await project.up();
+async function readCredentials(): Promise<void> {
   credentials = { ca: await admin('cat consul-agent-ca.pem'), token: await admin('cat management.token') };
+}
+
+async function startCluster(): Promise<void> {
+  await project.up();
+  await readCredentials();
   await isWhole();
+}
+
+async function startApplication(): Promise<void> {
   client = await startClient();
   const Rules =
-    'service "web" { policy = "write" } key "web" { policy = "write" } session "client" { policy = "write" }';
+    'service "web" { policy = "write" } key_prefix "web" { policy = "write" } session "client" { policy = "write" }';
   await json('PUT', '/v1/acl/policy', { Name: 'web', Rules: `${Rules} node_prefix "" { policy = "read" }` });
   const [http, token] = [await client.http(), await newToken({ Policies: [{ Name: 'web' }] })];
   // The agent denies every token until it has reached a server.
@@ -103,13 +150,64 @@ beforeAll(async () => {
   await eventually('the token at the client agent', async () => (await read()).status === 200, SLOWLY);
   application = new Application('web', http, token);
   await application.start();
-});
-afterAll(async () => {
+}
+
+async function removeCluster(): Promise<void> {
   await stopClient();
   await project.down();
-});
+  rmSync(join(checkout, 'deploy'), { recursive: true });
+}
+
+afterAll(() => rmSync(checkout, { recursive: true }));
 
 describe('deploy/compose/components.yaml', () => {
+  let firstWarnings: readonly string[];
+  beforeAll(async () => {
+    await checkOut(ROOT);
+    project = new ComposeProject([FILE], { images: { 'examples/dns-gateway': EXAMPLE } });
+    await startCluster();
+    firstWarnings = await warnings();
+    await startApplication();
+  });
+  afterAll(removeCluster);
+
+  it('logs no warning at its first start', () => expect(firstWarnings).toEqual([]));
+
+  it('logs no warning when the components of a server restart in turn', async () => {
+    for (const service of componentsOf(2)) {
+      const since = new Date().toISOString();
+      // The stop of catalog-api ends this request, whose audit event must still reach the owner.
+      void send('catalog-api-2', 'GET', '/v1/kv/web?index=1000000000&wait=1m').catch(String);
+      await isWhole();
+      await project.compose('restart', '--no-deps', service);
+      await isWhole();
+      expect(await warnings('--since', since, service)).toEqual([]);
+    }
+  });
+
+  it.each([
+    ['all of server 1', componentsOf(1)],
+    ['the raft-core of server 1', ['raft-core-1']],
+    ['all of server 3', componentsOf(3)],
+  ])('serves the command line and starts new gateways without %s', async (_, services) => {
+    await project.compose('stop', ...services);
+    try {
+      // The exit code 2 means that a component is not ready.
+      expect(await cli('sh', '-c', 'tribune operator components || [ $? = 2 ]')).toMatch(
+        /^server-2 +raft-core +ready/m,
+      );
+      expect(await cli('kv', 'put', 'color', 'blue')).toContain('Success');
+      await project.compose('run', '--rm', '--no-TTY', 'tokens');
+      await project.compose('up', '--detach', '--wait', '--force-recreate', 'dns-gateway-2', 'dns-gateway');
+      for (const name of ['dns-gateway-2', 'dns-gateway'])
+        await resolves(await project.container(name), 'web.service', '192.0.2.1');
+      expect(await project.compose('ps', '--quiet', ...services)).toBe('');
+    } finally {
+      await project.compose('start', ...services);
+    }
+    await isWhole();
+  });
+
   it('serves the web UI over TLS, encrypts gossip, and lets no token of its own write a key', async () => {
     expect(await send('catalog-api-1', 'GET', '/ui/')).toContain('name="settings"');
     expect(await json('GET', '/v1/agent/self')).toMatchObject({ Stats: { serf_lan: { encrypted: 'true' } } });
@@ -120,7 +218,8 @@ describe('deploy/compose/components.yaml', () => {
   });
 
   it('lets only raft-core write to a disk, and publishes ports only on loopback', async () => {
-    const ids = (await project.compose('ps', '--quiet')).split('\n');
+    const components = [...SERVERS.flatMap(componentsOf), 'catalog-api', 'dns-gateway'];
+    const ids = (await project.compose('ps', '--quiet', ...components)).split('\n');
     expect(ids).toHaveLength(17);
     for (const { Config, HostConfig, Mounts } of JSON.parse(await engine('inspect', ...ids)) as Inspection[]) {
       const writable = Mounts.filter(({ Type, RW }) => RW && Type !== 'tmpfs').map(({ Destination }) => Destination);
@@ -222,18 +321,91 @@ describe('deploy/compose/components.yaml', () => {
     }
   });
 
-  it('keeps its secrets and its data across down and up', async () => {
+  it('keeps its secrets and its data across down and up, and logs no warning', async () => {
+    await passes('a registration', async () => {
+      const service = { Name: 'kept', Address: '192.0.2.2' };
+      expect(await send('catalog-api-1', 'PUT', '/v1/agent/service/register', service)).toBe('');
+    });
     const secrets = await admin('sha256sum /secrets/*/*');
     await stopClient();
     await project.compose('down');
     await project.up();
     await isWhole();
+    expect(await warnings()).toEqual([]);
     expect(await admin('sha256sum /secrets/*/*')).toBe(secrets);
     expect(await json('GET', '/v1/kv/web?raw')).toEqual({});
     for (const n of SERVERS) {
       const gateway = await project.container(`dns-gateway-${n}`);
-      await resolves(gateway, 'health-runner.service', '192.0.2.2');
+      await resolves(gateway, 'kept.service', '192.0.2.2');
       await resolves(gateway, `server-${n}.node`, await (await project.container(`gossip-${n}`)).address());
     }
+  });
+
+  it('answers DNS queries after a restore into a new cluster', async () => {
+    await json('PUT', '/v1/catalog/register', { Node: 'db', Address: '192.0.2.3', Service: { Service: 'db' } });
+    await follow('snapshot save');
+    await stopClient();
+    await project.compose('down', '--volumes', '--timeout', '0');
+    expect(await follow('snapshot restore')).toContain('Restored');
+    await readCredentials();
+    for (const name of [...SERVERS.map((n) => `dns-gateway-${n}`), 'dns-gateway'])
+      await resolves(await project.container(name), 'db.service', '192.0.2.3');
+    await isWhole();
+    // Another gateway would use this token.
+    await passes('a valid token', async () =>
+      expect(await cli('acl', 'token', 'read', '-self', '-token-file=../gateway/dns.token')).toContain('DNS gateways'),
+    );
+  });
+});
+
+describe('a cluster that 0.5.0 has created', () => {
+  const resolver = new Resolver({ timeout: 1000, tries: 3 });
+  resolver.setServers([8600, 8610, 8620].map((port) => `127.0.0.1:${port}`));
+
+  beforeAll(async () => {
+    const options = ['--file', join(RELEASED, 'deploy/Dockerfile'), '--build-arg', 'TOOLS='];
+    for (const name of IMAGES)
+      await engine('build', '--quiet', ...options, '--target', name, '--tag', `tribune-test/${name}`, RELEASED);
+    await checkOut(RELEASED, false);
+    const images = Object.fromEntries(IMAGES.map((name) => [`tribune/${name}`, `tribune-test/${name}`]));
+    project = new ComposeProject([FILE], { images, keepsPorts: true });
+    await startCluster();
+    await startApplication();
+  });
+  afterAll(removeCluster);
+
+  async function versions(): Promise<readonly string[]> {
+    const components = await json<{ Version: string }[]>('GET', '/v1/operator/components');
+    return [...new Set(components.map(({ Version }) => Version))];
+  }
+
+  async function expectNoFailure(text: string): Promise<void> {
+    expect(await application.failuresDuring(resolver, () => follow(text))).toEqual([]);
+    expect([...application.counts]).toEqual([1]);
+    await isWhole();
+  }
+
+  it('is upgraded, and gets new tokens for its components, while no request of an application fails', async () => {
+    const released = await versions();
+    const tokens = (): Promise<string> => admin(`cut -d'"' -f2 ../owner-3/server.hcl ../owner-3/gateway.hcl`);
+    const before = await tokens();
+    await checkOut(ROOT);
+    await project.configure();
+    await expectNoFailure('npm run images\nsh');
+    expect(await versions()).toEqual([expect.not.stringMatching(`^${released[0]}$`)]);
+    expect(await tokens()).toBe(before);
+
+    await expectNoFailure('rm server.hcl');
+    const after = await tokens();
+    for (const token of before.split('\n')) expect(after).not.toContain(token);
+    for (const n of SERVERS) {
+      const write = (token?: string): Promise<string> => send(`catalog-api-${n}`, 'PUT', '/v1/kv/a', {}, token);
+      expect(await write(before.split('\n')[0])).toContain('ACL not found');
+      expect(await write(after.split('\n')[0])).toBe('true');
+    }
+
+    const containers = await project.compose('ps', '--quiet');
+    await project.up('--wait');
+    expect(await project.compose('ps', '--quiet')).toBe(containers);
   });
 });

@@ -102,7 +102,7 @@ describe('the commands of the guides, with the ports that they name', () => {
 
   it('start three servers as components, scale them, and swap a DNS gateway', async () => {
     const file = 'export COMPOSE_FILE=deploy/compose/components.yaml\n';
-    await prints(blocks.claim('components', 'npm run images'), /server-3 +raft-core +ready/);
+    await prints(blocks.claim('components', 'operator components'), /server-3 +raft-core +ready/);
     await prints(file + blocks.claim('components', 'management.token'), /^192\.0\.2\.1$/m);
     await prints('curl -sf --cacert ca.pem https://localhost:8501/ui/', /name="settings"/);
     await prints(file + blocks.claim('components', '--scale'), /^127\.0\.0\.1:\d+$/m);
