@@ -51,7 +51,7 @@ describe('gossip as a separate process', () => {
     ]);
     expect((await profile.ended).code).toBe(1);
     expect(profile.errors).toBe(
-      `${warning('gossip')}--profile fast: must be one of lan, brisk, wan, local\n--tags x: must be name=value\n`,
+      `${warning('gossip')}--tags: "x" is not name=value\n--profile: "fast" is not one of lan, brisk, wan, local\n`,
     );
   });
 });
