@@ -4,14 +4,30 @@
 set -eu
 export COMPOSE_FILE="${COMPOSE_FILE:-$(dirname "$0")/components.yaml}"
 
+# A checkout under a strict umask hides these scripts, which hold no secrets, from the service `cli`.
+(cd "$(dirname "$0")/components" && find . ./*.sh ./*.mjs -maxdepth 0 ! -perm -o=r -exec chmod a+rX {} +)
+
 # Each `up` first runs the job `secrets`. It has no --no-deps, after which some versions of Compose take
 # the containers for outdated, and replace them all at the next `up`.
 
+cli() { docker compose run --rm -T cli "$@" </dev/null; }
+
 await_health() {
-  until docker compose run --rm -T cli operator autopilot state </dev/null | grep -q '^Healthy: *true'; do
+  deadline=$(($(date +%s) + 600))
+  until cli operator autopilot state | grep -q '^Healthy: *true'; do
+    if [ "$(date +%s)" -ge "$deadline" ]; then
+      echo "The servers are not healthy. 'docker compose run --rm cli operator components' says why." >&2
+      exit 1
+    fi
     echo 'Waiting until all servers are healthy.'
     sleep 3
   done
+}
+
+# Whether all five components of a server run, and its owner accepts them.
+is_whole() {
+  running=$(docker compose ps --quiet "raft-core-$1" "gossip-$1" "health-runner-$1" "catalog-api-$1" "dns-gateway-$1")
+  [ "$(echo "$running" | wc -w)" -eq 5 ] && ! cli operator components | grep -Eq "^server-$1 .* (detached|missing)"
 }
 
 # The components of a server restart together, because their owner accepts only one value of each token.
@@ -33,11 +49,9 @@ replace_replicas() {
   done
 }
 
-# An interrupted run can have left a server stopped.
-for n in 1 2 3; do
-  running=$(docker compose ps --quiet "raft-core-$n" "gossip-$n" "health-runner-$n" | wc -l)
-  [ "$running" -eq 3 ] || replace_server $n
-done
+# An interrupted run can have left a server incomplete. Those without a vote come first, so that the quorum stays.
+for n in 1 2 3; do [ -n "$(docker compose ps --quiet "raft-core-$n")" ] || replace_server $n; done
+for n in 1 2 3; do is_whole $n || replace_server $n; done
 
 await_health
 replace_server 1

@@ -52,7 +52,8 @@ share() {
 }
 
 # A checkout under a strict umask hides these files, which hold no secrets, from the components' user.
-(cd /tribune/config && find . agent.hcl ./*.sh ./*.mjs -maxdepth 0 ! -perm -o=r -exec chmod a+rX {} +)
+(cd /tribune/config && find . agent.hcl ./*.sh ./*.mjs -maxdepth 0 ! -perm -o=r ! -user 1000 ! -group 1000 \
+  -exec chmod a+rX {} +) || true
 
 [ -e management.token ] || generate
 # To rotate one of these tokens, delete its file.
