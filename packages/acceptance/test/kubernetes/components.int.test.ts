@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { eventually } from '@tribune/testkit';
 import { Application } from '../../src/kubernetes/application';
 import { exampleImage, expectSeamlessSwap } from '../../src/kubernetes/gateway-swap';
 import {
@@ -9,8 +10,10 @@ import {
   withValues,
 } from '../../src/kubernetes/own-chart';
 import { readme } from '../../src/kubernetes/pages';
-import { Kubernetes } from '../../src/lab/kubernetes/cluster';
+import { Kubernetes, PATIENTLY } from '../../src/lab/kubernetes/cluster';
 import { agentImage, REGISTRY } from '../../src/lab/kubernetes/images';
+import type { ContainerStatus, Pod } from '../../src/lab/kubernetes/objects';
+import { exportTools } from '../../src/lab/kubernetes/tools';
 import { curlWith, prints, type Shell } from '../../src/lab/shell';
 
 const API_POD = 'tribune-catalog-api-0';
@@ -101,6 +104,57 @@ test('a rollout of the servers fails no request, and keeps their sessions, the l
   expect(await application.failures()).toEqual([]);
   await application.expectLockAndInstance();
   await expectWatch();
+});
+
+/** Kills a container whenever it is ready, until the kubelet waits this long before the next start. */
+async function crashUntil(backOff: string, pod: string, kind: string, beforeCrash: () => Promise<void>): Promise<void> {
+  const status = async (): Promise<ContainerStatus> =>
+    (await kubernetes.api.get<Pod>(`/api/v1/namespaces/tribune/pods/${pod}`)).status.containerStatuses!.find(
+      ({ name }) => name === kind,
+    )!;
+  const tools = await exportTools();
+  let killed = '';
+  const step = async (): Promise<boolean> => {
+    const { ready, containerID, state } = await status();
+    if (ready && containerID !== killed) {
+      await beforeCrash();
+      await kubernetes.nodes[0]!.run(`${tools}; ctr -n k8s.io tasks kill -s KILL ${containerID.split('/').at(-1)}`);
+      killed = containerID;
+    }
+    return state.waiting?.message?.startsWith(`back-off ${backOff} `) ?? false;
+  };
+  await eventually(`a back-off of ${backOff}`, step, PATIENTLY);
+}
+
+test.each([
+  ['health-runner', 1, '40s'],
+  ['raft-core', 2, '40s'],
+  // The lab's gossip is slow to declare a failure.
+  ['gossip', 1, '1m20s'],
+])('a %s whose crash back-off exceeds the grace period fails its node, which recovers', async (kind, n, backOff) => {
+  const [node, service] = [`tribune-server-${n}`, `beside-${kind}`];
+  const local = await managementShell(kubernetes, `tribune-catalog-api-${n}`);
+  await local.run(`tribune services register -name=${service} -address=192.0.2.1`);
+  const api = `${curlWith()} localhost:8500/v1`;
+  const gateways = await kubernetes.run('kubectl -n tribune get service tribune-dns -o jsonpath={.spec.clusterIP}');
+  const resolve = `node -e 'dns.setServers(["${gateways}"])
+    dns.resolve4("${service}.service.consul", (error, found) => console.log(error?.code ?? found[0]))'`;
+  const serfHealth = `${api}/health/node/${node} | jq -r '.[] | select(.CheckID == "serfHealth").Status'`;
+  await prints(operator, resolve, /^192\.0\.2\.1/);
+
+  let session = '';
+  await crashUntil(backOff, node, kind, async () => {
+    session = await operator.run(`${api}/session/create -X PUT -d '{"Node": "${node}"}' | jq -j .ID`);
+  });
+  await prints(operator, serfHealth, /^critical/);
+  await prints(operator, resolve, /^ENOTFOUND/);
+  await prints(operator, `${api}/session/info/${session} | jq length`, /^0/);
+
+  await prints(operator, 'tribune operator components', new RegExp(`^${node} +${kind} +ready`, 'm'));
+  await prints(operator, serfHealth, /^passing/);
+  await prints(operator, resolve, /^192\.0\.2\.1/);
+  await prints(operator, 'tribune operator autopilot state', /^Healthy: +true\nFailure Tolerance: +1/);
+  await application.expectLockAndInstance();
 });
 
 test('the layout of a release cannot change', async () => {

@@ -5,11 +5,19 @@ interface Metadata {
   readonly deletionTimestamp?: string;
 }
 
+export interface ContainerStatus {
+  readonly name: string;
+  readonly ready: boolean;
+  readonly containerID: string;
+  readonly state: { readonly waiting?: { readonly message?: string } };
+}
+
 export interface Pod {
   readonly metadata: Metadata;
   readonly spec: { readonly nodeName?: string };
   readonly status: {
     readonly podIP?: string;
+    readonly containerStatuses?: readonly ContainerStatus[];
     readonly conditions?: readonly { readonly type: string; readonly status: string }[];
   };
 }
