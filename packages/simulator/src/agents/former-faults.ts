@@ -114,7 +114,7 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
   },
   'session-of-dead-server': {
     ...{ faults: ['dead-server'], seconds: 0, shows: /^noEarlyExpiry/ },
-    edits: [[`${DUTIES}/clean-up-dead-servers.js`, 'hasSessions(node) {', 'hasSessions(node) { return false;']],
+    edits: [[`${DUTIES}/clean-up-dead-servers.js`, 'return !hasSessions &&', 'return']],
   },
   'former-server-instance': {
     ...{ faults: ['demoted-server'], seconds: 0, shows: /^convergence: .* the servers/ },

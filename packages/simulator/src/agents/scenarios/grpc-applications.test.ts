@@ -146,9 +146,11 @@ function cutOff({ network, agents }: Cluster, { machine }: SimAgent): () => void
   return () => repairs.forEach((repair) => repair());
 }
 
-function killRaftCore(server): () => unknown {
+/** Its `catalog-api` would use another server, so that is cut off, too. */
+function killRaftCore(cluster: Cluster, server): () => unknown {
   server.component('raft-core').process.kill();
-  return () => server.replace('raft-core');
+  const reconnect = cutOff({ ...cluster, agents: cluster.agents.filter((one) => one !== server) }, server);
+  return () => [reconnect(), server.replace('raft-core')];
 }
 
 test.each([{}, { layout: 'apart' }] as const)('an application needs only gRPC: %j', (options) =>
@@ -157,7 +159,7 @@ test.each([{}, { layout: 'apart' }] as const)('an application needs only gRPC: %
     await checkPages(cluster);
     const leader = await cluster.leader();
     const follower = cluster.servers.find((server) => server !== leader)!;
-    if ('layout' in options) return checkOutage(cluster, follower, () => killRaftCore(follower));
+    if ('layout' in options) return checkOutage(cluster, follower, () => killRaftCore(cluster, follower));
     for (const agent of [cluster.clientAgents[0], follower])
       await checkOutage(cluster, agent, () => cutOff(cluster, agent));
   }),

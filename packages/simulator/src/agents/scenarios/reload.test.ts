@@ -342,8 +342,11 @@ const OF_SECONDARY: Probes = {
   'acl.tokens.replication': {
     after: REPLICATION_TOKEN,
     at: 'server',
-    observe: async ({ cluster }, agent) =>
-      /"LastSuccess": ?"/.test((await cluster.ask(agent, 'GET /internal/replication')).text),
+    async observe({ cluster }, agent) {
+      // Replication pauses after its failures with the former token.
+      await cluster.timeline.sleep(40_000);
+      return /"LastSuccess": ?"/.test((await cluster.ask(agent, 'GET /internal/replication')).text);
+    },
   },
 };
 
