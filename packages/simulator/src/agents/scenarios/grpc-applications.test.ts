@@ -147,9 +147,9 @@ function cutOff({ network, agents }: Cluster, { machine }: SimAgent): () => void
 }
 
 /** Its `catalog-api` would use another server, so that is cut off, too. */
-function killRaftCore(cluster: Cluster, server): () => unknown {
+function killRaftCore({ network, agents }: Cluster, server): () => unknown {
   server.component('raft-core').process.kill();
-  const reconnect = cutOff({ ...cluster, agents: cluster.agents.filter((one) => one !== server) }, server);
+  const reconnect = cutOff({ network, agents: agents.filter((one) => one !== server) }, server);
   return () => [reconnect(), server.replace('raft-core')];
 }
 
