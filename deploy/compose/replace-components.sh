@@ -38,11 +38,24 @@ replace_server() {
     "raft-core-$1" "gossip-$1" "health-runner-$1" "catalog-api-$1" "dns-gateway-$1"
 }
 
+# Another program in the place of a gateway may have no health check.
+await_container() {
+  while true; do
+    case $(docker inspect --format '{{if .State.Health}}{{.State.Health.Status}}{{else}}{{.State.Status}}{{end}}' "$1") in
+      healthy | running) return ;;
+      starting) sleep 1 ;;
+      *) echo "The new replica $1 has not become ready. 'docker logs $1' says why." >&2 && exit 1 ;;
+    esac
+  done
+}
+
 # The new replicas are ready before the old ones stop, and their number stays the same.
 replace_replicas() {
   old=$(docker compose ps --all --quiet "$1")
   [ -n "$old" ] || return 0
-  docker compose up --detach --wait --no-recreate --scale "$1=$((2 * $(echo "$old" | wc -l)))" "$1"
+  # --wait would also fail for an old replica, which is about to go.
+  docker compose up --detach --no-recreate --scale "$1=$((2 * $(echo "$old" | wc -l)))" "$1"
+  for container in $(docker compose ps --all --quiet "$1" | grep -vFx "$old"); do await_container "$container"; done
   for container in $old; do
     docker stop "$container" >/dev/null
     docker rm --volumes "$container" >/dev/null
