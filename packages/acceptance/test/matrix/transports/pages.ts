@@ -12,13 +12,16 @@ export async function allPages(request: Request, send: (page: Request) => Promis
   if (!route) return send(request);
   const pages: Response[] = [];
   const items: unknown[] = [];
+  let isFiltered: boolean | undefined;
   for (let query = ''; ;) {
     const page = await send({ ...request, target: withQuery(request.target, query) });
     if (page.status !== 200) return page;
     const content = JSON.parse(page.body);
     pages.push(page);
     items.push(...content[route.items]);
-    if (!content[route.cursor]) return joined(pages, { ...content, [route.items]: items });
+    isFiltered ||= content.ResultsFilteredByACLs;
+    if (!content[route.cursor])
+      return joined(pages, { ...content, [route.items]: items, ResultsFilteredByACLs: isFiltered });
     query = `cursor=${encodeURIComponent(content[route.cursor])}`;
   }
 }
