@@ -20,7 +20,6 @@ const WEAKENED_BY: Partial<Record<Switch, readonly Switch[]>> = {
   'short-ttls': ['no-acls'],
   'down-deny': ['no-acls'],
   snapshots: ['no-acls'],
-  'rate-limits': ['no-stored-answers', 'down-deny'],
 };
 
 /** Returns the pairs that a run covers: those of two switches' values, and those of a kind of fault and a switch's value. */

@@ -26,6 +26,8 @@ test('every kind of fault meets a cluster in which a setting has its effect', ()
     const met = kindsWhere(({ hasAcls, acl }) => hasAcls && key in acl);
     expect(all.filter((kind) => !met.has(kind) && !procedures.includes(kind))).toEqual([]);
   }
+  const storesAnswers = ({ hasAcls, acl, settings }) => hasAcls && !acl.down_policy && settings.stored_answers.services;
+  expect([...kindsWhere((run) => storesAnswers(run) && run.serverSettings.limits)]).toContain('outage');
 });
 
 test('only impossible pairs are left out', () => {

@@ -46,4 +46,11 @@ export const FAMILIES: readonly Family[] = [
     fixed: { 'no-tls': false, 'no-acls': false },
   },
   { search: 'agents', lists: [FAULT_NAMES.filter(isOfComponent)], parts: 1, fixed: { apart: true } },
+  // In the other families, the run with ACLs is also the one with `down-deny`, which serves no stored answers.
+  {
+    search: 'discovery',
+    lists: [['outage', 'rebuild']],
+    parts: 1,
+    fixed: { 'no-acls': false, 'down-deny': false, 'no-stored-answers': false },
+  },
 ];
