@@ -44,7 +44,8 @@ export interface ProgramFlags {
 export function planOf(given: DecodedAgent, invocation: Invocation = {}): Plan {
   const { family, worker, flags } = invocation;
   const processes = worker ? {} : (invocation.processes ?? {});
-  const layout = invoked(layoutOf(given), invocation);
+  const ofFiles = layoutOf(given);
+  const layout = invoked(ofFiles, invocation);
   const { all, addresses, role, hasFixedAddresses } = layout;
   const here = family ? layout.here.filter((name) => !processes[name]) : layout.here;
   // A worker leaves the other programs to the process that has started it.
@@ -56,7 +57,7 @@ export function planOf(given: DecodedAgent, invocation: Invocation = {}): Plan {
     ...{ here, all, processes, addresses, token, gatewayToken },
     worker: workerOf(invocation),
     options: flags?.options ?? {},
-    routes: byPiece((name) => routeTo(name, layout)),
+    routes: byPiece((name) => (worker && ofFiles.role !== 'whole' ? 'inherited' : routeTo(name, layout))),
     tls: flags ? (flags.hasLocalTls ? 'all' : 'none') : 'remote',
     state: stateOf(given, { ...layout, here }, invocation),
     ...(flags && { proxiesAt: flags.proxiesAt ?? '' }),

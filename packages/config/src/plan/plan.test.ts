@@ -101,6 +101,12 @@ describe('every way to run components apart becomes a plan', () => {
     expect([worker.processes, worker.fixed, worker.worker.firstAt]).toEqual([{}, undefined, 'unix:/s/proxies.sock']);
   });
 
+  onPosix('workers').test('the worker of a separate program calls its neighbours where that program does', () => {
+    const worker = { piece: 'catalog-api', count: 2, index: 1 };
+    const { routes } = planWith('pieces { run = ["catalog-api"] }', { ...family, worker });
+    expect(routes['raft-core']).toBe('inherited');
+  });
+
   test.each([
     ['run = ["raft-core"] owner = "a:1"', { node: { isOwner: true, leaves: true }, routes: { gossip: 'reported' } }],
     ['run = ["gossip"] owner = "a:1"', { node: { attaches: true, relaysRpc: true, leaves: false } }],

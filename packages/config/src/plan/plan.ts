@@ -60,9 +60,10 @@ export interface PieceOptions {
  * - `fixed`: at its address, where programs of this node come and go.
  * - `preferred`: at its address, or else where the owner reports an instance.
  * - `reported`: only where the owner reports it. Requests wait for its replacement.
+ * - `inherited`: where the program that has started this worker calls it.
  * - `none`: this program has no such neighbour.
  */
-export type Route = 'direct' | 'fixed' | 'preferred' | 'reported' | 'none';
+export type Route = 'direct' | 'fixed' | 'preferred' | 'reported' | 'inherited' | 'none';
 
 export interface StatePlan {
   /** It comes from this node's `raft-core`, from the RPC ports at its address, or from the servers that gossip knows. */

@@ -102,6 +102,7 @@ export class Agent {
     this.node = nodeOf(
       { ...this.ownControl(), config, identity, ports, security, tokens, composition, readiness, prepareReload },
       attachment,
+      owner,
     );
     const control: AgentControl = { ...(owner?.control ?? this.control()), readiness };
     certificateMetric(ports.metrics, this.security);

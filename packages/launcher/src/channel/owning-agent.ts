@@ -9,7 +9,7 @@ import {
   type OtherConnections,
 } from '@tribune/platform';
 import type { PieceControl } from '@tribune/protocol';
-import type { AgentCalls, ConnectionKind } from './process-calls';
+import type { AgentCalls, ConnectionKind, Neighbours } from './process-calls';
 import type { ProcessChannel } from './process-channel';
 import { SharedConnections, type CountedConnections } from './shared-connections';
 
@@ -53,6 +53,10 @@ export class OwningAgent {
   /** All processes of the agent get it. */
   useIssued(issued: IssuedCertificate): void {
     this.channel.tell('useIssued', issued);
+  }
+
+  neighbours(isCutOff: boolean): Promise<Neighbours> {
+    return this.channel.theirs.neighbours(isCutOff);
   }
 
   /** Who follows this log gets the lines of all processes. */

@@ -1,5 +1,5 @@
 import type { Spent } from '@tribune/client-limits';
-import type { AgentConfig } from '@tribune/config';
+import type { AgentConfig, PieceName } from '@tribune/config';
 import type { BoundSocket, Interval, IssuedCertificate, LogLevel, LogRecord, MetricReading } from '@tribune/platform';
 import type { AgentTokenName, ComponentStatus, ControlApi, ProgramMetrics } from '@tribune/protocol';
 import type { AgentIdentity } from '../options/identity';
@@ -14,6 +14,12 @@ export interface WorkerAssignment {
   readonly sockets: readonly number[];
 }
 
+/** Where an agent now calls the pieces of other programs, and which of these addresses are the RPC ports of other servers. */
+export interface Neighbours {
+  readonly addresses: Partial<Readonly<Record<PieceName, readonly string[]>>>;
+  readonly otherServers: readonly string[];
+}
+
 /** Listeners whose connections are counted for each client address. */
 export type ConnectionKind = 'http' | 'grpc';
 /** Open connections by client address; 0: none any more. */
@@ -23,6 +29,8 @@ export type ConnectionCounts = readonly (readonly [address: string, count: numbe
 export interface AgentCalls extends ControlApi {
   order(): WorkerAssignment;
   started(): void;
+  /** The process reports whether it has lost the catalog, and learns where to look for it. */
+  neighbours(isCutOff: boolean): Neighbours;
   components(): Promise<readonly ComponentStatus[]>;
   /** The same only for this agent, without pieces that other programs have started. */
   reloadHere(): Promise<readonly string[]>;

@@ -2,7 +2,15 @@ import type { AuditSink } from '@tribune/catalog-api';
 import type { CompositionInput } from '../composition/composition';
 import type { AgentCalls } from '../channel/process-calls';
 
-type OfProcess = 'order' | 'connections' | 'spent' | 'takeServerRequest' | 'followLog' | 'unfollowLog' | 'logged';
+type OfProcess =
+  | 'order'
+  | 'neighbours'
+  | 'connections'
+  | 'spent'
+  | 'takeServerRequest'
+  | 'followLog'
+  | 'unfollowLog'
+  | 'logged';
 
 /** What the processes of an agent can ask of it. */
 export function agentCalls(

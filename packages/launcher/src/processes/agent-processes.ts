@@ -31,7 +31,7 @@ import { agentCalls } from './agent-calls';
 import { LogFollowers } from './log-followers';
 import { PieceProcess } from './piece-process';
 import { closeSharedListeners } from './shared-listeners';
-import type { ConnectionCounts, ConnectionKind } from '../channel/process-calls';
+import type { ConnectionCounts, ConnectionKind, Neighbours } from '../channel/process-calls';
 import { CountedConnections } from '../channel/shared-connections';
 
 /** An agent that runs some of its pieces, or all, in processes of their own. They get their configuration from it. */
@@ -44,6 +44,7 @@ export function composeProcesses(input: CompositionInput): Composition {
   return {
     ...composition,
     processes,
+    isCutOff: () => composition.isCutOff() || processes.cutOff.size > 0,
     reloadSteps: [...composition.reloadSteps, (next) => processes.prepareReload(next)],
     close() {
       composition.close();
@@ -55,6 +56,8 @@ export function composeProcesses(input: CompositionInput): Composition {
 class AgentProcesses implements PieceProcesses {
   /** The configuration of this process. */
   readonly own: AgentConfig;
+  /** These processes have last reported that they cannot read the catalog. */
+  readonly cutOff = new Set<PieceProcess>();
   private readonly folder: string;
   private readonly invocation: Invocation;
   private readonly all: PieceProcess[] = [];
@@ -152,6 +155,17 @@ class AgentProcesses implements PieceProcesses {
     failOn((await Promise.all(this.all.map(ask))).flat());
   }
 
+  private neighbours(): Neighbours {
+    const { node } = this.input;
+    const addresses = Object.fromEntries(this.own.pieces.all.map((name) => [name, node.addressesOf(name)]));
+    return {
+      addresses,
+      otherServers: Object.values(addresses)
+        .flat()
+        .filter((one) => node.isOtherServer(one)),
+    };
+  }
+
   private useRate(config: AgentConfig): void {
     const rate = rpcRateOf(config);
     this.serverRequests = rate && new TokenBucket(rate, this.input.ports.clock);
@@ -176,6 +190,10 @@ class AgentProcesses implements PieceProcesses {
             for (const report of counted.reports()) process.tell('connections', ...report);
             return { config: this.configOf(process), identity, issued: security.issued, sockets: process.sockets };
           },
+          neighbours: (isCutOff) => {
+            this.cutOff[isCutOff ? 'add' : 'delete'](process);
+            return this.neighbours();
+          },
           connections,
           spent: (spent) => this.charge(spent, process),
           takeServerRequest: () => this.serverRequests?.take() ?? true,
@@ -185,6 +203,7 @@ class AgentProcesses implements PieceProcesses {
         }),
         ended: () => {
           this.followers.ended(process);
+          this.cutOff.delete(process);
           for (const kind of ['http', 'grpc'] as const) connections(kind, undefined);
         },
       },
