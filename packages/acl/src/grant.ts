@@ -24,6 +24,8 @@ export interface Grant {
   readonly changedAt?: number;
   /** The token's partition and namespace, which are the defaults of its requests. Only grants without a stored token, such as a peer's, lack it. */
   readonly tenant?: Tenant | undefined;
+  /** No server could be asked about the token, so it may belong to any tenant. @default false */
+  readonly isTenantUnknown?: boolean;
   /** The position of the switch where the token was resolved, by which denials are printed. @default false */
   readonly hasTenants?: boolean | undefined;
   /** The token is valid in this datacenter only. */

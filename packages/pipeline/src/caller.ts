@@ -10,7 +10,7 @@ import {
 } from '@tribune/acl';
 import type { Account } from '@tribune/client-limits';
 import type { Origin } from '@tribune/protocol';
-import type { Requester } from '@tribune/replica';
+import { noServer, type Requester } from '@tribune/replica';
 import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
 import { chain } from './chain';
 
@@ -57,12 +57,16 @@ export class Caller implements Requester {
     }
   }
 
-  /** Resolves the token for {@link tenant}, after `fence`. Never throws, because a request that names its tenant may need no token. */
-  findTenant(fence?: Promise<void>): void | Promise<void> {
+  /**
+   * Resolves the token for {@link tenant}, after `fence`. Never throws, because a request that names its tenant may need no token.
+   * Without `mayGuess`, a token that no server has described is an error, instead of counting as one of the default tenant.
+   */
+  findTenant(fence?: Promise<void>, mayGuess = false): void | Promise<void> {
     if (this.isTenantAssumed) return;
-    const found = (grant: Grant): void => void (this.found = grant);
     const failed = (error: unknown): void => void (this.found = { error });
-    if (fence) return fence.then(() => this.findTenant(), failed);
+    const found = (grant: Grant): void =>
+      grant.isTenantUnknown && !mayGuess ? failed(noServer()) : void (this.found = grant);
+    if (fence) return fence.then(() => this.findTenant(undefined, mayGuess), failed);
     try {
       const grant = this.grant();
       return grant instanceof Promise ? grant.then(found, failed) : found(grant);

@@ -109,6 +109,8 @@ test.each<[DownPolicy, string, boolean, boolean]>([
   await world.clock.elapse(60_000);
   expect(await world.reads('a')).toBe(known);
   expect((await world.access.resolve('other')).authorizer.allows('key', 'read', 'a')).toBe(unknown);
+  expect((await world.access.resolve('secret')).tenant).toBe(DEFAULT_TENANT);
+  expect((await world.access.resolve('other')).isTenantUnknown).toBe(true);
 });
 
 test('async-cache answers at once with what is known', async () => {

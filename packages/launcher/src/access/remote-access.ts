@@ -116,14 +116,17 @@ export class RemoteAccess implements AccessControl {
 
   private withoutServers(secret: string): Grant {
     const { downPolicy, defaultPolicy } = this.config;
-    if (downPolicy === 'allow' || downPolicy === 'deny') return this.unknown(downPolicy);
+    if (downPolicy === 'allow' || downPolicy === 'deny') return this.unconfirmed(secret, downPolicy);
     const known = this.known.get(secret);
     if (known?.hasExpired) throw unknownToken();
-    return known ?? this.collaborators.followed?.(secret) ?? this.unknown(defaultPolicy);
+    return known ?? this.collaborators.followed?.(secret) ?? this.unconfirmed(secret, defaultPolicy);
   }
 
-  private unknown(policy: 'allow' | 'deny'): Grant {
-    return { accessor: '', authorizer: this.authorizer([], policy), isCurrent: false };
+  /** A token never moves, so its tenant stays known when its permissions do not. */
+  private unconfirmed(secret: string, policy: 'allow' | 'deny'): Grant {
+    const { tenant } = this.known.get(secret) ?? {};
+    const isTenantUnknown = !tenant && secret !== '';
+    return { accessor: '', authorizer: this.authorizer([], policy), isCurrent: false, tenant, isTenantUnknown };
   }
 
   private grantOf(secret: string, { accessor, expiresMs, tenant, hasTenants, policies }: KnownToken): KnownGrant {

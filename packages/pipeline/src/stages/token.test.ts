@@ -60,3 +60,20 @@ test.each([
   expect(await read({ resolve, isRemote })).toBe(expected);
   expect(resolve).toHaveBeenCalledTimes(1);
 });
+
+test.each([
+  ['a write for the servers', false, 'datacenter', 'no server is known'],
+  ['a read', true, 'datacenter', 'default'],
+  ['a write for the agent', false, 'agent', 'default'],
+])('with a token that no server has described, the namespace of %s', (_, isRead, answeredBy, expected) => {
+  const resolve = () => ({ ...UNLIMITED_GRANT, isTenantUnknown: true });
+  const caller = new Caller('secret', { ...NO_ACCESS_CONTROL, resolve }, { node: '', address: '', message: '' });
+  const stage = tokenTenant({ view: {} } as unknown as Parts, () => {
+    try {
+      return caller.tenant.namespace;
+    } catch (error) {
+      return (error as Error).message;
+    }
+  });
+  expect(stage({ caller, hasTenants: true, isRead, reach: { answeredBy } } as Operation)).toBe(expected);
+});

@@ -21,7 +21,9 @@ export const foreignToken: Stage<Operation> = ({ findToken }, next) => {
 export const tokenTenant: Stage<Operation> = ({ fence, view }, next) => {
   const withTenant = (operation: Operation): Outcome<unknown> => {
     const isFenced = mayBeNew(operation);
-    const found = operation.caller.findTenant(isFenced ? fence.pass() : undefined);
+    // A write can still reach a server after the question about its token has failed, and would change the wrong tenant.
+    const mayGuess = operation.isRead || worksWithoutLeader(operation.reach);
+    const found = operation.caller.findTenant(isFenced ? fence.pass() : undefined, mayGuess);
     if (!found) return next(operation);
     // A server that was catching up learns only now that it lacks the token.
     return found.then(() => (!isFenced && mayBeNew(operation) ? withTenant(operation) : next(operation)));
