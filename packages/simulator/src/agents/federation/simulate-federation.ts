@@ -1,5 +1,4 @@
 import { messageOf } from '@tribune/platform';
-import { note } from '../discovery/incidents/incident';
 import { WAN_BOUNDS } from '../discovery/model';
 import { TOKENS } from '../settings';
 import { Routine } from '../variation/routine';
@@ -130,7 +129,7 @@ async function disturb(
   for (const name of events.filter((one) => one in INCIDENTS)) {
     world.timeline.log('fault', `${name} begins`);
     const strike = (): Promise<unknown> => INCIDENTS[name]!(worlds, copies);
-    await (isTolerated(name) ? strike() : note(world, worlds.outages.all, { afterMs: WAN_BOUNDS.recovery }, strike));
+    await (isTolerated(name) ? strike() : worlds.outage(strike));
     world.timeline.log('fault', `${name} is over`);
     await world.until(() => worlds.isCalm);
     await Promise.all([world.pause(20_000), ...routines.map((routine) => routine.review())]);

@@ -89,6 +89,16 @@ export class Worlds {
     return this.note('blanks', paths, act);
   }
 
+  /** Notes that the primary or the secondary is away. With `down_policy = deny`, the secondary then refuses its own clients, too. */
+  outage(act: () => Promise<unknown>): Promise<unknown> {
+    const { options, secondary } = this.federation;
+    const times = { afterMs: WAN_BOUNDS.recovery };
+    const isDenying = secondary.hasAcls && options.acl?.down_policy === 'deny';
+    return note(this.primary, this.outages.all, times, () =>
+      isDenying ? note(this.primary, this.of(secondary).disturbances.all, times, act) : act(),
+    );
+  }
+
   private note(
     list: 'all' | 'blanks',
     [first, ...rest]: readonly Path[],

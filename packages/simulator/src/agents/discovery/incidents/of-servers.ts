@@ -103,8 +103,9 @@ const rebuild: Incident = (world, cluster) =>
   disturbServers(world, BOUNDS.recovery, async () => {
     const { servers } = cluster;
     const backup = await backUp(world, cluster);
-    // Without ACLs, the new cluster accepts every request, and its answers replace the stored ones.
-    const blanks = (cluster.hasAcls ? servers : cluster.agents).map(({ name }) => ({
+    // Without ACLs, the new cluster accepts every request, and its answers replace the stored ones. Without stored answers,
+    // nothing stands in for a prepared query that it lacks.
+    const blanks = (cluster.hasAcls && cluster.servesStoredAnswers ? servers : cluster.agents).map(({ name }) => ({
       agent: name,
       fromMs: Infinity,
       toMs: Infinity,
