@@ -21,8 +21,6 @@ import { World } from './fixture/world';
 import { HttpConnections } from './transports/http';
 
 const world = new World();
-// The readers of gRPC watches take the first message for the whole snapshot, so that must not have parts.
-world.cluster.sizes = 'default';
 let withoutTenants: Buffer;
 
 beforeAll(async () => {

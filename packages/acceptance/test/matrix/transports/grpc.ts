@@ -5,6 +5,7 @@ import { loadSync, type MethodDefinition, type ServiceDefinition } from '@grpc/p
 import { ROOT, WAIT_MAX_MS } from '@tribune/testkit';
 import { servicesAt } from '../../../src/plain-grpc';
 import { headerOptions, type Agent, type Headers, type Response } from './messages';
+import { hasMore, joinedParts } from './pages';
 
 const PROTO = join(ROOT, 'proto');
 const definitions = readdirSync(PROTO, { recursive: true, encoding: 'utf8' })
@@ -105,7 +106,7 @@ export class GrpcCall {
     return {
       status: error ? statusOfError(error) : statusOfResult(this.messages[0]),
       headers: {},
-      body: error ? `${status[error.code]}: ${error.details}` : JSON.stringify(this.messages),
+      body: error ? `${status[error.code]}: ${error.details}` : JSON.stringify(joinedParts(this.messages)),
       bytes: this.bytes,
       replay: () => this.command(this.sent.map((message) => JSON.stringify(message).slice(0, 400)).join(' ')),
     };
@@ -134,11 +135,13 @@ export class GrpcConnections {
     return new GrpcCall(method, stream, command);
   }
 
-  /** Returns the response, or the first message of a stream. */
+  /** Returns the response, or the first event of a stream. */
   async send(agent: Agent, name: string, headers: Headers, request: object): Promise<Response> {
     const call = this.open(agent, name, headers).write(request);
+    let message = await call.next();
+    while (hasMore(message)) message = await call.next();
     // A single response is read to its end, because a server limits how many calls a client may cancel.
-    if ((await call.next()) && !call.method.responseStream) await call.next();
+    if (message && !call.method.responseStream) await call.next();
     return call.finish();
   }
 

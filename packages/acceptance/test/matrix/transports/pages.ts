@@ -33,3 +33,20 @@ const joined = (pages: readonly Response[], content: object): Response => ({
   body: JSON.stringify(content),
   bytes: Buffer.concat(pages.map(({ bytes }) => bytes)),
 });
+
+/** A gRPC watch sends a large event in several messages, and all but the last have `more`. */
+export const hasMore = (message: any): boolean => (message?.more ?? message?.snapshot?.more) === true;
+
+/** Returns the messages as they would be if no event had been divided. */
+export const joinedParts = (messages: readonly unknown[]): unknown[] =>
+  messages.reduce<unknown[]>(
+    (events, next) => (hasMore(events.at(-1)) ? events.with(-1, merged(events.at(-1), next)) : [...events, next]),
+    [],
+  );
+
+function merged(first: any, next: any): unknown {
+  if (Array.isArray(first)) return [...first, ...(next ?? [])];
+  if (typeof first !== 'object') return first ?? next;
+  const members = Object.keys({ ...first, ...next }).map((key) => [key, merged(first[key], next?.[key])]);
+  return { ...Object.fromEntries(members), more: next?.more };
+}

@@ -1,7 +1,7 @@
 import type { Response } from './messages';
 
-/** A keyring operation or a report stops waiting for the other agents when its time is up. */
-const CUT_SHORT = /nodes reported success|"ServersMissing":[1-9]/;
+/** A keyring operation, a report or a login over gRPC stops waiting for the other agents when its time is up. */
+const CUT_SHORT = /nodes reported success|"ServersMissing":[1-9]|the servers do not answer/;
 /** A write that has lost against others of its kind too often is refused, and was not executed. */
 const CROWDED_OUT = /too many writes of .* at the same time|related objects are being written all the time/;
 const SHORTEST_LIMIT_MS = 200;
