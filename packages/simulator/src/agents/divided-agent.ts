@@ -91,14 +91,15 @@ export class DividedAgent extends SimAgent {
     );
   }
 
-  override start(): void {
+  /** @param kept this component returns at its former address */
+  override start(kept?: ComponentName): void {
     this.engine = this.machine.spawn();
-    for (const name of this.names) this.replace(name);
+    for (const name of this.names) this.replace(name, name === kept ? this.component(name).address : undefined);
   }
 
   /** Starts a new instance, which applications use from now on. The former one is left as it is. */
-  replace(name: ComponentName): SimAgent {
-    this.programs.set(name, this.add(name, {}, name === 'gossip' ? this.nodeAddress : undefined));
+  replace(name: ComponentName, address?: string): SimAgent {
+    this.programs.set(name, this.add(name, {}, name === 'gossip' ? this.nodeAddress : address));
     return this.component(name);
   }
 

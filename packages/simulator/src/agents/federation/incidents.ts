@@ -3,6 +3,7 @@ import type { Cluster } from '../cluster';
 import { disturbServers, isolate, restart } from '../discovery/incidents/incident';
 import { mayFailAll } from '../discovery/incidents/of-servers';
 import { BOUNDS, WAN_BOUNDS } from '../discovery/model';
+import { DividedAgent } from '../divided-agent';
 import { accessorOf } from '../provision';
 import { TOKENS } from '../settings';
 import type { Copy } from './copies';
@@ -48,10 +49,17 @@ const degraded = ofServers(async ({ primary: world }, cluster) => {
   }
 });
 
-const crashed = ofServers(async ({ primary: world }, { servers }) => {
-  for (const { machine } of servers) machine.losePower();
+/** Nothing could tell a peer the addresses of servers that have all moved at once, so their `catalog-api` stays where it was. */
+function startAll({ servers }: Cluster): void {
+  for (const server of servers)
+    if (server instanceof DividedAgent) server.start('catalog-api');
+    else server.start();
+}
+
+const crashed = ofServers(async ({ primary: world }, cluster) => {
+  for (const { machine } of cluster.servers) machine.losePower();
   await world.pause(5_000, 60_000);
-  for (const server of servers) server.start();
+  startAll(cluster);
 });
 
 /** One server loses its own cluster, while the others still reach it. They must move to the majority. */
@@ -105,7 +113,7 @@ const rebuilt = ofServers(async (worlds, cluster, copies) => {
 export async function startEmpty(cluster: Cluster): Promise<void> {
   for (const { machine } of cluster.servers) machine.replaceDisk();
   await cluster.timeline.sleep(cluster.timeline.between(500, 15_000));
-  for (const server of cluster.servers) server.start();
+  startAll(cluster);
   await cluster.leader();
 }
 
