@@ -11,6 +11,7 @@ export type {
   MetricsPushOptions,
 } from './agent-config';
 export { parseHostPort } from './build/addresses';
+export { debugConfigOf } from './debug-config';
 export { cloud, discoveryFindings, isDiscoveryQuery, shownEntry } from './discovery-query';
 export { gossipTags } from './gossip-tags';
 export { grpcPortsOf } from './grpc-ports';
@@ -32,6 +33,7 @@ export { ConfigError, problemLine } from './schema/problem';
 export { snapshotAgentProblems, snapshotAgentSettings, snapshotRecipients } from './snapshot-agent';
 export { expandAddress } from './sockaddr/expand-address';
 export { systemInterfaces } from './sockaddr/interfaces';
+export { taggedAddressesOf } from './tagged-addresses';
 export { telemetryOptionsOf } from './telemetry-settings';
 export { readWatchPlan, type WatchHandler, type WatchPlan } from './watch-plan';
 export { storedServiceOf } from './schema/discovery';

@@ -1,9 +1,8 @@
 import { catalogApiDefaults, type CatalogApiSettings } from '@tribune/catalog-api';
-import { grpcPortsOf, sizeLimitsOf, telemetryOptionsOf, type AgentConfig } from '@tribune/config';
+import { debugConfigOf, grpcPortsOf, sizeLimitsOf, telemetryOptionsOf, type AgentConfig } from '@tribune/config';
 import type { AgentIdentity } from './identity';
 import { CONSUL_VERSION } from '@tribune/platform';
 import { checkNetworksOf } from './check-networks';
-import { debugConfigOf } from './debug-config';
 import { dnsOptionsOf, dnsRulesOf } from './dns-options';
 import { rpcRateOf } from './rpc-rate';
 

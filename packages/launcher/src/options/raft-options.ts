@@ -1,10 +1,10 @@
 import { join } from 'node:path';
-import { advertisedRpcHost, type AgentConfig } from '@tribune/config';
+import { advertisedRpcHost, taggedAddressesOf, type AgentConfig } from '@tribune/config';
 import { defaultIntentionOf } from '@tribune/model';
 import { joinHostPort } from '@tribune/platform';
 import type { IntentionPolicy } from '@tribune/protocol';
 import type { RaftServerOptions } from '@tribune/raft-core';
-import { taggedAddressesOf, type AgentIdentity } from './identity';
+import type { AgentIdentity } from './identity';
 
 export function raftOptionsOf(config: AgentConfig, { nodeId, dataPath }: AgentIdentity): RaftServerOptions {
   const { host, port } = config.serverRpc;

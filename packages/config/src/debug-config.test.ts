@@ -1,4 +1,4 @@
-import { loadConfig, parseFlags } from '@tribune/config';
+import { loadConfig, parseFlags } from './index';
 import { debugConfigOf } from './debug-config';
 
 const machine = { hostName: () => 'host-1', interfaces: () => [] };

@@ -1,5 +1,5 @@
-import { loadConfig, parseFlags, type AgentConfig } from '@tribune/config';
-import { testMachine } from '@tribune/config/testing';
+import { loadConfig, parseFlags, type AgentConfig } from './index';
+import { testMachine } from './testing';
 import { debugConfigOf } from './debug-config';
 
 const load = (...hcl: string[]): AgentConfig =>

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { agentFields, leavesOf, loadConfig, parseFlags } from '@tribune/config';
+import { agentFields, leavesOf, loadConfig, parseFlags } from './index';
 import { debugConfigOf } from './debug-config';
 
 /** What Consul 1.22 uses where a configuration says nothing, as it would stand in a file. Other keys are empty, 0 or false there. */
@@ -155,7 +155,7 @@ test('every default is that of Consul, or has a reason', () => {
     return JSON.stringify(theirs) !== JSON.stringify(leaf.default);
   });
   expect(different.map(({ key }) => key)).toEqual(DIFFERENT);
-  const reasons = readFileSync(join(__dirname, '../../../../docs/reference/compatibility.md'), 'utf8');
+  const reasons = readFileSync(join(__dirname, '../../../docs/reference/compatibility.md'), 'utf8');
   for (const key of DIFFERENT) expect(reasons).toContain(`\`${key}\``);
 });
 

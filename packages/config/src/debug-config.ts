@@ -1,7 +1,8 @@
-import { shownEntry, type AgentConfig, type HostPort, type ListenAddress } from '@tribune/config';
 import { formatGoDuration } from '@tribune/http-api';
 import { joinHostPort, type TlsSettings } from '@tribune/platform';
-import { taggedAddressesOf } from './identity';
+import type { AgentConfig, HostPort, ListenAddress } from './agent-config';
+import { shownEntry } from './discovery-query';
+import { taggedAddressesOf } from './tagged-addresses';
 
 type Shown = Readonly<Record<string, unknown>>;
 const HIDDEN = 'hidden';
