@@ -16,6 +16,10 @@ const HELD: Record<string, Held> = {
 
 /** One line of code may keep this many more entries than at the start. Some are created at their first use, such as gRPC's handlers. */
 const ENTRIES_SLACK = 64;
+/** Each permanent stream has about ten entries of metadata, and those of replicas and moved components can gather at one server. */
+const METADATA_SLACK = 256;
+
+const slackOf = (place: string): number => (place.includes('/metadata.js') ? METADATA_SLACK : ENTRIES_SLACK);
 
 /** The collections of these modules fill up to a bound of their own, which a run does not reach. */
 const BOUNDED = [
@@ -112,4 +116,4 @@ export const noLeaks: Checker = function* ({ resources, servers }) {
 const unboundedIn = ({ entries = {} }: Resources): (readonly [string, Held])[] =>
   Object.keys(entries)
     .filter((place) => !BOUNDED.some((module) => place.startsWith(module)))
-    .map((place) => [`entries of ${place}`, { count: (one) => one.entries?.[place] ?? 0, slack: ENTRIES_SLACK }]);
+    .map((place) => [`entries of ${place}`, { count: (one) => one.entries?.[place] ?? 0, slack: slackOf(place) }]);
