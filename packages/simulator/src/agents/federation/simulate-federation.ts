@@ -5,7 +5,7 @@ import { Routine } from '../variation/routine';
 import { clusterOptionsOf, replayCommand, type VariedRun } from '../variation/switches';
 import { copiesOf, KEY_REPLICATION, type Copy } from './copies';
 import { withFederation, type Federation, type FederationOptions } from './federation';
-import { disturbCluster, INCIDENTS, isTolerated } from './incidents';
+import { disturbCluster, INCIDENTS, isTolerated, OF_REPLICATION } from './incidents';
 import { followProcedure, PROCEDURES } from './procedures';
 import { directionsOf, prepareFailover, readServices, runApplications } from './remote-services';
 import { createSubjects, deleteToken, useToken } from './revocations';
@@ -73,7 +73,8 @@ function optionsOf(run: FederationRun): FederationOptions {
     secondarySettings: KEY_REPLICATION,
     // Mesh gateways connect only servers whose components share a process.
     hasGateways: seed % 3 === 0 && options.layout === 'combined',
-    replicatesTokens: seed % 4 !== 2,
+    // Local tokens need token replication, and are what an incident of replication endangers most.
+    replicatesTokens: seed % 4 !== 2 || (run.events ?? []).some((one) => one in OF_REPLICATION),
     // The initial management token also works in a primary that has started empty.
     ...(seed % 5 === 1 && { replicationToken: TOKENS.operator }),
     peer: { clientAgents: 1 },

@@ -11,7 +11,7 @@ const FEDERATION = { ...RELEASE, isFederation: true, shows: /^validTokens: .* lo
 export const VARIED_FAULTS: Readonly<Record<string, FormerFault>> = {
   'stalled-response': {
     switches: ['small-sizes'],
-    faults: ['pause'],
+    faults: [],
     seconds: 5,
     shows: /^(noMissedChanges|completeStreams|convergence|noHangs)/,
     edits: [['protocol/dist/link/exchange/received-message.js', 'this.giveCredit(this.owedBytes);', '']],
