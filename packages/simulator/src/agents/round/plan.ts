@@ -17,6 +17,8 @@ const SEEDS_PER_ROUND = 1_000;
 
 /** Such a switch loses much of its effect beside these others, so it does not count as paired with the faults of that run. */
 const WEAKENED_BY: Partial<Record<Switch, readonly Switch[]>> = {
+  // The sizes that all agents must agree on keep their defaults beside an older release.
+  'small-sizes': ['upgrade'],
   'short-ttls': ['no-acls'],
   'down-deny': ['no-acls'],
   snapshots: ['no-acls'],
