@@ -10,7 +10,7 @@ import {
 } from '@tribune/acl';
 import type { Account } from '@tribune/client-limits';
 import type { Origin } from '@tribune/protocol';
-import { noServer, type Requester } from '@tribune/replica';
+import type { Requester } from '@tribune/replica';
 import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
 import { chain } from './chain';
 
@@ -21,7 +21,7 @@ export class Caller implements Requester {
   account: Account | undefined;
   private isTenantAssumed = false;
   private granted: Grant | Promise<Grant> | undefined;
-  private found: Pick<Grant, 'tenant'> | { readonly error: unknown } | undefined;
+  private found: Pick<Grant, 'tenant' | 'isTenantUnknown'> | { readonly error: unknown } | undefined;
 
   constructor(
     /** The secret; '' for the anonymous token. */
@@ -57,16 +57,12 @@ export class Caller implements Requester {
     }
   }
 
-  /**
-   * Resolves the token for {@link tenant}, after `fence`. Never throws, because a request that names its tenant may need no token.
-   * Without `mayGuess`, a token that no server has described is an error, instead of counting as one of the default tenant.
-   */
-  findTenant(fence?: Promise<void>, mayGuess = false): void | Promise<void> {
+  /** Resolves the token for {@link tenant}, after `fence`. Never throws, because a request that names its tenant may need no token. */
+  findTenant(fence?: Promise<void>): void | Promise<void> {
     if (this.isTenantAssumed) return;
+    const found = (grant: Grant): void => void (this.found = grant);
     const failed = (error: unknown): void => void (this.found = { error });
-    const found = (grant: Grant): void =>
-      grant.isTenantUnknown && !mayGuess ? failed(noServer()) : void (this.found = grant);
-    if (fence) return fence.then(() => this.findTenant(undefined, mayGuess), failed);
+    if (fence) return fence.then(() => this.findTenant(), failed);
     try {
       const grant = this.grant();
       return grant instanceof Promise ? grant.then(found, failed) : found(grant);
@@ -79,6 +75,12 @@ export class Caller implements Requester {
   assumeTenant(tenant: Tenant | undefined): void {
     this.isTenantAssumed = tenant !== undefined;
     if (tenant) this.found = { tenant };
+  }
+
+  /** Whether {@link tenant} is only a guess, because no server has described the token. */
+  get isTenantUnknown(): boolean {
+    const { found } = this;
+    return found !== undefined && !('error' in found) && found.isTenantUnknown === true;
   }
 
   /** The tenant of the token, after {@link findTenant}. Throws if the token could not be resolved. */

@@ -92,15 +92,10 @@ export class AgentSecurity {
     return this.all().flatMap(({ protocol, certificates }) => certificates.map((one) => ({ protocol, ...one })));
   }
 
-  get recentFailure(): AgentSecurity['failure'] {
-    const { failure } = this;
-    return failure && this.clock.monotonicMs() - failure.atMs <= FAILURE_KEPT_MS ? failure : undefined;
-  }
-
   /** Adds a recent failure of a handshake to the reason why the agent is not ready. */
   explain(readiness: Readiness): Readiness {
-    const failure = this.recentFailure;
-    if (readiness.ready || !failure) return readiness;
+    const { failure } = this;
+    if (readiness.ready || !failure || this.clock.monotonicMs() - failure.atMs > FAILURE_KEPT_MS) return readiness;
     return { ready: false, reason: `${readiness.reason}; TLS with ${failure.peer}: ${failure.reason}` };
   }
 

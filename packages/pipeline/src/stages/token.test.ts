@@ -1,6 +1,7 @@
 import { NO_ACCESS_CONTROL, unknownToken, UNLIMITED_GRANT, type AccessControl, type Grant } from '@tribune/acl';
 import { Caller } from '../caller';
 import type { Operation } from '../operation';
+import { TO_SERVER } from '../outcome';
 import type { Read } from '../read';
 import type { Parts } from '../stage';
 import { consistency } from './consistency';
@@ -62,18 +63,12 @@ test.each([
 });
 
 test.each([
-  ['a write for the servers', false, 'datacenter', 'no server is known'],
-  ['a read', true, 'datacenter', 'default'],
-  ['a write for the agent', false, 'agent', 'default'],
-])('with a token that no server has described, the namespace of %s', (_, isRead, answeredBy, expected) => {
-  const resolve = () => ({ ...UNLIMITED_GRANT, isTenantUnknown: true });
-  const caller = new Caller('secret', { ...NO_ACCESS_CONTROL, resolve }, { node: '', address: '', message: '' });
-  const stage = tokenTenant({ view: {} } as unknown as Parts, () => {
-    try {
-      return caller.tenant.namespace;
-    } catch (error) {
-      return (error as Error).message;
-    }
-  });
-  expect(stage({ caller, hasTenants: true, isRead, reach: { answeredBy } } as Operation)).toBe(expected);
+  ['a write', 'proposal', TO_SERVER],
+  ['a read', 'replica', 'handled here'],
+])('a client agent that cannot ask about a token guesses no tenant for a change: %s', async (_, atAgent, expected) => {
+  const resolve = async () => ({ ...UNLIMITED_GRANT, isTenantUnknown: true });
+  const access = { ...NO_ACCESS_CONTROL, resolve, isRemote: true };
+  const caller = new Caller('secret', access, { node: '', address: '', message: '' });
+  const stage = tokenTenant({ view: {} } as unknown as Parts, () => 'handled here');
+  expect(await stage({ caller, hasTenants: true, atAgent, reach: {} } as Operation)).toBe(expected);
 });

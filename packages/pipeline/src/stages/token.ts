@@ -1,7 +1,7 @@
 import { hasTenants } from '@tribune/state-store';
 import { chain } from '../chain';
 import type { Operation } from '../operation';
-import { type Outcome } from '../outcome';
+import { TO_SERVER, type Outcome } from '../outcome';
 import type { Stage } from '../stage';
 
 /** Waits for a token that is unknown here, and that the primary datacenter may know. */
@@ -19,14 +19,15 @@ export const foreignToken: Stage<Operation> = ({ findToken }, next) => {
  * a token that is unknown here takes a fence of its own: it may just have been created.
  */
 export const tokenTenant: Stage<Operation> = ({ fence, view }, next) => {
+  // A write can reach a server although the question about its token has failed, and must not change a guessed tenant.
+  const proceed = (operation: Operation): Outcome<unknown> =>
+    operation.caller.isTenantUnknown && operation.atAgent === 'proposal' ? TO_SERVER : next(operation);
   const withTenant = (operation: Operation): Outcome<unknown> => {
     const isFenced = mayBeNew(operation);
-    // A write can still reach a server after the question about its token has failed, and would change the wrong tenant.
-    const mayGuess = operation.isRead || worksWithoutLeader(operation.reach);
-    const found = operation.caller.findTenant(isFenced ? fence.pass() : undefined, mayGuess);
-    if (!found) return next(operation);
+    const found = operation.caller.findTenant(isFenced ? fence.pass() : undefined);
+    if (!found) return proceed(operation);
     // A server that was catching up learns only now that it lacks the token.
-    return found.then(() => (!isFenced && mayBeNew(operation) ? withTenant(operation) : next(operation)));
+    return found.then(() => (!isFenced && mayBeNew(operation) ? withTenant(operation) : proceed(operation)));
   };
   return (operation) => {
     if (operation.hasTenants) return withTenant(operation);
