@@ -17,7 +17,7 @@ import { Agent } from './agent';
 import { composeAgent } from './compose-agent';
 import { keepHeapSmall } from '../host/heap-size';
 import { OwningAgent } from '../channel/owning-agent';
-import type { AgentCalls, PieceCalls, WorkerAssignment } from '../channel/process-calls';
+import type { AgentCalls, Neighbours, PieceCalls, WorkerAssignment } from '../channel/process-calls';
 import { ProcessChannel } from '../channel/process-channel';
 import { CountedConnections } from '../channel/shared-connections';
 
@@ -47,6 +47,8 @@ class PieceRun {
   private agent: Agent | undefined;
   private config: AgentConfig | undefined;
   private owner: OwningAgent | undefined;
+  /** A change can arrive together with the order, before there is an agent to take it. */
+  private neighbours: Neighbours | undefined;
   private logger: LogSource | undefined;
   /** Ends what others follow. */
   private readonly forwarding = new Map<string, () => void>();
@@ -90,9 +92,14 @@ class PieceRun {
     endProcess(0);
   }
 
-  private agentFor({ config, identity }: WorkerAssignment, logger: LogSource): Agent {
+  private agentFor({ config, identity, neighbours }: WorkerAssignment, logger: LogSource): Agent {
     const { metrics } = this;
-    this.owner = new OwningAgent(this.channel, config.audit.length > 0, this.otherConnections);
+    this.owner = new OwningAgent(
+      this.channel,
+      config.audit.length > 0,
+      this.otherConnections,
+      this.neighbours ?? neighbours,
+    );
     const { theirs } = this.channel;
     const agent = new Agent(
       config,
@@ -131,6 +138,10 @@ class PieceRun {
       },
       setToken: (...token) => this.agent?.setToken(...token),
       useIssued: (issued) => this.agent?.useIssued(issued),
+      useNeighbours: (neighbours) => {
+        this.neighbours = neighbours;
+        this.owner?.useNeighbours(neighbours);
+      },
       respond: () => undefined,
       sockets: boundSockets,
       readings: (names) => this.metrics.readOwn(names),

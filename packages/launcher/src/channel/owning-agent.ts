@@ -1,6 +1,7 @@
 import type { AgentControl, AuditSink } from '@tribune/catalog-api';
 import type { ClientLimits, Spent } from '@tribune/client-limits';
 import {
+  Changes,
   Telemetry,
   type Interval,
   type IssuedCertificate,
@@ -22,6 +23,8 @@ export class OwningAgent {
   /** The same without pieces that other programs have started: for these. */
   readonly ownControl: PieceControl;
   readonly audit: AuditSink | undefined;
+  /** This notifies when the neighbours have changed. */
+  readonly changes = new Changes();
   private readonly shared: SharedConnections;
   private readonly followers = new Map<number, (record: LogRecord) => void>();
   private limits: ClientLimits | undefined;
@@ -32,6 +35,7 @@ export class OwningAgent {
     private readonly channel: ProcessChannel<AgentCalls>,
     hasAudit: boolean,
     others: CountedConnections,
+    public neighbours: Neighbours,
   ) {
     const { theirs } = channel;
     this.control = {
@@ -55,8 +59,13 @@ export class OwningAgent {
     this.channel.tell('useIssued', issued);
   }
 
-  neighbours(isCutOff: boolean): Promise<Neighbours> {
-    return this.channel.theirs.neighbours(isCutOff);
+  reportCutOff(isCutOff: boolean): void {
+    this.channel.tell('cutOff', isCutOff);
+  }
+
+  useNeighbours(neighbours: Neighbours): void {
+    this.neighbours = neighbours;
+    this.changes.notify();
   }
 
   /** Who follows this log gets the lines of all processes. */

@@ -8,6 +8,7 @@ import type { AgentIdentity } from '../options/identity';
 export interface WorkerAssignment {
   readonly config: AgentConfig;
   readonly identity: AgentIdentity;
+  readonly neighbours: Neighbours;
   /** That of the agent, if servers issue it. */
   readonly issued: IssuedCertificate | undefined;
   /** The descriptors of the open sockets that the process has got. */
@@ -29,8 +30,8 @@ export type ConnectionCounts = readonly (readonly [address: string, count: numbe
 export interface AgentCalls extends ControlApi {
   order(): WorkerAssignment;
   started(): void;
-  /** The process reports whether it has lost the catalog, and learns where to look for it. */
-  neighbours(isCutOff: boolean): Neighbours;
+  /** The process reports whether it has lost the catalog. */
+  cutOff(isCutOff: boolean): void;
   components(): Promise<readonly ComponentStatus[]>;
   /** The same only for this agent, without pieces that other programs have started. */
   reloadHere(): Promise<readonly string[]>;
@@ -67,6 +68,7 @@ export interface PieceCalls {
   reload(config: AgentConfig): Promise<readonly string[]>;
   setToken(name: AgentTokenName, secret: string): void;
   useIssued(issued: IssuedCertificate): void;
+  useNeighbours(neighbours: Neighbours): void;
   /** Returns unless the event loop hangs. */
   respond(): void;
   sockets(): readonly BoundSocket[];

@@ -25,6 +25,8 @@ const PROTOCOLS = { internalRpc: 'internal_rpc', https: 'https', grpc: 'grpc' } 
 const FAILURE_LOG_MS = 10_000;
 /** A failure that was not repeated in this time no longer explains anything. */
 const FAILURE_KEPT_MS = 120_000;
+/** A link tries again about every second, so a refusal that is older than this has ended. */
+const REFUSAL_MS = 5_000;
 
 /** How the agent's connections are protected, by protocol. */
 export class AgentSecurity {
@@ -90,6 +92,12 @@ export class AgentSecurity {
   /** For each protocol and source, the certificate that expires first. */
   get certificates(): readonly (HeldCertificate & { readonly protocol: string })[] {
     return this.all().flatMap(({ protocol, certificates }) => certificates.map((one) => ({ protocol, ...one })));
+  }
+
+  /** Whether the servers are refusing the certificate of this agent. */
+  get isRefused(): boolean {
+    const { failure } = this;
+    return failure?.refused === 'own' && this.clock.monotonicMs() - failure.atMs <= REFUSAL_MS;
   }
 
   /** Adds a recent failure of a handshake to the reason why the agent is not ready. */

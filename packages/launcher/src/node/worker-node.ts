@@ -1,16 +1,13 @@
-import { isDeepStrictEqual } from 'node:util';
 import type { PieceName } from '@tribune/config';
-import { Changes, every, type Timer } from '@tribune/platform';
+import { every, type Timer } from '@tribune/platform';
 import { REPORT_INTERVAL_MS } from '@tribune/protocol/node';
 import type { OwningAgent } from '../channel/owning-agent';
-import type { Neighbours } from '../channel/process-calls';
 import { InlineComponent, type Component } from '../components/component';
 import { LocalNode, type LocalAgent } from './local-node';
 
-/** The node as a worker sees it whose parent is one of several programs. The worker calls the same neighbours as its parent. */
+/** A worker of one of several programs sees its node through that program, and calls the same neighbours. */
 export class WorkerNode extends LocalNode {
-  private readonly changes = new Changes();
-  private neighbours: Neighbours | undefined;
+  private hasHadCatalog = false;
   private timer: Timer | undefined;
 
   constructor(
@@ -21,29 +18,29 @@ export class WorkerNode extends LocalNode {
   }
 
   override steps(): readonly Component[] {
-    const start = (): Promise<void> => {
-      this.timer = every(this.agent.ports.clock, REPORT_INTERVAL_MS, () => void this.report());
-      return this.report();
+    const reports = {
+      start: async () => void (this.timer = every(this.agent.ports.clock, REPORT_INTERVAL_MS, () => this.report())),
+      stop: async () => this.timer?.cancel(),
     };
-    return [new InlineComponent('routes', () => ({ start, stop: async () => this.timer?.cancel() }))];
+    return [new InlineComponent('reports', () => reports)];
   }
 
   override addressesOf(name: PieceName): readonly string[] {
-    return this.neighbours?.addresses[name] ?? super.addressesOf(name);
+    return this.parent.neighbours.addresses[name] ?? super.addressesOf(name);
   }
 
   override isOtherServer(address: string): boolean {
-    return this.neighbours?.otherServers.includes(address) ?? false;
+    return this.parent.neighbours.otherServers.includes(address);
   }
 
   override follow(listener: () => void): () => void {
-    return this.changes.follow(listener);
+    return this.parent.changes.follow(listener);
   }
 
-  /** A report fails only when the parent has gone, which ends this process, too. */
-  private async report(): Promise<void> {
-    const before = this.neighbours;
-    this.neighbours = await this.parent.neighbours(this.agent.composition().isCutOff()).catch(() => before);
-    if (!isDeepStrictEqual(this.neighbours, before)) this.changes.notify();
+  /** A worker that is still loading has no outdated answers, and must not make the others stop. */
+  private report(): void {
+    const isCutOff = this.agent.composition().isCutOff();
+    this.hasHadCatalog ||= !isCutOff;
+    this.parent.reportCutOff(isCutOff && this.hasHadCatalog);
   }
 }

@@ -94,7 +94,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const xds = clientXds(input, proxies.relay, view);
   const access = agentAccess(input, { servers: answering.agent, linkState: link.state, state, view });
   const answers = { servers: answering.agent, publicApi: answering.publicApi, access, ways: link.ways };
-  const isGateway = config.pieces.here.join() === 'dns-gateway';
+  const isGateway = [...config.pieces.here, ...Object.keys(config.pieces.processes)].join() === 'dns-gateway';
   const serverCount = (): number => servers.addresses().length;
   const own = withClientStats(state, isEnabled, serverCount);
   const forUsers = failWithoutServers(
@@ -111,7 +111,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
               'server-link',
               () => component,
               // A DNS gateway of its own answers from its cache during an outage, but servers that refuse it are no outage.
-              () => (isGateway && security.recentFailure?.refused !== 'own' ? { ready: true } : view.readiness()),
+              () => (isGateway && !security.isRefused ? { ready: true } : view.readiness()),
             ),
             ...xds.components,
           ],

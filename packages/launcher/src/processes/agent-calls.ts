@@ -4,7 +4,7 @@ import type { AgentCalls } from '../channel/process-calls';
 
 type OfProcess =
   | 'order'
-  | 'neighbours'
+  | 'cutOff'
   | 'connections'
   | 'spent'
   | 'takeServerRequest'

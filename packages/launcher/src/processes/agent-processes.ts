@@ -44,7 +44,7 @@ export function composeProcesses(input: CompositionInput): Composition {
   return {
     ...composition,
     processes,
-    isCutOff: () => composition.isCutOff() || processes.cutOff.size > 0,
+    isCutOff: () => composition.isCutOff() || processes.isCutOff,
     reloadSteps: [...composition.reloadSteps, (next) => processes.prepareReload(next)],
     close() {
       composition.close();
@@ -56,8 +56,6 @@ export function composeProcesses(input: CompositionInput): Composition {
 class AgentProcesses implements PieceProcesses {
   /** The configuration of this process. */
   readonly own: AgentConfig;
-  /** These processes have last reported that they cannot read the catalog. */
-  readonly cutOff = new Set<PieceProcess>();
   private readonly folder: string;
   private readonly invocation: Invocation;
   private readonly all: PieceProcess[] = [];
@@ -79,10 +77,17 @@ class AgentProcesses implements PieceProcesses {
     input.security.followIssued((issued) => {
       for (const one of this.all) one.tell('useIssued', issued);
     });
+    input.node.follow(() => {
+      for (const one of this.all) one.offer('useNeighbours', this.neighbours());
+    });
     input.ports.clientLimits?.share((spent) => this.charge(spent));
     const family = { directory: this.folder, token: randomBytes(32).toString('base64url') };
     this.invocation = { processes: config.pieces.processes, family };
     this.own = this.current = { ...config, pieces: planOf(config.keys, this.invocation) };
+  }
+
+  get isCutOff(): boolean {
+    return this.all.some(({ isCutOff }) => isCutOff);
   }
 
   /** The processes that run a piece; none if it runs here or elsewhere. */
@@ -155,15 +160,14 @@ class AgentProcesses implements PieceProcesses {
     failOn((await Promise.all(this.all.map(ask))).flat());
   }
 
+  /** Other servers are listed only while the node's `raft-core` is away. A worker then leaves that one, which may have stalled. */
   private neighbours(): Neighbours {
-    const { node } = this.input;
-    const addresses = Object.fromEntries(this.own.pieces.all.map((name) => [name, node.addressesOf(name)]));
-    return {
-      addresses,
-      otherServers: Object.values(addresses)
-        .flat()
-        .filter((one) => node.isOtherServer(one)),
-    };
+    const { node, config } = this.input;
+    const addresses = Object.fromEntries(config.pieces.all.map((name) => [name, node.addressesOf(name)]));
+    const othersIn = (some: readonly string[] = []): string[] => some.filter((one) => node.isOtherServer(one));
+    const standIns = othersIn(addresses['raft-core']);
+    if (standIns.length > 0) addresses['raft-core'] = standIns;
+    return { addresses, otherServers: othersIn(Object.values(addresses).flat()) };
   }
 
   private useRate(config: AgentConfig): void {
@@ -188,12 +192,10 @@ class AgentProcesses implements PieceProcesses {
         calls: agentCalls(this.input, this.audit, {
           order: () => {
             for (const report of counted.reports()) process.tell('connections', ...report);
-            return { config: this.configOf(process), identity, issued: security.issued, sockets: process.sockets };
+            const [config, neighbours] = [this.configOf(process), this.neighbours()];
+            return { config, identity, neighbours, issued: security.issued, sockets: process.sockets };
           },
-          neighbours: (isCutOff) => {
-            this.cutOff[isCutOff ? 'add' : 'delete'](process);
-            return this.neighbours();
-          },
+          cutOff: (isCutOff) => void (process.isCutOff = isCutOff),
           connections,
           spent: (spent) => this.charge(spent, process),
           takeServerRequest: () => this.serverRequests?.take() ?? true,
@@ -203,7 +205,7 @@ class AgentProcesses implements PieceProcesses {
         }),
         ended: () => {
           this.followers.ended(process);
-          this.cutOff.delete(process);
+          process.isCutOff = false;
           for (const kind of ['http', 'grpc'] as const) connections(kind, undefined);
         },
       },

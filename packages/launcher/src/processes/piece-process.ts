@@ -39,6 +39,8 @@ export class PieceProcess implements Component {
   readonly worker: PieceProcessOptions['worker'];
   /** The descriptors that the sockets from this process have in the current one. */
   sockets: readonly number[] = [];
+  /** It has reported that it has lost the catalog. */
+  isCutOff = false;
   private child: ChildProcess | undefined;
   private channel: ProcessChannel<PieceCalls> | undefined;
 
@@ -112,6 +114,8 @@ export class PieceProcess implements Component {
   }
 
   readiness(): Readiness {
+    if (this.isCutOff && this.piece === 'catalog-api')
+      return { ready: false, reason: 'no server can be reached; answers may be stale' };
     return this.child ? { ready: true } : { ready: false, reason: `${this.name} is not running` };
   }
 
