@@ -17,7 +17,7 @@ const HELD: Record<string, Held> = {
 /** One line of code may keep this many more entries than at the start. Some are created at their first use, such as gRPC's handlers. */
 const ENTRIES_SLACK = 64;
 /** Each permanent stream has about ten entries of metadata, and those of replicas and moved components can gather at one server. */
-const METADATA_SLACK = 256;
+const METADATA_SLACK = 128;
 
 const slackOf = (place: string): number => (place.includes('/metadata.js') ? METADATA_SLACK : ENTRIES_SLACK);
 
