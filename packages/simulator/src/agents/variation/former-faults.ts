@@ -13,7 +13,7 @@ export const VARIED_FAULTS: Readonly<Record<string, FormerFault>> = {
     switches: ['small-sizes'],
     faults: [],
     seconds: 5,
-    shows: /^(noMissedChanges|completeStreams|convergence|noHangs)/,
+    shows: /^(noMissedChanges|completeStreams|convergence|noHangs|a healthy cluster has saved no snapshot)/,
     edits: [['protocol/dist/link/exchange/received-message.js', 'this.giveCredit(this.owedBytes);', '']],
   },
   'upgraded-secondary': { ...FEDERATION, builds: FROM_0_4, switches: ['upgrade'], events: [] },
