@@ -19,6 +19,9 @@ type ComponentIncident = (
 /** The node fails if one of these is missing. */
 const VITAL: readonly ComponentName[] = ['gossip', 'raft-core', 'health-runner'];
 
+/** A new owner crashes this often, because the other programs attach in another order each time. */
+const OWNER_CRASHES = 3;
+
 /** The server has an application meanwhile, for which no disturbance of its agent is an excuse. */
 const withResident =
   (incident: ComponentIncident, name: ComponentName): Incident =>
@@ -45,6 +48,13 @@ const replaced: ComponentIncident = async (world, server, name) => {
     await world.pause(1_000, BOUNDS.componentGrace - 5_000);
     world.checker.forget(server.name);
     server.move(name);
+    for (let crash = 0; name === server.owner && crash < OWNER_CRASHES; crash++) {
+      await world.pause(3_000, 5_000);
+      server.component(name).process.kill();
+      await world.pause(1_000, 2_000);
+      world.checker.forget(server.name);
+      server.replace(name);
+    }
   });
   await world.pause(BOUNDS.componentGrace);
   // A later incident may fail this node.
