@@ -60,25 +60,25 @@ export class FrontEnds {
 
   private get frontEnds(): FrontEnd[] {
     return this.cluster.agents.flatMap((agent): FrontEnd[] => {
-      if (this.isInMinority(agent)) return [];
+      const isCutOff = this.isCutOff(agent);
+      if (isCutOff && agent.isServer) return [];
       const port = agent.ports.http;
       if (!(agent instanceof DividedAgent)) return [{ program: agent, interfaces: ['HTTP', 'DNS'], port }];
       // In release 0.5.1, a front end stays with its lost `raft-core`.
       if (agent.names.some((name) => this.cluster.rollout.isPrevious(agent.component(name).process))) return [];
+      const gateways = isCutOff ? [] : agent.instancesOf('dns-gateway');
       return [
         ...agent.instancesOf('catalog-api').map((program): FrontEnd => ({ program, interfaces: ['HTTP'], port })),
-        ...agent
-          .instancesOf('dns-gateway')
-          .map((program): FrontEnd => ({ program, interfaces: ['DNS'], port: ADMIN_PORT })),
+        ...gateways.map((program): FrontEnd => ({ program, interfaces: ['DNS'], port: ADMIN_PORT })),
       ];
     });
   }
 
-  /** A server that is cut off from the leader cannot tell that from a lost quorum, and stays ready by design (decision 0039). */
-  private isInMinority({ isServer, machine }: SimAgent): boolean {
+  /** A server or a separate gateway that is cut off cannot tell that from an outage, and stays ready by design (decision 0039). */
+  private isCutOff({ machine }: SimAgent): boolean {
     const { network } = this.cluster;
     const { leader = machine } = this;
-    return isServer && leader !== machine && (network.isCut(machine, leader) || network.isCut(leader, machine));
+    return leader !== machine && (network.isCut(machine, leader) || network.isCut(leader, machine));
   }
 
   /** Also makes sure that the readers' token is valid, which it is not in a rebuilt cluster before the restore. */
