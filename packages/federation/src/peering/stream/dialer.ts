@@ -129,6 +129,9 @@ export class PeerDialer implements SingleTask {
     const { peerId = '', secret = '' } = peering.stream ?? {};
     const role: Role = { kind: 'dialer', peerId, secret, datacenter: this.datacenter };
     try {
+      // A server that has restarted has only its last snapshot at first, and would export instances that are gone.
+      await this.streams.rows.current();
+      if (signal.aborted) return undefined;
       connection = connectTo(address, peering, view.tables);
       const call = connection.openStream();
       const messages = new IncomingMessages(call);
