@@ -59,7 +59,8 @@ export function checkPermissions(
   // A route that needs no permission may still reject a token that it does not know.
   if (needs.length === 0 && response.status === 403) return;
   if (response.status !== whole.status) return report.add(operation, 'an entitled caller fails', who(cell), response);
-  const missing = [...secrets.foundIn(whole)].filter((secret) => mayRead(caller, secret) && !found.has(secret));
+  const content = whole.hasCursors ? { ...whole, bytes: Buffer.from(whole.body) } : whole;
+  const missing = [...secrets.foundIn(content)].filter((secret) => mayRead(caller, secret) && !found.has(secret));
   if (missing.length > 0)
     report.add(
       operation,

@@ -55,7 +55,10 @@ export function differenceBetween(world: World, operation: string, a: Response, 
   return COMPARED_HEADERS.find((name) => a.headers[name] !== b.headers[name] && !mayLack(b, name));
 }
 
-/** Whether background work, such as an update of coordinates, has changed the result since a response at this revision. */
+/** The period of such a response ends now, so its intervals move on without a write. */
+const MOVES_WITH_TIME = /health\/timeline/;
+
+/** Whether time or background work, such as an update of coordinates, has changed the result since a response at this revision. */
 export async function isOutdated(
   world: World,
   revision: string,
@@ -64,7 +67,7 @@ export async function isOutdated(
   sendAgain: () => Promise<Response>,
 ): Promise<boolean> {
   const isSame = differenceBetween(world, operation, response, await sendAgain()) === undefined;
-  return !isSame && (await world.revision()) !== revision;
+  return !isSame && (MOVES_WITH_TIME.test(operation) || (await world.revision()) !== revision);
 }
 
 /** Sends one read of one caller on all its paths, and compares the responses. */

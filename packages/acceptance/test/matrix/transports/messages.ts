@@ -26,6 +26,8 @@ export interface Request {
 
 /** A response on any interface. */
 export interface Response {
+  /** It consists of several pages, so its bytes also have their cursors, which depend on the load of the machine. */
+  readonly hasCursors?: boolean;
   /** Other interfaces than HTTP report the status of HTTP that has the same meaning. */
   readonly status: number;
   readonly headers: Readonly<Record<string, string | string[] | undefined>>;

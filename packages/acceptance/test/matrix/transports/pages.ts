@@ -31,6 +31,7 @@ const joined = (pages: readonly Response[], content: object): Response => ({
   ...pages[0]!,
   headers: Object.assign({}, ...pages.map(({ headers }) => headers)),
   body: JSON.stringify(content),
+  hasCursors: pages.length > 1,
   bytes: Buffer.concat(pages.map(({ bytes }) => bytes)),
 });
 
