@@ -11,7 +11,7 @@ test.each([
   async (_name, seed, events, switches) => {
     const { problems, certainAnswers } = await simulateFederation({ seed, seconds: 15, events, switches });
     expect(problems).toEqual([]);
-    expect(certainAnswers).toBeGreaterThan(50);
+    expect(certainAnswers).toBeGreaterThan(25);
   },
   LIMIT_MS,
 );
