@@ -57,8 +57,8 @@ const LEAVE_TIMEOUT_MS = 15_000;
 const ANNOUNCE_TIMEOUT_MS = 5_000;
 /** Limit for a response of the agent's processes before a restart. */
 const PROCESSES_TIMEOUT_MS = 2_000;
-/** Limit for an orderly stop. */
-const STOP_TIMEOUT_MS = 5_000;
+/** Without a leader, the grace periods of a server's components add up to almost six seconds. Docker kills after ten. */
+const STOP_TIMEOUT_MS = 8_000;
 /** Time for the answer to `PUT /v1/agent/leave` to reach its client. */
 const ANSWER_GRACE_MS = 50;
 
@@ -240,6 +240,7 @@ export class Run {
       return 1;
     } finally {
       const hasStopped = await within(STOP_TIMEOUT_MS, agent.stop());
+      if (!hasStopped) logger.error('the agent has not stopped in time, and exits', { afterMs: STOP_TIMEOUT_MS });
       if (attachment) this.config = takenOver(this.config, agent.inForce);
       await admin.stop();
       await this.watcher?.stop();

@@ -1,6 +1,7 @@
 import type { SimAgent } from '../agent';
 import type { Cluster } from '../cluster';
 import { TOKENS, withCluster } from '../outside-jest';
+import { SNAPSHOTS } from '../variation/switches';
 
 const ROOT = TOKENS.operator;
 const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: ROOT, default: ROOT } };
@@ -88,3 +89,24 @@ test('a client agent leaves a server that it still reaches but that has lost the
     }
     expect((await cluster.ask(client, 'GET /query/web/execute')).text).toContain('10.9.0.3');
   }));
+
+test('a server that is cut off stops in order, although all its components use up their grace periods', () => {
+  const serverSettings = { snapshot_agent: { local_storage: { path: SNAPSHOTS.path } } };
+  return withCluster({ seed: 1, clientAgents: 0, layout: 'combined', serverSettings }, async (cluster) => {
+    const [server, ...others] = cluster.servers;
+    await cluster.timeline.sleep(10_000);
+    cutOff(cluster, server, others);
+    await cluster.timeline.sleep(3_000);
+    void cluster.ask(server, 'GET /kv/waiting');
+    void cluster.clients.call(server, {
+      service: 'tribune.kv.v1.KV',
+      method: 'Get',
+      token: ROOT,
+      request: { key: 'a' },
+    });
+    await cluster.timeline.sleep(100);
+    const startMs = cluster.timeline.nowMs;
+    await server.stop();
+    expect([cluster.timeline.nowMs - startMs > 5_000, server.failures]).toEqual([true, []]);
+  });
+});
