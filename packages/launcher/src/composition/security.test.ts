@@ -26,6 +26,24 @@ describe("the agent's transport security", () => {
     expect([security.internalRpc, security.https, security.grpc]).toEqual(['plain', 'plain', 'plain']);
   });
 
+  test.each([
+    [{ refused: 'own' }, true, true],
+    [{ refused: 'own' }, false, false],
+    [{ refused: 'server' }, true, true],
+    [{ refused: 'server', isServerExpired: true }, true, false],
+    [{ refused: 'client' }, true, false],
+    [{ refused: 'served' }, true, false],
+  ] as const)(
+    'after %j, with a certificate: %s, it counts as refused: %s',
+    async (failure, hasCertificate, isRefused) => {
+      const settings = await ca.settings('a');
+      const own = hasCertificate ? settings : { ...settings, certFile: '', keyFile: '', verifyIncoming: false };
+      const security = new AgentSecurity({ tls: tlsOf(own), ...NONE }, logger, new SimClock());
+      (security.internalRpc as TransportSecurity).reportFailure({ ...failure, peer: 'server', reason: '' });
+      expect(security.isRefused).toBe(isRefused);
+    },
+  );
+
   test('if one protocol cannot be reloaded, none is', async () => {
     const settings = await ca.settings('a', { notAfter: new Date(Date.now() + 100 * DAY_MS) });
     const config = { tls: tlsOf(settings), https, grpcTls: [], telemetry };

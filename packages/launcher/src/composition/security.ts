@@ -94,10 +94,15 @@ export class AgentSecurity {
     return this.all().flatMap(({ protocol, certificates }) => certificates.map((one) => ({ protocol, ...one })));
   }
 
-  /** Whether the servers are refusing the certificate of this agent. */
+  /**
+   * Whether certificates keep this agent from servers that others can probably use. A program without any certificate is not meant
+   * to reach them, such as a gateway that has its answers from the `catalog-api` beside it.
+   */
   get isRefused(): boolean {
-    const { failure } = this;
-    return failure?.refused === 'own' && this.clock.monotonicMs() - failure.atMs <= REFUSAL_MS;
+    const { failure, internalRpc } = this;
+    if (!failure || this.clock.monotonicMs() - failure.atMs > REFUSAL_MS) return false;
+    if (internalRpc === 'plain' || !internalRpc.dialedKeyPair) return false;
+    return failure.refused === 'own' || (failure.refused === 'server' && !failure.isServerExpired);
   }
 
   /** Adds a recent failure of a handshake to the reason why the agent is not ready. */

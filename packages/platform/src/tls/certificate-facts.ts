@@ -16,6 +16,8 @@ export interface HandshakeFailure {
   readonly peer: string;
   /** A sentence that names the certificate. */
   readonly reason: string;
+  /** The server's certificate has expired, so nobody else accepts it either. @default false */
+  readonly isServerExpired?: boolean;
 }
 
 /** A peer chooses the names in its certificate, so their length in a message is limited. */

@@ -30,7 +30,12 @@ export function reportFailures(socket: TLSSocket, peer: string, security: Transp
     if (isShaken) return CLOSED.has(code) ? refusedOwn() : undefined;
     if (!socket.authorizationError || !presented) return;
     const reason = `the server's certificate is not valid: ${message} (${certificateText(presented)})`;
-    security.reportFailure({ refused: 'server', peer, reason });
+    security.reportFailure({
+      refused: 'server',
+      peer,
+      reason,
+      ...(code === 'CERT_HAS_EXPIRED' && { isServerExpired: true }),
+    });
   });
 }
 
