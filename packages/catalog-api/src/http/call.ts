@@ -194,7 +194,12 @@ export class Call implements Operation<Reply>, Demand {
     return this.hasTenants ? (this.ownTenant ??= this.tenantWith({})) : DEFAULT_TENANT;
   }
 
-  /** The same for a request whose body can name a tenant, which takes precedence. */
+  get namesTenant(): boolean {
+    const { partition, namespace } = namedTenant(this.reach, this.headers, this.query);
+    return !!partition && !!namespace;
+  }
+
+  /** Returns {@link tenant} for a request whose body can name a tenant, which takes precedence. */
   tenantWith(body: NamedTenant): Tenant {
     if (!this.hasTenants) return DEFAULT_TENANT;
     const { reach, headers, query } = this;

@@ -63,12 +63,13 @@ test.each([
 });
 
 test.each([
-  ['a write', 'proposal', TO_SERVER],
-  ['a read', 'replica', 'handled here'],
-])('a client agent that cannot ask about a token guesses no tenant for a change: %s', async (_, atAgent, expected) => {
+  ['a write', { atAgent: 'proposal' }, TO_SERVER],
+  ['a write that names its tenant', { atAgent: 'proposal', namesTenant: true }, 'handled here'],
+  ['a read', { atAgent: 'replica' }, 'handled here'],
+])('a client agent that cannot ask about a token guesses no tenant for a change: %s', async (_, request, expected) => {
   const resolve = async () => ({ ...UNLIMITED_GRANT, isTenantUnknown: true });
   const access = { ...NO_ACCESS_CONTROL, resolve, isRemote: true };
   const caller = new Caller('secret', access, { node: '', address: '', message: '' });
   const stage = tokenTenant({ view: {} } as unknown as Parts, () => 'handled here');
-  expect(await stage({ caller, hasTenants: true, atAgent, reach: {} } as Operation)).toBe(expected);
+  expect(await stage({ caller, hasTenants: true, ...request, reach: {} } as Operation)).toBe(expected);
 });

@@ -21,7 +21,9 @@ export const foreignToken: Stage<Operation> = ({ findToken }, next) => {
 export const tokenTenant: Stage<Operation> = ({ fence, view }, next) => {
   // A write can reach a server although the question about its token has failed, and must not change a guessed tenant.
   const proceed = (operation: Operation): Outcome<unknown> =>
-    operation.caller.isTenantUnknown && operation.atAgent === 'proposal' ? TO_SERVER : next(operation);
+    operation.caller.isTenantUnknown && operation.atAgent === 'proposal' && !operation.namesTenant
+      ? TO_SERVER
+      : next(operation);
   const withTenant = (operation: Operation): Outcome<unknown> => {
     const isFenced = mayBeNew(operation);
     const found = operation.caller.findTenant(isFenced ? fence.pass() : undefined);

@@ -71,6 +71,11 @@ export class GrpcCall implements Operation {
     return this.tenantOfCall?.(true) ?? DEFAULT_TENANT;
   }
 
+  get namesTenant(): boolean {
+    const { named } = this.decoded;
+    return !!named?.partition && !!named.namespace;
+  }
+
   /** Only watches of other datacenters are shared, and their keys have what they watch as the variant. */
   get subject(): string {
     return this.datacenter;
