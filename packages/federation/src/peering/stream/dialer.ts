@@ -131,7 +131,9 @@ export class PeerDialer implements SingleTask {
     try {
       // A server that has restarted has only its last snapshot at first, and would export instances that are gone.
       await this.streams.rows.current();
-      if (signal.aborted) return undefined;
+      // The peering may have been established again since that snapshot.
+      const { stream = peering.stream } = peeringWithId(view.tables, peering.ID) ?? {};
+      if (signal.aborted || stream?.secret !== peering.stream?.secret) return undefined;
       connection = connectTo(address, peering, view.tables);
       const call = connection.openStream();
       const messages = new IncomingMessages(call);
