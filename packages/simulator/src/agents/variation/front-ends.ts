@@ -75,10 +75,12 @@ export class FrontEnds {
   }
 
   /** A server or a separate gateway that is cut off cannot tell that from an outage, and stays ready by design (decision 0039). */
-  private isCutOff({ machine }: SimAgent): boolean {
-    const { network } = this.cluster;
-    const { leader = machine } = this;
-    return leader !== machine && (network.isCut(machine, leader) || network.isCut(leader, machine));
+  private isCutOff({ machine, isServer }: SimAgent): boolean {
+    const { network, servers } = this.cluster;
+    const isCut = (other = machine): boolean =>
+      other !== machine && (network.isCut(machine, other) || network.isCut(other, machine));
+    // A client agent can use any server that has a leader.
+    return isServer ? isCut(this.leader) : 2 * servers.filter((one) => isCut(one.machine)).length > servers.length;
   }
 
   /** Also makes sure that the readers' token is valid, which it is not in a rebuilt cluster before the restore. */

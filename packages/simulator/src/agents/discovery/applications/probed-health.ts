@@ -85,7 +85,9 @@ export class ProbedHealth implements Health {
     const isEarly =
       this.probedMs > this.registeredMs + LATENCY_MS && world.nowMs < this.probedMs + INTERVAL_MS - LATENCY_MS;
     this.probedMs = world.nowMs;
-    if (!world.disturbances.isCalm(span, node.agent)) return;
+    // A server that is cut off goes on with its share of the checks without an agent, while another takes that over.
+    const probers = node.agent ? [node.agent] : world.cluster.servers.map(({ name }) => name);
+    if (!probers.every((prober) => world.disturbances.isCalm(span, prober))) return;
     if (isEarly) world.report([`regularProbes: ${id} is probed twice in one interval`]);
     if (![...model.address.during(span)].some(Boolean))
       world.report([`regularProbes: the deregistered ${id} is probed`]);

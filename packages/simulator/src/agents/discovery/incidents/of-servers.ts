@@ -7,6 +7,7 @@ import { probed } from '../applications/population';
 import { ExternalApplication, LeasedApplication, LocalApplication } from '../applications/registrations';
 import { holdLock } from '../locks';
 import { BOUNDS } from '../model';
+import { RESERVE_STORED_MS } from '../readers';
 import type { World } from '../world';
 import { disturbServers, isolate, note, restart, type Incident } from './incident';
 
@@ -67,9 +68,11 @@ export function mayFailAll(world: World, { clientAgents }: Cluster): void {
 }
 
 /** All servers stop, and a client agent restarts without them. One server returns before the others. */
-const outage: Incident = (world, { servers, clientAgents }) =>
+const outage: Incident = (world, { servers, clientAgents, rollout }) =>
   disturbServers(world, BOUNDS.recovery, async () => {
     const agent = world.timeline.pick(clientAgents);
+    // A server of 0.5.1 would take the client agents back to its snapshot.
+    const first = servers.find((server) => rollout.isCurrent(server))!;
     await note(world, world.disturbances.outages, {}, async () => {
       for (const { process } of servers) process.kill();
       await world.pause(8_000, 15_000);
@@ -77,10 +80,10 @@ const outage: Incident = (world, { servers, clientAgents }) =>
       await world.pause(3_000, 8_000);
       // Without ACLs, a restarted server serves its own stale reads from its last snapshot.
       for (const { name } of servers) world.checker.forget(name);
-      servers[0]!.start();
+      first.start();
       await world.pause(15_000, 22_000);
     });
-    for (const server of servers.slice(1)) server.start();
+    for (const server of servers) if (server !== first) server.start();
   });
 
 /** Saves a snapshot, and lets the applications move on from it. Some change only then, so nothing later repairs them. */
@@ -127,11 +130,19 @@ const rebuild: Incident = (world, cluster) =>
     for (const blank of blanks) blank.toMs = world.nowMs + BOUNDS.resync;
   });
 
+/** The client agents have stored the named service before such an incident begins. */
+const afterStoring =
+  (incident: Incident): Incident =>
+  async (world, ...rest) => {
+    await world.pause(Math.max(0, RESERVE_STORED_MS - world.nowMs));
+    return incident(world, ...rest);
+  };
+
 export const OF_SERVERS = {
   'rolling-restart': rollingRestart,
   'dead-leader': deadLeader,
   'isolated-leader': isolatedLeader,
-  outage,
+  outage: afterStoring(outage),
   restore,
-  rebuild,
+  rebuild: afterStoring(rebuild),
 };

@@ -12,7 +12,7 @@ import { blockingQuery, bulkHealth, grpcWatch, keepWatching } from './watches';
 /** It may read the services, but not their sidecars. A client agent therefore forwards some of its reads. */
 const NARROW_TOKEN = secretOf(5);
 /** An agent can ask for the DNS token before the setup has created it, and remembers that refusal for 30 seconds. */
-const RESERVE_STORED_MS = 50_000;
+export const RESERVE_STORED_MS = 50_000;
 const MODES = ['', '&stale', '&cached'];
 
 /** Creates the prepared queries and the token that the readers use. */
@@ -56,9 +56,7 @@ export async function readReserve(world: World): Promise<void> {
       await world.pause(BOUNDS.copy);
       const fromMs = world.nowMs - BOUNDS.copy;
       const isDue = (span = world.since(fromMs)): boolean =>
-        disturbances.isInOutage(span, agent.name) &&
-        !disturbances.isInOutage({ ...span, fromMs: RESERVE_STORED_MS }, agent.name) &&
-        !disturbances.isAbsent(span, agent.name);
+        disturbances.isInOutage(span, agent.name) && !disturbances.isAbsent(span, agent.name);
       if (!isDue()) return;
       const { code } = await cluster.clients.resolve(agent, `${RESERVE}.${serviceDomainOf(cluster.namespace)}`);
       if (code !== 'NOERROR' && isDue())
