@@ -34,7 +34,7 @@ export class RestoreSession {
     private readonly clock: Clock,
   ) {}
 
-  /** `index` is the revision at which the backup was saved. */
+  /** The revisions continue at `index`, unless they are past it. */
   async begin(index = 0): Promise<void> {
     this.beginRevision = revisionOf(await this.step({ type: 'restore-begin', id: this.id, index }));
   }

@@ -20,6 +20,7 @@ import { decodeDeltas, EncodingError, isTenancySwitch, type View } from '@tribun
 import { noClusterLeader } from '../../http/http-error';
 import { CLOCK, LOGGER, OPTIONS, STATE, VIEW } from '../../http/tokens';
 import { RestoreSession } from './restore-session';
+import { revisionAfter } from './restored-revision';
 import { Spool } from './spool';
 import { readState } from './state-snapshot';
 import type { CatalogApiOptions } from '../../http/options';
@@ -143,7 +144,7 @@ export class SnapshotService {
     const session = new RestoreSession(randomUUID(), propose, view, clock);
     logger.warn('restoring snapshot', { snapshot: meta.ID, index: meta.Index });
     try {
-      await session.begin(meta.Index);
+      await session.begin(revisionAfter(meta, clock.wallMs()));
       await readRows((rows) => session.add(rows));
     } catch (error) {
       await session.abort();
