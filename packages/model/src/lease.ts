@@ -20,6 +20,8 @@ export interface LeaseKey {
   /** Id of the instance. */
   readonly instance: StoredName;
   readonly lease: string;
+  /** A renewal for a `Hold` stream has the revision of that stream's registration. */
+  readonly hold?: number | undefined;
 }
 
 /**

@@ -44,7 +44,7 @@ export {
   type ForeignServerInfo,
 } from './api/state';
 export { type LeaseApi, type LeasedInstance } from './api/lease';
-export type { HeldKey, LockRequest, NewSession, PublicSession, SessionApi } from './api/session';
+export type { HeldKey, LockRequest, UnlockRequest, NewSession, PublicSession, SessionApi } from './api/session';
 export {
   MESSAGE_BYTES_MAX,
   originProblem,
@@ -188,6 +188,7 @@ export { openHealthProbe, type HealthProbeClient } from './grpc/probe-client';
 export { callUnary, openClient, unreachableReason } from './grpc/channel';
 export { RefusalLog } from './grpc/refusal-log';
 export { senderOf, vouchedSender, type Callers, type CallSender } from './grpc/call-sender';
+export { isAwaited } from './grpc/caller-presence';
 export { httpErrorOfRpc } from './grpc/http-error';
 export { rateLimited, rateLimitReason, ABOVE_SHARE, RETRY_ELSEWHERE, RETRY_LATER } from './grpc/rate-limit';
 export { permissionDenied, permissionDeniedReason, bearerToken, tokenOf } from './grpc/permission';

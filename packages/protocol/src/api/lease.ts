@@ -4,6 +4,8 @@ import type { Local } from '@tribune/tenancy';
 export interface LeasedInstance extends Local<LeaseKey> {
   readonly ttlMs: number;
   readonly address: string;
+  /** Only a registration has one, and only at a server of 0.6.0 or later. */
+  readonly revision?: number | undefined;
 }
 
 /**
@@ -15,4 +17,6 @@ export interface LeaseApi {
   renew(lease: LeaseKey): Promise<LeasedInstance>;
   /** The instance is gone when this resolves; with `drainMs` it gets no new requests, and is removed after that time. */
   release(lease: LeaseKey, drainMs?: number): Promise<void>;
+  /** With a reason, the instance is in maintenance. Without one, that ends. */
+  suspend(lease: LeaseKey, reason?: string): Promise<void>;
 }

@@ -24,6 +24,11 @@ export interface LockRequest extends HeldKey {
   readonly noWait: boolean;
 }
 
+export interface UnlockRequest extends HeldKey {
+  /** 0 names no acquisition. */
+  readonly fencingToken: number;
+}
+
 /** `session.v1`, whose `.proto` file explains the fields. Only applications call it, so all names are local. */
 export interface SessionApi {
   create(session: NewSession): Promise<PublicSession>;
@@ -32,5 +37,5 @@ export interface SessionApi {
   get(id: string): Promise<Revisioned<PublicSession | undefined>>;
   /** Resolves with the fencing token, or with undefined if the lock was not taken. The wait ends with the sender's call. */
   lock(request: LockRequest): Promise<number | undefined>;
-  unlock(held: HeldKey): Promise<boolean>;
+  unlock(request: UnlockRequest): Promise<boolean>;
 }

@@ -14,11 +14,14 @@ export function connectLeases(settings: ApiClientSettings): LocalCalls<LeaseApi>
       const request = wire.registrationToWire(registration);
       return wire.instanceFromWire(await caller.write('register', request));
     },
-    async renew({ instance: id, lease }) {
-      return wire.instanceFromWire(await caller.read('renew', { id, lease }));
+    async renew({ instance: id, lease, hold }) {
+      return wire.instanceFromWire(await caller.read('renew', { id, lease, hold }));
     },
     async release({ instance: id, lease }, drainMs = 0) {
       await caller.write('release', { id, lease, drainMs });
+    },
+    async suspend({ instance: id, lease }, reason) {
+      await caller.write('suspend', { id, lease, reason });
     },
     close: () => stub.close(),
   };

@@ -23,7 +23,7 @@ export function connectSessions(settings: ApiClientSettings): SessionApi & { clo
       const { acquired, fencingToken } = await (request.noWait ? caller.write : caller.wait)('lock', request);
       return acquired ? safeFromWire(fencingToken, 'fencing_token') : undefined;
     },
-    unlock: async (held) => (await caller.write('unlock', held)).released,
+    unlock: async (request) => (await caller.write('unlock', request)).released,
     close: () => stub.close(),
   };
 }

@@ -97,7 +97,8 @@ function clientOf(link: Link, closeLink: () => void): StateClient {
     renewSession: async (id, token) => (await renewAndRead(id, token)).outcome,
     renewAndRead,
     async renewLeases(leases, token) {
-      const response = await caller.ask('renewLeases', { leases }, 'repeatable', token).catch(unlessUnreachable);
+      const request = { leases: leases.map(({ instance, lease, hold }) => ({ instance, lease, hold })) };
+      const response = await caller.ask('renewLeases', request, 'repeatable', token).catch(unlessUnreachable);
       return response ? wire.leaseRenewalsFromWire(response, leases.length) : 'noLeader';
     },
     stats: async () => wire.statsFromWire(await caller.ask('stats', {}, 'repeatable')),

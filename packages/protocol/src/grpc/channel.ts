@@ -11,6 +11,7 @@ import { splitHostPort, systemClock, TransportSecurity, withinTimerRange, type S
 import type { ServedCall } from '../api/origin';
 import { channelCredentials } from './channel-security';
 import { loadService, type ServiceName } from './load-service';
+import { RpcError } from './rpc-error';
 
 /** With open calls, a ping every `timeMs`; without a response within `timeoutMs` the connection is closed. Milliseconds. */
 export interface Keepalive {
@@ -107,13 +108,14 @@ export function callUnary<Request, Response>(
 ): Promise<Response> {
   const call = (client as unknown as Record<string, UnaryMethod<Request, Response>>)[method]!.bind(client);
   return new Promise((resolve, reject) => {
+    // grpc-js would still send a call that is cancelled in the turn in which it is made.
+    if (serves?.cancelled) return reject(new RpcError(status.CANCELLED, 'the client has left'));
     const own = call(
       request,
       metadata,
       { deadline: timeoutMs === Infinity ? Infinity : systemClock.wallMs() + withinTimerRange(timeoutMs) },
       (error, response) => (error ? reject(error) : resolve(response!)),
     );
-    if (serves?.cancelled) own.cancel();
-    else serves?.once('cancelled', () => own.cancel());
+    serves?.once('cancelled', () => own.cancel());
   });
 }

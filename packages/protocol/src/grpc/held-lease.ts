@@ -13,13 +13,19 @@ const FINAL: ReadonlySet<string> = new Set([
   ...['FAILED_PRECONDITION', 'INVALID_ARGUMENT', 'PERMISSION_DENIED', 'UNAUTHENTICATED'],
 ]);
 
-export interface HeldLeaseEvents {
+/** The client of a stream. */
+export interface Holder {
+  /** Resolves with whether it still has the stream open. */
+  readonly isPresent: () => Promise<boolean>;
   /** The instance has changed without the holder's doing. */
   readonly changed: (instance: LeasedInstance) => void;
   readonly lost: (error: unknown) => void;
 }
 
-/** Renews the lease of one instance until it is released or abandoned. */
+/**
+ * Renews the lease of one instance until it is released or abandoned. It acts only for a holder that is present, and only while the
+ * leader knows of no newer stream. Streams are ordered by the revisions of their registrations.
+ */
 export class HeldLease {
   private registration: Local<LeaseRegistration> | undefined;
   private held: LeasedInstance | undefined;
@@ -30,15 +36,17 @@ export class HeldLease {
 
   constructor(
     private readonly api: LocalCalls<LeaseApi>,
-    private readonly events: HeldLeaseEvents,
+    private readonly holder: Holder,
   ) {}
 
   /** Registers the instance, or changes it. */
   async register(registration: Local<LeaseRegistration>): Promise<LeasedInstance> {
     const { held } = this;
-    const instance = await this.api.register(held ? ofHolder(registration, held) : registration);
+    if (held) await this.claim(held);
+    const instance = await this.write(held ? ofHolder(registration, held) : registration);
     this.registration = registration;
     this.held = instance;
+    if (!held && registration.lease !== undefined) await this.claim(instance);
     this.isRenewing = false;
     this.schedule();
     return instance;
@@ -47,7 +55,9 @@ export class HeldLease {
   /** The instance is gone at once, or after `drainMs`. */
   async release(drainMs: number): Promise<void> {
     this.abandon();
-    if (this.held) await this.api.release(this.held, drainMs);
+    if (!this.held) return;
+    await this.claim(this.held);
+    await this.api.release(this.held, drainMs);
   }
 
   /** The instance ends with its TTL, unless its holder renews it elsewhere. */
@@ -57,46 +67,77 @@ export class HeldLease {
     this.retry?.cancel();
   }
 
+  /** Tells the leader of this stream, and fails if it knows a newer one. */
+  private async claim(held: LeasedInstance): Promise<void> {
+    await this.requireHolder();
+    await this.renewed(held);
+  }
+
+  private async write(registration: Local<LeaseRegistration>): Promise<LeasedInstance> {
+    await this.requireHolder();
+    return this.api.register(registration);
+  }
+
+  private async requireHolder(): Promise<void> {
+    if (!(await this.holder.isPresent())) throw new ApiError({ code: 'UNAVAILABLE' }, 'the client has left');
+  }
+
+  /** Resolves with undefined if the lease has ended. */
+  private async renewed({ instance, lease, revision }: LeasedInstance): Promise<LeasedInstance | undefined> {
+    try {
+      return { ...(await this.api.renew({ instance, lease, hold: revision })), revision };
+    } catch (error) {
+      if (error instanceof ApiError && error.code === 'NOT_FOUND') return undefined;
+      throw error;
+    }
+  }
+
   private schedule(): void {
     this.timer?.cancel();
     this.retry?.cancel();
-    if (!this.isOver) this.timer = systemClock.setTimer(this.held!.ttlMs / RENEWALS_PER_TTL, () => this.due());
+    if (!this.isOver) this.timer = systemClock.setTimer(this.held!.ttlMs / RENEWALS_PER_TTL, () => void this.due());
   }
 
-  private due(): void {
+  /** A silent holder keeps its stream, but gets no renewals until it answers. */
+  private async due(): Promise<void> {
     if (this.isRenewing)
       return this.lose(
         new ApiError({ code: 'UNAVAILABLE' }, 'this agent cannot renew the lease: hold it at another one'),
       );
+    const held = this.held!;
+    if (!(await this.holder.isPresent()) || !this.isCurrent(held)) return;
     this.isRenewing = true;
     this.schedule();
-    void this.renew();
+    await this.renew(held);
   }
 
-  private async renew(): Promise<void> {
-    const held = this.held!;
+  private async renew(held: LeasedInstance): Promise<void> {
     try {
-      const instance = await this.api.renew(held).catch((error: unknown) => this.again(held, error));
-      if (this.isOver || this.held !== held) return;
+      const instance = (await this.renewed(held)) ?? (await this.again(held));
+      if (!instance || !this.isCurrent(held)) return;
       this.held = instance;
       this.isRenewing = false;
-      if (instance.address !== held.address) this.events.changed(instance);
+      if (instance.address !== held.address) this.holder.changed(instance);
     } catch (error) {
-      if (this.isOver || this.held !== held) return;
+      if (!this.isCurrent(held)) return;
       if (error instanceof ApiError && FINAL.has(error.code)) this.lose(error);
-      else this.retry = systemClock.setTimer(Math.min(RETRY_MS, held.ttlMs / 10), () => void this.renew());
+      else this.retry = systemClock.setTimer(Math.min(RETRY_MS, held.ttlMs / 10), () => void this.renew(held));
     }
+  }
+
+  /** No server has heard of the lease for a whole TTL, but its holder may still be there. */
+  private async again(held: LeasedInstance): Promise<LeasedInstance | undefined> {
+    await this.requireHolder();
+    return this.isCurrent(held) ? this.api.register(ofHolder(this.registration!, held)) : undefined;
+  }
+
+  private isCurrent(held: LeasedInstance): boolean {
+    return !this.isOver && this.held === held;
   }
 
   private lose(error: ApiError): void {
     this.abandon();
-    this.events.lost(error);
-  }
-
-  /** No server has heard of the lease for a whole TTL, but its holder is still there. */
-  private again(held: LeasedInstance, error: unknown): Promise<LeasedInstance> {
-    if (this.isOver || !(error instanceof ApiError) || error.code !== 'NOT_FOUND') throw error;
-    return this.api.register(ofHolder(this.registration!, held));
+    this.holder.lost(error);
   }
 }
 

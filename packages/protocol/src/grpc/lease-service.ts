@@ -1,17 +1,19 @@
 import { type LocalCalls } from '../api/catalog';
-import type { LeaseApi } from '../api/lease';
+import type { LeaseApi, LeasedInstance } from '../api/lease';
 import { apiErrorToStatus, asAnswer } from './api-status';
 import { apiUnary } from './api-unary';
 import { senderOf, type CallSender } from './call-sender';
+import { isAwaited } from './caller-presence';
 import { HeldLease } from './held-lease';
 import * as wire from './lease-wire';
 import type { Implementation, LeaseProto, Received } from './messages';
 import { tokenOf } from './permission';
 import { drained } from './watch-stream';
+import { safeFromWire } from './wire-fields';
 
 type HoldCall = Parameters<Implementation<LeaseProto['Leases']>['hold']>[0];
 
-const keyOf = ({ id, lease }: Received<LeaseProto['Lease']>) => ({ instance: id, lease });
+const keyOf = ({ id, lease }: Pick<Received<LeaseProto['Lease']>, 'id' | 'lease'>) => ({ instance: id, lease });
 
 /** `lease.v1` over gRPC: converts requests, calls the {@link LeaseApi} of the caller's token, converts results. */
 export function leaseService(
@@ -21,11 +23,16 @@ export function leaseService(
     register: apiUnary(async (request, token, sender) =>
       wire.instanceToWire(await apiFor(token, sender).register(wire.registrationFromWire(request))),
     ),
-    renew: apiUnary(async (request, token, sender) =>
-      wire.instanceToWire(await apiFor(token, sender).renew(keyOf(request))),
-    ),
+    renew: apiUnary(async (request, token, sender) => {
+      const key = { ...keyOf(request), hold: safeFromWire(request.hold ?? '0', 'hold') };
+      return wire.instanceToWire(await apiFor(token, sender).renew(key));
+    }),
     release: apiUnary(async ({ drainMs, ...lease }, token, sender) => {
       await apiFor(token, sender).release(keyOf(lease), drainMs);
+      return {};
+    }),
+    suspend: apiUnary(async ({ reason, ...lease }, token, sender) => {
+      await apiFor(token, sender).suspend(keyOf(lease), reason);
       return {};
     }),
     hold: (call) => void hold(call, apiFor(tokenOf(call), senderOf(call))),
@@ -35,10 +42,9 @@ export function leaseService(
 /** Messages are handled one after the other. Only an end by the client is a release: a broken connection may come back elsewhere. */
 async function hold(call: HoldCall, api: LocalCalls<LeaseApi>): Promise<void> {
   const fail = (error: unknown): void => void call.emit('error', asAnswer(apiErrorToStatus(error)));
-  const lease = new HeldLease(api, {
-    changed: (instance) => void call.write(wire.instanceToWire(instance)),
-    lost: fail,
-  });
+  const respond = (instance: LeasedInstance): boolean =>
+    call.write(wire.instanceToWire({ ...instance, revision: undefined }));
+  const lease = new HeldLease(api, { isPresent: () => isAwaited(call), changed: respond, lost: fail });
   const broken = new AbortController();
   for (const event of ['cancelled', 'error', 'close'] as const)
     call.on(event, () => {
@@ -53,11 +59,9 @@ async function hold(call: HoldCall, api: LocalCalls<LeaseApi>): Promise<void> {
       if (!registration) continue;
       const instance = await lease.register(wire.registrationFromWire(registration));
       // Who sends registrations without reading the answers has to wait.
-      if (!call.write(wire.instanceToWire(instance))) await drained(call, broken.signal);
+      if (!respond(instance)) await drained(call, broken.signal);
     }
-    // A call that breaks ends first, and is cancelled in the same turn.
-    await new Promise(setImmediate);
-    if (call.cancelled || broken.signal.aborted) return;
+    // The requests also end when the call breaks. The release then finds that the holder has left.
     await lease.release(drainMs);
     call.end();
   } catch (error) {

@@ -3,6 +3,7 @@ import { type CheckDefinition, type LeaseRegistration, leasedCheckKind, EMPTY_CH
 import type { Local } from '@tribune/tenancy';
 import type { LeasedInstance } from '../api/lease';
 import type { LeaseProto, Received, Sent } from './messages';
+import { safeFromWire } from './wire-fields';
 
 const mapFromWire = <T>(map: Record<string, T>): Readonly<Record<string, T>> | null =>
   Object.keys(map).length === 0 ? null : map;
@@ -77,11 +78,23 @@ function checkToWire(check: Local<CheckDefinition>): Sent<LeaseProto['Check']> {
   };
 }
 
-export const instanceToWire = ({ instance, ...rest }: LeasedInstance): Sent<LeaseProto['Instance']> => ({
-  id: instance,
-  ...rest,
-});
-export const instanceFromWire = ({ id, lease, ttlMs, address }: Received<LeaseProto['Instance']>): LeasedInstance => ({
-  instance: id,
-  ...{ lease, ttlMs, address },
-});
+export function instanceToWire({
+  instance,
+  lease,
+  ttlMs,
+  address,
+  revision,
+}: LeasedInstance): Sent<LeaseProto['Instance']> {
+  return { id: instance, lease, ttlMs, address, revision };
+}
+
+export function instanceFromWire({
+  id,
+  lease,
+  ttlMs,
+  address,
+  ...wire
+}: Received<LeaseProto['Instance']>): LeasedInstance {
+  const revision = safeFromWire(wire.revision ?? '0', 'revision');
+  return { instance: id, lease, ttlMs, address, ...(revision > 0 && { revision }) };
+}

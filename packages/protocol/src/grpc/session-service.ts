@@ -1,7 +1,9 @@
 import type { SessionApi } from '../api/session';
 import { apiUnary } from './api-unary';
 import type { CallSender } from './call-sender';
+import { whileAwaited } from './caller-presence';
 import type { Implementation, SessionProto } from './messages';
+import { safeFromWire } from './wire-fields';
 
 /** Serves `session.v1` with the {@link SessionApi} of each caller's token. */
 export function sessionService(
@@ -19,9 +21,12 @@ export function sessionService(
       return { revision, session: value, filteredByAcls: isFiltered };
     }),
     lock: apiUnary(async (request, token, sender) => {
-      const fencingToken = await apiFor(token, sender).lock(request);
+      const fencingToken = await whileAwaited(sender.call!, (call) => apiFor(token, { ...sender, call }).lock(request));
       return { acquired: fencingToken !== undefined, fencingToken };
     }),
-    unlock: apiUnary(async (request, token, sender) => ({ released: await apiFor(token, sender).unlock(request) })),
+    unlock: apiUnary(async ({ key, session, ...request }, token, sender) => {
+      const fencingToken = safeFromWire(request.fencingToken ?? '0', 'fencing_token');
+      return { released: await apiFor(token, sender).unlock({ key, session, fencingToken }) };
+    }),
   };
 }

@@ -7,7 +7,7 @@ import {
 } from '@grpc/grpc-js';
 import { foregroundClock, type Logger, type Timer } from '@tribune/platform';
 import { messageOf } from '@tribune/platform';
-import { decodedNames, type Tenant } from '@tribune/tenancy';
+import type { Tenant } from '@tribune/tenancy';
 import { BATCH_ITEMS_MAX, LEASES_PER_RENEWAL_MAX, renewAndRead, type FeedStream, type StateApi } from '../api/state';
 import { senderOf } from './call-sender';
 import { serveDirectly } from './direct-stream';
@@ -89,7 +89,9 @@ export class StateService {
       renewLeases: unary(async ({ leases }, call) => {
         if (LEASES_PER_RENEWAL_MAX.isExceededBy(leases.length))
           throw new RpcError(status.INVALID_ARGUMENT, `leases has more than ${LEASES_PER_RENEWAL_MAX.value} entries`);
-        return wire.leaseRenewalsToWire(await this.apiFor(call).renewLeases(decodedNames(leases), tokenOf(call)));
+        return wire.leaseRenewalsToWire(
+          await this.apiFor(call).renewLeases(wire.leaseKeysFromWire(leases), tokenOf(call)),
+        );
       }),
       stats: unary(async (_, call) => wire.statsToWire(await this.apiFor(call).stats())),
     };

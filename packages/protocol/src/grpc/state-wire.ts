@@ -15,7 +15,7 @@ import type {
   Topic,
 } from '../api/state';
 import { INTENTION_POLICIES } from '../api/state';
-import type { LeaseRenewal } from '@tribune/model';
+import type { LeaseKey, LeaseRenewal } from '@tribune/model';
 import { decodedName } from '@tribune/tenancy';
 import type { Received, Sent, StateProto } from './messages';
 
@@ -318,6 +318,9 @@ const LEASE_RENEWALS = {
   LEASE_REPLACED: 'replaced',
   LEASE_DENIED: 'denied',
 } as const;
+
+export const leaseKeysFromWire = (leases: readonly Received<StateProto['Lease']>[]): LeaseKey[] =>
+  leases.map(({ instance, lease, hold }) => ({ instance: decodedName(instance), lease, hold: Number(hold) }));
 
 export const leaseRenewalsToWire = (
   results: readonly LeaseRenewal[] | 'noLeader',

@@ -63,6 +63,21 @@ describe('an instance with a lease', () => {
     },
   );
 
+  it('is renewed only for its newest stream, which is remembered for a TTL after a release', async () => {
+    const renewFor = async (hold?: number) =>
+      (await duty.renew([{ instance: 'a', lease: 'a-lease', hold }], confirmed))![0];
+    expect([await renewFor(5), await renewFor(7), await renewFor(5), await renewFor()]).toEqual([
+      'renewed',
+      'renewed',
+      'replaced',
+      'renewed',
+    ]);
+    world.apply({ type: 'lease-end', leases: [{ instance: 'a', lease: 'a-lease' }] });
+    expect([await renewFor(5), await renewFor(7)]).toEqual(['replaced', 'unknown']);
+    await world.settle(TTL_MS + LATE_MS);
+    expect(await renewFor(5)).toBe('unknown');
+  });
+
   it('is removed after its TTL, and not before', async () => {
     await world.settle(TTL_MS);
     expect(isThere()).toBe(true);

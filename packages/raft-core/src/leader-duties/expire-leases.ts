@@ -13,6 +13,7 @@ import { hasExpiredLease, type Delta } from '@tribune/state-store';
 import { DEFAULT_NAME, inPartition, lowerCased, type StoredName } from '@tribune/tenancy';
 import { Deadlines } from './deadlines';
 import type { Duty, DutyCollaborators } from './duty';
+import { NewestHolds } from './newest-holds';
 import { ReconnectGrace } from './reconnect-grace';
 
 const TICK_MS = 200;
@@ -35,6 +36,7 @@ const CRITICAL_MS = 5 * 60_000;
 export class ExpireLeases implements Duty {
   readonly name = 'expire-leases';
   private deadlines = new Deadlines<StoredName>(0, TICK_MS);
+  private holds = new NewestHolds(0, TICK_MS);
   /** Their time is over, and their end is not yet proposed. */
   private readonly overdue = new Set<StoredName>();
   /** Instance → lease whose end was proposed. */
@@ -57,6 +59,7 @@ export class ExpireLeases implements Duty {
     this.term++;
     this.tickedAtMs = clock.monotonicMs();
     this.deadlines = new Deadlines(this.countedMs, TICK_MS);
+    this.holds = new NewestHolds(this.countedMs, TICK_MS);
     this.grace.begin();
     const inPartitions = view.tables.entries.ofKind(PARTITION).map(({ name }) => inPartition(name, LEASED_NODE));
     for (const node of new Set([inPartition(DEFAULT_NAME, LEASED_NODE), ...inPartitions]))
@@ -71,6 +74,7 @@ export class ExpireLeases implements Duty {
     this.timer?.cancel();
     this.timer = undefined;
     this.deadlines = new Deadlines(this.countedMs, TICK_MS);
+    this.holds = new NewestHolds(this.countedMs, TICK_MS);
     this.overdue.clear();
     this.ending.clear();
     this.commands = 0;
@@ -91,17 +95,19 @@ export class ExpireLeases implements Duty {
     confirm: () => Promise<number | undefined>,
   ): Promise<readonly LeaseRenewal[] | undefined> {
     const { view } = this.collaborators;
-    for (const { instance, lease } of leases) {
+    for (const key of leases) {
+      const { instance, lease } = key;
       const row = view.tables.services.get(leasedNodeOf(instance), instance);
       const isCurrent = row?.lease?.id === lease && !row.lease.isEnding && !this.isExpired(row);
-      if (!this.unfollow || !isCurrent) continue;
+      if (!this.unfollow || !isCurrent || this.holds.isSuperseded(key)) continue;
+      this.holds.note(key, this.nowMs() + row.lease.ttlMs);
       if (this.isRenewedLate(keyOf(row), row.lease.ttlMs)) this.grace.renewalWasLate();
       this.arm(row);
     }
     const index = await confirm();
     if (index === undefined) return undefined;
     await view.atLeast(index);
-    return leases.map((lease) => this.stateOf(lease));
+    return leases.map((key) => (this.holds.isSuperseded(key) ? 'replaced' : this.stateOf(key)));
   }
 
   /** Holders renew after a third of the TTL, so a renewal in the last third was delayed. */
@@ -162,6 +168,7 @@ export class ExpireLeases implements Duty {
     this.countedMs = this.nowMs();
     this.tickedAtMs = this.collaborators.clock.monotonicMs();
     for (const key of this.deadlines.passed(this.countedMs)) this.runOut(key);
+    this.holds.forgetUntil(this.countedMs);
     this.propose();
     this.timer = undefined;
     this.wake();
@@ -176,7 +183,8 @@ export class ExpireLeases implements Duty {
 
   /** Without leases nothing runs. */
   private wake(): void {
-    if (this.unfollow && this.active > 0) this.timer ??= this.collaborators.clock.setTimer(TICK_MS, () => this.tick());
+    if (this.unfollow && this.active + this.holds.size > 0)
+      this.timer ??= this.collaborators.clock.setTimer(TICK_MS, () => this.tick());
   }
 
   private propose(): void {

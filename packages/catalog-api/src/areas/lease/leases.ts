@@ -2,10 +2,11 @@ import { Inject, Injectable } from '@nestjs/common';
 import { isLocalClient, type Random } from '@tribune/platform';
 import { leasedNodeOf, type LeaseKey, type LeaseRegistration, type ServiceInstance } from '@tribune/model';
 import { ApiError, invalidArgument, type LeasedInstance, type MembershipApi, type Sender } from '@tribune/protocol';
-import { Fence, Writes, type Requester } from '@tribune/replica';
+import { Fence, succeeded, Writes, type Requester } from '@tribune/replica';
 import { hasTenants, type View } from '@tribune/state-store';
 import { inDefaultTenant, inPartition, localName, tenantOf, withSuffix, type StoredName } from '@tribune/tenancy';
 import { MEMBERSHIP, OPTIONS, RANDOM, VIEW } from '../../http/tokens';
+import { REASON_MAX } from '../override/override.json';
 import { leaseCommand, type LeaseOptions } from './registration';
 import { Renewals } from './renewals';
 
@@ -35,10 +36,11 @@ export class Leases {
     const id = service.id || withSuffix(service.service, `-${random.uuid().slice(0, 8)}`);
     const address = await this.addressOf(by.origin, id);
     const command = leaseCommand(registration, { id, lease, address }, this.options, hasTenants(this.view.tables));
-    if (!(await writes.ask(command, by))) throw replaced(id);
+    const { revision, outcome } = await writes.commit(command, by);
+    if (!succeeded(outcome)) throw replaced(id);
     // An update that changes nothing has no effect on the lease's time.
-    if (registration.lease !== undefined) return this.renew({ instance: id, lease }, by);
-    return { instance: id, lease, ttlMs: command.service!.lease!.ttlMs, address: command.service!.address };
+    if (registration.lease !== undefined) return { ...(await this.renew({ instance: id, lease }, by)), revision };
+    return { instance: id, lease, ttlMs: command.service!.lease!.ttlMs, address: command.service!.address, revision };
   }
 
   async renew(key: LeaseKey, by: Requester): Promise<LeasedInstance> {
@@ -48,7 +50,7 @@ export class Leases {
     const row = renewal === 'renewed' ? await this.find(key) : undefined;
     if (!row) throw unknown(key.instance);
     const { ttlMs } = row.lease!;
-    return { ...key, instance: row.id, ttlMs, address: await this.follow(row, by) };
+    return { instance: row.id, lease: key.lease, ttlMs, address: await this.follow(row, by) };
   }
 
   async release({ instance, lease }: LeaseKey, drainMs: number, by: Requester): Promise<void> {
@@ -56,6 +58,15 @@ export class Leases {
     const leases = [{ instance, lease }];
     const command = { type: 'lease-end', leases, ...(drainMs > 0 && { drainMs: Math.ceil(drainMs) }) } as const;
     if (!(await this.writes.ask(command, by))) throw replaced(instance);
+  }
+
+  async suspend(key: LeaseKey, reason: string | undefined, by: Requester): Promise<void> {
+    if (reason && reason.length > REASON_MAX) throw invalidArgument('reason', `has more than ${REASON_MAX} characters`);
+    const { instance } = key;
+    await this.renew(key, by);
+    const changes = { maintenance: reason === undefined ? null : true, reason: reason ?? null };
+    const command = { type: 'override', node: leasedNodeOf(instance), serviceId: instance, ...changes } as const;
+    if (!(await this.writes.ask(command, by))) throw unknown(instance);
   }
 
   /** This server may not have a new registration yet. */

@@ -25,13 +25,13 @@ export class Renewals {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  renew({ instance, lease }: LeaseKey, token: string): Promise<LeaseRenewal> {
+  renew({ instance, lease, hold }: LeaseKey, token: string): Promise<LeaseRenewal> {
     if (this.count >= WAITING_MAX)
       return Promise.reject(new ApiError({ code: 'RESOURCE_EXHAUSTED' }, 'too many renewals are waiting'));
     this.count++;
     return new Promise<LeaseRenewal>((resolve, reject) => {
       const batch = this.batches.get(token) ?? this.begin(token);
-      if (LEASES_PER_RENEWAL_MAX.isReachedBy(batch.push({ instance, lease, resolve, reject })))
+      if (LEASES_PER_RENEWAL_MAX.isReachedBy(batch.push({ instance, lease, hold, resolve, reject })))
         void this.send(token, batch);
     }).finally(() => this.count--);
   }
@@ -48,7 +48,7 @@ export class Renewals {
     if (this.batches.get(token) !== batch) return;
     this.batches.delete(token);
     try {
-      const leases = batch.map(({ instance, lease }) => ({ instance, lease }));
+      const leases = batch.map(({ instance, lease, hold }) => ({ instance, lease, hold }));
       const results = await this.state.renewLeases(leases, token);
       if (results === 'noLeader') throw new ApiError({ code: 'UNAVAILABLE' }, 'No cluster leader');
       for (const [at, { resolve }] of batch.entries()) resolve(results[at]!);

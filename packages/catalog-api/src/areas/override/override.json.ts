@@ -3,7 +3,7 @@ import { badRequest } from '@tribune/platform/http-error';
 import { weightsProblem, type Override } from '@tribune/model';
 import type { OverrideCommand } from '@tribune/state-store';
 
-const REASON_MAX = 1_024;
+export const REASON_MAX = 1_024;
 
 /** What the request sets; 400 for a value that cannot be set. */
 export function changesOf(request: OverrideRequest, nowMs: number): Omit<OverrideCommand, 'type' | 'node'> {

@@ -1,7 +1,7 @@
 import { enforce, toWrite } from '@tribune/acl';
 import { LEFT_TO_SERVERS } from '@tribune/pipeline';
 import { sleep, type Clock } from '@tribune/platform';
-import { ApiError, type KvTxnOp, type LockRequest, type Sender, type Topic } from '@tribune/protocol';
+import { ApiError, isAwaited, type KvTxnOp, type LockRequest, type Sender, type Topic } from '@tribune/protocol';
 import { kvGet, session, type ReadTables, type View } from '@tribune/state-store';
 import { DEFAULT_TENANT, isSameTenant, localName, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { PublicKv } from './kv';
@@ -28,7 +28,12 @@ type Obstacle = 'ended' | 'notALock' | 'held' | 'delayed';
 export const sessionEnded = (id: string): ApiError =>
   new ApiError({ code: 'NOT_FOUND' }, `The session ${JSON.stringify(id.slice(0, 64))} does not exist, or has ended`);
 
-/** Takes and frees one lock with the ordinary operations on keys. Only the state machine decides who holds it. */
+/**
+ * Takes and frees one lock with the ordinary operations on keys. Only the state machine decides who holds it.
+ *
+ * Each write requires that the key is as it was at a time when the client still waited for the call. A copy of a request that
+ * arrives late therefore cannot undo what the client has done since.
+ */
 export class KeyLock {
   private readonly topics: readonly Topic[];
   private left: AbortController | undefined;
@@ -53,6 +58,7 @@ export class KeyLock {
       if (found === 'notALock')
         throw refused(`The key ${JSON.stringify(localName(this.key))} exists and is not a lock`);
       if (typeof found === 'number') {
+        await this.requireCaller();
         const fencingToken = await this.take(found, value);
         if (fencingToken !== undefined) return fencingToken;
       } else if (noWait || !(await this.wait())) break;
@@ -65,15 +71,41 @@ export class KeyLock {
     const { kv } = this.parts;
     const known = await kv.get(this.key, { consistency: 'stale' }).catch(() => undefined);
     const { value: entry } = known && !known.value?.session ? known : await kv.get(this.key);
+    await this.requireCaller();
     const isFree = !entry || (entry.session === '' && entry.flags === LOCK_FLAGS);
     const fencingToken = isFree ? await this.take(entry?.modifyIndex ?? 0, value) : undefined;
     if (fencingToken === undefined) throw LEFT_TO_SERVERS;
     return fencingToken;
   }
 
-  async release(): Promise<boolean> {
-    const condition = { kind: 'release', session: this.holder.id } as const;
-    return (await this.parts.kv.put({ key: this.key, value: new Uint8Array(0), flags: LOCK_FLAGS, condition })).written;
+  /** Resolves with whether the session has held the lock. Without a fencing token, it ends the present acquisition. */
+  async release(fencingToken: number): Promise<boolean> {
+    const [key, session] = [this.key, this.holder.id];
+    for (let isStale = true; ; isStale = false) {
+      const outcome = await this.parts.kv.txn([
+        { verb: 'check-session', key, session },
+        { verb: 'check-index', key, index: fencingToken || (await this.presentIndex(isStale)) },
+        { verb: 'unlock', key, value: new Uint8Array(0), flags: LOCK_FLAGS, session },
+      ]);
+      if (outcome.committed) return true;
+      const { what, opIndex } = outcome.errors[0]!;
+      if (opIndex > 1 || isDenial(what)) throw failureOf(what);
+      if (opIndex === 0) return false;
+      if (fencingToken > 0)
+        throw refused(`The session holds the lock under another fencing token than ${fencingToken}`);
+    }
+  }
+
+  /** The transaction checks the index, so a stale one costs only a second attempt. */
+  private async presentIndex(isStale: boolean): Promise<number> {
+    const { value: entry } = await this.parts.kv.get(this.key, isStale ? { consistency: 'stale' } : {});
+    if (isStale && entry?.session !== this.holder.id) return this.presentIndex(false);
+    await this.requireCaller();
+    return entry?.modifyIndex ?? 0;
+  }
+
+  private async requireCaller(): Promise<void> {
+    if (!(await isAwaited(this.parts.served))) throw new ApiError({ code: 'UNAVAILABLE' }, 'the client has left');
   }
 
   private async read(isStale: boolean): Promise<Obstacle | number> {
@@ -104,8 +136,7 @@ export class KeyLock {
     const outcome = await this.parts.kv.txn([unchanged, lock]);
     if (outcome.committed) return outcome.results.at(-1)?.modifyIndex ?? outcome.revision;
     const { what } = outcome.errors[0]!;
-    if (what.startsWith('Permission denied')) throw new ApiError({ code: 'PERMISSION_DENIED' }, what);
-    if (!OVERTAKEN.test(what)) throw refused(what);
+    if (isDenial(what) || !OVERTAKEN.test(what)) throw failureOf(what);
     return undefined;
   }
 
@@ -152,3 +183,8 @@ export class KeyLock {
 }
 
 const refused = (reason: string): ApiError => new ApiError({ code: 'FAILED_PRECONDITION' }, reason);
+
+const isDenial = (what: string): boolean => what.startsWith('Permission denied');
+
+const failureOf = (what: string): ApiError =>
+  isDenial(what) ? new ApiError({ code: 'PERMISSION_DENIED' }, what) : refused(what);

@@ -82,7 +82,7 @@ describe.each<[string, () => LeaseApi]>([
     expect(state.view.tables.services.get('leased', instance.instance)).toMatchObject({
       ...{ tags: ['v1'], meta: { zone: 'a' }, weights: { passing: 2, warning: 1 } },
     });
-    expect(await leases().renew(instance)).toEqual(instance);
+    expect(await leases().renew(instance)).toEqual({ ...instance, revision: undefined });
     await leases().release(instance);
     expect(isThere(instance.instance)).toBe(false);
     await expect(leases().renew(instance)).rejects.toMatchObject({ code: 'NOT_FOUND' });
@@ -115,10 +115,19 @@ describe('an instance that a stream holds', () => {
   const sleep = (ms: number): Promise<void> => new Promise((resolve) => void setTimeout(resolve, ms));
   const inTime = (what: string, isSo: () => boolean): Promise<unknown> =>
     eventually(what, () => clock.elapse(200).then(isSo));
+  /** Each renewal follows a ping, which takes real time. */
+  const afterRenewals = async (count: number): Promise<void> => {
+    const renewals = jest.spyOn(state, 'renewLeases');
+    for (let done = 0; done < count; done++) {
+      renewals.mockClear();
+      await clock.elapse(334);
+      await eventually('a renewal', () => renewals.mock.calls.length > 0);
+    }
+  };
 
   it('lives longer than its TTL, and is gone when the client closes the stream', async () => {
     const { stream, held } = await open();
-    await clock.elapse(1_500);
+    await afterRenewals(5);
     expect(isThere(held.id)).toBe(true);
     const ended = new Promise((resolve) => stream.on('end', resolve));
     stream.end();
@@ -133,8 +142,8 @@ describe('an instance that a stream holds', () => {
     const { held, stream } = await open({ ...moved.held });
     expect(held).toEqual(moved.held);
     expect(isThere(lost.held.id)).toBe(true);
-    await inTime('the end of the lost one', () => !isThere(lost.held.id));
-    expect(isThere(held.id)).toBe(true);
+    await afterRenewals(4);
+    expect([isThere(lost.held.id), isThere(held.id)]).toEqual([false, true]);
     stream.end();
   });
 

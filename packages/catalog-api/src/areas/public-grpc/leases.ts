@@ -8,4 +8,5 @@ export const publicLeases = (leases: Leases, by: Requester): LeaseApi => ({
   register: (registration) => withApiErrors(() => leases.register(registration, by)),
   renew: (lease) => withApiErrors(() => leases.renew(lease, by)),
   release: (lease, drainMs = 0) => withApiErrors(() => leases.release(lease, drainMs, by)),
+  suspend: (lease, reason) => withApiErrors(() => leases.suspend(lease, reason, by)),
 });

@@ -99,6 +99,7 @@ export const LEASE_METHODS: Methods<LocalCalls<LeaseApi>> = {
   register: AT_SERVERS,
   renew: RENEWAL,
   release: AT_SERVERS,
+  suspend: AT_SERVERS,
 };
 
 export const SESSION_METHODS: Methods<SessionApi> = {

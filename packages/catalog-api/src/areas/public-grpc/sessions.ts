@@ -10,6 +10,7 @@ import {
   type PublicSession,
   type Revisioned,
   type SessionApi,
+  type UnlockRequest,
 } from '@tribune/protocol';
 import { session } from '@tribune/state-store';
 import { DEFAULT_TENANT, inDefaultTenant, localName, partitionScope, type StoredName } from '@tribune/tenancy';
@@ -86,8 +87,8 @@ export class PublicSessions implements SessionApi {
     return this.grpc.atAgent ? lock.acquireAtAgent(request) : lock.acquire(request);
   }
 
-  unlock(held: HeldKey): Promise<boolean> {
-    return this.lockOf(held).release();
+  unlock(request: UnlockRequest): Promise<boolean> {
+    return this.lockOf(request).release(request.fencingToken);
   }
 
   private lockOf({ key, session: id }: HeldKey): KeyLock {

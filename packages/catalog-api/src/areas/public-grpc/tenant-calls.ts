@@ -104,5 +104,6 @@ export function leasesInTenant(leases: LeaseApi, tenantOfCall: CallTenant): Loca
     },
     renew: async (key) => local(await leases.renew(stored(key))),
     release: (key, drainMs) => leases.release(stored(key), drainMs),
+    suspend: (key, reason) => leases.suspend(stored(key), reason),
   };
 }

@@ -522,6 +522,7 @@ export const DEFINITIONS: object = {
                     Register: { requestType: 'Registration', responseType: 'Instance' },
                     Renew: { requestType: 'Lease', responseType: 'Instance' },
                     Release: { requestType: 'ReleaseRequest', responseType: 'ReleaseResponse' },
+                    Suspend: { requestType: 'SuspendRequest', responseType: 'SuspendResponse' },
                     Hold: {
                       requestType: 'HoldRequest',
                       requestStream: true,
@@ -580,13 +581,22 @@ export const DEFINITIONS: object = {
                     startPeriodMs: { type: 'uint32', id: 18, protoName: 'start_period_ms' },
                   },
                 },
-                Lease: { fields: { id: { type: 'string', id: 1 }, lease: { type: 'string', id: 2 } } },
+                Lease: {
+                  oneofs: { _hold: { oneof: ['hold'] } },
+                  fields: {
+                    id: { type: 'string', id: 1 },
+                    lease: { type: 'string', id: 2 },
+                    hold: { type: 'uint64', id: 3, options: { proto3_optional: true } },
+                  },
+                },
                 Instance: {
+                  oneofs: { _revision: { oneof: ['revision'] } },
                   fields: {
                     id: { type: 'string', id: 1 },
                     lease: { type: 'string', id: 2 },
                     ttlMs: { type: 'uint32', id: 3, protoName: 'ttl_ms' },
                     address: { type: 'string', id: 4 },
+                    revision: { type: 'uint64', id: 5, options: { proto3_optional: true } },
                   },
                 },
                 ReleaseRequest: {
@@ -597,6 +607,15 @@ export const DEFINITIONS: object = {
                   },
                 },
                 ReleaseResponse: { fields: {} },
+                SuspendRequest: {
+                  oneofs: { _reason: { oneof: ['reason'] } },
+                  fields: {
+                    id: { type: 'string', id: 1 },
+                    lease: { type: 'string', id: 2 },
+                    reason: { type: 'string', id: 3, options: { proto3_optional: true } },
+                  },
+                },
+                SuspendResponse: { fields: {} },
                 HoldRequest: {
                   fields: {
                     registration: { type: 'Registration', id: 1 },
@@ -675,7 +694,19 @@ export const DEFINITIONS: object = {
                     fencingToken: { type: 'uint64', id: 2, protoName: 'fencing_token' },
                   },
                 },
-                UnlockRequest: { fields: { key: { type: 'string', id: 1 }, session: { type: 'string', id: 2 } } },
+                UnlockRequest: {
+                  oneofs: { _fencingToken: { oneof: ['fencingToken'] } },
+                  fields: {
+                    key: { type: 'string', id: 1 },
+                    session: { type: 'string', id: 2 },
+                    fencingToken: {
+                      type: 'uint64',
+                      id: 3,
+                      protoName: 'fencing_token',
+                      options: { proto3_optional: true },
+                    },
+                  },
+                },
                 UnlockResponse: { fields: { released: { type: 'bool', id: 1 } } },
               },
             },

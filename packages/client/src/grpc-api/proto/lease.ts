@@ -3,19 +3,22 @@
 import type { CallOptions, Given } from '../call';
 
 export interface Leases {
-  /** Registers an instance, or changes it. */
+  /** Registers an instance, or changes it. To make the first call safe to retry, choose a random UUID as its `lease`. */
   register(request: Given<Registration>, options?: CallOptions): Promise<Instance>;
   /** Restarts the TTL. Call it after each third of the TTL. It is safe to retry. */
   renew(request: Given<Lease>, options?: CallOptions): Promise<Instance>;
   /** Removes the instance. */
   release(request: Given<ReleaseRequest>, options?: CallOptions): Promise<ReleaseResponse>;
+  /** Keeps requests away from the instance, or lets it have them again. */
+  suspend(request: Given<SuspendRequest>, options?: CallOptions): Promise<SuspendResponse>;
   /**
-   * The agent renews the lease for as long as the stream is open. The first message registers, and later ones change the
-   * registration. Each gets a response, and another one is sent when the instance has a new address. When the client closes the
-   * stream, the instance is removed.
+   * The agent renews the lease for as long as the stream is open, and the client answers its HTTP/2 pings. The first message
+   * registers, and later ones change the registration. Each gets a response, and another one is sent when the instance has a new
+   * address. To remove the instance, close the stream, and wait for its status.
    *
    * An agent that cannot renew the lease ends the stream with UNAVAILABLE while a third of the TTL remains. Then, or when the
    * connection breaks, open a stream to another agent and send the registration with the `id` and `lease` of the last response.
+   * Older streams of that lease then have no effect, and end with FAILED_PRECONDITION.
    */
   hold(request: AsyncIterable<Given<HoldRequest>>, options?: CallOptions): AsyncIterable<Instance>;
 }
@@ -97,6 +100,8 @@ export interface Lease {
   /** Of the instance. */
   readonly id: string;
   readonly lease: string;
+  /** Only agents set this, to the `revision` of the stream for which they renew. The stream with the highest one has the lease. */
+  readonly hold?: string;
 }
 
 export interface Instance {
@@ -104,6 +109,8 @@ export interface Instance {
   readonly lease: string;
   readonly ttlMs: number;
   readonly address: string;
+  /** The revision of the registration. Only `Register` returns it. */
+  readonly revision?: string;
 }
 
 export interface ReleaseRequest {
@@ -114,6 +121,15 @@ export interface ReleaseRequest {
 }
 
 export interface ReleaseResponse {}
+
+export interface SuspendRequest {
+  readonly id: string;
+  readonly lease: string;
+  /** Why the instance is in maintenance, in at most 1,024 characters. Absent: the maintenance ends. */
+  readonly reason?: string;
+}
+
+export interface SuspendResponse {}
 
 export interface HoldRequest {
   /** Absent: only `drain_ms` changes. */

@@ -18,10 +18,14 @@ export interface Sessions {
    * Waits until the session holds the key. It needs `key:write`. Waiters get the lock in no particular order, and must keep renewing
    * their sessions. NOT_FOUND: the session has ended. FAILED_PRECONDITION: the key exists and is not a lock.
    *
-   * It is safe to retry at any agent. A call that was cancelled or interrupted may have taken the lock, so retry it or call `Unlock`.
+   * It is safe to retry at any agent, because an agent takes the lock only for a client that still answers its HTTP/2 pings. A call
+   * that was cancelled or interrupted may have taken the lock before, so retry it or call `Unlock`.
    */
   lock(request: Given<LockRequest>, options?: CallOptions): Promise<LockResponse>;
-  /** Frees the lock without a lock delay, and clears its value. It is safe to retry. */
+  /**
+   * Frees the lock without a lock delay, and clears its value. It is safe to retry: a copy that arrives late frees no later
+   * acquisition. FAILED_PRECONDITION: the session holds the key under another fencing token.
+   */
   unlock(request: Given<UnlockRequest>, options?: CallOptions): Promise<UnlockResponse>;
 }
 
@@ -88,8 +92,8 @@ export interface LockResponse {
   /** It can be false only with `no_wait`. */
   readonly acquired: boolean;
   /**
-   * It is higher than that of every earlier holder, even if the key was deleted in between. Send it to the protected resource, which
-   * rejects a number below the highest that it has seen.
+   * It is higher than that of every earlier holder, even if the key was deleted or a backup was restored in between. Send it to the
+   * protected resource, which rejects a number below the highest that it has seen.
    */
   readonly fencingToken: string;
 }
@@ -97,6 +101,8 @@ export interface LockResponse {
 export interface UnlockRequest {
   readonly key: string;
   readonly session: string;
+  /** The acquisition to end, from the last response of `Lock`. Absent: the one that the session has while the client waits. */
+  readonly fencingToken?: string;
 }
 
 export interface UnlockResponse {

@@ -1,6 +1,8 @@
 import { status } from '@grpc/grpc-js';
 import type { SimAgent } from '../agent';
+import { restoreOf } from '../backups';
 import type { Cluster } from '../cluster';
+import { startEmpty } from '../federation/incidents';
 import { NAMESPACE, TOKENS, withCluster } from '../outside-jest';
 
 const SERVICES = {
@@ -27,16 +29,14 @@ function applicationAt({ clients }: Cluster, agent: SimAgent, token: string = TO
     open(name: string, request: object) {
       const messages: any[] = [];
       const isDuplex = name === 'leases.Hold';
-      const ended = clients.stream(
-        agent,
-        callOf(name, isDuplex ? undefined : request),
-        AbortSignal.any([]),
-        (stream) => {
-          stream.on('data', (message) => messages.push(message));
-          if (isDuplex) stream.write(request);
-        },
-      );
-      return { messages, ended };
+      const leaving = new AbortController();
+      let opened;
+      const ended = clients.stream(agent, callOf(name, isDuplex ? undefined : request), leaving.signal, (stream) => {
+        opened = stream;
+        stream.on('data', (message) => messages.push(message));
+        if (isDuplex) stream.write(request);
+      });
+      return { messages, ended, cancel: () => leaving.abort(), close: () => (opened.end(), ended) };
     },
   };
 }
@@ -80,6 +80,91 @@ async function checkLocks(cluster: Cluster): Promise<void> {
   expect(await b.call('sessions.Create', { ttlMs: 1 })).toMatchObject({ code: status.INVALID_ARGUMENT });
   await a.call('kv.Put', { key: 'data' });
   expect(await b.call('sessions.Lock', { ...first, key: 'data' })).toMatchObject({ code: status.FAILED_PRECONDITION });
+}
+
+/** The client gives up on requests at a stalled agent, which finds them when it continues. */
+async function checkLateRequests(cluster: Cluster, agent: SimAgent): Promise<void> {
+  const [stalled, other] = [applicationAt(cluster, agent), applicationAt(cluster, await cluster.leader())];
+  const { id: session } = await stalled.call('sessions.Create', { ttlMs: HOUR_MS });
+  const [named, unnamed, unwanted] = ['named', 'unnamed', 'unwanted'].map((one) => ({
+    key: `${agent.name}/${one}`,
+    session,
+  }));
+  const { fencingToken } = await stalled.call('sessions.Lock', named);
+  await stalled.call('sessions.Lock', unnamed);
+  const registration = { service: `late-${agent.name}`, ttlMs: 9_000 };
+  const first = stalled.open('leases.Hold', { registration });
+  await cluster.until('the registration', () => first.messages.length > 0);
+
+  agent.process.pause();
+  first.cancel();
+  other.open('leases.Hold', { registration: { ...registration, ...first.messages[0] } });
+  const late = [
+    ['Unlock', { ...named, fencingToken }],
+    ['Unlock', unnamed],
+    ['Lock', unwanted],
+  ] as const;
+  await Promise.all(late.map(([method, request]) => stalled.call(`sessions.${method}`, request)));
+  for (const held of [named, unnamed])
+    for (const method of ['Unlock', 'Lock']) await other.call(`sessions.${method}`, held);
+  const state = async () => [
+    (await other.call('kv.List', { prefix: `${agent.name}/` })).entries,
+    (await other.call('catalog.Instances', registration)).instances,
+  ];
+  const before = await state();
+  expect(before.map(({ length }) => length)).toEqual([2, 1]);
+  agent.process.resume();
+  await cluster.timeline.sleep(10_000);
+  expect(await state()).toEqual(before);
+}
+
+async function checkHolds(cluster: Cluster): Promise<void> {
+  const { network, applications, timeline } = cluster;
+  const [agent, server] = [cluster.clientAgents[0], cluster.servers[0]];
+  const [a, b] = [applicationAt(cluster, agent), applicationAt(cluster, server)];
+  const registration = { service: 'held', ttlMs: 3_000 };
+  const count = async () => (await b.call('catalog.Instances', registration)).instances.length;
+  const hold = async (application, more = {}) => {
+    const stream = application.open('leases.Hold', { registration: { ...registration, ...more } });
+    await cluster.until('the registration', () => stream.messages.length > 0);
+    return stream;
+  };
+
+  const oldest = await hold(a);
+  const older = await hold(b, oldest.messages[0]);
+  expect(await oldest.close()).toMatchObject({ code: status.FAILED_PRECONDITION });
+  expect(await count()).toBe(1);
+  expect(await (await hold(a, older.messages[0])).close()).toMatchObject({ code: status.OK });
+  expect(await older.ended).toMatchObject({ code: status.FAILED_PRECONDITION });
+  expect(await count()).toBe(0);
+
+  // A holder that is silent for longer than its TTL loses its instance, but not its stream.
+  const silent = await hold(a);
+  const repair = network.cut(applications.machine, agent.machine);
+  await timeline.sleep(2 * registration.ttlMs);
+  expect(await count()).toBe(0);
+  repair();
+  await cluster.until('its return', async () => (await count()) === 1);
+  expect(await silent.close()).toMatchObject({ code: status.OK });
+}
+
+/** The lost cluster has given out tokens after its backup, and so has the first cluster that replaced it. */
+async function checkRebuilds(cluster: Cluster): Promise<void> {
+  const server = cluster.servers[0];
+  const { text } = await cluster.insist({ path: '/snapshot', token: TOKENS.operator, encoding: 'latin1' });
+  const lastToken = async (): Promise<number> => {
+    const { call } = applicationAt(cluster, server);
+    const lock = { key: 'fenced', session: (await call('sessions.Create', {})).id };
+    for (let count = 0; count < 20; count++) await call('sessions.Lock', lock);
+    return Number((await call('sessions.Lock', lock)).fencingToken);
+  };
+  for (let rebuilds = 0, before = await lastToken(); rebuilds < 2; rebuilds++) {
+    await startEmpty(cluster);
+    await cluster.insist(restoreOf(Buffer.from(text, 'latin1')), server);
+    const after = await lastToken();
+    expect(after - 20).toBeGreaterThan(before);
+    before = after;
+  }
 }
 
 async function checkPages(cluster: Cluster): Promise<void> {
@@ -159,8 +244,12 @@ test.each([{}, { layout: 'apart' }] as const)('an application needs only gRPC: %
     await checkPages(cluster);
     const leader = await cluster.leader();
     const follower = cluster.servers.find((server) => server !== leader)!;
+    await checkHolds(cluster);
     if ('layout' in options) return checkOutage(cluster, follower, () => killRaftCore(cluster, follower));
-    for (const agent of [cluster.clientAgents[0], follower])
+    for (const agent of [cluster.clientAgents[0], follower]) {
       await checkOutage(cluster, agent, () => cutOff(cluster, agent));
+      await checkLateRequests(cluster, agent);
+    }
+    await checkRebuilds(cluster);
   }),
 );

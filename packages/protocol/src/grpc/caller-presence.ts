@@ -1,0 +1,120 @@
+/**
+ * A request can reach its handler long after its client has given up and gone on elsewhere, for example when this process has
+ * stalled. A client that answers a ping, and has not cancelled the call before that, is still waiting.
+ */
+import { EventEmitter } from 'node:events';
+import type { Http2Session, Http2Stream } from 'node:http2';
+import { reportMissingInternal, sleep, systemClock } from '@tribune/platform';
+import type { ServedCall } from '../api/origin';
+
+/** A waiting client is pinged this often. */
+const INTERVAL_MS = 1_000;
+/** With the interval, this is less than the five seconds after which clients leave a silent agent. */
+const PATIENCE_MS = 2_000;
+/** Node sends no ping after a GOAWAY. A client that has not closed its connection this long after one still has calls on it. */
+const CLOSING_MS = 100;
+
+/** grpc-js wraps the HTTP/2 stream in a call, and that in one more for each interceptor. */
+interface Wrapper {
+  readonly stream?: Http2Stream;
+  readonly call?: Wrapper;
+  readonly nextCall?: Wrapper;
+}
+
+const streamOf = (wrapper: Wrapper | undefined): Http2Stream | undefined =>
+  wrapper && (wrapper.stream ?? streamOf(wrapper.call ?? wrapper.nextCall));
+
+/** All calls of a connection share its pings, because Node allows only ten at a time. */
+class Pings {
+  private sent: Promise<boolean> | undefined;
+  private queued: Promise<boolean> | undefined;
+
+  constructor(private readonly session: Http2Session) {}
+
+  /** Resolves with whether the client has answered a ping that was sent after this call. */
+  next(): Promise<boolean> {
+    if (!this.sent) return this.send();
+    return (this.queued ??= this.sent.then(() => this.send()));
+  }
+
+  private send(): Promise<boolean> {
+    this.queued = undefined;
+    const sent = ping(this.session);
+    void sent.then(() => this.queued || (this.sent = undefined));
+    return (this.sent = sent);
+  }
+}
+
+async function ping(session: Http2Session): Promise<boolean> {
+  const isAnswered = !session.destroyed && (await new Promise((resolve) => session.ping((error) => resolve(!error))));
+  // Node's clients can send a cancellation just behind the answer, in the same packet.
+  if (isAnswered) await new Promise(setImmediate);
+  else if (!session.destroyed) await sleep(systemClock, CLOSING_MS);
+  return !session.destroyed;
+}
+
+const pings = new WeakMap<Http2Session, Pings>();
+
+/** Resolves with whether the client still waits for the call. It is pending for as long as the connection is silent. */
+export async function isAwaited(call: ServedCall | undefined): Promise<boolean> {
+  if (!call || call.cancelled) return !call;
+  const stream = streamOf(call as Wrapper);
+  if (!stream) reportMissingInternal("grpc-js's stream of a call", 'late requests for locks and leases are executed');
+  const session = stream?.session;
+  if (!session) return !stream;
+  if (!pings.has(session)) pings.set(session, new Pings(session));
+  return (await pings.get(session)!.next()) && !call.cancelled && !stream.closed;
+}
+
+/**
+ * Runs a wait that another process may carry out, which cannot ping the client itself. The wait is cancelled while the client is
+ * silent, and begins again when it answers. The result is undefined if the client has left.
+ */
+export async function whileAwaited<T>(
+  call: ServedCall,
+  wait: (call: ServedCall) => Promise<T>,
+): Promise<T | undefined> {
+  let attempt: Attempt;
+  call.once('cancelled', () => attempt.cancel());
+  do {
+    attempt = new Attempt(call);
+    try {
+      const result = await wait(attempt);
+      if (!attempt.cancelled) return result;
+    } catch (error) {
+      if (!attempt.cancelled) throw error;
+    } finally {
+      attempt.end();
+    }
+  } while (await isAwaited(call));
+  return undefined;
+}
+
+/** A part of a call, which is cancelled when the client does not answer in time. */
+class Attempt extends EventEmitter implements ServedCall {
+  cancelled: boolean;
+  private isOver = false;
+  private timer = systemClock.setTimer(INTERVAL_MS, () => void this.probe());
+
+  constructor(readonly call: ServedCall) {
+    super();
+    this.cancelled = call.cancelled;
+  }
+
+  cancel(): void {
+    this.cancelled = true;
+    this.emit('cancelled');
+  }
+
+  end(): void {
+    this.isOver = true;
+    this.timer.cancel();
+  }
+
+  private async probe(): Promise<void> {
+    this.timer = systemClock.setTimer(PATIENCE_MS, () => this.cancel());
+    if (!(await isAwaited(this.call)) || this.isOver) return;
+    this.timer.cancel();
+    this.timer = systemClock.setTimer(INTERVAL_MS, () => void this.probe());
+  }
+}
