@@ -3,10 +3,11 @@ import { Election, type ElectionOptions } from './coordination/election';
 import { KeyClaim } from './coordination/key-claim';
 import { Lock, type LockOptions } from './coordination/lock';
 import { PlaceClaim } from './coordination/place-claim';
+import { httpTransport } from './http/http-transport';
 import { KeyValues } from './kv/key-values';
 import { Services } from './services/services';
-import { settingsFrom, type TribuneOptions } from './settings';
-import { Transport } from './transport/transport';
+import type { TribuneOptions } from './settings';
+import type { Transport } from './transport/transport';
 
 export interface SemaphoreOptions extends LockOptions {
   /** How many can have a place at the same time. */
@@ -20,7 +21,7 @@ export class Tribune {
   private readonly transport: Transport;
 
   constructor(options: TribuneOptions = {}) {
-    this.transport = new Transport(settingsFrom(options));
+    this.transport = (options.transport ?? httpTransport)(options);
     this.services = new Services(this.transport);
     this.kv = new KeyValues(this.transport);
   }
@@ -32,12 +33,12 @@ export class Tribune {
 
   /** Resolves when this process holds the lock of the key. */
   lock(key: string, options: LockOptions = {}): Promise<Lock> {
-    return Lock.acquire(this.transport, this.kv, new KeyClaim(key, options.value), options);
+    return Lock.acquire(this.transport, new KeyClaim(key, options.value), options);
   }
 
   /** Resolves when this process has one of `limit` places. */
   semaphore(prefix: string, options: SemaphoreOptions): Promise<Lock> {
-    return Lock.acquire(this.transport, this.kv, new PlaceClaim(prefix, options.limit, options.value), options);
+    return Lock.acquire(this.transport, new PlaceClaim(prefix, options.limit, options.value), options);
   }
 
   /** Takes part in the election of a leader, until it is stopped. */

@@ -20,8 +20,8 @@ const schema: StandardSchema<Settings> = {
   },
 };
 
-describe.each(SERVERS)('configuration from %s', (_, binary) => {
-  const server = useServer(binary);
+describe.each(SERVERS)('configuration from %s', (_, chosen) => {
+  const server = useServer(chosen);
 
   test('later prefixes win, and only valid changes arrive', async () => {
     const { tribune } = server;

@@ -2,11 +2,11 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '@tribune/testkit';
-import type { Lock } from '../src';
+import { type Lock, TribuneError } from '../src';
 import { CONSUL_BINARY, SERVERS, useServer } from './servers';
 
-describe.each(SERVERS)('locks of %s', (_, binary) => {
-  const server = useServer(binary);
+describe.each(SERVERS)('locks of %s', (_, chosen) => {
+  const server = useServer(chosen);
 
   test('only one has a lock, and tokens grow from holder to holder', async () => {
     const { tribune } = server;
@@ -69,13 +69,43 @@ describe.each(SERVERS)('locks of %s', (_, binary) => {
     expect((await tribune.kv.get('settings'))!.text).toBe('x');
   });
 
-  test('a lock that is taken away aborts its signal', async () => {
-    const { tribune } = server;
-    const lock = await tribune.lock('jobs/taken');
+  test.each(['deletion', 'restore'])('a holder is told when a %s has taken its lock', async (event) => {
+    const snapshot = `${server.address}/v1/snapshot`;
+    let backup: ArrayBuffer;
+    // The backup has the session, but not yet the lock.
+    const tribune = server.clientWith(({ kv }) => {
+      const { transact } = kv;
+      kv.transact = async (operations) => {
+        backup ??= await (await fetch(snapshot)).arrayBuffer();
+        return transact(operations);
+      };
+    });
+    const lock = await tribune.lock(`jobs/${event}`);
     const lost = once(lock.lost, 'abort');
-    await tribune.kv.delete('jobs/taken');
+    await (event === 'restore'
+      ? fetch(snapshot, { method: 'PUT', body: backup! })
+      : tribune.kv.delete(`jobs/${event}`));
     await lost;
     expect(lock.lost.reason).toMatchObject({ code: 'CONFLICT' });
+    await lock.release();
+  });
+
+  test.each([
+    ['lock', (tribune) => tribune.lock('jobs/unanswered')],
+    ['place', (tribune) => tribune.semaphore('jobs/unanswered-places', { limit: 1 })],
+  ])('a candidate recognizes its own %s after a lost response', async (_kind, acquire) => {
+    let granted: number | undefined;
+    const tribune = server.clientWith(({ kv }) => {
+      const { transact } = kv;
+      kv.transact = async (operations) => {
+        const outcome = await transact(operations);
+        if (granted) return outcome;
+        granted = outcome.results.at(-1)!.modifyIndex;
+        throw new TribuneError('INTERRUPTED', 'no response');
+      };
+    });
+    const lock = await acquire(tribune);
+    expect(lock.fencingToken).toBe(granted);
     await lock.release();
   });
 

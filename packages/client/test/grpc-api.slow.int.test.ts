@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Tribune, UnsupportedError } from '../src';
 import { connectGrpc, type GrpcApi, type kv, type lease } from '../src/grpc-api';
@@ -72,6 +73,22 @@ test('a lock is the one that the HTTP client takes, with the same series of fenc
   await Promise.all([third.release(), session.end()]);
   expect(Number(second.fencingToken)).toBeGreaterThan(first.fencingToken);
   expect(third.fencingToken).toBeGreaterThan(Number(second.fencingToken));
+});
+
+test('a release ends only the acquisition that it names, and a deletion ends the session', async () => {
+  const session = await grpc.openSession({ ttlMs: 3_600_000 });
+  const mine = { key: 'named', session: session.id };
+  const { fencingToken } = await grpc.sessions.lock(mine);
+  expect(await grpc.sessions.unlock({ ...mine, fencingToken })).toEqual({ released: true });
+  expect(await grpc.sessions.unlock({ ...mine, fencingToken })).toEqual({ released: false });
+  await grpc.sessions.lock(mine);
+  await expect(grpc.sessions.unlock({ ...mine, fencingToken })).rejects.toThrow('under another fencing token');
+  await grpc.kv.put({ key: 'named', flags: '3304740253564472344', release: session.id });
+  await sleep(300);
+  await grpc.sessions.lock(mine);
+  expect(session.lost.aborted).toBe(false);
+  await Promise.all([once(session.lost, 'abort'), grpc.kv.delete({ key: 'named' })]);
+  await session.end();
 });
 
 test('errors name the field', async () => {

@@ -1,8 +1,8 @@
 import { eventually, VanishingRelay } from '@tribune/testkit';
 import { Tribune } from '../src';
-import { TRIBUNE, useServer } from './servers';
+import { TRANSPORTS, TRIBUNE, useServer } from './servers';
 
-const server = useServer(TRIBUNE);
+const server = useServer({ binary: TRIBUNE });
 const TTL_MS = 10_000;
 
 let relay: VanishingRelay;
@@ -35,4 +35,27 @@ test('a watch avoids the pool after a time limit', async () => {
   const pool = jest.spyOn(globalThis, 'fetch').mockRejectedValue(new DOMException('', 'TimeoutError'));
   const watch = new Tribune({ address: relay.address }).kv.watch('color')[Symbol.asyncIterator]();
   expect((await watch.next().finally(() => pool.mockRestore())).value).toHaveLength(1);
+});
+
+describe.each(TRANSPORTS)('at %s', (_, chosen) => {
+  const own = useServer(chosen);
+
+  // A blocking query alone would wait for longer than a test may take.
+  test('a watch and a lock leave an agent that has fallen silent', async () => {
+    const first = await VanishingRelay.to(own.options.address);
+    const tribune = new Tribune({ ...own.options, address: [first.address, own.options.address] });
+    const ending = new AbortController();
+    const lists = tribune.kv.watch('moved/', { signal: ending.signal })[Symbol.asyncIterator]();
+    const lock = await tribune.lock('kept', { ttlMs: 20_000 });
+    await lists.next();
+    const next = lists.next();
+    first.state = 'silent';
+    first.silenceConnections();
+    await own.tribune.kv.set('moved/a', '1');
+    expect((await next).value).toMatchObject([{ key: 'moved/a' }]);
+    expect(lock.lost.aborted).toBe(false);
+    ending.abort();
+    await lock.release();
+    first.stop();
+  });
 });

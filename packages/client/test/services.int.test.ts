@@ -1,6 +1,6 @@
 import timers from 'node:timers/promises';
 import { eventually } from '@tribune/testkit';
-import { type Instance, Tribune, UnsupportedError } from '../src';
+import { type Instance, Tribune, TribuneError, UnsupportedError } from '../src';
 import { start } from './http-instance';
 import { SERVERS, firstOf, useServer } from './servers';
 
@@ -19,8 +19,8 @@ afterEach(() => jest.restoreAllMocks());
 
 const ids = (instances: readonly Instance[]): string[] => instances.map(({ id }) => id);
 
-describe.each(SERVERS)('services of %s', (name, binary) => {
-  const server = useServer(binary);
+describe.each(SERVERS)('services of %s', (name, chosen) => {
+  const server = useServer(chosen);
 
   test('an instance is found as it was registered, changes, and is gone when it is released', async () => {
     const { services } = server.tribune;
@@ -63,8 +63,8 @@ describe.each(SERVERS)('services of %s', (name, binary) => {
     await checked.release();
   });
 
-  test('an instance that the servers have lost is registered again, and stays suspended', async () => {
-    const { services } = server.tribune;
+  test('an instance that its agent has lost is registered again, and stays suspended', async () => {
+    const { services } = new Tribune({ address: server.address });
     const all = (condition: (instances: readonly Instance[]) => boolean): Promise<Instance[]> =>
       firstOf(services.watch('lost', { passing: false }), condition);
     renewSooner(15_000);
@@ -113,25 +113,26 @@ describe.each(SERVERS)('services of %s', (name, binary) => {
   });
 
   test('an attempt to register ends with its signal', async () => {
-    const silent = new Tribune({ address: 'http://127.0.0.1:1' });
+    const silent = new Tribune({ ...server.options, address: 'http://127.0.0.1:1' });
     const registering = silent.services.register({ name: 'web', port: 80, signal: AbortSignal.timeout(50) });
     await expect(registering).rejects.toThrow('timeout');
   });
 
-  if (name === 'Tribune')
+  if (name !== 'Consul')
     test('another process can take over a leased instance', async () => {
       const { services } = server.tribune;
       const options = { name: 'leased', id: 'leased-1', lease: { ttlMs: 600_000 } };
       const first = await services.register({ ...options, port: 1 });
       const second = await services.register({ ...options, port: 2 });
       await expect(first.update({ port: 3 })).rejects.toMatchObject({ code: 'CONFLICT' });
+      await expect(first.suspend('late')).rejects.toMatchObject({ code: 'CONFLICT' });
       await first.release();
       expect(await services.instances('leased')).toMatchObject([{ id: 'leased-1', port: 2, node: 'leased' }]);
       await second.release();
       expect(await services.instances('leased')).toEqual([]);
     });
 
-  if (name === 'Tribune')
+  if (name !== 'Consul')
     test('a late registration of the same process does not end its lease', async () => {
       const { services } = server.tribune;
       renewSooner(600_000);
@@ -147,6 +148,62 @@ describe.each(SERVERS)('services of %s', (name, binary) => {
       await expect(gone).rejects.toThrow('the values have ended');
       await late.release();
       expect(await services.instances('late')).toEqual([]);
+    });
+
+  if (name !== 'Consul')
+    test('an instance returns, still suspended, when the process that took it over is gone', async () => {
+      const { services } = server.tribune;
+      renewSooner(600_000);
+      const options = { name: 'back', id: 'back-1', lease: { ttlMs: 600_000 } };
+      const first = await services.register({ ...options, port: 1 });
+      await first.suspend('no database');
+      await (await services.register({ ...options, port: 2 })).release();
+      await firstOf(
+        services.watch('back', { passing: false }),
+        ([one]) => one?.port === 1 && one.status === 'critical',
+      );
+      await first.release();
+    });
+
+  if (name !== 'Consul')
+    test('late copies of its own requests undo neither a change nor the registration of a successor', async () => {
+      const late: (() => Promise<unknown>)[] = [];
+      const delaying = server.clientWith(({ leases }) => {
+        const { register } = leases;
+        // Every other request gets no response, and arrives when the test says so.
+        let count = 0;
+        leases.register = (registration) => {
+          if (count++ % 2 === 1) return register(registration);
+          late.push(() => register(registration).catch(() => undefined));
+          return Promise.reject(new TribuneError('TIMEOUT', 'no response'));
+        };
+      });
+      const ports = async () => (await server.tribune.services.instances('copied')).map(({ port }) => port);
+      const options = { name: 'copied', id: 'copied-1', lease: { ttlMs: 600_000 } };
+      const first = await delaying.services.register({ ...options, port: 1 });
+      await first.update({ port: 2 });
+      await late[0]!();
+      expect(await ports()).toEqual([2]);
+      await first.release();
+      const second = await server.tribune.services.register({ ...options, port: 3 });
+      for (const arrive of late.slice(0, 2)) await arrive();
+      expect(await ports()).toEqual([3]);
+      await second.release();
+    });
+
+  if (chosen.transport)
+    test('what only HTTP has is refused', async () => {
+      const { services } = server.tribune;
+      const elsewhere = new Tribune({ ...server.options, datacenter: 'dc2' });
+      for (const call of [
+        () => services.register({ name: 'web', port: 80, lease: false }),
+        () => services.instances('web', { near: '_agent' }),
+        () => firstOf(services.watch('web', { near: '_agent' }), () => true),
+        () => elsewhere.kv.set('a', 'b'),
+        () => elsewhere.lock('a'),
+      ])
+        await expect(call()).rejects.toMatchObject({ code: 'UNSUPPORTED' });
+      expect(await new Tribune({ ...server.options, datacenter: 'dc1' }).kv.set('a', 'b')).toBe(true);
     });
 
   if (name === 'Consul')

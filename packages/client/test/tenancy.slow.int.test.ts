@@ -1,11 +1,12 @@
 import { eventually } from '@tribune/testkit';
 import { Tribune } from '../src';
-import { connectGrpc } from '../src/grpc-api';
+import { connectGrpc, grpcTransport } from '../src/grpc-api';
 import { startTribune } from '../src/testing';
 import { TRIBUNE, firstOf } from './servers';
 
 let agent;
 const clientOf = (namespace) => new Tribune({ address: agent.address, namespace });
+const overGrpc = (namespace) => new Tribune({ transport: grpcTransport, address: agent.grpcAddress, namespace });
 const put = (path, body) => fetch(agent.address + path, { method: 'PUT', body: JSON.stringify(body) });
 
 beforeAll(async () => void (agent = await startTribune({ binary: TRIBUNE })));
@@ -13,6 +14,7 @@ afterAll(() => agent.stop());
 
 test('a cluster without namespaces refuses a client that names one', async () => {
   await expect(clientOf('shop').kv.set('a', '1')).rejects.toMatchObject({ code: 'REFUSED' });
+  await expect(overGrpc('shop').kv.set('a', '1')).rejects.toMatchObject({ code: 'REFUSED' });
   const grpc = connectGrpc({ address: agent.grpcAddress, namespace: 'shop' });
   await expect(grpc.kv.put({ key: 'a' })).rejects.toThrow(/namespace/i);
   grpc.close();
@@ -38,7 +40,7 @@ describe('with namespaces', () => {
   });
 
   test('keys, transactions and locks stay in the namespace of the client, by HTTP and gRPC', async () => {
-    const [shop, billing] = [clientOf('shop'), clientOf('billing')];
+    const [shop, billing] = [clientOf('shop'), overGrpc('billing')];
     await shop.kv.transaction([{ verb: 'set', key: 'color', value: 'blue' }]);
     const grpc = connectGrpc({ address: agent.grpcAddress, namespace: 'billing' });
     await grpc.kv.put({ key: 'color', value: Buffer.from('green') });
@@ -56,9 +58,9 @@ describe('with namespaces', () => {
     await Promise.all(locks.map((lock) => lock.release()));
   });
 
-  test('a service of another namespace is found only by naming that', async () => {
-    const registration = await clientOf('billing').services.register({ name: 'db', port: 5432 });
-    const { services } = clientOf('shop');
+  test.each([clientOf, overGrpc])('a service of another namespace is found only by naming that (%#)', async (of) => {
+    const registration = await of('billing').services.register({ name: 'db', port: 5432 });
+    const { services } = of('shop');
     const found = await firstOf(services.watch('db', { namespace: 'billing' }), ({ length }) => length > 0);
     expect([found.map(({ port }) => port), await services.instances('db')]).toEqual([[5432], []]);
     await registration.release();

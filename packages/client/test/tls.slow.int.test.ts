@@ -1,15 +1,19 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Server, ServerCredentials } from '@grpc/grpc-js';
 import { fromJSON } from '@grpc/proto-loader';
-import { connectGrpc } from '../src/grpc-api';
+import { eventually } from '@tribune/testkit';
+import { Tribune } from '../src';
+import { connectGrpc, grpcTransport } from '../src/grpc-api';
 import { DEFINITIONS } from '../src/grpc-api/proto/definitions';
+import { Requests } from '../src/http/requests';
 import { settingsFrom } from '../src/settings';
-import { Transport } from '../src/transport/transport';
+import { freePorts } from '../src/testing/free-ports';
+import { startTribune } from '../src/testing';
 import { TRIBUNE } from './servers';
 
 const folder = mkdtempSync(join(tmpdir(), 'tribune-tls-'));
@@ -51,7 +55,7 @@ afterAll(() => {
 
 test('certificates come from the files that the environment names', async () => {
   const environment = { CONSUL_CACERT: AUTHORITY, CONSUL_CLIENT_CERT: CLIENT.cert, CONSUL_CLIENT_KEY: CLIENT.key };
-  const transport = new Transport(settingsFrom({ address, token: 'secret' }, environment));
+  const transport = new Requests(settingsFrom({ address, token: 'secret' }, environment));
   const answer = await transport.send('/', { method: 'PUT', body: 'ä' });
   expect(answer.json()).toEqual({ method: 'PUT', token: 'secret', body: 'ä' });
 });
@@ -60,21 +64,21 @@ test('a body has its length with DELETE, and the name of the server can be an IP
   const read = (path: string) => readFileSync(path);
   const tls = { ca: read(AUTHORITY), cert: read(CLIENT.cert), key: read(CLIENT.key) };
   const to = (servername: string) =>
-    new Transport(settingsFrom({ address, timeoutMs: Infinity, tls: { ...tls, servername } }, {}));
+    new Requests(settingsFrom({ address, timeoutMs: Infinity, tls: { ...tls, servername } }, {}));
   const answer = await to('127.0.0.1').send('/', { method: 'DELETE', body: 'ä' });
   expect(answer.json()).toMatchObject({ method: 'DELETE', body: 'ä' });
-  await expect(to('10.0.0.1').attempt('/', {})).rejects.toThrow('ERR_TLS_CERT_ALTNAME_INVALID');
+  await expect(to('10.0.0.1').send('/', {})).rejects.toThrow('ERR_TLS_CERT_ALTNAME_INVALID');
 });
 
 test('the time limit holds', async () => {
   const tls = { ca: readFileSync(AUTHORITY), cert: readFileSync(CLIENT.cert), key: readFileSync(CLIENT.key) };
-  const transport = new Transport(settingsFrom({ address, timeoutMs: 200, tls }, {}));
+  const transport = new Requests(settingsFrom({ address, timeoutMs: 200, tls }, {}));
   await expect(transport.send('/silent')).rejects.toMatchObject({ code: 'TIMEOUT' });
 });
 
 test('a server with the certificate of somebody else gets no request', async () => {
-  const transport = new Transport(settingsFrom({ address, timeoutMs: Infinity, tls: { servername: 'localhost' } }, {}));
-  await expect(transport.attempt('/', {})).rejects.toThrow('SELF_SIGNED_CERT_IN_CHAIN');
+  const transport = new Requests(settingsFrom({ address, timeoutMs: Infinity, tls: { servername: 'localhost' } }, {}));
+  await expect(transport.send('/', {})).rejects.toThrow('SELF_SIGNED_CERT_IN_CHAIN');
 });
 
 test('connectGrpc reads the same environment', async () => {
@@ -105,6 +109,44 @@ test('connectGrpc reads the same environment', async () => {
     for (const name of ['127.0.0.2', 'server.dc2.consul']) await expect(tokenWith(name)).rejects.toThrow('altnames');
   } finally {
     agent.forceShutdown();
+  }
+});
+
+test.each([
+  ['HTTP', 'https', undefined],
+  ['gRPC', 'grpc_tls', grpcTransport],
+])('over %s, changed files take effect, and half-written ones do not', async (_, listener, transport) => {
+  const [port] = await freePorts(1);
+  const own = { cert_file: file('dc1-server-consul-0.pem'), key_file: file('dc1-server-consul-0-key.pem') };
+  const secret = '11111111-1111-4111-8111-111111111111';
+  const agent = await startTribune({
+    binary: TRIBUNE,
+    configuration: {
+      ports: { [listener]: port },
+      tls: { defaults: { ca_file: AUTHORITY, ...own } },
+      acl: { enabled: true, default_policy: 'deny', tokens: { initial_management: secret } },
+    },
+  });
+  const files = { TRIBUNE_CACERT: file(`${listener}.pem`), TRIBUNE_HTTP_TOKEN_FILE: file(`${listener}.token`) };
+  copyFileSync(CLIENT.cert, files.TRIBUNE_CACERT);
+  writeFileSync(files.TRIBUNE_HTTP_TOKEN_FILE, secret.replace('1', '2'));
+  const warnings: string[] = [];
+  const environment = jest.replaceProperty(process, 'env', files);
+  const onWarning = ({ message }) => void warnings.push(message);
+  const { kv } = new Tribune({ address: `https://127.0.0.1:${port}`, transport, onWarning, timeoutMs: 2_000 });
+  environment.restore();
+  const outcome = () => kv.set('a', 'b').then(String, ({ code }) => code);
+  try {
+    expect(await outcome()).toMatch(/UNREACHABLE|INTERRUPTED|TIMEOUT/);
+    copyFileSync(AUTHORITY, files.TRIBUNE_CACERT);
+    await eventually('the new CA', async () => (await outcome()) === 'FORBIDDEN');
+    writeFileSync(files.TRIBUNE_HTTP_TOKEN_FILE, `\ufeff${secret}\r\n`);
+    await eventually('the new token', async () => (await outcome()) === 'true');
+    for (const path of Object.values(files)) writeFileSync(path, '');
+    await eventually('two warnings', async () => (await outcome()) === 'true' && warnings.length === 2);
+    expect(warnings).toEqual(Array(2).fill(expect.stringContaining('is ignored')));
+  } finally {
+    await agent.stop();
   }
 });
 

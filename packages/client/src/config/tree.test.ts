@@ -1,11 +1,7 @@
 import { Entry } from '../kv/entry';
 import { treeOf } from './tree';
 
-const entry = (key: string, value: string): Entry =>
-  Entry.from({
-    ...{ Key: key, Value: Buffer.from(value).toString('base64'), Flags: 0 },
-    ...{ LockIndex: 0, CreateIndex: 1, ModifyIndex: 1 },
-  });
+const entry = (key: string, value: string): Entry => new Entry(key, Buffer.from(value), 0n, undefined, 1, 1);
 
 test('keys become members, and only objects and lists are JSON', () => {
   const entries = [

@@ -2,7 +2,7 @@ import { TribuneError } from '../errors';
 import type { Entry } from '../kv/entry';
 import type { KeyValues } from '../kv/key-values';
 import type { Operation } from '../kv/transaction';
-import { isRefused } from '../transport/failure';
+import { isRefused } from '../transport/retry';
 
 /** How something is held: a key as a whole, or one of several places below a prefix. */
 export interface Claim {
@@ -11,7 +11,8 @@ export interface Claim {
   /** What happens to the locked key when the session ends. */
   readonly behavior: 'release' | 'delete';
   isFree(entries: readonly Entry[]): boolean;
-  isHeldBy(session: string, entries: readonly Entry[]): boolean;
+  /** Returns the index of the entry that the session has locked, if it holds the claim. */
+  fencingTokenOf(session: string, entries: readonly Entry[]): number | undefined;
   /** All of these, or none, take it. The last one's index is the fencing token. */
   taking(session: string, entries: readonly Entry[]): readonly Operation[];
   /** What has to be done before the session ends. */
@@ -24,7 +25,7 @@ export function checkFlags(entry: Entry | undefined, flags: bigint): void {
     throw new TribuneError('CONFLICT', `The key ${entry.key} exists and has another purpose`);
 }
 
-/** The index of the last operation, or undefined if the servers do not make the change now. */
+/** The index of the last operation, or undefined if the servers do not make the change now, or their response is lost. */
 export async function tryAll(
   kv: KeyValues,
   operations: readonly Operation[],
@@ -33,7 +34,9 @@ export async function tryAll(
   try {
     return (await kv.transaction(operations, { signal })).at(-1)?.modifyIndex;
   } catch (error) {
-    if (signal?.aborted || isRefused(error as TribuneError)) throw error;
+    if (signal?.aborted || isRefused(error)) throw error;
+    const { message, status } = error as TribuneError;
+    if (/operation \d+: Permission denied/.test(message)) throw new TribuneError('FORBIDDEN', message, status);
     return undefined;
   }
 }

@@ -14,11 +14,13 @@ export class KeyClaim implements Claim {
   ) {}
 
   isFree(entries: readonly Entry[]): boolean {
-    return this.holder(entries) === undefined;
+    const entry = entries.find(({ key }) => key === this.prefix);
+    checkFlags(entry, FLAGS);
+    return entry?.session === undefined;
   }
 
-  isHeldBy(session: string, entries: readonly Entry[]): boolean {
-    return this.holder(entries) === session;
+  fencingTokenOf(session: string, entries: readonly Entry[]): number | undefined {
+    return entries.find((entry) => entry.key === this.prefix && entry.session === session)?.modifyIndex;
   }
 
   taking(session: string): readonly Operation[] {
@@ -27,11 +29,5 @@ export class KeyClaim implements Claim {
 
   releasing(session: string): readonly Operation[] {
     return [{ verb: 'unlock', key: this.prefix, value: this.value, flags: FLAGS, session }];
-  }
-
-  private holder(entries: readonly Entry[]): string | undefined {
-    const entry = entries.find(({ key }) => key === this.prefix);
-    checkFlags(entry, FLAGS);
-    return entry?.session;
   }
 }

@@ -1,9 +1,10 @@
-import { TribuneError } from '../errors';
-import type { Value } from '../kv/entry';
-import type { KeyValues } from '../kv/key-values';
+import type { Entry, Value } from '../kv/entry';
+import { KeyValues } from '../kv/key-values';
 import { Backoff } from '../transport/backoff';
+import { retried } from '../transport/retry';
 import type { Transport } from '../transport/transport';
 import { type Claim, tryAll } from './claim';
+import { untilTakenAway } from './holding';
 import { Session } from './session';
 
 export interface LockOptions {
@@ -15,6 +16,7 @@ export interface LockOptions {
   readonly ttlMs?: number;
 }
 
+const TTL_MS = 15_000;
 /** After a holder was lost, servers refuse a lock for some seconds. Nothing tells when these are over. */
 const LONGEST_PAUSE_MS = 1_000;
 
@@ -26,7 +28,7 @@ export class Lock {
   private readonly releasing = new AbortController();
 
   private constructor(
-    private readonly kv: KeyValues,
+    private readonly transport: Transport,
     private readonly claim: Claim,
     private readonly session: Session,
     /** Larger than that of every earlier holder, so that a store can refuse what a former holder still writes. */
@@ -37,12 +39,12 @@ export class Lock {
   }
 
   /** Resolves when this process holds the lock. */
-  static async acquire(transport: Transport, kv: KeyValues, claim: Claim, options: LockOptions): Promise<Lock> {
-    const { signal, ttlMs } = options;
+  static async acquire(transport: Transport, claim: Claim, options: LockOptions): Promise<Lock> {
+    const { signal, ttlMs = TTL_MS } = options;
     const session = await Session.create(transport, { name: claim.prefix, behavior: claim.behavior, ttlMs }, signal);
     const waiting = signal ? AbortSignal.any([signal, session.lost]) : session.lost;
     try {
-      return new Lock(kv, claim, session, await take(kv, claim, session.id, waiting));
+      return new Lock(transport, claim, session, await take(new KeyValues(transport), claim, session.id, waiting));
     } catch (error) {
       await session.end().catch(() => undefined);
       throw error;
@@ -53,35 +55,41 @@ export class Lock {
   async release(): Promise<void> {
     this.releasing.abort();
     const operations = this.claim.releasing(this.session.id);
-    // If this fails, the end of the session releases the lock, only later.
-    if (operations.length > 0) await tryAll(this.kv, operations);
+    // A late copy does nothing, because the session is not used again. If all fail, its end frees the lock after the lock delay.
+    const { settings, kv } = this.transport;
+    if (operations.length > 0)
+      await retried(settings, () => kv.transact(operations), { isRepeatable: true }).catch(settings.onWarning);
     await this.session.end();
   }
 
-  /** Notices that the lock was taken away: somebody can delete the key, or end the session. */
   private async observe(): Promise<void> {
-    const { signal } = this.releasing;
-    const { prefix } = this.claim;
-    try {
-      for await (const entries of this.kv.watch(prefix, { signal }))
-        if (!this.claim.isHeldBy(this.session.id, entries))
-          throw new TribuneError('CONFLICT', `${prefix} was taken away`);
-    } catch (error) {
-      this.loss.abort(error);
-    }
+    const { claim, session, releasing } = this;
+    const kv = new KeyValues(this.transport);
+    const reason = await untilTakenAway(kv, claim, session.id, releasing.signal).catch((error: unknown) => error);
+    if (reason) this.loss.abort(reason);
   }
 }
 
-/** The fencing token. */
+/** Resolves with the fencing token. An attempt whose response was lost may have succeeded, which the entries then show. */
 async function take(kv: KeyValues, claim: Claim, session: string, signal: AbortSignal): Promise<number> {
-  const { prefix } = claim;
-  for await (const entries of kv.watch(prefix, { signal })) {
-    const backoff = new Backoff(LONGEST_PAUSE_MS);
-    for (let latest = entries; claim.isFree(latest); latest = await kv.list(prefix, { signal })) {
-      const index = await tryAll(kv, claim.taking(session, latest), signal);
-      if (index !== undefined) return index;
-      await backoff.pause(signal);
-    }
+  for (const backoff = new Backoff(LONGEST_PAUSE_MS); ; await backoff.pause(signal)) {
+    const entries = await untilAvailable(kv, claim, session, signal, () => backoff.reset());
+    const token = claim.fencingTokenOf(session, entries) ?? (await tryAll(kv, claim.taking(session, entries), signal));
+    if (token !== undefined) return token;
+  }
+}
+
+/** Resolves with the entries when the claim is free, or belongs to the session. */
+async function untilAvailable(
+  kv: KeyValues,
+  claim: Claim,
+  session: string,
+  signal: AbortSignal,
+  onWait: () => void,
+): Promise<readonly Entry[]> {
+  for await (const entries of kv.watch(claim.prefix, { signal })) {
+    if (claim.isFree(entries) || claim.fencingTokenOf(session, entries) !== undefined) return entries;
+    onWait();
   }
   throw signal.reason;
 }

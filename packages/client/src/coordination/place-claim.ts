@@ -30,8 +30,9 @@ export class PlaceClaim implements Claim {
     return this.holders(entries).length < this.limit;
   }
 
-  isHeldBy(session: string, entries: readonly Entry[]): boolean {
-    return this.holders(entries).includes(session);
+  fencingTokenOf(session: string, entries: readonly Entry[]): number | undefined {
+    const isListed = this.holders(entries).includes(session);
+    return isListed ? entries.find((entry) => entry.session === session)?.modifyIndex : undefined;
   }
 
   taking(session: string, entries: readonly Entry[]): readonly Operation[] {

@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { settingsFrom } from '../settings';
-import { Transport } from '../transport/transport';
+import { httpTransport } from '../http/http-transport';
 import { Session } from './session';
 
 const TTL_MS = 400;
@@ -13,7 +12,7 @@ function startWith(renew: (signal: AbortSignal) => Promise<Response>, paths: str
     paths.push(path);
     return path.includes('renew') ? renew(signal!) : new Response('{"ID":"s"}');
   };
-  const transport = new Transport(settingsFrom({ fetch }, {}));
+  const transport = httpTransport({ address: '127.0.0.1:1', fetch });
   return Session.create(transport, { name: 'test', behavior: 'release', ttlMs: TTL_MS });
 }
 

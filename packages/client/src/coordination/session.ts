@@ -2,23 +2,9 @@ import { TribuneError } from '../errors';
 import { pause } from '../transport/backoff';
 import { withDeadline } from '../transport/deadline';
 import { sendRenewal } from '../transport/renewal';
-import type { Transport } from '../transport/transport';
+import { retried } from '../transport/retry';
+import type { NewSession, Transport } from '../transport/transport';
 
-export interface SessionOptions {
-  readonly name: string;
-  /** What happens to the keys that it has locked when it ends. */
-  readonly behavior: 'release' | 'delete';
-  readonly ttlMs: number | undefined;
-}
-
-/** How a session reaches the servers, over HTTP or gRPC. */
-export interface SessionCalls {
-  /** Rejects with the code `NOT_FOUND` if the session has ended. */
-  renew(signal: AbortSignal): Promise<unknown>;
-  destroy(): Promise<unknown>;
-}
-
-const TTL_MS = 15_000;
 /** Locks count as lost after this part of the TTL, so that there is time to stop the work that needs them. */
 const SAFE_PART = 0.8;
 const RETRY_MS = 500;
@@ -30,7 +16,7 @@ export class Session {
 
   /** `createdMs` is when the request that created it was sent. */
   constructor(
-    private readonly calls: SessionCalls,
+    private readonly transport: Transport,
     readonly id: string,
     private readonly ttlMs: number,
     createdMs: number,
@@ -38,18 +24,15 @@ export class Session {
     void this.keep(createdMs);
   }
 
-  static async create(transport: Transport, options: SessionOptions, signal?: AbortSignal): Promise<Session> {
-    const { name: Name, ttlMs = TTL_MS, behavior: Behavior } = options;
-    // Without checks, it survives the agent that it was created with.
-    const body = JSON.stringify({ Name, TTL: `${ttlMs}ms`, Behavior, NodeChecks: [] });
-    const startMs = performance.now();
-    const answer = await transport.send('/v1/session/create', { method: 'PUT', body, signal });
-    const { ID: id } = answer.json<{ ID: string }>();
-    const calls: SessionCalls = {
-      renew: (limit) => sendRenewal(transport, `/v1/session/renew/${id}`, { signal: limit }),
-      destroy: () => transport.send(`/v1/session/destroy/${id}`, { method: 'PUT', isRepeatable: true }),
+  /** A request that is repeated can leave an unused session, which ends with its TTL. */
+  static async create(transport: Transport, session: NewSession, signal?: AbortSignal): Promise<Session> {
+    let sentMs = 0;
+    const attempt = (): Promise<string> => {
+      sentMs = performance.now();
+      return transport.sessions.create(session, signal);
     };
-    return new Session(calls, id, ttlMs, startMs);
+    const id = await retried(transport.settings, attempt, { isRepeatable: true, signal });
+    return new Session(transport, id, session.ttlMs, sentMs);
   }
 
   /** Aborted before the servers can give its locks to others. */
@@ -65,7 +48,8 @@ export class Session {
 
   async end(): Promise<void> {
     this.ending.abort();
-    await this.calls.destroy();
+    const { settings, sessions } = this.transport;
+    await retried(settings, () => sessions.destroy(this.id), { isRepeatable: true });
   }
 
   /** A server counts the TTL from when it gets a renewal, so never from before that was sent. */
@@ -88,9 +72,10 @@ export class Session {
 
   /** Rejects only if the session is gone, or the signal is aborted. */
   private async renew(signal: AbortSignal): Promise<void> {
+    const { settings, sessions } = this.transport;
     for (;;)
       try {
-        await this.calls.renew(signal);
+        await sendRenewal(settings, (copy) => sessions.renew(this.id, copy), signal);
         return;
       } catch (error) {
         signal.throwIfAborted();

@@ -1,4 +1,12 @@
-import { Client, connectivityState, credentials, InterceptingCall, type Interceptor, status } from '@grpc/grpc-js';
+import {
+  type ChannelCredentials,
+  Client,
+  connectivityState,
+  credentials,
+  InterceptingCall,
+  type Interceptor,
+  status,
+} from '@grpc/grpc-js';
 import type { Endpoint } from './settings';
 
 const { READY, IDLE, CONNECTING, TRANSIENT_FAILURE } = connectivityState;
@@ -11,7 +19,11 @@ const CONNECT_MS = 2_000;
  * finds out whether the port speaks plain text. The first kind of connection that is used stays for the life of the client.
  */
 export class AgentChannel {
-  client: Client;
+  private present: Client;
+  /** The credentials of `present`, or undefined if it has fallen back to plain text. */
+  private credentials: ChannelCredentials | undefined;
+  /** These have earlier certificates, and serve the streams that were open when those changed. */
+  private readonly retired = new Set<Client>();
   private probe: Client | undefined;
   private isRefused = false;
 
@@ -20,9 +32,14 @@ export class AgentChannel {
     private readonly onWarning: (error: Error) => void,
   ) {
     const { target, channel, plainText } = endpoint;
-    const interceptors = plainText === 'refused' ? [this.explainRefusal] : [];
-    this.client = new Client(target, endpoint.credentials, { ...channel, interceptors });
+    this.present = this.open();
     this.probe = plainText && new Client(target, credentials.createInsecure(), channel);
+  }
+
+  /** It has the present certificates. */
+  get client(): Client {
+    if (this.credentials && this.credentials !== this.endpoint.credentials()) this.replace();
+    return this.present;
   }
 
   get isDecided(): boolean {
@@ -35,20 +52,36 @@ export class AgentChannel {
     const state = await settledState(tried, signal);
     if (state === READY) this.closeProbe();
     if (state === TRANSIENT_FAILURE && this.probe) this.onProbed(await settledState(this.probe, signal));
-    return tried === this.client ? state : READY;
+    return this.credentials || tried === this.present ? state : READY;
   }
 
   close(): void {
     this.closeProbe();
-    this.client.close();
+    this.credentials = undefined;
+    for (const client of [this.present, ...this.retired]) client.close();
+  }
+
+  private open(): Client {
+    const { target, channel, plainText } = this.endpoint;
+    const interceptors = plainText === 'refused' ? [this.explainRefusal] : [];
+    this.credentials = this.endpoint.credentials();
+    return new Client(target, this.credentials, { ...channel, interceptors });
+  }
+
+  /** A closed channel would send no keepalives for its streams, so an old one is closed only when it has become idle. */
+  private replace(): void {
+    for (const client of this.retired)
+      if (client.getChannel().getConnectivityState(false) === IDLE && this.retired.delete(client)) client.close();
+    this.retired.add(this.present);
+    this.present = this.open();
   }
 
   private onProbed(state: connectivityState): void {
     const { probe, endpoint } = this;
     this.isRefused = state === READY && endpoint.plainText === 'refused';
     if (!probe || state !== READY || this.isRefused) return;
-    this.client.close();
-    [this.client, this.probe] = [probe, undefined];
+    this.present.close();
+    [this.present, this.probe, this.credentials] = [probe, undefined, undefined];
     const { target } = endpoint;
     this.onWarning(
       new Error(`${target} has no TLS, so plain text is used. To choose, begin the address with http:// or https://`),

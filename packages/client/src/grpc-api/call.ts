@@ -7,7 +7,11 @@ import {
   status,
 } from '@grpc/grpc-js';
 import { UnsupportedError } from '../errors';
-import { type Agents, Attempts, isInterruption } from './agents';
+import { TIMER_MS_MAX } from '../transport/deadline';
+import { resumed } from '../transport/follow';
+import { isInterruption } from './agents';
+import { Attempts } from './attempts';
+import type { Connection } from './connection';
 
 export interface CallOptions {
   /** Cancels the call. A stream then ends without an error. */
@@ -23,12 +27,13 @@ export type Given<T> = T extends string | number | boolean | Uint8Array | null
 
 export type Method = MethodDefinition<object, object>;
 
-/** What calls have in common. */
-export interface Connection {
-  readonly agents: Agents;
+/** One attempt at a unary call. */
+export interface Attempt {
+  readonly method: Method;
+  readonly request: object;
   readonly metadata: Metadata;
-  /** Each call waits for it, and fails with it. */
-  readonly check?: (client: Client, signal?: AbortSignal) => Promise<void>;
+  readonly signal: AbortSignal | undefined;
+  readonly limitMs: number;
 }
 
 /** Makes a unary call. It tries each agent once, but repeats a write only if that was certainly not executed. */
@@ -38,61 +43,58 @@ export async function answered(
   request: object,
   { signal }: CallOptions = {},
 ): Promise<unknown> {
-  const { agents } = connection;
-  for (let left = agents.count; ;) {
-    const client = agents.hasChoice ? await agents.choose(signal) : agents.current;
+  const { agents, settings } = connection;
+  for (let left = agents.count; ;)
     try {
-      return await attempt(connection, client, method, request, signal);
+      return await askOnce(connection, { method, request, signal, limitMs: settings.timeoutMs });
     } catch (error) {
       if (signal?.aborted || !isInterruption(error)) throw error;
-      agents.leave(client);
       const mayBeExecuted = WRITES.test(method.path) && (error as ServiceError).code !== status.UNAVAILABLE;
       if (--left === 0 || mayBeExecuted || agents.closed.aborted) throw error;
     }
-  }
 }
 
 /** Waits for a lock, for as long as it takes and at whichever agent is available. */
-export async function locked(
+export async function waited(
   connection: Connection,
   method: Method,
   request: { readonly noWait?: boolean },
   options: CallOptions = {},
 ): Promise<unknown> {
   if (request.noWait) return answered(connection, method, request, options);
-  const attempts = new Attempts(connection.agents, options.signal);
+  const attempts = new Attempts(connection, options.signal);
   const { signal } = attempts;
   // The caller has a session, so it has reached the cluster before.
-  attempts.succeeded();
+  attempts.persist();
+  const wait = async function* (): AsyncGenerator<unknown> {
+    yield await askOnce(connection, { method, request, signal, limitMs: Infinity });
+  };
   try {
-    for (; !signal.aborted; await attempts.pause()) {
-      const client = await connection.agents.choose(signal);
-      try {
-        return await attempt(connection, client, method, request, signal);
-      } catch (error) {
-        attempts.failed(client, error);
-      }
-    }
+    for await (const response of resumed(wait, attempts)) return response;
     throw signal.reason;
   } finally {
     attempts.end();
   }
 }
 
+const askOnce = (connection: Connection, given: Omit<Attempt, 'metadata'>): Promise<unknown> =>
+  connection.agents.ask(
+    async (client) => attempt(client, { ...given, metadata: await connection.metadataFor(client, given.signal) }),
+    given.signal,
+  );
+
 export async function attempt(
-  { metadata, check }: Connection,
   client: Client,
-  { path, requestSerialize, responseDeserialize }: Method,
-  request: object,
-  signal: AbortSignal | undefined,
+  { method, request, metadata, signal, limitMs }: Attempt,
 ): Promise<unknown> {
-  if (check) await check(client, signal);
+  const { path, requestSerialize: encode, responseDeserialize: decode } = method;
+  const options = { deadline: limitMs > TIMER_MS_MAX ? Infinity : Date.now() + Math.ceil(limitMs) };
   signal?.throwIfAborted();
   let cancel = (): void => undefined;
   try {
     return await new Promise((resolve, reject) => {
       const done = (error: Error | null, answer?: object): void => (error ? reject(error) : resolve(answer));
-      const call = client.makeUnaryRequest(path, requestSerialize, responseDeserialize, request, metadata, done);
+      const call = client.makeUnaryRequest(path, encode, decode, request, metadata, options, done);
       cancel = () => call.cancel();
       signal?.addEventListener('abort', cancel);
     });
@@ -104,16 +106,19 @@ export async function attempt(
 }
 
 /** The calls of sessions are missing here, because they are safe to repeat. */
-const WRITES = /\/(?:Put|Delete|Txn|Register|Deregister|Release)$/;
+const WRITES = /\/(?:Put|Delete|Txn|Register|Deregister|Release|Suspend)$/;
 /** These texts of `@grpc/grpc-js` say that a request was not sent. */
 const NEVER_SENT = /^(?:No connection established|Name resolution failed)/;
 /** Agents add this trailer to their own errors. */
 const AGENT_TRAILER = 'tribune-answered';
 
+export const isFromAgent = ({ metadata }: ServiceError): boolean => metadata.get(AGENT_TRAILER).length > 0;
+export const wasNeverSent = ({ code, details }: ServiceError): boolean =>
+  code === status.UNAVAILABLE && NEVER_SENT.test(details);
+
 /** `UNAVAILABLE` promises that a write was not executed, but `@grpc/grpc-js` also says it when the connection breaks later. */
 function ofWrite(error: ServiceError): ServiceError {
-  if (error.code !== status.UNAVAILABLE || error.metadata.get(AGENT_TRAILER).length > 0) return error;
-  if (NEVER_SENT.test(error.details)) return error;
+  if (error.code !== status.UNAVAILABLE || isFromAgent(error) || wasNeverSent(error)) return error;
   const details = `the write may or may not have been executed: ${error.details}`;
   return Object.assign(error, { code: status.UNKNOWN, details, message: `${status.UNKNOWN} UNKNOWN: ${details}` });
 }

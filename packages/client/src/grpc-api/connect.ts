@@ -1,16 +1,12 @@
-import type { Client, Metadata } from '@grpc/grpc-js';
-import { fromJSON, type ServiceDefinition } from '@grpc/proto-loader';
-import { TribuneError } from '../errors';
-import { Agents } from './agents';
-import { answered, attempt, type CallOptions, type Connection, type Given, locked, type Method } from './call';
+import { answered, type CallOptions, type Given, type Method, waited } from './call';
+import { Connection, type ServiceName } from './connection';
 import { held } from './hold';
-import { openSession, type OpenSession } from './open-session';
-import type { Catalog, ListDatacentersResponse } from './proto/catalog';
-import { DEFINITIONS } from './proto/definitions';
+import { OpenSessions, type OpenSession } from './open-sessions';
+import type { Catalog } from './proto/catalog';
 import type { KV } from './proto/kv';
 import type { Leases } from './proto/lease';
 import type { CreateRequest, Sessions } from './proto/session';
-import { endpointsOf, type GrpcApiOptions, metadataOf } from './settings';
+import type { GrpcApiOptions } from './settings';
 import { watched } from './watch';
 
 /**
@@ -30,51 +26,55 @@ export interface GrpcApi {
 
 /** Tribune's gRPC API, which Consul does not have. It connects with the first call. */
 export function connectGrpc(options: GrpcApiOptions = {}): GrpcApi {
-  const metadata = metadataOf(options);
-  const agents = new Agents(endpointsOf(options, metadata), options.onWarning);
-  const decoding = { longs: String, enums: String, defaults: true, oneofs: true };
-  const definitions = fromJSON(DEFINITIONS as Parameters<typeof fromJSON>[0], decoding);
-  const methodsOf = (name: string) => definitions[`tribune.${name}`] as ServiceDefinition as Record<string, Method>;
-  const check = namesTenant(metadata)
-    ? tenantCheck({ agents, metadata }, methodsOf('catalog.v1.Catalog').ListDatacenters!)
-    : undefined;
-  const api = (name: string): unknown =>
-    Object.fromEntries(
-      Object.values(methodsOf(name)).map((method) => [
-        method.originalName,
-        callOf({ agents, metadata, check }, method),
-      ]),
-    );
-  const sessions = api('session.v1.Sessions') as Sessions;
+  const connection = new Connection(options);
+  const api = <Name extends ServiceName>(name: Name): GrpcApi[Name] => {
+    const methods = Object.values(connection.methodsOf(name));
+    return Object.fromEntries(methods.map((method) => [method.originalName, callOf(connection, method)]));
+  };
+  const [sessions, open] = [api('sessions'), new OpenSessions(connection)];
   return {
-    catalog: api('catalog.v1.Catalog') as Catalog,
-    kv: api('kv.v1.KV') as KV,
-    leases: api('lease.v1.Leases') as Leases,
-    sessions,
-    openSession: (...given) => openSession(sessions, agents, ...given),
-    close: () => agents.close(),
+    catalog: api('catalog'),
+    kv: reportingReleases(api('kv'), open),
+    leases: api('leases'),
+    sessions: reportingLocks(sessions, open),
+    async openSession(request = {}, callOptions) {
+      const sentMs = performance.now();
+      return open.add(await sessions.create(request, callOptions), sentMs);
+    },
+    close: () => connection.agents.close(),
   };
 }
 
 /** Returns the method as a function, whose result is a promise or, for a stream, an `AsyncIterable`. */
 function callOf(connection: Connection, method: Method): unknown {
   const stream = method.requestStream ? held : watched;
-  const unary = method.originalName === 'lock' ? locked : answered;
+  const unary = method.originalName === 'lock' ? waited : answered;
   const call = method.responseStream ? stream : unary;
   return (request: never, options?: CallOptions) => call(connection, method, request, options);
 }
 
-const namesTenant = (metadata: Metadata): boolean =>
-  [...metadata.get('x-consul-namespace'), ...metadata.get('x-consul-partition')].some((name) => name !== 'default');
+const reportingLocks = (sessions: Sessions, open: OpenSessions): Sessions => ({
+  ...sessions,
+  async lock(request, options) {
+    const response = await sessions.lock(request, options);
+    if (response.acquired) open.locked(request);
+    return response;
+  },
+  unlock(request, options) {
+    open.unlocking(request);
+    return sessions.unlock(request, options);
+  },
+});
 
-/** An earlier agent would ignore the tenant and use `default`, so each agent must first confirm that it has tenants. */
-function tenantCheck(connection: Connection, listDatacenters: Method): Connection['check'] {
-  const confirmed = new Set<Client>();
-  return async (client, signal) => {
-    if (confirmed.has(client)) return;
-    const { hasTenants } = (await attempt(connection, client, listDatacenters, {}, signal)) as ListDatacentersResponse;
-    if (!hasTenants)
-      throw new TribuneError('UNSUPPORTED', 'Namespaces and admin partitions are not enabled at this agent');
-    confirmed.add(client);
-  };
-}
+/** A lock that its holder releases through `kv.v1` is not lost. */
+const reportingReleases = (kv: KV, open: OpenSessions): KV => ({
+  ...kv,
+  put(request, options) {
+    if (request.release) open.unlocking({ key: request.key, session: request.release });
+    return kv.put(request, options);
+  },
+  txn(request, options) {
+    for (const op of request.ops ?? []) if (op.verb === 'UNLOCK') open.unlocking(op);
+    return kv.txn(request, options);
+  },
+});

@@ -1,7 +1,9 @@
 import { Readable } from 'node:stream';
 import type { Client, ClientDuplexStream } from '@grpc/grpc-js';
-import { Attempts } from './agents';
-import { type CallOptions, type Connection, type Given, messagesOf, type Method } from './call';
+import { resumed } from '../transport/follow';
+import { Attempts } from './attempts';
+import { type CallOptions, type Given, messagesOf, type Method } from './call';
+import type { Connection } from './connection';
 import type { HoldRequest, Instance } from './proto/lease';
 
 type Request = Given<HoldRequest>;
@@ -13,7 +15,7 @@ export async function* held(
   requests: AsyncIterable<Request>,
   { signal }: CallOptions = {},
 ): AsyncGenerator<Instance> {
-  const attempts = new Attempts(connection.agents, signal);
+  const attempts = new Attempts(connection, signal);
   const responses = new Readable({ objectMode: true, read: () => undefined });
   const hold = new Hold(connection, method, attempts, (instance) => responses.push(instance));
   const fail = (error: Error): void => {
@@ -56,40 +58,37 @@ class Hold {
       if (request.registration) await new Promise<void>((resolve) => (this.confirm = resolve));
     }
     this.isReleased = true;
+    // The lease ends with its TTL anyway, so a shutdown does not wait for an outage to end.
+    this.attempts.limit();
     this.call?.end();
   }
 
   /** Opens one stream after another, until the instance is released. */
   async keep(): Promise<void> {
     const { attempts, connection } = this;
-    for (; !attempts.signal.aborted; await attempts.pause()) {
-      const client = await connection.agents.choose(attempts.signal);
-      try {
-        await this.holdAt(client);
-        if (this.isReleased) return;
-      } catch (error) {
-        // The lease ends with its TTL anyway, so a shutdown does not wait for an outage to end.
-        if (this.isReleased) attempts.limit();
-        attempts.failed(client, error);
-      } finally {
-        this.call = undefined;
-      }
-    }
+    const open = (): AsyncIterable<boolean> => connection.agents.read((client) => this.holdAt(client), attempts.signal);
+    for await (const isOver of resumed(open, attempts)) if (isOver) return;
   }
 
-  private async holdAt(client: Client): Promise<void> {
+  /** Yields after each response and at the end, with whether the instance is released. */
+  private async *holdAt(client: Client): AsyncGenerator<boolean> {
     const { path, requestSerialize, responseDeserialize } = this.method;
     const { signal } = this.attempts;
-    await this.connection.check?.(client, signal);
-    const call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, this.connection.metadata);
-    this.call = call;
+    const metadata = await this.connection.metadataFor(client, signal);
+    const call = (this.call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, metadata));
     let isRepeated = this.instance !== undefined && !this.confirm;
     call.write(this.firstRequest());
     if (this.isReleased) call.end();
-    for await (const instance of messagesOf<Instance>(call, signal)) {
-      this.received(instance, isRepeated);
-      isRepeated = false;
+    try {
+      for await (const instance of messagesOf<Instance>(call, signal)) {
+        this.received(instance, isRepeated);
+        isRepeated = false;
+        yield false;
+      }
+    } finally {
+      this.call = undefined;
     }
+    yield this.isReleased;
   }
 
   private firstRequest(): Request {

@@ -1,49 +1,80 @@
-import { type ServiceError, status } from '@grpc/grpc-js';
+import { untilTakenAway } from '../coordination/holding';
+import { KeyClaim } from '../coordination/key-claim';
 import { Session } from '../coordination/session';
-import { TribuneError } from '../errors';
-import { withDeadline } from '../transport/deadline';
-import type { Agents } from './agents';
-import type { CallOptions, Given } from './call';
-import type { CreateRequest, Sessions } from './proto/session';
+import { KeyValues } from '../kv/key-values';
+import type { Transport } from '../transport/transport';
+import type { Given } from './call';
+import type { Connection } from './connection';
+import type { UnlockRequest, Session as SessionRecord } from './proto/session';
+import { transportOf } from './transport/grpc-transport';
 
 /** A session that the client renews. */
 export interface OpenSession {
   readonly id: string;
-  /** It aborts before the servers can give the session's locks to others for lack of renewals. */
+  /**
+   * It aborts before the servers can give the session's locks to others for lack of renewals. It also aborts when a deletion or a
+   * restore has taken a lock that the session got from `sessions.lock`.
+   */
   readonly lost: AbortSignal;
   /** Destroys the session. Unlock its keys first, or the next holder has to wait for the lock delay. */
   end(): Promise<void>;
 }
 
-/** An agent that takes longer than this part of the TTL for a renewal is left, so that there is time to ask the next one. */
-const ATTEMPT_PART = 0.2;
+interface Open {
+  readonly session: Session;
+  /** Each key that it holds has the controller that ends its watch. */
+  readonly locks: Map<string, AbortController>;
+}
 
-export async function openSession(
-  sessions: Sessions,
-  agents: Agents,
-  request: Given<CreateRequest> = {},
-  options?: CallOptions,
-): Promise<OpenSession> {
-  const startMs = performance.now();
-  const { id, ttlMs } = await sessions.create(request, options);
-  const attemptMs = agents.count > 1 ? ttlMs * ATTEMPT_PART : ttlMs;
-  const renew = async (outer: AbortSignal): Promise<void> => {
-    const asked = agents.current;
-    try {
-      await withDeadline(attemptMs, outer, (signal) => sessions.renew({ id }, { signal }));
-    } catch (error) {
-      const { code, name, message } = error as ServiceError;
-      if (name === 'TimeoutError') agents.leave(asked);
-      throw code === status.NOT_FOUND ? new TribuneError('NOT_FOUND', message) : error;
-    }
-  };
-  const abandon = (): void => session.abandon(agents.closed.reason);
-  const destroy = (): Promise<unknown> => {
-    agents.closed.removeEventListener('abort', abandon);
-    return sessions.destroy({ id });
-  };
-  const session = new Session({ renew, destroy }, id, ttlMs, startMs);
-  agents.closed.addEventListener('abort', abandon, { signal: session.lost });
-  if (agents.closed.aborted) abandon();
-  return session;
+type HeldKey = Given<Pick<UnlockRequest, 'key' | 'session'>>;
+
+/** Renews the sessions of one client, and watches their locks. */
+export class OpenSessions {
+  private readonly open = new Map<string, Open>();
+  private readonly transport: Transport;
+  private readonly closed: AbortSignal;
+
+  constructor(connection: Connection) {
+    this.transport = transportOf(connection);
+    this.closed = connection.agents.closed;
+    this.closed.addEventListener('abort', () => {
+      for (const { session } of this.open.values()) session.abandon(this.closed.reason);
+    });
+  }
+
+  /** @param sentMs when the request that created it was sent */
+  add({ id, ttlMs }: SessionRecord, sentMs: number): OpenSession {
+    const session = new Session(this.transport, id, ttlMs, sentMs);
+    const { lost } = session;
+    this.open.set(id, { session, locks: new Map() });
+    lost.addEventListener('abort', () => this.forget(id));
+    if (this.closed.aborted) session.abandon(this.closed.reason);
+    const end = (): Promise<void> => {
+      this.forget(id);
+      return session.end();
+    };
+    return { id, lost, end };
+  }
+
+  locked({ key = '', session: id = '' }: HeldKey): void {
+    const open = this.open.get(id);
+    if (!open || open.locks.has(key)) return;
+    const unlocking = new AbortController();
+    open.locks.set(key, unlocking);
+    untilTakenAway(new KeyValues(this.transport), new KeyClaim(key), id, unlocking.signal).then(
+      (reason) => reason && open.session.abandon(reason),
+      this.transport.settings.onWarning,
+    );
+  }
+
+  unlocking({ key = '', session: id = '' }: HeldKey): void {
+    const locks = this.open.get(id)?.locks;
+    locks?.get(key)?.abort();
+    locks?.delete(key);
+  }
+
+  private forget(id: string): void {
+    for (const unlocking of this.open.get(id)?.locks.values() ?? []) unlocking.abort();
+    this.open.delete(id);
+  }
 }

@@ -11,7 +11,7 @@ const closers: (() => void)[] = [];
 afterEach(() => closers.splice(0).forEach((close) => close()));
 
 /** Starts two agents that share their handlers, so that a test does not depend on which of them accepts a connection first. */
-async function clientOf(service: string, handlers: UntypedServiceImplementation): Promise<GrpcApi> {
+async function clientOf(service: string, handlers: UntypedServiceImplementation, timeoutMs?: number): Promise<GrpcApi> {
   const start = (): Promise<string> => {
     const server = new Server();
     server.addService(definitions[`tribune.${service}`] as never, handlers);
@@ -22,7 +22,7 @@ async function clientOf(service: string, handlers: UntypedServiceImplementation)
       ),
     );
   };
-  const grpc = connectGrpc({ address: [await start(), await start()] });
+  const grpc = connectGrpc({ address: [await start(), await start()], timeoutMs });
   closers.unshift(grpc.close);
   return grpc;
 }
@@ -76,6 +76,26 @@ test('a read is retried, a write that may have been executed is not, and a watch
   await expect(kv.put({})).rejects.toMatchObject({ code: status.UNKNOWN });
   expect(put).toHaveBeenCalledTimes(1);
   await expect(kv.watch({})[Symbol.asyncIterator]().next()).rejects.toMatchObject(UNAVAILABLE);
+});
+
+test('a call has a deadline at each agent', async () => {
+  const { kv } = await clientOf('kv.v1.KV', { put: () => undefined }, 50);
+  await expect(kv.put({})).rejects.toMatchObject({ code: status.DEADLINE_EXCEEDED });
+});
+
+test.each([
+  ['is revoked ends', { code: status.UNAUTHENTICATED }, status.UNAUTHENTICATED],
+  ['is unknown after an outage goes on', UNAVAILABLE, 'resumed'],
+])('a watch whose token %s', async (_, end, outcome) => {
+  let open;
+  const accept = (call) => (open = call).write({ snapshot: { revision: 1 } });
+  const refuse = (call) => call.emit('error', { code: status.UNAUTHENTICATED });
+  const { kv } = await clientOf('kv.v1.KV', { watch: inTurn(accept, refuse, refuse, refuse, accept) });
+  const events = kv.watch({})[Symbol.asyncIterator]();
+  await events.next();
+  open.emit('error', end);
+  const resumed = events.next().then(() => 'resumed');
+  expect(await resumed.catch(({ code }) => code)).toBe(outcome);
 });
 
 test('a lease moves while nobody reads its responses', async () => {

@@ -1,10 +1,11 @@
 import { isIP } from 'node:net';
 import { createSecureContext } from 'node:tls';
-import { type ChannelCredentials, type ChannelOptions, credentials, Metadata } from '@grpc/grpc-js';
+import { type ChannelCredentials, type ChannelOptions, credentials } from '@grpc/grpc-js';
+import { tlsFrom, type Current, type Tls } from '../credentials';
 import { variable } from '../environment';
-import { TribuneError } from '../errors';
-import { tlsFrom, tokenFrom, type TribuneOptions } from '../settings';
-import { expectedServer } from '../transport/node-fetch';
+import { expectedServer } from '../http/node-fetch';
+import type { TribuneOptions } from '../settings';
+import { HEARTBEAT } from '../transport/rotation';
 
 export interface GrpcApiOptions extends Pick<
   TribuneOptions,
@@ -17,11 +18,13 @@ export interface GrpcApiOptions extends Pick<
   readonly address?: string | readonly string[];
   /** Replaces `tls` and the environment's TLS settings. */
   readonly credentials?: ChannelCredentials;
+  /** The deadline of a call at each agent. Streams and the wait for a lock have none. Default: 10 s. */
+  readonly timeoutMs?: number;
 }
 
 export interface Endpoint {
   readonly target: string;
-  readonly credentials: ChannelCredentials;
+  readonly credentials: Current<ChannelCredentials>;
   readonly channel: ChannelOptions;
   /** It is set if only the environment asks for TLS, and says what to do if the port has none. */
   readonly plainText?: 'allowed' | 'refused';
@@ -40,57 +43,64 @@ const CHANNEL: ChannelOptions = {
   'grpc.enable_http_proxy': 0,
 };
 
-/** If there is another agent, a silent one is left before a lease with the default TTL can expire. */
-const FAILOVER: ChannelOptions = { ...CHANNEL, 'grpc.keepalive_time_ms': 2_000, 'grpc.keepalive_timeout_ms': 5_000 };
+/** A silent agent is left before a lease with the default TTL can expire. */
+const FAILOVER: ChannelOptions = {
+  ...CHANNEL,
+  'grpc.keepalive_time_ms': HEARTBEAT.intervalMs,
+  'grpc.keepalive_timeout_ms': HEARTBEAT.timeoutMs,
+};
 
-export function metadataOf(options: GrpcApiOptions): Metadata {
-  const values = {
-    'x-consul-token': options.token ?? tokenFrom(variable),
-    'x-consul-namespace': options.namespace ?? variable('NAMESPACE'),
-    'x-consul-partition': options.partition ?? variable('PARTITION'),
-  };
-  const metadata = new Metadata();
-  for (const [name, value] of Object.entries(values)) if (value) metadata.set(name, value);
-  return metadata;
-}
-
-export function endpointsOf(options: GrpcApiOptions, metadata: Metadata): readonly Endpoint[] {
-  const addresses = [options.address ?? variable('GRPC_ADDR') ?? '127.0.0.1:8502']
+export const addressesOf = ({ address = variable('GRPC_ADDR') ?? '127.0.0.1:8502' }: GrpcApiOptions): string[] =>
+  [address]
     .flat()
     // One target in gRPC's own syntax can have commas, too.
     .flatMap((one) => (/^ipv[46]:/.test(one) ? one : one.split(',')))
     .map((one) => one.trim())
     .filter(Boolean);
-  if (addresses.length === 0) throw new TribuneError('INVALID', 'address: the list is empty');
-  const hasToken = metadata.get('x-consul-token').length > 0;
-  return addresses.map((address) => endpointOf(address, options, hasToken, addresses.length > 1 ? FAILOVER : CHANNEL));
-}
 
-function endpointOf(address: string, options: GrpcApiOptions, hasToken: boolean, channel: ChannelOptions): Endpoint {
-  const target = address.replace(/^https?:\/\/|\/+$/g, '');
-  if (options.credentials) return { target, credentials: options.credentials, channel };
-  const tls = tlsOf(address, options);
-  if (!tls) return { target, credentials: credentials.createInsecure(), channel };
-  const { servername = target.replace(/^\[|\]?:\d+$/g, ''), rejectUnauthorized, ...files } = tls;
-  const secure = credentials.createFromSecureContext(createSecureContext(files), {
-    ...expectedServer(servername),
-    rejectUnauthorized,
-  });
+export function endpointOf(
+  address: string,
+  options: GrpcApiOptions,
+  { hasToken, leavesSilence }: { readonly hasToken: boolean; readonly leavesSilence: boolean },
+): Endpoint {
+  const [target, channel] = [address.replace(/^https?:\/\/|\/+$/g, ''), leavesSilence ? FAILOVER : CHANNEL];
+  const tls = options.credentials ? undefined : tlsOf(address, options);
+  if (!tls) return { target, credentials: constant(options.credentials ?? credentials.createInsecure()), channel };
+  const { servername: given } = tls();
+  const servername = given ?? target.replace(/^\[|\]?:\d+$/g, '');
   // `@grpc/grpc-js` always sends a server name, and Node refuses an IP address as one. The certificate must still have that address.
-  const sentName = isIP(servername) ? 'tribune.invalid' : tls.servername;
+  const sentName = isIP(servername) ? 'tribune.invalid' : given;
   const named = sentName ? { ...channel, 'grpc.ssl_target_name_override': sentName } : channel;
-  const endpoint = { target, credentials: secure, channel: named };
+  const endpoint = { target, credentials: secureCredentials(tls, servername), channel: named };
   if (options.tls || address.startsWith('https://')) return endpoint;
   const isSafe = LOOPBACK.test(target) || (!hasToken && !variable('GRPC_CACERT'));
   return { ...endpoint, plainText: isSafe ? 'allowed' : 'refused' };
 }
 
+function secureCredentials(tls: Current<Tls>, servername: string): Current<ChannelCredentials> {
+  const made = new WeakMap<Tls, ChannelCredentials>();
+  return () => {
+    const settings = tls();
+    if (!made.has(settings)) {
+      const { servername: _, rejectUnauthorized, ...files } = settings;
+      const checks = { ...expectedServer(servername), rejectUnauthorized };
+      made.set(settings, credentials.createFromSecureContext(createSecureContext(files), checks));
+    }
+    return made.get(settings)!;
+  };
+}
+
+const constant =
+  <T>(value: T): Current<T> =>
+  () =>
+    value;
+
 /** The environment's settings may be meant only for HTTP, so they apply neither to the usual plain-text port nor to a Unix socket. */
-function tlsOf(address: string, options: GrpcApiOptions): TribuneOptions['tls'] {
+function tlsOf(address: string, options: GrpcApiOptions): Current<Tls> | undefined {
   if (address.startsWith('http://')) return undefined;
-  if (options.tls) return options.tls;
+  if (options.tls) return constant(options.tls);
   const isHttps = address.startsWith('https://');
   if (!isHttps && /^unix:|:8502$/.test(address)) return undefined;
-  const tls = tlsFrom((name) => (name === 'CACERT' && variable('GRPC_CACERT')) || variable(name));
-  return tls ?? (isHttps || variable('HTTP_SSL') === 'true' ? {} : undefined);
+  const tls = tlsFrom((name) => (name === 'CACERT' && variable('GRPC_CACERT')) || variable(name), options.onWarning);
+  return tls ?? (isHttps || variable('HTTP_SSL') === 'true' ? constant({}) : undefined);
 }

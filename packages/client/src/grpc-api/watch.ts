@@ -1,5 +1,8 @@
-import { Attempts } from './agents';
-import { type CallOptions, type Connection, messagesOf, type Method } from './call';
+import type { Client } from '@grpc/grpc-js';
+import { resumed } from '../transport/follow';
+import { Attempts } from './attempts';
+import { type CallOptions, messagesOf, type Method } from './call';
+import type { Connection, Tenant } from './connection';
 
 interface Part {
   readonly revision: string;
@@ -9,7 +12,7 @@ interface Part {
 }
 
 /** Watches of instances and keys nest their part, and those of names and nodes do not. */
-interface Message {
+export interface Message {
   readonly history: string;
   readonly snapshot?: Part | boolean;
   readonly delta?: Part;
@@ -21,40 +24,50 @@ const partOf = (message: Message): Part =>
 const isEmptyDelta = (message: Message): boolean =>
   !message.snapshot && !partOf(message).upserts?.length && !partOf(message).removals?.length;
 
-/** Follows a watch, and resumes it after its last complete event whenever it ends. */
+/** Follows a watch of `connectGrpc`, whose reader does not notice a resumption. */
 export async function* watched(
-  { agents, metadata, check }: Connection,
-  { path, requestSerialize, responseDeserialize }: Method,
+  connection: Connection,
+  method: Method,
   request: object,
   options: CallOptions = {},
 ): AsyncGenerator<Message> {
-  const attempts = new Attempts(agents, options.signal);
-  const { signal } = attempts;
-  let position: { readonly fromRevision: string; readonly history: string } | undefined;
+  const attempts = new Attempts(connection, options.signal);
+  const open = eventsOf(connection, method, request);
+  let isFirst = true;
   try {
-    for (; !signal.aborted; await attempts.pause()) {
-      const client = await agents.choose(signal);
-      try {
-        await check?.(client, signal);
-        const resumed = { ...request, ...position };
-        const call = client.makeServerStreamRequest(path, requestSerialize, responseDeserialize, resumed, metadata);
-        for await (const event of eventsOf(messagesOf(call, signal))) {
-          const [first] = event as [Message];
-          attempts.succeeded();
-          if (!position || !isEmptyDelta(first)) yield* event;
-          position = { fromRevision: partOf(first).revision, history: first.history };
-        }
-      } catch (error) {
-        attempts.failed(client, error);
-      }
+    for await (const event of resumed(() => open(attempts.signal), attempts)) {
+      attempts.succeeded();
+      if (isFirst || !isEmptyDelta(event[0]!)) yield* event;
+      isFirst = false;
     }
   } finally {
     attempts.end();
   }
 }
 
+/** Returns what opens a watch at one agent. Each further stream continues after the last complete event. */
+export function eventsOf(
+  connection: Connection,
+  { path, requestSerialize, responseDeserialize }: Method,
+  request: object,
+  tenant?: Tenant,
+): (signal: AbortSignal) => AsyncIterable<readonly Message[]> {
+  let position: { readonly fromRevision: string; readonly history: string } | undefined;
+  async function* readAt(client: Client, signal: AbortSignal): AsyncGenerator<readonly Message[]> {
+    const metadata = await connection.metadataFor(client, signal, tenant);
+    const wanted = { ...request, ...position };
+    const call = client.makeServerStreamRequest(path, requestSerialize, responseDeserialize, wanted, metadata);
+    for await (const event of wholeEvents(messagesOf(call, signal))) {
+      const [first] = event as [Message];
+      position = { fromRevision: partOf(first).revision, history: first.history };
+      yield event;
+    }
+  }
+  return (signal) => connection.agents.read((client) => readAt(client, signal), signal);
+}
+
 /** Holds the messages of an event back until its last one, so that an interruption leaves the reader no half of an event. */
-async function* eventsOf(messages: AsyncIterable<Message>): AsyncGenerator<readonly Message[]> {
+async function* wholeEvents(messages: AsyncIterable<Message>): AsyncGenerator<readonly Message[]> {
   const event: Message[] = [];
   for await (const message of messages) {
     event.push(message);

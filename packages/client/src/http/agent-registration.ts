@@ -1,10 +1,12 @@
 import type { ApiPath } from '../api/types';
+import type { ServiceDefinition } from '../services/definition';
+import type { Registrar } from '../services/registrar';
 import { pause } from '../transport/backoff';
-import { pathOf, type Request } from '../transport/request';
 import { sendRenewal } from '../transport/renewal';
-import type { Transport } from '../transport/transport';
-import { bodyOf, type ServiceDefinition } from './definition';
-import type { Registrar } from './registrar';
+import { retried } from '../transport/retry';
+import { bodyOf } from './definition';
+import { pathOf, renewalOf, type Request } from './request';
+import type { Requests } from './requests';
 
 /** The shortest time that agents accept. */
 const REMOVED_AFTER = '1m';
@@ -12,7 +14,7 @@ const REMOVED_AFTER = '1m';
 /** An instance at the agent that answers. A check does what else a lease does: it fails when this process no longer reports. */
 export class AgentRegistration implements Registrar {
   constructor(
-    private readonly transport: Transport,
+    private readonly requests: Requests,
     private readonly id: string,
     private readonly ttlMs: number,
   ) {}
@@ -32,17 +34,19 @@ export class AgentRegistration implements Registrar {
   }
 
   renew(signal: AbortSignal): Promise<unknown> {
-    return sendRenewal(this.transport, `/v1/agent/check/pass/${pathOf(this.checkId)}`, { signal });
+    const { requests } = this;
+    const path: ApiPath = `/v1/agent/check/pass/${pathOf(this.checkId)}`;
+    return sendRenewal(requests.settings, (copy) => requests.send(path, renewalOf(copy)), signal);
   }
 
-  suspend(reason: string | undefined): Promise<unknown> {
-    return this.put(`/v1/agent/service/maintenance/${pathOf(this.id)}`, {
-      query: { enable: `${reason !== undefined}`, reason },
-    });
+  /** It is not repeated, because a late copy would undo the next call. */
+  suspend(reason: string | undefined, isRepeatable = false): Promise<unknown> {
+    const query = { enable: `${reason !== undefined}`, reason };
+    return this.put(`/v1/agent/service/maintenance/${pathOf(this.id)}`, { query }, isRepeatable);
   }
 
   async release(drainMs: number): Promise<void> {
-    if (drainMs > 0) await this.suspend('The process is shutting down');
+    if (drainMs > 0) await this.suspend('The process is shutting down', true);
     await pause(drainMs);
     // 404: the agent has removed it already.
     await this.put(`/v1/agent/service/deregister/${pathOf(this.id)}`, { accepts: [404] });
@@ -52,7 +56,9 @@ export class AgentRegistration implements Registrar {
     return `process:${this.id}`;
   }
 
-  private put(path: ApiPath, request: Omit<Request, 'method'> = {}): Promise<unknown> {
-    return this.transport.send(path, { ...request, method: 'PUT', isRepeatable: true });
+  private put(path: ApiPath, request: Omit<Request, 'method'>, isRepeatable = true): Promise<unknown> {
+    const { requests } = this;
+    const attempt = (): Promise<unknown> => requests.send(path, { ...request, method: 'PUT' });
+    return retried(requests.settings, attempt, { isRepeatable, signal: request.signal });
   }
 }

@@ -29,13 +29,3 @@ export function disconnection(address: string, error: unknown): TribuneError {
   const code = NOT_CONNECTED.test(reason ?? '') && !wasConnected ? 'UNREACHABLE' : 'INTERRUPTED';
   return new TribuneError(code, `No answer from ${address}: ${reason ?? message}`, undefined, { cause: error });
 }
-
-/** Whether the same request can be sent again without a risk that a change is made twice. */
-export function canRepeat({ code, status = 0 }: TribuneError, isRepeatable: boolean): boolean {
-  if (code === 'UNREACHABLE' || code === 'NO_LEADER' || code === 'BUSY') return true;
-  return isRepeatable && (status === 0 || status >= 500);
-}
-
-/** Whether the same request will fail later, too. */
-export const isRefused = ({ code }: TribuneError): boolean =>
-  code === 'FORBIDDEN' || code === 'NOT_FOUND' || code === 'REFUSED' || code === 'INVALID';

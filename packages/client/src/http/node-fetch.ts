@@ -3,15 +3,15 @@ import { Agent, request as tlsRequest } from 'node:https';
 import { isIP } from 'node:net';
 import { Readable } from 'node:stream';
 import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
-import type { Fetch, TribuneOptions } from '../settings';
+import type { Current, Tls } from '../credentials';
+import type { Fetch } from '../settings';
 
 /** Node's own `fetch` takes no certificates, and cannot be asked for a new connection. */
-export function nodeFetch(given: TribuneOptions['tls'], { keepAlive }: { readonly keepAlive: boolean }): Fetch {
-  const { servername = '', ...tls } = given ?? {};
-  const tlsAgent = new Agent({ keepAlive, ...tls, ...expectedServer(servername) });
+export function nodeFetch(given: Current<Tls> | undefined, { keepAlive }: { readonly keepAlive: boolean }): Fetch {
+  const tlsAgent = currentAgent(given, keepAlive);
   return (url, { method, headers, body, signal }) =>
     new Promise((resolve, reject) => {
-      const [request, agent] = given || url.startsWith('https:') ? [tlsRequest, tlsAgent] : [plainRequest, false];
+      const [request, agent] = given || url.startsWith('https:') ? [tlsRequest, tlsAgent()] : [plainRequest, false];
       const options = { agent, method, headers: Object.fromEntries(new Headers(headers)), signal: signal ?? undefined };
       const outgoing = request(url, options, (incoming) => {
         const { statusCode: status, rawHeaders } = incoming;
@@ -25,6 +25,20 @@ export function nodeFetch(given: TribuneOptions['tls'], { keepAlive }: { readonl
       if (body) outgoing.setHeader('Content-Length', Buffer.byteLength(body as string | Uint8Array));
       outgoing.end(body);
     });
+}
+
+/** New certificates get a new pool. The connections of the old one are closed as soon as they are idle. */
+function currentAgent(given: Current<Tls> | undefined, keepAlive: boolean): Current<Agent> {
+  let used: { readonly settings: Tls | undefined; readonly agent: Agent } | undefined;
+  return () => {
+    const settings = given?.();
+    if (used && used.settings === settings) return used.agent;
+    if (used) used.agent.maxFreeSockets = 0;
+    for (const socket of Object.values(used?.agent.freeSockets ?? {}).flat()) socket?.destroy();
+    const { servername = '', ...tls } = settings ?? {};
+    used = { settings, agent: new Agent({ keepAlive, ...tls, ...expectedServer(servername) }) };
+    return used.agent;
+  };
 }
 
 /** An IP address is never sent as server name (RFC 6066, 3), but the certificate is compared with it. */

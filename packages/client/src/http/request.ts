@@ -1,4 +1,5 @@
 import { TribuneError } from '../errors';
+import type { RenewalCopy } from '../transport/transport';
 
 type Value = string | number | bigint | boolean | undefined;
 
@@ -12,16 +13,13 @@ export interface Request {
   readonly signal?: AbortSignal;
   /** Further statuses that are an answer, not an error. */
   readonly accepts?: readonly number[];
-  /** A second arrival does no harm. Default: only for GET. */
-  readonly isRepeatable?: boolean;
-  /** It renews something, and must not wait for the application's calls. */
-  readonly isUrgent?: boolean;
+  /** The number of a renewal's copy. It does not wait for the application's calls, and from 1 on it uses a new connection. */
+  readonly copy?: number;
   /** It avoids the pool, whose connections may lead to an agent that has vanished. */
   readonly needsNewConnection?: boolean;
 }
 
-/** A request that is aborted for this reason is no longer needed, which says nothing about its address. */
-export const SUPERSEDED = new Error('Another copy of the request has ended');
+export const renewalOf = ({ number, signal }: RenewalCopy): Request => ({ method: 'PUT', copy: number, signal });
 
 /** The text as one or several segments of a path. A URL cannot contain `.` and `..` as segments: they would be resolved. */
 export function pathOf(text: string): string {

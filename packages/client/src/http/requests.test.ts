@@ -1,8 +1,10 @@
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { settingsFrom, type TribuneOptions } from '../settings';
-import { follow } from './follow';
-import { Transport } from './transport';
+import { follow } from '../transport/follow';
+import { retried } from '../transport/retry';
+import { blockingQueries } from './blocking-queries';
+import { Requests } from './requests';
 
 const servers: Server[] = [];
 afterEach(() => {
@@ -21,8 +23,16 @@ async function serve(listener: RequestListener): Promise<{ address: string; requ
   return { address: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, requests };
 }
 
-const transportTo = (address: string | string[], options: TribuneOptions = {}): Transport =>
-  new Transport(settingsFrom({ address, timeoutMs: Infinity, ...options }, {}));
+/** Returns requests as the client makes them: with retries, or as a watch. */
+function transportTo(address: string | string[], options: TribuneOptions = {}) {
+  const settings = settingsFrom({ address, timeoutMs: Infinity, ...options }, {});
+  const requests = new Requests(settings);
+  return {
+    send: (path, request: { method?: 'PUT'; signal?: AbortSignal } = {}) =>
+      retried(settings, () => requests.send(path, request), { isRepeatable: !request.method, signal: request.signal }),
+    watch: (read, signal?: AbortSignal) => follow(settings, blockingQueries(requests, '/', { signal }, read), signal),
+  };
+}
 const answer =
   (status: number, body: string): RequestListener =>
   (_, response) =>
@@ -143,7 +153,7 @@ test('a watch continues after errors, and tells only what has changed', async ()
   const warnings: Error[] = [];
   const transport = transportTo(address, { onWarning: (error) => warnings.push(error) });
   const values: unknown[] = [];
-  for await (const value of follow(transport, '/', {}, (one) => one.json())) if (values.push(value) === 2) break;
+  for await (const value of transport.watch((one) => one.json())) if (values.push(value) === 2) break;
   expect(values).toEqual([1, 2]);
   expect(warnings).toMatchObject([{ code: 'INTERRUPTED' }, { status: 500 }, { code: 'FORBIDDEN' }]);
   // After an error, the first query does not wait, because the index can be another one.
@@ -153,12 +163,12 @@ test('a watch continues after errors, and tells only what has changed', async ()
 
 test('a watch whose first request is refused is an error', async () => {
   const { address } = await serve(answer(403, 'Permission denied'));
-  await expect(follow(transportTo(address), '/', {}, String).next()).rejects.toMatchObject({ code: 'FORBIDDEN' });
+  await expect(transportTo(address).watch(String).next()).rejects.toMatchObject({ code: 'FORBIDDEN' });
 });
 
 test('a server that never waits gets ten requests per second at most', async () => {
   const { address, requests } = await serve(answer(200, '1'));
   const signal = AbortSignal.timeout(550);
-  for await (const _ of follow(transportTo(address), '/', { signal }, String));
+  for await (const _ of transportTo(address).watch(String, signal));
   expect(requests.length).toBeLessThanOrEqual(6);
 });

@@ -1,47 +1,44 @@
 import type { ApiPath } from '../api/types';
 import { TribuneError } from '../errors';
 import type { Settings } from '../settings';
+import { withDeadline } from '../transport/deadline';
+import { SUPERSEDED } from '../transport/renewal';
+import { Rotation } from '../transport/rotation';
 import { Answer } from './answer';
-import { Backoff } from './backoff';
-import { withDeadline } from './deadline';
-import { canRepeat, disconnection, refusal } from './failure';
-import { queryOf, type Request, SUPERSEDED } from './request';
+import { disconnection, refusal } from './failure';
+import { Heartbeat } from './heartbeat';
+import { queryOf, type Request } from './request';
 import { Slots } from './slots';
 
-const LONGEST_PAUSE_MS = 1_000;
 /**
  * At the same time, without renewals and requests that wait for a change. More would not be faster, and agents refuse more than
  * 200 connections from one machine.
  */
 const REQUESTS_MAX = 64;
+/** An agent answers this itself, without a token and without its servers. */
+const HEARTBEAT_PATH = '/v1/agent/version';
 
-/** Requests to one of several addresses. The one that answered last is asked first. */
-export class Transport {
-  private current = 0;
+interface Agent {
+  readonly address: string;
+  readonly heartbeat: Heartbeat;
+}
+
+/** Sends each request to one of several addresses. The one that answered last is asked first. */
+export class Requests {
+  private readonly agents: Rotation<Agent>;
   private readonly slots = new Slots(REQUESTS_MAX);
 
-  constructor(readonly settings: Settings) {}
-
-  /** Repeats the request at all addresses while that does no harm and there is time. */
-  async send(path: ApiPath, request: Request = {}): Promise<Answer> {
-    const { addresses, timeoutMs } = this.settings;
-    const { method = 'GET', signal, isRepeatable = method === 'GET' } = request;
-    const endMs = performance.now() + timeoutMs + longestWaitMs(request);
-    const backoff = new Backoff(LONGEST_PAUSE_MS);
-    for (let count = 1; ; count++) {
-      try {
-        return await this.attempt(path, request);
-      } catch (error) {
-        signal?.throwIfAborted();
-        if (performance.now() >= endMs || !canRepeat(error as TribuneError, isRepeatable)) throw error;
-      }
-      if (count % addresses.length === 0) await backoff.pause(signal);
-    }
+  constructor(readonly settings: Settings) {
+    const agentAt = (address: string): Agent => ({
+      address,
+      heartbeat: new Heartbeat((signal) => this.exchange(`${address}${HEARTBEAT_PATH}`, {}, signal)),
+    });
+    this.agents = new Rotation(settings.addresses.map(agentAt));
   }
 
-  /** One request to one address. If that fails, the next request goes to another. */
-  async attempt(path: ApiPath, request: Request): Promise<Answer> {
-    if (request.waitMs || request.isUrgent) return this.ask(path, request);
+  /** If the request fails, the next one goes to another address. */
+  async send(path: ApiPath, request: Request = {}): Promise<Answer> {
+    if (request.waitMs || request.copy !== undefined) return this.ask(path, request);
     await this.enter(request.signal);
     try {
       return await this.ask(path, request);
@@ -60,35 +57,42 @@ export class Transport {
   }
 
   private async ask(path: ApiPath, request: Request): Promise<Answer> {
-    const tried = this.current;
+    const agent = this.agents.after(request.copy ?? 0);
     try {
-      return await this.exchange(this.settings.addresses[tried]!, path, request);
+      const answer = await this.askAt(agent, path, request);
+      if (request.copy) this.agents.prefer(agent);
+      return answer;
     } catch (error) {
       const { status = 0 } = error as TribuneError;
-      const isFault = error !== SUPERSEDED && (status === 0 || status >= 500);
-      // Other requests may have found out before.
-      if (isFault && tried === this.current) this.current = (tried + 1) % this.settings.addresses.length;
+      if (error !== SUPERSEDED && (status === 0 || status >= 500)) this.agents.leave(agent);
       throw error;
     }
   }
 
-  private async exchange(address: string, path: ApiPath, request: Request): Promise<Answer> {
-    const { addresses, datacenter: dc, namespace: ns, partition, token, timeoutMs } = this.settings;
-    const fetch = (request.needsNewConnection && this.settings.fetchOnNewConnection) || this.settings.fetch;
-    const { method = 'GET', query, waitMs, body, signal: outer, accepts = [] } = request;
+  private async askAt({ address, heartbeat }: Agent, path: ApiPath, request: Request): Promise<Answer> {
+    const { addresses, datacenter: dc, namespace: ns, partition, timeoutMs } = this.settings;
+    const { query, waitMs, signal: outer, accepts = [] } = request;
     const url = `${address}${path}${queryOf({ dc, ns, partition, ...query, wait: waitMs && `${waitMs}ms` })}`;
-    const headers: Record<string, string> = token ? { 'X-Consul-Token': token } : {};
     // An address that does not answer leaves time for the others.
     const limitMs = timeoutMs / addresses.length + longestWaitMs(request);
-    const answer = await withDeadline(limitMs, outer, async (signal) => {
-      const response = await fetch(url, { method, headers, body, signal, redirect: 'manual' });
-      return new Answer(response.status, response.headers, new Uint8Array(await response.arrayBuffer()));
+    const answer = await withDeadline(limitMs, outer, (signal) => {
+      const exchanged = this.exchange(url, request, signal);
+      return waitMs ? heartbeat.guard(exchanged) : exchanged;
     }).catch((error: unknown) => {
       outer?.throwIfAborted();
       throw disconnection(address, error);
     });
     if (answer.status < 300 || accepts.includes(answer.status)) return answer;
     throw refusal(answer);
+  }
+
+  private async exchange(url: string, request: Request, signal: AbortSignal): Promise<Answer> {
+    const { token, fetch: pooled, fetchOnNewConnection } = this.settings;
+    const { method = 'GET', body, copy, needsNewConnection } = request;
+    const fetch = copy || needsNewConnection ? fetchOnNewConnection : pooled;
+    const headers: Record<string, string> = token ? { 'X-Consul-Token': token } : {};
+    const response = await fetch(url, { method, headers, body, signal, redirect: 'manual' });
+    return new Answer(response.status, response.headers, new Uint8Array(await response.arrayBuffer()));
   }
 }
 

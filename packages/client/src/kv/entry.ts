@@ -1,4 +1,3 @@
-import type { KVPair } from '../api/types';
 import { TribuneError } from '../errors';
 import { type StandardSchema, validated } from '../standard-schema';
 
@@ -7,9 +6,11 @@ export type Value = Uint8Array | string | number | boolean | null | object;
 
 /** A key with its value. */
 export class Entry {
-  private constructor(
+  readonly bytes: Uint8Array;
+
+  constructor(
     readonly key: string,
-    readonly bytes: Uint8Array,
+    bytes: Uint8Array,
     /** A number of the application's own, with 64 bits. */
     readonly flags: bigint,
     /** The session that has locked the key. */
@@ -17,12 +18,9 @@ export class Entry {
     readonly createIndex: number,
     /** Grows with each change. As `cas`, it makes a change conditional on this version. */
     readonly modifyIndex: number,
-  ) {}
-
-  static from({ Key, Value: value, Flags, Session, CreateIndex, ModifyIndex }: KVPair): Entry {
-    // Not a Buffer: these compare equal only to Buffers.
-    const bytes = Uint8Array.from(Buffer.from(value ?? '', 'base64'));
-    return new Entry(Key, bytes, BigInt(Flags), Session || undefined, CreateIndex, ModifyIndex);
+  ) {
+    // It is no Buffer, because those compare equal only to Buffers.
+    this.bytes = new Uint8Array(bytes);
   }
 
   get text(): string {

@@ -1,12 +1,10 @@
-import type { ApiPath, KVPair } from '../api/types';
 import { TribuneError } from '../errors';
-import type { Answer } from '../transport/answer';
 import { Backoff } from '../transport/backoff';
 import { follow } from '../transport/follow';
-import { pathOf } from '../transport/request';
+import { retried } from '../transport/retry';
 import type { Transport } from '../transport/transport';
-import { bytesOf, Entry, type Value } from './entry';
-import { type Operation, transact } from './transaction';
+import { bytesOf, type Entry, type Value } from './entry';
+import { type Operation, resultsOf } from './transaction';
 
 export interface SetOptions {
   readonly flags?: bigint;
@@ -33,16 +31,13 @@ const LONGEST_PAUSE_MS = 1_000;
 export class KeyValues {
   constructor(private readonly transport: Transport) {}
 
-  async get(key: string, { signal }: Cancellable = {}): Promise<Entry | undefined> {
-    const [entry] = entriesFrom(await this.transport.send(keyPath(key), { signal, accepts: [404] }));
-    return entry;
+  get(key: string, { signal }: Cancellable = {}): Promise<Entry | undefined> {
+    return this.read(() => this.transport.kv.get(key, signal), signal);
   }
 
   /** False if a condition of the options does not hold. */
-  async set(key: string, value: Value, options: SetOptions = {}): Promise<boolean> {
-    const { flags, cas, session: acquire } = options;
-    const request = { method: 'PUT', query: { flags, cas, acquire }, body: bytesOf(value) } as const;
-    return (await this.transport.send(keyPath(key), request)).json();
+  set(key: string, value: Value, options: SetOptions = {}): Promise<boolean> {
+    return this.write(() => this.transport.kv.set(key, bytesOf(value), options));
   }
 
   /**
@@ -62,33 +57,34 @@ export class KeyValues {
   }
 
   /** False if the condition does not hold. */
-  async delete(key: string, { cas, recurse }: DeleteOptions = {}): Promise<boolean> {
-    return (await this.transport.send(keyPath(key), { method: 'DELETE', query: { cas, recurse } })).json();
+  delete(key: string, options: DeleteOptions = {}): Promise<boolean> {
+    return this.write(() => this.transport.kv.delete(key, options));
   }
 
-  async list(prefix: string, { signal }: Cancellable = {}): Promise<Entry[]> {
-    return entriesFrom(await this.transport.send(keyPath(prefix), { signal, ...ALL }));
+  list(prefix: string, { signal }: Cancellable = {}): Promise<Entry[]> {
+    return this.read(() => this.transport.kv.list(prefix, signal), signal);
   }
 
-  async keys(prefix: string, { signal }: Cancellable = {}): Promise<string[]> {
-    const answer = await this.transport.send(keyPath(prefix), { signal, query: { keys: true }, accepts: [404] });
-    return answer.status === 404 ? [] : answer.json();
+  keys(prefix: string, { signal }: Cancellable = {}): Promise<string[]> {
+    return this.read(() => this.transport.kv.keys(prefix, signal), signal);
   }
 
   /** All entries below the prefix, now and after each change, until the signal is aborted. Lost connections only delay it. */
   watch(prefix: string, { signal }: Cancellable = {}): AsyncIterable<Entry[]> {
-    return follow(this.transport, keyPath(prefix), { signal, ...ALL }, entriesFrom);
+    const { settings, kv } = this.transport;
+    return follow(settings, kv.watch(prefix, signal), signal);
   }
 
   /** All operations or none: if one fails, an error with the code `CONFLICT` says why. Written entries come without a value. */
-  transaction(operations: readonly Operation[], { signal }: Cancellable = {}): Promise<Entry[]> {
-    return transact(this.transport, operations, signal);
+  async transaction(operations: readonly Operation[], { signal }: Cancellable = {}): Promise<Entry[]> {
+    return resultsOf(await this.write(() => this.transport.kv.transact(operations, signal), signal));
+  }
+
+  private read<T>(attempt: () => Promise<T>, signal: AbortSignal | undefined): Promise<T> {
+    return retried(this.transport.settings, attempt, { isRepeatable: true, signal });
+  }
+
+  private write<T>(attempt: () => Promise<T>, signal?: AbortSignal): Promise<T> {
+    return retried(this.transport.settings, attempt, { signal });
   }
 }
-
-const ALL = { query: { recurse: true }, accepts: [404] } as const;
-
-const keyPath = (key: string): ApiPath => `/v1/kv/${pathOf(key)}`;
-
-const entriesFrom = (answer: Answer): Entry[] =>
-  answer.status === 404 ? [] : answer.json<KVPair[]>().map((pair) => Entry.from(pair));

@@ -1,8 +1,5 @@
-import type { KVPair } from '../api/types';
 import { TribuneError } from '../errors';
-import { printJson } from '../transport/json';
-import type { Transport } from '../transport/transport';
-import { bytesOf, Entry, type Value } from './entry';
+import type { Entry, Value } from './entry';
 
 /** The verbs are those of Consul's transactions. */
 export type Operation =
@@ -22,33 +19,24 @@ interface Written {
   readonly flags?: bigint;
 }
 
-interface Failure {
-  readonly OpIndex: number;
-  readonly What: string;
+/** An operation with the members of all verbs. */
+export interface AnyOperation extends Partial<Written> {
+  readonly verb: Operation['verb'];
+  readonly key: string;
+  readonly index?: number;
+  readonly session?: string;
 }
 
-/** What the operations have read and written; written entries have no value. */
-export async function transact(
-  transport: Transport,
-  operations: readonly Operation[],
-  signal?: AbortSignal,
-): Promise<Entry[]> {
-  const { namespace: Namespace, partition: Partition } = transport.settings;
-  const body = printJson(operations.map((operation) => ({ KV: { ...bodyOf(operation), Namespace, Partition } })));
-  const answer = await transport.send('/v1/txn', { method: 'PUT', body, signal, accepts: [409] });
-  const { Results, Errors } = answer.json<{ Results: { KV: KVPair }[] | null; Errors: Failure[] | null }>();
-  if (!Errors?.length) return (Results ?? []).map(({ KV }) => Entry.from(KV));
-  const reasons = Errors.map(({ OpIndex, What }) => `operation ${OpIndex}: ${What}`);
-  throw new TribuneError('CONFLICT', `Nothing was changed: ${reasons.join('; ')}`, answer.status);
+export interface Outcome {
+  /** What the operations have read and written. Written entries have no value. */
+  readonly results: Entry[];
+  readonly errors: readonly { readonly opIndex: number; readonly what: string }[];
+  /** The HTTP status. */
+  readonly status?: number;
 }
 
-interface Members extends Written {
-  readonly index: number;
-  readonly session: string;
-}
-
-function bodyOf({ verb: Verb, key: Key, ...others }: Operation): object {
-  const { value, flags: Flags, index: Index, session: Session }: Partial<Members> = others;
-  const Value = value === undefined ? undefined : Buffer.from(bytesOf(value)).toString('base64');
-  return { Verb, Key, Value, Flags, Index, Session };
+export function resultsOf({ results, errors, status }: Outcome): Entry[] {
+  if (errors.length === 0) return results;
+  const reasons = errors.map(({ opIndex, what }) => `operation ${opIndex}: ${what}`);
+  throw new TribuneError('CONFLICT', `Nothing was changed: ${reasons.join('; ')}`, status);
 }

@@ -1,5 +1,5 @@
 import { TribuneError } from '../errors';
-import { pathOf } from '../transport/request';
+import { pathOf } from '../http/request';
 
 /** Asks the instance itself how it is. Exactly one of `http`, `tcp` and `grpc` is set. */
 export interface Check {
@@ -38,27 +38,23 @@ export function checkDefinition({ id = '', port }: ServiceDefinition): void {
   pathOf(id);
 }
 
-/** The definition as servers read it. `host` is where checks find the instance; '' if the servers know. */
-export function bodyOf(definition: ServiceDefinition, host: string): Readonly<Record<string, unknown>> {
-  const { name, id, port, address, tags, meta, weight, checks = [] } = definition;
-  return {
-    Name: name,
-    ID: id,
-    Port: port,
-    Address: address,
-    Tags: tags,
-    Meta: meta,
-    Weights: weight === undefined ? undefined : { Passing: weight, Warning: 1 },
-    Checks: checks.map((check) => checkOf(check, `${host.includes(':') ? `[${host}]` : host}:${port}`)),
-  };
+/** A check with its defaults, aimed at its instance. */
+export interface AimedCheck {
+  readonly http: string | undefined;
+  readonly tcp: string | undefined;
+  readonly grpc: string | undefined;
+  readonly intervalMs: number;
+  readonly timeoutMs: number;
 }
 
-function checkOf({ http, tcp, grpc, intervalMs = 10_000, timeoutMs = 10_000 }: Check, target: string): object {
-  return {
-    HTTP: http && (target.startsWith(':') ? http : `http://${target}${http}`),
-    TCP: tcp && target,
-    GRPC: grpc === undefined ? undefined : `${target}/${grpc}`,
-    Interval: `${intervalMs}ms`,
-    Timeout: `${timeoutMs}ms`,
-  };
+/** `host` is where the checks find the instance, or '' if the servers know that. */
+export function aimedChecks({ checks = [], port }: ServiceDefinition, host: string): AimedCheck[] {
+  const target = `${host.includes(':') ? `[${host}]` : host}:${port}`;
+  return checks.map(({ http, tcp, grpc, intervalMs = 10_000, timeoutMs = 10_000 }) => ({
+    http: http && (host === '' ? http : `http://${target}${http}`),
+    tcp: tcp && target,
+    grpc: grpc === undefined ? undefined : `${target}/${grpc}`,
+    intervalMs,
+    timeoutMs,
+  }));
 }

@@ -1,5 +1,5 @@
 import type { ServiceHealth } from '../api/types';
-import { instanceFrom } from './instance';
+import { instanceFrom } from '../http/catalog';
 
 const row = (status: string, service: object = {}): ServiceHealth =>
   ({

@@ -1,5 +1,3 @@
-import type { ServiceHealth } from '../api/types';
-
 export type Status = 'passing' | 'warning' | 'critical';
 
 /** One running copy of a service. */
@@ -17,20 +15,22 @@ export interface Instance {
   readonly node: string;
 }
 
-export function instanceFrom({ Node, Service, Checks }: ServiceHealth): Instance {
-  const status = worst(Checks.map((check) => check.Status));
-  const { Passing, Warning } = Service.Weights;
-  return {
-    id: Service.ID,
-    address: Service.Address || Node.Address,
-    port: Service.Port ?? 0,
-    tags: Service.Tags,
-    meta: Service.Meta ?? {},
-    // Protected: most instances have failed, so that Tribune gives out those that were healthy last.
-    weight: status === 'passing' || Service.Protected ? Passing : Warning,
-    status,
-    node: Node.Node,
+/** What the catalog has of an instance. */
+export interface InstanceRecord {
+  readonly node: { readonly node: string; readonly address: string };
+  readonly service: Pick<Instance, 'id' | 'address' | 'port' | 'tags' | 'meta'> & {
+    readonly weights: { readonly passing: number; readonly warning: number };
+    /** Most instances have failed, so Tribune gives out those that were healthy last. */
+    readonly protected: boolean;
   };
+  readonly checks: readonly { readonly status: string }[];
+}
+
+export function instanceOf({ node, service, checks }: InstanceRecord): Instance {
+  const status = worst(checks.map((check) => check.status));
+  const { id, address, port, tags, meta, weights } = service;
+  const weight = status === 'passing' || service.protected ? weights.passing : weights.warning;
+  return { id, address: address || node.address, port, tags, meta, weight, status, node: node.node };
 }
 
 function worst(statuses: readonly string[]): Status {

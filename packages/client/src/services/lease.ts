@@ -1,78 +1,102 @@
-import type { LeasedInstance } from '../api/types';
-import { TribuneError } from '../errors';
+import { randomUUID } from 'node:crypto';
+import type { TribuneError } from '../errors';
 import { pause } from '../transport/backoff';
-import { pathOf } from '../transport/request';
 import { sendRenewal } from '../transport/renewal';
-import type { Transport } from '../transport/transport';
-import { bodyOf, type ServiceDefinition } from './definition';
+import { isInDoubt, retried } from '../transport/retry';
+import type { LeasedInstance, Transport } from '../transport/transport';
+import type { ServiceDefinition } from './definition';
 import type { Registrar } from './registrar';
 
-/** Not an agent: all leased instances belong to it. */
-const NODE = 'leased';
-
-/** An instance that the servers keep while its lease is renewed, at any of them. */
+/**
+ * An instance that the servers keep while its lease is renewed, at any of them. The process chooses the lease, so that a late copy
+ * of its registration cannot take the instance from itself or from a successor.
+ */
 export class Lease implements Registrar {
-  private lease = '';
-  private definition: ServiceDefinition | undefined;
-  /** Where the servers say that it is. */
-  private address = '';
+  private held: LeasedInstance;
+  private definition!: ServiceDefinition;
+  /** A registration under the present lease has had no response, and can still arrive. */
+  private hasLateCopy = false;
 
   constructor(
     private readonly transport: Transport,
-    private readonly id: string,
+    id: string,
     private readonly ttlMs: number,
-  ) {}
-
-  register(definition: ServiceDefinition, signal?: AbortSignal): Promise<void> {
-    return this.write(definition, undefined, signal);
+  ) {
+    this.held = { id, lease: randomUUID(), address: '' };
   }
 
-  update(definition: ServiceDefinition): Promise<void> {
-    return this.write(definition, this.lease);
-  }
-
-  /** With a lease, it must still be that of the instance. */
-  private async write(definition: ServiceDefinition, lease?: string, signal?: AbortSignal): Promise<void> {
-    const body = JSON.stringify({ ...bodyOf(definition, ''), TTL: `${this.ttlMs}ms`, Lease: lease });
-    const request = { method: 'PUT', body, isRepeatable: true, signal } as const;
-    const instance = (await this.transport.send('/v1/lease/register', request)).json<LeasedInstance>();
-    this.lease = instance.Lease;
-    this.definition = definition;
-    this.address = instance.Address;
-  }
-
-  async renew(signal: AbortSignal): Promise<void> {
-    const query = { lease: this.lease };
+  async register(definition: ServiceDefinition, signal?: AbortSignal): Promise<void> {
     try {
-      const answer = await sendRenewal(this.transport, `/v1/lease/renew/${pathOf(this.id)}`, { query, signal });
-      this.address = answer.json<LeasedInstance>().Address;
+      await this.write(definition, this.held.lease, signal);
     } catch (error) {
-      if ((error as TribuneError).code !== 'CONFLICT' || !(await this.isHere(signal))) throw error;
-      throw new TribuneError('NOT_FOUND', `The lease of ${this.id} was replaced by a late request of this process`);
+      if (!isTaken(error)) throw error;
+      await this.takeOver(definition, signal);
     }
   }
 
-  /**
-   * Whether the instance is still that of this process, although under another lease. That happens when a registration took so
-   * long that it was sent again, and the first request was carried out last.
-   */
-  private async isHere(signal: AbortSignal): Promise<boolean> {
-    const { name, port } = this.definition!;
-    const answer = await this.transport.send('/v1/lease/list', { query: { service: name }, signal });
-    const leases = answer.json<{ ID: string; Address: string; Port: number }[]>();
-    return leases.some(({ ID, Address, Port }) => ID === this.id && Address === this.address && Port === port);
+  async update(definition: ServiceDefinition): Promise<void> {
+    const isAtRisk = this.hasLateCopy && definition !== this.definition;
+    await this.write(definition, this.held.lease);
+    // A late copy would undo this change, unless the instance gets a new lease.
+    if (isAtRisk) await this.takeOver(definition);
+  }
+
+  async renew(signal: AbortSignal): Promise<void> {
+    const { held, transport } = this;
+    try {
+      const renewed = await sendRenewal(transport.settings, (copy) => transport.leases.renew(held, copy), signal);
+      if (this.held === held) this.held = renewed;
+    } catch (error) {
+      // A change has registered it meanwhile, perhaps under a new lease.
+      if (this.held !== held) return;
+      if (!isTaken(error) || !(await this.isHere(signal))) throw error;
+      await this.takeOver(this.definition);
+    }
   }
 
   suspend(reason: string | undefined): Promise<unknown> {
-    const body = JSON.stringify({ Maintenance: reason === undefined ? null : true, Reason: reason ?? null });
-    return this.transport.send(`/v1/catalog/instance/${NODE}/${pathOf(this.id)}`, { method: 'PUT', body });
+    const { settings, leases } = this.transport;
+    return retried(settings, () => leases.suspend(this.held, reason));
   }
 
   async release(drainMs: number): Promise<void> {
-    const query = { lease: this.lease, drain: drainMs > 0 && `${drainMs}ms` };
-    // 404 and 409: it has ended, or belongs to another process.
-    const request = { method: 'PUT', query, isRepeatable: true, accepts: [404, 409] } as const;
-    await this.transport.send(`/v1/lease/release/${pathOf(this.id)}`, request);
+    const { settings, leases } = this.transport;
+    await retried(settings, () => leases.release(this.held, drainMs), { isRepeatable: true }).catch(
+      (error: unknown) => {
+        if (!isTaken(error) && (error as TribuneError).code !== 'NOT_FOUND') throw error;
+      },
+    );
     await pause(drainMs);
   }
+
+  private async takeOver(definition: ServiceDefinition, signal?: AbortSignal): Promise<void> {
+    await this.write(definition, undefined, signal);
+    this.hasLateCopy = false;
+  }
+
+  private async write(definition: ServiceDefinition, lease: string | undefined, signal?: AbortSignal): Promise<void> {
+    const { settings, leases } = this.transport;
+    const attempt = (): Promise<LeasedInstance> =>
+      leases.register({ ...definition, ttlMs: this.ttlMs, lease }, signal).catch((error: unknown) => {
+        this.hasLateCopy ||= isInDoubt(error);
+        throw error;
+      });
+    this.held = await retried(settings, attempt, { isRepeatable: true, signal });
+    this.definition = definition;
+  }
+
+  /**
+   * Resolves with whether the instance is still that of this process, although under another lease. That happens when a takeover
+   * was sent twice and the first request was executed last, and when a backup is restored.
+   */
+  private async isHere(signal: AbortSignal): Promise<boolean> {
+    const { settings, catalog } = this.transport;
+    const read = (): ReturnType<typeof catalog.instances> =>
+      catalog.instances(this.definition.name, { passing: false, signal });
+    return (await retried(settings, read, { isRepeatable: true, signal })).some(
+      ({ id, address, port }) => id === this.held.id && address === this.held.address && port === this.definition.port,
+    );
+  }
 }
+
+const isTaken = (error: unknown): boolean => (error as TribuneError).code === 'CONFLICT';

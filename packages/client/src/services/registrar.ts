@@ -2,8 +2,9 @@ import type { ServiceDefinition } from './definition';
 
 /** Keeps an instance in the catalog: by a lease, or at an agent. */
 export interface Registrar {
+  /** Takes the instance over if another process has it. */
   register(definition: ServiceDefinition, signal?: AbortSignal): Promise<unknown>;
-  /** Rejects with `CONFLICT` if another process has taken the instance over. */
+  /** Also registers an instance that is missing. Rejects with `CONFLICT` if another process has taken the instance over. */
   update(definition: ServiceDefinition): Promise<unknown>;
   /** As `update`; rejects with `NOT_FOUND` if the instance has to be registered again. */
   renew(signal: AbortSignal): Promise<unknown>;

@@ -1,8 +1,7 @@
 import { randomBytes } from 'node:crypto';
-import { type TribuneError, UnsupportedError } from '../errors';
+import type { TribuneError } from '../errors';
 import { pause } from '../transport/backoff';
 import type { Transport } from '../transport/transport';
-import { AgentRegistration } from './agent-registration';
 import { checkDefinition, type ServiceDefinition } from './definition';
 import { Lease } from './lease';
 import type { Registrar } from './registrar';
@@ -15,7 +14,7 @@ export interface ReleaseOptions {
 export interface RegisterOptions extends ServiceDefinition {
   /**
    * How the servers notice that this process has died. With a lease, the instance is then gone after `ttlMs` (default: 15 s).
-   * `false`: it belongs to the agent that answers, which is the only way that Consul has. Default: a lease where there are any.
+   * `false`: it belongs to the agent that answers, which needs HTTP and is the only way that Consul has. Default: a lease where there are any.
    */
   readonly lease?: { readonly ttlMs?: number } | false;
   /** Ends the attempt to register. If a server has carried it out nevertheless, the instance is gone after the TTL. */
@@ -33,6 +32,9 @@ export class Registration {
   private released: Promise<void> | undefined;
   /** Why it gets no requests. */
   private suspension: string | undefined;
+  /** The servers have lost the instance, and do not have all of it again yet. */
+  private isOutdated = false;
+  private changing: Promise<unknown> = Promise.resolve();
 
   private constructor(
     private readonly registrar: Registrar,
@@ -60,10 +62,9 @@ export class Registration {
       try {
         return await start(new Lease(transport, id, ttlMs));
       } catch (error) {
-        if ((error as TribuneError).code !== 'NOT_FOUND') throw error;
-        if (lease) throw new UnsupportedError('leases');
+        if (lease || (error as TribuneError).code !== 'UNSUPPORTED') throw error;
       }
-    return start(new AgentRegistration(transport, id, ttlMs));
+    return start(transport.atAgent(id, ttlMs));
   }
 
   /** What is not given stays as it is. */
@@ -71,19 +72,19 @@ export class Registration {
     const definition = { ...this.definition, ...changes };
     checkDefinition(definition);
     this.definition = definition;
-    await this.registrar.update(this.definition);
+    await this.inTurn(() => this.registrar.update(definition));
   }
 
   /** Keeps requests away, for example while a database does not answer. */
   async suspend(reason: string): Promise<void> {
     this.suspension = reason;
-    await this.registrar.suspend(reason);
+    await this.inTurn(() => this.registrar.suspend(reason));
   }
 
   /** Ends `suspend`. */
   async resume(): Promise<void> {
     this.suspension = undefined;
-    await this.registrar.suspend(undefined);
+    await this.inTurn(() => this.registrar.suspend(undefined));
   }
 
   /** Removes the instance. Resolves when no more requests are to be expected. */
@@ -103,23 +104,31 @@ export class Registration {
   private async end(drainMs: number): Promise<void> {
     this.ending.abort();
     await this.kept;
+    await this.changing;
     await this.registrar.release(drainMs);
   }
 
+  /** Changes are sent one after the other, so that the last one counts. */
+  private inTurn(change: () => Promise<unknown>): Promise<unknown> {
+    const changed = this.changing.then(change);
+    this.changing = changed.catch(() => undefined);
+    return changed;
+  }
+
+  /** An instance that another process has taken over is left to it, and is registered again only when that one is gone. */
   private async keep(intervalMs: number): Promise<void> {
     const { signal } = this.ending;
-    for (let waitMs = intervalMs; ;) {
+    for (let waitMs = intervalMs, wasTaken = false; ;) {
       await pause(waitMs, signal);
       if (signal.aborted) return;
       try {
         await this.renew(signal);
-        waitMs = intervalMs;
+        [waitMs, wasTaken] = [intervalMs, false];
       } catch (error) {
         if (signal.aborted) return;
-        this.onWarning(error as Error);
-        // Two processes with the same id would take it from each other again and again.
-        if ((error as TribuneError).code === 'CONFLICT') return;
-        waitMs = RETRY_MS;
+        const isTaken = (error as TribuneError).code === 'CONFLICT';
+        if (!isTaken || !wasTaken) this.onWarning(error as Error);
+        [waitMs, wasTaken] = [isTaken ? intervalMs : RETRY_MS, isTaken];
       }
     }
   }
@@ -129,9 +138,14 @@ export class Registration {
       await this.registrar.renew(signal);
     } catch (error) {
       if ((error as TribuneError).code !== 'NOT_FOUND') throw error;
-      // Not ended by a release, which needs the new lease.
-      await this.registrar.register(this.definition);
-      if (this.suspension !== undefined) await this.registrar.suspend(this.suspension);
+      this.isOutdated = true;
     }
+    if (this.isOutdated) await this.inTurn(() => this.registerAgain());
+  }
+
+  private async registerAgain(): Promise<void> {
+    await this.registrar.update(this.definition);
+    if (this.suspension !== undefined) await this.registrar.suspend(this.suspension);
+    this.isOutdated = false;
   }
 }

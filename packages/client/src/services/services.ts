@@ -1,11 +1,9 @@
-import type { ApiPath, ServiceHealth } from '../api/types';
 import type { ServiceBalancer } from '../balancing/service-balancer';
 import { balance, type BalanceOptions } from '../balancing/service-balancers';
-import type { Answer } from '../transport/answer';
 import { follow } from '../transport/follow';
-import { pathOf, type Request } from '../transport/request';
+import { retried } from '../transport/retry';
 import type { Transport } from '../transport/transport';
-import { instanceFrom, type Instance } from './instance';
+import type { Instance } from './instance';
 import { Registration, type RegisterOptions } from './registration';
 
 export interface InstanceQuery {
@@ -13,7 +11,7 @@ export interface InstanceQuery {
   readonly passing?: boolean;
   /** Only instances that have all these tags. */
   readonly tags?: readonly string[];
-  /** Sorts by network distance from this node; `_agent`: from the agent that answers. */
+  /** Sorts by network distance from this node; `_agent`: from the agent that answers. It needs HTTP. */
   readonly near?: string;
   readonly datacenter?: string;
   /** Default: the namespace of the client. */
@@ -31,13 +29,15 @@ export class Services {
     return Registration.create(this.transport, options);
   }
 
-  async instances(name: string, query: InstanceQuery = {}): Promise<Instance[]> {
-    return instancesFrom(await this.transport.send(...instancesRequest(name, query)));
+  instances(name: string, query: InstanceQuery = {}): Promise<Instance[]> {
+    const { settings, catalog } = this.transport;
+    return retried(settings, () => catalog.instances(name, query), { isRepeatable: true, signal: query.signal });
   }
 
   /** The complete list, now and after each change, until the signal is aborted. Lost connections only delay it. */
   watch(name: string, query: InstanceQuery = {}): AsyncIterable<Instance[]> {
-    return follow(this.transport, ...instancesRequest(name, query), instancesFrom);
+    const { settings, catalog } = this.transport;
+    return follow(settings, catalog.watch(name, query), query.signal);
   }
 
   /** Spreads requests over the healthy instances. It follows them until it is closed. */
@@ -45,11 +45,3 @@ export class Services {
     return balance(this, name, options);
   }
 }
-
-function instancesRequest(name: string, query: InstanceQuery): [path: ApiPath, request: Request] {
-  const { passing = true, tags: tag, near, datacenter: dc, namespace: ns, partition, signal } = query;
-  const place = { ...(dc && { dc }), ...(ns && { ns }), ...(partition && { partition }) };
-  return [`/v1/health/service/${pathOf(name)}`, { query: { passing, tag, near, ...place }, signal }];
-}
-
-const instancesFrom = (answer: Answer): Instance[] => answer.json<ServiceHealth[]>().map(instanceFrom);

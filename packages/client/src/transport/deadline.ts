@@ -19,7 +19,9 @@ export async function withDeadline<T>(
   try {
     return await work(controller.signal);
   } catch (error) {
-    throw controller.signal.aborted ? controller.signal.reason : error;
+    // This ends the parts of the work that are still running, and keeps the reason if it was aborted before.
+    controller.abort(error);
+    throw controller.signal.reason;
   } finally {
     clearTimeout(timer);
     outer?.removeEventListener('abort', abort);

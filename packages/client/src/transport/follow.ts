@@ -1,62 +1,55 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { ApiPath } from '../api/types';
-import type { TribuneError } from '../errors';
-import type { Answer } from './answer';
 import { Backoff, pause } from './backoff';
-import { isRefused } from './failure';
-import type { Request } from './request';
-import type { Transport } from './transport';
+import { isRefused } from './retry';
+import type { OpenWatch, TransportSettings } from './transport';
 
-/** A connection that a network has silently dropped is noticed after this time. */
-const WAIT_MS = 60_000;
-/** Between the beginnings of two queries: changes in quick succession are seen together. */
+/** Changes within this time are seen together. */
 const INTERVAL_MS = 100;
 const LONGEST_PAUSE_MS = 10_000;
 
+export interface Resumption {
+  readonly signal: AbortSignal | undefined;
+  readonly longestPauseMs: number;
+  /** Gets each error, and throws it unless another attempt is to follow. */
+  failed(error: unknown): void;
+}
+
+/** Yields what a stream yields, and opens it again whenever it ends or fails, until the signal is aborted. */
+export async function* resumed<T>(open: OpenWatch<T>, resumption: Resumption): AsyncGenerator<T, void, undefined> {
+  const { signal } = resumption;
+  for (const backoff = new Backoff(resumption.longestPauseMs); !signal?.aborted; await backoff.pause(signal))
+    try {
+      for await (const value of open()) {
+        backoff.reset();
+        yield value;
+      }
+    } catch (error) {
+      if (!signal?.aborted) resumption.failed(error);
+    }
+}
+
 /**
- * What `read` makes of the answer, now and whenever that changes, until the signal is aborted. Lost connections and faults of
- * servers only delay it. An error is thrown only if the first request is refused: then the request is wrong.
+ * Yields the state of a watch, now and whenever it changes, until the signal is aborted. Lost connections and faults of servers only
+ * delay it. An error is thrown only if the first request is refused, because the request is then wrong.
  */
 export async function* follow<T>(
-  transport: Transport,
-  path: ApiPath,
-  request: Request,
-  read: (answer: Answer) => T,
+  { onWarning }: TransportSettings,
+  open: OpenWatch<T>,
+  signal: AbortSignal | undefined,
 ): AsyncGenerator<T, void, undefined> {
-  const { signal, query } = request;
-  const backoff = new Backoff(LONGEST_PAUSE_MS);
   let known: { readonly value: T } | undefined;
-  let index: string | undefined;
-  let needsNewConnection = false;
-  while (!signal?.aborted) {
-    const startMs = performance.now();
-    let value: T;
-    try {
-      const waiting = index && { waitMs: WAIT_MS };
-      const answer = await transport.attempt(path, {
-        ...request,
-        ...waiting,
-        needsNewConnection,
-        query: { ...query, index },
-      });
-      value = read(answer);
-      index = answer.index;
-    } catch (error) {
-      if (signal?.aborted) return;
-      if (!known && isRefused(error as TribuneError)) throw error;
-      transport.settings.onWarning(error as Error);
-      // The other connections of the pool may be as silent.
-      needsNewConnection = !needsNewConnection && (error as TribuneError).code === 'TIMEOUT';
-      // The next server may have been set up anew, and would wait for an index that is far away.
-      index = undefined;
-      await backoff.pause(signal);
-      continue;
-    }
-    backoff.reset();
+  const failed = (error: unknown): void => {
+    if (!known && isRefused(error)) throw error;
+    onWarning(error as Error);
+  };
+  let askedMs = performance.now();
+  for await (const value of resumed(open, { signal, failed, longestPauseMs: LONGEST_PAUSE_MS })) {
     if (!known || !isDeepStrictEqual(value, known.value)) {
       known = { value };
       yield value;
     }
-    await pause(Math.max(0, startMs + INTERVAL_MS - performance.now()), signal);
+    await pause(Math.max(0, askedMs + INTERVAL_MS - performance.now()), signal);
+    if (signal?.aborted) return;
+    askedMs = performance.now();
   }
 }

@@ -1,0 +1,64 @@
+import { type Client, Metadata } from '@grpc/grpc-js';
+import { fromJSON, type ServiceDefinition } from '@grpc/proto-loader';
+import { tokenFrom, type Current } from '../credentials';
+import { variable } from '../environment';
+import { TribuneError } from '../errors';
+import { transportSettings } from '../settings';
+import type { TransportSettings } from '../transport/transport';
+import { Agents } from './agents';
+import { attempt, type Method } from './call';
+import type { ListDatacentersResponse } from './proto/catalog';
+import { DEFINITIONS } from './proto/definitions';
+import { addressesOf, endpointOf, type GrpcApiOptions } from './settings';
+
+const SERVICES = {
+  catalog: 'tribune.catalog.v1.Catalog',
+  kv: 'tribune.kv.v1.KV',
+  leases: 'tribune.lease.v1.Leases',
+  sessions: 'tribune.session.v1.Sessions',
+} as const;
+const DECODING = { longs: String, enums: String, defaults: true, oneofs: true };
+
+export type ServiceName = keyof typeof SERVICES;
+export type Tenant = Pick<GrpcApiOptions, 'namespace' | 'partition'>;
+
+/** What the calls of one client have in common. */
+export class Connection {
+  readonly settings: TransportSettings;
+  readonly agents: Agents;
+  private readonly token: Current<string>;
+  private readonly tenant: Tenant;
+  private readonly definitions = fromJSON(DEFINITIONS as Parameters<typeof fromJSON>[0], DECODING);
+  private readonly withTenants = new WeakSet<Client>();
+
+  /** @param leavesSilence even the only agent is left when it falls silent, because its name may lead to another one */
+  constructor(options: GrpcApiOptions, leavesSilence = false) {
+    const { addresses, onWarning } = (this.settings = transportSettings(addressesOf(options), options));
+    this.token = tokenFrom(options, variable);
+    const { namespace = variable('NAMESPACE'), partition = variable('PARTITION') } = options;
+    this.tenant = { namespace, partition };
+    const use = { hasToken: this.token() !== '', leavesSilence: leavesSilence || addresses.length > 1 };
+    const endpoints = addresses.map((address) => endpointOf(address, options, use));
+    this.agents = new Agents(endpoints, onWarning);
+  }
+
+  /** Returns the methods of a service by their names in the `.proto` file. */
+  methodsOf(service: ServiceName): Readonly<Record<string, Method>> {
+    return this.definitions[SERVICES[service]] as ServiceDefinition as Record<string, Method>;
+  }
+
+  /** An earlier agent would ignore the tenant and use `default`, so each agent must first confirm that it has tenants. */
+  async metadataFor(client: Client, signal: AbortSignal | undefined, named: Tenant = {}): Promise<Metadata> {
+    const tenant = [named.namespace || this.tenant.namespace, named.partition || this.tenant.partition] as const;
+    const values = { 'x-consul-token': this.token(), 'x-consul-namespace': tenant[0], 'x-consul-partition': tenant[1] };
+    const metadata = new Metadata();
+    for (const [name, value] of Object.entries(values)) if (value) metadata.set(name, value);
+    if (this.withTenants.has(client) || tenant.every((name) => !name || name === 'default')) return metadata;
+    const method = this.methodsOf('catalog').ListDatacenters!;
+    const response = await attempt(client, { method, request: {}, metadata, signal, limitMs: this.settings.timeoutMs });
+    if (!(response as ListDatacentersResponse).hasTenants)
+      throw new TribuneError('UNSUPPORTED', 'Namespaces and admin partitions are not enabled at this agent');
+    this.withTenants.add(client);
+    return metadata;
+  }
+}
