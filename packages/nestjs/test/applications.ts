@@ -1,10 +1,13 @@
 import { resolve } from 'node:path';
 import { type INestApplication, type Type } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
-import { Tribune } from '@tribune/client';
+import { Tribune, type TribuneOptions } from '@tribune/client';
+import { grpcTransport } from '@tribune/client/grpc-api';
 import { startTribune, type TestAgent } from '@tribune/client/testing';
 
 const BINARY = resolve(__dirname, '../../cli/bin/tribune.cjs');
+
+export const TRANSPORTS = ['HTTP', 'gRPC'];
 
 /** An agent, and the applications of a test file. */
 export class Applications {
@@ -15,6 +18,11 @@ export class Applications {
   async startAgent(configuration?: Record<string, unknown>): Promise<void> {
     this.agent = await startTribune({ binary: BINARY, configuration });
     this.tribune = new Tribune({ address: this.agent.address });
+  }
+
+  optionsFor(transport: string): TribuneOptions {
+    const { address, grpcAddress } = this.agent;
+    return transport === 'gRPC' ? { transport: grpcTransport, address: grpcAddress } : { address };
   }
 
   async start(module: Type): Promise<INestApplication> {

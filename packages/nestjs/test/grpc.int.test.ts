@@ -1,3 +1,4 @@
+import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { Controller, Get, type INestMicroservice, Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
@@ -23,9 +24,21 @@ interface Greeting {
   readonly instance: string;
 }
 
-async function startGreeter(instance: string): Promise<void> {
+/** The last one listens on one address of its machine alone, and does not name that. */
+const PLACES = [
+  { instance: 'a', transport: 'HTTP', host: '127.0.0.1', address: '127.0.0.1' },
+  { instance: 'b', transport: 'gRPC', host: ownHost() },
+];
+
+function ownHost(): string {
+  const own = Object.values(networkInterfaces()).flat();
+  const other = own.find((one) => one!.address !== '127.0.0.1' && !one!.scopeid) ?? own[0];
+  return other!.family === 'IPv6' ? `[${other!.address}]` : other!.address;
+}
+
+async function startGreeter({ instance, transport, host, address }: (typeof PLACES)[number]): Promise<void> {
   const port = await freePort();
-  const register = { name: 'greeter', id: instance, address: '127.0.0.1', port, drainMs: 0 };
+  const register = { name: 'greeter', id: instance, address, port, drainMs: 0 };
 
   @Controller()
   class Greeter {
@@ -35,13 +48,13 @@ async function startGreeter(instance: string): Promise<void> {
     }
   }
   @Module({
-    imports: [TribuneModule.forRoot({ client: { address: applications.agent.address }, register })],
+    imports: [TribuneModule.forRoot({ client: applications.optionsFor(transport), register })],
     controllers: [Greeter],
   })
   class GreeterModule {}
   const microservice = await NestFactory.createMicroservice<GrpcOptions>(GreeterModule, {
     transport: Transport.GRPC,
-    options: { ...GREETER, url: `127.0.0.1:${port}` },
+    options: { ...GREETER, url: `${host}:${port}` },
     logger: ['error'],
   });
   microservices.push(microservice);
@@ -49,7 +62,7 @@ async function startGreeter(instance: string): Promise<void> {
 }
 
 it('calls of a client are spread over the instances of a gRPC microservice', async () => {
-  await Promise.all(['a', 'b'].map(startGreeter));
+  await Promise.all(PLACES.map(startGreeter));
   await applications.instances('greeter', 2);
 
   @Controller()
@@ -62,7 +75,7 @@ it('calls of a client are spread over the instances of a gRPC microservice', asy
     }
   }
   @Module({
-    imports: [TribuneModule.forRoot({ client: { address: applications.agent.address } })],
+    imports: [TribuneModule.forRoot({ client: applications.optionsFor('gRPC') })],
     controllers: [Door],
   })
   class App {}

@@ -1,11 +1,19 @@
-import { Controller, Get, Inject, Injectable, Module, type OnModuleDestroy } from '@nestjs/common';
-import { NestFactory } from '@nestjs/core';
+import {
+  Controller,
+  Get,
+  Inject,
+  Injectable,
+  Module,
+  type MiddlewareConsumer,
+  type OnModuleDestroy,
+} from '@nestjs/common';
+import { ModuleRef, NestFactory } from '@nestjs/core';
 import { HealthCheckService, TerminusModule } from '@nestjs/terminus';
 import type { Config, ServiceBalancer, Tribune } from '@tribune/client';
 import { eventually } from '@tribune/testkit';
 import { z } from 'zod';
 import { InjectConfig, InjectService, InjectTribune, TribuneHealthIndicator, TribuneModule } from '../src';
-import { Applications } from './applications';
+import { Applications, TRANSPORTS } from './applications';
 
 const applications = new Applications();
 beforeAll(() => applications.startAgent());
@@ -24,8 +32,9 @@ describe('registration', () => {
     }
   }
 
-  it('an application is in the catalog while it listens, with the port of its HTTP server', async () => {
-    @Module({ imports: [TribuneModule.forRoot({ client: client(), register })], controllers: [Orders] })
+  it.each(TRANSPORTS)('over %s, an application is in the catalog with its port while it listens', async (transport) => {
+    const options = { client: applications.optionsFor(transport), register };
+    @Module({ imports: [TribuneModule.forRoot(options)], controllers: [Orders] })
     class App {}
     const application = await applications.start(App);
     await applications.instances('orders', 1);
@@ -33,6 +42,20 @@ describe('registration', () => {
     expect(`http://127.0.0.1:${instance!.port}`).toBe(await application.getUrl());
     await application.close();
     expect(await applications.tribune.services.instances('orders')).toEqual([]);
+  });
+
+  it.each([
+    [{ port: 1 }, 'nothing accepts connections on port 1 of this machine'],
+    [{ lease: { ttlMs: 1 } }, 'Invalid TTL'],
+  ])('a registration with %j fails with its reason', async (wrong, reason) => {
+    const { setTimeout: realTimeout } = globalThis;
+    const sooner = (run, ms, ...rest) => realTimeout(run, 'port' in wrong && ms === 10_000 ? 1 : ms, ...rest);
+    const timers = jest.spyOn(globalThis, 'setTimeout').mockImplementation(sooner as typeof setTimeout);
+    @Module({ imports: [TribuneModule.forRoot({ client: client(), register: { ...register, ...wrong } })] })
+    class App {}
+    const application = await applications.start(App).finally(() => timers.mockRestore());
+    const indicator = application.get(TribuneHealthIndicator);
+    await eventually(reason, () => indicator.isReady().tribune.message?.includes(reason));
   });
 
   it('no other module ends before the last request', async () => {
@@ -134,9 +157,10 @@ describe('what is injected', () => {
     }
   }
 
-  it('live configuration, and clients of other services', async () => {
+  it.each(TRANSPORTS)('live configuration, and clients of other services, over %s', async (transport) => {
     await applications.tribune.kv.set('config/shop/limit', 1);
-    const options = { client: client(), register, config: { schema: settings, prefixes: ['config/shop/'] } };
+    const config = { schema: settings, prefixes: ['config/shop/'] };
+    const options = { client: applications.optionsFor(transport), register, config };
     @Module({ imports: [TribuneModule.forRootAsync({ useFactory: () => options })], controllers: [Shop, Orders] })
     class App {}
     const url = await (await applications.start(App)).getUrl();
@@ -145,6 +169,34 @@ describe('what is injected', () => {
     expect(await answer()).toEqual({ orders: ['one'], limit: 1 });
     await applications.tribune.kv.set('config/shop/limit', 2);
     await eventually('the new limit', async () => (await answer()).limit === 2);
+  });
+
+  it('a middleware gets its values, and a class outside the modules is told why it does not', async () => {
+    await applications.tribune.kv.set('config/gate/limit', 3);
+    @Injectable()
+    class Gate {
+      constructor(
+        @InjectConfig({ schema: settings, prefixes: ['config/gate/'] }) private readonly config: Config<Settings>,
+        @InjectService('gate') private readonly gates: ServiceBalancer,
+      ) {}
+      use(_request, response): void {
+        response.json([this.config.current.limit, this.gates.instances]);
+      }
+    }
+    @Injectable()
+    class Stray {
+      constructor(@InjectService('stray') readonly strays: ServiceBalancer) {}
+    }
+    @Module({ imports: [TribuneModule.forRoot({ client: client() })], controllers: [Orders] })
+    class App {
+      configure(consumer: MiddlewareConsumer): void {
+        consumer.apply(Gate).forRoutes(Orders);
+      }
+    }
+    const application = await applications.start(App);
+    expect(await (await fetch(`${await application.getUrl()}/orders`)).json()).toEqual([3, []]);
+    const { strays } = await application.get(ModuleRef).create(Stray);
+    expect(() => strays.instances).toThrow('@InjectService() has injected nothing: add Stray to the providers');
   });
 
   it('an application does not start with an invalid configuration', async () => {

@@ -15,7 +15,11 @@ export function InjectGrpcService(name: string, options: GrpcServiceOptions): Pa
   tokens.set(name, ofService);
   const token = ofService.get(options) ?? Symbol(`gRPC service ${name}`);
   ofService.set(options, token);
-  return injectOnDemand(token, (context) => connect(context, name, options));
+  return injectOnDemand(token, {
+    decorator: 'InjectGrpcService',
+    members: ['getService', 'getClientByServiceName'],
+    create: (context) => connect(context, name, options),
+  });
 }
 
 function connect({ tribune, lifetime }: Context, name: string, options: GrpcServiceOptions): ClientGrpcProxy {

@@ -11,7 +11,11 @@ const tokens = new Map<ApplicationConfig | undefined, symbol>();
 export function InjectConfig(options?: ApplicationConfig): ParameterDecorator & PropertyDecorator {
   const token = tokens.get(options) ?? Symbol(`config ${options?.prefixes.join(', ') ?? 'of the module'}`);
   tokens.set(options, token);
-  return injectOnDemand(token, (context) => load(context, options ?? context.options.config));
+  return injectOnDemand(token, {
+    decorator: 'InjectConfig',
+    members: ['current', 'changes'],
+    create: (context) => load(context, options ?? context.options.config),
+  });
 }
 
 function load({ tribune, lifetime: signal }: Context, options: ApplicationConfig | undefined): Promise<unknown> {

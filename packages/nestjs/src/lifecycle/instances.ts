@@ -26,7 +26,7 @@ export class Instances implements OnApplicationBootstrap, OnModuleDestroy {
   /** Why no requests are wanted, or undefined if all instances are in the catalog. */
   get unreadiness(): string | undefined {
     if (this.isEnding) return 'The application ends';
-    const missing = this.all.filter(({ isRegistered }) => !isRegistered).map(({ name }) => name);
+    const missing = this.all.flatMap(({ unregistered }) => unregistered ?? []);
     return missing.length > 0 ? `Not registered yet: ${missing.join(', ')}` : undefined;
   }
 

@@ -1,9 +1,13 @@
 import { once } from 'node:events';
 import { connect, type Server } from 'node:net';
+import { networkInterfaces } from 'node:os';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import type { HttpAdapterHost } from '@nestjs/core';
 
 const INTERVAL_MS = 50;
+/** A firewall can drop the packets to one of the addresses. */
+const CONNECT_MS = 2_000;
+const LOOPBACK = '127.0.0.1';
 
 /** Resolves when the HTTP server of the application listens. */
 export async function untilListening(http: HttpAdapterHost, signal: AbortSignal): Promise<void> {
@@ -14,18 +18,39 @@ export async function untilListening(http: HttpAdapterHost, signal: AbortSignal)
   });
 }
 
-/** Resolves when the port accepts connections: Nest does not tell modules that a microservice listens. */
-export async function untilAccepting(port: number, host = '127.0.0.1', signal: AbortSignal): Promise<void> {
-  while (!(await isAccepting(port, host))) await sleep(INTERVAL_MS, undefined, { signal });
+/**
+ * Resolves when the port accepts connections, because Nest does not tell modules that a microservice listens. The result is the
+ * instance's address: the given one, the only one of this machine at which it listens, or undefined if it listens on loopback, too.
+ */
+export async function untilAccepting(
+  port: number,
+  address: string | undefined,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  for (; ; await sleep(INTERVAL_MS, undefined, { signal })) {
+    const hosts = address === undefined ? [LOOPBACK, ...ownAddresses()] : [address];
+    const found = await Promise.any(hosts.map((host) => accepting(port, host))).catch(() => undefined);
+    if (found === undefined) continue;
+    return (
+      address ??
+      (await accepting(port, LOOPBACK).then(
+        () => undefined,
+        () => found,
+      ))
+    );
+  }
 }
 
-async function isAccepting(port: number, host: string): Promise<boolean> {
+/** A link-local address has a scope, and is of no use to other machines. */
+const ownAddresses = (): string[] =>
+  Object.values(networkInterfaces()).flatMap((all = []) => all.flatMap((one) => (one.scopeid ? [] : one.address)));
+
+/** Resolves with the host if it accepts a connection. */
+async function accepting(port: number, host: string): Promise<string> {
   const socket = connect(port, host);
   try {
-    await once(socket, 'connect');
-    return true;
-  } catch {
-    return false;
+    await once(socket, 'connect', { signal: AbortSignal.timeout(CONNECT_MS) });
+    return host;
   } finally {
     socket.destroy();
   }
