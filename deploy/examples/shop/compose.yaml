@@ -4,14 +4,14 @@
 
 x-server: &server
   image: tribune/agent
-  command: agent -server -ui -bootstrap-expect=3 -client=0.0.0.0 -retry-join=server-1 -retry-join=server-2 -retry-join=server-3
+  command: agent -server -ui -bootstrap-expect=3 -client=0.0.0.0 -grpc-port=8502 -retry-join=server-1 -retry-join=server-2 -retry-join=server-3
   restart: unless-stopped
 
-# No agent runs beside the services. They use whichever server answers.
+# No agent runs beside the services. They reach whichever server answers, over gRPC.
 x-service: &service
   image: examples/shop
   environment:
-    TRIBUNE_HTTP_ADDR: server-1:8500,server-2:8500,server-3:8500
+    TRIBUNE_GRPC_ADDR: server-1:8502,server-2:8502,server-3:8502
   init: true
   restart: unless-stopped
   deploy:

@@ -4,6 +4,7 @@ import { hostname } from 'node:os';
 import { Controller, Get, Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import type { Config } from '@tribune/client';
+import { grpcTransport } from '@tribune/client/grpc-api';
 import { InjectConfig, TribuneModule } from '@tribune/nestjs';
 import { CONFIG, PRODUCTS, type Settings } from './products';
 
@@ -23,7 +24,7 @@ class ProductController {
 }
 
 @Module({
-  imports: [TribuneModule.forRoot({ register: { name: 'catalog' }, config: CONFIG })],
+  imports: [TribuneModule.forRoot({ client: { transport: grpcTransport }, register: { name: 'catalog' }, config: CONFIG })],
   controllers: [ProductController],
 })
 class CatalogModule {}

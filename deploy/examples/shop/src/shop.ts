@@ -6,6 +6,7 @@ import { Controller, Get, Module, type OnModuleInit, Param, Post } from '@nestjs
 import { NestFactory } from '@nestjs/core';
 import type { ClientGrpc } from '@nestjs/microservices';
 import type { ServiceBalancer } from '@tribune/client';
+import { grpcTransport } from '@tribune/client/grpc-api';
 import { InjectService, TribuneModule } from '@tribune/nestjs';
 import { InjectGrpcService } from '@tribune/nestjs/grpc';
 import { firstValueFrom, type Observable, retry } from 'rxjs';
@@ -54,7 +55,7 @@ class ShopController implements OnModuleInit {
 }
 
 @Module({
-  imports: [TribuneModule.forRoot({ register: { name: 'shop' } })],
+  imports: [TribuneModule.forRoot({ client: { transport: grpcTransport }, register: { name: 'shop' } })],
   controllers: [ShopController],
 })
 class ShopModule {}

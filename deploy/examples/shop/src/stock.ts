@@ -6,6 +6,7 @@ import { Controller, Injectable, Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { GrpcMethod, type GrpcOptions, Transport } from '@nestjs/microservices';
 import type { Tribune } from '@tribune/client';
+import { grpcTransport } from '@tribune/client/grpc-api';
 import { InjectTribune, LeaderInterval, LeaderOnly, TribuneModule } from '@tribune/nestjs';
 import { PRODUCTS } from './products';
 
@@ -58,7 +59,7 @@ class Purchasing {
 }
 
 @Module({
-  imports: [TribuneModule.forRoot({ register: { name: 'stock', port: PORT } })],
+  imports: [TribuneModule.forRoot({ client: { transport: grpcTransport }, register: { name: 'stock', port: PORT } })],
   controllers: [StockController],
   providers: [Purchasing],
 })
