@@ -1165,6 +1165,9 @@ importers:
       '@tribune/cli':
         specifier: workspace:*
         version: link:../cli
+      '@tribune/client':
+        specifier: workspace:*
+        version: link:../client
       '@tribune/gossip':
         specifier: workspace:*
         version: link:../gossip

@@ -11,6 +11,14 @@ const RENEWAL = 'launcher/dist/enrolment/certificate-renewal.js';
 const DUTIES = 'raft-core/dist/leader-duties';
 const neverRenewsWhenRefused = [RENEWAL, 'wasRefused() {', 'wasRefused() { return;'] as const;
 
+/** The agents and the client library are those of release 0.5.1. The applications' own mishaps suffice. */
+const OF_LIBRARY: Omit<FormerFault, 'shows'> = {
+  edits: [],
+  builds: { current: 'adc5a3f5064ebdec9527df2bd0738bff9293debc' },
+  faults: ['slow-disk'],
+  seconds: 120,
+};
+
 /** The faults of a run are limited to those that matter, which saves time. The workloads and checkers are the usual ones. */
 export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
   'denied-renewal': {
@@ -133,6 +141,9 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
       ],
     ],
   },
+  'late-unlock': { ...OF_LIBRARY, shows: /^oneLockHolder: app-http got the lock/ },
+  'stalled-agent': { ...OF_LIBRARY, shows: /^noEarlyExpiry: the lease .*-held/ },
+  'waiting-candidate': { ...OF_LIBRARY, shows: /^eventualLeader: .* library.leader/ },
   ...DISCOVERY_FAULTS,
   ...FEDERATION_FAULTS,
   ...VARIED_FAULTS,

@@ -92,9 +92,21 @@ export interface Tenure {
   validUntilMs: number;
   /** When a renewal said that it had ended. */
   endedMs?: number;
+  /** The key of its lock, unless that is the one of the raw requests. */
+  readonly lock?: string;
+  readonly fencingToken?: number | undefined;
   /** When the session got the lock, and when its client began to give it up. */
   lockedMs?: number;
   unlockedMs?: number;
+}
+
+/** What the watch of an application of the client library had at the end. */
+export interface LastView {
+  readonly application: string;
+  /** The instances of those applications that it lacked. */
+  readonly missing: readonly string[];
+  /** The error that has ended its process. */
+  readonly crash: string | undefined;
 }
 
 /** What an agent said about the cluster in a default read. */
@@ -161,6 +173,9 @@ export class History {
   readonly failures: Failure[] = [];
   readonly tokens = new Map<string, TokenLife>();
   readonly tenures: Tenure[] = [];
+  /** Applications wait for the locks with these keys until the end. */
+  readonly contestedLocks: string[] = [];
+  readonly lastViews: LastView[] = [];
   readonly censuses: Census[] = [];
   readonly leaves: Leaf[] = [];
   readonly outages: Outage[] = [];

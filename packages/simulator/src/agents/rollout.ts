@@ -27,6 +27,10 @@ export class Rollout {
     return this.builds.previous !== undefined;
   }
 
+  get currentCheckout(): string {
+    return this.builds.current ?? OWN_CHECKOUT;
+  }
+
   /** The servers hold the cluster level of the previous release, so that they can be rolled back. */
   get serverSettings(): object {
     const { previous } = this.builds;
@@ -45,7 +49,7 @@ export class Rollout {
   }
 
   nextCheckout(agent: string): string {
-    const { current = OWN_CHECKOUT, previous } = this.builds;
+    const [current, { previous }] = [this.currentCheckout, this.builds];
     if (!previous || this.upgraded.has(agent)) return current;
     return this.target === 'either'
       ? this.timeline.pick([current, current, previous])

@@ -5,6 +5,7 @@ import { DISASTER_NAMES, injectDisasters, without, type DisasterName } from './d
 import { exercise } from './exercise';
 import { FAULT_NAMES, injectFaults, isOfComponent, type FaultName } from './faults';
 import type { History } from './history';
+import { useLibrary } from './library';
 import { provision } from './provision';
 import { Routine } from './variation/routine';
 import { clusterOptionsOf, replayCommand, type VariedRun } from './variation/switches';
@@ -93,6 +94,7 @@ async function disturb(
   const { layout } = cluster.description;
   await routine.upgrade(() => timeline.sleep(5_000));
   await routine.begin();
+  useLibrary(cluster, workload);
   const isHeads = (): boolean => timeline.random.next() < 0.5;
   // Leaving kinds out lets the others strike more often, and in combinations that a full mix seldom has.
   const chosen = faults ?? [

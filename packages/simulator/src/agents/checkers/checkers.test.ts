@@ -111,6 +111,21 @@ const BROKEN: [keyof typeof CHECKERS, string, (history: History) => unknown][] =
     (h) => h.majorities.push({ agents: ['a'], fromMs: 0, toMs: 40_000 }) && h.readings.push(reading('failed', 31_000)),
   ],
   ['oneLockHolder', 'two holders', (h) => h.tenures.push(tenure(0), tenure(99))],
+  [
+    'oneLockHolder',
+    'a fencing token that falls',
+    (h) => h.tenures.push(tenure(0, { fencingToken: 9 }), tenure(101, { fencingToken: 8 })),
+  ],
+  [
+    'eventualLeader',
+    'a lock that nobody gets any more',
+    (h) => h.contestedLocks.push('a') && h.tenures.push(tenure(0, { lock: 'a', unlockedMs: 50 })),
+  ],
+  [
+    'lastingClients',
+    'a lost instance',
+    (h) => h.lastViews.push({ application: 'a', missing: ['b'], crash: undefined }),
+  ],
   ['noEarlyExpiry', 'a session that ends early', (h) => h.tenures.push(tenure(0, { endedMs: 99 }))],
   ['noRemovals', 'a removed voter', (h) => h.censuses.push(voters(['a'], 20))],
   [

@@ -50,17 +50,33 @@ const endOf = (history: History, { sentMs, validUntilMs, unlockedMs = Infinity, 
     ...lostDisks(history, node).flatMap(({ fromMs, toMs }) => (sentMs < toMs ? [fromMs] : [])),
   );
 
-/** Nobody gets a lock while another holder may still rely on it. */
+/** Nobody gets a lock while another holder may still rely on it, or with a fencing token that is not higher than the earlier ones. */
 export const oneLockHolder: Checker = function* (history) {
   const holders = history.tenures.filter(
     (tenure): tenure is Tenure & { lockedMs: number } => tenure.lockedMs !== undefined,
   );
   for (const first of holders)
-    for (const second of holders) {
+    for (const second of holders.filter(({ lock }) => lock === first.lock)) {
       const bothUntilMs = Math.min(endOf(history, first), endOf(history, second));
       if (first.lockedMs < second.lockedMs && second.lockedMs < bothUntilMs)
         yield `${second.holder} got the lock at ${seconds(second.lockedMs)}, while ${first.holder} held it`;
+      if (first.lockedMs < second.sentMs && (second.fencingToken ?? Infinity) <= (first.fencingToken ?? 0))
+        yield `${second.holder} got the token ${second.fencingToken} at ${seconds(second.lockedMs)}, after ${first.fencingToken}`;
     }
+};
+
+/** Once the cluster has recovered, somebody holds each lock for which applications wait. */
+export const eventualLeader: Checker = function* ({ contestedLocks, tenures, recoveredMs }) {
+  for (const key of contestedLocks)
+    if (!tenures.some(({ lock, unlockedMs = Infinity }) => lock === key && unlockedMs > recoveredMs))
+      yield `nobody has held ${key} since ${seconds(recoveredMs)}`;
+};
+
+/** The registrations and watches of the client library outlast every fault. */
+export const lastingClients: Checker = function* ({ lastViews }) {
+  for (const { application, missing, crash } of lastViews)
+    if (crash) yield `${application} has crashed: ${crash}`;
+    else if (missing.length > 0) yield `at the end, the watch of ${application} lacks ${missing.join(', ')}`;
 };
 
 /** No session and no lease ends before its TTL has passed. */

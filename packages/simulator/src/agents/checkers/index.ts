@@ -1,6 +1,14 @@
 import type { History } from '../history';
 import { completeStreams, convergence, majorityServes, noHangs, noMissedChanges } from './changes';
-import { noEarlyExpiry, noLeaks, noRemovals, oneLockHolder, validCertificates } from './cluster';
+import {
+  eventualLeader,
+  lastingClients,
+  noEarlyExpiry,
+  noLeaks,
+  noRemovals,
+  oneLockHolder,
+  validCertificates,
+} from './cluster';
 import { linearizableReads, noFalseAnswers, revocation, risingIndexes } from './reads';
 import { completeRestores, stillPromised } from './rollbacks';
 
@@ -8,7 +16,7 @@ import { completeRestores, stillPromised } from './rollbacks';
 export const CHECKERS = {
   ...{ linearizableReads, risingIndexes, noFalseAnswers, revocation, noMissedChanges, noHangs, majorityServes },
   ...{ oneLockHolder, noEarlyExpiry, noRemovals, noLeaks, validCertificates, completeRestores, convergence },
-  completeStreams,
+  ...{ completeStreams, eventualLeader, lastingClients },
 };
 
 const SHOWN_MAX = 3;

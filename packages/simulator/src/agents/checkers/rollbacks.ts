@@ -75,6 +75,7 @@ function withoutBlank(history: History, { fromMs, toMs }: Rollback): History {
   return changed(history, {
     readings: history.readings.filter(isOutside),
     subscriptions: history.subscriptions.map(resumed),
+    tenures: history.tenures.map((one) => (one.sentMs > toMs ? one : { ...one, fencingToken: undefined })),
     indexes: history.indexes.filter(({ sentMs }) => sentMs > toMs),
     failures: history.failures.filter(({ sentMs }) => sentMs > toMs || sentMs < fromMs),
     censuses: history.censuses.filter((census) => census.kind === 'voters' || isOutside(census)),
