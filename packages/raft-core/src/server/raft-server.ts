@@ -5,7 +5,7 @@ import type { LocalAccessControl } from '@tribune/acl';
 import { fairnessOf } from '@tribune/client-limits';
 import type { Journal } from '@tribune/journal';
 import type { Member } from '@tribune/model';
-import { CodedError, type Readiness, type Startable } from '@tribune/platform';
+import type { Readiness, Startable } from '@tribune/platform';
 import {
   authorityService,
   journalService,
@@ -59,7 +59,7 @@ import {
 } from './state-binding';
 
 export interface RaftServer extends Startable, ServerStanding {
-  /** In-process binding. Throws SERVER_NOT_STARTED before `start`. */
+  /** In-process binding. Before `start`, it throws the status UNAVAILABLE. */
   readonly state: StateApi;
   readonly journal: JournalApi;
   readonly authority: ServerAuthority;
@@ -82,8 +82,6 @@ export interface RaftServer extends Startable, ServerStanding {
   /** Adds to a listener what front ends ask for: the state, its journal and certificates. The port of server RPC has it. */
   serve(grpc: GrpcServer): void;
 }
-
-class ServerNotStartedError extends CodedError<{ code: 'SERVER_NOT_STARTED' }> {}
 
 /** At shutdown, clients have this long to receive pending results and to disconnect. */
 const DRAIN_TIMEOUT_MS = 1_000;
@@ -361,7 +359,7 @@ class Server implements RaftServer {
 
   private started(): ServerCore {
     if (this.core) return this.core;
-    throw new ServerNotStartedError({ code: 'SERVER_NOT_STARTED' }, 'the server has not started yet');
+    throw unavailable('the server has not started yet');
   }
 
   private otherServers(): readonly string[] {

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
+import { status } from '@grpc/grpc-js';
 import { connectState, type StateClient } from '@tribune/protocol';
 import { silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { encodeCommand, kvGet, stampCommand } from '@tribune/state-store';
@@ -88,6 +89,11 @@ describe('a single server', () => {
       port: server.running.rpcPort,
       meta: { version: '1.22.7' },
     });
+  });
+
+  it('refuses a write as UNAVAILABLE until it has started, so that callers know that it was not applied', async () => {
+    const propose = async () => proposeKey(server.unstarted().state, 'a', '1');
+    await expect(propose()).rejects.toMatchObject({ detail: { status: status.UNAVAILABLE } });
   });
 
   it('does not start on a port that is in use, and leaves no files', async () => {

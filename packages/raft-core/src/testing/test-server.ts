@@ -71,6 +71,15 @@ export class TestServer {
   }
 
   async start(dataDir = this.dataDir): Promise<this> {
+    const server = this.unstarted(dataDir);
+    await server.start();
+    this.server = server;
+    const expect = this.settings.bootstrapExpect ?? 0;
+    this.pool.set(serverMember({ name: this.name, id: this.id, rpcPort: this.port, expect }));
+    return this;
+  }
+
+  unstarted(dataDir = this.dataDir): RaftServer {
     const {
       bootstrap = false,
       bootstrapExpect = 0,
@@ -84,7 +93,7 @@ export class TestServer {
       initialManagementToken,
       logger = silentLogger,
     } = this.settings;
-    const server = createRaftServer(
+    return createRaftServer(
       {
         id: this.id,
         nodeName: this.name,
@@ -116,10 +125,6 @@ export class TestServer {
         onFatal,
       },
     );
-    await server.start();
-    this.server = server;
-    this.pool.set(serverMember({ name: this.name, id: this.id, rpcPort: this.port, expect: bootstrapExpect }));
-    return this;
   }
 
   async stop(): Promise<void> {
