@@ -184,6 +184,7 @@ export {
   type GrpcServerOptions,
   type TakeConsul,
 } from './grpc/server';
+export { CANCELLATIONS_OF_AGENTS } from './grpc/http2-sessions';
 export { openHealthProbe, type HealthProbeClient } from './grpc/probe-client';
 export { callUnary, openClient, unreachableReason } from './grpc/channel';
 export { RefusalLog } from './grpc/refusal-log';

@@ -1,6 +1,7 @@
 import { isLocal, type AgentConfig, type Listener, type PieceName } from '@tribune/config';
 import { joinHostPort, splitHostPort } from '@tribune/platform';
 import {
+  CANCELLATIONS_OF_AGENTS,
   COMMAND_MESSAGE_BYTES_MAX,
   controlService,
   FOR_SERVERS,
@@ -43,6 +44,7 @@ export function pieceListener(
       listener.bind ?? (isLocal(address) ? address : joinHostPort(config.bindHost, splitHostPort(address)!.port)),
     security: securityAt(config, security, address),
     messageBytesMax: COMMAND_MESSAGE_BYTES_MAX,
+    cancellations: CANCELLATIONS_OF_AGENTS,
     reflection: listener.control === 'none',
     interceptors: [requiringToken((path) => tokensFor(path, listener, config))],
   };

@@ -1,12 +1,12 @@
 import { once } from 'node:events';
 import { connect, constants } from 'node:http2';
 import { silentLogger } from '@tribune/platform';
-import { GrpcServer } from './server';
+import { GrpcServer, type GrpcServerOptions } from './server';
 
 const testFromNode22 = Number.parseInt(process.versions.node) >= 22 ? test : test.skip;
 
-async function survives(cancellations: number, cancellationsPerSecond?: number): Promise<boolean> {
-  const grpc = new GrpcServer({ security: 'plain', address: '127.0.0.1:0', cancellationsPerSecond }, silentLogger);
+async function survives(cancellations: number, options: Partial<GrpcServerOptions>): Promise<boolean> {
+  const grpc = new GrpcServer({ security: 'plain', address: '127.0.0.1:0', ...options }, silentLogger);
   await grpc.start();
   const session = connect(`http://127.0.0.1:${grpc.port}`).on('error', () => undefined);
   const lost = once(session, 'goaway').then(
@@ -29,6 +29,13 @@ async function survives(cancellations: number, cancellationsPerSecond?: number):
   return isOpen;
 }
 
-testFromNode22('a connection outlasts the end of 2,000 calls at once only where that is allowed', async () => {
-  expect([await survives(2_000), await survives(2_000, 10_000)]).toEqual([false, true]);
-});
+testFromNode22.each([
+  ['that of grpc-js', {}],
+  ['our own, as on public ports', { acceptsEmptyAuthority: true }],
+])(
+  'a connection outlasts 2,000 cancellations at once, but not more than its limit, if the listener is %s',
+  async (_, options) => {
+    expect(await survives(2_000, options)).toBe(true);
+    expect(await survives(500, { ...options, cancellations: { burst: 10, perSecond: 1 } })).toBe(false);
+  },
+);

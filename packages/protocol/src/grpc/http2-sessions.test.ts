@@ -1,10 +1,17 @@
 import { Server } from '@grpc/grpc-js';
-import { allowCancellations, limitHandshakes, widenConnections, widenStreams } from './http2-sessions';
+import {
+  allowCancellations,
+  CANCELLATIONS_OF_CLIENTS,
+  limitHandshakes,
+  widenConnections,
+  widenStreams,
+} from './http2-sessions';
 
 test("without grpc-js's private fields a server stays as it is, with one warning for each", () => {
   const warnings = jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
   const tune = (server) => {
-    for (const change of [allowCancellations, widenStreams, limitHandshakes, widenConnections]) change(server, 100);
+    allowCancellations(server, CANCELLATIONS_OF_CLIENTS);
+    for (const change of [widenStreams, limitHandshakes, widenConnections]) change(server, 100);
     return server;
   };
   try {

@@ -28,12 +28,26 @@ export const limitHandshakes = (server: Server, timeoutMs: number): void =>
     for (const event of ['remoteSettings', 'close']) session.once(event, () => timer.cancel());
   });
 
+/** How many streams a client may cancel on one connection. A client that exceeds it loses the connection. */
+export interface Cancellations {
+  readonly burst: number;
+  readonly perSecond: number;
+}
+
 /**
- * Node closes a connection whose client cancels more than 1,000 streams at once, or 33 per second for long, which guards against
- * "rapid reset" attacks. This raises both limits. It must be called before the server listens, and needs Node 22.10.
+ * A client can cancel all the streams that it may have open, twice. The rate is well below what a process can handle, or a flood
+ * would never exceed it.
  */
-export function allowCancellations(server: Server, perSecond: number): void {
-  Object.assign(http2OptionsOf(server), { streamResetBurst: 2 * perSecond, streamResetRate: perSecond });
+export const CANCELLATIONS_OF_CLIENTS: Cancellations = { burst: 20_000, perSecond: 2_000 };
+/** An agent or a component passes on the cancellations of all its clients over one connection. */
+export const CANCELLATIONS_OF_AGENTS: Cancellations = { ...CANCELLATIONS_OF_CLIENTS, perSecond: 10_000 };
+
+/**
+ * Node guards against "rapid reset" attacks with a burst of 1,000 cancellations and 33 per second, which ordinary clients exceed.
+ * This replaces both limits. It must be called before the server listens, and needs Node 22.10.
+ */
+export function allowCancellations(server: Server, { burst, perSecond }: Cancellations): void {
+  Object.assign(http2OptionsOf(server), { streamResetBurst: burst, streamResetRate: perSecond });
 }
 
 /**

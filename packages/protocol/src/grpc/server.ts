@@ -31,7 +31,14 @@ import type { Keepalive } from './channel';
 import { serveUnaryDirectly, type UnaryMethod } from './direct-unary';
 import { AuthorityConnection, mayLackAuthority, nameClients } from './empty-authority';
 import { peek } from './first-bytes';
-import { allowCancellations, limitHandshakes, widenConnections, widenStreams } from './http2-sessions';
+import {
+  allowCancellations,
+  CANCELLATIONS_OF_CLIENTS,
+  limitHandshakes,
+  widenConnections,
+  widenStreams,
+  type Cancellations,
+} from './http2-sessions';
 import { HealthService } from './health';
 import { listenAt } from './port-listeners';
 import { addReflection } from './reflection';
@@ -69,8 +76,8 @@ export interface GrpcServerOptions {
   readonly keepalive?: Keepalive;
   /** Up to this many connections are accepted in each turn of the event loop. A cluster worker must not raise it. @default 1 */
   readonly acceptsPerTurn?: number;
-  /** Agents and servers may cancel this many calls per second on one connection. @default Node's limit */
-  readonly cancellationsPerSecond?: number;
+  /** The limit for all callers except strangers, who keep Node's lower one. @default that of clients */
+  readonly cancellations?: Cancellations;
   /** Agents and servers may send this many bytes on a stream before it is read. @default 64 KiB */
   readonly windowBytes?: number;
   /** While this is true, few TLS handshakes are made, except with other servers. @default never */
@@ -304,8 +311,8 @@ export class GrpcServer implements Startable {
       // channelz stays on, because `forceShutdown` ends only the connections in its records.
       interceptors: [...interceptors],
     });
-    const { cancellationsPerSecond, windowBytes } = this.options;
-    if (cancellationsPerSecond && isOfCluster(caller)) allowCancellations(server, cancellationsPerSecond);
+    const { cancellations = CANCELLATIONS_OF_CLIENTS, windowBytes } = this.options;
+    if (!isStranger) allowCancellations(server, cancellations);
     if (windowBytes && isOfCluster(caller)) widenStreams(server, windowBytes);
     const services = this.services[caller];
     for (const [name, implementation] of services) {

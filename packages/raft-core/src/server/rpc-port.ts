@@ -1,13 +1,17 @@
 import { unmappedAddress } from '@tribune/platform';
-import { COMMAND_MESSAGE_BYTES_MAX, FOR_SERVERS, GrpcServer, refused } from '@tribune/protocol';
+import {
+  CANCELLATIONS_OF_AGENTS,
+  COMMAND_MESSAGE_BYTES_MAX,
+  FOR_SERVERS,
+  GrpcServer,
+  refused,
+} from '@tribune/protocol';
 import type { GrpcPeerTransport } from '../transport/grpc-peer-transport';
 import type { ServerMetrics } from './metrics';
 import type { RaftServerCollaborators, RaftServerOptions } from './options';
 
 /** A server whose turns take 300 ms then still accepts a hundred agents per second. */
 const ACCEPTS_PER_TURN = 32;
-/** An agent cancels a call for each watch and tunnelled request that ends, and its other calls share the connection. */
-const CANCELLATIONS_PER_SECOND = 10_000;
 /** Several values of the default limit can be on their way, so that such a write takes one round trip. */
 const WINDOW_BYTES = 4 << 20;
 
@@ -36,7 +40,7 @@ export function rpcPort(
         collaborators.isRelay?.(unmappedAddress(host)) ? 0 : (options().rpcConnectionsPerClientMax ?? 0),
       accepted: metrics.connections,
       acceptsPerTurn: ACCEPTS_PER_TURN,
-      cancellationsPerSecond: CANCELLATIONS_PER_SECOND,
+      cancellations: CANCELLATIONS_OF_AGENTS,
       windowBytes: WINDOW_BYTES,
       isStarting,
     },
