@@ -93,15 +93,13 @@ func (c catalog) service(ctx context.Context, name, tag, datacenter string) (tar
 	return targets, err
 }
 
-// node reads the first event of a watch, which ends with the query's context.
+// node compares the names itself, because an agent up to version 0.5.1 returns all nodes.
 func (c catalog) node(ctx context.Context, name, datacenter string) (targets []target, err error) {
-	watch, err := c.WatchNodes(ctx, &catalogv1.WatchNodesRequest{Node: name, Datacenter: datacenter})
-	if err != nil {
-		return nil, err
-	}
-	snapshot, err := watch.Recv()
-	for _, node := range snapshot.GetUpserts() {
-		targets = append(targets, target{address: node.Address})
+	found, err := c.ListNodes(ctx, &catalogv1.ListNodesRequest{Node: name, Datacenter: datacenter, Consistency: catalogv1.Consistency_STALE})
+	for _, node := range found.GetNodes() {
+		if strings.EqualFold(node.Node, name) {
+			targets = append(targets, target{address: node.Address})
+		}
 	}
 	return targets, err
 }

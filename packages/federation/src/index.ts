@@ -3,6 +3,7 @@
  * @packageDocumentation
  */
 export { Datacenters } from './datacenters/datacenters';
+export { JsonCatalog } from './datacenters/json-catalog';
 export { PrimaryDatacenter } from './datacenters/primary-datacenter';
 export { RemoteWrites } from './datacenters/remote-writes';
 export { noRemoteCatalogs, otherDatacenter, throughServers, type RemoteCatalogs } from './datacenters/remote-catalogs';

@@ -115,6 +115,7 @@ export {
   type QueryExecution,
   type QueryResponse,
   type QueryResult,
+  type NodesQuery,
   type NodesWatchEvent,
   type ReadConsistency,
   type ReadOptions,
@@ -129,6 +130,7 @@ export {
   type WatchedInstances,
   type WatchOptions,
 } from './api/catalog';
+export { onlyNode } from './api/only-node';
 export {
   KV_TXN_OPERATIONS_MAX,
   KV_VALUE_BYTES_MAX,

@@ -5,9 +5,11 @@ import { withTimeLimit } from '@tribune/platform';
 import { indexedNode, nodeIn, type CheckServiceNode, type Node } from '@tribune/model';
 import {
   ApiError,
+  onlyNode,
   type CatalogApi,
   type InstancesQuery,
   type InTenant,
+  type NodesQuery,
   type QueryExecution,
   type QueryResult,
   type ReadConsistency,
@@ -45,6 +47,11 @@ const instancesIn: Decode<readonly CheckServiceNode[]> = (json) =>
 const nodesIn: Decode<readonly Node[]> = (json) =>
   (decodeJson(json, nodes, false) ?? []).map((row) => indexedNode(nodeIn(DEFAULT_TENANT, nodeOf(row, '')), row));
 
+function singleNodeIn(json: string): readonly Node[] {
+  const found = parseJson(json) as { readonly Node: object } | null;
+  return found ? nodesIn(JSON.stringify([found.Node])) : [];
+}
+
 interface Executed {
   readonly Service: string;
   readonly Nodes: readonly object[];
@@ -78,9 +85,12 @@ export class JsonCatalog implements CatalogApi {
     };
   }
 
-  async listNodes({ consistency, tenant }: ReadOptions & InTenant = {}): Promise<Revisioned<readonly Node[]>> {
-    requireDefault('', { tenant });
-    return this.ask('/v1/catalog/nodes', options(consistency), nodesIn);
+  async listNodes({ node, consistency, tenant }: NodesQuery = {}): Promise<Revisioned<readonly Node[]>> {
+    requireDefault(node ?? '', { tenant });
+    if (node === undefined) return this.ask('/v1/catalog/nodes', options(consistency), nodesIn);
+    const path: ApiPath = `/v1/catalog/node/${encodeURIComponent(node)}`;
+    // Consul also finds a node by its ID.
+    return onlyNode(await this.ask(path, options(consistency), singleNodeIn), node);
   }
 
   async instances(query: InstancesQuery): Promise<Revisioned<readonly CheckServiceNode[]>> {

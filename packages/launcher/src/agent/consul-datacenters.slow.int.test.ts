@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { request, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { ConsulTunnel } from '@tribune/consul-rpc';
+import { JsonCatalog } from '@tribune/federation';
 import { keyLimitHeaders, TunnelAgent } from '@tribune/protocol';
 import { WAIT_MAX_MS } from '@tribune/testkit';
 import { ComposedAgent } from '../testing/composed-agent';
@@ -48,6 +49,13 @@ describe('a datacenter that is run by Consul', () => {
   ])('answers %s as its own HTTP API does', async (path) => {
     const { body, status } = await ask(path);
     expect([status, JSON.parse(body)]).toEqual([200, await server.read(`/v1/${path}`)]);
+  });
+
+  it('gives the gRPC API one node by its name', async () => {
+    const catalog = new JsonCatalog(connections, () => '');
+    const [n1] = (await catalog.listNodes()).value;
+    expect((await catalog.listNodes({ node: 'N1' })).value).toEqual([{ ...n1, node: 'n1' }]);
+    for (const node of ['none', 'a/b?c']) expect((await catalog.listNodes({ node })).value).toEqual([]);
   });
 
   it('answers with values, and says what is missing or not offered', async () => {

@@ -39,6 +39,11 @@ export interface PageOptions {
 
 export interface ListOptions extends ReadOptions, InDatacenter, InTenant, PageOptions {}
 
+export interface NodesQuery extends ListOptions {
+  /** Selects only the node of this name, in any letter case. It excludes `page`. @default all nodes */
+  readonly node?: StoredName;
+}
+
 /** A node, with at most one service and any checks, written at one revision. */
 export interface CatalogRegistration extends Reasoned {
   /** Its datacenter is that of the request. */
@@ -186,7 +191,7 @@ export interface CatalogApi {
   register(registration: CatalogRegistration): Promise<{ readonly revision: number }>;
   deregister(deregistration: CatalogDeregistration): Promise<{ readonly revision: number }>;
   listServices(options?: ListOptions): Promise<Revisioned<readonly ServiceSummary[]>>;
-  listNodes(options?: ListOptions): Promise<Revisioned<readonly Node[]>>;
+  listNodes(query?: NodesQuery): Promise<Revisioned<readonly Node[]>>;
   instances(query: InstancesQuery): Promise<Revisioned<readonly CheckServiceNode[]>>;
   /** Undefined: there is no such query. */
   executeQuery(execution: QueryExecution): Promise<QueryResponse>;

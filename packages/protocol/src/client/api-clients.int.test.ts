@@ -2,16 +2,19 @@ import { Server, ServerCredentials, type UntypedServiceImplementation } from '@g
 import { ApiError } from '../api/api-error';
 import type { KvApi } from '../api/kv';
 import { kvService } from '../grpc/kv-service';
-import { loadService } from '../grpc/load-service';
+import { loadService, type ServiceName } from '../grpc/load-service';
 import { connectCatalog } from './catalog-client';
 import { connectKv } from './kv-client';
 
 const put = { key: 'k', value: new Uint8Array(0) };
 const never = new AbortController().signal;
 
-async function serveKv(implementation: UntypedServiceImplementation): Promise<{ server: Server; address: string }> {
+async function serve(
+  implementation: UntypedServiceImplementation,
+  name: ServiceName = 'tribune.kv.v1.KV',
+): Promise<{ server: Server; address: string }> {
   const server = new Server();
-  server.addService(loadService('tribune.kv.v1.KV').definition, implementation);
+  server.addService(loadService(name).definition, implementation);
   const port = await new Promise<number>((resolve, reject) =>
     server.bindAsync('127.0.0.1:0', ServerCredentials.createInsecure(), (failed, bound) =>
       failed ? reject(failed) : resolve(bound),
@@ -36,7 +39,7 @@ describe('the clients of the public API', () => {
 
   it('pass on what the server says, with the field', async () => {
     let error = new ApiError({ code: 'UNAVAILABLE' }, 'no cluster leader');
-    const { server, address } = await serveKv(
+    const { server, address } = await serve(
       kvService(() => ({ put: () => Promise.reject(error) }) as unknown as KvApi),
     );
     const kv = connectKv({ security: 'plain', address });
@@ -51,13 +54,29 @@ describe('the clients of the public API', () => {
     server.forceShutdown();
   });
 
+  it('pick one node from the whole list of a server that ignores its name', async () => {
+    const all = { revision: 7, nodes: [{ node: 'a' }, { node: 'Bb' }], filteredByAcls: true };
+    const { server, address } = await serve(
+      { listNodes: (_call, respond) => respond(null, all) },
+      'tribune.catalog.v1.Catalog',
+    );
+    const catalog = connectCatalog({ security: 'plain', address });
+    expect(await catalog.listNodes({ node: 'bB' })).toEqual({
+      revision: 7,
+      value: [expect.objectContaining({ node: 'Bb' })],
+    });
+    expect(await catalog.listNodes({ node: 'b' })).toEqual({ revision: 7, value: [], isFiltered: true });
+    catalog.close();
+    server.forceShutdown();
+  });
+
   it('say UNKNOWN for a write behind which the connection broke, UNAVAILABLE for a read', async () => {
     for (const [method, code] of [
       ['put', 'UNKNOWN'],
       ['get', 'UNAVAILABLE'],
     ] as const) {
       const breakOff = (): void => server.forceShutdown();
-      const { server, address } = await serveKv({ put: breakOff, get: breakOff });
+      const { server, address } = await serve({ put: breakOff, get: breakOff });
       const kv = connectKv({ security: 'plain', address });
       await expect(method === 'put' ? kv.put(put) : kv.get('k')).rejects.toMatchObject({ code });
       kv.close();

@@ -1,5 +1,6 @@
 import { DEFAULT_TENANT, inDefaultTenant, qualify, type StoredName } from '@tribune/tenancy';
 import type { CatalogApi, LocalCalls } from '../api/catalog';
+import { onlyNode } from '../api/only-node';
 import type { ApiCaller } from '../grpc/api-unary';
 import * as wire from '../grpc/catalog-wire';
 import { openClient } from '../grpc/channel';
@@ -44,10 +45,12 @@ function callsOf(stub: Stub, caller: ApiCaller<CatalogProto['Catalog']>): LocalC
       const value = response.services.map((one) => ({ ...one, service: inDefaultTenant(one.service) }));
       return listFromWire(request, response, value);
     },
-    async listNodes(options = {}) {
-      const request = wire.listOptionsToWire(options);
+    async listNodes(query = {}) {
+      const request = wire.nodesQueryToWire(query);
       const response = await caller.read('listNodes', request);
-      return listFromWire(request, response, response.nodes.map(wire.listedNodeFromWire));
+      const list = listFromWire(request, response, response.nodes.map(wire.listedNodeFromWire));
+      // A server of an earlier version ignores the name, and returns all nodes.
+      return query.node === undefined ? list : onlyNode(list, query.node);
     },
     async instances(query) {
       const request = wire.instancesQueryToWire(query);

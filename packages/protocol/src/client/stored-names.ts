@@ -35,7 +35,8 @@ export function withStoredNames(catalogIn: (tenant: Tenant) => LocalCalls<Catalo
       const stored = ({ service, tags }: Local<ServiceSummary>) => ({ service: qualify(tenant, service), tags });
       return { ...list, value: list.value.map(stored) };
     },
-    listNodes: (options) => of(NO_NAME, options?.tenant).listNodes(options),
+    listNodes: ({ node, ...options } = {}) =>
+      of(node ?? NO_NAME, options.tenant).listNodes({ ...options, node: node && localName(node) }),
     instances: (query) => of(query.service, query.tenant).instances({ ...query, service: localName(query.service) }),
     executeQuery: (execution) => of(NO_NAME, execution.tenant).executeQuery(execution),
     virtualAddress: (service, peer) => of(service).virtualAddress(localName(service), peer),

@@ -39,7 +39,7 @@ export function catalogService(
       };
     }),
     listNodes: apiUnary(async (request, token, sender) => {
-      const list = await apiFor(token, sender).listNodes(wire.listOptionsFromWire(request));
+      const list = await apiFor(token, sender).listNodes(wire.nodesQueryFromWire(request));
       return { ...listToWire(list), nodes: list.value.map(wire.listedNodeToWire) };
     }),
     instances: apiUnary(async (request, token, sender) => {

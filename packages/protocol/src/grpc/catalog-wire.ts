@@ -16,6 +16,7 @@ import type {
   InDatacenter,
   InstancesQuery,
   ListOptions,
+  NodesQuery,
   QueryExecution,
   QueryResult,
   ReadOptions,
@@ -213,15 +214,23 @@ const readOptionsFromWire = (wire: WireRead): ReadOptions & InDatacenter => ({
   ...datacenterFromWire(wire.datacenter),
 });
 
-export const listOptionsToWire = (options: ListOptions): Sent<CatalogProto['ListNodesRequest']> => ({
+export const listOptionsToWire = (options: ListOptions): Sent<CatalogProto['ListServicesRequest']> => ({
   ...readOptionsToWire(options),
   ...pageToWire(options),
 });
 
-export const listOptionsFromWire = (wire: Received<CatalogProto['ListNodesRequest']>): ListOptions => ({
+export const listOptionsFromWire = (wire: Received<CatalogProto['ListServicesRequest']>): ListOptions => ({
   ...readOptionsFromWire(wire),
   ...pageFromWire(wire),
 });
+
+export const nodesQueryToWire = (query: Local<NodesQuery>): Sent<CatalogProto['ListNodesRequest']> => ({
+  ...listOptionsToWire(query),
+  node: query.node ?? '',
+});
+
+export const nodesQueryFromWire = (wire: Received<CatalogProto['ListNodesRequest']>): Local<NodesQuery> =>
+  wire.node === '' ? listOptionsFromWire(wire) : { ...readOptionsFromWire(wire), node: wire.node };
 
 export const executionToWire = (execution: QueryExecution): Sent<CatalogProto['ExecuteQueryRequest']> => ({
   query: execution.query,

@@ -42,7 +42,7 @@ const OF_ALL_AGENTS: Twins = {
   }),
   ...inService('tribune.catalog.v1.Catalog', {
     ListServices: [like('GET /v1/catalog/services'), like('GET /v1/catalog/services', onePage)],
-    ListNodes: [like('GET /v1/catalog/nodes')],
+    ListNodes: [like('GET /v1/catalog/nodes'), needing(['node:read'], ({ name }) => ({ node: name }))],
     ListDatacenters: [like('GET /v1/catalog/datacenters')],
     Instances: [
       like('GET /v1/health/service/{service}', service),

@@ -23,6 +23,7 @@ import {
   type InstancesQuery,
   type InTenant,
   type ListOptions,
+  type NodesQuery,
   type NodesWatchEvent,
   type QueryExecution,
   type QueryResponse,
@@ -105,8 +106,12 @@ export class PublicCatalog implements CatalogApi {
     );
   }
 
-  listNodes(options: ListOptions = {}): Promise<List<Node>> {
-    return this.list(options, NODES, (tables) => listNodes(tables).value);
+  listNodes({ node, ...options }: NodesQuery = {}): Promise<List<Node>> {
+    if (node === undefined) return this.list(options, NODES, (tables) => listNodes(tables).value);
+    const scope = { consistency: options.consistency, tenant: tenantOf(node) };
+    return this.collaborators.state.read([{ kind: 'node', node }], scope, ({ nodes }) =>
+      [nodes.get(node) ?? []].flat(),
+    );
   }
 
   private list<Row>(

@@ -7,6 +7,7 @@ import type {
   KvApi,
   LeaseApi,
   LocalCalls,
+  NodesQuery,
   PageOptions,
   ReadOptions,
   SessionApi,
@@ -48,6 +49,9 @@ const unlessPaged = ({ page }: PageOptions = {}): Operation['atAgent'] => (page 
 const ofList = (options: ReadOptions & PageOptions): Operation['atAgent'] =>
   options.consistency === 'stale' && !options.page ? 'replica' : unlessPaged(options);
 
+const ofNodes = (query: Local<NodesQuery> = {}): Operation['atAgent'] =>
+  query.node === undefined ? unlessPaged(query) : ofList(query);
+
 function ofInstances(query: Local<InstancesQuery>): Operation['atAgent'] {
   if ((query.peer ?? query.samenessGroup ?? query.exportedTo) !== undefined) return undefined;
   return query.service === '' || query.ingress || query.apiGateway ? unlessPaged(query) : ofList(query);
@@ -57,7 +61,7 @@ export const CATALOG_METHODS: Methods<LocalCalls<CatalogApi>> = {
   register: { ...write(), place: ({ node }) => node },
   deregister: { ...write(), place: (deregistration) => deregistration },
   listServices: { ...read('Catalog'), atAgent: unlessPaged, place: (options) => options },
-  listNodes: { ...read('Catalog'), atAgent: unlessPaged, place: (options) => options },
+  listNodes: { ...read('Catalog'), atAgent: ofNodes, place: (options) => options },
   instances: {
     ...read('Health'),
     place: (query) => query,

@@ -99,6 +99,9 @@ describe('the public API over a partial view', () => {
     expect((await arriving(api.kvFor(ANYBODY).get('a/1'))).value).toMatchObject({ key: 'a/1' });
     await arriving(api.catalogFor(ANYBODY).register(registration('n1', 'web')));
     expect((await arriving(api.catalogFor(ANYBODY).instances({ service: 'web' }))).value).toHaveLength(1);
+    const withTopics = jest.spyOn(view, 'withTopics');
+    expect((await arriving(api.catalogFor(ANYBODY).listNodes({ node: 'N1' }))).value).toMatchObject([{ node: 'n1' }]);
+    expect(withTopics.mock.calls.flatMap(([topics]) => topics)).toEqual([{ kind: 'node', node: 'N1' }]);
   });
 
   it('keeps the topics of its watches, however quiet, and tells every change', async () => {

@@ -155,6 +155,8 @@ describe.each(bindings)('the public API %s', (binding) => {
     ]);
     expect((await catalog.listServices()).value).toEqual([{ service: 'web', tags: ['v1'] }]);
     expect((await catalog.listNodes()).value).toMatchObject([{ node: 'n1' }]);
+    expect((await catalog.listNodes({ node: 'N1' })).value).toMatchObject([{ node: 'n1', meta: { os: 'linux' } }]);
+    expect((await catalog.listNodes({ node: 'n' })).value).toEqual([]);
     await catalog.deregister({ node: 'n1', serviceId: 'web' });
     expect((await catalog.instances({ service: 'web', consistency: 'stale' })).value).toEqual([]);
   });

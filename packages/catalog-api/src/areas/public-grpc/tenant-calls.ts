@@ -15,6 +15,10 @@ import { storedName, type CallTenant } from './call-tenant';
 /* These qualify the names in the requests of an application. The wire formats make the names in responses local again. */
 
 export function catalogInTenant(catalog: CatalogApi, tenantOfCall: CallTenant): LocalCalls<CatalogApi> {
+  const inPartitionOfCall = <Query extends { readonly node?: string }>({ node, ...options }: Query) => {
+    const tenant = partitionScope(tenantOfCall(true));
+    return { ...options, tenant, node: node === undefined ? undefined : storedName(tenant, 'node', node) };
+  };
   return {
     register({ checks = [], ...registration }) {
       const tenant = tenantOfCall();
@@ -32,7 +36,7 @@ export function catalogInTenant(catalog: CatalogApi, tenantOfCall: CallTenant): 
       });
     },
     listServices: (options) => catalog.listServices({ ...options, tenant: tenantOfCall() }),
-    listNodes: (options) => catalog.listNodes({ ...options, tenant: partitionScope(tenantOfCall(true)) }),
+    listNodes: (query = {}) => catalog.listNodes(inPartitionOfCall(query)),
     instances(query) {
       const tenant = tenantOfCall(query.service === '');
       return catalog.instances({ ...query, tenant, service: storedName(tenant, 'service', query.service) });
@@ -50,13 +54,7 @@ export function catalogInTenant(catalog: CatalogApi, tenantOfCall: CallTenant): 
     watchServices(options, signal) {
       return catalog.watchServices({ ...options, tenant: tenantOfCall() }, signal);
     },
-    watchNodes({ node, ...options }, signal) {
-      const tenant = partitionScope(tenantOfCall(true));
-      return catalog.watchNodes(
-        { ...options, tenant, node: node === undefined ? undefined : storedName(tenant, 'node', node) },
-        signal,
-      );
-    },
+    watchNodes: (options, signal) => catalog.watchNodes(inPartitionOfCall(options), signal),
   };
 }
 

@@ -147,6 +147,7 @@ test('an application gets local names and the fields of the tenant', async () =>
     await call('instances', { service: 'web' }),
     await call('listServices', {}),
     await call('listNodes', {}),
+    await call('listNodes', { node: 'N1', pageSize: 1, pageToken: 'ignored' }),
   ];
   expect(JSON.stringify(responses)).not.toContain('u001f');
   expect(responses).toMatchObject([
@@ -156,6 +157,7 @@ test('an application gets local names and the fields of the tenant', async () =>
       ],
     },
     { services: [{ service: 'web' }] },
+    { nodes: [{ node: 'n1', partition: 'eu' }] },
     { nodes: [{ node: 'n1', partition: 'eu' }] },
   ]);
 });
@@ -186,6 +188,8 @@ test('another component gets the same stored names over gRPC as in the process',
     const found = await remote.instances(query);
     expect([found.value.length, found]).toEqual([1, await own.instances(query)]);
   }
+  for (const query of [{ node }, { node: 'n1' }])
+    for (const catalog of [remote, own]) expect((await catalog.listNodes(query)).value).toMatchObject([query]);
   await remote.deregister({ node });
   expect(await nextOfAll()).toMatchObject([
     { removals: [{ node, serviceId: service }] },
