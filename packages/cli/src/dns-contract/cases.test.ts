@@ -1,6 +1,6 @@
-import { CASES } from './cases';
+import { CASES, PARTS } from './cases';
 import { FIXTURES } from './fixtures';
-import { satisfies } from './observation';
+import { isLackOf, satisfies } from './observation';
 import { atSite } from './site';
 
 test('every case rejects a missing record, a further record and another response code', () => {
@@ -11,6 +11,11 @@ test('every case rejects a missing record, a further record and another response
     const wrong = [lacking, [...records, 'other'], 'SERVFAIL', expected.length === 0 ? 'NXDOMAIN' : []];
     expect([title, satisfies(one, expected), wrong.filter((seen) => satisfies(one, seen))]).toEqual([title, true, []]);
   }
+});
+
+test("a gateway may refuse what it lacks, and only a node's TXT query may have no records instead", () => {
+  const lacking = (seen) => PARTS.filter((part) => isLackOf(part, seen));
+  expect(['REFUSED', [], 'NXDOMAIN', ['other']].map(lacking)).toEqual([PARTS, ['metadata'], [], []]);
 });
 
 test('a run registers only names with its prefix, and no address of a real network', () => {

@@ -4,7 +4,7 @@ import { HttpFailure } from '../http/failure';
 import { CASES, type Case, type Expected, type Part } from './cases';
 import type { Endpoint } from './dns-query';
 import { check, FIXTURES, node, type Fixture } from './fixtures';
-import { isDefinite, isRefusal, observe, satisfies, shown, type Observation } from './observation';
+import { isDefinite, isLackOf, isRefusal, observe, satisfies, shown, type Observation } from './observation';
 import type { Finding } from './report';
 import { retry, type Patience } from './retry';
 import { atSite, PREFIX_START, type Site } from './site';
@@ -35,6 +35,9 @@ export const lookUp = (title: string, name: string, expected: Expected = [ADDRES
   'A',
   expected,
 ];
+
+/** Returns the case that looks up the node of a {@link loneInstance}. */
+export const lookUpNode = (title: string, name: string): Case => [title, `${name}.node.consul`, 'A', [ADDRESS]];
 
 /** Registers the fixtures, asks a gateway the cases, and collects the findings. */
 export class ContractCheck {
@@ -75,7 +78,7 @@ export class ContractCheck {
       this.skip(
         'core',
         'all others',
-        `Does the gateway use this cluster and domain, and may its token read the nodes and services "${PREFIX_START}*"?`,
+        `Does the gateway use this cluster and the domain "${this.site.domain}", and may its token read the nodes and services "${PREFIX_START}*"?`,
       );
       return false;
     }
@@ -87,21 +90,31 @@ export class ContractCheck {
 
   /** Records and returns whether the gateway gives the expected answer within the timeout. */
   async expectSoon(template: Case): Promise<boolean> {
+    const finding = await this.awaitAnswer(template);
+    this.findings.push(finding);
+    return finding.result === 'pass';
+  }
+
+  /** Waits for the expected answer until the timeout, and records nothing. */
+  async awaitAnswer(template: Case): Promise<Finding> {
     const one = this.localized(template);
-    const seen = await this.observeUntil(one, (result) => satisfies(one, result));
-    this.findings.push(findingOf('core', one, seen));
-    return satisfies(one, seen);
+    return findingOf('core', one, await this.observeUntil(one, (seen) => satisfies(one, seen)));
   }
 
   /** Records whether a gateway that may not know the answer gives either that or SERVFAIL. `graceMs` lets it notice an outage. */
-  async expectNoWrongAnswer(situation: string, template: Case, graceMs = 0): Promise<void> {
+  async expectNoWrongAnswer(situation: string, part: Part, template: Case, graceMs = 0): Promise<void> {
     const one = this.localized(template);
-    const isRight = (seen: Observation): boolean => isRefusal(seen) || satisfies(one, seen);
+    const isRight = (seen: Observation): boolean => isHarmless(one, seen) || this.isDeclined(part, seen);
     const respond = (): Promise<Observation> => this.observeUntil(one, (seen) => isDefinite(seen) || isRight(seen));
     const seen = await retry(respond, isRight, { ...this.options, timeoutMs: graceMs });
-    const [, name, type] = one;
-    const title = `${situation}: ${one[0]}`;
-    this.findings.push(findingOf('core', [title, name, type, 'SERVFAIL'], isRight(seen) ? 'SERVFAIL' : seen));
+    this.findings.push(findingIn(situation, one, isRight(seen) ? 'SERVFAIL' : seen));
+  }
+
+  /** Asks a gateway that may not know the answer only once, so that a late response fails. It records nothing. */
+  async askOnce(situation: string, template: Case): Promise<Finding> {
+    const one = this.localized(template);
+    const seen = await this.observeUntil(one, () => true);
+    return findingIn(situation, one, isHarmless(one, seen) ? 'SERVFAIL' : seen);
   }
 
   private async checkChanges(): Promise<void> {
@@ -116,9 +129,12 @@ export class ContractCheck {
   /** A lost packet gets another attempt, but a wrong answer does not. */
   private async ask(part: Part, template: Case): Promise<Finding> {
     const one = this.localized(template);
-    const isDeclined = (seen: Observation): boolean => !this.options.required.includes(part) && isRefusal(seen);
-    const seen = await this.observeUntil(one, (result) => isDefinite(result) || isDeclined(result));
-    return isDeclined(seen) ? { part, title: one[0], result: 'unsupported' } : findingOf(part, one, seen);
+    const seen = await this.observeUntil(one, (result) => isDefinite(result) || this.isDeclined(part, result));
+    return this.isDeclined(part, seen) ? { part, title: one[0], result: 'unsupported' } : findingOf(part, one, seen);
+  }
+
+  private isDeclined(part: Part, seen: Observation): boolean {
+    return !this.options.required.includes(part) && isLackOf(part, seen);
   }
 
   private observeUntil(one: Case, isFinal: (seen: Observation) => boolean): Promise<Observation> {
@@ -135,6 +151,12 @@ function adviceFor(part: Part, error: unknown): string {
   if (status === 404 && part === 'tenants') return 'Namespaces are not enabled in this cluster.';
   return status === 403 ? `This command's token needs: ${RULES[part] ?? RULES.core}` : '';
 }
+
+const isHarmless = (one: Case, seen: Observation): boolean => isRefusal(seen) || satisfies(one, seen);
+
+/** Returns the finding of a situation in which the gateway may not know the answer. */
+const findingIn = (situation: string, [title, name, type]: Case, seen: Observation): Finding =>
+  findingOf('core', [`${situation}: ${title}`, name, type, 'SERVFAIL'], seen);
 
 function findingOf(part: Part, one: Case, seen: Observation): Finding {
   const [title, name, type, expected] = one;

@@ -2,7 +2,7 @@ import type { Part } from './cases';
 
 /** A request that creates what cases ask for. Every name begins with `@`, which stands for the prefix of a run. */
 export type Fixture = readonly [
-  operation: 'PUT /v1/catalog/register' | 'POST /v1/query' | 'PUT /v1/namespace',
+  operation: 'PUT /v1/catalog/register' | 'POST /v1/query' | 'PUT /v1/namespace' | 'PUT /v1/config',
   body: object,
 ];
 

@@ -8,15 +8,23 @@ import { LOOPBACK } from './relay';
 const RANGE = [10_000, 15_000] as const;
 const ATTEMPTS_MAX = 1_000;
 
-/** Returns a different loopback port for each name, which is free for both TCP and UDP. */
-export async function freePorts<Name extends string>(...names: readonly Name[]): Promise<Record<Name, number>> {
+type Names = readonly string[];
+type Ports<Groups extends readonly Names[]> = { [At in keyof Groups]: Record<Groups[At][number], number> };
+
+/** Returns a different loopback port for each name of each group, which is free for both TCP and UDP. */
+export async function freePorts<const Groups extends readonly Names[]>(...groups: Groups): Promise<Ports<Groups>> {
+  const ports = await findPorts(groups.flat().length);
+  return groups.map((names) => Object.fromEntries(names.map((name) => [name, ports.pop()]))) as Ports<Groups>;
+}
+
+async function findPorts(count: number): Promise<number[]> {
   const ports = new Set<number>();
-  for (let attempt = 0; ports.size < names.length; attempt++) {
+  for (let attempt = 0; ports.size < count; attempt++) {
     if (attempt === ATTEMPTS_MAX) throw new Error(`cannot listen on the ports ${RANGE.join(' to ')} of ${LOOPBACK}`);
     const port = randomInt(...RANGE);
     if (await isFree(port)) ports.add(port);
   }
-  return Object.fromEntries([...ports].map((port, at) => [names[at], port])) as Record<Name, number>;
+  return [...ports];
 }
 
 async function isFree(port: number): Promise<boolean> {

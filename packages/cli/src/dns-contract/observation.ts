@@ -1,6 +1,6 @@
 import { messageOf } from '@tribune/platform/coded-error';
 import type { Answer, SrvData } from 'dns-packet';
-import type { Case } from './cases';
+import type { Case, Part } from './cases';
 import { query, type Endpoint } from './dns-query';
 
 /** The data of an answer's records, or else a response code or what was wrong with the response. */
@@ -66,6 +66,10 @@ export const isDefinite = (seen: Observation): boolean => typeof seen !== 'strin
 
 /** After these response codes, a resolver asks another gateway. */
 export const isRefusal = (seen: Observation): boolean => seen === 'SERVFAIL' || seen === 'REFUSED';
+
+/** Whether a gateway that lacks this optional part may respond so. A node's name exists without `metadata`, but has no TXT record. */
+export const isLackOf = (part: Part, seen: Observation): boolean =>
+  isRefusal(seen) || (part === 'metadata' && typeof seen !== 'string' && seen.length === 0);
 
 const SHOWN_MAX = 3;
 

@@ -4,23 +4,23 @@ import { join } from 'node:path';
 import { timeoutSignal } from '@tribune/platform/clock';
 import { CommandError } from '../errors/command-error';
 import type { Terminal } from '../terminal/terminal';
-import { CASES, PARTS, type Case } from './cases';
+import { CASES, PARTS } from './cases';
 import { ContractCheck, loneInstance, lookUp, type CheckOptions } from './contract-check';
 import { query, type Endpoint } from './dns-query';
 import { freePorts } from './free-ports';
+import { OTHER_DATACENTER, OTHER_FIXTURES, OWN_CASES, OWN_FIXTURES } from './own-cases';
 import { Programs } from './programs';
 import { LOOPBACK, Relay } from './relay';
 import { hasFailure, type Finding } from './report';
 import { retry } from './retry';
-import { PREFIX_START, type Site } from './site';
+import { checkSilentOutage, UNASKED_FIXTURES } from './silent-outage';
+import { DEFAULT_DOMAIN, PREFIX_START, type Site } from './site';
 import { TestData } from './test-data';
-import { TestServer } from './test-server';
+import { SERVER_PORTS, TestServer, type ServerPorts } from './test-server';
 
 /** A command such as `go run` compiles first. */
 const START_MS = 120_000;
 const PROBE_MS = 5_000;
-/** The first case of each part asks for a name that exists. */
-const EXISTING: readonly Case[] = PARTS.map((part) => CASES[part][0]!);
 
 interface Setup {
   readonly check: ContractCheck;
@@ -29,13 +29,13 @@ interface Setup {
   readonly adminAddress: string;
 }
 
-/** Starts a temporary server and the gateway's command, checks the whole contract, and stops both. */
+/** Starts two temporary datacenters and the gateway's command, checks the whole contract, and stops them all. */
 export async function checkInOwnCluster(
   argv: readonly string[],
   given: CheckOptions,
   terminal: Terminal,
 ): Promise<readonly Finding[]> {
-  const { dns, admin, ...ports } = await freePorts('dns', 'admin', 'http', 'grpc_tls', 'server', 'serf_lan');
+  const [{ dns, admin }, ports, otherPorts] = await freePorts(['dns', 'admin'], SERVER_PORTS, SERVER_PORTS);
   const [programs, relay] = [new Programs(terminal.env), new Relay()];
   const options = { ...given, signal: AbortSignal.any([given.signal, programs.signal]) };
   const site: Site = { prefix: PREFIX_START, domain: options.domain, datacenter: 'dc1' };
@@ -44,8 +44,8 @@ export async function checkInOwnCluster(
   try {
     const server = new TestServer(directory, site, ports);
     const check = new ContractCheck(gateway, site, new TestData(server.client, site, options.timeoutMs), options);
-    await server.start(programs, { ...options, timeoutMs: START_MS });
-    for (const part of PARTS) await check.register(part);
+    const other = await startDatacenters(server, otherPorts, programs, options);
+    await register(check, new TestData(other.client, site, options.timeoutMs));
     const output = programs.start('gateway', argv, {
       ...server.credentials,
       TRIBUNE_CATALOG_ADDRESS: `${LOOPBACK}:${await relay.start()}`,
@@ -65,8 +65,29 @@ export async function checkInOwnCluster(
   }
 }
 
+/** Returns the server of the other datacenter. */
+async function startDatacenters(
+  server: TestServer,
+  otherPorts: ServerPorts,
+  programs: Programs,
+  { signal }: CheckOptions,
+): Promise<TestServer> {
+  const [other, patience] = [server.inDatacenter(OTHER_DATACENTER, otherPorts), { signal, timeoutMs: START_MS }];
+  for (const one of [server, other]) await one.start(programs, patience);
+  await server.federate(other, patience);
+  return other;
+}
+
+async function register(check: ContractCheck, otherDatacenter: TestData): Promise<void> {
+  for (const part of PARTS) await check.register(part);
+  for (const fixture of [...OWN_FIXTURES, ...UNASKED_FIXTURES]) await check.data.create(fixture);
+  for (const fixture of OTHER_FIXTURES) await otherDatacenter.create(fixture);
+}
+
+/** A gateway that ignores its domain may respond only for the default one, and the cases then show its mistake. */
 async function awaitResponse(gateway: Endpoint, { domain, signal }: CheckOptions, output: () => string): Promise<void> {
-  const responds = (): Promise<unknown> => query(gateway, domain, 'A').catch(() => false);
+  const responds = (): Promise<unknown> =>
+    Promise.any([domain, DEFAULT_DOMAIN].map((name) => query(gateway, name, 'A'))).catch(() => false);
   if (!(await retry(responds, Boolean, { signal, timeoutMs: START_MS })))
     throw new CommandError(
       `The gateway does not respond at TRIBUNE_DNS_ADDRESS while the catalog is unreachable.\n${output()}`.trim(),
@@ -80,10 +101,12 @@ async function checkLifecycle(setup: Setup): Promise<void> {
   relay.forwardTo(server.ports.grpc_tls);
   await expectReadiness(setup, 'ready with a catalog', 200);
   if (!(await check.checkAnswers())) return;
+  check.findings.push(...(await Promise.all(OWN_CASES.map((one) => check.awaitAnswer(one)))));
+  await checkSilentOutage(check, relay);
 
   relay.cut();
   await check.data.create(loneInstance('@late'));
-  await check.expectNoWrongAnswer('outage', lookUp('new service', '@late'), check.options.timeoutMs);
+  await check.expectNoWrongAnswer('outage', 'core', lookUp('new service', '@late'), check.options.timeoutMs);
   await expectNoWrongAnswers(check, 'outage');
   relay.forwardTo(server.ports.grpc_tls);
   await check.expectSoon(lookUp('end of an outage', '@late'));
@@ -92,8 +115,9 @@ async function checkLifecycle(setup: Setup): Promise<void> {
   await check.expectSoon(lookUp('deleted token', '@late', 'SERVFAIL'));
 }
 
+/** The first case of each part asks for a name that exists. */
 async function expectNoWrongAnswers(check: ContractCheck, situation: string): Promise<void> {
-  await Promise.all(EXISTING.map((one) => check.expectNoWrongAnswer(situation, one)));
+  await Promise.all(PARTS.map((part) => check.expectNoWrongAnswer(situation, part, CASES[part][0]!)));
 }
 
 async function expectReadiness({ check, adminAddress }: Setup, title: string, expected: number): Promise<void> {

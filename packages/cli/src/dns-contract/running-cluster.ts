@@ -61,5 +61,5 @@ async function checkParts(check: ContractCheck): Promise<void> {
     if (part !== 'tenants' || check.options.required.includes(part)) await check.register(part);
     else check.skip(part, 'all', 'They create a namespace, so they need -require=tenants.');
   await check.checkAnswers();
-  check.skip('core', 'readiness and outages', 'They need a cluster that this command starts.');
+  check.skip('core', 'readiness, outages, protection and datacenters', 'They need a cluster that this command starts.');
 }

@@ -8,6 +8,10 @@ export interface Site {
 
 export const PREFIX_START = 'dnscheck-';
 
+export const DEFAULT_DOMAIN = 'consul';
+/** A gateway that the check starts gets another domain than the default, which shows whether it reads its setting. */
+export const OWN_DOMAIN = 'dnscheck.test';
+
 /** A real network may use the addresses of the cases, so a run has reserved ones (RFC 5737, RFC 2606) instead. */
 const RESERVED: Readonly<Record<string, string>> = {
   '10.10.0.': '192.0.2.',

@@ -12,7 +12,8 @@ import { LOOPBACK } from './relay';
 import { retry, type Patience } from './retry';
 import type { Site } from './site';
 
-export type ServerPorts = Readonly<Record<'http' | 'grpc_tls' | 'server' | 'serf_lan', number>>;
+export const SERVER_PORTS = ['http', 'grpc_tls', 'server', 'serf_lan', 'serf_wan'] as const;
+export type ServerPorts = Readonly<Record<(typeof SERVER_PORTS)[number], number>>;
 
 const LIMIT = { silenceMsMax: RESPONSE_MS };
 const POLICY = { Name: 'namespaces', Rules: 'namespace_prefix "" { service_prefix "" { policy = "read" } }' };
@@ -21,12 +22,12 @@ const POLICY = { Name: 'namespaces', Rules: 'namespace_prefix "" { service_prefi
 export class TestServer {
   readonly client: HttpClient;
   private readonly managementToken = randomUUID();
-  private readonly gatewayToken = { AccessorID: randomUUID(), SecretID: randomUUID() };
 
   constructor(
     private readonly directory: string,
     private readonly site: Site,
     readonly ports: ServerPorts,
+    private readonly gatewayToken = { AccessorID: randomUUID(), SecretID: randomUUID() },
   ) {
     const flags = { 'http-addr': `${LOOPBACK}:${ports.http}`, token: this.managementToken };
     this.client = new HttpClient(readSettings(flags, {}));
@@ -44,6 +45,11 @@ export class TestServer {
       TRIBUNE_TLS_VERIFY_OUTGOING: 'true',
       TRIBUNE_TLS_VERIFY_SERVER_HOSTNAME: 'true',
     };
+  }
+
+  /** Returns the server of another datacenter, which accepts the same token of the gateway. */
+  inDatacenter(datacenter: string, ports: ServerPorts): TestServer {
+    return new TestServer(this.directory, { ...this.site, datacenter }, ports, this.gatewayToken);
   }
 
   async start(programs: Programs, patience: Patience): Promise<void> {
@@ -65,6 +71,18 @@ export class TestServer {
     await this.client.tell('PUT /v1/acl/token', {}, { ...LIMIT, body: JSON.stringify(token) });
   }
 
+  /** Resolves when this server forwards requests to the datacenter of the other. */
+  async federate({ ports, site }: TestServer, patience: Patience): Promise<void> {
+    await this.client.tell(
+      'PUT /v1/agent/join/{address}',
+      { address: `${LOOPBACK}:${ports.serf_wan}`, wan: '1' },
+      LIMIT,
+    );
+    const read = (): Promise<unknown> =>
+      this.client.ask('GET /v1/status/leader', { dc: site.datacenter }, LIMIT).catch(() => false);
+    if (!(await retry(read, Boolean, patience))) throw new Error('the temporary servers did not reach each other');
+  }
+
   deleteGatewayToken(): Promise<void> {
     return this.client.tell('DELETE /v1/acl/token/{accessor}', { accessor: this.gatewayToken.AccessorID }, LIMIT);
   }
@@ -82,7 +100,7 @@ export class TestServer {
       node_name: 'server',
       datacenter: this.site.datacenter,
       log_level: 'warn',
-      ports: { ...this.ports, dns: -1, grpc: -1, serf_wan: -1 },
+      ports: { ...this.ports, dns: -1, grpc: -1 },
       tenancy: { enabled: true },
       tls: { grpc: { ca_file, cert_file, key_file, verify_incoming: true } },
       acl: { enabled: true, default_policy: 'deny', tokens: { initial_management: this.managementToken } },
@@ -106,7 +124,7 @@ export class TestServer {
   }
 
   private pathOf(name: string): string {
-    return join(this.directory, name);
+    return join(this.directory, `${this.site.datacenter}-${name}`);
   }
 
   private write(name: string, text: string): void {

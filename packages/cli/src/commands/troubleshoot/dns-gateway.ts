@@ -5,6 +5,7 @@ import type { Endpoint } from '../../dns-contract/dns-query';
 import type * as OwnCluster from '../../dns-contract/own-cluster';
 import { hasFailure, reportOf } from '../../dns-contract/report';
 import type * as RunningCluster from '../../dns-contract/running-cluster';
+import { DEFAULT_DOMAIN, OWN_DOMAIN } from '../../dns-contract/site';
 import { CommandError, usageError } from '../../errors/command-error';
 import { duration, text } from '../../flags/flag';
 import type { HttpClient } from '../../http/http-client';
@@ -15,7 +16,9 @@ const TIMEOUT_MS = 30_000;
 
 const FLAGS = {
   'dns-addr': text('The host:port of a running DNS server that answers for the cluster at -http-addr.'),
-  domain: text('The domain that the gateway serves. Defaults to consul.', 'consul'),
+  domain: text(
+    `The domain that the gateway serves. Defaults to ${DEFAULT_DOMAIN}, or to ${OWN_DOMAIN} with a command.`,
+  ),
   require: text(
     `The optional parts that the gateway must implement, separated by commas, or "all". They are ${PARTS.slice(1).join(', ')}.`,
   ),
@@ -29,7 +32,8 @@ export const troubleshootDnsGateway = command({
   The exit code is 2 if it breaks the contract, and 1 if it cannot be checked.
 
   With a command, it starts a temporary cluster with TLS and ACLs, and runs the
-  command as its gateway. This also checks readiness and outages.
+  command as its gateway. This also checks readiness, outages, mass failure
+  protection and the names of another datacenter.
 
       $ tribune troubleshoot dns-gateway ./my-gateway
 
@@ -46,7 +50,8 @@ export const troubleshootDnsGateway = command({
       throw usageError("Give either the gateway's command, -dns-addr or -clean-up.");
     const timeoutMs = flags.timeout === undefined ? TIMEOUT_MS : flags.timeout / 1e6;
     if (timeoutMs <= 0) throw new CommandError('-timeout must be positive');
-    const options = { timeoutMs, required: requiredParts(flags.require), domain: domainOf(flags.domain) };
+    const domain = domainOf(flags.domain || (args.length > 0 ? OWN_DOMAIN : DEFAULT_DOMAIN));
+    const options = { timeoutMs, required: requiredParts(flags.require), domain };
     return untilInterrupted(terminal, (signal) => check(call, { ...options, signal }));
   },
 });
