@@ -9,7 +9,7 @@ export interface Catalog {
   deregister(request: Given<DeregisterRequest>, options?: CallOptions): Promise<DeregisterResponse>;
   /** Names of all services with the union of their tags. */
   listServices(request: Given<ListServicesRequest>, options?: CallOptions): Promise<ListServicesResponse>;
-  /** Lists the nodes. */
+  /** Lists the nodes, or reads one by its name. */
   listNodes(request: Given<ListNodesRequest>, options?: CallOptions): Promise<ListNodesResponse>;
   /** Instances of one service with their node and checks. */
   instances(request: Given<InstancesRequest>, options?: CallOptions): Promise<InstancesResponse>;
@@ -191,6 +191,11 @@ export interface ListNodesRequest {
   readonly pageSize: number;
   /** The `next_page_token` of the previous page. */
   readonly pageToken: string;
+  /**
+   * Selects only the node of this name, in any letter case; the page fields are then ignored. Empty: all nodes. An agent up to
+   * version 0.5.1 ignores this field, so compare the names in the response if you may reach one.
+   */
+  readonly node: string;
 }
 
 export interface ListNodesResponse {

@@ -160,6 +160,7 @@ export const DEFINITIONS: object = {
                     datacenter: { type: 'string', id: 2 },
                     pageSize: { type: 'uint32', id: 3, protoName: 'page_size' },
                     pageToken: { type: 'string', id: 4, protoName: 'page_token' },
+                    node: { type: 'string', id: 5 },
                   },
                 },
                 ListNodesResponse: {
