@@ -3,7 +3,7 @@
 import type { CallOptions, Given } from '../call';
 
 export interface Leases {
-  /** Registers an instance, or changes it. To make the first call safe to retry, choose a random UUID as its `lease`. */
+  /** Registers an instance, or changes it. To make the first call safe to retry, choose its `id`, and a random UUID as `lease`. */
   register(request: Given<Registration>, options?: CallOptions): Promise<Instance>;
   /** Restarts the TTL. Call it after each third of the TTL. It is safe to retry. */
   renew(request: Given<Lease>, options?: CallOptions): Promise<Instance>;
