@@ -3,13 +3,16 @@ import { Duplex } from 'node:stream';
 import { systemError } from './errors';
 import type { Machine } from './machine';
 import type { SimProcess } from './process';
-import { Timeout } from './timers';
+import { Timeout, TURN_MS } from './timers';
 
 /** Linux's times for repeating what got no answer. The pause doubles with each attempt. */
 const RETRY = { synMs: 1_000, synLimitMs: 127_000, dataMs: 200, dataLimitMs: 924_000, pauseMsMax: 120_000 };
 
 /** This is the default of Node's streams. */
 const HIGH_WATER_MARK = 64 << 10;
+
+/** Node stops reading after a short read, so it finds the end of a connection only in a later turn than the data before it. */
+const END_DELAY_MS = 2 * TURN_MS;
 
 type Segment = Buffer | 'fin' | 'reset';
 type Done = (error?: Error | null) => void;
@@ -208,8 +211,9 @@ export class TcpSocket extends Duplex {
     const take = (): void => {
       if (this.destroyed) return;
       if (data.length > 0) this.takeData(data);
-      if (segments.includes('fin')) this.takeEnd();
-      if (segments.includes('reset')) this.owner.after(0, () => this.destroy(systemError('ECONNRESET', 'read')));
+      if (segments.includes('fin')) this.owner.after(END_DELAY_MS, () => this.destroyed || this.takeEnd());
+      if (segments.includes('reset'))
+        this.owner.after(END_DELAY_MS, () => this.destroy(systemError('ECONNRESET', 'read')));
     };
     if (this.buffers.readDelayMs > 0) this.owner.after(this.buffers.readDelayMs, take);
     else this.owner.enter(take);

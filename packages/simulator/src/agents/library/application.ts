@@ -9,7 +9,7 @@ import type { Agent } from '../deployment';
 import type { Tenure } from '../history';
 import { PORTS, TOKENS } from '../settings';
 import type { Workload } from '../workloads/workload';
-import { Mishaps } from './mishaps';
+import { loseResets, Mishaps } from './mishaps';
 
 export const SERVICE = 'library';
 export const LEASE_TTL_MS = 30_000;
@@ -39,6 +39,7 @@ export class Application {
     this.load = (module) => this.process.require(resolve(module));
     this.mishaps = new Mishaps(this.process, () => workload.history.recoveredMs === Infinity);
     this.mishaps.follow(this.load('@grpc/grpc-js'));
+    loseResets(this.load('@grpc/grpc-js/build/src/subchannel-call'));
   }
 
   /** A build from before 0.6.0 uses HTTP in any case. */

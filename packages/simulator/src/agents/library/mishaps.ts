@@ -1,4 +1,6 @@
 import type * as Http from 'node:http';
+import type { ClientHttp2Stream } from 'node:http2';
+import type { Duplex } from 'node:stream';
 import type * as Grpc from '@grpc/grpc-js';
 import type { Fetch } from '@tribune/client';
 import type { SimProcess } from '../../machine/process';
@@ -7,6 +9,35 @@ import type { SimProcess } from '../../machine/process';
 const SHARES: Readonly<Record<string, number>> = { unlock: 0.4, txn: 0.25, lock: 0.1, create: 0.05, register: 0.05 };
 /** The library leaves a silent agent after seven seconds. */
 const SPAN_MS = [6_000, 16_000] as const;
+
+/** The members of a call in grpc-js's `subchannel-call.js`. */
+interface SubchannelCall {
+  readonly connectionDropped: boolean;
+  readonly http2Stream: ClientHttp2Stream;
+  destroyHttp2Stream(): void;
+}
+
+type SubchannelCalls = { readonly Http2SubchannelCall: { readonly prototype: SubchannelCall } };
+
+/**
+ * Over real TLS, grpc-js closes a silent connection when it has ended the streams, but not yet reset them. The agent then sees
+ * requests that look complete and wanted. Simulated sockets would be fast enough for the resets.
+ */
+export function loseResets({ Http2SubchannelCall: { prototype } }: SubchannelCalls): void {
+  const { destroyHttp2Stream } = prototype;
+  prototype.destroyHttp2Stream = function (this: SubchannelCall) {
+    const { session } = this.http2Stream;
+    if (!this.connectionDropped || !session?.socket) return destroyHttp2Stream.call(this);
+    // Node wraps a socket that is not its own.
+    const { stream: socket } = session.socket as unknown as { readonly stream: Duplex };
+    const { destroy } = session;
+    session.destroy = (...given) => {
+      socket.destroy();
+      destroy.apply(session, given);
+    };
+    this.http2Stream.end();
+  };
+}
 
 /**
  * Stalls the link between an application and its agent just as a write is sent. The response is then lost, or the request arrives when
