@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '@tribune/testkit';
-import { type Lock, TribuneError } from '../src';
+import { type Lock, Tribune, TribuneError } from '../src';
 import { CONSUL_BINARY, SERVERS, useServer } from './servers';
 
 describe.each(SERVERS)('locks of %s', (_, chosen) => {
@@ -60,6 +60,11 @@ describe.each(SERVERS)('locks of %s', (_, chosen) => {
     events.push('acquired');
     await Promise.all([exit, next.release(), ...others.map((other) => other.release())]);
     expect(events).toEqual(['released', 'started', 'ended', 'acquired']);
+  });
+
+  test('an invalid TTL is not retried', async () => {
+    const patient = new Tribune({ ...server.options, timeoutMs: 3_600_000 });
+    await expect(patient.lock('jobs/brief', { ttlMs: 1 })).rejects.toThrow(/TTL/i);
   });
 
   test('a key with another purpose is left alone', async () => {

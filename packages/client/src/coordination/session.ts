@@ -31,7 +31,8 @@ export class Session {
       sentMs = performance.now();
       return transport.sessions.create(session, signal);
     };
-    const id = await retried(transport.settings, attempt, { isRepeatable: true, signal });
+    // Over HTTP, an invalid TTL is an error of the server.
+    const id = await retried(transport.settings, attempt, { isRepeatable: 'unanswered', signal });
     return new Session(transport, id, session.ttlMs, sentMs);
   }
 

@@ -15,8 +15,8 @@ import { Slots } from './slots';
  * 200 connections from one machine.
  */
 const REQUESTS_MAX = 64;
-/** An agent answers this itself, without a token and without its servers. */
-const HEARTBEAT_PATH = '/v1/agent/version';
+/** An agent answers this itself, without a token and without an audit event. Consul's 404 is as good. */
+const HEARTBEAT_PATH = '/healthz';
 
 interface Agent {
   readonly address: string;

@@ -12,6 +12,8 @@ const hasCode =
 /** The request was not executed, and may succeed later. */
 const isDeferred = hasCode('UNREACHABLE', 'NO_LEADER', 'BUSY');
 
+const isUnanswered = hasCode('INTERRUPTED', 'TIMEOUT');
+
 /** The request may have been executed, or may still be. */
 export const isInDoubt = hasCode('INTERRUPTED', 'TIMEOUT', 'SERVER_ERROR');
 
@@ -19,8 +21,8 @@ export const isInDoubt = hasCode('INTERRUPTED', 'TIMEOUT', 'SERVER_ERROR');
 export const isRefused = hasCode('FORBIDDEN', 'NOT_FOUND', 'REFUSED', 'INVALID', 'UNSUPPORTED');
 
 export interface RetryOptions {
-  /** A second copy does no harm, even if it arrives late. */
-  readonly isRepeatable?: boolean;
+  /** A second copy does no harm, even if it arrives late. With `unanswered`, an error of a server is final. */
+  readonly isRepeatable?: boolean | 'unanswered';
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -32,12 +34,13 @@ export async function retried<T>(
 ): Promise<T> {
   const endMs = performance.now() + timeoutMs;
   const backoff = new Backoff(LONGEST_PAUSE_MS);
+  const isWorthRepeating = isRepeatable === 'unanswered' ? isUnanswered : isInDoubt;
   for (let count = 1; ; count++) {
     try {
       return await attempt();
     } catch (error) {
       signal?.throwIfAborted();
-      if (performance.now() >= endMs || !(isDeferred(error) || (isRepeatable && isInDoubt(error)))) throw error;
+      if (performance.now() >= endMs || !(isDeferred(error) || (isRepeatable && isWorthRepeating(error)))) throw error;
     }
     if (count % addresses.length === 0) await backoff.pause(signal);
   }
