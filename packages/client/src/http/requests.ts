@@ -15,8 +15,8 @@ import { Slots } from './slots';
  * 200 connections from one machine.
  */
 const REQUESTS_MAX = 64;
-/** An agent answers this itself, without a token and without an audit event. Consul's 404 is as good. */
-const HEARTBEAT_PATH = '/healthz';
+/** No agent has this route. Its 404 needs neither a token nor the servers, and stays out of the audit log. */
+const HEARTBEAT_PATH = '/v1/heartbeat';
 
 interface Agent {
   readonly address: string;
