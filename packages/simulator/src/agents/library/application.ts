@@ -12,7 +12,7 @@ import type { Workload } from '../workloads/workload';
 import { loseResets, Mishaps } from './mishaps';
 
 export const SERVICE = 'library';
-export const LEASE_TTL_MS = 30_000;
+export const LEASE_TTL_MS = 45_000;
 
 /** A process that uses `@tribune/client`, in a container whose links can be cut separately. */
 export class Application {

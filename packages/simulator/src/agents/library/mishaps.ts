@@ -6,9 +6,9 @@ import type { Fetch } from '@tribune/client';
 import type { SimProcess } from '../../machine/process';
 
 /** The share of the calls with these names that have a mishap, over gRPC and HTTP. */
-const SHARES: Readonly<Record<string, number>> = { unlock: 0.4, txn: 0.25, lock: 0.1, create: 0.05, register: 0.05 };
+const SHARES: Readonly<Record<string, number>> = { unlock: 0.5, txn: 0.25, lock: 0.05, create: 0.05, register: 0.05 };
 /** The library leaves a silent agent after seven seconds. */
-const SPAN_MS = [6_000, 16_000] as const;
+const SPAN_MS = [8_000, 14_000] as const;
 
 /** The members of a call in grpc-js's `subchannel-call.js`. */
 interface SubchannelCall {

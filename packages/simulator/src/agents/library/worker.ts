@@ -3,7 +3,8 @@ import type { GrpcApi, OpenSession } from '@tribune/client/grpc-api';
 import { LEASE_TTL_MS, SERVICE, type Application } from './application';
 
 export const JOB_KEY = 'library/job';
-const CHANGE_MS = 5_000;
+/** A change would repair what a stalled agent has removed, so changes are rare. */
+const CHANGE_MS = 15_000;
 
 /**
  * Holds a lease with `connectGrpc`, and takes one lock again and again with the same session. An eager worker waits for the lock and
@@ -35,7 +36,7 @@ async function work(
   const lock = { key: JOB_KEY, session: own.id };
   const { acquired, fencingToken } = await sessions.lock({ ...lock, noWait: !isEager }, { signal: own.lost });
   if (!acquired) return;
-  const spanMs = isEager ? timeline.pick([500, 500, 2_000, 10_000]) : 0;
+  const spanMs = isEager ? timeline.pick([500, 3_000, 10_000]) : 0;
   await application.hold({ lock: JOB_KEY, sentMs, fencingToken: Number(fencingToken) }, own.lost, spanMs);
   // Programs with the released `.proto` file name no acquisition.
   await sessions.unlock(timeline.pick([lock, { ...lock, fencingToken }]));
