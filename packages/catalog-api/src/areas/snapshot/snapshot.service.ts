@@ -13,14 +13,14 @@ import {
 } from '@tribune/consul-data';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
-import { LEVEL_SETTING, SAVED_SNAPSHOT, TENANCY_LEVEL } from '@tribune/model';
+import { CLUSTER_ID, LEVEL_SETTING, SAVED_SNAPSHOT, TENANCY_LEVEL } from '@tribune/model';
 import type { RaftConfigurationInfo, StateApi } from '@tribune/protocol';
 import { Fence, Writes, type Requester } from '@tribune/replica';
 import { decodeDeltas, EncodingError, isTenancySwitch, type View } from '@tribune/state-store';
 import { noClusterLeader } from '../../http/http-error';
 import { CLOCK, LOGGER, OPTIONS, STATE, VIEW } from '../../http/tokens';
 import { RestoreSession } from './restore-session';
-import { revisionAfter } from './restored-revision';
+import { savedClusterId, revisionBeyondAll } from './restored-revision';
 import { Spool } from './spool';
 import { readState } from './state-snapshot';
 import type { CatalogApiOptions } from '../../http/options';
@@ -34,6 +34,12 @@ export interface SavedState {
 
 /** Reads a snapshot to its end and gives out its rows in chunks. */
 type ReadRows = (use: (rows: Uint8Array) => void | Promise<void>) => Promise<ArchiveMeta>;
+
+interface Validated {
+  readonly meta: ArchiveMeta;
+  readonly hasTenants: boolean;
+  readonly clusterId: string | undefined;
+}
 
 /** Larger uploads get a 413. */
 const UPLOAD_BYTES_MAX = 16 * 2 ** 30;
@@ -118,15 +124,22 @@ export class SnapshotService {
         inferred = rows.inferred;
       };
       const readRows = (await isConsulArchive(spool.read())) ? consulRows(spool, check) : ownRows(spool);
-      const { meta, hasTenants } = await validate(readRows);
+      const { meta, hasTenants, clusterId } = await validate(readRows);
       if (hasTenants) await this.requireTenancyLevel();
-      await this.replace(readRows, meta, by);
+      const revisionMin = (await this.isOwn(clusterId)) ? 0 : revisionBeyondAll(this.clock.wallMs());
+      await this.replace(readRows, meta, revisionMin, by);
       if (inferred.length > 0)
         this.logger.warn('tenants were inferred from their objects, and have no ACL defaults', { inferred });
     } finally {
       this.restoring = false;
       await spool?.close();
     }
+  }
+
+  private async isOwn(clusterId: string | undefined): Promise<boolean> {
+    const { kind, name } = CLUSTER_ID;
+    const own = await this.fence.read([{ kind: 'entries', of: kind }], false, ({ entries }) => entries.get(kind, name));
+    return clusterId !== undefined && clusterId === own.value?.value;
   }
 
   /** An earlier server would take the objects of all tenants for those of one. */
@@ -138,13 +151,13 @@ export class SnapshotService {
       );
   }
 
-  private async replace(readRows: ReadRows, meta: ArchiveMeta, by: Requester): Promise<void> {
+  private async replace(readRows: ReadRows, meta: ArchiveMeta, revisionMin: number, by: Requester): Promise<void> {
     const { state, view, clock, logger } = this;
     const propose = (command: Uint8Array) => state.propose(command, by.token, by.origin);
     const session = new RestoreSession(randomUUID(), propose, view, clock);
     logger.warn('restoring snapshot', { snapshot: meta.ID, index: meta.Index });
     try {
-      await session.begin(revisionAfter(meta, clock.wallMs()));
+      await session.begin(Math.max(meta.Index, revisionMin));
       await readRows((rows) => session.add(rows));
     } catch (error) {
       await session.abort();
@@ -194,13 +207,16 @@ function refuseUnsupported(counts: ReadonlyMap<string, number>): void {
 }
 
 /** Reads the complete archive and decodes every row, without applying anything. */
-async function validate(readRows: ReadRows): Promise<{ readonly meta: ArchiveMeta; readonly hasTenants: boolean }> {
+async function validate(readRows: ReadRows): Promise<Validated> {
   let hasTenants = false;
+  let clusterId: string | undefined;
   try {
     const meta = await readRows((rows) => {
-      if (decodeDeltas(rows).some(isTenancySwitch)) hasTenants = true;
+      const deltas = decodeDeltas(rows);
+      hasTenants ||= deltas.some(isTenancySwitch);
+      clusterId ??= savedClusterId(deltas);
     });
-    return { meta, hasTenants };
+    return { meta, hasTenants, clusterId };
   } catch (error) {
     if (error instanceof ArchiveError || error instanceof EncodingError) throw serverError(error.message);
     throw error;
