@@ -72,6 +72,8 @@ describe('an instance with a lease', () => {
       'replaced',
       'renewed',
     ]);
+    world.apply(registered('b', { id: 'a-lease' }));
+    expect(await duty.renew([{ instance: 'b', lease: 'a-lease', hold: 6 }], confirmed)).toEqual(['renewed']);
     world.apply({ type: 'lease-end', leases: [{ instance: 'a', lease: 'a-lease' }] });
     expect([await renewFor(5), await renewFor(7)]).toEqual(['replaced', 'unknown']);
     await world.settle(TTL_MS + LATE_MS);

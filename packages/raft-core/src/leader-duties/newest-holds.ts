@@ -18,17 +18,21 @@ export class NewestHolds {
   }
 
   /** A renewal without a stream is that of the application itself, and always counts. */
-  isSuperseded({ lease, hold }: LeaseKey): boolean {
-    return !!hold && hold < (this.holds.get(lease) ?? 0);
+  isSuperseded(key: LeaseKey): boolean {
+    return !!key.hold && key.hold < (this.holds.get(nameOf(key)) ?? 0);
   }
 
-  note({ lease, hold }: LeaseKey, untilMs: number): void {
-    if (!hold) return;
-    this.holds.set(lease, hold);
-    this.deadlines.set(lease, untilMs);
+  note(key: LeaseKey, untilMs: number): void {
+    if (!key.hold) return;
+    const name = nameOf(key);
+    this.holds.set(name, key.hold);
+    this.deadlines.set(name, untilMs);
   }
 
   forgetUntil(nowMs: number): void {
-    for (const lease of this.deadlines.passed(nowMs)) this.holds.delete(lease);
+    for (const name of this.deadlines.passed(nowMs)) this.holds.delete(name);
   }
 }
+
+/** Clients can choose their leases, so several instances can have the same one. */
+const nameOf = ({ instance, lease }: LeaseKey): string => `${lease} ${instance.toLowerCase()}`;

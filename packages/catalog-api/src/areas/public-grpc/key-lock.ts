@@ -133,7 +133,9 @@ export class KeyLock {
     const { key, holder } = this;
     const unchanged: KvTxnOp = index === 0 ? { verb: 'check-not-exists', key } : { verb: 'check-index', key, index };
     const lock: KvTxnOp = { verb: 'lock', key, value, flags: LOCK_FLAGS, session: holder.id };
-    const outcome = await this.parts.kv.txn([unchanged, lock]);
+    // A write that changes nothing keeps the key's index, which an earlier `Unlock` that is still under way may name.
+    const isHeld = this.parts.view.tables.kv.get(key)?.session === holder.id;
+    const outcome = await this.parts.kv.txn([unchanged, ...(isHeld ? [{ ...lock, flags: 0n }] : []), lock]);
     if (outcome.committed) return outcome.results.at(-1)?.modifyIndex ?? outcome.revision;
     const { what } = outcome.errors[0]!;
     if (isDenial(what) || !OVERTAKEN.test(what)) throw failureOf(what);

@@ -19,12 +19,13 @@ export interface Sessions {
    * their sessions. NOT_FOUND: the session has ended. FAILED_PRECONDITION: the key exists and is not a lock.
    *
    * It is safe to retry at any agent, because an agent takes the lock only for a client that still answers its HTTP/2 pings. A call
-   * that was cancelled or interrupted may have taken the lock before, so retry it or call `Unlock`.
+   * that was cancelled or interrupted may have taken the lock before, so retry it or call `Unlock`. Each response has a new
+   * fencing token.
    */
   lock(request: Given<LockRequest>, options?: CallOptions): Promise<LockResponse>;
   /**
    * Frees the lock without a lock delay, and clears its value. It is safe to retry: a copy that arrives late frees no later
-   * acquisition. FAILED_PRECONDITION: the session holds the key under another fencing token.
+   * acquisition. FAILED_PRECONDITION: the session still holds the key, but another write has given it a new fencing token.
    */
   unlock(request: Given<UnlockRequest>, options?: CallOptions): Promise<UnlockResponse>;
 }
@@ -101,7 +102,10 @@ export interface LockResponse {
 export interface UnlockRequest {
   readonly key: string;
   readonly session: string;
-  /** The acquisition to end, from the last response of `Lock`. Absent: the one that the session has while the client waits. */
+  /**
+   * The acquisition to end, from the last response of `Lock`. It is the key's `modify_index`, so leave it out if you also write the key
+   * with `kv.v1`. Absent: the acquisition that the session has while the client waits for this call.
+   */
   readonly fencingToken?: string;
 }
 

@@ -5,41 +5,32 @@ import { LEASE_TTL_MS, SERVICE, type Application } from './application';
 export const JOB_KEY = 'library/job';
 /** A change would repair what a stalled agent has removed, so changes are rare. */
 const CHANGE_MS = 15_000;
+const STALL_MS = 3_000;
+const LATE_MS = 20_000;
 
 /**
  * Holds a lease with `connectGrpc`, and takes one lock again and again with the same session. An eager worker waits for the lock and
- * keeps it for a while. The other only tries, so the eager one mostly has it back when a late copy of its `Unlock` arrives.
+ * keeps it for a while. The other only tries to take it.
  */
 export function runWorker(application: Application, isEager: boolean): void {
   const grpc = application.connectGrpc();
   let session: OpenSession | undefined;
+  let spanMs = 0;
   holdLease(application, grpc).catch(application.warn);
-  application.repeat(isEager ? 10 : 1_500, async () => {
+  application.repeat(isEager ? 10 : 1_000, async () => {
+    const { timeline, nowMs: sentMs } = application.workload;
     if (session?.lost.aborted) void session.end().catch(application.warn);
     if (!session || session.lost.aborted) session = await grpc.openSession({ lockDelayMs: 1_000 });
-    await work(application, grpc, session, isEager).catch((error: unknown) => {
-      // The session may still have the lock.
-      void session?.end().catch(application.warn);
-      session = undefined;
-      throw error;
-    });
+    const [lock, { lost }] = [{ key: JOB_KEY, session: session.id }, session];
+    const { acquired, fencingToken } = await grpc.sessions.lock({ ...lock, noWait: !isEager }, { signal: lost });
+    if (!acquired) return;
+    await application.hold({ lock: JOB_KEY, sentMs, fencingToken: Number(fencingToken) }, lost, spanMs);
+    const releasedMs = timeline.nowMs;
+    // Programs with the released `.proto` file name no acquisition. After a failure, the next turn finds the lock held or free.
+    await grpc.sessions.unlock(timeline.pick([lock, { ...lock, fencingToken }])).catch(application.warn);
+    // After a stall, the worker keeps its next acquisition until a late copy can have arrived.
+    if (isEager) spanMs = timeline.nowMs - releasedMs > STALL_MS ? LATE_MS : timeline.between(0, 2_000);
   });
-}
-
-async function work(
-  application: Application,
-  { sessions }: GrpcApi,
-  own: OpenSession,
-  isEager: boolean,
-): Promise<void> {
-  const { nowMs: sentMs, timeline } = application.workload;
-  const lock = { key: JOB_KEY, session: own.id };
-  const { acquired, fencingToken } = await sessions.lock({ ...lock, noWait: !isEager }, { signal: own.lost });
-  if (!acquired) return;
-  const spanMs = isEager ? timeline.pick([500, 3_000, 10_000]) : 0;
-  await application.hold({ lock: JOB_KEY, sentMs, fencingToken: Number(fencingToken) }, own.lost, spanMs);
-  // Programs with the released `.proto` file name no acquisition.
-  await sessions.unlock(timeline.pick([lock, { ...lock, fencingToken }]));
 }
 
 /** Each change gets a response, which tells the checkers for how long the instance must stay. */

@@ -105,8 +105,8 @@ async function checkLateRequests(cluster: Cluster, agent: SimAgent): Promise<voi
     ['Lock', unwanted],
   ] as const;
   await Promise.all(late.map(([method, request]) => stalled.call(`sessions.${method}`, request)));
-  for (const held of [named, unnamed])
-    for (const method of ['Unlock', 'Lock']) await other.call(`sessions.${method}`, held);
+  await other.call('sessions.Unlock', unnamed);
+  for (const held of [named, unnamed]) await other.call('sessions.Lock', held);
   const state = async () => [
     (await other.call('kv.List', { prefix: `${agent.name}/` })).entries,
     (await other.call('catalog.Instances', registration)).instances,
@@ -148,17 +148,20 @@ async function checkHolds(cluster: Cluster): Promise<void> {
   expect(await silent.close()).toMatchObject({ code: status.OK });
 }
 
-/** The lost cluster has given out tokens after its backup, and so has the first cluster that replaced it. */
+/** The lost cluster has given out tokens after its backups. So has the first cluster that replaced it, with the older one. */
 async function checkRebuilds(cluster: Cluster): Promise<void> {
   const server = cluster.servers[0];
-  const { text } = await cluster.insist({ path: '/snapshot', token: TOKENS.operator, encoding: 'latin1' });
+  const save = async () =>
+    (await cluster.insist({ path: '/snapshot', token: TOKENS.operator, encoding: 'latin1' })).text;
+  const backups = [await save(), await cluster.timeline.sleep(30_000).then(save)];
   const lastToken = async (): Promise<number> => {
     const { call } = applicationAt(cluster, server);
     const lock = { key: 'fenced', session: (await call('sessions.Create', {})).id };
     for (let count = 0; count < 20; count++) await call('sessions.Lock', lock);
     return Number((await call('sessions.Lock', lock)).fencingToken);
   };
-  for (let rebuilds = 0, before = await lastToken(); rebuilds < 2; rebuilds++) {
+  let before = await lastToken();
+  for (const text of backups) {
     await startEmpty(cluster);
     await cluster.insist(restoreOf(Buffer.from(text, 'latin1')), server);
     const after = await lastToken();
