@@ -62,9 +62,9 @@ describe.each(SERVERS)('locks of %s', (_, chosen) => {
     expect(events).toEqual(['released', 'started', 'ended', 'acquired']);
   });
 
-  test('an invalid TTL is not retried', async () => {
+  test.each([1, Infinity])('a TTL of %d ms is refused at once', async (ttlMs) => {
     const patient = new Tribune({ ...server.options, timeoutMs: 3_600_000 });
-    await expect(patient.lock('jobs/brief', { ttlMs: 1 })).rejects.toThrow(/TTL/i);
+    await expect(patient.lock('jobs/brief', { ttlMs })).rejects.toThrow(/TTL/i);
   });
 
   test('a key with another purpose is left alone', async () => {

@@ -75,7 +75,7 @@ test('a lock is the one that the HTTP client takes, with the same series of fenc
   expect(third.fencingToken).toBeGreaterThan(Number(second.fencingToken));
 });
 
-test('a release ends only the acquisition that it names, and a deletion ends the session', async () => {
+test('a release ends only the acquisition that it names, and only a deletion by others ends the session', async () => {
   const session = await grpc.openSession({ ttlMs: 3_600_000 });
   const mine = { key: 'named', session: session.id };
   const { fencingToken } = await grpc.sessions.lock(mine);
@@ -83,11 +83,20 @@ test('a release ends only the acquisition that it names, and a deletion ends the
   expect(await grpc.sessions.unlock({ ...mine, fencingToken })).toEqual({ released: false });
   await grpc.sessions.lock(mine);
   await expect(grpc.sessions.unlock({ ...mine, fencingToken })).rejects.toThrow('under another fencing token');
-  await grpc.kv.put({ key: 'named', flags: '3304740253564472344', release: session.id });
-  await sleep(300);
-  await grpc.sessions.lock(mine);
+  for (const giveUp of [
+    () => grpc.kv.put({ key: 'named', flags: '3304740253564472344', release: session.id }),
+    () => grpc.kv.delete({ key: 'nam', prefix: true }),
+    () => grpc.kv.txn({ ops: [{ verb: 'DELETE', key: 'named' }] }),
+  ]) {
+    await giveUp();
+    await sleep(300);
+    await grpc.sessions.lock(mine);
+  }
+  // Neither of these frees the lock, so it is still watched.
+  await grpc.kv.delete({ key: 'named', cas: '1' });
+  await grpc.sessions.unlock({ ...mine, fencingToken }).catch(() => undefined);
   expect(session.lost.aborted).toBe(false);
-  await Promise.all([once(session.lost, 'abort'), grpc.kv.delete({ key: 'named' })]);
+  await Promise.all([once(session.lost, 'abort'), new Tribune({ address: agent.address }).kv.delete('named')]);
   await session.end();
 });
 

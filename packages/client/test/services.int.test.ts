@@ -166,6 +166,21 @@ describe.each(SERVERS)('services of %s', (name, chosen) => {
     });
 
   if (name !== 'Consul')
+    test('a suspended instance stays so when a backup brings back the lease of its predecessor', async () => {
+      const { services } = server.tribune;
+      const [snapshot, options] = [`${server.address}/v1/snapshot`, { name: 'restored', id: 'restored-1', port: 1 }];
+      const first = await services.register({ ...options, lease: { ttlMs: 900_000 } });
+      const backup = await (await fetch(snapshot)).arrayBuffer();
+      await first.release();
+      renewSooner(600_000);
+      const second = await services.register({ ...options, lease: { ttlMs: 600_000 } });
+      await second.suspend('no database');
+      await fetch(snapshot, { method: 'PUT', body: backup });
+      await firstOf(services.watch('restored', { passing: false }), ([one]) => one?.status === 'critical');
+      await second.release();
+    });
+
+  if (name !== 'Consul')
     test('late copies of its own requests undo neither a change nor the registration of a successor', async () => {
       const late: (() => Promise<unknown>)[] = [];
       const delaying = server.clientWith(({ leases }) => {

@@ -32,8 +32,7 @@ const PLACES = [
 
 function ownHost(): string {
   const own = Object.values(networkInterfaces()).flat();
-  const other = own.find((one) => one!.address !== '127.0.0.1' && !one!.scopeid) ?? own[0];
-  return other!.family === 'IPv6' ? `[${other!.address}]` : other!.address;
+  return own.find((one) => one!.family === 'IPv4' && !one!.internal)?.address ?? '127.0.0.1';
 }
 
 async function startGreeter({ instance, transport, host, address }: (typeof PLACES)[number]): Promise<void> {

@@ -1,9 +1,9 @@
 import { answered, type CallOptions, type Given, type Method, waited } from './call';
 import { Connection, type ServiceName } from './connection';
 import { held } from './hold';
-import { OpenSessions, type OpenSession } from './open-sessions';
+import { OpenSessions, type HeldKey, type OpenSession } from './open-sessions';
 import type { Catalog } from './proto/catalog';
-import type { KV } from './proto/kv';
+import type { KV, TxnOp } from './proto/kv';
 import type { Leases } from './proto/lease';
 import type { CreateRequest, Sessions } from './proto/session';
 import type { GrpcApiOptions } from './settings';
@@ -60,21 +60,41 @@ const reportingLocks = (sessions: Sessions, open: OpenSessions): Sessions => ({
     if (response.acquired) open.locked(request);
     return response;
   },
-  unlock(request, options) {
-    open.unlocking(request);
-    return sessions.unlock(request, options);
-  },
+  unlock: (request, options) =>
+    open.giveUp(
+      (held) => ends({ ...request, verb: 'UNLOCK' }, held),
+      () => sessions.unlock(request, options),
+      () => false,
+    ),
 });
 
-/** A lock that its holder releases through `kv.v1` is not lost. */
 const reportingReleases = (kv: KV, open: OpenSessions): KV => ({
   ...kv,
   put(request, options) {
-    if (request.release) open.unlocking({ key: request.key, session: request.release });
-    return kv.put(request, options);
+    const { key, release: session } = request;
+    if (!session) return kv.put(request, options);
+    return open.giveUp(
+      (held) => ends({ verb: 'UNLOCK', key, session }, held),
+      () => kv.put(request, options),
+      () => false,
+    );
   },
-  txn(request, options) {
-    for (const op of request.ops ?? []) if (op.verb === 'UNLOCK') open.unlocking(op);
-    return kv.txn(request, options);
-  },
+  delete: (request, options) =>
+    open.giveUp(
+      (held) => ends({ verb: request.prefix ? 'DELETE_TREE' : 'DELETE', key: request.key }, held),
+      () => kv.delete(request, options),
+      ({ deleted }) => !deleted,
+    ),
+  txn: (request, options) =>
+    open.giveUp(
+      (held) => (request.ops ?? []).some((op) => ends(op, held)),
+      () => kv.txn(request, options),
+      ({ committed }) => !committed,
+    ),
 });
+
+function ends({ verb, key = '', session }: Given<TxnOp>, held: HeldKey): boolean {
+  if (verb === 'DELETE_TREE') return held.key.startsWith(key);
+  const isDeletion = verb === 'DELETE' || verb === 'DELETE_CAS';
+  return key === held.key && (isDeletion || (verb === 'UNLOCK' && session === held.session));
+}

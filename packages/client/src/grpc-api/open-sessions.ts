@@ -3,6 +3,7 @@ import { KeyClaim } from '../coordination/key-claim';
 import { Session } from '../coordination/session';
 import { KeyValues } from '../kv/key-values';
 import type { Transport } from '../transport/transport';
+import { isInterruption } from './agents';
 import type { Given } from './call';
 import type { Connection } from './connection';
 import type { UnlockRequest, Session as SessionRecord } from './proto/session';
@@ -26,7 +27,7 @@ interface Open {
   readonly locks: Map<string, AbortController>;
 }
 
-type HeldKey = Given<Pick<UnlockRequest, 'key' | 'session'>>;
+export type HeldKey = Pick<UnlockRequest, 'key' | 'session'>;
 
 /** Renews the sessions of one client, and watches their locks. */
 export class OpenSessions {
@@ -56,7 +57,7 @@ export class OpenSessions {
     return { id, lost, end };
   }
 
-  locked({ key = '', session: id = '' }: HeldKey): void {
+  locked({ key = '', session: id = '' }: Given<HeldKey>): void {
     const open = this.open.get(id);
     if (!open || open.locks.has(key)) return;
     const unlocking = new AbortController();
@@ -67,10 +68,29 @@ export class OpenSessions {
     );
   }
 
-  unlocking({ key = '', session: id = '' }: HeldKey): void {
-    const locks = this.open.get(id)?.locks;
-    locks?.get(key)?.abort();
-    locks?.delete(key);
+  /** A lock that this client releases or deletes itself is not lost. It is watched again if the call turns out to have kept it. */
+  async giveUp<T>(
+    isMeant: (held: HeldKey) => boolean,
+    call: () => Promise<T>,
+    hasKept: (response: T) => boolean,
+  ): Promise<T> {
+    const meant = [...this.open]
+      .flatMap(([session, { locks }]) => [...locks.keys()].map((key) => ({ key, session })))
+      .filter(isMeant);
+    for (const { key, session } of meant) {
+      const { locks } = this.open.get(session)!;
+      locks.get(key)!.abort();
+      locks.delete(key);
+    }
+    const keep = (): void => meant.forEach((held) => this.locked(held));
+    try {
+      const response = await call();
+      if (hasKept(response)) keep();
+      return response;
+    } catch (error) {
+      if (!isInterruption(error)) keep();
+      throw error;
+    }
   }
 
   private forget(id: string): void {

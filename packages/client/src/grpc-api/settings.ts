@@ -5,7 +5,7 @@ import { tlsFrom, type Current, type Tls } from '../credentials';
 import { variable } from '../environment';
 import { expectedServer } from '../http/node-fetch';
 import type { TribuneOptions } from '../settings';
-import { HEARTBEAT } from '../transport/rotation';
+import { HEARTBEAT, isLoopback } from '../transport/rotation';
 
 export interface GrpcApiOptions extends Pick<
   TribuneOptions,
@@ -29,9 +29,6 @@ export interface Endpoint {
   /** It is set if only the environment asks for TLS, and says what to do if the port has none. */
   readonly plainText?: 'allowed' | 'refused';
 }
-
-const LOOPBACK =
-  /^(?:dns:(?:\/\/\/)?|ipv[46]:)?(?:localhost|127(?:\.(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)){3}|\[::1\])(?::\d+)?$/i;
 
 const CHANNEL: ChannelOptions = {
   // A lost agent is tried again within a second, not after gRPC's two minutes.
@@ -73,7 +70,7 @@ export function endpointOf(
   const named = sentName ? { ...channel, 'grpc.ssl_target_name_override': sentName } : channel;
   const endpoint = { target, credentials: secureCredentials(tls, servername), channel: named };
   if (options.tls || address.startsWith('https://')) return endpoint;
-  const isSafe = LOOPBACK.test(target) || (!hasToken && !variable('GRPC_CACERT'));
+  const isSafe = isLoopback(target) || (!hasToken && !variable('GRPC_CACERT'));
   return { ...endpoint, plainText: isSafe ? 'allowed' : 'refused' };
 }
 

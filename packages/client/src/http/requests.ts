@@ -3,7 +3,7 @@ import { TribuneError } from '../errors';
 import type { Settings } from '../settings';
 import { withDeadline } from '../transport/deadline';
 import { SUPERSEDED } from '../transport/renewal';
-import { Rotation } from '../transport/rotation';
+import { isLoopback, Rotation } from '../transport/rotation';
 import { Answer } from './answer';
 import { disconnection, refusal } from './failure';
 import { Heartbeat } from './heartbeat';
@@ -20,7 +20,7 @@ const HEARTBEAT_PATH = '/v1/heartbeat';
 
 interface Agent {
   readonly address: string;
-  readonly heartbeat: Heartbeat;
+  readonly heartbeat: Heartbeat | undefined;
 }
 
 /** Sends each request to one of several addresses. The one that answered last is asked first. */
@@ -29,9 +29,14 @@ export class Requests {
   private readonly slots = new Slots(REQUESTS_MAX);
 
   constructor(readonly settings: Settings) {
+    // Many processes share the limit of connections at a local agent, and have no other agent to go to.
+    const [first, second] = settings.addresses;
+    const isLocal = second === undefined && isLoopback(new URL(first!).host);
     const agentAt = (address: string): Agent => ({
       address,
-      heartbeat: new Heartbeat((signal) => this.exchange(`${address}${HEARTBEAT_PATH}`, {}, signal)),
+      heartbeat: isLocal
+        ? undefined
+        : new Heartbeat((signal) => this.exchange(`${address}${HEARTBEAT_PATH}`, {}, signal)),
     });
     this.agents = new Rotation(settings.addresses.map(agentAt));
   }
@@ -77,7 +82,7 @@ export class Requests {
     const limitMs = timeoutMs / addresses.length + longestWaitMs(request);
     const answer = await withDeadline(limitMs, outer, (signal) => {
       const exchanged = this.exchange(url, request, signal);
-      return waitMs ? heartbeat.guard(exchanged) : exchanged;
+      return waitMs && heartbeat ? heartbeat.guard(exchanged) : exchanged;
     }).catch((error: unknown) => {
       outer?.throwIfAborted();
       throw disconnection(address, error);

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { TribuneError } from '../errors';
+import { TribuneError } from '../errors';
 import { pause } from '../transport/backoff';
 import { sendRenewal } from '../transport/renewal';
 import { isInDoubt, retried } from '../transport/retry';
@@ -16,6 +16,8 @@ export class Lease implements Registrar {
   private definition!: ServiceDefinition;
   /** A registration under the present lease has had no response, and can still arrive. */
   private hasLateCopy = false;
+  /** The instance has a lease that nobody renews, so the next registration takes it over. */
+  private isDisplaced = false;
 
   constructor(
     private readonly transport: Transport,
@@ -36,9 +38,9 @@ export class Lease implements Registrar {
 
   async update(definition: ServiceDefinition): Promise<void> {
     const isAtRisk = this.hasLateCopy && definition !== this.definition;
-    await this.write(definition, this.held.lease);
+    if (!this.isDisplaced) await this.write(definition, this.held.lease);
     // A late copy would undo this change, unless the instance gets a new lease.
-    if (isAtRisk) await this.takeOver(definition);
+    if (isAtRisk || this.isDisplaced) await this.takeOver(definition);
   }
 
   async renew(signal: AbortSignal): Promise<void> {
@@ -50,7 +52,8 @@ export class Lease implements Registrar {
       // A change has registered it meanwhile, perhaps under a new lease.
       if (this.held !== held) return;
       if (!isTaken(error) || !(await this.isHere(signal))) throw error;
-      await this.takeOver(this.definition);
+      this.isDisplaced = true;
+      throw new TribuneError('NOT_FOUND', `The lease of ${held.id} was replaced by another one of this process`);
     }
   }
 
@@ -71,7 +74,7 @@ export class Lease implements Registrar {
 
   private async takeOver(definition: ServiceDefinition, signal?: AbortSignal): Promise<void> {
     await this.write(definition, undefined, signal);
-    this.hasLateCopy = false;
+    this.hasLateCopy = this.isDisplaced = false;
   }
 
   private async write(definition: ServiceDefinition, lease: string | undefined, signal?: AbortSignal): Promise<void> {

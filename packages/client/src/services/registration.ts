@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { TribuneError } from '../errors';
 import { pause } from '../transport/backoff';
+import { isRefused } from '../transport/retry';
 import type { Transport } from '../transport/transport';
 import { checkDefinition, type ServiceDefinition } from './definition';
 import { Lease } from './lease';
@@ -32,8 +33,9 @@ export class Registration {
   private released: Promise<void> | undefined;
   /** Why it gets no requests. */
   private suspension: string | undefined;
-  /** The servers have lost the instance, and do not have all of it again yet. */
+  /** The servers have lost the instance or one of its changes, and do not have all of it again yet. */
   private isOutdated = false;
+  private hasChanged = false;
   private changing: Promise<unknown> = Promise.resolve();
 
   private constructor(
@@ -72,19 +74,19 @@ export class Registration {
     const definition = { ...this.definition, ...changes };
     checkDefinition(definition);
     this.definition = definition;
-    await this.inTurn(() => this.registrar.update(definition));
+    await this.change(() => this.registrar.update(definition));
   }
 
   /** Keeps requests away, for example while a database does not answer. */
   async suspend(reason: string): Promise<void> {
     this.suspension = reason;
-    await this.inTurn(() => this.registrar.suspend(reason));
+    await this.change(() => this.registrar.suspend(reason));
   }
 
   /** Ends `suspend`. */
   async resume(): Promise<void> {
     this.suspension = undefined;
-    await this.inTurn(() => this.registrar.suspend(undefined));
+    await this.change(() => this.registrar.suspend(undefined));
   }
 
   /** Removes the instance. Resolves when no more requests are to be expected. */
@@ -106,6 +108,11 @@ export class Registration {
     await this.kept;
     await this.changing;
     await this.registrar.release(drainMs);
+  }
+
+  private change(send: () => Promise<unknown>): Promise<unknown> {
+    this.hasChanged = true;
+    return this.inTurn(send);
   }
 
   /** Changes are sent one after the other, so that the last one counts. */
@@ -137,15 +144,21 @@ export class Registration {
     try {
       await this.registrar.renew(signal);
     } catch (error) {
-      if ((error as TribuneError).code !== 'NOT_FOUND') throw error;
-      this.isOutdated = true;
+      // An outage can end with the restore of a backup from before a change.
+      const isMissing = (error as TribuneError).code === 'NOT_FOUND';
+      this.isOutdated ||= isMissing || this.hasChanged;
+      if (!isMissing) throw error;
     }
     if (this.isOutdated) await this.inTurn(() => this.registerAgain());
   }
 
   private async registerAgain(): Promise<void> {
     await this.registrar.update(this.definition);
-    if (this.suspension !== undefined) await this.registrar.suspend(this.suspension);
+    if (this.suspension !== undefined)
+      await this.registrar.suspend(this.suspension).catch((error: Error) => {
+        if (!isRefused(error)) throw error;
+        this.onWarning(error);
+      });
     this.isOutdated = false;
   }
 }

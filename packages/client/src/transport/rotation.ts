@@ -1,6 +1,12 @@
 /** An agent on which a client waits is asked for a sign of life this often, and has this long to give it. */
 export const HEARTBEAT = { intervalMs: 2_000, timeoutMs: 5_000 } as const;
 
+const LOOPBACK =
+  /^(?:dns:(?:\/\/\/)?|ipv[46]:)?(?:localhost|127(?:\.(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)){3}|\[::1\])(?::\d+)?$/i;
+
+/** `target` is a host with its port, also in gRPC's syntax. */
+export const isLoopback = (target: string): boolean => LOOPBACK.test(target);
+
 /** The agents of a client. All calls use one of them until it fails, and then the next. */
 export class Rotation<Agent> {
   private position = 0;

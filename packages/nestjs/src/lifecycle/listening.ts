@@ -41,9 +41,11 @@ export async function untilAccepting(
   }
 }
 
-/** A link-local address has a scope, and is of no use to other machines. */
+/** Other machines have no use for IPv6's loopback address, or for a link-local one, which has a scope. */
 const ownAddresses = (): string[] =>
-  Object.values(networkInterfaces()).flatMap((all = []) => all.flatMap((one) => (one.scopeid ? [] : one.address)));
+  Object.values(networkInterfaces()).flatMap((all = []) =>
+    all.flatMap((one) => (one.scopeid || one.address === '::1' ? [] : one.address)),
+  );
 
 /** Resolves with the host if it accepts a connection. */
 async function accepting(port: number, host: string): Promise<string> {

@@ -95,3 +95,11 @@ export class Calls<Service extends ServiceName> {
 
 export const needsHttp = (reason: string): TribuneError =>
   new TribuneError('UNSUPPORTED', `${reason} over gRPC. Use the HTTP transport for this`);
+
+const UINT32_MAX = 2 ** 32 - 1;
+
+/** Another number would be sent as 0, which asks for the default. */
+export function ttlOf(ttlMs: number): number {
+  if (!(ttlMs > 0 && ttlMs <= UINT32_MAX)) throw new TribuneError('REFUSED', `ttlMs: ${ttlMs} is not a valid TTL`);
+  return Math.ceil(ttlMs);
+}

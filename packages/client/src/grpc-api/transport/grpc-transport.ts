@@ -2,7 +2,7 @@ import { TribuneError } from '../../errors';
 import type { TribuneOptions } from '../../settings';
 import type { SessionCalls, Transport } from '../../transport/transport';
 import { Connection } from '../connection';
-import { Calls, needsHttp } from './calls';
+import { Calls, needsHttp, ttlOf } from './calls';
 import { catalogCalls } from './catalog';
 import { keyCalls } from './kv';
 import { leaseCalls } from './leases';
@@ -26,7 +26,7 @@ export const transportOf = (connection: Connection, datacenter?: string): Transp
 
 const sessionCalls = (sessions: Calls<'sessions'>): SessionCalls => ({
   async create({ name, ttlMs, behavior }, signal) {
-    const request = { name, ttlMs, behavior: behavior === 'delete' ? 'DELETE' : 'RELEASE' } as const;
+    const request = { name, ttlMs: ttlOf(ttlMs), behavior: behavior === 'delete' ? 'DELETE' : 'RELEASE' } as const;
     return (await sessions.send('create', request, { signal })).id;
   },
   renew: (id, { number: copy, signal }) => sessions.send('renew', { id }, { copy, signal }),
