@@ -142,11 +142,13 @@ const DISASTERS = {
     await process.timeline.sleep(spanMs);
     process.resume();
   }),
+  /** All servers lose their disks, and a backup is restored. */
   'restored-servers': rebuild(async (cluster, _workload, backup) => {
     await cluster.insist(restoreOf(backup), cluster.servers[0]);
     for (const server of cluster.servers) await registerLocalService(cluster, server);
     await reconnection(cluster);
   }),
+  /** All servers lose their disks, and the cluster is set up again without a backup, so it has a new CA. */
   'new-servers': rebuild(async (cluster, workload) => {
     await createTenants(cluster);
     for (const agent of cluster.agents) await registerLocalService(cluster, agent);
@@ -176,6 +178,7 @@ const DISASTERS = {
       await cluster.timeline.sleep(40_000);
     });
   },
+  /** A fourth server returns as a client agent. */
   async 'demoted-server'(cluster) {
     const guest = await addVoter(cluster);
     guest.process.kill();
@@ -184,7 +187,9 @@ const DISASTERS = {
     guest.start();
     await cluster.timeline.sleep(20_000);
   },
+  /** The server of a busy client agent wakes up and still believes that it leads, while the others have a newer value. */
   'deposed-leader': deposeLeader,
+  /** Servers with a log of their own join the cluster, and agents of both clusters restart. */
   'two-clusters': (cluster, workload) => meetOtherCluster(cluster, (agent) => restartAll([agent], workload)),
 } satisfies Record<string, Disaster>;
 

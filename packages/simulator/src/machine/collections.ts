@@ -27,6 +27,7 @@ export class Collections {
 
   /** Counts the collections that have survived {@link collectGarbage} and their entries, by the line that created them. */
   count(): Record<string, number> {
+    // These counts miss the listeners of Node's emitters, and the sizes of strings and buffers.
     const counts: Record<string, number> = {};
     this.tracked = this.tracked.filter(([reference, place]) => {
       const collection = reference.deref();
