@@ -1,3 +1,5 @@
+// Each field of a node, a service and a check is set and changed alone. It must then be readable over HTTP and gRPC, also after a
+// restart and a restore. A new field gets the samples of its type from `operations/fields.ts`.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { TRIBUNE_APART } from '@tribune/testkit';

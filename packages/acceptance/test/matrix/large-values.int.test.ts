@@ -1,3 +1,4 @@
+// The largest value is written over every interface. Streams, snapshots and large reads are sent to fast and slow readers.
 import { hash, randomBytes } from 'node:crypto';
 import { eventually } from '@tribune/testkit';
 import {

@@ -1,3 +1,4 @@
+// Objects of many kinds get markers. No response, plan, stream or xDS resource may contain a marker that its token may not read.
 import { checkDns } from './checks/dns';
 import { isAllSelected, reporting } from './checks/report';
 import { checkStreams } from './checks/streams';

@@ -1,3 +1,4 @@
+// Every operation is sent over every interface to each kind of agent, and must get the same response and meet the same limits there.
 import { onLinux } from '@tribune/testkit';
 import { blockingAt, checkBlockedPaths } from './checks/blocked-paths';
 import { checkCanaries, OWN_ADDRESS } from './checks/canaries';

@@ -1,3 +1,4 @@
+// This is the part of the generated tests that `npm test` runs. It checks that no operation lacks a sample, and sends the commonest ones.
 import { gapsIn } from './checks/coverage';
 import { checkDns } from './checks/dns';
 import { checkOtherReads } from './checks/other-reads';
