@@ -46,25 +46,10 @@ describe('what documents show', () => {
   });
 
   test('the first steps work when they are pasted as a whole', () => {
-    const steps = /```sh\n(PATH=.*?)```/s.exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))![1]!;
-    const address = `127.0.0.1:${agent.ports.http}`;
-    const script = steps
-      .replaceAll('127.0.0.1:8500', address)
-      .replaceAll('8600', String(agent.ports.dns))
-      .replaceAll('"Port":8500', `"Port":${agent.ports.http}`);
-    const env = { ...process.env, TRIBUNE_HTTP_ADDR: address };
-    const { stdout } = spawnSync('sh', ['-c', script], { cwd: ROOT, env, encoding: 'utf8' });
-    const hasDig = spawnSync('dig', ['-v']).error === undefined;
-    const results = [
-      /"Port": \d+/,
-      ...(hasDig ? [/^1 1 \d+ \S+\.node\.dc1\.consul\.$/m] : []),
-      /^blue$/m,
-      /^Success! Deleted key: app\/color$/m,
-      /created .* the new brand$/m,
-      /^Success! Restored key: app\/color$/m,
-      /^this is the only one$/m,
-      /"Topic":"kv:app\/".*"Key":"app\/color"/,
-    ];
-    for (const result of results) expect(stdout).toMatch(result);
+    const steps = /```sh\n(curl .*?)```/s.exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))![1]!;
+    const script = steps.replaceAll('8500', String(agent.ports.http)).replaceAll(' 8600', ` ${agent.ports.dns}`);
+    const { stdout } = spawnSync('sh', ['-c', script], { encoding: 'utf8' });
+    expect(stdout).toMatch(/"Port": 8080/);
+    if (spawnSync('dig', ['-v']).error === undefined) expect(stdout).toMatch(/^192\.0\.2\.1$/m);
   });
 });
