@@ -51,7 +51,7 @@ const OUTAGES = {
   authorizations,
 };
 
-/** The manual refers to the drills by these names. */
+/** `npm run sim -- drills` selects the drills by these names. */
 const DRILLS = {
   ...{ invisibleRestart, movedRestart, shortPause, visibleShutdown, watchdog },
   ...OUTAGES,
