@@ -5,6 +5,7 @@ import { LEASE_TTL_MS, SERVICE, type Application } from './application';
 export const JOB_KEY = 'library/job';
 /** A change would repair what a stalled agent has removed, so changes are rare. */
 const CHANGE_MS = 15_000;
+const BRIEF_MS = 100;
 const STALL_MS = 3_000;
 const LATE_MS = 20_000;
 
@@ -15,7 +16,7 @@ const LATE_MS = 20_000;
 export function runWorker(application: Application, isEager: boolean): void {
   const grpc = application.connectGrpc();
   let session: OpenSession | undefined;
-  let spanMs = 0;
+  let spanMs = BRIEF_MS;
   holdLease(application, grpc).catch(application.warn);
   application.repeat(isEager ? 10 : 1_000, async () => {
     const { timeline, nowMs: sentMs } = application.workload;
@@ -29,7 +30,7 @@ export function runWorker(application: Application, isEager: boolean): void {
     // Programs with the released `.proto` file name no acquisition. After a failure, the next turn finds the lock held or free.
     await grpc.sessions.unlock(timeline.pick([lock, { ...lock, fencingToken }])).catch(application.warn);
     // After a stall, the worker keeps its next acquisition until a late copy can have arrived.
-    if (isEager) spanMs = timeline.nowMs - releasedMs > STALL_MS ? LATE_MS : timeline.between(0, 2_000);
+    if (isEager) spanMs = timeline.nowMs - releasedMs > STALL_MS ? LATE_MS : timeline.between(BRIEF_MS, 2_000);
   });
 }
 
