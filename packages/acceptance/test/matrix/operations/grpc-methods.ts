@@ -66,6 +66,7 @@ const OF_ALL_AGENTS: Twins = {
     Register: [does('PUT /v1/lease/register', leased)],
     Renew: [does('PUT /v1/lease/renew/{id}', lease)],
     Release: [does('PUT /v1/lease/release/{id}', lease)],
+    Suspend: [does('PUT /v1/lease/renew/{id}', (subject) => ({ ...lease(subject), reason: 'a test' }))],
     Hold: [does('PUT /v1/lease/register', (subject) => ({ registration: leased(subject) }))],
   }),
   ...inService('tribune.session.v1.Sessions', {
