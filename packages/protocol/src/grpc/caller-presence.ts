@@ -24,6 +24,9 @@ interface Wrapper {
 const streamOf = (wrapper: Wrapper | undefined): Http2Stream | undefined =>
   wrapper && (wrapper.stream ?? streamOf(wrapper.call ?? wrapper.nextCall));
 
+/** Returns an object that is the same for all open calls of one connection. */
+export const connectionOf = (call: ServedCall): object | undefined => streamOf(call as Wrapper)?.session;
+
 /** All calls of a connection share its pings, because Node allows only ten at a time. */
 class Pings {
   private sent: Promise<boolean> | undefined;

@@ -1,9 +1,13 @@
-import type { SessionApi } from '../api/session';
+import { ApiError } from '../api/api-error';
+import type { HeldKey, SessionApi, UnlockRequest } from '../api/session';
 import { apiUnary } from './api-unary';
 import type { CallSender } from './call-sender';
-import { whileAwaited } from './caller-presence';
+import { connectionOf, whileAwaited } from './caller-presence';
 import type { Implementation, SessionProto } from './messages';
 import { safeFromWire } from './wire-fields';
+
+/** The last lock that was granted on each connection. An `Unlock` that follows it there means that acquisition, and no later one. */
+const lastLocks = new WeakMap<object, UnlockRequest>();
 
 /** Serves `session.v1` with the {@link SessionApi} of each caller's token. */
 export function sessionService(
@@ -22,11 +26,28 @@ export function sessionService(
     }),
     lock: apiUnary(async (request, token, sender) => {
       const fencingToken = await whileAwaited(sender.call!, (call) => apiFor(token, { ...sender, call }).lock(request));
+      const connection = connectionOf(sender.call!);
+      if (connection && fencingToken)
+        lastLocks.set(connection, { key: request.key, session: request.session, fencingToken });
       return { acquired: fencingToken !== undefined, fencingToken };
     }),
     unlock: apiUnary(async ({ key, session, ...request }, token, sender) => {
       const fencingToken = safeFromWire(request.fencingToken ?? '0', 'fencing_token');
-      return { released: await apiFor(token, sender).unlock({ key, session, fencingToken }) };
+      const api = apiFor(token, sender);
+      const last = lastLocks.get(connectionOf(sender.call!) ?? {});
+      const unlocking =
+        fencingToken > 0 ? api.unlock({ key, session, fencingToken }) : unlockUnnamed(api, { key, session }, last);
+      return { released: await unlocking };
     }),
   };
+}
+
+/** The token of the connection's last lock mostly saves the read and the ping that an `Unlock` without one needs. */
+async function unlockUnnamed(api: SessionApi, held: HeldKey, last: UnlockRequest | undefined): Promise<boolean> {
+  try {
+    if (last?.key === held.key && last.session === held.session) return await api.unlock(last);
+  } catch (error) {
+    if (!(error instanceof ApiError && error.code === 'FAILED_PRECONDITION')) throw error;
+  }
+  return api.unlock({ ...held, fencingToken: 0 });
 }
