@@ -38,24 +38,39 @@ class Usage {
   }
 }
 
+export type Figures = ReadonlyMap<string, number>;
+
 /** One program's cluster with the data of a mix, and what its turns have measured. */
 export class Contender {
+  /** These are the failures of the whole run, also of its warm-ups and its ageing. */
+  readonly failures: string[] = [];
+  private readonly measurements: Figures[] = [];
+  private usages: readonly Usage[] = [];
+
   private constructor(
     readonly load: Load,
-    private readonly usages: readonly Usage[],
+    private readonly cluster: Cluster,
   ) {}
 
   static async on(cluster: Cluster, mix: Mix, scale: number): Promise<Contender> {
     const tokens = await populate(new Api(['127.0.0.1'], cluster.servers[0]!.httpPort, ''), mix);
     const sites = cluster.clients.map((agent) => new Site(agent, tokens));
     await Promise.all(sites.map((site) => site.start()));
-    const usages = [new Usage('server', cluster.servers), new Usage('client agent', cluster.clients)];
-    return new Contender(new Load(mix, sites, scale), usages);
+    return new Contender(new Load(mix, sites, scale), cluster);
   }
 
-  async warmUp(seconds: number): Promise<void> {
-    await this.load.apply(seconds);
+  get figuresWhenNew(): Figures {
+    return this.measurements[0]!;
+  }
+
+  get figures(): Figures {
+    return this.measurements.at(-1)!;
+  }
+
+  beginMeasurement(): void {
+    this.collectFailures();
     this.load.reset();
+    this.usages = [new Usage('server', this.cluster.servers), new Usage('client agent', this.cluster.clients)];
   }
 
   async measure(seconds: number): Promise<void> {
@@ -64,15 +79,22 @@ export class Contender {
     for (const end of ends) end();
   }
 
-  get figures(): ReadonlyMap<string, number> {
-    const { latencies, failures } = this.load;
-    const meanOf = (percent: number): number =>
-      geometricMean([...latencies.values()].map((all) => all.percentile(percent)));
-    return new Map([
-      ['medians, geometric mean, ms', meanOf(50)],
-      ['p99, geometric mean, ms', meanOf(99)],
-      ...this.usages.flatMap((usage) => usage.figures),
-      ['failed requests', failures.length],
-    ]);
+  endMeasurement(): void {
+    this.collectFailures();
+    // A short run can lack a rare kind.
+    const measured = [...this.load.latencies.values()].filter(({ count }) => count > 0);
+    const meanOf = (percent: number): number => geometricMean(measured.map((all) => all.percentile(percent)));
+    this.measurements.push(
+      new Map([
+        ['medians, geometric mean, ms', meanOf(50)],
+        ['p99, geometric mean, ms', meanOf(99)],
+        ...this.usages.flatMap((usage) => usage.figures),
+        ['failed requests', this.failures.length],
+      ]),
+    );
+  }
+
+  private collectFailures(): void {
+    for (const failure of this.load.failures.splice(0)) this.failures.push(failure);
   }
 }

@@ -2,11 +2,14 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { messageOf } from '@tribune/platform';
 import { Latencies } from '../measure';
-import { Dice } from './dice';
+import { inParallel } from '../scale/api';
+import { Dice, range } from './dice';
 import type { Caller, Kind } from './kinds';
 import type { Mix, RatedKind } from './mix';
 import { namesOf } from './population';
 import type { Site } from './site';
+
+const HURRIED_IN_FLIGHT = 8;
 
 /** Sends the requests of a mix. They arrive at random times, whether or not earlier ones have been answered. */
 export class Load {
@@ -16,6 +19,7 @@ export class Load {
   failures: string[] = [];
   /** Each kind has its own dice, so both programs get the same requests, whatever their timing. */
   private readonly dice: readonly Dice[];
+  private readonly hurriedDice: Dice;
   private marks = 0;
 
   constructor(
@@ -24,6 +28,7 @@ export class Load {
     private readonly scale: number,
   ) {
     this.dice = mix.kinds.map((_, at) => new Dice(mix.seed * 1_000 + at));
+    this.hurriedDice = new Dice(mix.seed * 1_000 - 1);
     this.reset();
   }
 
@@ -46,6 +51,13 @@ export class Load {
     };
     await Promise.all(this.mix.kinds.map((kind, at) => arrive(kind, this.dice[at]!)));
     await Promise.all(sent);
+  }
+
+  /** Sends this many requests as fast as they are served, each kind in proportion to its rate. */
+  async hurry(count: number): Promise<void> {
+    const dice = this.hurriedDice;
+    const shares = this.mix.kinds.flatMap((kind) => range(kind.perSecond).map(() => kind));
+    await inParallel(range(count), HURRIED_IN_FLIGHT, () => this.time(dice.pick(shares), this.drawCaller(dice)));
   }
 
   private async time({ name, send }: Kind, caller: Caller): Promise<void> {

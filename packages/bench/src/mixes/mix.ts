@@ -20,6 +20,9 @@ export interface Mix {
   readonly kinds: readonly RatedKind[];
 }
 
+/** Nothing may be tuned with this seed. */
+export const README_SEED = 4;
+
 /** No kind is rarer, so that a minute has enough of them for a 99th percentile. */
 const PER_SECOND_MIN = 2;
 
