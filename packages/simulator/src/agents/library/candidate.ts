@@ -1,4 +1,4 @@
-import type { Tribune } from '@tribune/client';
+import type { Registration, Tribune } from '@tribune/client';
 import { LEASE_TTL_MS, SERVICE, type Application } from './application';
 
 export const LEADER_KEY = 'library/leader';
@@ -9,7 +9,7 @@ export function runCandidate(application: Application, transport: 'http' | 'grpc
   const tribune = application.tribune(transport);
   let seen: readonly string[] = [];
   application.repeat(1_000, () => lead(application, tribune));
-  register(application, tribune).catch(application.warn);
+  register(application, tribune);
   const watch = async (): Promise<void> => {
     for await (const instances of tribune.services.watch(SERVICE)) seen = instances.map(({ id }) => id);
   };
@@ -29,11 +29,13 @@ async function lead(application: Application, tribune: Tribune): Promise<void> {
   await election.stop();
 }
 
-async function register(application: Application, tribune: Tribune): Promise<void> {
+/** The library gives up a first registration during a long outage, so the application repeats it. */
+function register(application: Application, tribune: Tribune): void {
   const { name: id, workload } = application;
+  let registration: Registration | undefined;
   application.instances.set(id, undefined);
-  const registration = await tribune.services.register({ name: SERVICE, id, port: 80, lease: { ttlMs: LEASE_TTL_MS } });
   application.repeat(CHANGE_MS, async () => {
+    registration ??= await tribune.services.register({ name: SERVICE, id, port: 80, lease: { ttlMs: LEASE_TTL_MS } });
     const sentMs = workload.nowMs;
     await registration.update({ meta: { sent: String(sentMs) } });
     application.confirmed(id, sentMs);
