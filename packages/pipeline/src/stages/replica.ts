@@ -53,8 +53,9 @@ function useOf(
   { cached, index, consistency }: Read['options'],
   { areUnrestricted }: Permits,
 ): PermitUse {
-  if (cached) return 'cached';
-  if (index > 0 || yieldsRoom || !(areUnrestricted || access.isFiltered || access.requires)) return 'held';
+  const needsOwnTopic = index > 0 || yieldsRoom || !(areUnrestricted || access.isFiltered || access.requires);
+  if (cached) return needsOwnTopic ? 'cached' : 'cachedOnce';
+  if (needsOwnTopic) return 'held';
   return consistency === 'stale' ? 'stale' : 'once';
 }
 

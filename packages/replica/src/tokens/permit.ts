@@ -35,7 +35,7 @@ abstract class Lease implements Permit {
 
   /** The question counts as a use, since cached responses ask nothing else. */
   get isCurrent(): boolean {
-    this.idleMs = 0;
+    this.noteUse();
     return this.stage === 'granted' && this.isTokenCurrent;
   }
 
@@ -46,7 +46,8 @@ abstract class Lease implements Permit {
 
   /** Adds to the time without use. True if the lease is no longer needed. */
   age(passedMs: number): boolean {
-    this.idleMs = this.holders.size > 0 ? 0 : this.idleMs + passedMs;
+    if (this.holders.size > 0) this.noteUse();
+    else this.idleMs += passedMs;
     return this.idleMs > this.keepMs;
   }
 
@@ -54,6 +55,10 @@ abstract class Lease implements Permit {
     this.stage = stage;
     this.decide();
     if (stage === 'ended') for (const ended of [...this.holders]) ended();
+  }
+
+  protected noteUse(): void {
+    this.idleMs = 0;
   }
 }
 
@@ -121,12 +126,13 @@ export class TopicLease extends Lease {
   get isTokenCurrent(): boolean {
     return this.token.isTokenCurrent;
   }
+
+  protected override noteUse(): void {
+    this.idleMs = this.token.idleMs = 0;
+  }
 }
 
-/**
- * Lets a token read, once, the rows that the agent has for another token. That is no use of the other lease, which would make the
- * servers report the other token as used.
- */
+/** Lets a token read, once, the rows that the agent has for another token. That is no use of the other token. */
 export class BorrowedPermit implements Permit {
   readonly accessor: string;
   readonly authorizer: Authorizer;

@@ -79,9 +79,22 @@ type Lease = TokenLease | TopicLease;
 
 const hasTopics = (lease: Lease): boolean => lease instanceof TokenLease && lease.topics.size > 0;
 
+const isCached = (use: PermitUse): boolean => use === 'cached' || use === 'cachedOnce';
+
+const keepMsFor = (use: PermitUse): number => (isCached(use) ? CACHED_KEEP_MS : KEEP_MS).value;
+
+/** A borrower keeps a topic only while the lender's token is in use anyway. The servers would otherwise report an unused token as used. */
+const isKeptByBorrowers = ({ token }: TopicLease): boolean => token.idleMs <= KEEP_MS.value / 4;
+
 function used(lease: Lease, use: PermitUse): Permit | undefined {
   if (lease.isCounted && use === 'held') lease.keepMs = Math.max(lease.keepMs, COUNTED_KEEP_MS);
   return lease.isCurrent ? lease : undefined;
+}
+
+function borrow(token: TokenLease, lender: TopicLease, use: PermitUse): BorrowedPermit {
+  token.keepMs = Math.max(token.keepMs, keepMsFor(use));
+  if (isKeptByBorrowers(lender)) lender.idleMs = 0;
+  return new BorrowedPermit(token, lender);
 }
 
 /** A client agent's cache: the tokens of clients and the topics that they read, on the feed of a partial view. The server decides about each of them. */
@@ -99,13 +112,15 @@ export class TokenTopics implements Permits {
   /** Without ACLs, a server up to 0.4.0 follows no token. */
   private followsTokens = false;
   private readonly admission = new Admission();
-  private readonly sizes = new TopicSizes();
+  private readonly sizes: TopicSizes;
   private lastId = BEFORE_TOKEN_IDS;
 
   constructor(
     private readonly options: TokenOptions,
     private readonly feed: TokenFeed,
-  ) {}
+  ) {
+    this.sizes = new TopicSizes(feed.replica);
+  }
 
   get areServed(): boolean {
     return this.server === 'serves';
@@ -130,7 +145,7 @@ export class TokenTopics implements Permits {
     if (!lease) return undefined;
     this.feed.rule.requireToken(this.feed.disconnectedMs());
     if (lease instanceof BorrowedPermit) return lease.isCurrent ? lease : undefined;
-    lease.keepMs = Math.max(lease.keepMs, use === 'cached' ? CACHED_KEEP_MS.value : KEEP_MS.value);
+    lease.keepMs = Math.max(lease.keepMs, keepMsFor(use));
     return lease.stage === 'asked' ? lease.decided.then(() => used(lease, use)) : used(lease, use);
   }
 
@@ -170,6 +185,7 @@ export class TokenTopics implements Permits {
   /** The replica has made new rows visible. */
   shown(): void {
     if (this.feed.replica.isComplete) this.sizes.measure(this.feed.replica.view.tables);
+    this.shed();
     for (const lease of this.filling) {
       if (!this.feed.replica.isReady(lease.id)) continue;
       this.filling.delete(lease);
@@ -244,18 +260,25 @@ export class TokenTopics implements Permits {
   }
 
   private hasRoom(use: PermitUse): boolean {
-    return this.size < LEASES_MAX + (use === 'cached' ? CACHED_RESERVE : 0);
+    return this.size < LEASES_MAX + (isCached(use) ? CACHED_RESERVE : 0);
   }
 
   private newTopic(token: TokenLease, topic: Topic, use: PermitUse): TopicLease | BorrowedPermit | undefined {
-    const borrowed = use === 'once' || use === 'stale' ? this.borrow(token, topic) : undefined;
-    if (borrowed && use === 'once') return borrowed;
-    return (this.hasRoom(use) && this.pays(token, topic, use) ? this.askForTopic(token, topic) : undefined) ?? borrowed;
+    const lender = use === 'held' || use === 'cached' ? undefined : this.lenderFor(token, topic);
+    if (lender && (use === 'once' || this.isReliable(lender, use))) return borrow(token, lender, use);
+    const own = this.hasRoom(use) && this.pays(token, topic, use) ? this.askForTopic(token, topic) : undefined;
+    // A cached read goes to a server instead, because that response is kept for an outage.
+    return own ?? (lender && use === 'stale' ? borrow(token, lender, use) : undefined);
+  }
+
+  /** The rows stay as long as with a lease of the borrower's own. If the lender's token is deleted, they are still stored for an outage. */
+  private isReliable(lender: TopicLease, use: PermitUse): boolean {
+    return isKeptByBorrowers(lender) && lender.keepMs >= keepMsFor(use) && this.feed.isStored?.(lender.topic) === true;
   }
 
   /** What is watched always pays. Keys that are only read leave half of the room to that. */
   private pays(token: TokenLease, topic: Topic, use: PermitUse): boolean {
-    if (use === 'held' || use === 'cached' || this.takesFirstRead(use === 'stale')) return true;
+    if (use === 'held' || isCached(use) || this.takesFirstRead(use === 'stale')) return true;
     token.keepMs = Math.max(token.keepMs, KEEP_MS.value);
     token.idleMs = 0;
     if (topic.kind === 'kvPrefix' && this.size >= LEASES_MAX / 2) return false;
@@ -272,6 +295,10 @@ export class TokenTopics implements Permits {
 
   private weigh(lease: TopicLease, event: FeedEvent & { kind: 'snapshot' | 'deltas' }): void {
     this.sizes.add(lease, event);
+    this.shed();
+  }
+
+  private shed(): void {
     for (let largest = this.sizes.surplus; largest; largest = this.sizes.surplus)
       this.refuse(largest, !this.hasAcls && this.sizes.shareOf(largest) > LARGE_SHARE ? OVERSIZED_MS : undefined);
   }
@@ -281,11 +308,9 @@ export class TokenTopics implements Permits {
   }
 
   /** The lender has the same tenant, so its reads count for a rate limit if this token's do. */
-  private borrow(token: TokenLease, topic: Topic): BorrowedPermit | undefined {
+  private lenderFor(token: TokenLease, topic: Topic): TopicLease | undefined {
     const lender = token.granted && topic.kind !== 'entries' ? this.lenders.get(lenderKey(token, topic)) : undefined;
-    if (!lender || !canReadTopicName(token.authorizer, topic)) return undefined;
-    token.keepMs = Math.max(token.keepMs, KEEP_MS.value);
-    return new BorrowedPermit(token, lender);
+    return lender && canReadTopicName(token.authorizer, topic) ? lender : undefined;
   }
 
   private askForToken(secret: string, { origin: { node, address } }: Applicant): TokenLease | undefined {

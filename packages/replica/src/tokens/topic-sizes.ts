@@ -1,10 +1,16 @@
 import { assert, withinHeap } from '@tribune/platform';
 import type { FeedEvent } from '@tribune/protocol';
-import { encodeDeltas, topicSnapshot, type ReadTables } from '@tribune/state-store';
+import { encodeDeltas, topicSnapshot, type ReadTables, type Replica } from '@tribune/state-store';
 import type { TopicLease } from './permit';
 
 /** A topic is measured again when it has received this much more than its size in changes. */
 const SLACK_BYTES = 4_096;
+
+/**
+ * A byte of a topic takes about three in memory. A row takes a further kilobyte, however short it is, for its objects, its indexes and
+ * its cached JSON.
+ */
+const ROW_BYTES = 350;
 
 interface Size {
   measured: number;
@@ -12,13 +18,17 @@ interface Size {
   changed: number;
 }
 
-/** Bounds the encoded size of all cached topics, also of those that grow after their first read. */
+/** Bounds the size of all cached topics, also of those that grow after their first read. */
 export class TopicSizes {
+  /** This is the encoded size, without what the rows add. */
   bytes = 0;
   private readonly sizes = new Map<TopicLease, Size>();
   private readonly outdated = new Set<TopicLease>();
 
-  constructor(private readonly bytesMax: number = withinHeap(32 << 20, 1 / 32)) {}
+  constructor(
+    private readonly replica: Pick<Replica, 'rowCount'>,
+    private readonly bytesMax: number = withinHeap(32 << 20, 1 / 32),
+  ) {}
 
   add(lease: TopicLease, event: FeedEvent & { kind: 'snapshot' | 'deltas' }): void {
     if (event.kind === 'snapshot' && event.first) this.delete(lease);
@@ -48,13 +58,13 @@ export class TopicSizes {
 
   /** Returns the topic that must leave a cache that is too large. The largest one costs the fewest clients their copies. */
   get surplus(): TopicLease | undefined {
-    if (this.bytes <= this.bytesMax) return undefined;
-    return [...this.sizes.keys()].reduce((a, b) => (this.sizeOf(b) > this.sizeOf(a) ? b : a));
+    if (this.shareOf() <= 1 || this.sizes.size === 0) return undefined;
+    return [...this.sizes.keys()].reduce((a, b) => (this.shareOf(b) > this.shareOf(a) ? b : a));
   }
 
   /** Returns the share of the limit that a topic uses, or all of them together. */
   shareOf(lease?: TopicLease): number {
-    return (lease ? this.sizeOf(lease) : this.bytes) / this.bytesMax;
+    return ((lease ? this.sizeOf(lease) : this.bytes) + ROW_BYTES * this.replica.rowCount(lease?.id)) / this.bytesMax;
   }
 
   private sizeOf(lease: TopicLease): number {

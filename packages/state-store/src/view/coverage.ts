@@ -6,6 +6,8 @@ import { SHARED_INDEXES } from './topics';
 
 /** A row that belongs to at least one subscription. */
 interface Covered {
+  /** All holders share this string, because many tokens can subscribe to one large topic. */
+  readonly id: string;
   readonly delta: Delta;
   holders: number;
 }
@@ -20,6 +22,10 @@ export class Coverage {
   private readonly covered = new Map<string, Covered>();
 
   constructor(private readonly tables: Tables) {}
+
+  get size(): number {
+    return this.covered.size;
+  }
 
   /**
    * Applies the changes of one subscription, whose rows are `held`; adds the resulting changes of the tables to
@@ -61,9 +67,9 @@ export class Coverage {
   private hold(held: Set<string>, id: string, delta: Delta, changes: Delta[]): void {
     const entry = this.covered.get(id);
     if (!held.has(id)) {
-      held.add(id);
+      held.add(entry?.id ?? id);
       if (entry) entry.holders++;
-      else this.covered.set(id, { delta, holders: 1 });
+      else this.covered.set(id, { id, delta, holders: 1 });
     }
     if (delta.table === 'indexes') this.raise(delta, changes);
     else if (!entry || !this.has(delta)) store(this.tables, delta, changes);

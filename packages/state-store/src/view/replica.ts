@@ -101,6 +101,11 @@ export class Replica {
     return this.subscriptions.get(id)?.version ?? 0;
   }
 
+  /** Counts the visible rows of a subscription, or the distinct ones of all subscriptions (partial replicas). */
+  rowCount(id?: number): number {
+    return id === undefined ? this.coverage.size : (this.subscriptions.get(id)?.held.size ?? 0);
+  }
+
   /** Lists the subscriptions whose rows are in the tables. */
   *shownTopics(): Generator<{ readonly id: number; readonly topic: Topic; readonly version: number }> {
     for (const [id, { topic, isShown, version }] of this.subscriptions) if (isShown) yield { id, topic, version };
