@@ -1,11 +1,5 @@
 import { messageOf, type Logger, type Startable } from '@tribune/platform';
-import {
-  localInstance,
-  maintenanceCheck,
-  type CheckDefinition,
-  type HealthCheck,
-  type ServiceDefinition,
-} from '@tribune/model';
+import { maintenanceCheck, type CheckDefinition, type HealthCheck, type ServiceDefinition } from '@tribune/model';
 import type {
   AgentApi,
   AgentOutcome,
@@ -26,6 +20,7 @@ import { FormerTenants } from './local/former-tenants';
 import { LastResults } from './local/last-results';
 import { checkRow } from './local/local-records';
 import { ExposingProxies } from './local/exposing-proxies';
+import { listedService } from './local/listed-service';
 import { LocalState } from './local/local-state';
 import { Maintenance } from './local/maintenance';
 import { failed, notFound, unknownCheck } from './local/outcomes';
@@ -260,7 +255,7 @@ export class HealthRunner implements AgentApi, Startable {
     await this.formerTenants.settled();
     const records = this.local.services().filter(({ service }) => wanted(service));
     return records.map(({ service, fromFile }) => ({
-      service: { ...localInstance(service), weights: this.overrides.weights(service.id, service.weights) },
+      service: listedService(service, this.overrides.weights(service.id, service.weights)),
       fromFile,
     }));
   }

@@ -112,6 +112,7 @@ export {
   encodeJson,
   encodeString,
   endOfBody,
+  joinMap,
   sortedMap,
   writeIndented,
   type JsonLayout,

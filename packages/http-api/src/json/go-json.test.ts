@@ -1,4 +1,4 @@
-import { compareUtf8, encodeJson, sortedMap } from './go-json';
+import { compareUtf8, encodeJson, joinMap, sortedMap, writeIndented } from './go-json';
 
 test.each([
   [{ a: 1, b: [true, null, 'x'] }, '{"a":1,"b":[true,null,"x"]}'],
@@ -20,6 +20,14 @@ test('indented JSON has four spaces per level and a final line feed; empty conta
   expect(encodeJson({ a: [1, {}], b: [] }, 'pretty')).toBe(
     '{\n    "a": [\n        1,\n        {}\n    ],\n    "b": []\n}\n',
   );
+});
+
+test.each(['compact', 'indented', 'pretty'] as const)('a %s map of encoded values equals the encoded map', (layout) => {
+  const encode = (value: unknown) => (layout === 'compact' ? encodeJson(value) : writeIndented(value, '\n    '));
+  for (const map of [{}, { a: {} }, { 'b<': { x: [1, {}] }, 9: [], 10: null, '😀': 1, '\uff5e': 'x' }]) {
+    const texts = new Map(Object.entries(map).map(([key, value]) => [key, encode(value)]));
+    expect(joinMap(texts, layout)).toBe(encodeJson(sortedMap(map), layout));
+  }
 });
 
 test('map keys are sorted by their UTF-8 bytes', () => {

@@ -11,6 +11,15 @@ export type JsonLayout = 'compact' | 'indented' | 'pretty';
 
 export const endOfBody = (layout: JsonLayout): string => (layout === 'pretty' ? '\n' : '');
 
+/** Returns a body that is a Go map, from values that are encoded already: for the first level, if the layout is indented. */
+export function joinMap(texts: ReadonlyMap<string, string>, layout: JsonLayout): string {
+  const [before, between, after] = layout === 'compact' || texts.size === 0 ? ['', ':', ''] : ['\n    ', ': ', '\n'];
+  const members = [...texts.keys()]
+    .sort(compareUtf8)
+    .map((key) => before + encodeString(key) + between + texts.get(key)!);
+  return `{${members.join(',')}${after}}${endOfBody(layout)}`;
+}
+
 function writeCompact(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(writeCompact).join(',')}]`;
   if (!isRecord(value)) return writeScalar(value);

@@ -1,12 +1,13 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toRead } from '@tribune/acl';
-import { instanceRecord, parseGoBool, sortedMap } from '@tribune/http-api';
+import { instanceRecord, joinMap, parseGoBool } from '@tribune/http-api';
 import { badRequest, notFound } from '@tribune/platform/http-error';
-import type { AgentApi, AgentOutcome } from '@tribune/protocol';
+import type { AgentApi, AgentOutcome, LocalService } from '@tribune/protocol';
 import { isInTenant, localName } from '@tribune/tenancy';
+import { RowMemo } from '../../http/answers/row-memo';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
-import { json, type Reply } from '../../http/reply';
+import { bytes, json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import type { CatalogApiOptions } from '../../http/options';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
@@ -24,6 +25,11 @@ const REPLACE = 'replace-existing-checks';
 /** `/v1/agent/services` and `/v1/agent/service/…`: this agent's own services. */
 @Controller()
 export class AgentServicesController {
+  private readonly entries = new RowMemo<LocalService>(
+    ({ service }, hasTenants) => serviceEntryJson(service, this.options.datacenter, hasTenants),
+    ({ service }) => [service],
+  );
+
   constructor(
     @Inject(AGENT) private readonly agent: AgentApi,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
@@ -38,14 +44,14 @@ export class AgentServicesController {
     const tenant = localTenant(call, this.options);
     const own = (await this.services.listed()).filter(({ service }) => isInTenant(tenant, service.id));
     const { rows, headers } = await visible(call.caller, own, ({ service }) => toRead.instance(service));
-    const entries = rows.map(
-      ({ service }) =>
-        [localName(service.id), serviceEntryJson(service, this.options.datacenter, call.hasTenants)] as const,
-    );
-    const filter = RowFilter.of(call.query.get('filter'), instanceRecord, call.hasTenants);
+    const { hasTenants, layout } = call;
+    const filter = RowFilter.of(call.query.get('filter'), instanceRecord, hasTenants);
     const run = QueryRun.of(this.resources, call);
-    const wanted = filter ? await filter.select(entries, ([, entry]) => entry, run) : entries;
-    return json(sortedMap(Object.fromEntries(wanted)), headers);
+    const wanted = filter ? await filter.select(rows, (row) => this.entries.toJson(row, hasTenants), run) : rows;
+    const texts = wanted.map(
+      (row) => [localName(row.service.id), this.entries.encode(row, layout !== 'compact', hasTenants)] as const,
+    );
+    return bytes('application/json', joinMap(new Map(texts), layout), headers);
   }
 
   @Serves('GET /v1/agent/service/{id}')
