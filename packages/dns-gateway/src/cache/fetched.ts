@@ -23,7 +23,7 @@ export class Fetched<T> {
     if (entry && 'pending' in entry) return { kind: 'awaited', until: entry.pending };
     if (entry && entry.untilMs > this.clock.monotonicMs()) return { kind: 'known', value: entry.value };
     if (entry) this.entries.delete(key);
-    if (this.entries.size >= this.options.entriesMax) this.dropOld();
+    this.dropOld();
     if (this.entries.size >= this.options.entriesMax) return { kind: 'refused' };
     const pending = load().then((value) => {
       this.entries.delete(key);
@@ -39,9 +39,13 @@ export class Fetched<T> {
     if (entry && 'value' in entry) this.entries.delete(key);
   }
 
+  /** Results are in the order of their expiry. Only a full cache is searched beyond a pending request. */
   private dropOld(): void {
     const now = this.clock.monotonicMs();
-    for (const [key, entry] of this.entries)
-      if (!('pending' in entry) && entry.untilMs <= now) this.entries.delete(key);
+    const isFull = this.entries.size >= this.options.entriesMax;
+    for (const [key, entry] of this.entries) {
+      if ('value' in entry && entry.untilMs <= now) this.entries.delete(key);
+      else if ('value' in entry || !isFull) return;
+    }
   }
 }

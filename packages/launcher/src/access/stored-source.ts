@@ -10,7 +10,7 @@ import {
   type WatchOptions,
 } from '@tribune/protocol';
 import type { Forwarded, Recalled, Recording, StoredAnswers } from '@tribune/replica';
-import type { ReadTables } from '@tribune/state-store';
+import { memoryOf, type ReadTables } from '@tribune/state-store';
 
 /** No server has this history, so a watch that moves to one starts with a snapshot there. */
 const HISTORY = 'stored';
@@ -62,7 +62,7 @@ export class StoredSource {
       if (former) return parsed(former);
       if (!isEmpty(result)) stored.former?.end(question);
       if (!isEmpty(result) || stored.hasResponse(question))
-        stored.record(question, { encode: () => JSON.stringify(result), revision: 0 })?.end();
+        stored.record(question, { encode: () => JSON.stringify(result), revision: 0, bytes: memoryOf(result) })?.end();
       return result;
     } catch (error) {
       return parsed(stored.outage.isSuspected ? stored.peek(question) : stored.former?.peek(question), error);

@@ -43,6 +43,8 @@ interface RecordingsParts {
 
 const RECORDINGS_MAX = 8_192;
 const RECORDED_BYTES_MAX = 16 << 20;
+/** A recording keeps this much besides its response: its request, its keys and the response's headers. */
+const RECORDING_BYTES = 1_024;
 
 const idOf = (secret: string, request: string): string => `${secret}\n${request}`;
 
@@ -75,7 +77,7 @@ export class Recordings {
       hasEnded: false,
     };
     follow(secret);
-    this.pending.set(idOf(secret, request), one, response.bytes);
+    this.pending.set(idOf(secret, request), one, RECORDING_BYTES + (response.bytes ?? 0));
     return {
       changed: (revision) => void Object.assign(one, { revision, hasChanged: true, confirmedMs: clock.wallMs() }),
       end: () => void (one.hasEnded = true),

@@ -50,6 +50,9 @@ interface Entry {
 /** A response is cached from the second request on. This many keys of first requests are stored. */
 const FIRST_REQUESTS_MAX = declareSize({ name: 'catalog-api.firstRequests', default: 16_384, min: 4 });
 
+/** An entry keeps this much besides its body: its key, its query, its headers and its watches. */
+const ENTRY_BYTES = 2_048;
+
 /** Encoded responses. Each watches the rows that its query read, and is dropped when one of them changes. */
 export class ResponseCache {
   private readonly entries: BoundedMap<string, Entry>;
@@ -201,7 +204,7 @@ export class ResponseCache {
     const unpark = this.view.park(evaluated.watch, () => this.supersede(entry));
     const firstRevision = this.view.revision;
     const entry: Entry = { query, response, indexes, unpark, firstRevision, revision: -1, isUsed: true };
-    const bytes = response.byteLength + (query.heldBytes ?? 0);
+    const bytes = ENTRY_BYTES + response.byteLength + (query.heldBytes ?? 0);
     // Blocking queries can wait only at a cached response, so even one that fills the cache is kept.
     this.entries.set(query.key, entry, Math.min(bytes, this.limits.answerBytesMax));
   }
