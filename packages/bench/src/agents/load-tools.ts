@@ -4,18 +4,30 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { AgentUnderTest } from './agent';
+import { type HttpLoad, type Load, readDnsperf, readWrk } from './load-reports';
 
-export interface Load {
-  /** Answered requests. */
-  readonly count: number;
-  readonly rate: number;
+export type { Load };
+
+export interface HttpRequests {
+  readonly clients: number;
+  readonly path?: string;
+  /** This Lua script makes the requests, in place of `path`. */
+  readonly script?: string;
+}
+
+export interface DnsQueries {
+  /** Each has a name and a type. They are sent in turn. */
+  readonly questions: readonly string[];
+  readonly outstanding: number;
+  readonly expectedCode: 'NOERROR' | 'NXDOMAIN';
 }
 
 const run = promisify(execFile);
-const UNIT_MS: Readonly<Record<string, number>> = { us: 1e-3, ms: 1, s: 1e3 };
+/** A flood can make dnsperf print a line for each of very many lost queries. */
+const OUTPUT = { maxBuffer: 64 * 2 ** 20 };
 
-/** Each connection writes 5,000 keys of its own in turn. */
-const PUT_SCRIPT = `local i = 0
+/** The connections write 5,000 keys in turn. */
+export const PUT_SCRIPT = `local i = 0
 local id = tostring({}):sub(8)
 local body = string.rep("x", 128)
 function request()
@@ -23,45 +35,45 @@ function request()
   return wrk.format("PUT", "/v1/kv/b/" .. id .. "-" .. (i % 5000), nil, body)
 end`;
 
+/** `get`, `put` and `dns` throw if a request fails. `request` and `query` leave the failures to their caller. */
 export class LoadTools {
-  /** @param folder for their input files */
+  /**
+   * @param folder for their input files
+   * @param token for HTTP requests
+   */
   constructor(
-    private readonly seconds: number,
+    readonly seconds: number,
     private readonly folder: string,
+    private readonly token?: string,
   ) {}
 
-  async get(
-    agent: AgentUnderTest,
-    path: string,
-    clients: number,
-    ...more: string[]
-  ): Promise<Load & { p99Ms: number }> {
-    const options = ['-t1', `-c${clients}`, `-d${this.seconds}s`, '--latency', ...more, agent.url + path];
-    const { stdout } = await run('wrk', options);
-    const errors = /Non-2xx or 3xx responses: (\d+)/.exec(stdout);
-    if (errors) throw new Error(`${agent.name} ${path}: ${errors[1]} failed requests`);
-    const [, value = '', unit = ''] = /99%\s+([\d.]+)(us|ms|s)/.exec(stdout)!;
-    return {
-      count: numberIn(stdout, /(\d+) requests in/),
-      rate: numberIn(stdout, /Requests\/sec:\s+([\d.]+)/),
-      p99Ms: Number(value) * UNIT_MS[unit]!,
-    };
+  async get(agent: AgentUnderTest, path: string, clients: number): Promise<HttpLoad> {
+    return flawless(`${agent.name} ${path}`, await this.request(agent, { path, clients }));
   }
 
-  put(agent: AgentUnderTest, clients: number): Promise<Load & { p99Ms: number }> {
-    return this.get(agent, '/', clients, '-s', this.file('put.lua', PUT_SCRIPT));
+  async put(agent: AgentUnderTest, clients: number): Promise<HttpLoad> {
+    return flawless(`${agent.name} writes`, await this.request(agent, { script: PUT_SCRIPT, clients }));
   }
 
   async dns(agent: AgentUnderTest, question: string): Promise<Load> {
+    const queries: DnsQueries = { questions: [question], outstanding: 100, expectedCode: 'NOERROR' };
+    return flawless(`${agent.name} ${question}`, await this.query(agent, queries));
+  }
+
+  async request(agent: AgentUnderTest, { clients, path = '/', script }: HttpRequests): Promise<HttpLoad> {
+    // A response that takes longer than the timeout would be missing from the latencies.
+    const options = ['-t1', `-c${clients}`, `-d${this.seconds}s`, `--timeout=${this.seconds + 1}s`, '--latency'];
+    if (this.token) options.push('-H', `X-Consul-Token: ${this.token}`);
+    if (script) options.push('-s', this.file('requests.lua', script));
+    return readWrk((await run('wrk', [...options, agent.url + path], OUTPUT)).stdout);
+  }
+
+  async query(agent: AgentUnderTest, { questions, outstanding, expectedCode }: DnsQueries): Promise<Load> {
     const server = ['-s', '127.0.0.1', '-p', String(agent.dnsPort)];
-    const load = ['-d', this.file('questions', `${question}\n`), '-l', String(this.seconds), '-c', '16', '-T1'];
-    const { stdout } = await run('dnsperf', [...server, ...load]);
-    const codes = /Response codes:\s+(.*)/.exec(stdout)?.[1] ?? '';
-    if (!/^NOERROR \d+ \(100/.test(codes)) throw new Error(`${agent.name} ${question}: ${codes}`);
-    return {
-      count: numberIn(stdout, /Queries completed:\s+(\d+)/),
-      rate: numberIn(stdout, /Queries per second:\s+([\d.]+)/),
-    };
+    const input = ['-d', this.file('questions', `${questions.join('\n')}\n`)];
+    const load = ['-l', String(this.seconds), '-q', String(outstanding), '-c', '16', '-T1'];
+    const { stdout } = await run('dnsperf', [...server, ...input, ...load], OUTPUT);
+    return readDnsperf(stdout, expectedCode, this.seconds);
   }
 
   private file(name: string, content: string): string {
@@ -71,4 +83,7 @@ export class LoadTools {
   }
 }
 
-const numberIn = (output: string, pattern: RegExp): number => Number(pattern.exec(output)![1]);
+function flawless<T extends Load>(name: string, load: T): T {
+  if (load.failed > 0) throw new Error(`${name}: ${load.failed} failed requests`);
+  return load;
+}
