@@ -1,16 +1,13 @@
 import { median } from '../measure';
+import { COLORS, image, text } from '../svg';
 import type { Point } from './levels';
 
 export type Lines = ReadonlyMap<string, readonly Point[]>;
 export type Mark = readonly [minutes: number, name: string];
 
 const [LEFT, WIDTH, RIGHT, TOP, HEIGHT, GAP] = [50, 720, 80, 90, 130, 50];
-const COLORS = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00', '#56b4e9'];
 const POINTS_MAX = 360;
 const TICKS = [0, 0.25, 0.5, 0.75, 1];
-
-const text = (x: number, y: number, content: string | number, attributes = ''): string =>
-  `<text x="${x}" y="${y}" ${attributes}>${content}</text>`;
 
 /** Replaces neighbouring points with their median, so that the plot of a month stays small. */
 function thinned(points: readonly Point[]): Point[] {
@@ -53,15 +50,12 @@ export function plot(panels: ReadonlyMap<string, Lines>, marks: readonly Mark[],
   const height = TOP + panels.size * (HEIGHT + GAP);
   const mark = ([at, name]: Mark): string =>
     `<g transform="translate(${Math.round(LEFT + (WIDTH * at) / minutes)},${TOP - 24})"><path d="M0,4V${height - TOP - GAP + 24}" stroke="#ccc" stroke-dasharray="2"/>${text(0, 0, name, 'transform="rotate(-45)"')}</g>`;
-  return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${LEFT + WIDTH + RIGHT} ${height}" font-family="sans-serif" font-size="12">`,
-    '<rect width="100%" height="100%" fill="white"/>',
+  return image(LEFT + WIDTH + RIGHT, height, [
     ...marks.map(mark),
     ...[...panels].flatMap(([title, lines], at) => [
       `<g transform="translate(${LEFT},${TOP + at * (HEIGHT + GAP)})">`,
       ...panel(title, lines, minutes),
       '</g>',
     ]),
-    '</svg>\n',
-  ].join('\n');
+  ]);
 }
