@@ -108,6 +108,11 @@ export class AgentUnderTest {
     return (kib.reduce((sum, { own }) => sum + own, 0) + Math.max(...kib.map(({ files }) => files))) / 1024;
   }
 
+  /** Returns the most resident memory that the agent's processes have had, in MiB. */
+  peakMiB(): number {
+    return treeMiB(this.pid, 'status', 'VmHWM');
+  }
+
   /** Of the agent and all its child processes so far. */
   cpuSeconds(): number {
     return treeCpuSeconds(this.pid);
@@ -155,15 +160,18 @@ export function configuration(name: string, port: number) {
 }
 
 /** The proportional set size of a process and all its descendants. */
-export const treeMemoryMiB = (root: number): number =>
+export const treeMemoryMiB = (root: number): number => treeMiB(root, 'smaps_rollup', 'Pss');
+
+const treeMiB = (root: number, file: string, field: string): number =>
   processTree(root)
-    .map((pid) => /^Pss: +(\d+) kB$/m.exec(readOrEmpty(`/proc/${pid}/smaps_rollup`))?.[1] ?? '0')
+    .map((pid) => new RegExp(`^${field}:\\s+(\\d+) kB$`, 'm').exec(readOrEmpty(`/proc/${pid}/${file}`))?.[1] ?? '0')
     .reduce((sum, kib) => sum + Number(kib) / 1024, 0);
 
 export const treeCpuSeconds = (root: number): number =>
   processTree(root).reduce((sum, pid) => sum + cpuSeconds(pid), 0);
 
-function processTree(root: number): readonly number[] {
+/** Returns a process and all its descendants, parents first. */
+export function processTree(root: number): readonly number[] {
   const parents = readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .map((pid) => [Number(pid), Number(/^PPid:\s+(\d+)$/m.exec(readOrEmpty(`/proc/${pid}/status`))?.[1])] as const);

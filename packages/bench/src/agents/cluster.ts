@@ -12,6 +12,7 @@ export interface Cluster {
   /** It led when the cluster had started. */
   readonly leader: AgentUnderTest;
   readonly follower: AgentUnderTest;
+  currentLeader(): Promise<AgentUnderTest>;
   /** Starts a further client agent. */
   addClient(): Promise<AgentUnderTest>;
 }
@@ -64,7 +65,9 @@ export async function startCluster(
   };
   const all = await Promise.all(cluster.agents.map(measured));
   const [servers, clients] = [all.slice(0, cluster.servers.length), all.slice(cluster.servers.length)];
-  const leader = all[cluster.indexOf(await cluster.leader())]!;
+  const currentLeader = async (): Promise<AgentUnderTest> => all[cluster.indexOf(await cluster.leader())]!;
+  const leader = await currentLeader();
+  const follower = all.find((one) => one !== leader)!;
   const addClient = async (): Promise<AgentUnderTest> => measured((await cluster.addClientAgent()).start());
-  return { directory, servers, clients, all, leader, follower: all.find((one) => one !== leader)!, addClient };
+  return { directory, servers, clients, all, leader, follower, currentLeader, addClient };
 }
