@@ -1,9 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { AgentUnderTest } from '../agents/agent';
 import { type Cluster, SECURED, startCluster } from '../agents/cluster';
+import { inWorkspace } from '../agents/workspace';
 import { Contender } from './contender';
 import type { Mix } from './mix';
 
@@ -26,8 +26,10 @@ const IDLE_MS = 15_000;
 const FIRST_PORT = 25_700;
 
 /** Starts a cluster of each program, and measures it when it is new and when it has aged. */
-export async function compareMix(programs: readonly string[], mix: Mix, run: Run): Promise<readonly Contender[]> {
-  const directory = mkdtempSync(join(tmpdir(), 'tribune-mixes-'));
+export const compareMix = (programs: readonly string[], mix: Mix, run: Run): Promise<readonly Contender[]> =>
+  inWorkspace((directory) => compareIn(directory, programs, mix, run));
+
+async function compareIn(directory: string, programs: readonly string[], mix: Mix, run: Run): Promise<Contender[]> {
   const started: AgentUnderTest[] = [];
   const clusters: Cluster[] = [];
   try {
@@ -46,7 +48,6 @@ export async function compareMix(programs: readonly string[], mix: Mix, run: Run
     return contenders;
   } finally {
     await Promise.all(started.map((agent) => agent.stop()));
-    rmSync(directory, { recursive: true, force: true });
   }
 }
 

@@ -1,5 +1,4 @@
 /** The benchmarks behind the README's table, and the rows that each gives it. */
-import { inWorkspace } from '../agents/workspace';
 import { compareMix, README_RUN, type Run } from '../mixes/comparison';
 import type { Figures } from '../mixes/contender';
 import { drawMix, README_SEED } from '../mixes/mix';
@@ -51,7 +50,7 @@ function valuesOf(all: readonly Figures[], name: string): number[] {
 
 async function mix(programs: readonly Program[], sizes: Sizes): Promise<Measurement> {
   const commands = programs.map(({ command }) => command);
-  const contenders = await inWorkspace(() => compareMix(commands, drawMix(README_SEED), sizes.mix));
+  const contenders = await compareMix(commands, drawMix(README_SEED), sizes.mix);
   const [aged, fresh] = [contenders.map((one) => one.figures), contenders.map((one) => one.figuresWhenNew)];
   const medians = 'medians, geometric mean, ms';
   const rows = [
