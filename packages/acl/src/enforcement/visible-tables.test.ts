@@ -1,6 +1,16 @@
-import { encodeCommand, listServices, StateMachine } from '@tribune/state-store';
+import { TENANCY } from '@tribune/model';
+import { seededRandom } from '@tribune/platform';
+import {
+  encodeCommand,
+  inTenant,
+  kvKeys,
+  kvList,
+  listServices,
+  StagedTables,
+  StateMachine,
+} from '@tribune/state-store';
 import { aNode, aService, harness } from '@tribune/state-store/testing';
-import { DEFAULT_TENANT, partitionPrefix, qualify, tenant } from '@tribune/tenancy';
+import { DEFAULT_TENANT, localName, partitionPrefix, qualify, tenant } from '@tribune/tenancy';
 import { authorizerOf } from '../resolution/policy-text';
 import { VisibleTables } from './visible-tables';
 
@@ -58,5 +68,63 @@ describe('a long list of keys', () => {
     [READ, partitionPrefix('default'), 0],
   ])('lacks the keys that the token may not read: %s, %j', (rules, prefix, rows) => {
     expect(list(rules, prefix).rows).toBe(rows);
+  });
+});
+
+describe('a list of folders', () => {
+  const TENANTS = [DEFAULT_TENANT, tenant('default', 'team'), tenant('eu', 'team')];
+  const PARTS = ['a/', 'a/', 'a/', 'b/', 'a', 'b', '/', '\x01', '\uFF5E/', '\u{10FFFF}/'];
+
+  /** Reads the rows one by one, and so cannot skip any. */
+  function scanned(tables, prefix: string, separator: string) {
+    const { value, ...version } = kvList(tables, prefix);
+    const cut = ({ key }): string => {
+      const at = key.indexOf(separator, key.length - localName(key).length + localName(prefix).length);
+      return at < 0 ? key : key.slice(0, at + separator.length);
+    };
+    return { ...version, value: [...new Set(value.map(cut))] };
+  }
+
+  test.each([1, 2, 3, 4, 5, 6])('is that of a full scan, with its index and its hidden keys: seed %i', (seed) => {
+    const random = seededRandom(seed);
+    const pick = <T>(all: readonly T[]): T => all[random.integer(all.length)];
+    const path = (parts: number): string => Array.from({ length: parts }, () => pick(PARTS)).join('');
+    const rule = (): string =>
+      `${pick(['key', 'key_prefix'])} "${pick(['', 'a/', 'b/'])}${pick(['', 'a', 'a/', 'b/', 'b/7'])}" { policy = "${pick(['read', 'deny'])}" }`;
+    const hasTenants = seed % 2 === 0;
+    const tenants = hasTenants ? TENANTS : [DEFAULT_TENANT];
+    const store = harness();
+    if (hasTenants) store.apply({ type: 'entry-set', ...TENANCY, value: '{}' });
+    for (let round = 0; round < 60; round++) {
+      const folder = qualify(pick(tenants), path(1 + random.integer(2)));
+      if (random.integer(6) === 0) store.kv({ verb: 'delete-tree', key: folder });
+      else for (let left = random.integer(40); left > 0; left--) store.set(`${folder}${path(left % 2)}${left}`, '1');
+      const [base, other] = [pick(['', 'key_prefix "" { policy = "read" }']), `namespace "team" { ${rule()} }`];
+      const policies = [base, rule(), rule(), hasTenants ? other : ''].map((Rules, at) => ({
+        ...{ ID: `p${at}`, Name: `p${at}`, Rules, HasBlocks: true },
+      }));
+      const authorizer = authorizerOf(policies, { defaultPolicy: pick(['allow', 'deny']), hasTenants });
+      for (const scope of hasTenants ? [...tenants, tenant('default', '*'), tenant('eu', '*')] : tenants) {
+        const [prefix, separator] = [qualify(scope, pick(['', '', 'a'])), pick(['/', '/', 'a', '/a'])];
+        const own = inTenant(store.tables, scope);
+        const seen = round % 2 === 0 ? own : new StagedTables(own, {});
+        expect(kvKeys(seen, prefix, separator)).toEqual(scanned(seen, prefix, separator));
+        const [fast, plain] = [new VisibleTables(seen, authorizer), new VisibleTables(seen, authorizer)];
+        expect([kvKeys(fast, prefix, separator), fast.hasHidden]).toEqual([
+          scanned(plain, prefix, separator),
+          plain.hasHidden,
+        ]);
+      }
+    }
+  });
+
+  test('skips most keys of the top folders', () => {
+    const store = harness();
+    for (let at = 0; at < 600; at++) store.set(`${at % 2}/${at}`, '1');
+    const rules = [{ ID: 'p', Name: 'p', Rules: 'key_prefix "" { policy = "read" }' }];
+    const authorizer = authorizerOf(rules, { defaultPolicy: 'deny' });
+    const allows = jest.spyOn(authorizer, 'allows');
+    expect(kvKeys(new VisibleTables(store.tables, authorizer), '', '/').value).toEqual(['0/', '1/']);
+    expect(allows.mock.calls.length).toBeLessThan(50);
   });
 });

@@ -160,7 +160,11 @@ function visibleKv(all: Kv, visibility: Visibility): Kv {
     get: (key) => one(all.get(key)),
     withPrefix: (prefix) => visibleUnder(prefix, all.withPrefix(prefix), visibility),
     eachWithPrefix: (prefix, visit) =>
-      all.eachWithPrefix(prefix, (entry) => (visibility.key(entry) ? visit(entry) : undefined)),
+      all.eachWithPrefix(prefix, (entry) => {
+        const next = visibility.key(entry) ? visit(entry) : undefined;
+        // The first hidden key must still be met, also in a folder that is listed already.
+        return typeof next !== 'string' || visibility.hasHidden || seesTree(next, visibility) ? next : undefined;
+      }),
     heldBy: (session) => all.heldBy(session).filter(visibility.key),
   };
 }
@@ -169,12 +173,12 @@ function visibleKv(all: Kv, visibility: Visibility): Kv {
 const KEY_TREE_MIN = declareSize({ name: 'acl.keyTreeRows', default: 256, min: 2 });
 
 function visibleUnder(prefix: StoredName, rows: KvEntry[], visibility: Visibility): KvEntry[] {
-  const areAllVisible =
-    KEY_TREE_MIN.isReachedBy(rows.length) &&
-    isOfOneTenant(prefix) &&
-    visibility.authorizer.allowsKeyTree(prefix, 'read');
+  const areAllVisible = KEY_TREE_MIN.isReachedBy(rows.length) && seesTree(prefix, visibility);
   return areAllVisible ? rows : rows.filter(visibility.key);
 }
+
+const seesTree = (prefix: StoredName, { authorizer }: Visibility): boolean =>
+  isOfOneTenant(prefix) && authorizer.allowsKeyTree(prefix, 'read');
 
 /** The empty prefix and a part of a qualifier also match the keys of other tenants. */
 const isOfOneTenant = (prefix: StoredName): boolean =>

@@ -146,6 +146,13 @@ describe('keys', () => {
     expect(kvKeys(stored().tables, prefix, separator).value).toEqual(expected);
   });
 
+  test('that are not valid text do not keep a list of folders from ending', () => {
+    const { tables } = stored();
+    const [row] = tables.kv.rows();
+    for (let at = 0; at < 40; at++) tables.kv.put({ ...row, key: `k/\udfff\udfff${at}` });
+    expect(kvKeys(tables, '', '/').value).toEqual(['k/', 'l']);
+  });
+
   test('a key has its own index, a prefix the index of its newest change, including deletions', () => {
     const h = harness();
     h.set('a/1', '1');

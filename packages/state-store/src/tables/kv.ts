@@ -1,9 +1,15 @@
 import type { KvEntry } from '@tribune/model';
 import type { StoredName, Tenant } from '@tribune/tenancy';
 import { SEPARATOR, sortKey } from './order';
-import { RowTree } from './row-tree';
+import { KEY_MAX, RowTree, type KeyRange } from './row-tree';
 import type { ReadTable, Table } from './table';
 import { tenantRanges } from './tenant-ranges';
+
+/**
+ * Returning false ends the walk. Returning a prefix of the entry's key says that the other keys with that prefix are of no interest,
+ * so that the table may skip them.
+ */
+export type KeyVisitor = (entry: KvEntry) => boolean | StoredName | void;
 
 /**
  * The key/value store. Two indexes over the same rows:
@@ -19,7 +25,7 @@ export interface ReadKv extends ReadTable<KvEntry> {
   get(key: StoredName): KvEntry | undefined;
   /** Entries whose key starts with `prefix`, in byte order of their keys. */
   withPrefix(prefix: StoredName): KvEntry[];
-  eachWithPrefix(prefix: StoredName, visit: (entry: KvEntry) => boolean | void): void;
+  eachWithPrefix(prefix: StoredName, visit: KeyVisitor): void;
   /** All entries in byte order of their keys, or those behind the key `after`. */
   rows(after?: StoredName): IterableIterator<KvEntry>;
   /** The entries that this session has locked. */
@@ -49,8 +55,13 @@ export class KvTable implements ReadKv, Table<KvEntry> {
     return this.byKey.collect(sortKey(prefix));
   }
 
-  eachWithPrefix(prefix: StoredName, visit: (entry: KvEntry) => boolean | void): void {
-    this.byKey.each(sortKey(prefix), visit);
+  eachWithPrefix(prefix: StoredName, visit: KeyVisitor): void {
+    const from = sortKey(prefix);
+    this.eachIn([[from, from + KEY_MAX + SEPARATOR]], visit);
+  }
+
+  eachOf(scope: Tenant, visit: KeyVisitor): void {
+    this.eachIn(tenantRanges(scope), visit);
   }
 
   heldBy(session: string): KvEntry[] {
@@ -97,6 +108,13 @@ export class KvTable implements ReadKv, Table<KvEntry> {
 
   clone(): KvTable {
     return new KvTable(this.byKey.clone(), this.bySession.clone(), this.largestValueBytes);
+  }
+
+  private eachIn(ranges: readonly KeyRange[], visit: KeyVisitor): void {
+    this.byKey.eachIn(ranges, (entry) => {
+      const next = visit(entry);
+      return typeof next === 'string' ? sortKey(next) : next;
+    });
   }
 
   private released(removed: KvEntry[]): KvEntry[] {

@@ -59,6 +59,23 @@ export class RowTree<Row> {
     );
   }
 
+  /** Calls `visit` for each row in these ranges, until it returns false. If it returns a prefix of the row's key, the other rows with it are skipped. */
+  eachIn(ranges: readonly KeyRange[], visit: (row: Row) => boolean | string | void): void {
+    const step = (key: string, row: Row): { break: false | string } | undefined => {
+      const next = visit(row);
+      if (next === false) return { break: false };
+      // The walk never goes back, even at a key that is not valid text.
+      return typeof next === 'string' && next + KEY_MAX > key ? { break: next + KEY_MAX } : undefined;
+    };
+    // The tree returns the value of `break`, or else the number of rows. Its types know only the number.
+    const walk = (from: string, to: string): unknown => this.tree.forRange(from, to, false, step);
+    for (const [from, to] of ranges) {
+      let end = walk(from, to);
+      while (typeof end === 'string') end = walk(end, to);
+      if (end === false) return;
+    }
+  }
+
   collect(prefix: string): Row[] {
     const found: Row[] = [];
     this.tree.forRange(prefix, prefix + KEY_MAX, true, (_key, row) => void found.push(row));

@@ -141,8 +141,7 @@ const byNodeAndId = (rows: readonly HealthCheck[]): HealthCheck[] =>
 function keysIn({ kv }: Tables, scope: Tenant): ReadTables['kv'] {
   const eachWithPrefix: ReadTables['kv']['eachWithPrefix'] = (prefix, visit) => {
     if (prefix !== '' && !spansNamespaces(prefix)) return kv.eachWithPrefix(prefix, visit);
-    for (const entry of kv.rowsOf(scope))
-      if ((prefix === '' || coversKey(prefix, entry.key)) && visit(entry) === false) return;
+    kv.eachOf(scope, (entry) => (prefix === '' || coversKey(prefix, entry.key) ? visit(entry) : undefined));
   };
   return {
     size: kv.size,
