@@ -67,7 +67,7 @@ export {
 export { isIdentityName } from './changes/identities';
 export { isUuid } from './changes/ids';
 
-export { AccessorIndex } from './objects/accessor-index';
+export { TokenIndex } from './objects/token-index';
 export {
   authMethodNamed,
   isOfMethod,
@@ -99,6 +99,7 @@ export {
   roleNamed,
   roleWithId,
   secretWithHash,
+  tokensLinkedTo,
   tokenWithAccessor,
   tokenWithSecret,
 } from './objects/lookup';

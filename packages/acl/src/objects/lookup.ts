@@ -1,7 +1,8 @@
+import { declareSize } from '@tribune/platform';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { DEFAULT_TENANT, unscoped } from '@tribune/tenancy';
 import { ACL_KINDS } from '../kinds';
-import { AccessorIndex } from './accessor-index';
+import { TokenIndex } from './token-index';
 import { secretName } from './hash';
 import { policyOf, roleOf, tokenOf } from './objects';
 import { isOwnedBy } from './ownership';
@@ -13,9 +14,22 @@ export const tokenWithSecret = ({ entries }: ReadTables, secret: string): Found 
 
 export function tokenWithAccessor(tables: ReadTables, accessor: string): Found {
   const id = accessor.toLowerCase();
-  const index = AccessorIndex.of(tables);
+  const index = TokenIndex.of(tables);
   if (index) return index.find(id);
   return tables.entries.ofKind(ACL_KINDS.token).find((row) => tokenOf(row).AccessorID.toLowerCase() === id);
+}
+
+/** More tokens than these are not sorted and looked up in one step. The caller filters all tokens in time slices instead. */
+const LINKED_MAX = declareSize({ name: 'acl.linkedTokens', default: 4096, min: 2 });
+
+/**
+ * Returns the tokens that name this policy, role, auth method or service, in the order of their entries. Others can be among them, so
+ * the caller must test each.
+ */
+export function tokensLinkedTo(tables: ReadTables, target: string): readonly EntryRow[] {
+  const names = TokenIndex.of(tables)?.linkedTo(target.toLowerCase());
+  if (!names || LINKED_MAX.isExceededBy(names.size)) return tables.entries.ofKind(ACL_KINDS.token);
+  return [...names].sort().flatMap((name) => tables.entries.get(ACL_KINDS.token, name) ?? []);
 }
 
 /** Returns the secret that has this {@link secretName}: that of a token, or the empty one of anonymous requests. */

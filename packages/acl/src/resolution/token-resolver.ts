@@ -15,7 +15,7 @@ import {
   isDistrust,
   SERVER_TOKEN_SETTING,
 } from '../kinds';
-import { AccessorIndex } from '../objects/accessor-index';
+import { TokenIndex } from '../objects/token-index';
 import { authMethodNamed, methodOfToken } from '../objects/auth-methods';
 import { secretName } from '../objects/hash';
 import { expiryMs, tokenOf, type Token } from '../objects/objects';
@@ -213,7 +213,7 @@ export class TokenResolver implements AccessControl {
     this.defaultPolicy = options.defaultPolicy;
     this.grants = new Grants(options.tokensMax);
     this.rules = new SharedRules(options.datacenter, options);
-    const accessors = new AccessorIndex(view);
+    const accessors = new TokenIndex(view);
     this.unfollow = view.follow(
       (_revision, deltas) => {
         accessors.apply(deltas);

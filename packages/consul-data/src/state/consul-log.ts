@@ -1,4 +1,4 @@
-import { AccessorIndex } from '@tribune/acl';
+import { TokenIndex } from '@tribune/acl';
 import { PREPARED_QUERY } from '@tribune/model';
 import type { PreparedQuery } from '@tribune/http-api';
 import type { StateMachine } from '@tribune/state-store';
@@ -81,7 +81,7 @@ export class ConsulReplay {
     readonly unverified = new Map<string, number>(),
   ) {
     // Requests name tokens by accessor, and each login writes one.
-    const accessors = new AccessorIndex(machine.view);
+    const accessors = new TokenIndex(machine.view);
     this.close = machine.view.follow((_revision, deltas) => accessors.apply(deltas), ['entries']);
   }
 

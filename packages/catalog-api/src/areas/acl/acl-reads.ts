@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { denied, isOwnedBy, may, tenantOfEntry, toRead, type AccessControl, type Grant } from '@tribune/acl';
 import { HttpError } from '@tribune/platform/http-error';
-import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { ANY_NAMESPACE } from '@tribune/tenancy';
 import { RequestTokens } from '../../http/request-tokens';
 import { FILTERED, needs, type Evaluate, type ReadAccess } from '../../http/answers/read-access';
@@ -21,10 +21,21 @@ export interface Listed {
   readonly isFiltered: () => boolean;
 }
 
-/** Returns the objects of a kind in the request's namespace, or with `?ns=*` in all namespaces that the token may read. */
-export function listed({ tenant }: Call, kind: string, tables: ReadTables, grant: Grant): Listed {
-  const { index, value } = entries(tables, kind);
-  const own = value.filter((row) => isOwnedBy(tenant, row));
+/**
+ * Returns the objects of a kind in the request's namespace, or with `?ns=*` in all namespaces that the token may read.
+ *
+ * @param candidates include all objects that the caller will show. With `?ns=*` they are not used, as any other object can be hidden.
+ */
+export function listed(
+  { tenant }: Call,
+  kind: string,
+  tables: ReadTables,
+  grant: Grant,
+  candidates?: () => readonly EntryRow[],
+): Listed {
+  const index = latestEntryIndex(tables, [kind]);
+  const all = candidates && tenant.namespace !== ANY_NAMESPACE ? candidates() : tables.entries.ofKind(kind);
+  const own = all.filter((row) => isOwnedBy(tenant, row));
   if (tenant.namespace !== ANY_NAMESPACE) return { index, rows: own, isFiltered: () => false };
   const { authorizer } = grant;
   if (!authorizer.allowsAny('acl', 'read', tenant)) throw denied(grant, toRead.acl(tenant));

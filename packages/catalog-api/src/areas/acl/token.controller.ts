@@ -20,7 +20,7 @@ import { NAMESPACE } from '@tribune/model';
 import { chain } from '@tribune/pipeline';
 import type { Clock } from '@tribune/platform';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
-import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { isDefaultTenant } from '@tribune/tenancy';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { PUBLIC } from '../../http/answers/read-access';
@@ -58,8 +58,8 @@ export class TokenController {
     const uses = AskedUses.of(call.query, this.clock.wallMs());
     return this.reads.serve(call, {
       evaluate: (tables, grant) => {
-        const isSelected = tokenFilter(call.query);
-        const { rows, isFiltered } = listed(call, KIND, tables, grant);
+        const { isSelected, candidates } = tokenFilter(call.query, tables);
+        const { rows, isFiltered } = listed(call, KIND, tables, grant, candidates);
         const toJson = (row: EntryRow) => ({
           ...tokenJson(tables, row, seesSecret(grant, row), call.hasTenants),
           ...uses?.membersOf(tables, row),
@@ -194,7 +194,7 @@ const answered = (tables: ReadTables, value: unknown, uses?: AskedUses): Evaluat
 
 /** What an answer depends on. */
 const followed = (tables: ReadTables, uses: AskedUses | undefined): Pick<Evaluated, 'index' | 'watch'> => ({
-  index: Math.max(entries(tables, KIND).index, uses?.indexOf(tables) ?? 0),
+  index: Math.max(latestEntryIndex(tables, [KIND]), uses?.indexOf(tables) ?? 0),
   watch: uses ? [...WATCH, ...uses.watch] : WATCH,
 });
 

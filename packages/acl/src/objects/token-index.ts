@@ -2,22 +2,24 @@ import { declareSize } from '@tribune/platform';
 import type { Delta, EntryRow, ReadTables, View } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import { ACL_KINDS } from '../kinds';
+import { TokenLinks } from './token-links';
 
 type Entries = ReadTables['entries'];
 
 /** The current entries of a view, with their index. Copies have none. */
-const indexes = new WeakMap<Entries, AccessorIndex>();
+const indexes = new WeakMap<Entries, TokenIndex>();
 
-/** Outdated accessors that are tolerated before the index is made anew. */
+/** Deleted and changed tokens that are tolerated before the index is made anew. */
 const OUTDATED_MAX = declareSize({ name: 'acl.outdatedAccessors', default: 10_000, min: 2 });
 
 /**
- * Finds tokens by accessor. Their entries are named by the hash of the secret, and logins can create very many. Made on first
- * use, then kept current.
+ * Finds tokens by accessor, and by what they link to. Their entries are named by the hash of the secret, and logins can create very
+ * many. Each of the two parts is made on first use, then kept current.
  */
-export class AccessorIndex {
+export class TokenIndex {
   /** Accessor in lower case → name of the entry, which may have been deleted since. */
   private names: Map<string, StoredName> | undefined;
+  private links: TokenLinks | undefined;
   private outdated = 0;
   private entries: Entries | undefined;
 
@@ -25,7 +27,7 @@ export class AccessorIndex {
     this.attach();
   }
 
-  static of({ entries }: ReadTables): AccessorIndex | undefined {
+  static of({ entries }: ReadTables): TokenIndex | undefined {
     return indexes.get(entries);
   }
 
@@ -36,17 +38,26 @@ export class AccessorIndex {
     return name === undefined ? undefined : entries.get(ACL_KINDS.token, name);
   }
 
+  /** Returns the names of all entries that link to this target, and of some that no longer do. */
+  linkedTo(target: string): ReadonlySet<StoredName> {
+    this.links ??= new TokenLinks(this.view.tables.entries.ofKind(ACL_KINDS.token));
+    return this.links.to(target);
+  }
+
   /** Must be called with all deltas of the view. */
   apply(deltas: readonly Delta[]): void {
     this.attach();
-    if (this.names) for (const delta of deltas) this.applyOne(this.names, delta);
+    if (this.names || this.links) for (const delta of deltas) this.applyOne(delta);
     if (OUTDATED_MAX.isExceededBy(this.outdated)) this.clear();
   }
 
-  private applyOne(names: Map<string, string>, delta: Delta): void {
+  private applyOne(delta: Delta): void {
     if (delta.table !== 'entries' || delta.row.kind !== ACL_KINDS.token) return;
-    if (delta.op === 'put') names.set(accessorOf(delta.row), delta.row.name);
-    else this.outdated++;
+    const { op, row } = delta;
+    if (op !== 'put' || (this.links && row.modifyIndex !== row.createIndex)) this.outdated++;
+    if (op !== 'put') return;
+    this.names?.set(accessorOf(row), row.name);
+    this.links?.add(row);
   }
 
   /** A restore replaces the tables of the view. */
@@ -60,6 +71,7 @@ export class AccessorIndex {
 
   private clear(): void {
     this.names = undefined;
+    this.links = undefined;
     this.outdated = 0;
   }
 }
