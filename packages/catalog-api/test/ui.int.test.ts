@@ -1,3 +1,15 @@
+import { authorizerOf, VisibleTables } from '@tribune/acl';
+import { ingressGateway, upstreamName } from '@tribune/config-entry';
+import { StoredEntries } from '@tribune/config-entry/stored-entries';
+import { partitionOfName, proxyDestination, TENANCY } from '@tribune/model';
+import { seededRandom } from '@tribune/platform';
+import type { ReadTables } from '@tribune/state-store';
+import { harness as storeHarness } from '@tribune/state-store/testing';
+import { DEFAULT_TENANT, inPartition, qualify, tenant } from '@tribune/tenancy';
+import { gatewayLinks } from '../src/areas/config-entry/gateways';
+import { MeshLinks } from '../src/areas/ui/mesh-links';
+import { topologyQuery } from '../src/areas/ui/topology';
+import { createQueryResources, QueryRun } from '../src/http/queries/query-run';
 import { startHarness, type Harness } from './harness/agent-harness';
 import { asking, indexOf, jsonOf, type Ask } from './harness/ask';
 
@@ -68,4 +80,72 @@ test('a list of members is laid out like other JSON', async () => {
   } finally {
     await compact.stop();
   }
+});
+
+describe('the links of a topology', () => {
+  const NAMES = ['web', 'Web', 'api', 'db', 'gate'];
+  const TENANTS = [DEFAULT_TENANT, DEFAULT_TENANT, tenant('default', 'team'), tenant('eu', 'team')];
+  const READ = 'node_prefix "" { policy = "read" } service_prefix "" { policy = "read" }';
+  const RULES = [READ, `${READ} node "n1" { policy = "deny" }`, `${READ} service "db" { policy = "deny" }`];
+  const resources = createQueryResources({ queryTimeMs: 60_000, replyBytesMax: 0 });
+
+  /** Reads every instance. The histories have no routing entries, so a call reaches only the service that it names. */
+  async function scanned(service: string, tables: ReadTables, run: QueryRun) {
+    const rows = [...tables.services.rows()];
+    const proxies = rows.filter(({ kind }) => kind === 'connect-proxy');
+    const calls = proxies.flatMap((row) =>
+      row.proxy.Upstreams.map((to) => [
+        proxyDestination(row),
+        upstreamName(row.service, to, new StoredEntries(tables)),
+      ]),
+    );
+    for (const { Gateway, Service } of await gatewayLinks(tables, run)) calls.push([Gateway.Name, Service.Name]);
+    const unbound = new Set([
+      ...rows.filter((row) => row.connectNative).map((row) => row.service),
+      ...proxies.filter((row) => row.proxy.Mode === 'transparent').map(proxyDestination),
+    ]);
+    const named = (some: typeof rows): string[] => [...new Set(some.map((row) => row.service))];
+    const services = named(
+      rows.filter((row) => !row.kind && partitionOfName(row.service) === partitionOfName(service)),
+    );
+    const gateways = named(rows.filter((row) => row.kind === 'ingress-gateway'));
+    return [
+      [...new Set(calls.filter(([from]) => from === service).map(([, to]) => to))],
+      [...new Set(calls.filter(([, to]) => to === service).map(([from]) => from))],
+      services,
+      [...services, ...gateways].filter((name) => unbound.has(name)),
+    ];
+  }
+
+  test.each([1, 2, 3, 4])('are those of a full scan, in its order and with its hidden rows: seed %i', async (seed) => {
+    const random = seededRandom(seed);
+    const pick = <T>(all: readonly T[]): T => all[random.integer(all.length)];
+    const hasTenants = seed % 2 === 0;
+    const store = storeHarness();
+    if (hasTenants) store.apply({ type: 'entry-set', ...TENANCY, value: '{}' });
+    for (let step = 0; step < 150; step++) {
+      const own = hasTenants ? pick(TENANTS) : DEFAULT_TENANT;
+      const [node, service] = [inPartition(own.partition, `n${random.integer(4)}`), qualify(own, pick(NAMES))];
+      const kind = pick(['', '', 'connect-proxy', 'connect-proxy', 'ingress-gateway']);
+      const Upstreams = [{ DestinationName: pick(NAMES) }, { DestinationName: pick(NAMES) }];
+      const proxy = { DestinationServiceName: pick(NAMES), Mode: pick(['', '', 'transparent']), Upstreams };
+      const instance = { id: qualify(own, `i${random.integer(5)}`), service, kind, connectNative: step % 7 === 0 };
+      if (random.integer(8) === 0) store.deregister(node);
+      else store.register(node, { service: { ...instance, ...(kind === 'connect-proxy' && { proxy }) } });
+      if (step % 20 === 19) {
+        const Listeners = [{ Port: 80, Protocol: 'tcp', Services: [{ Name: pick(['*', 'web']) }] }];
+        const value = JSON.stringify({ Name: 'gate', Listeners });
+        store.apply({ type: 'entry-set', kind: ingressGateway.kind, name: 'gate', value });
+      }
+      const policies = [{ ID: 'p', Name: 'p', Rules: pick(RULES) }];
+      const authorizer = authorizerOf(policies, { defaultPolicy: pick(['allow', 'deny']), hasTenants });
+      const [fast, plain, whole] = [1, 2, 3].map(() => new VisibleTables(store.tables, authorizer));
+      const run = new QueryRun(resources, () => true);
+      const links = await MeshLinks.of(service, 'dc1', fast, run);
+      const found = [links.upstreams, links.downstreams, links.services(), links.unboundCallers(() => true)];
+      expect(found.map((names) => [...names])).toEqual(await scanned(service, plain, run));
+      await topologyQuery({ service, kind: '', datacenter: 'dc1', isAllowedByDefault: false, hasTenants })(whole, run);
+      if (plain.hasHidden) expect(whole.hasHidden).toBe(true);
+    }
+  });
 });

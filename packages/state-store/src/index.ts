@@ -121,7 +121,7 @@ export { frozenTables, Tables, TABLE_NAMES, type ReadTables } from './tables/tab
 export { WrappedTables } from './tables/wrapped-tables';
 export { PastKeys } from './tables/past-keys';
 export type { ForeignTransaction } from './transaction/foreign-transaction';
-export { connectTarget, isPlainInstance } from './tables/services';
+export { connectTarget, inCatalogOrder, isPlainInstance } from './tables/services';
 export { rowAfter, rowBefore } from './view/delta';
 export type { CoordinateRow, Delta, DeltaOf, EntryRow, LockDelayRow, Rows, SettingRow, TableName } from './view/delta';
 export { holdBack, type ChangeListener, type DeferredFence, type Indexed, type View, type WatchKey } from './view/view';

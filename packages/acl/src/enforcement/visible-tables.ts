@@ -90,6 +90,13 @@ export class VisibleTables extends WrappedTables implements ReadTables {
     this.visibility.isAsked = (node) => fits(this.all.nodes.get(node)?.meta);
   }
 
+  /** The query is about all instances, but reads only some. {@link hasHidden} also tells about the others. */
+  widenToAllInstances(): void {
+    const { authorizer, service: isVisible } = this.visibility;
+    if (authorizer.allowsAll('node', 'read') && authorizer.allowsAll('service', 'read')) return;
+    for (const row of this.all.services.rows()) if (!isVisible(row) && this.hasHidden) return;
+  }
+
   /** For `frozenTables`. */
   clone(): VisibleTables {
     return new VisibleTables(frozenTables(this.all), this.visibility.authorizer, this.visibility);
@@ -125,6 +132,7 @@ function visibleServices(all: Services, visibility: Visibility): Services {
     get: (node, id) => one(all.get(node, id)),
     onNode: (node) => all.onNode(node).filter(visibility.service),
     named: (service) => all.named(service).filter(visibility.service),
+    inMesh: () => all.inMesh().filter(visibility.service),
     gateways: () => all.gateways().filter(visibility.service),
     connectFor: (service, gateways) =>
       visibility.serviceName(service) ? all.connectFor(service, gateways).filter(visibility.service) : [],

@@ -1,7 +1,7 @@
 import { proxyDestination, type ServiceInstance } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
 import { qualify, qualifyLike, type StoredName, type Tenant } from '@tribune/tenancy';
-import { nameKey, SEPARATOR } from './order';
+import { compareKeys, nameKey, SEPARATOR } from './order';
 import { RowTree } from './row-tree';
 import { TagCache, type TagsByService } from './service-tags';
 import type { ReadTable, Table } from './table';
@@ -34,6 +34,8 @@ export interface ReadServices extends ReadTable<ServiceInstance> {
   /** Instances that accept Connect traffic for a service: its proxies and native instances, then those of these gateways to it. */
   connectFor(service: StoredName, gateways?: readonly StoredName[]): ServiceInstance[];
   hasConnectFor(service: StoredName): boolean;
+  /** All proxies and native instances, ordered by the service that they lead to. */
+  inMesh(): ServiceInstance[];
   /** The instances of all kinds of gateways, ordered by service name. */
   gateways(): ServiceInstance[];
   /** All instances ordered by service name, or those of the services behind the name `after`. */
@@ -102,6 +104,10 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
 
   hasConnectFor(service: StoredName): boolean {
     return this.byConnect.has(nameKey(service) + SEPARATOR);
+  }
+
+  inMesh(): ServiceInstance[] {
+    return [...this.byConnect.rows()];
   }
 
   gateways(): ServiceInstance[] {
@@ -175,6 +181,13 @@ export class ServiceTable implements ReadServices, Table<ServiceInstance> {
     );
   }
 }
+
+/** Returns the instances in the order of {@link ReadServices.rows}. */
+export const inCatalogOrder = (instances: readonly ServiceInstance[]): ServiceInstance[] =>
+  instances
+    .map((row) => ({ row, key: nameKey(row.node) + SEPARATOR + nameKey(row.id) }))
+    .sort((a, b) => compareKeys(a.key, b.key))
+    .map(({ row }) => row);
 
 const hasMoved = (before: ServiceInstance, row: ServiceInstance): boolean =>
   before.service !== row.service || before.kind !== row.kind || connectTarget(before) !== connectTarget(row);

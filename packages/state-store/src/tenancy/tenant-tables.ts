@@ -99,6 +99,7 @@ const servicesIn = ({ services }: Tables, scope: Tenant): ReadTables['services']
   hasPlain: (service) => services.hasPlain(service),
   connectFor: (service, gateways) => services.connectFor(service, gateways),
   hasConnectFor: (service) => services.hasConnectFor(service),
+  inMesh: () => services.inMesh().filter(({ service }) => isInTenant(scope, service)),
   gateways: () => services.gateways().filter(({ service }) => isInTenant(scope, service)),
   rows: (after) => services.rowsOf(scope, after),
   byName: (after) => services.byNameOf(scope, after),

@@ -1,3 +1,4 @@
+import { VisibleTables } from '@tribune/acl';
 import {
   apiGateway,
   Decisions,
@@ -31,6 +32,7 @@ export const topologyQuery =
   async (tables, run) => {
     const { service, kind, datacenter } = request;
     const entries = new StoredEntries(tables);
+    if (tables instanceof VisibleTables) tables.widenToAllInstances();
     const links = await MeshLinks.of(service, datacenter, tables, run);
     const members = {
       Protocol: protocolFor(request, entries),
@@ -45,33 +47,34 @@ export const topologyQuery =
 function upstreamsOf(request: TopologyRequest, links: MeshLinks, entries: StoredEntries): Side {
   const { service, kind, datacenter } = request;
   const isRouted = (name: StoredName): boolean => ROUTING_KINDS.some((one) => entries.get(one, name) !== undefined);
-  const routed = ROUTING_KINDS.flatMap((one) => entries.ofKind(one))
-    .map(({ Name }) => Name)
-    .filter((name) => partitionOfName(name) === partitionOfName(service));
+  const isUnbound = kind === '' && links.unbound.has(service);
+  // No index finds intentions by their source, so they are read only if there can be an upstream.
+  const intentions = isUnbound || links.upstreams.size > 0 ? entries.stored(serviceIntentions) : [];
+  const matching = matchIntentions(intentions, 'source', service, externalIn(entries));
   return {
     service,
     registered: links.upstreams,
-    candidates: kind === '' && links.unbound.has(service) ? [...links.services, ...routed] : [],
-    decisions: decisionsOf(request, 'destination', entries),
+    candidates: isUnbound ? [...links.services(), ...routedBeside(service, entries)] : [],
+    decisions: new Decisions(matching, 'destination', request.isAllowedByDefault),
     routedTo: (name) => (isRouted(name) ? datacenter : undefined),
   };
 }
 
-const downstreamsOf = (request: TopologyRequest, links: MeshLinks, entries: StoredEntries): Side => ({
-  service: request.service,
-  registered: links.downstreams,
-  candidates: [...links.services, ...links.ingressGateways].filter((name) => links.unbound.has(name)),
-  decisions: decisionsOf(request, 'source', entries),
-});
+/** Returns the names of the routing entries in the partition of a service. */
+const routedBeside = (service: StoredName, entries: StoredEntries): readonly StoredName[] =>
+  ROUTING_KINDS.flatMap((one) => entries.ofKind(one))
+    .map(({ Name }) => Name)
+    .filter((name) => partitionOfName(name) === partitionOfName(service));
 
-function decisionsOf(
+function downstreamsOf(
   { service, isAllowedByDefault }: TopologyRequest,
-  others: 'source' | 'destination',
+  links: MeshLinks,
   entries: StoredEntries,
-): Decisions {
-  const own = others === 'source' ? 'destination' : 'source';
-  const intentions = matchIntentions(entries.stored(serviceIntentions), own, service, externalIn(entries));
-  return new Decisions(intentions, others, isAllowedByDefault);
+): Side {
+  const matching = matchIntentions(entries.intentionsTo(service), 'destination', service, externalIn(entries));
+  const decisions = new Decisions(matching, 'source', isAllowedByDefault);
+  const candidates = links.unboundCallers((name) => decisions.mayConnect(name));
+  return { service, registered: links.downstreams, candidates, decisions };
 }
 
 /** The UI warns when only some of the proxies are transparent. */
