@@ -76,3 +76,17 @@ test.each([1, 2, 3])(
     }
   },
 );
+
+test('many tokens are indexed over several questions, and none is missed meanwhile', () => {
+  const own = new StateMachine();
+  const index = new TokenIndex(own.view);
+  own.view.follow((_revision, deltas) => index.apply(deltas));
+  const link = (SecretID: string, ID: string) => {
+    const entry = tokenEntry({ AccessorID: SecretID, SecretID, Policies: [{ ID }] }, 'hash');
+    own.apply(own.revision + 1, encodeCommand({ type: 'entry-set', ...entry }));
+  };
+  for (let i = 0; i < 3_000; i++) link(`${i}`, `policy ${i % 100}`);
+  expect(tokensLinkedTo(own.view.tables, 'policy 7')).toHaveLength(3_000);
+  link('8', 'policy 7');
+  expect(tokensLinkedTo(own.view.tables, 'policy 7')).toHaveLength(31);
+});

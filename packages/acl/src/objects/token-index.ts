@@ -38,8 +38,8 @@ export class TokenIndex {
     return name === undefined ? undefined : entries.get(ACL_KINDS.token, name);
   }
 
-  /** Returns the names of all entries that link to this target, and of some that no longer do. */
-  linkedTo(target: string): ReadonlySet<StoredName> {
+  /** Returns the names of all entries that link to this target, and of some that no longer do. Undefined means that they are not known yet. */
+  linkedTo(target: string): ReadonlySet<StoredName> | undefined {
     this.links ??= new TokenLinks(this.view.tables.entries.ofKind(ACL_KINDS.token));
     return this.links.to(target);
   }
