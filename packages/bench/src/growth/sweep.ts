@@ -1,0 +1,90 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import type { AgentUnderTest } from '../agents/agent';
+import { type Cluster, SECURED, startCluster } from '../agents/cluster';
+import { type Clients, connect } from './clients';
+import { grow } from './contents';
+import { type Operation, OPERATIONS } from './operations';
+
+/** The CPU time that one operation takes in the server and the client agent together. */
+export interface Cost {
+  readonly usualMs: number;
+  readonly largeMs: number;
+}
+
+const LARGE = 10;
+const FIRST_PORT = 26_300;
+const WARM_UP_COUNT = 30;
+/** The agents finish the work that the new contents have caused. */
+const SETTLE_MS = 10_000;
+/** Work that follows the last response belongs to the operation. */
+const AFTERMATH_MS = 200;
+/** A slow operation is repeated only for this long. */
+const REPEAT_MS_MAX = 10_000;
+
+const SHAPE = {
+  ...SECURED,
+  servers: 1,
+  clientAgents: 1,
+  settings: { telemetry: { prometheus_retention_time: '1m', disable_hostname: true } },
+};
+
+/** Measures the named operations in a new cluster of this program, first at the usual size and then at ten times that. */
+export async function sweep(program: string, names: readonly string[], count: number): Promise<readonly Cost[]> {
+  const folder = mkdtempSync(join(tmpdir(), 'tribune-growth-'));
+  const started: AgentUnderTest[] = [];
+  try {
+    const cluster = await startCluster(program, { folder, port: FIRST_PORT, started }, SHAPE);
+    const meter = new Meter(cluster, await connect(cluster), names, count);
+    const usual = await meter.costsAt(1);
+    const large = await meter.costsAt(LARGE);
+    return usual.map((usualMs, at) => ({ usualMs, largeMs: large[at]! }));
+  } finally {
+    await Promise.all(started.map((agent) => agent.stop()));
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+class Meter {
+  private size = 0;
+  private serial = 0;
+
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly clients: Clients,
+    private readonly names: readonly string[],
+    private readonly count: number,
+  ) {}
+
+  /** Grows the cluster to this multiple of the usual size, and measures each operation. */
+  async costsAt(size: number): Promise<readonly number[]> {
+    await grow(this.clients, this.size, size);
+    this.size = size;
+    await pause(SETTLE_MS);
+    const costs: number[] = [];
+    for (const name of this.names) costs.push(await this.costOf(OPERATIONS[name]!));
+    return costs;
+  }
+
+  private async costOf(operation: Operation): Promise<number> {
+    await this.repeat(operation, WARM_UP_COUNT);
+    const before = this.cpuMs();
+    const done = await this.repeat(operation, this.count);
+    await pause(AFTERMATH_MS);
+    return (this.cpuMs() - before) / done;
+  }
+
+  /** Returns how often the operation has run. */
+  private async repeat(operation: Operation, count: number): Promise<number> {
+    const endMs = performance.now() + REPEAT_MS_MAX;
+    let done = 0;
+    for (; done < count && performance.now() < endMs; done++) await operation(this.clients, ++this.serial);
+    return done;
+  }
+
+  private cpuMs(): number {
+    return this.cluster.all.reduce((sum, agent) => sum + agent.cpuSeconds() * 1_000, 0);
+  }
+}
