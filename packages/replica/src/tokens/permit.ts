@@ -99,6 +99,9 @@ export class TokenLease extends Lease {
 }
 
 export class TopicLease extends Lease {
+  /** These tokens rely on this lease instead of having their own, each until a time on the monotonic clock. */
+  readonly claims = new Map<TokenLease, number>();
+
   constructor(
     id: number,
     readonly token: TokenLease,
@@ -125,6 +128,11 @@ export class TopicLease extends Lease {
 
   get isTokenCurrent(): boolean {
     return this.token.isTokenCurrent;
+  }
+
+  dropClaims(nowMs: number): void {
+    for (const [token, untilMs] of this.claims)
+      if (untilMs <= nowMs || token.stage === 'ended') this.claims.delete(token);
   }
 
   protected override noteUse(): void {

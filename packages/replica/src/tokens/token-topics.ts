@@ -53,6 +53,8 @@ const CACHED_KEEP_MS = declareSize({
   min: 1_000,
   changesResults: true,
 });
+/** When this many tokens rely on one lease, the next one subscribes itself, and becomes the lender. */
+const CLAIMS_MAX = declareSize({ name: 'replica.topicClaims', default: 64, min: 1 });
 /** A blocking query that counts for a rate limit waits at a server, by default for up to ten minutes, and does not hold its lease. */
 const COUNTED_KEEP_MS = 660_000;
 /** A refusal is not questioned for this long. */
@@ -223,6 +225,7 @@ export class TokenTopics implements Permits {
     if (this.size >= LEASES_MAX) this.evict();
     const nowMs = this.feed.clock.monotonicMs();
     this.admission.sweep(nowMs);
+    for (const lease of this.leases.values()) if (lease instanceof TopicLease) lease.dropClaims(nowMs);
     for (const [key, untilMs] of this.refused) if (untilMs <= nowMs) this.refused.delete(key);
   }
 
@@ -265,15 +268,29 @@ export class TokenTopics implements Permits {
 
   private newTopic(token: TokenLease, topic: Topic, use: PermitUse): TopicLease | BorrowedPermit | undefined {
     const lender = use === 'held' || use === 'cached' ? undefined : this.lenderFor(token, topic);
-    if (lender && (use === 'once' || this.isReliable(lender, use))) return borrow(token, lender, use);
+    if (lender && (use === 'once' || this.claim(token, lender, use))) return borrow(token, lender, use);
     const own = this.hasRoom(use) && this.pays(token, topic, use) ? this.askForTopic(token, topic) : undefined;
     // A cached read goes to a server instead, because that response is kept for an outage.
     return own ?? (lender && use === 'stale' ? borrow(token, lender, use) : undefined);
   }
 
-  /** The rows stay as long as with a lease of the borrower's own. If the lender's token is deleted, they are still stored for an outage. */
-  private isReliable(lender: TopicLease, use: PermitUse): boolean {
-    return isKeptByBorrowers(lender) && lender.keepMs >= keepMsFor(use) && this.feed.isStored?.(lender.topic) === true;
+  /** Returns whether the token can rely on the lender to keep the rows as long as a lease of its own would. */
+  private claim(token: TokenLease, lender: TopicLease, use: PermitUse): boolean {
+    const { claims, keepMs, topic } = lender;
+    if (!isKeptByBorrowers(lender) || keepMs < keepMsFor(use) || !this.feed.isStored?.(topic)) return false;
+    if (!claims.has(token) && CLAIMS_MAX.isReachedBy(claims.size)) return false;
+    claims.set(token, Math.max(claims.get(token) ?? 0, this.feed.clock.monotonicMs() + keepMsFor(use)));
+    return true;
+  }
+
+  /** Those who relied on a lease that the server has ended get their own. The stored rows bridge that round trip. */
+  private handOver({ claims, topic }: TopicLease): void {
+    for (const [token, untilMs] of claims) {
+      const keepMs = untilMs - this.feed.clock.monotonicMs();
+      if (keepMs <= 0 || token.stage !== 'granted' || token.topics.has(topicKey(topic))) continue;
+      const own = this.hasRoom('cached') ? this.askForTopic(token, topic) : undefined;
+      if (own) own.keepMs = keepMs;
+    }
   }
 
   /** What is watched always pays. Keys that are only read leave half of the room to that. */
@@ -299,8 +316,11 @@ export class TokenTopics implements Permits {
   }
 
   private shed(): void {
-    for (let largest = this.sizes.surplus; largest; largest = this.sizes.surplus)
+    for (let largest = this.sizes.surplus; largest; largest = this.sizes.surplus) {
+      // The topic would be as large for its borrowers.
+      largest.claims.clear();
       this.refuse(largest, !this.hasAcls && this.sizes.shareOf(largest) > LARGE_SHARE ? OVERSIZED_MS : undefined);
+    }
   }
 
   private followedAs(secret: string): string {
@@ -376,7 +396,9 @@ export class TokenTopics implements Permits {
       const key = isTopic ? refusalKey(lease.token.secret, lease.topic) : refusalKey(lease.secret);
       this.refused.set(key, this.feed.clock.monotonicMs() + forMs);
     }
+    const topics = isTopic ? [lease] : [...lease.topics.values()];
     this.end(lease);
+    for (const topic of topics) this.handOver(topic);
   }
 
   private end(lease: Lease): void {

@@ -6,11 +6,8 @@ import type { TopicLease } from './permit';
 /** A topic is measured again when it has received this much more than its size in changes. */
 const SLACK_BYTES = 4_096;
 
-/**
- * A byte of a topic takes about three in memory. A row takes a further kilobyte, however short it is, for its objects, its indexes and
- * its cached JSON.
- */
-const ROW_BYTES = 350;
+/** A row takes about this much memory for its objects, its indexes and its cached JSON, however short it is. */
+const ROW_BYTES = 1_024;
 
 interface Size {
   measured: number;
@@ -18,9 +15,8 @@ interface Size {
   changed: number;
 }
 
-/** Bounds the size of all cached topics, also of those that grow after their first read. */
+/** Bounds the encoded size and the rows of all cached topics, also of those that grow after their first read. */
 export class TopicSizes {
-  /** This is the encoded size, without what the rows add. */
   bytes = 0;
   private readonly sizes = new Map<TopicLease, Size>();
   private readonly outdated = new Set<TopicLease>();
@@ -28,6 +24,7 @@ export class TopicSizes {
   constructor(
     private readonly replica: Pick<Replica, 'rowCount'>,
     private readonly bytesMax: number = withinHeap(32 << 20, 1 / 32),
+    private readonly rowsMax: number = withinHeap(256 << 20, 1 / 4) / ROW_BYTES,
   ) {}
 
   add(lease: TopicLease, event: FeedEvent & { kind: 'snapshot' | 'deltas' }): void {
@@ -62,9 +59,10 @@ export class TopicSizes {
     return [...this.sizes.keys()].reduce((a, b) => (this.shareOf(b) > this.shareOf(a) ? b : a));
   }
 
-  /** Returns the share of the limit that a topic uses, or all of them together. */
+  /** Returns the share of the nearer limit that a topic uses, or all of them together. */
   shareOf(lease?: TopicLease): number {
-    return ((lease ? this.sizeOf(lease) : this.bytes) + ROW_BYTES * this.replica.rowCount(lease?.id)) / this.bytesMax;
+    const bytes = lease ? this.sizeOf(lease) : this.bytes;
+    return Math.max(bytes / this.bytesMax, this.replica.rowCount(lease?.id) / this.rowsMax);
   }
 
   private sizeOf(lease: TopicLease): number {

@@ -394,6 +394,24 @@ describe('a second token', () => {
     },
   );
 
+  test.each([
+    ['stale', 'held'],
+    ['cachedOnce', 'cached'],
+  ])('keeps its topic for "%s" current when the lender is deleted or changed', async (use, lenderUse) => {
+    const first = { AccessorID: 'a', SecretID: APP, Description: '', Local: false, CreateTime: '', Policies: [] };
+    for (const isDeleted of [true, false]) {
+      const { permit, settle, apply, deleteToken, view } = await withService({ stored: STORED }, lenderUse);
+      await permit(WEB, SECOND, use);
+      await (isDeleted ? deleteToken() : apply({ type: 'entry-set', ...tokenEntry(first) }));
+      const service = aService({ node: 'm', id: 'web', service: 'web' });
+      await apply({ type: 'register', node: aNode({ node: 'm' }), skipNodeUpdate: false, service, checks: [] });
+      await settle(use === 'stale' ? 40_000 : 3_580_000);
+      expect(view.tables.services.size).toBe(2);
+      await settle(60_000);
+      expect(view.tables.services.size).toBe(0);
+    }
+  });
+
   test('gets its own topic for stale reads of keys, and borrows one during an outage', async () => {
     const connected = await withLender();
     await connected.read('stale');
