@@ -28,9 +28,11 @@ export async function main(argv: readonly string[]): Promise<void> {
   const invocation = invocationOf(argv, COMMAND);
   if (!invocation) return;
   const file = chartFileOf(invocation);
-  const rows = await measure(invocation);
+  const { rows, hasIncidents } = await measure(invocation);
+  if (hasIncidents) process.exitCode = 1;
   if (!file) return console.error('A partial run draws no chart unless --chart names a file.');
-  writeFileSync(file, chart(`Three ${setting()}`, namesOf(invocation), rows));
+  const title = `Three ${setting()}${hasIncidents ? '; requests failed in this run' : ''}`;
+  writeFileSync(file, chart(title, namesOf(invocation), rows));
   console.error(`The chart is in ${file}.`);
 }
 
@@ -54,7 +56,7 @@ function chartFileOf({ programs, only, values }: Invocation<PartName, Values>): 
 }
 
 /** Prints each row as soon as it is known, so that a later failure does not lose it. */
-async function measure(invocation: Invocation<PartName, Values>): Promise<Row[]> {
+async function measure(invocation: Invocation<PartName, Values>): Promise<{ rows: Row[]; hasIncidents: boolean }> {
   const { programs, only, values } = invocation;
   const all: Row[] = [];
   const totals = programs.map(() => ({ incidents: [] as string[] }));
@@ -66,5 +68,5 @@ async function measure(invocation: Invocation<PartName, Values>): Promise<Row[]>
     all.push(...rows);
   }
   printIncidents(programs, totals);
-  return all;
+  return { rows: all, hasIncidents: totals.some(({ incidents }) => incidents.length > 0) };
 }

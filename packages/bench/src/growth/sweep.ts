@@ -1,9 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { AgentUnderTest } from '../agents/agent';
 import { type Cluster, SECURED, startCluster } from '../agents/cluster';
+import { inWorkspace } from '../agents/workspace';
 import { type Clients, connect } from './clients';
 import { grow } from './contents';
 import { type Operation, OPERATIONS } from './operations';
@@ -32,18 +30,21 @@ const SHAPE = {
 };
 
 /** Measures the named operations in a new cluster of this program, first at the usual size and then at ten times that. */
-export async function sweep(program: string, names: readonly string[], count: number): Promise<readonly Cost[]> {
-  const folder = mkdtempSync(join(tmpdir(), 'tribune-growth-'));
+export const sweep = (program: string, names: readonly string[], count: number): Promise<readonly Cost[]> =>
+  inWorkspace((folder) => sweepIn(folder, program, names, count));
+
+async function sweepIn(folder: string, program: string, names: readonly string[], count: number): Promise<Cost[]> {
   const started: AgentUnderTest[] = [];
   try {
     const cluster = await startCluster(program, { folder, port: FIRST_PORT, started }, SHAPE);
     const meter = new Meter(cluster, await connect(cluster), names, count);
+    // A new Tribune is slower, which would make the usual size look too expensive.
+    await meter.costsAt(1);
     const usual = await meter.costsAt(1);
     const large = await meter.costsAt(LARGE);
     return usual.map((usualMs, at) => ({ usualMs, largeMs: large[at]! }));
   } finally {
     await Promise.all(started.map((agent) => agent.stop()));
-    rmSync(folder, { recursive: true, force: true });
   }
 }
 
@@ -60,9 +61,11 @@ class Meter {
 
   /** Grows the cluster to this multiple of the usual size, and measures each operation. */
   async costsAt(size: number): Promise<readonly number[]> {
-    await grow(this.clients, this.size, size);
-    this.size = size;
-    await pause(SETTLE_MS);
+    if (size > this.size) {
+      await grow(this.clients, this.size, size);
+      this.size = size;
+      await pause(SETTLE_MS);
+    }
     const costs: number[] = [];
     for (const name of this.names) costs.push(await this.costOf(OPERATIONS[name]!));
     return costs;
