@@ -230,6 +230,8 @@ test('a limit for clients counts the reads at the agent', async () => {
     Mode: 'enforcing',
     KV: { ReadRate: 0.001 },
   });
+  // A separate catalog-api counts reads only when its replica has the limit.
+  await manage('GET', '/config/control-plane-request-limit/all');
   expect((await ask(client, SecretID, '/kv/app/a')).status).toBe(200);
   expect((await ask(client, SecretID, '/kv/app/a')).status).toBe(429);
   await manage('DELETE', '/config/control-plane-request-limit/all');
