@@ -1,5 +1,5 @@
 import { Metadata, ServerInterceptingCall } from '@grpc/grpc-js';
-import { silentLogger } from '@tribune/platform';
+import { silentLogger, systemClock } from '@tribune/platform';
 import { isAwaited } from './caller-presence';
 import { openClient } from './channel';
 import { GrpcServer } from './server';
@@ -29,4 +29,25 @@ test.each([
   expect([call.cancelled, await isAwaited(call)]).toEqual([false, false]);
   client.close();
   await server.stop();
+});
+
+test.each([
+  [[10], true],
+  [[20_000, 10], true],
+  [[20_000], false],
+  [[3_000, 3_000, 3_000], true],
+])('answers that take %j ms before the client leaves make its presence %s', async (delaysMs, isPresent) => {
+  let nowMs = 0;
+  const clock = jest.spyOn(systemClock, 'monotonicMs').mockImplementation(() => nowMs);
+  const left = [...delaysMs];
+  const session = {
+    destroyed: false,
+    ping(done) {
+      session.destroyed = left.length === 0;
+      nowMs += left.shift() ?? 0;
+      done(session.destroyed ? new Error('closed') : null);
+    },
+  };
+  expect([await isAwaited({ cancelled: false, stream: { session } } as any), left]).toEqual([isPresent, []]);
+  clock.mockRestore();
 });

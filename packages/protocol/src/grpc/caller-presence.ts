@@ -11,6 +11,8 @@ import type { ServedCall } from '../api/origin';
 const INTERVAL_MS = 1_000;
 /** With the interval, this is less than the five seconds after which clients leave a silent agent. */
 const PATIENCE_MS = 2_000;
+/** A client whose link is always slower than that counts as present after this many answers. */
+const PING_ATTEMPTS = 3;
 /** Node sends no ping after a GOAWAY. A client that has not closed its connection this long after one still has calls on it. */
 const CLOSING_MS = 100;
 
@@ -48,8 +50,12 @@ class Pings {
   }
 }
 
-async function ping(session: Http2Session): Promise<boolean> {
+/** An answer that was delayed can be from before the client left, so it is asked for again. */
+async function ping(session: Http2Session, attempts = PING_ATTEMPTS): Promise<boolean> {
+  const sentMs = systemClock.monotonicMs();
   const isAnswered = !session.destroyed && (await new Promise((resolve) => session.ping((error) => resolve(!error))));
+  if (isAnswered && attempts > 1 && systemClock.monotonicMs() - sentMs > PATIENCE_MS)
+    return ping(session, attempts - 1);
   // Node's clients can send a cancellation just behind the answer, in the same packet.
   if (isAnswered) await new Promise(setImmediate);
   else if (!session.destroyed) await sleep(systemClock, CLOSING_MS);
