@@ -1,6 +1,7 @@
 import type { Locality } from '@tribune/model';
+import { withinHeap } from '@tribune/platform';
 import { localName } from '@tribune/tenancy';
-import { CACHED_ANSWERS, CACHED_RECORDS } from './cache/answer-cache';
+import { CACHED_ANSWERS, CACHED_RECORDS, RECORD_BYTES } from './cache/answer-cache';
 
 /** Values of the SOA record, in seconds. `minTtl` is the TTL of negative answers (RFC 2308). */
 export interface SoaSettings {
@@ -125,7 +126,7 @@ export const dnsBoundsDefaults: DnsBounds = {
   watchesMax: 8192,
   watchIdleMs: 10 * 60_000,
   cachedAnswersMax: CACHED_ANSWERS.value,
-  cachedRecordsMax: CACHED_RECORDS.value,
+  cachedRecordsMax: Math.floor(withinHeap(CACHED_RECORDS.value * RECORD_BYTES, 1 / 8) / RECORD_BYTES),
   udpSocketsMax: 256,
   tcpConnectionsMax: 512,
   tcpConnectionsPerSourceMax: 128,

@@ -18,6 +18,9 @@ export interface CacheBounds {
 export const CACHED_ANSWERS = declareSize({ name: 'dns-gateway.cachedAnswers', default: 16_384, min: 1 });
 export const CACHED_RECORDS = declareSize({ name: 'dns-gateway.cachedRecords', default: 100_000, min: 8 });
 
+/** A cached record takes about this much memory. */
+export const RECORD_BYTES = 1_024;
+
 const recordsOf = ({ set }: CachedAnswer): number => 1 + set.groups.length + set.totals.additionalCount;
 
 /**

@@ -1,4 +1,4 @@
-import { messageOf, type Clock, type Logger, type Random } from '@tribune/platform';
+import { ownedBuffer, messageOf, type Clock, type Logger, type Random } from '@tribune/platform';
 import { udpAnswersMax } from '@tribune/model';
 import type { AnswerCache } from '../cache/answer-cache';
 import type { DnsMetrics } from '../metrics';
@@ -91,7 +91,9 @@ export class QueryHandler {
   }
 
   private resolve(query: Query, client: QueryClient): Resolution {
-    return resolve({ name: lowerCaseName(query), type: query.type }, { ...this.collaborators.context(), client });
+    // A cached answer keeps the name.
+    const name = ownedBuffer(lowerCaseName(query));
+    return resolve({ name, type: query.type }, { ...this.collaborators.context(), client });
   }
 
   private finish(
