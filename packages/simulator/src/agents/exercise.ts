@@ -20,8 +20,8 @@ const RECOVERY_MS = 60_000;
 /** The applications go on for this part of the recovery. They rest for the other, which costs less. */
 const AFTERMATH_MS = 10_000;
 const OBSERVATION_MS = 10_000;
-/** Agents drop a subscription a minute after its last use. */
-const IDLE_MS = 75_000;
+/** Agents drop a subscription a minute after its last use, at one of their sweeps, which are 15 s apart. */
+const IDLE_MS = 95_000;
 
 /** Injects faults. It can return further checks, which run once the cluster must have recovered. */
 type Disturb = (workload: Workload) => Promise<(() => Promise<void>) | void>;
