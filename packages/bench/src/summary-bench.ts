@@ -42,7 +42,7 @@ function setting(): string {
 }
 
 const namesOf = ({ programs }: Invocation<PartName, Values>): string[] =>
-  programs.map(({ name, version }, at) => (at === 0 ? name : `${name} ${version.replace(/\+.*/, '')}`));
+  programs.map(({ name, version }, at) => (at === 0 ? name : `${name} ${version.replace(/[-+].*/, '')}`));
 
 function chartFileOf({ programs, only, values }: Invocation<PartName, Values>): string | undefined {
   const hasBoth = programs.map(({ name }) => name).join() === 'Tribune,Consul';
