@@ -15,7 +15,7 @@ type Values = { readonly smoke: boolean; readonly chart: string };
 const README_CHART = 'docs/images/benchmarks.svg';
 
 const COMMAND: Command<PartName, Values> = {
-  description: `Measures the README's table in about 20 minutes, and prints it. Needs wrk.
+  description: `Measures the README's table in about 15 minutes, and prints it. Needs wrk.
 Only a complete run of Tribune beside Consul replaces ${README_CHART}.`,
   parts: PARTS,
   options: {

@@ -1,13 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const ROWS_MAX = 6;
+const ROWS_MAX = 8;
 const MIX = 'An ordinary mixed load';
 
 /** Each row of the README's table repeats the first two figures of this section and row of `figures.md`, in this unit. */
 const SOURCES: Readonly<Record<string, readonly [section: string, row: string, unit: string]>> = {
   'a generated mix of requests: median latency': [MIX, 'medians of all kinds, geometric mean, ms', 'ms'],
   'its 99th percentile': [MIX, 'p99 of all kinds, geometric mean, ms', 'ms'],
+  'its median latency in a new cluster': [MIX, 'the same in a new cluster, ms', 'ms'],
+  'memory of a server under that mix': [MIX, 'memory of a server, MiB', 'MiB'],
   'memory of a client agent under that mix': [MIX, 'memory of a client agent, MiB', 'MiB'],
   '99th percentile of a client while another floods the leader with lists': [
     'One client floods the cluster',
