@@ -21,7 +21,7 @@ const STORED = {
 };
 
 /** A server, and a client agent whose own token may read nothing. */
-async function scene({ serverHasAcls = true, defaultPolicy = 'deny', stored = undefined } = {}) {
+async function scene({ serverHasAcls = true, defaultPolicy = 'deny', stored }: any = {}) {
   const clock = new SimClock();
   const machine = new StateMachine();
   const hub = new FeedHub(feedSourceOf(machine), clock);
