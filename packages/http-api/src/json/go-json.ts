@@ -13,22 +13,22 @@ export const endOfBody = (layout: JsonLayout): string => (layout === 'pretty' ? 
 
 /** Returns a body that is a Go map, from values that are encoded already: for the first level, if the layout is indented. */
 export function joinMap(texts: ReadonlyMap<string, string>, layout: JsonLayout): string {
-  const [before, between, after] = layout === 'compact' || texts.size === 0 ? ['', ':', ''] : ['\n    ', ': ', '\n'];
-  const members = [...texts.keys()]
-    .sort(compareUtf8)
-    .map((key) => before + encodeString(key) + between + texts.get(key)!);
-  return `{${members.join(',')}${after}}${endOfBody(layout)}`;
+  const lineBreak = layout === 'compact' ? '' : '\n';
+  return writeMap([...texts.keys()], (key) => texts.get(key)!, lineBreak) + endOfBody(layout);
+}
+
+/** Writes the members in the order of a Go map. Without a `lineBreak`, the result is compact. */
+function writeMap(keys: string[], textOf: (key: string) => string, lineBreak: string): string {
+  if (keys.length === 0) return '{}';
+  const [inner, colon] = lineBreak === '' ? ['', ':'] : [`${lineBreak}    `, ': '];
+  const members = keys.sort(compareUtf8).map((key) => inner + encodeString(key) + colon + textOf(key));
+  return `{${members.join(',')}${lineBreak}}`;
 }
 
 function writeCompact(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(writeCompact).join(',')}]`;
   if (!isRecord(value)) return writeScalar(value);
-  if (value instanceof ReorderedMap) {
-    const members = Object.keys(value)
-      .sort(compareUtf8)
-      .map((key) => `${encodeString(key)}:${writeCompact(value[key])}`);
-    return `{${members.join(',')}}`;
-  }
+  if (value instanceof ReorderedMap) return writeMap(Object.keys(value), (key) => writeCompact(value[key]), '');
   let out = '';
   for (const key in value) {
     const member = value[key];
@@ -65,12 +65,8 @@ export function writeIndented(value: unknown, lineBreak: string): string {
     return `[${inner}${value.map((item) => writeIndented(item, inner)).join(`,${inner}`)}${lineBreak}]`;
   }
   if (!isRecord(value)) return writeScalar(value);
-  if (value instanceof ReorderedMap) {
-    const members = Object.keys(value)
-      .sort(compareUtf8)
-      .map((key) => `${encodeString(key)}: ${writeIndented(value[key], inner)}`);
-    return `{${inner}${members.join(`,${inner}`)}${lineBreak}}`;
-  }
+  if (value instanceof ReorderedMap)
+    return writeMap(Object.keys(value), (key) => writeIndented(value[key], inner), lineBreak);
   let out = '';
   for (const key in value) {
     const member = value[key];
