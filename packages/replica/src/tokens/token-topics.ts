@@ -1,11 +1,13 @@
-import { canReadTopicName, decodeTerms, UNLIMITED, type DecodedTerms } from '@tribune/acl';
-import { BoundedMap, declareSize, type Clock } from '@tribune/platform';
+import { decodeTerms, UNLIMITED, type DecodedTerms } from '@tribune/acl';
+import { BoundedMap, type Clock } from '@tribune/platform';
 import { NO_ACLS, type FeedEvent, type FeedRequest, type Topic } from '@tribune/protocol';
 import { topicKey, type Replica } from '@tribune/state-store';
 import { DEFAULT_TENANT } from '@tribune/tenancy';
 import type { AgeRule } from '../age-rule';
 import { BEFORE_TOKEN_IDS, idAfter } from '../subscription-ids';
 import { Admission } from './admission';
+import { isCached, KEEP_MS, keepMsFor } from './keep-times';
+import { Lenders } from './lenders';
 import { BorrowedPermit, TokenLease, TopicLease, type Permit } from './permit';
 import type { Applicant, Permits, PermitUse } from './permits';
 import { TopicSizes } from './topic-sizes';
@@ -46,15 +48,6 @@ const LEASES_AFTER_EVICTION = 1_536;
 const SECRET_LENGTH_MAX = 1_024;
 /** Servers handle the reads of longer names. */
 const TOPIC_LENGTH_MAX = 1_024;
-const KEEP_MS = declareSize({ name: 'replica.idleTopicMs', default: 60_000, min: 1_000, changesResults: true });
-const CACHED_KEEP_MS = declareSize({
-  name: 'replica.idleCachedTopicMs',
-  default: 3_600_000,
-  min: 1_000,
-  changesResults: true,
-});
-/** When this many tokens rely on one lease, the next one subscribes itself, and becomes the lender. */
-const CLAIMS_MAX = declareSize({ name: 'replica.topicClaims', default: 64, min: 1 });
 /** A blocking query that counts for a rate limit waits at a server, by default for up to ten minutes, and does not hold its lease. */
 const COUNTED_KEEP_MS = 660_000;
 /** A refusal is not questioned for this long. */
@@ -81,22 +74,9 @@ type Lease = TokenLease | TopicLease;
 
 const hasTopics = (lease: Lease): boolean => lease instanceof TokenLease && lease.topics.size > 0;
 
-const isCached = (use: PermitUse): boolean => use === 'cached' || use === 'cachedOnce';
-
-const keepMsFor = (use: PermitUse): number => (isCached(use) ? CACHED_KEEP_MS : KEEP_MS).value;
-
-/** A borrower keeps a topic only while the lender's token is in use anyway. The servers would otherwise report an unused token as used. */
-const isKeptByBorrowers = ({ token }: TopicLease): boolean => token.idleMs <= KEEP_MS.value / 4;
-
 function used(lease: Lease, use: PermitUse): Permit | undefined {
   if (lease.isCounted && use === 'held') lease.keepMs = Math.max(lease.keepMs, COUNTED_KEEP_MS);
   return lease.isCurrent ? lease : undefined;
-}
-
-function borrow(token: TokenLease, lender: TopicLease, use: PermitUse): BorrowedPermit {
-  token.keepMs = Math.max(token.keepMs, keepMsFor(use));
-  if (isKeptByBorrowers(lender)) lender.idleMs = 0;
-  return new BorrowedPermit(token, lender);
 }
 
 /** A client agent's cache: the tokens of clients and the topics that they read, on the feed of a partial view. The server decides about each of them. */
@@ -105,8 +85,6 @@ export class TokenTopics implements Permits {
   /** In the order of creation, so a token comes before its topics. */
   private readonly leases = new Map<number, Lease>();
   private readonly tokens = new Map<string, TokenLease>();
-  /** One granted lease for each topic and tenant, whose rows other tokens can borrow. */
-  private readonly lenders = new Map<string, TopicLease>();
   private readonly filling = new Set<TopicLease>();
   /** The end of each refusal, on the monotonic clock. */
   private readonly refused = new BoundedMap<string, number>({ sizeMax: LEASES_MAX });
@@ -115,6 +93,7 @@ export class TokenTopics implements Permits {
   private followsTokens = false;
   private readonly admission = new Admission();
   private readonly sizes: TopicSizes;
+  private readonly lenders: Lenders;
   private lastId = BEFORE_TOKEN_IDS;
 
   constructor(
@@ -122,6 +101,7 @@ export class TokenTopics implements Permits {
     private readonly feed: TokenFeed,
   ) {
     this.sizes = new TopicSizes(feed.replica);
+    this.lenders = new Lenders(feed);
   }
 
   get areServed(): boolean {
@@ -191,7 +171,7 @@ export class TokenTopics implements Permits {
     for (const lease of this.filling) {
       if (!this.feed.replica.isReady(lease.id)) continue;
       this.filling.delete(lease);
-      this.lenders.set(lenderKey(lease.token, lease.topic), lease);
+      this.lenders.add(lease);
       lease.settle('granted');
     }
   }
@@ -267,20 +247,13 @@ export class TokenTopics implements Permits {
   }
 
   private newTopic(token: TokenLease, topic: Topic, use: PermitUse): TopicLease | BorrowedPermit | undefined {
-    const lender = use === 'held' || use === 'cached' ? undefined : this.lenderFor(token, topic);
-    if (lender && (use === 'once' || this.claim(token, lender, use))) return borrow(token, lender, use);
+    const { lenders } = this;
+    const keepMs = keepMsFor(use);
+    const lender = use === 'held' || use === 'cached' ? undefined : lenders.find(token, topic);
+    if (lender && (use === 'once' || lenders.claim(token, lender, keepMs))) return lenders.lend(token, lender, keepMs);
     const own = this.hasRoom(use) && this.pays(token, topic, use) ? this.askForTopic(token, topic) : undefined;
     // A cached read goes to a server instead, because that response is kept for an outage.
-    return own ?? (lender && use === 'stale' ? borrow(token, lender, use) : undefined);
-  }
-
-  /** Returns whether the token can rely on the lender to keep the rows as long as a lease of its own would. */
-  private claim(token: TokenLease, lender: TopicLease, use: PermitUse): boolean {
-    const { claims, keepMs, topic } = lender;
-    if (!isKeptByBorrowers(lender) || keepMs < keepMsFor(use) || !this.feed.isStored?.(topic)) return false;
-    if (!claims.has(token) && CLAIMS_MAX.isReachedBy(claims.size)) return false;
-    claims.set(token, Math.max(claims.get(token) ?? 0, this.feed.clock.monotonicMs() + keepMsFor(use)));
-    return true;
+    return own ?? (lender && use === 'stale' ? lenders.lend(token, lender, keepMs) : undefined);
   }
 
   /** Those who relied on a lease that the server has ended get their own. The stored rows bridge that round trip. */
@@ -325,12 +298,6 @@ export class TokenTopics implements Permits {
 
   private followedAs(secret: string): string {
     return this.hasAcls ? secret : '';
-  }
-
-  /** The lender has the same tenant, so its reads count for a rate limit if this token's do. */
-  private lenderFor(token: TokenLease, topic: Topic): TopicLease | undefined {
-    const lender = token.granted && topic.kind !== 'entries' ? this.lenders.get(lenderKey(token, topic)) : undefined;
-    return lender && canReadTopicName(token.authorizer, topic) ? lender : undefined;
   }
 
   private askForToken(secret: string, { origin: { node, address } }: Applicant): TokenLease | undefined {
@@ -411,8 +378,7 @@ export class TokenTopics implements Permits {
       return;
     }
     lease.token.topics.delete(topicKey(lease.topic));
-    const key = lease.token.granted && lenderKey(lease.token, lease.topic);
-    if (key && this.lenders.get(key) === lease) this.lenders.delete(key);
+    this.lenders.delete(lease);
     this.filling.delete(lease);
     this.sizes.delete(lease);
     lease.settle('ended');
@@ -420,8 +386,5 @@ export class TokenTopics implements Permits {
     this.feed.replica.unsubscribe(lease.id);
   }
 }
-
-const lenderKey = ({ tenant }: TokenLease, topic: Topic): string =>
-  `${tenant?.partition}/${tenant?.namespace} ${topicKey(topic)}`;
 
 const refusalKey = (secret: string, topic?: Topic): string => JSON.stringify([secret, topic && topicKey(topic)]);
