@@ -31,7 +31,8 @@ export interface RecorderParts {
 }
 
 const INTERVAL_MS = 5_000;
-const TURN_BUDGET_MS = 5;
+/** A request takes several turns of the event loop, and waits this long in each while a copy is made. */
+const TURN_BUDGET_MS = 1;
 
 /** Copies what a client agent knows about discovery into its stored entries: every few seconds, when it loses its feed, and at its stop. */
 export class AnswerRecorder {
