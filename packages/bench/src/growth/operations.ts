@@ -112,11 +112,11 @@ const resolveUnknown: Operation = ({ dns }, serial) =>
 
 export const OPERATIONS: Readonly<Record<string, Operation>> = {
   'a key changes': writeKey,
-  'a key changes; the top folders': inTurn(
+  'a key changes; the top directories': inTurn(
     writeKey,
     read(() => '/kv/?keys&separator=/'),
   ),
-  'a folder comes and goes': passingFolder,
+  'a directory comes and goes': passingFolder,
   'a node comes and goes': passingNode(),
   'a sidecar comes and goes': passingNode({ Kind: 'connect-proxy', Proxy: { DestinationServiceName: serviceOf(1) } }),
   'a check changes': changeCheck,

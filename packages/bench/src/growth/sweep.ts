@@ -38,8 +38,6 @@ async function sweepIn(folder: string, program: string, names: readonly string[]
   try {
     const cluster = await startCluster(program, { folder, port: FIRST_PORT, started }, SHAPE);
     const meter = new Meter(cluster, await connect(cluster), names, count);
-    // A new Tribune is slower, which would make the usual size look too expensive.
-    await meter.costsAt(1);
     const usual = await meter.costsAt(1);
     const large = await meter.costsAt(LARGE);
     return usual.map((usualMs, at) => ({ usualMs, largeMs: large[at]! }));
@@ -61,11 +59,15 @@ class Meter {
 
   /** Grows the cluster to this multiple of the usual size, and measures each operation. */
   async costsAt(size: number): Promise<readonly number[]> {
-    if (size > this.size) {
-      await grow(this.clients, this.size, size);
-      this.size = size;
-      await pause(SETTLE_MS);
-    }
+    await grow(this.clients, this.size, size);
+    this.size = size;
+    await pause(SETTLE_MS);
+    // The first pass does not count, because a Tribune that is new or has been idle must compile its code again.
+    await this.pass();
+    return this.pass();
+  }
+
+  private async pass(): Promise<readonly number[]> {
     const costs: number[] = [];
     for (const name of this.names) costs.push(await this.costOf(OPERATIONS[name]!));
     return costs;

@@ -13,7 +13,7 @@ type Values = Readonly<Record<string, number | string | boolean>>;
 
 export interface Command<Part extends string, Own extends Values> {
   readonly description: string;
-  /** `--only` chooses among these. */
+  /** `--only` chooses among these. Without parts, there is no such option. */
   readonly parts: Readonly<Record<Part, object & { readonly tool?: Tool }>>;
   readonly options: Readonly<Record<keyof Own, Option>>;
 }
@@ -27,7 +27,7 @@ export interface Invocation<Part extends string, Own extends Values> {
 type Options = Readonly<Record<string, Option>>;
 
 const commonOptions = (parts: readonly string[]): Options => ({
-  only: { default: parts.join(), meaning: 'measures only these' },
+  ...(parts.length > 0 && { only: { default: parts.join(), meaning: 'measures only these' } }),
   bin: { default: '', meaning: 'the command of Tribune; default: the build of this repository' },
   beside: { default: 'consul', meaning: 'the command of the other program, or "none"' },
 });
@@ -69,7 +69,7 @@ export function invocationOf<Part extends string, Own extends Values>(
   const values = Object.fromEntries(
     Object.entries(options).map(([name, option]) => [name, valueOf(name, option, given[name])]),
   );
-  const only = chosen(parts, String(values.only).split(','));
+  const only = parts.length > 0 ? chosen(parts, String(values.only).split(',')) : [];
   for (const tool of new Set(only.flatMap((part) => command.parts[part].tool ?? []))) requireTool(tool);
   const programs = [identify('bin', String(values.bin) || TRIBUNE)];
   if (values.beside !== 'none') programs.push(identify('beside', String(values.beside)));
