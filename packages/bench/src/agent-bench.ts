@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { AgentUnderTest } from './agents/agent';
+import type { AgentUnderTest } from './agents/agent';
+import { startServer } from './agents/cluster';
 import { printHead, printRow, programOf, TRIBUNE } from './agents/comparison';
 import { LoadTools } from './agents/load-tools';
 import { prepare, workloads } from './agents/workloads';
@@ -41,7 +42,7 @@ export async function main(argv: readonly string[]): Promise<void> {
     printHead();
     const idleMiB: number[] = [];
     for (const [i, binary] of [programOf(values.bin), values.beside].entries()) {
-      const agent = await AgentUnderTest.start(i === 0 ? 'tribune' : 'consul', binary, folder, PORTS[i]!);
+      const agent = await startServer(binary, join(folder, i === 0 ? 'tribune' : 'consul'), PORTS[i]!);
       agents.push(agent);
       await new Promise((resolve) => setTimeout(resolve, IDLE_MS));
       idleMiB.push(agent.memoryMiB());

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { AgentProcess } from '@tribune/testkit';
+import { type AgentProcess, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
 import { sizeOf } from './disk-space-bench';
 
 const USAGE = `Usage: data-directory.mjs [MiB of state, default 128] [MiB of history, default 128] [MiB to write, default 4096]
@@ -19,13 +19,10 @@ const recommendedBytes = (snapshot: number, history: number): number => 10 * sna
 export async function main([state = '128', history = '128', total = '4096']: readonly string[]): Promise<void> {
   if (![state, history, total].every((size) => Number(size) > 0)) return void process.stdout.write(USAGE);
   const historyBytes = Number(history) * MIB;
-  const server = await AgentProcess.create('disk', {
-    server: true,
-    bootstrap: true,
-    journal: { max_size: historyBytes },
-  });
+  const settings = { journal: { max_size: historyBytes } };
+  const cluster = await ProcessCluster.start({ ...UNSECURED, ...UNVARIED, servers: 1, clientAgents: 0, settings });
+  const server = cluster.servers[0]!;
   try {
-    await server.start().ready();
     const peak = await writeAll(server, valuesIn(state), valuesIn(total));
     const snapshot = largestSnapshot(server);
     const reserve = Math.max(await requiredBytes(server), FREE_PER_HISTORY_BYTE * historyBytes);
@@ -34,7 +31,7 @@ export async function main([state = '128', history = '128', total = '4096']: rea
       console.log(`${name}: ${Math.round(bytes / MIB)} MiB`);
     if (peak + reserve > recommended) throw new Error('the recommended disk is too small');
   } finally {
-    await server.dispose();
+    await cluster.dispose();
   }
 }
 

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { AgentUnderTest } from './agents/agent';
+import type { AgentUnderTest } from './agents/agent';
+import { startServer } from './agents/cluster';
 import { figure, printCells, printHead, TRIBUNE } from './agents/comparison';
 import { LoadTools, type Load } from './agents/load-tools';
 import { prepare } from './agents/workloads';
@@ -48,7 +49,7 @@ export async function main(argv: readonly string[]): Promise<void> {
     printHead(['instances', 'memory at rest, MiB', ...Object.keys(LOADS)]);
     for (const instances of COUNTS) {
       const pieces = { 'catalog-api': { instances }, 'dns-gateway': { instances } };
-      const agent = await AgentUnderTest.start(`with-${instances}`, values.bin, folder, PORT, { pieces });
+      const agent = await startServer(values.bin, join(folder, `with-${instances}`), PORT, { pieces });
       const cells = await measure(agent, tools, Number(values.turns)).finally(() => agent.stop());
       printCells([String(instances), ...cells]);
     }

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { AgentUnderTest } from './agents/agent';
+import type { AgentUnderTest } from './agents/agent';
+import { startServer } from './agents/cluster';
 import { TRIBUNE } from './agents/comparison';
 import { ProxyClient } from './load/proxy-client';
 
@@ -63,7 +64,7 @@ export async function main(argv: readonly string[]): Promise<void> {
 
 function start(name: string, binary: string, folder: string, port: number): Promise<AgentUnderTest> {
   const ports = { http: port, dns: port + 1, serf_lan: port + 2, serf_wan: port + 3, server: port + 4, grpc: port + 5 };
-  return AgentUnderTest.start(name, binary, folder, port, { ports, connect: { enabled: true }, limits: {} });
+  return startServer(binary, join(folder, name), port, { ports, connect: { enabled: true }, limits: {} });
 }
 
 async function measure(agent: AgentUnderTest, { upstreams, everyMs, seconds }: Size): Promise<string> {

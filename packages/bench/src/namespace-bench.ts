@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { AgentUnderTest } from './agents/agent';
+import type { AgentUnderTest } from './agents/agent';
+import { startServer } from './agents/cluster';
 import { figure, printCells, printHead, TRIBUNE } from './agents/comparison';
 
 const USAGE = `One server with the same keys and instances, spread over different numbers of namespaces, each with a quota. The namespace "probe"
@@ -53,7 +54,7 @@ export async function main(argv: readonly string[]): Promise<void> {
   try {
     printHead(['namespaces', 'memory, MiB', ...Object.keys(REQUESTS)]);
     for (const count of values.namespaces.split(',')) {
-      const agent = await AgentUnderTest.start(`with-${count}`, values.bin, folder, PORT);
+      const agent = await startServer(values.bin, join(folder, `with-${count}`), PORT);
       try {
         await populate(agent, Number(count), Number(values.keys));
         printCells([count, ...(await measure(agent, Number(values.requests)))]);

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { AgentUnderTest } from './agents/agent';
+import type { AgentUnderTest } from './agents/agent';
+import { startServer } from './agents/cluster';
 import { TRIBUNE } from './agents/comparison';
 import { StreamClients } from './load/stream-clients';
 import { Latencies } from './measure';
@@ -38,7 +39,7 @@ export async function main(argv: readonly string[]): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'tribune-streams-'));
   // The writes need connections besides those of the streams.
   const limits = { http_max_conns_per_client: Number(values.streams) + 100 };
-  const agent = await AgentUnderTest.start('tribune', values.bin, folder, PORT, { limits });
+  const agent = await startServer(values.bin, folder, PORT, { limits });
   const clients = new StreamClients(PORT);
   try {
     await measure(agent, clients, Number(values.streams), Number(values.writes));

@@ -1,9 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { Agent as HttpAgent, request } from 'node:http';
-import { join } from 'node:path';
-import { AgentProcess, eventually, PermanentError, type AgentPorts } from '@tribune/testkit';
+import { type AgentProcess, eventually, PermanentError, type AgentPorts } from '@tribune/testkit';
 import { cpuSeconds } from '../measure';
-import { wordsOf } from './comparison';
 
 export interface Response {
   readonly status: number;
@@ -24,7 +22,9 @@ const KILL_AFTER_MS = 5_000;
 /** An agent of either program, and what can be measured of it. Both get the same configuration. */
 export class AgentUnderTest {
   private readonly connections = new HttpAgent({ keepAlive: true, maxSockets: Infinity });
+  /** The time from this object's creation to the first committed write. */
   startupMs = 0;
+  private readonly createdMs = performance.now();
 
   readonly name: string;
   readonly httpPort: number;
@@ -40,24 +40,6 @@ export class AgentUnderTest {
 
   get url(): string {
     return `http://127.0.0.1:${this.httpPort}`;
-  }
-
-  /** Resolves after the first committed write. */
-  static async start(
-    name: string,
-    binary: string,
-    folder: string,
-    firstPort: number,
-    settings: object = {},
-  ): Promise<AgentUnderTest> {
-    const home = join(folder, name);
-    const launch = { program: wordsOf(binary), logFile: join(home, 'log') };
-    const process = AgentProcess.inFolder(home, { ...configuration(name, firstPort), ...settings }, launch);
-    const startMs = performance.now();
-    const agent = new AgentUnderTest(process.start());
-    await agent.firstWrite();
-    agent.startupMs = performance.now() - startMs;
-    return agent;
   }
 
   send(method: string, path: string, body?: string): Promise<Response> {
@@ -144,19 +126,8 @@ export class AgentUnderTest {
     const details = (): string => this.agent.process.output.slice(-4_000);
     await eventually(`${this.name} starts`, serves, { timeoutMs: START_TIMEOUT_MS, pauseMs: 20, details });
     await this.put('/v1/kv/ready', 'x');
+    this.startupMs = performance.now() - this.createdMs;
   }
-}
-
-export function configuration(name: string, port: number) {
-  return {
-    server: true,
-    bootstrap_expect: 1,
-    node_name: name,
-    bind_addr: '127.0.0.1',
-    client_addr: '127.0.0.1',
-    ...SETTINGS,
-    ports: portsFrom(port),
-  };
 }
 
 /** The proportional set size of a process and all its descendants. */

@@ -71,3 +71,17 @@ export async function startCluster(
   const addClient = async (): Promise<AgentUnderTest> => measured((await cluster.addClientAgent()).start());
   return { directory, servers, clients, all, leader, follower, currentLeader, addClient };
 }
+
+/** Starts a cluster of one server without ACLs or TLS, and resolves after its first write. */
+export async function startServer(
+  program: string,
+  directory: string,
+  port: number,
+  settings: object = {},
+): Promise<AgentUnderTest> {
+  const request = { ...benchmarkOf(program, directory, port), servers: 1, settings: { ...SETTINGS, ...settings } };
+  const { servers } = await ProcessCluster.create(request);
+  const server = new AgentUnderTest(servers[0]!.start());
+  await server.firstWrite();
+  return server;
+}
