@@ -22,7 +22,9 @@ import { YamuxSession } from './transport/yamux-session';
 
 /** What all agents may use together: one stream is a call, such as a blocking query. */
 const STREAMS_MAX = 81_920;
+/** This bounds the requests that have not arrived completely. Above it, the connection that holds most is closed. */
 const REQUEST_BYTES_MAX = 128 << 20;
+/** This bounds the unread responses in the same way. */
 const ANSWER_BYTES_MAX = 512 << 20;
 
 /** Above this many streams, blocking queries are refused. That leaves room for all other calls. */

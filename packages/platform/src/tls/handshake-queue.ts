@@ -16,6 +16,7 @@ const STARTING_SHARE = 1 / 50;
 const BURST_MS = 100;
 /** After this time, other work gets a turn of the event loop. */
 const TURN_MS = 8;
+/** Above this number, the oldest waiting connection is closed, and its client retries. */
 const WAITING_MAX = 16_384;
 /** Fewer clients get their turns within a second. */
 const CONGESTED_MIN = 64;

@@ -4,6 +4,7 @@ import { qualify, tenantOf } from '@tribune/tenancy';
 
 /** So few requests fit into the time that a server lets them wait for its rate limit, and into their deadline on a busy machine. */
 const CONCURRENT_MAX = 8;
+/** This many certificates may wait per worker and namespace. Further proxies are refused, and reconnect. */
 const WAITING_MAX = 20_000;
 const RETRY_MS = 500;
 const ATTEMPTS_MAX = 120;

@@ -6,6 +6,7 @@ import { CLOCK, STATE } from '../../http/tokens';
 
 /** Renewals that arrive within this time share a call. A client has seconds to renew. */
 const BATCH_MS = 5;
+/** This many renewals may wait for the leader. Further ones are refused. */
 const WAITING_MAX = 65_536;
 
 interface Waiting extends LeaseKey {
