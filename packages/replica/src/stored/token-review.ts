@@ -4,7 +4,7 @@ import type { StoredEntries } from './stored-entries';
 
 /** A token that is in use is confirmed more often than this, and a server reports its change unasked. */
 const IDLE_MS = 15_000;
-/** Each unused token is checked this often. With very many tokens, a round takes longer, so a deleted one is forgotten later. */
+/** Each unused token is checked this often. With very many tokens, a deleted one is forgotten later. */
 const ROUND_MS = 30_000;
 const STEP_TOKENS_MAX = declareSize({ name: 'replica.reviewedTokensPerStep', default: 256, min: 4 });
 
