@@ -20,6 +20,8 @@ export class Load {
   /** Each kind has its own dice, so both programs get the same requests, whatever their timing. */
   private readonly dice: readonly Dice[];
   private readonly hurriedDice: Dice;
+  /** Holds the last write to each watched path. */
+  private readonly markings = new Map<string, Promise<unknown>>();
   private marks = 0;
 
   constructor(
@@ -70,6 +72,15 @@ export class Load {
     }
   }
 
+  /** The writes to a path take turns. An earlier mark could otherwise replace a later one before the watcher has seen that. */
+  private mark(path: string, watcher: Site, write: (mark: string) => Promise<unknown>): Promise<unknown> {
+    const number = ++this.marks;
+    const send = (): Promise<unknown> => write(`mark-${number}`);
+    const written = this.markings.get(path)?.then(send, send) ?? send();
+    this.markings.set(path, written);
+    return Promise.all([watcher.sees(path, number), written]);
+  }
+
   private drawCaller(dice: Dice): Caller {
     const { mix } = this;
     const [site, other] = dice.some(this.sites, 2) as [Site, Site];
@@ -81,7 +92,7 @@ export class Load {
       fill,
       value: () => randomBytes(valueBytes),
       resolve: (type, name) => site.resolver.resolve(fill(name), type),
-      watched: (path, write) => Promise.all([other.sees(fill(path), ++this.marks), write(`mark-${this.marks}`)]),
+      watched: (path, write) => this.mark(fill(path), other, write),
       async http(line, body) {
         const reply = await api.send(...(fill(line).split(' ') as [string, string]), body);
         if (reply.status !== 200) throw new Error(`${reply.status} ${reply.body}`);
