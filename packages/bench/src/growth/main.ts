@@ -5,13 +5,13 @@ import { type Program, refuse } from '../production/programs';
 import { OPERATIONS } from './operations';
 import { type Cost, sweep } from './sweep';
 
-const COMMAND: Command<never, { readonly matching: string; readonly count: number }> = {
+const COMMAND: Command<never, { readonly matching: string; readonly seconds: number }> = {
   description: `One server and one client agent, with ACLs and TLS, repeat single operations in a cluster of a usual size, and then
 of ten times that size. Prints the CPU time of each operation as a Markdown table.`,
   parts: {},
   options: {
     matching: { default: '', meaning: 'measures only the operations whose names contain this text' },
-    count: { default: 300, meaning: 'repetitions of each operation, which end after ten seconds' },
+    seconds: { default: 2, meaning: 'for how long each operation is repeated' },
   },
 };
 
@@ -20,11 +20,11 @@ const FACTOR_MAX = 2;
 export async function main(argv: readonly string[]): Promise<void> {
   const invocation = invocationOf(argv, COMMAND);
   if (!invocation) return;
-  const { matching, count } = invocation.values;
+  const { matching, seconds } = invocation.values;
   const names = Object.keys(OPERATIONS).filter((name) => name.includes(matching));
   if (names.length === 0) refuse(`No operation has "${matching}" in its name.`);
   const costs = new Map<Program, readonly Cost[]>();
-  for (const program of invocation.programs) costs.set(program, await sweep(program.command, names, count));
+  for (const program of invocation.programs) costs.set(program, await sweep(program.command, names, seconds));
   report(names, costs);
 }
 

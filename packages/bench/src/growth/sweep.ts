@@ -14,13 +14,12 @@ export interface Cost {
 
 const LARGE = 10;
 const FIRST_PORT = 26_300;
-const WARM_UP_COUNT = 30;
 /** The agents finish the work that the new contents have caused. */
 const SETTLE_MS = 10_000;
 /** Work that follows the last response belongs to the operation. */
 const AFTERMATH_MS = 200;
-/** A slow operation is repeated only for this long. */
-const REPEAT_MS_MAX = 10_000;
+const FIRST_PASS_MS = 1_000;
+const WARM_UP_MS = 300;
 
 const SHAPE = {
   ...SECURED,
@@ -30,14 +29,14 @@ const SHAPE = {
 };
 
 /** Measures the named operations in a new cluster of this program, first at the usual size and then at ten times that. */
-export const sweep = (program: string, names: readonly string[], count: number): Promise<readonly Cost[]> =>
-  inWorkspace((folder) => sweepIn(folder, program, names, count));
+export const sweep = (program: string, names: readonly string[], seconds: number): Promise<readonly Cost[]> =>
+  inWorkspace((folder) => sweepIn(folder, program, names, seconds));
 
-async function sweepIn(folder: string, program: string, names: readonly string[], count: number): Promise<Cost[]> {
+async function sweepIn(folder: string, program: string, names: readonly string[], seconds: number): Promise<Cost[]> {
   const started: AgentUnderTest[] = [];
   try {
     const cluster = await startCluster(program, { folder, port: FIRST_PORT, started }, SHAPE);
-    const meter = new Meter(cluster, await connect(cluster), names, count);
+    const meter = new Meter(cluster, await connect(cluster), names, seconds);
     const usual = await meter.costsAt(1);
     const large = await meter.costsAt(LARGE);
     return usual.map((usualMs, at) => ({ usualMs, largeMs: large[at]! }));
@@ -54,7 +53,7 @@ class Meter {
     private readonly cluster: Cluster,
     private readonly clients: Clients,
     private readonly names: readonly string[],
-    private readonly count: number,
+    private readonly seconds: number,
   ) {}
 
   /** Grows the cluster to this multiple of the usual size, and measures each operation. */
@@ -62,30 +61,27 @@ class Meter {
     await grow(this.clients, this.size, size);
     this.size = size;
     await pause(SETTLE_MS);
-    // The first pass does not count, because a Tribune that is new or has been idle must compile its code again.
-    await this.pass();
-    return this.pass();
-  }
-
-  private async pass(): Promise<readonly number[]> {
+    const operations = this.names.map((name) => OPERATIONS[name]!);
+    // A Tribune that is new, or has been idle, must first compile its code.
+    for (const operation of operations) await this.repeat(operation, FIRST_PASS_MS);
     const costs: number[] = [];
-    for (const name of this.names) costs.push(await this.costOf(OPERATIONS[name]!));
+    for (const operation of operations) costs.push(await this.costOf(operation));
     return costs;
   }
 
   private async costOf(operation: Operation): Promise<number> {
-    await this.repeat(operation, WARM_UP_COUNT);
+    await this.repeat(operation, WARM_UP_MS);
     const before = this.cpuMs();
-    const done = await this.repeat(operation, this.count);
+    const done = await this.repeat(operation, this.seconds * 1_000);
     await pause(AFTERMATH_MS);
     return (this.cpuMs() - before) / done;
   }
 
   /** Returns how often the operation has run. */
-  private async repeat(operation: Operation, count: number): Promise<number> {
-    const endMs = performance.now() + REPEAT_MS_MAX;
+  private async repeat(operation: Operation, durationMs: number): Promise<number> {
+    const endMs = performance.now() + durationMs;
     let done = 0;
-    for (; done < count && performance.now() < endMs; done++) await operation(this.clients, ++this.serial);
+    for (; performance.now() < endMs; done++) await operation(this.clients, ++this.serial);
     return done;
   }
 
