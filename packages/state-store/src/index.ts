@@ -168,7 +168,7 @@ export { hasFirstQuota, keepQuotaVersions, keptQuota } from './tenancy/quota-ver
 export { totalBytesIn, usageIn } from './tenancy/tenant-usage';
 export { IndexReads } from './queries/index-reads';
 export { sharedIndexes } from './view/topics';
-export { extraMemoryOf, memoryOf } from './view/memory';
+export { memoryOf, retainedBy } from './view/memory';
 export {
   isConfirmed,
   isSealed,

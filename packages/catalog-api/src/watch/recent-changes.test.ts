@@ -1,4 +1,5 @@
 import type { Command } from '@tribune/state-store';
+import { aNode } from '@tribune/state-store/testing';
 import { LocalState, SimClock } from '@tribune/testkit';
 import { RecentChanges } from './recent-changes';
 
@@ -36,6 +37,20 @@ test('large values leave less room', () => {
   expect(recent.reaches(revision - 1)).toBe(true);
   state.apply(set('b', 15_000));
   expect([recent.reaches(revision - 1), recent.reaches(revision)]).toEqual([false, true]);
+});
+
+test.each([100, 600, 1_200, 4_000])('the bound covers the text of rows with %i characters', (length) => {
+  const bytesMax = 400_000;
+  const { state, recent } = scene({ idleRevisionsMax: 1_000, bytesMax });
+  for (let turn = 0; turn < 100; turn++) {
+    const meta = { note: `${turn}`.padEnd(length, '€') };
+    const nodes = Array.from({ length: 10 }, (_, at) => aNode({ node: `node-${at}`, meta }));
+    const operations = nodes.map((node) => ({ kind: 'node', verb: 'set', node, index: 0 }) as const);
+    state.apply({ type: 'txn', operations });
+  }
+  const nodes = recent.after(recent.reachesTo).flatMap(({ deltas }) => deltas.filter(({ table }) => table === 'nodes'));
+  expect(nodes.length).toBeGreaterThan(0);
+  expect(nodes.length * length * 2).toBeLessThanOrEqual(bytesMax);
 });
 
 test('after thousands of revisions the places are still right', () => {

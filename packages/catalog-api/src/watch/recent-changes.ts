@@ -1,5 +1,5 @@
 import { declareSize, withinHeap, withinMemory } from '@tribune/platform';
-import { extraMemoryOf, type Delta, type View } from '@tribune/state-store';
+import { retainedBy, type Delta, type View } from '@tribune/state-store';
 
 /** The changed rows of one revision. */
 export interface RevisionChanges {
@@ -33,9 +33,6 @@ export const recentDefaults: RecentLimits = {
   idleRevisionsMax: IDLE_REVISIONS_MAX.value,
   bytesMax: withinHeap(withinMemory(16 << 20, 1 / 32), 1 / 32),
 };
-
-/** Estimated memory of a changed row without its value: the row and the one before. Bytes. */
-const DELTA_BYTES = 600;
 
 /**
  * The newest changes of the whole state, in order. Every watch is a selection of them, so that a client can resume whatever
@@ -131,6 +128,6 @@ export class RecentChanges {
 
 function bytesOf(deltas: readonly Delta[]): number {
   let bytes = 0;
-  for (const delta of deltas) bytes += DELTA_BYTES + extraMemoryOf(delta);
+  for (const delta of deltas) bytes += retainedBy(delta);
   return bytes;
 }

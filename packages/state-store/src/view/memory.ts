@@ -15,21 +15,25 @@ export function memoryOf(value: unknown): number {
   return bytes;
 }
 
-/** Rows up to this size are covered by what their holders count for any change. */
+/** Any change keeps this much besides the contents of its rows. */
+const DELTA_BYTES = 600;
 const USUAL_ROW_BYTES = 2_048;
+/** This covers the row's cached JSON, or text with two bytes per character. It was measured on the heap of a server. */
+const USUAL_ROW_FACTOR = 1.25;
 /** A text can have two bytes per character, and readers keep a parsed copy as long as the row exists. */
 const LARGE_ROW_FACTOR = 4;
 
-/** Estimates what a change keeps in memory beyond a usual one: the values of a key, or its other rows if they are large. */
-export function extraMemoryOf(delta: Delta): number {
-  if (delta.table === 'indexes') return 0;
-  const before = delta.op === 'put' ? delta.before : undefined;
-  if (delta.table === 'kv')
-    return (
-      delta.row.key.length + delta.row.value.length + ((before as typeof delta.row | undefined)?.value.length ?? 0)
-    );
-  return (
-    LARGE_ROW_FACTOR *
-    (Math.max(0, memoryOf(delta.row) - USUAL_ROW_BYTES) + Math.max(0, memoryOf(before) - USUAL_ROW_BYTES))
-  );
+const beyondUsual = (bytes: number): number => Math.max(0, bytes - USUAL_ROW_BYTES);
+
+/** Estimates the memory that a change retains while a history holds it. */
+export function retainedBy(delta: Delta): number {
+  if (delta.table === 'indexes') return DELTA_BYTES;
+  if (delta.table === 'kv') {
+    const replaced = delta.op === 'put' ? (delta.before?.value.length ?? 0) : 0;
+    return DELTA_BYTES + delta.row.key.length + delta.row.value.length + replaced;
+  }
+  const [row, before] = [memoryOf(delta.row), delta.op === 'put' ? memoryOf(delta.before) : 0];
+  // Consecutive changes share a row, so only one of the two counts, unless they are large.
+  const usual = Math.ceil(USUAL_ROW_FACTOR * Math.min(Math.max(row, before), USUAL_ROW_BYTES));
+  return DELTA_BYTES + usual + LARGE_ROW_FACTOR * (beyondUsual(row) + beyondUsual(before));
 }

@@ -3,7 +3,7 @@ import { LIMIT_KINDS } from '@tribune/config-entry';
 import { STAGED_KEY } from '@tribune/model';
 import { declareSize, type Clock, type Timer } from '@tribune/platform';
 import { KV_VALUE_BYTES_MAX, type FeedStream, type IntentionPolicy, type Topic } from '@tribune/protocol';
-import { extraMemoryOf, type Delta } from '@tribune/state-store';
+import { retainedBy, type Delta } from '@tribune/state-store';
 import { ClientTokens, type TokenSource } from './client-tokens';
 import type { StreamFences } from './deferred-fences';
 import type { FeedCharge } from './feed-charge';
@@ -39,8 +39,6 @@ export interface FeedHubOptions {
 
 export const feedHubDefaults: FeedHubOptions = { history: historyDefaults, heartbeatMs: 5_000 };
 
-/** Approximate memory of a delta without values: two rows. */
-const DELTA_WEIGHT = 600;
 /** Subscribers woken per turn of the event loop. */
 const WAKE_SLICE = declareSize({ name: 'raft-core.wakeSlice', default: 128, min: 1 });
 
@@ -116,7 +114,7 @@ export class FeedHub {
     if (deltas.length === 0) return;
     this.pending.push({ revision, deltas, selected: this.topics.select(revision, deltas) });
     this.pendingWeight += commandBytes;
-    for (const delta of deltas) this.pendingWeight += DELTA_WEIGHT + extraMemoryOf(delta);
+    for (const delta of deltas) this.pendingWeight += retainedBy(delta);
   }
 
   /** Ends a run of applied entries: everything up to `revision` is sent as one batch. */
