@@ -97,8 +97,8 @@ const CONTENTS: readonly Content[] = [
   { usual: 100, add: ({ application }, number) => watch(application, number) },
 ];
 
-/** Fills a cluster from one multiple of the usual size up to another. */
-export async function grow(clients: Clients, from: number, to: number): Promise<void> {
+/** Fills a cluster to a multiple of the usual size. */
+export async function fill(clients: Clients, size: number): Promise<void> {
   for (const { usual, add } of CONTENTS)
-    await inParallel(range(usual * to).slice(usual * from), WRITERS, (number) => add(clients, number));
+    await inParallel(range(usual * size), WRITERS, (number) => add(clients, number));
 }

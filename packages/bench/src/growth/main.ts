@@ -5,13 +5,13 @@ import { type Program, refuse } from '../production/programs';
 import { OPERATIONS } from './operations';
 import { type Cost, sweep } from './sweep';
 
-const COMMAND: Command<never, { readonly matching: string; readonly seconds: number }> = {
-  description: `One server and one client agent, with ACLs and TLS, repeat single operations in a cluster of a usual size, and then
+const COMMAND: Command<never, { readonly matching: string; readonly turns: number }> = {
+  description: `One server and one client agent, with ACLs and TLS, repeat single operations in a cluster of a usual size, and in one
 of ten times that size. Prints the CPU time of each operation as a Markdown table.`,
   parts: {},
   options: {
     matching: { default: '', meaning: 'measures only the operations whose names contain this text' },
-    seconds: { default: 2, meaning: 'for how long each operation is repeated' },
+    turns: { default: 7, meaning: 'turns of each cluster for each operation, of which the median counts' },
   },
 };
 
@@ -20,11 +20,11 @@ const FACTOR_MAX = 2;
 export async function main(argv: readonly string[]): Promise<void> {
   const invocation = invocationOf(argv, COMMAND);
   if (!invocation) return;
-  const { matching, seconds } = invocation.values;
+  const { matching, turns } = invocation.values;
   const names = Object.keys(OPERATIONS).filter((name) => name.includes(matching));
   if (names.length === 0) refuse(`No operation has "${matching}" in its name.`);
   const costs = new Map<Program, readonly Cost[]>();
-  for (const program of invocation.programs) costs.set(program, await sweep(program.command, names, seconds));
+  for (const program of invocation.programs) costs.set(program, await sweep(program.command, names, turns));
   report(names, costs);
 }
 
