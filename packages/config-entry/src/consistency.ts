@@ -75,7 +75,7 @@ function* chainProblems(change: Change, entries: Entries): Generator<Problem> {
   // The changed service is the first, because its problem is the one that the writer can solve.
   for (const service of services) yield* chains.problemsOf(service);
   yield* ingressProblems(change, entries, chains);
-  yield* permissionsProblems(change, entries, chains);
+  yield* permissionsProblems(changedIntentions(change, services, entries), chains);
 }
 
 const withEntry = (entries: Entries, { kind: changed, name: changedName, entry }: Change): Entries => ({
@@ -229,11 +229,20 @@ function listenerProblem(listener: string, service: string, chain: DiscoveryChai
   return `service ${quoteGo(service)} has protocol ${quoteGo(protocol)}, which does not match defined listener protocol ${quoteGo(listener)}`;
 }
 
-function* permissionsProblems({ kind, name }: Change, entries: Entries, chains: Chains): Generator<Problem> {
-  for (const { Name, Sources } of entries.ofKind(serviceIntentions)) {
-    const isChanged = kind === serviceIntentions.kind && isSameName(name, Name);
-    if (isWildcard(Name) || !(isChanged || chains.isAffected(Name))) continue;
-    if (!Sources?.some(({ Permissions }) => Permissions?.length)) continue;
+/** Returns the intentions that the change is about, or whose destinations are among its changed services. */
+function changedIntentions(
+  { kind, name }: Change,
+  services: readonly StoredName[],
+  entries: Entries,
+): readonly ServiceIntentions[] {
+  if (kind === proxyDefaults.kind) return entries.ofKind(serviceIntentions);
+  const destinations = kind === serviceIntentions.kind ? [name] : services;
+  return destinations.flatMap((destination) => entries.get(serviceIntentions, destination) ?? []);
+}
+
+function* permissionsProblems(intentions: readonly ServiceIntentions[], chains: Chains): Generator<Problem> {
+  for (const { Name, Sources } of intentions) {
+    if (isWildcard(Name) || !Sources?.some(({ Permissions }) => Permissions?.length)) continue;
     const chain = chains.of(Name);
     const subject = `permissions ${nameKey(Name)}`;
     if (chain instanceof ChainError) yield [subject, chain.message];

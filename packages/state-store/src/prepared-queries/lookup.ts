@@ -75,7 +75,9 @@ function namesIn(tables: ReadTables): Names {
 const DNS_NAME_MAX = 255;
 
 const suffixesOf = (name: string): readonly string[] =>
-  name.length > DNS_NAME_MAX ? [] : Array.from(name.matchAll(/\./g), ({ index }) => name.slice(index + 1));
+  name.length > DNS_NAME_MAX || !name.includes('.')
+    ? []
+    : Array.from(name.matchAll(/\./g), ({ index }) => name.slice(index + 1));
 
 /** Whether the name of a query ends with a dot and this name. */
 export const isAboveQuery = (tables: ReadTables, name: string): boolean =>
