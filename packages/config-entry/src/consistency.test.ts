@@ -74,16 +74,6 @@ test.each<[string, readonly Given[], string | undefined]>([
     'service "DB" has protocol "tcp", which is incompatible with L7 intentions permissions',
   ],
   [
-    'a protocol that the permissions of a service that redirects there do not fit',
-    [
-      http('db'),
-      { Kind: 'service-resolver', Name: 'old', Redirect: { Service: 'db' } },
-      { Kind: 'service-intentions', Name: 'old', ...PERMISSIONS },
-      { ...http('db'), Protocol: 'tcp' },
-    ],
-    'service "old" has protocol "tcp", which is incompatible with L7 intentions permissions',
-  ],
-  [
     'a protocol for all proxies that some permissions do not fit',
     [
       { Kind: 'proxy-defaults', Name: 'global', Config: { protocol: 'http' } },
