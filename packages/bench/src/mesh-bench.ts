@@ -53,7 +53,7 @@ export async function main(argv: readonly string[]): Promise<void> {
     const started = Object.entries(programs).map(([name, binary], i) => start(name, binary, folder, PORTS[i]!));
     const agents = await Promise.all(started);
     try {
-      const rows = await Promise.all(agents.map((agent) => measure(agent, size)));
+      const rows = await Promise.all(Object.keys(programs).map((name, i) => measure(name, agents[i]!, size)));
       console.log(rows.join('\n'));
     } finally {
       await Promise.all(agents.map((agent) => agent.stop()));
@@ -67,7 +67,7 @@ function start(name: string, binary: string, folder: string, port: number): Prom
   return startServer(binary, join(folder, name), port, { ports, connect: { enabled: true }, limits: {} });
 }
 
-async function measure(agent: AgentUnderTest, { upstreams, everyMs, seconds }: Size): Promise<string> {
+async function measure(name: string, agent: AgentUnderTest, { upstreams, everyMs, seconds }: Size): Promise<string> {
   for (let i = 0; i < upstreams * NODES; i++) await register(agent, upstreams, i);
   await registerSidecar(agent, upstreams);
   const proxy = new ProxyClient(agent.httpPort + 5, agent.name, 'web-sidecar-proxy');
@@ -86,7 +86,7 @@ async function measure(agent: AgentUnderTest, { upstreams, everyMs, seconds }: S
   proxy.close();
   const mean = memory.reduce((sum, mib) => sum + mib, 0) / memory.length;
   const cells = [(cpu * 100).toFixed(1), mean.toFixed(0), Math.max(...memory).toFixed(0)];
-  return `| ${[agent.name, ...cells, proxy.endpoints - before.endpoints].join(' | ')} |`;
+  return `| ${[name, ...cells, proxy.endpoints - before.endpoints].join(' | ')} |`;
 }
 
 /** Changes the health of one instance after the other. */
