@@ -47,19 +47,14 @@ function topicsWithAcls({ keys, topics, needsServerSettings }: Read['query']): r
   return topics.length === 1 || needsServerSettings ? topics : undefined;
 }
 
-/** Borrowed rows would be served throughout an outage, while a stored response keeps to the age that the client accepts. */
-const limitsAge = (query: Read['query']): boolean => 'storedAgeMsMax' in query && query.storedAgeMsMax < Infinity;
-
 /** With ACLs, a query that neither filters its rows nor requires a permission relies on the server's check of the whole topic. */
 function useOf(
-  query: Read['query'],
+  { access, yieldsRoom }: Read['query'],
   { cached, index, consistency }: Read['options'],
   { areUnrestricted }: Permits,
 ): PermitUse {
-  const { access, yieldsRoom } = query;
-  const needsOwnTopic = index > 0 || yieldsRoom || !(areUnrestricted || access.isFiltered || access.requires);
-  if (cached) return needsOwnTopic || limitsAge(query) ? 'cached' : 'cachedOnce';
-  if (needsOwnTopic) return 'held';
+  if (cached) return 'cached';
+  if (index > 0 || yieldsRoom || !(areUnrestricted || access.isFiltered || access.requires)) return 'held';
   return consistency === 'stale' ? 'stale' : 'once';
 }
 

@@ -35,7 +35,7 @@ abstract class Lease implements Permit {
 
   /** The question counts as a use, since cached responses ask nothing else. */
   get isCurrent(): boolean {
-    this.noteUse();
+    this.idleMs = 0;
     return this.stage === 'granted' && this.isTokenCurrent;
   }
 
@@ -46,8 +46,7 @@ abstract class Lease implements Permit {
 
   /** Adds to the time without use. True if the lease is no longer needed. */
   age(passedMs: number): boolean {
-    if (this.holders.size > 0) this.noteUse();
-    else this.idleMs += passedMs;
+    this.idleMs = this.holders.size > 0 ? 0 : this.idleMs + passedMs;
     return this.idleMs > this.keepMs;
   }
 
@@ -55,10 +54,6 @@ abstract class Lease implements Permit {
     this.stage = stage;
     this.decide();
     if (stage === 'ended') for (const ended of [...this.holders]) ended();
-  }
-
-  protected noteUse(): void {
-    this.idleMs = 0;
   }
 }
 
@@ -99,9 +94,6 @@ export class TokenLease extends Lease {
 }
 
 export class TopicLease extends Lease {
-  /** These tokens rely on this lease instead of having their own, each until a time on the monotonic clock. */
-  readonly claims = new Map<TokenLease, number>();
-
   constructor(
     id: number,
     readonly token: TokenLease,
@@ -129,18 +121,12 @@ export class TopicLease extends Lease {
   get isTokenCurrent(): boolean {
     return this.token.isTokenCurrent;
   }
-
-  dropClaims(nowMs: number): void {
-    for (const [token, untilMs] of this.claims)
-      if (untilMs <= nowMs || token.stage === 'ended') this.claims.delete(token);
-  }
-
-  protected override noteUse(): void {
-    this.idleMs = this.token.idleMs = 0;
-  }
 }
 
-/** Lets a token read, once, the rows that the agent has for another token. That is no use of the other token. */
+/**
+ * Lets a token read, once, the rows that the agent has for another token. That is no use of the other lease, which would make the
+ * servers report the other token as used.
+ */
 export class BorrowedPermit implements Permit {
   readonly accessor: string;
   readonly authorizer: Authorizer;

@@ -12,12 +12,11 @@ export interface Applicant {
  * How a request uses its permit.
  *
  * - `once`: for one response, which the query itself filters by the token. It can borrow rows that the agent has for another token.
- * - `stale`: the same, but its client will also ask during an outage. It gets a topic of its own, unless it can rely on the lender's.
- * - `cachedOnce`: like `stale`, but the topic is kept for an hour.
+ * - `stale`: the same, but its client will also ask during an outage, so it borrows only if it cannot get a topic of its own.
  * - `held`: for longer, such as while it waits for a change.
- * - `cached`: like `held`, but its client relies on it during an outage, so it is kept for an hour.
+ * - `cached`: its client relies on it during an outage, so it is kept for an hour.
  */
-export type PermitUse = 'once' | 'stale' | 'cachedOnce' | 'held' | 'cached';
+export type PermitUse = 'once' | 'stale' | 'held' | 'cached';
 
 /** The permits of a client agent's clients. Without ACLs, all of them count as one token that may read everything. */
 export interface Permits {

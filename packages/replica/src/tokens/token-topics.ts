@@ -1,13 +1,11 @@
-import { decodeTerms, UNLIMITED, type DecodedTerms } from '@tribune/acl';
-import { BoundedMap, type Clock } from '@tribune/platform';
+import { canReadTopicName, decodeTerms, UNLIMITED, type DecodedTerms } from '@tribune/acl';
+import { BoundedMap, declareSize, type Clock } from '@tribune/platform';
 import { NO_ACLS, type FeedEvent, type FeedRequest, type Topic } from '@tribune/protocol';
 import { topicKey, type Replica } from '@tribune/state-store';
 import { DEFAULT_TENANT } from '@tribune/tenancy';
 import type { AgeRule } from '../age-rule';
 import { BEFORE_TOKEN_IDS, idAfter } from '../subscription-ids';
 import { Admission } from './admission';
-import { isCached, KEEP_MS, keepMsFor } from './keep-times';
-import { Lenders } from './lenders';
 import { BorrowedPermit, TokenLease, TopicLease, type Permit } from './permit';
 import type { Applicant, Permits, PermitUse } from './permits';
 import { TopicSizes } from './topic-sizes';
@@ -48,6 +46,13 @@ const LEASES_AFTER_EVICTION = 1_536;
 const SECRET_LENGTH_MAX = 1_024;
 /** Servers handle the reads of longer names. */
 const TOPIC_LENGTH_MAX = 1_024;
+const KEEP_MS = declareSize({ name: 'replica.idleTopicMs', default: 60_000, min: 1_000, changesResults: true });
+const CACHED_KEEP_MS = declareSize({
+  name: 'replica.idleCachedTopicMs',
+  default: 3_600_000,
+  min: 1_000,
+  changesResults: true,
+});
 /** A blocking query that counts for a rate limit waits at a server, by default for up to ten minutes, and does not hold its lease. */
 const COUNTED_KEEP_MS = 660_000;
 /** A refusal is not questioned for this long. */
@@ -85,6 +90,8 @@ export class TokenTopics implements Permits {
   /** In the order of creation, so a token comes before its topics. */
   private readonly leases = new Map<number, Lease>();
   private readonly tokens = new Map<string, TokenLease>();
+  /** One granted lease for each topic and tenant, whose rows other tokens can borrow. */
+  private readonly lenders = new Map<string, TopicLease>();
   private readonly filling = new Set<TopicLease>();
   /** The end of each refusal, on the monotonic clock. */
   private readonly refused = new BoundedMap<string, number>({ sizeMax: LEASES_MAX });
@@ -93,7 +100,6 @@ export class TokenTopics implements Permits {
   private followsTokens = false;
   private readonly admission = new Admission();
   private readonly sizes: TopicSizes;
-  private readonly lenders: Lenders;
   private lastId = BEFORE_TOKEN_IDS;
 
   constructor(
@@ -101,7 +107,6 @@ export class TokenTopics implements Permits {
     private readonly feed: TokenFeed,
   ) {
     this.sizes = new TopicSizes(feed.replica);
-    this.lenders = new Lenders(feed);
   }
 
   get areServed(): boolean {
@@ -127,7 +132,7 @@ export class TokenTopics implements Permits {
     if (!lease) return undefined;
     this.feed.rule.requireToken(this.feed.disconnectedMs());
     if (lease instanceof BorrowedPermit) return lease.isCurrent ? lease : undefined;
-    lease.keepMs = Math.max(lease.keepMs, keepMsFor(use));
+    lease.keepMs = Math.max(lease.keepMs, use === 'cached' ? CACHED_KEEP_MS.value : KEEP_MS.value);
     return lease.stage === 'asked' ? lease.decided.then(() => used(lease, use)) : used(lease, use);
   }
 
@@ -171,7 +176,7 @@ export class TokenTopics implements Permits {
     for (const lease of this.filling) {
       if (!this.feed.replica.isReady(lease.id)) continue;
       this.filling.delete(lease);
-      this.lenders.add(lease);
+      this.lenders.set(lenderKey(lease.token, lease.topic), lease);
       lease.settle('granted');
     }
   }
@@ -205,7 +210,6 @@ export class TokenTopics implements Permits {
     if (this.size >= LEASES_MAX) this.evict();
     const nowMs = this.feed.clock.monotonicMs();
     this.admission.sweep(nowMs);
-    for (const lease of this.leases.values()) if (lease instanceof TopicLease) lease.dropClaims(nowMs);
     for (const [key, untilMs] of this.refused) if (untilMs <= nowMs) this.refused.delete(key);
   }
 
@@ -243,32 +247,18 @@ export class TokenTopics implements Permits {
   }
 
   private hasRoom(use: PermitUse): boolean {
-    return this.size < LEASES_MAX + (isCached(use) ? CACHED_RESERVE : 0);
+    return this.size < LEASES_MAX + (use === 'cached' ? CACHED_RESERVE : 0);
   }
 
   private newTopic(token: TokenLease, topic: Topic, use: PermitUse): TopicLease | BorrowedPermit | undefined {
-    const { lenders } = this;
-    const keepMs = keepMsFor(use);
-    const lender = use === 'held' || use === 'cached' ? undefined : lenders.find(token, topic);
-    if (lender && (use === 'once' || lenders.claim(token, lender, keepMs))) return lenders.lend(token, lender, keepMs);
-    const own = this.hasRoom(use) && this.pays(token, topic, use) ? this.askForTopic(token, topic) : undefined;
-    // A cached read goes to a server instead, because that response is kept for an outage.
-    return own ?? (lender && use === 'stale' ? lenders.lend(token, lender, keepMs) : undefined);
-  }
-
-  /** Those who relied on a lease that the server has ended get their own. The stored rows bridge that round trip. */
-  private handOver({ claims, topic }: TopicLease): void {
-    for (const [token, untilMs] of claims) {
-      const keepMs = untilMs - this.feed.clock.monotonicMs();
-      if (keepMs <= 0 || token.stage !== 'granted' || token.topics.has(topicKey(topic))) continue;
-      const own = this.hasRoom('cached') ? this.askForTopic(token, topic) : undefined;
-      if (own) own.keepMs = keepMs;
-    }
+    const borrowed = use === 'once' || use === 'stale' ? this.borrow(token, topic) : undefined;
+    if (borrowed && use === 'once') return borrowed;
+    return (this.hasRoom(use) && this.pays(token, topic, use) ? this.askForTopic(token, topic) : undefined) ?? borrowed;
   }
 
   /** What is watched always pays. Keys that are only read leave half of the room to that. */
   private pays(token: TokenLease, topic: Topic, use: PermitUse): boolean {
-    if (use === 'held' || isCached(use) || this.takesFirstRead(use === 'stale')) return true;
+    if (use === 'held' || use === 'cached' || this.takesFirstRead(use === 'stale')) return true;
     token.keepMs = Math.max(token.keepMs, KEEP_MS.value);
     token.idleMs = 0;
     if (topic.kind === 'kvPrefix' && this.size >= LEASES_MAX / 2) return false;
@@ -289,15 +279,20 @@ export class TokenTopics implements Permits {
   }
 
   private shed(): void {
-    for (let largest = this.sizes.surplus; largest; largest = this.sizes.surplus) {
-      // The topic would be as large for its borrowers.
-      largest.claims.clear();
+    for (let largest = this.sizes.surplus; largest; largest = this.sizes.surplus)
       this.refuse(largest, !this.hasAcls && this.sizes.shareOf(largest) > LARGE_SHARE ? OVERSIZED_MS : undefined);
-    }
   }
 
   private followedAs(secret: string): string {
     return this.hasAcls ? secret : '';
+  }
+
+  /** The lender has the same tenant, so its reads count for a rate limit if this token's do. */
+  private borrow(token: TokenLease, topic: Topic): BorrowedPermit | undefined {
+    const lender = token.granted && topic.kind !== 'entries' ? this.lenders.get(lenderKey(token, topic)) : undefined;
+    if (!lender || !canReadTopicName(token.authorizer, topic)) return undefined;
+    token.keepMs = Math.max(token.keepMs, KEEP_MS.value);
+    return new BorrowedPermit(token, lender);
   }
 
   private askForToken(secret: string, { origin: { node, address } }: Applicant): TokenLease | undefined {
@@ -363,9 +358,7 @@ export class TokenTopics implements Permits {
       const key = isTopic ? refusalKey(lease.token.secret, lease.topic) : refusalKey(lease.secret);
       this.refused.set(key, this.feed.clock.monotonicMs() + forMs);
     }
-    const topics = isTopic ? [lease] : [...lease.topics.values()];
     this.end(lease);
-    for (const topic of topics) this.handOver(topic);
   }
 
   private end(lease: Lease): void {
@@ -378,7 +371,8 @@ export class TokenTopics implements Permits {
       return;
     }
     lease.token.topics.delete(topicKey(lease.topic));
-    this.lenders.delete(lease);
+    const key = lease.token.granted && lenderKey(lease.token, lease.topic);
+    if (key && this.lenders.get(key) === lease) this.lenders.delete(key);
     this.filling.delete(lease);
     this.sizes.delete(lease);
     lease.settle('ended');
@@ -386,5 +380,8 @@ export class TokenTopics implements Permits {
     this.feed.replica.unsubscribe(lease.id);
   }
 }
+
+const lenderKey = ({ tenant }: TokenLease, topic: Topic): string =>
+  `${tenant?.partition}/${tenant?.namespace} ${topicKey(topic)}`;
 
 const refusalKey = (secret: string, topic?: Topic): string => JSON.stringify([secret, topic && topicKey(topic)]);

@@ -14,14 +14,8 @@ const APP = '11111111-1111-1111-1111-111111111111';
 const OFFLINE_MS = 30_000;
 const prefix = (name: string): Topic => ({ kind: 'kvPrefix', prefix: name });
 
-const STORED = {
-  ...{ scope: '', ageMsMax: 86_400_000, services: [], node: 'c', allowsUnknown: false },
-  ...{ tokens: () => [''], isUnchecked: () => false },
-  file: { path: 'stored-answers', read: async () => undefined, write: async () => undefined },
-};
-
 /** A server, and a client agent whose own token may read nothing. */
-async function scene({ serverHasAcls = true, defaultPolicy = 'deny', stored }: any = {}) {
+async function scene({ serverHasAcls = true, defaultPolicy = 'deny' } = {}) {
   const clock = new SimClock();
   const machine = new StateMachine();
   const hub = new FeedHub(feedSourceOf(machine), clock);
@@ -65,11 +59,7 @@ async function scene({ serverHasAcls = true, defaultPolicy = 'deny', stored }: a
   await put('app/a');
   await put('other');
   const view = createReplica(
-    {
-      topics: 'on-demand',
-      stored,
-      tokens: { defaultPolicy, offlineMs: OFFLINE_MS, serversHaveAcls: () => serverHasAcls },
-    },
+    { topics: 'on-demand', tokens: { defaultPolicy, offlineMs: OFFLINE_MS, serversHaveAcls: () => serverHasAcls } },
     { state: { feed }, clock, random: seededRandom(1), logger: silentLogger, metrics: new Metrics() },
   );
   await view.start();
@@ -332,8 +322,8 @@ test('a snapshot that has waited for its turn follows the permissions of that ti
 
 describe('a second token', () => {
   const SECOND = '22222222-aaaa-4bbb-8ccc-000000000009';
-  async function withLender(options = {}) {
-    const all = await scene(options);
+  async function withLender() {
+    const all = await scene();
     const token = { AccessorID: 'b', SecretID: SECOND, Description: '', Local: false, Policies: [{ ID: 'p' }] };
     await all.apply({ type: 'entry-set', ...tokenEntry({ ...token, CreateTime: '' }) });
     await all.permit(undefined, SECOND);
@@ -341,9 +331,9 @@ describe('a second token', () => {
     return { ...all, read: (use) => all.permit(prefix('app/a'), SECOND, use) };
   }
 
-  test('does not keep the topic of an idle token, and then gets its own', async () => {
+  test('borrows a topic without keeping it, and then gets its own', async () => {
     const { read, receivedKeys, settle } = await withLender();
-    for (let second = 0; second <= 80; second += 10) {
+    for (let second = 0; second <= 50; second += 10) {
       expect(await read('once')).toMatchObject({ accessor: 'b', isCurrent: true });
       await settle(10_000);
     }
@@ -354,70 +344,23 @@ describe('a second token', () => {
     expect(receivedKeys()).toEqual(['app/a', 'app/a']);
   });
 
-  const WEB: Topic = { kind: 'service', service: 'web' };
-  /** The first token goes on reading a key, and has read the service once. */
-  async function withService(options: object, use: string) {
-    const all = await withLender(options);
-    await all.setPolicy(['service', 'node', 'key'].map((kind) => `${kind}_prefix "" { policy = "read" }`).join('\n'));
-    const service = aService({ node: 'n', id: 'web', service: 'web' });
-    await all.apply({ type: 'register', node: aNode({ node: 'n' }), skipNodeUpdate: false, service, checks: [] });
-    await all.permit(undefined, SECOND);
-    (await all.permit(prefix('app/a'))).hold(() => {});
-    await all.permit(WEB, APP, use);
-    await all.settle(6_000);
-    return { ...all, snapshots: () => all.events.filter(({ kind }) => kind === 'snapshot').length };
-  }
-
-  test.each([
-    ['once', 'held', undefined, 0],
-    ['stale', 'held', STORED, 0],
-    ['stale', 'held', undefined, 1],
-    ['cachedOnce', 'cached', STORED, 0],
-    ['cachedOnce', 'cached', undefined, 1],
-    ['cachedOnce', 'held', STORED, 1],
-    ['cached', 'cached', STORED, 1],
-    ['held', 'held', STORED, 1],
-  ])(
-    'shares a topic for "%s" only if "%s" keeps it as long and as safely (%#)',
-    async (use, lenderUse, stored, own) => {
-      const { permit, settle, snapshots, view } = await withService({ stored }, lenderUse);
-      const before = snapshots();
-      for (let second = 0; second < 200; second += 20) {
-        await settle(20_000);
-        expect(await permit(WEB, SECOND, use)).toMatchObject({ accessor: 'b', isCurrent: true });
-      }
-      expect(snapshots() - before).toBe(own);
-      await settle(use.startsWith('cached') ? 3_580_000 : 40_000);
-      expect(view.tables.services.size).toBe(1);
-      await settle(60_000);
-      expect(view.tables.services.size).toBe(0);
-    },
-  );
-
-  test.each([
-    ['stale', 'held'],
-    ['cachedOnce', 'cached'],
-  ])('keeps its topic for "%s" current when the lender is deleted or changed', async (use, lenderUse) => {
-    const first = { AccessorID: 'a', SecretID: APP, Description: '', Local: false, CreateTime: '', Policies: [] };
-    for (const isDeleted of [true, false]) {
-      const { permit, settle, apply, deleteToken, view } = await withService({ stored: STORED }, lenderUse);
-      await permit(WEB, SECOND, use);
-      await (isDeleted ? deleteToken() : apply({ type: 'entry-set', ...tokenEntry(first) }));
-      const service = aService({ node: 'm', id: 'web', service: 'web' });
-      await apply({ type: 'register', node: aNode({ node: 'm' }), skipNodeUpdate: false, service, checks: [] });
-      await settle(use === 'stale' ? 40_000 : 3_580_000);
-      expect(view.tables.services.size).toBe(2);
-      await settle(60_000);
-      expect(view.tables.services.size).toBe(0);
-    }
-  });
-
-  test('gets its own topic for stale reads of keys, and borrows one during an outage', async () => {
+  test('gets its own topic for stale reads, and borrows one during an outage', async () => {
     const connected = await withLender();
     await connected.read('stale');
     expect(connected.receivedKeys()).toEqual(['app/a', 'app/a']);
     const { reconnect, read } = await withLender();
     await reconnect(async () => expect(await read('stale')).toMatchObject({ accessor: 'b', isCurrent: true }));
+  });
+
+  test.each([
+    ['stale', 50_000],
+    ['cached', 3_500_000],
+  ])('keeps the topic of a %s read for an outage, although the lender is idle', async (use, idleMs) => {
+    const { read, reconnect, settle } = await withLender();
+    await settle(30_000);
+    await read(use);
+    await settle(idleMs);
+    await reconnect(async () => expect(await read(use)).toMatchObject({ accessor: 'b', isCurrent: true }));
   });
 
   test('learns from its lender that reads count for a rate limit', async () => {
