@@ -8,6 +8,8 @@ const SLACK_BYTES = 4_096;
 
 /** A row takes about this much memory for its objects, its indexes and its cached JSON, however short it is. */
 const ROW_BYTES = 1_024;
+/** This only protects the heap. It is generous, because the clients of a dropped topic have no rows during an outage. */
+const ROWS_MAX = withinHeap(Infinity, 1 / 2) / ROW_BYTES;
 
 interface Size {
   measured: number;
@@ -24,7 +26,6 @@ export class TopicSizes {
   constructor(
     private readonly replica: Pick<Replica, 'rowCount'>,
     private readonly bytesMax: number = withinHeap(32 << 20, 1 / 32),
-    private readonly rowsMax: number = withinHeap(256 << 20, 1 / 4) / ROW_BYTES,
   ) {}
 
   add(lease: TopicLease, event: FeedEvent & { kind: 'snapshot' | 'deltas' }): void {
@@ -62,7 +63,7 @@ export class TopicSizes {
   /** Returns the share of the nearer limit that a topic uses, or all of them together. */
   shareOf(lease?: TopicLease): number {
     const bytes = lease ? this.sizeOf(lease) : this.bytes;
-    return Math.max(bytes / this.bytesMax, this.replica.rowCount(lease?.id) / this.rowsMax);
+    return Math.max(bytes / this.bytesMax, this.replica.rowCount(lease?.id) / ROWS_MAX);
   }
 
   private sizeOf(lease: TopicLease): number {
