@@ -53,6 +53,22 @@ test.each([100, 600, 1_200, 4_000])('the bound covers the text of rows with %i c
   expect(nodes.length * length * 2).toBeLessThanOrEqual(bytesMax);
 });
 
+test.each([
+  [3, true],
+  [8, false],
+])('older changes of %i times the bound outlast the next writes: %s', (factor, isKept) => {
+  const limits = { revisionsMax: 1_000, idleRevisionsMax: 1_000 };
+  const { state, recent: journal } = scene(limits);
+  const from = state.machine.revision;
+  for (let i = 0; i < factor * 10; i++) state.apply(set(`old/${i}`, 9_000));
+  const recent = new RecentChanges(state.view, { ...limits, bytesMax: 100_000 });
+  recent.prepend(from, journal.after(from));
+  for (let i = 0; i < 5; i++) state.apply(set(`new/${i}`, 9_000));
+  expect(recent.reaches(from)).toBe(isKept);
+  for (let i = 5; i < 50; i++) state.apply(set(`new/${i}`, 9_000));
+  expect(recent.after(recent.reachesTo).length).toBeLessThanOrEqual(11);
+});
+
 test('after thousands of revisions the places are still right', () => {
   const { state, recent, after } = scene({ idleRevisionsMax: 50 });
   for (let i = 0; i < 5_000; i++) state.apply(set(`k${i}`));

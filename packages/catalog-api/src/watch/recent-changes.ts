@@ -34,6 +34,9 @@ export const recentDefaults: RecentLimits = {
   bytesMax: withinHeap(withinMemory(16 << 20, 1 / 32), 1 / 32),
 };
 
+/** Changes from the journal may exceed the bound for a while, by this many times the bound. */
+const ALLOWANCE_FACTOR = 4;
+
 /**
  * The newest changes of the whole state, in order. Every watch is a selection of them, so that a client can resume whatever
  * it has watched on another server: all servers apply the same changes at the same revisions.
@@ -43,6 +46,8 @@ export class RecentChanges {
   /** The first valid place in `kept`. */
   private start = 0;
   private bytes = 0;
+  /** These extra bytes let a resuming client read older changes before new ones displace them. Each new change reduces them. */
+  private allowance = 0;
   /** Everything after this revision is here. */
   private floor: number;
   private last: number;
@@ -81,7 +86,9 @@ export class RecentChanges {
   prepend(floor: number, older: readonly RevisionChanges[]): void {
     this.kept = [...older, ...this.kept.slice(this.start)];
     this.start = 0;
-    for (const one of older) this.bytes += bytesOf(one.deltas);
+    const bytes = older.reduce((sum, { deltas }) => sum + bytesOf(deltas), 0);
+    this.bytes += bytes;
+    this.allowance = Math.min(this.allowance + 2 * bytes, ALLOWANCE_FACTOR * this.limits.bytesMax);
     this.floor = floor;
   }
 
@@ -91,15 +98,17 @@ export class RecentChanges {
     if (isReplaced || revision < after) return this.restart(revision);
     if (deltas.length === 0) return;
     this.kept.push(after < revision - 1 ? { revision, after, deltas } : { revision, deltas });
-    this.bytes += bytesOf(deltas);
+    const bytes = bytesOf(deltas);
+    this.bytes += bytes;
+    this.allowance = Math.max(0, this.allowance - bytes);
     const { revisionsMax, idleRevisionsMax, bytesMax } = this.limits;
     const countMax = this.isUsed ? revisionsMax : idleRevisionsMax;
-    while (this.kept.length - this.start > countMax || this.bytes > bytesMax) this.dropOldest();
+    while (this.kept.length - this.start > countMax || this.bytes > bytesMax + this.allowance) this.dropOldest();
   }
 
   private restart(revision: number): void {
     this.kept = [];
-    this.start = this.bytes = 0;
+    this.start = this.bytes = this.allowance = 0;
     this.floor = revision;
   }
 
