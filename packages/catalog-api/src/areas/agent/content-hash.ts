@@ -4,38 +4,44 @@ import type { LocalService } from '@tribune/protocol';
 const PRIME = 0x100000001b3n;
 const OFFSET = 0xcbf29ce484222325n;
 
+type Unhashed = 'locality' | 'lease' | 'ownWeights' | 'isProtected' | 'createIndex' | 'modifyIndex';
+
 /**
  * The content hash that `?hash=` is compared with. Equal to Consul's, which is HashiCorp's `hashstructure` over the Go type
  * `AgentService`. Only services with a proxy differ: their proxy settings are hashed as JSON.
  */
-export function contentHash(service: LocalService['service']): string {
-  const { passing, warning } = service.weights;
-  const addresses = Object.entries(service.taggedAddresses ?? {}).map(
-    ([name, { address, port }]) =>
-      [name, ofStruct('ServiceAddress', { Address: ofText(address), Port: ofInt(port) })] as const,
+export function contentHash(fields: Omit<LocalService['service'], Unhashed>): string {
+  const { kind, id, service, tags, meta, port, ports, address, socketPath, ...others } = fields;
+  const { taggedAddresses, weights, enableTagOverride, proxy, connectNative, ...forgotten } = others;
+  // The compiler refuses a new field that is neither hashed nor in `Unhashed`. A blocking query would miss its changes.
+  forgotten satisfies Record<string, never>;
+  const { passing, warning } = weights;
+  const addresses = Object.entries(taggedAddresses ?? {}).map(
+    ([name, tagged]) =>
+      [name, ofStruct('ServiceAddress', { Address: ofText(tagged.address), Port: ofInt(tagged.port) })] as const,
   );
   const hash = ofStruct('AgentService', {
-    Kind: ofText(service.kind),
-    ID: ofText(service.id),
-    Service: ofText(service.service),
-    Tags: ofList((service.tags ?? []).map(ofText)),
-    Meta: ofMap(Object.entries(service.meta ?? {}).map(([key, value]) => [key, ofText(value)])),
-    Port: ofInt(service.port),
+    Kind: ofText(kind),
+    ID: ofText(id),
+    Service: ofText(service),
+    Tags: ofList((tags ?? []).map(ofText)),
+    Meta: ofMap(Object.entries(meta ?? {}).map(([key, value]) => [key, ofText(value)])),
+    Port: ofInt(port),
     Ports: ofList(
-      (service.ports ?? []).map(({ name, port, isDefault }) =>
+      (ports ?? []).map(({ name, port, isDefault }) =>
         ofStruct('ServicePort', { Name: ofText(name), Port: ofInt(port), Default: ofFlag(isDefault) }),
       ),
     ),
-    Address: ofText(service.address),
-    SocketPath: ofText(service.socketPath),
+    Address: ofText(address),
+    SocketPath: ofText(socketPath),
     TaggedAddresses: ofMap(addresses),
     Weights: ofStruct('AgentWeights', { Passing: ofInt(passing), Warning: ofInt(warning) }),
-    EnableTagOverride: ofFlag(service.enableTagOverride),
+    EnableTagOverride: ofFlag(enableTagOverride),
     CreateIndex: ofInt(0),
     ModifyIndex: ofInt(0),
     ContentHash: ofText(''),
-    Proxy: service.proxy ? ofText(encodeJson(service.proxy)) : ofInt(0),
-    Connect: service.connectNative
+    Proxy: proxy ? ofText(encodeJson(proxy)) : ofInt(0),
+    Connect: connectNative
       ? ofStruct('AgentServiceConnect', { Native: ofFlag(true), SidecarService: ofInt(0) })
       : ofInt(0),
     PeerName: ofText(''),
