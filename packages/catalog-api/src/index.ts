@@ -17,7 +17,7 @@ export { unusableObjects } from './areas/snapshot/unusable-objects';
 export { instanceFilter } from './areas/health/instance-filter';
 export { createPublicApi, type PublicApi } from './areas/public-grpc/public-api';
 export { servePublicGrpc } from './areas/public-grpc/serve-public-grpc';
-export { publicApiDefaults } from './areas/public-grpc/options';
+export { publicApiDefaults, type PublicApiOptions } from './areas/public-grpc/options';
 export { Watches } from './watch/watches';
 export type { Directory, PlanJson } from './areas/apply/offline';
 

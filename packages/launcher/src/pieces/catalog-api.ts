@@ -28,6 +28,7 @@ import type { CompositionInput } from '../composition/composition';
 import { consulTunnel } from './consul-agents';
 import { dnsOptionsOf, dnsRulesOf } from '../options/dns-options';
 import { httpOptionsOf } from '../options/http-options';
+import { publicApiOptionsOf } from '../options/public-api-options';
 import type { PublicGrpc } from './grpc-listeners';
 import { withSocketRights } from '../host/socket-rights';
 import { InlineComponent } from '../components/component';
@@ -57,7 +58,9 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
   // From the start: a server that comes back replays its log, and clients resume from the changes in it.
   const watches = new Watches({ ...ports, ...data });
   const findToken = (secret: string): Promise<void> | undefined => http.server?.findToken(secret);
-  const api = once(() => ownPublicApi(input, { state, membership, remote, peers, watches, findToken }));
+  const api = once(() =>
+    ownPublicApi({ ...input, config: http.current }, { state, membership, remote, peers, watches, findToken }),
+  );
   const audit = once(() => input.owner?.audit ?? input.node.audit());
   const http = new HttpPart(input, needs, { datacenters, peers, watches, audit });
   const streams = { count: 0 };
@@ -109,7 +112,10 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
     },
     accept,
     findToken,
-    reload: (next) => () => http.reload(next),
+    reload: (next) => () => {
+      http.reload(next);
+      api.made?.reload(publicApiOptionsOf(next));
+    },
     listening,
     close() {
       api.made?.close();

@@ -1,9 +1,8 @@
-import { createPublicApi, publicApiDefaults, type PublicApi, type Watches } from '@tribune/catalog-api';
+import { createPublicApi, type PublicApi, type Watches } from '@tribune/catalog-api';
 import type { Peers, RemoteCatalogs } from '@tribune/federation';
 import type { MembershipApi } from '@tribune/protocol';
-import { sizeLimitsOf } from '@tribune/config';
 import type { CompositionInput } from '../composition/composition';
-import { checkNetworksOf } from '../options/check-networks';
+import { publicApiOptionsOf } from '../options/public-api-options';
 import type { StatePiece } from './piece';
 
 export interface PublicApiNeeds {
@@ -21,26 +20,15 @@ export function ownPublicApi(
   { config, ports }: CompositionInput,
   { state: { data, clients }, peers, findToken, ...needs }: PublicApiNeeds,
 ): PublicApi {
-  const { datacenter, primaryDatacenter, nodeName, segment, mode } = config;
-  const { performance, limits } = config.keys;
-  const options = { datacenter, nodeName, segment, leaderHoldMs: performance.rpc_hold_timeout };
-  return createPublicApi(
-    {
-      ...publicApiDefaults,
-      ...options,
-      valueBytesMax: sizeLimitsOf(limits).kvMaxValueSize,
-      sessionTtlMinNs: config.keys.session_ttl_min * 1e6,
-      checkNetworks: checkNetworksOf(config),
-    },
-    {
-      ...ports,
-      ...data,
-      ...needs,
-      access: data.access ?? clients.access,
-      peers: peers(),
-      servers: clients.publicApi,
-      permits: clients.permits,
-      findToken: mode === 'server' && primaryDatacenter !== datacenter ? findToken : undefined,
-    },
-  );
+  const { datacenter, primaryDatacenter, mode } = config;
+  return createPublicApi(publicApiOptionsOf(config), {
+    ...ports,
+    ...data,
+    ...needs,
+    access: data.access ?? clients.access,
+    peers: peers(),
+    servers: clients.publicApi,
+    permits: clients.permits,
+    findToken: mode === 'server' && primaryDatacenter !== datacenter ? findToken : undefined,
+  });
 }

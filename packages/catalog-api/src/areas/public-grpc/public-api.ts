@@ -88,18 +88,17 @@ export interface PublicApi extends PublicClient {
   dnsCatalogFor(token: () => string): CatalogApi;
   /** Resolves with whether this agent follows a leader, or does so within `patienceMs`. */
   hasLeader(patienceMs: number): Promise<boolean>;
+  reload(settings: PublicApiOptions): void;
 }
 
 /** The public gRPC services, for applications and the DNS gateway. */
-export function createPublicApi(options: PublicApiOptions, collaborators: PublicApiCollaborators): PublicApi {
+export function createPublicApi(settings: PublicApiOptions, collaborators: PublicApiCollaborators): PublicApi {
   const { state, view, clock, random, logger, metrics, access = NO_ACCESS_CONTROL } = collaborators;
   const { membership, servers, permits } = collaborators;
   const asksServers = servers !== undefined;
-  const {
-    datacenter,
-    valueBytesMax = KV_VALUE_BYTES_MAX,
-    sessionTtlMinNs = catalogApiDefaults.sessionTtlMinNs,
-  } = options;
+  // The services keep this object, so that a reload reaches them.
+  const options = { sessionTtlMinNs: catalogApiDefaults.sessionTtlMinNs, ...settings };
+  const { datacenter } = options;
   const { remote = noRemoteCatalogs(datacenter) } = collaborators;
   const hold = new LeaderHold(clock, random, options);
   const fence = new Fence(state, view, hold);
@@ -125,7 +124,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   const history = new KeyHistory(fence, collaborators.journal);
   const renewals = new Renewals(state, clock);
   const leases = new Leases(writes, renewals, fence, view, random, options, membership);
-  const sessions = new SessionService(state, writes, fence, random, view, { datacenter, sessionTtlMinNs });
+  const sessions = new SessionService(state, writes, fence, random, view, options);
   const pages = new Pages(clock);
   const pipeline = createPipeline({
     ...{ datacenter, leaderHoldMs: options.leaderHoldMs, state, view, access, clock, random, permits, asksServers },
@@ -167,7 +166,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
   });
   const clientOf = (token: () => string, sender = own, named?: Partial<Tenant>): Client => ({ token, sender, named });
   const valueLimitFor = (sender: Sender | undefined): number => {
-    const here = Math.min(valueBytesMax, view.serverValueBytesMax ?? Infinity);
+    const here = Math.min(options.valueBytesMax ?? KV_VALUE_BYTES_MAX, view.serverValueBytesMax ?? Infinity);
     return sender?.valueBytesMax === undefined ? here : valueLimitOf(sender.valueBytesMax, here);
   };
   const gauge = metrics.gauge('tribune_catalog_api_watches', 'Watches of the public API', ['kind']);
@@ -215,6 +214,7 @@ export function createPublicApi(options: PublicApiOptions, collaborators: Public
       return pipedApi(SESSION_METHODS, sources, clientOf(token, sender, named), parts);
     },
     hasLeader: (patienceMs) => leader.hasLeader(patienceMs),
+    reload: (next) => void Object.assign(options, next),
     close() {
       if (!collaborators.watches) watches.close();
       if (!collaborators.peers) void links.stop();
