@@ -46,7 +46,8 @@ clusters under faults, all generated tests, the simulator's scenarios, all of Co
 
 install('all');
 const isFull = process.argv.includes('--full');
-const options = process.argv.slice(2).filter((option) => !['--full', '--upgrade'].includes(option));
+// pnpm passes `--` on, and turbo would ignore the options after it.
+const options = process.argv.slice(2).filter((option) => !['--', '--full', '--upgrade'].includes(option));
 const selected = findTasks(['test', 'test:cluster'], options);
 const tasks = selected
   .flatMap((task) => (isFull ? TIERS : ['quick']).map((tier) => ({ ...task, tier })))

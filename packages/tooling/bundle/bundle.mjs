@@ -100,14 +100,16 @@ function makeCodeCache() {
 /** @returns {number} the time of the latest change to anything that the bundle is made from */
 export function sourcesChangedAt() {
   const sources = readdirSync(packages).map((name) => join(packages, name, 'src'));
-  const inputs = [join(root, 'pnpm-lock.yaml'), join(root, 'proto'), here, ...sources];
+  const scripts = ['launcher/bin', 'web-ui/bin', 'web-ui/vite.config.mjs'].map((path) => join(packages, path));
+  const inputs = [join(root, 'pnpm-lock.yaml'), join(root, 'proto'), here, ...scripts, ...sources];
   return Math.max(1, ...inputs.filter((path) => existsSync(path)).map(lastChange));
 }
 
 /** The folders count, too: they change when a file is deleted. */
 function lastChange(path) {
   const within = statSync(path).isDirectory() ? readdirSync(path, { recursive: true }) : [];
-  return Math.max(changedAt(path), ...within.map((name) => changedAt(join(path, name))));
+  const bundled = within.filter((name) => !name.endsWith('.test.ts'));
+  return Math.max(changedAt(path), ...bundled.map((name) => changedAt(join(path, name))));
 }
 
 const changedAt = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
