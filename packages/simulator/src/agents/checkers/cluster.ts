@@ -14,12 +14,17 @@ const HELD: Record<string, Held> = {
   timers: { count: ({ timers, sockets }: Resources) => (timers === undefined ? 0 : timers - sockets), slack: 10 },
 };
 
-/** One line of code may keep this many more entries than at the start. Some are created at their first use, such as gRPC's handlers. */
+/** One line of code may keep this many more entries than at the start, because some are created at their first use. */
 const ENTRIES_SLACK = 64;
 /** Each permanent stream has about ten entries of metadata, and those of replicas and moved components can gather at one server. */
 const METADATA_SLACK = 128;
+/** A listener registers about 65 handlers when the first caller of a kind connects. This allows for one such kind, but not for two. */
+const HANDLERS_SLACK = 100;
 
-const slackOf = (place: string): number => (place.includes('/metadata.js') ? METADATA_SLACK : ENTRIES_SLACK);
+function slackOf(place: string): number {
+  if (place.includes('/metadata.js')) return METADATA_SLACK;
+  return place.startsWith('@grpc/grpc-js/build/src/server.js') ? HANDLERS_SLACK : ENTRIES_SLACK;
+}
 
 /** The collections of these modules fill up to a bound of their own, which a run does not reach. */
 const BOUNDED = [
