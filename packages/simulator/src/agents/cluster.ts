@@ -92,7 +92,8 @@ export class Cluster extends Deployment<SimAgent> {
     this.applications = site?.applications ?? applicationsOn(timeline);
     this.network = this.applications.machine.network;
     if (options.hasSlowReaders) this.network.slowReader = this.applications.machine;
-    this.network.releasedCheckout = options.builds?.previous;
+    // The clusters of a federation share their network, and a peer may have no previous release.
+    this.network.releasedCheckout ??= options.builds?.previous;
     const { isIpv6 = false } = options;
     const places = [...placesOf(servers, true, isIpv6, site), ...placesOf(clientAgents, false, isIpv6, site)];
     const divided = { combined: 0, apart: servers, 'all-apart': servers + 1 }[layout];
