@@ -25,7 +25,8 @@ enable_unprivileged_icmp = true
 cni = { bin_dir = "$DEBIAN_FILES/usr/lib/cni", conf_dir = "$disk/cni" }
 END
   start containerd --config containerd.toml
-  ctr --connect-timeout 2m version
+  # ctr waits for a missing socket, but fails at once if the socket exists and does not listen yet.
+  timeout 2m bash -c 'until ctr version; do sleep 0.2; done'
 }
 
 # The files of images never change, so disks share them. Each needs databases of its own.
