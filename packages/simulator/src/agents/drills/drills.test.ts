@@ -13,6 +13,7 @@ test.each([
   'revokedAnswers',
   'deniedAnswers',
   'agedAnswers',
+  'formerAnswers',
   'mergedAnswers',
   'localRegistry',
   'dnsNames',

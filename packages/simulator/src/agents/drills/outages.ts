@@ -226,7 +226,8 @@ export const agedAnswers: Drill = {
 
 /** The answers of a lost cluster last until the restore, and no longer. A token that the new cluster deletes loses them sooner. */
 export const formerAnswers: Drill = {
-  cluster: { servers: 1, clientAgents: 1 },
+  // With `auto_encrypt`, the new cluster would refuse the agent until the restore, so the agent could not learn of a deletion.
+  cluster: { servers: 1, clientAgents: 1, hasTls: false },
   async run(cluster) {
     const [server, agent] = cluster.agents as [SimAgent, SimAgent];
     const createToken = (secret = DELETED): Promise<void> =>
