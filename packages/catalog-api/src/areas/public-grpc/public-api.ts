@@ -150,7 +150,7 @@ export function createPublicApi(settings: PublicApiOptions, collaborators: Publi
         catalogInTenant,
         new PublicCatalog(datacenter, { view, fence, state: stateOf(call), queries, peers, remote }),
       ),
-    server: () => servers!.catalogFor(token, sender, named),
+    server: () => servers!.catalogFor(token, sender ?? own, named),
     // With ACLs, the agent's own calls, such as those for DNS, have the stored answers instead.
     get agentBytesMax() {
       return permits && (named || permits.areUnrestricted) ? 0 : undefined;

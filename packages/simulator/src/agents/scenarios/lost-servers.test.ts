@@ -204,5 +204,9 @@ test.each(['combined', 'apart'])(
       const follow = (stream) => stream.on('data', (event) => events.push(event));
       await cluster.clients.stream(db.agent, { ...call, method: 'Watch' }, new AbortController().signal, follow);
       expect(events).toEqual([]);
+      db.agent.settings = { ...db.agent.settings, stored_answers: { enabled: false } };
+      await db.restartAgent();
+      for (const endMs = cluster.timeline.nowMs + 40_000; cluster.timeline.nowMs < endMs;)
+        expect((await Promise.all([db.dns('db.service'), cluster.timeline.sleep(500)]))[0]).not.toBe(OLD);
     }),
 );

@@ -68,7 +68,7 @@ export function mayFailAll(world: World, { clientAgents }: Cluster): void {
 }
 
 /** All servers stop, and a client agent restarts without them. One server returns before the others. */
-const outage: Incident = (world, { servers, clientAgents, rollout }) =>
+const outage: Incident = (world, { servers, clientAgents, rollout, servesStoredAnswers }) =>
   disturbServers(world, BOUNDS.recovery, async () => {
     const agent = world.timeline.pick(clientAgents);
     // A server of 0.5.1 would take the client agents back to its snapshot.
@@ -80,6 +80,9 @@ const outage: Incident = (world, { servers, clientAgents, rollout }) =>
       await world.pause(3_000, 8_000);
       // Without ACLs, a restarted server serves its own stale reads from its last snapshot.
       for (const { name } of servers) world.checker.forget(name);
+      // A client agent of 0.5.1 without stored answers asks for its DNS names as if it were that server.
+      for (const { name, process } of servesStoredAnswers ? [] : clientAgents)
+        if (rollout.isPrevious(process)) world.checker.forget(name);
       first.start();
       await world.pause(15_000, 22_000);
     });
