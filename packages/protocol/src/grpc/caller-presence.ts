@@ -15,6 +15,8 @@ const PATIENCE_MS = 2_000;
 const PING_ATTEMPTS = 3;
 /** Node sends no ping after a GOAWAY. A client that has not closed its connection this long after one still has calls on it. */
 const CLOSING_MS = 100;
+/** The client of a long stream is pinged this often. */
+const PULSE_MS = 2_000;
 
 /** grpc-js wraps the HTTP/2 stream in a call, and that in one more for each interceptor. */
 interface Wrapper {
@@ -31,6 +33,8 @@ export const connectionOf = (call: ServedCall): object | undefined => streamOf(c
 
 /** All calls of a connection share its pings, because Node allows only ten at a time. */
 class Pings {
+  /** When the last ping that the client has answered was sent. */
+  answeredMs = -Infinity;
   private sent: Promise<boolean> | undefined;
   private queued: Promise<boolean> | undefined;
 
@@ -44,22 +48,23 @@ class Pings {
 
   private send(): Promise<boolean> {
     this.queued = undefined;
-    const sent = ping(this.session);
+    const sent = this.ping();
     void sent.then(() => this.queued || (this.sent = undefined));
     return (this.sent = sent);
   }
-}
 
-/** An answer that was delayed can be from before the client left, so it is asked for again. */
-async function ping(session: Http2Session, attempts = PING_ATTEMPTS): Promise<boolean> {
-  const sentMs = systemClock.monotonicMs();
-  const isAnswered = !session.destroyed && (await new Promise((resolve) => session.ping((error) => resolve(!error))));
-  if (isAnswered && attempts > 1 && systemClock.monotonicMs() - sentMs > PATIENCE_MS)
-    return ping(session, attempts - 1);
-  // Node's clients can send a cancellation just behind the answer, in the same packet.
-  if (isAnswered) await new Promise(setImmediate);
-  else if (!session.destroyed) await sleep(systemClock, CLOSING_MS);
-  return !session.destroyed;
+  /** An answer that was delayed can be from before the client left, so it is asked for again. */
+  private async ping(attempts = PING_ATTEMPTS): Promise<boolean> {
+    const { session } = this;
+    const sentMs = systemClock.monotonicMs();
+    const isAnswered = !session.destroyed && (await new Promise((resolve) => session.ping((error) => resolve(!error))));
+    if (isAnswered) this.answeredMs = sentMs;
+    if (isAnswered && attempts > 1 && systemClock.monotonicMs() - sentMs > PATIENCE_MS) return this.ping(attempts - 1);
+    // Node's clients can send a cancellation just behind the answer, in the same packet.
+    if (isAnswered) await new Promise(setImmediate);
+    else if (!session.destroyed) await sleep(systemClock, CLOSING_MS);
+    return !session.destroyed;
+  }
 }
 
 const pings = new WeakMap<Http2Session, Pings>();
@@ -73,6 +78,33 @@ export async function isAwaited(call: ServedCall | undefined): Promise<boolean> 
   if (!session) return !stream;
   if (!pings.has(session)) pings.set(session, new Pings(session));
   return (await pings.get(session)!.next()) && !call.cancelled && !stream.closed;
+}
+
+/** Returns how long ago the client of a call is known to have been connected. */
+export function silenceOf(call: ServedCall): number {
+  const session = streamOf(call as Wrapper)?.session;
+  return systemClock.monotonicMs() - ((session && pings.get(session))?.answeredMs ?? -Infinity);
+}
+
+/** Pings the client until the signal is aborted, unless another call on its connection has just done so. */
+export async function keepPinging(call: ServedCall, signal: AbortSignal): Promise<void> {
+  while (!signal.aborted) {
+    await sleep(systemClock, PULSE_MS, signal);
+    if (!signal.aborted && silenceOf(call) >= PULSE_MS / 2) await isAwaited(call);
+  }
+}
+
+/**
+ * Resolves with whether the client has ended its requests on purpose. One that closes its stream and exits looks like one that
+ * abandons a silent agent, except that it has answered a ping until just before.
+ */
+export async function hasClosed(call: ServedCall): Promise<boolean> {
+  // A call that breaks ends first, and is cancelled in the same turn.
+  await new Promise(setImmediate);
+  if (call.cancelled) return false;
+  const session = streamOf(call as Wrapper)?.session;
+  const wasConnected = silenceOf(call) < PULSE_MS + PATIENCE_MS;
+  return (await isAwaited(call)) || (wasConnected && session!.destroyed);
 }
 
 /**

@@ -7,24 +7,30 @@ import type { LeaseApi, LeasedInstance } from '../api/lease';
 
 /** A renewal has until the next one is due, which leaves the holder a third of the TTL to move to another agent. */
 const RENEWALS_PER_TTL = 3;
+/** A lease is renewed while its holder has been silent for this part of the TTL, so a dead one is gone within twice the TTL. */
+const SILENT_PART = 0.8;
 const RETRY_MS = 1_000;
 /** No further attempt can succeed. */
 const FINAL: ReadonlySet<string> = new Set([
   ...['FAILED_PRECONDITION', 'INVALID_ARGUMENT', 'PERMISSION_DENIED', 'UNAUTHENTICATED'],
 ]);
 
+export const holderLeft = (): ApiError => new ApiError({ code: 'UNAVAILABLE' }, 'the client has left');
+
 /** The client of a stream. */
 export interface Holder {
   /** Resolves with whether it still has the stream open. */
   readonly isPresent: () => Promise<boolean>;
+  /** Returns the time since its last sign of life. */
+  readonly silenceMs: () => number;
   /** The instance has changed without the holder's doing. */
   readonly changed: (instance: LeasedInstance) => void;
   readonly lost: (error: unknown) => void;
 }
 
 /**
- * Renews the lease of one instance until it is released or abandoned. It acts only for a holder that is present, and only while the
- * leader knows of no newer stream. Streams are ordered by the revisions of their registrations.
+ * Renews the lease of one instance until it is released or abandoned. It registers only for a holder that is present, and acts only
+ * while the leader knows of no newer stream. Streams are ordered by the revisions of their registrations.
  */
 export class HeldLease {
   private registration: Local<LeaseRegistration> | undefined;
@@ -52,11 +58,11 @@ export class HeldLease {
     return instance;
   }
 
-  /** The instance is gone at once, or after `drainMs`. */
+  /** The instance is gone at once, or after `drainMs`. It fails if the leader knows a newer stream. */
   async release(drainMs: number): Promise<void> {
     this.abandon();
     if (!this.held) return;
-    await this.claim(this.held);
+    await this.renewed(this.held);
     await this.api.release(this.held, drainMs);
   }
 
@@ -79,7 +85,7 @@ export class HeldLease {
   }
 
   private async requireHolder(): Promise<void> {
-    if (!(await this.holder.isPresent())) throw new ApiError({ code: 'UNAVAILABLE' }, 'the client has left');
+    if (!(await this.holder.isPresent())) throw holderLeft();
   }
 
   /** Resolves with undefined if the lease has ended. */
@@ -98,14 +104,15 @@ export class HeldLease {
     if (!this.isOver) this.timer = systemClock.setTimer(this.held!.ttlMs / RENEWALS_PER_TTL, () => void this.due());
   }
 
-  /** A silent holder keeps its stream, but gets no renewals until it answers. */
+  /** A holder that has been silent for too long keeps its stream, but gets no renewals until it answers. */
   private async due(): Promise<void> {
     if (this.isRenewing)
       return this.lose(
         new ApiError({ code: 'UNAVAILABLE' }, 'this agent cannot renew the lease: hold it at another one'),
       );
     const held = this.held!;
-    if (!(await this.holder.isPresent()) || !this.isCurrent(held)) return;
+    const isAlive = this.holder.silenceMs() < held.ttlMs * SILENT_PART || (await this.holder.isPresent());
+    if (!isAlive || !this.isCurrent(held)) return;
     this.isRenewing = true;
     this.schedule();
     await this.renew(held);

@@ -3,8 +3,8 @@ import type { LeaseApi, LeasedInstance } from '../api/lease';
 import { apiErrorToStatus, asAnswer } from './api-status';
 import { apiUnary } from './api-unary';
 import { senderOf, type CallSender } from './call-sender';
-import { isAwaited } from './caller-presence';
-import { HeldLease } from './held-lease';
+import { hasClosed, isAwaited, keepPinging, silenceOf } from './caller-presence';
+import { HeldLease, holderLeft } from './held-lease';
 import * as wire from './lease-wire';
 import type { Implementation, LeaseProto, Received } from './messages';
 import { tokenOf } from './permission';
@@ -44,13 +44,19 @@ async function hold(call: HoldCall, api: LocalCalls<LeaseApi>): Promise<void> {
   const fail = (error: unknown): void => void call.emit('error', asAnswer(apiErrorToStatus(error)));
   const respond = (instance: LeasedInstance): boolean =>
     call.write(wire.instanceToWire({ ...instance, revision: undefined }));
-  const lease = new HeldLease(api, { isPresent: () => isAwaited(call), changed: respond, lost: fail });
+  const lease = new HeldLease(api, {
+    isPresent: () => isAwaited(call),
+    silenceMs: () => silenceOf(call),
+    changed: respond,
+    lost: fail,
+  });
   const broken = new AbortController();
   for (const event of ['cancelled', 'error', 'close'] as const)
     call.on(event, () => {
       lease.abandon();
       broken.abort();
     });
+  void keepPinging(call, broken.signal);
   let drainMs = 0;
   try {
     // The end of the requests is not yet that of the answers.
@@ -61,7 +67,8 @@ async function hold(call: HoldCall, api: LocalCalls<LeaseApi>): Promise<void> {
       // Who sends registrations without reading the answers has to wait.
       if (!respond(instance)) await drained(call, broken.signal);
     }
-    // The requests also end when the call breaks. The release then finds that the holder has left.
+    lease.abandon();
+    if (!(await hasClosed(call))) throw holderLeft();
     await lease.release(drainMs);
     call.end();
   } catch (error) {

@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { connect, createServer, type AddressInfo } from 'node:net';
 import type { Client, ClientDuplexStream } from '@grpc/grpc-js';
 import { Metrics, silentLogger, systemClock, systemRandom, type Timer } from '@tribune/platform';
 import type { LeaseRegistration } from '@tribune/model';
@@ -105,8 +107,8 @@ describe.each<[string, () => LeaseApi]>([
 });
 
 describe('an instance that a stream holds', () => {
-  const open = async (more: object = {}): Promise<{ readonly stream: HoldStream; readonly held: Held }> => {
-    const stream = client.hold();
+  const open = async (more: object = {}, by = client): Promise<{ stream: HoldStream; held: Held }> => {
+    const stream = by.hold();
     stream.on('error', () => undefined);
     stream.write({ registration: { service: 'web', port: 80, address: '10.0.0.7', ttlMs: 1_000, ...more } });
     const held = await new Promise<Held>((resolve, reject) => stream.once('data', resolve).once('error', reject));
@@ -145,6 +147,40 @@ describe('an instance that a stream holds', () => {
     await afterRenewals(4);
     expect([isThere(lost.held.id), isThere(held.id)]).toEqual([false, true]);
     stream.end();
+  });
+
+  it.each([
+    { silenceMs: 700, renewals: 1, isReleased: true },
+    { silenceMs: 900, renewals: 0, isReleased: true },
+    { silenceMs: 5_000, renewals: 0, isReleased: false },
+  ])('depends on the silence of a client that ends its stream and exits: %j', async ({ silenceMs, ...expected }) => {
+    const startMs = systemClock.monotonicMs();
+    const now = jest.spyOn(systemClock, 'monotonicMs').mockReturnValue(startMs);
+    const relay = createServer().listen(0, '127.0.0.1');
+    await once(relay, 'listening');
+    const address = `127.0.0.1:${(relay.address() as AddressInfo).port}`;
+    const own: typeof client = openClient('tribune.lease.v1.Leases', { address, security: 'plain' });
+    const opening = open({}, own);
+    const [near] = await once(relay, 'connection');
+    const far = connect(grpc.port, '127.0.0.1');
+    near.pipe(far).pipe(near);
+    const { stream, held } = await opening;
+    far.unpipe(near);
+    now.mockReturnValue(startMs + silenceMs);
+    const renew = jest.spyOn(state, 'renewLeases');
+    renew.mockClear();
+    await clock.elapse(334);
+    const renewals = (): number => renew.mock.calls.filter((call) => JSON.stringify(call).includes(held.id)).length;
+    await eventually('its renewals', () => renewals() === expected.renewals);
+    stream.end();
+    await sleep(500);
+    expect([isThere(held.id), renewals()]).toEqual([true, expected.renewals]);
+    for (const socket of [near, far]) socket.destroy();
+    await (expected.isReleased ? eventually('its release', () => !isThere(held.id)) : sleep(300));
+    expect(isThere(held.id)).toBe(!expected.isReleased);
+    now.mockRestore();
+    own.close();
+    relay.close();
   });
 
   it('changes with each registration on the stream', async () => {

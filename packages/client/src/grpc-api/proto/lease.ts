@@ -12,9 +12,10 @@ export interface Leases {
   /** Keeps requests away from the instance, or lets it have them again. */
   suspend(request: Given<SuspendRequest>, options?: CallOptions): Promise<SuspendResponse>;
   /**
-   * The agent renews the lease for as long as the stream is open, and the client answers its HTTP/2 pings. The first message
-   * registers, and later ones change the registration. Each gets a response, and another one is sent when the instance has a new
-   * address. To remove the instance, close the stream, and wait for its status.
+   * The agent renews the lease for as long as the stream is open. The first message registers, and later ones change the
+   * registration. Each gets a response, and another one is sent when the instance has a new address. When the client closes the
+   * stream, the instance is removed. The instance of a client that answers no HTTP/2 pings is gone within twice the TTL, and returns
+   * with the next answer.
    *
    * An agent that cannot renew the lease ends the stream with UNAVAILABLE while a third of the TTL remains. Then, or when the
    * connection breaks, open a stream to another agent and send the registration with the `id` and `lease` of the last response.
