@@ -111,7 +111,18 @@ test('connections above the limit per client get 429 until others are closed', a
   const limits = { ...catalogApiDefaults.limits, httpMaxConnsPerClient: 3 };
   await withHarness({ limits }, async (harness) => {
     const { port } = harness.api;
-    const open = await Promise.all(Array.from({ length: 3 }, () => connected(port)));
+    const heartbeat = (socket: net.Socket): Promise<string> =>
+      new Promise((resolve) =>
+        socket.once('data', (data) => resolve(`${data}`)).write('GET /v1/heartbeat HTTP/1.1\r\nHost: a\r\n\r\n'),
+      );
+    const open = [await connected(port)];
+    // A heartbeat keeps its connection only while the client uses at most half of its limit.
+    expect(await heartbeat(open[0])).not.toContain('Connection: close');
+    const second = await connected(port);
+    expect(await heartbeat(second)).toContain('Connection: close');
+    await eventually('its end', () => second.destroyed);
+    await counted(harness, 'tribune_catalog_api_connections 1\n');
+    open.push(await connected(port), await connected(port));
     const refused = await new Promise<string>((resolve) => {
       let text = '';
       const socket = net.connect(port, '127.0.0.1');

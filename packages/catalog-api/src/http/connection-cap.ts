@@ -1,3 +1,4 @@
+import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { ClientConnections, type OtherConnections } from '@tribune/platform';
@@ -10,6 +11,9 @@ const REFUSAL =
 
 /** A client may have this many streams of HTTP/2 for each connection that it may have. */
 const STREAMS_PER_CONNECTION = 25;
+
+/** `@tribune/client` requests this path on a second connection while it watches. */
+const HEARTBEAT_PATH = '/v1/heartbeat';
 
 /** Refuses connections of a client above its limit (`http_max_conns_per_client`). */
 export class ConnectionCap {
@@ -33,6 +37,11 @@ export class ConnectionCap {
   /** False if the stream is refused: it gets a 429. */
   admitStream(stream: InnerConnection): boolean {
     return this.streams.admit(stream) || this.refuse(stream, REFUSAL);
+  }
+
+  /** Whether the connection should close after this request, so that heartbeats do not use up the limit that watches need. */
+  displaces({ url, socket }: IncomingMessage): boolean {
+    return url === HEARTBEAT_PATH && this.connections.isCrowded(socket);
   }
 
   private refuse(connection: Duplex, answer: string): false {

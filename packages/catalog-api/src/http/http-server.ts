@@ -222,7 +222,10 @@ export class HttpServer implements Startable {
     });
     server.timeout = 0;
     server.on(connected, admit);
-    server.on('request', (_request, response) => this.batch.add(response as HttpResponse));
+    server.on('request', (request, response) => {
+      if (this.cap.displaces(request)) response.shouldKeepAlive = false;
+      this.batch.add(response as HttpResponse);
+    });
     server.on('checkContinue', (_request, response) => this.batch.add(response as HttpResponse));
     server.on('dropRequest', (_request, socket) => socket.destroy());
     server.on('clientError', (error: ParserError, socket) => {

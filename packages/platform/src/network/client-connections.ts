@@ -31,6 +31,12 @@ export class ClientConnections {
     return true;
   }
 
+  /** Whether the client has more than half of the connections that it may have. */
+  isCrowded({ remoteAddress: address = '' }: Pick<Socket, 'remoteAddress'>): boolean {
+    const count = this.open.get(address);
+    return count !== undefined && count + (this.others?.count(address) ?? 0) > this.perClientMax(address) / 2;
+  }
+
   private release(address: string): void {
     const left = this.open.get(address)! - 1;
     if (left === 0) this.open.delete(address);
