@@ -75,7 +75,7 @@ test('a lock is the one that the HTTP client takes, with the same series of fenc
   expect(third.fencingToken).toBeGreaterThan(Number(second.fencingToken));
 });
 
-test('a release ends only the acquisition that it names, and only a deletion by others ends the session', async () => {
+test('a release ends only the acquisition that it names, and only a deletion by others is a loss', async () => {
   const session = await grpc.openSession({ ttlMs: 3_600_000 });
   const mine = { key: 'named', session: session.id };
   const { fencingToken } = await grpc.sessions.lock(mine);
@@ -96,7 +96,13 @@ test('a release ends only the acquisition that it names, and only a deletion by 
   await grpc.kv.delete({ key: 'named', cas: '1' });
   await grpc.sessions.unlock({ ...mine, fencingToken }).catch(() => undefined);
   expect(session.lost.aborted).toBe(false);
-  await Promise.all([once(session.lost, 'abort'), new Tribune({ address: agent.address }).kv.delete('named')]);
+  const other = new Tribune({ address: agent.address });
+  await grpc.sessions.lock({ ...mine, key: 'second' });
+  await Promise.all([once(session.lostLock('second'), 'abort'), other.kv.delete('second')]);
+  const signals = [session.lost, session.lostLock('named'), session.lostLock('second')];
+  expect(signals.map(({ aborted }) => aborted)).toEqual([false, false, true]);
+  await Promise.all([once(session.lost, 'abort'), other.kv.delete('named')]);
+  expect(signals[1].aborted).toBe(true);
   await session.end();
 });
 

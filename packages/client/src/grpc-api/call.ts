@@ -43,10 +43,10 @@ export async function answered(
   request: object,
   { signal }: CallOptions = {},
 ): Promise<unknown> {
-  const { agents, settings } = connection;
+  const { agents } = connection;
   for (let left = agents.count; ;)
     try {
-      return await askOnce(connection, { method, request, signal, limitMs: settings.timeoutMs });
+      return await askOnce(connection, { method, request, signal, limitMs: connection.limitMsFor(signal) });
     } catch (error) {
       if (signal?.aborted || !isInterruption(error)) throw error;
       const mayBeExecuted = WRITES.test(method.path) && (error as ServiceError).code !== status.UNAVAILABLE;

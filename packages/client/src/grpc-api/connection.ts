@@ -19,6 +19,9 @@ const SERVICES = {
 } as const;
 const DECODING = { longs: String, enums: String, defaults: true, oneofs: true };
 
+/** gRPC's keepalive gives up a silent agent after this time, so this deadline ends no call that could outlast a stall. */
+const DEADLINE_MS = 30_000;
+
 export type ServiceName = keyof typeof SERVICES;
 export type Tenant = Pick<GrpcApiOptions, 'namespace' | 'partition'>;
 
@@ -28,12 +31,14 @@ export class Connection {
   readonly agents: Agents;
   private readonly token: Current<string>;
   private readonly tenant: Tenant;
+  private readonly timeoutMs: number | undefined;
   private readonly definitions = fromJSON(DEFINITIONS as Parameters<typeof fromJSON>[0], DECODING);
   private readonly withTenants = new WeakSet<Client>();
 
   /** @param leavesSilence even the only agent is left when it falls silent, because its name may lead to another one */
   constructor(options: GrpcApiOptions, leavesSilence = false) {
     const { addresses, onWarning } = (this.settings = transportSettings(addressesOf(options), options));
+    this.timeoutMs = options.timeoutMs;
     this.token = tokenFrom(options, variable);
     const { namespace = variable('NAMESPACE'), partition = variable('PARTITION') } = options;
     this.tenant = { namespace, partition };
@@ -47,6 +52,11 @@ export class Connection {
     return this.definitions[SERVICES[service]] as ServiceDefinition as Record<string, Method>;
   }
 
+  /** Returns the deadline of a unary call at one agent. Without `timeoutMs`, a caller that has a signal decides how long to wait. */
+  limitMsFor(signal: AbortSignal | undefined): number {
+    return this.timeoutMs ?? (signal ? Infinity : DEADLINE_MS);
+  }
+
   /** An earlier agent would ignore the tenant and use `default`, so each agent must first confirm that it has tenants. */
   async metadataFor(client: Client, signal: AbortSignal | undefined, named: Tenant = {}): Promise<Metadata> {
     const tenant = [named.namespace || this.tenant.namespace, named.partition || this.tenant.partition] as const;
@@ -55,7 +65,13 @@ export class Connection {
     for (const [name, value] of Object.entries(values)) if (value) metadata.set(name, value);
     if (this.withTenants.has(client) || tenant.every((name) => !name || name === 'default')) return metadata;
     const method = this.methodsOf('catalog').ListDatacenters!;
-    const response = await attempt(client, { method, request: {}, metadata, signal, limitMs: this.settings.timeoutMs });
+    const response = await attempt(client, {
+      method,
+      request: {},
+      metadata,
+      signal,
+      limitMs: this.timeoutMs ?? DEADLINE_MS,
+    });
     if (!(response as ListDatacentersResponse).hasTenants)
       throw new TribuneError('UNSUPPORTED', 'Namespaces and admin partitions are not enabled at this agent');
     this.withTenants.add(client);

@@ -1,6 +1,7 @@
 import { untilTakenAway } from '../coordination/holding';
 import { KeyClaim } from '../coordination/key-claim';
 import { Session } from '../coordination/session';
+import { TribuneError } from '../errors';
 import { KeyValues } from '../kv/key-values';
 import type { Transport } from '../transport/transport';
 import { isInterruption } from './agents';
@@ -14,20 +15,31 @@ export interface OpenSession {
   readonly id: string;
   /**
    * It aborts before the servers can give the session's locks to others for lack of renewals. It also aborts when a deletion or a
-   * restore has taken a lock that the session got from `sessions.lock`.
+   * restore has taken the last lock that the session got from `sessions.lock`. The session is then still renewed, until it is ended.
    */
   readonly lost: AbortSignal;
+  /** Returns a signal that aborts when the session loses this one of its locks. It has aborted already if the key is none of them. */
+  lostLock(key: string): AbortSignal;
   /** Destroys the session. Unlock its keys first, or the next holder has to wait for the lock delay. */
   end(): Promise<void>;
 }
 
 interface Open {
   readonly session: Session;
-  /** Each key that it holds has the controller that ends its watch. */
-  readonly locks: Map<string, AbortController>;
+  /** It aborts with the session, or when the last of the locks is taken away. */
+  readonly lost: AbortController;
+  readonly locks: Map<string, WatchedLock>;
+}
+
+interface WatchedLock {
+  /** It ends the watch. */
+  readonly unlocking: AbortController;
+  readonly loss: AbortController;
 }
 
 export type HeldKey = Pick<UnlockRequest, 'key' | 'session'>;
+
+const notHeld = (key: string): TribuneError => new TribuneError('CONFLICT', `${key} is not held`);
 
 /** Renews the sessions of one client, and watches their locks. */
 export class OpenSessions {
@@ -46,24 +58,35 @@ export class OpenSessions {
   /** @param sentMs when the request that created it was sent */
   add({ id, ttlMs }: SessionRecord, sentMs: number): OpenSession {
     const session = new Session(this.transport, id, ttlMs, sentMs);
-    const { lost } = session;
-    this.open.set(id, { session, locks: new Map() });
-    lost.addEventListener('abort', () => this.forget(id));
+    const open: Open = { session, lost: new AbortController(), locks: new Map() };
+    this.open.set(id, open);
+    session.lost.addEventListener('abort', () => {
+      for (const { loss } of open.locks.values()) loss.abort(session.lost.reason);
+      this.forget(id);
+      open.lost.abort(session.lost.reason);
+    });
     if (this.closed.aborted) session.abandon(this.closed.reason);
     const end = (): Promise<void> => {
       this.forget(id);
       return session.end();
     };
-    return { id, lost, end };
+    const lostLock = (key: string): AbortSignal => open.locks.get(key)?.loss.signal ?? AbortSignal.abort(notHeld(key));
+    return { id, lost: open.lost.signal, lostLock, end };
   }
 
-  locked({ key = '', session: id = '' }: Given<HeldKey>): void {
+  locked({ key = '', session: id = '' }: Given<HeldKey>, loss = new AbortController()): void {
     const open = this.open.get(id);
-    if (!open || open.locks.has(key)) return;
+    if (!open) return loss.abort(notHeld(key));
+    if (open.locks.has(key)) return;
     const unlocking = new AbortController();
-    open.locks.set(key, unlocking);
+    open.locks.set(key, { unlocking, loss });
+    const lose = (reason: TribuneError): void => {
+      open.locks.delete(key);
+      loss.abort(reason);
+      if (open.locks.size === 0) open.lost.abort(reason);
+    };
     untilTakenAway(new KeyValues(this.transport), new KeyClaim(key), id, unlocking.signal).then(
-      (reason) => reason && open.session.abandon(reason),
+      (reason) => reason && lose(reason),
       this.transport.settings.onWarning,
     );
   }
@@ -75,14 +98,13 @@ export class OpenSessions {
     hasKept: (response: T) => boolean,
   ): Promise<T> {
     const meant = [...this.open]
-      .flatMap(([session, { locks }]) => [...locks.keys()].map((key) => ({ key, session })))
+      .flatMap(([session, { locks }]) => [...locks].map(([key, lock]) => ({ key, session, ...lock })))
       .filter(isMeant);
-    for (const { key, session } of meant) {
-      const { locks } = this.open.get(session)!;
-      locks.get(key)!.abort();
-      locks.delete(key);
+    for (const { key, session, unlocking } of meant) {
+      unlocking.abort();
+      this.open.get(session)!.locks.delete(key);
     }
-    const keep = (): void => meant.forEach((held) => this.locked(held));
+    const keep = (): void => meant.forEach((held) => this.locked(held, held.loss));
     try {
       const response = await call();
       if (hasKept(response)) keep();
@@ -94,7 +116,9 @@ export class OpenSessions {
   }
 
   private forget(id: string): void {
-    for (const unlocking of this.open.get(id)?.locks.values() ?? []) unlocking.abort();
+    const locks = this.open.get(id)?.locks;
+    for (const { unlocking } of locks?.values() ?? []) unlocking.abort();
+    locks?.clear();
     this.open.delete(id);
   }
 }

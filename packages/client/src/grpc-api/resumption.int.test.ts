@@ -83,6 +83,15 @@ test('a call has a deadline at each agent', async () => {
   await expect(kv.put({})).rejects.toMatchObject({ code: status.DEADLINE_EXCEEDED });
 });
 
+test('the default deadline is 30 s, unless the caller has a signal', async () => {
+  const { kv } = await clientOf('kv.v1.KV', {
+    get: (call, respond) => respond(null, { entry: { key: `${Number(call.getDeadline()) - Date.now()}` } }),
+  });
+  const leftMs = async (options?: object) => Number((await kv.get({}, options)).entry!.key);
+  expect(Math.ceil(((await leftMs()) - 1_000) / 15_000)).toBe(2);
+  expect(await leftMs({ signal: new AbortController().signal })).toBe(Infinity);
+});
+
 test.each([
   ['is revoked ends', { code: status.UNAUTHENTICATED }, status.UNAUTHENTICATED],
   ['is unknown after an outage goes on', UNAVAILABLE, 'resumed'],

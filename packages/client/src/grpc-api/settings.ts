@@ -18,7 +18,7 @@ export interface GrpcApiOptions extends Pick<
   readonly address?: string | readonly string[];
   /** Replaces `tls` and the environment's TLS settings. */
   readonly credentials?: ChannelCredentials;
-  /** The deadline of a call at each agent. Streams and the wait for a lock have none. Default: 10 s. */
+  /** The deadline of a call at each agent. Streams and the wait for a lock have none. Default: 30 s, or none for a call with a `signal`. */
   readonly timeoutMs?: number;
 }
 
