@@ -13,6 +13,8 @@ import { loseResets, Mishaps } from './mishaps';
 
 export const SERVICE = 'library';
 export const LEASE_TTL_MS = 45_000;
+/** With this deadline, a call also gives up during a mishap if it has only one agent to ask. */
+const TIMEOUT_MS = 10_000;
 
 /** A process that uses `@tribune/client`, in a container whose links can be cut separately. */
 export class Application {
@@ -56,7 +58,8 @@ export class Application {
   connectGrpc(): GrpcApi.GrpcApi {
     const { agents, rollout } = this.cluster;
     const current = agents.filter((agent) => rollout.isCurrent(agent));
-    return this.load<typeof GrpcApi>('@tribune/client/grpc-api').connectGrpc(this.options(current, PORTS.grpc));
+    const options = { ...this.options(current, PORTS.grpc), timeoutMs: TIMEOUT_MS };
+    return this.load<typeof GrpcApi>('@tribune/client/grpc-api').connectGrpc(options);
   }
 
   /** Notes that the servers have confirmed a registration that was sent at this time. */

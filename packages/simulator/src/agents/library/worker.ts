@@ -38,13 +38,24 @@ export function runWorker(application: Application, isEager: boolean): void {
 async function holdLease(application: Application, { leases }: GrpcApi): Promise<void> {
   const { workload } = application;
   const id = `${application.name}-held`;
-  const requests = new PassThrough({ objectMode: true });
-  const responses = leases.hold(requests)[Symbol.asyncIterator]();
+  let stream = openHold(leases);
   application.instances.set(id, undefined);
   await workload.repeat(CHANGE_MS, async () => {
     const sentMs = workload.nowMs;
-    requests.write({ registration: { service: SERVICE, id, port: 80, ttlMs: LEASE_TTL_MS } });
-    await responses.next();
-    application.confirmed(id, sentMs);
+    stream.requests.write({ registration: { service: SERVICE, id, port: 80, ttlMs: LEASE_TTL_MS } });
+    try {
+      await stream.responses.next();
+      application.confirmed(id, sentMs);
+    } catch (error) {
+      // A stream may fail only if no agent accepts it in the first place.
+      if (application.instances.get(id)) throw error;
+      application.warn(new Error(`no agent has accepted the Hold: ${(error as Error).message}`));
+      stream = openHold(leases);
+    }
   });
+}
+
+function openHold(leases: GrpcApi['leases']): { requests: PassThrough; responses: AsyncIterator<unknown> } {
+  const requests = new PassThrough({ objectMode: true });
+  return { requests, responses: leases.hold(requests)[Symbol.asyncIterator]() };
 }
