@@ -4,7 +4,9 @@ set -eu
 
 # These commands change the agent that gets them, so another one must not stand in.
 case " $* " in
-  *" leave "* | *" maint "* | *" services deregister "* | *" set-agent-token "*) exec docker-entrypoint.sh "$@" ;;
+  *" leave "* | *" maint "* | *" reload "* | *" services register "* | *" services deregister "* | *" set-agent-token "*)
+    exec docker-entrypoint.sh "$@"
+    ;;
 esac
 
 ready=$(node /tribune/config/ready-server.mjs)
