@@ -113,7 +113,7 @@ test('connections above the limit per client get 429 until others are closed', a
     const { port } = harness.api;
     const heartbeat = (socket: net.Socket): Promise<string> =>
       new Promise((resolve) =>
-        socket.once('data', (data) => resolve(`${data}`)).write('GET /v1/heartbeat HTTP/1.1\r\nHost: a\r\n\r\n'),
+        socket.once('data', (data) => resolve(data.toString())).write('GET /v1/heartbeat HTTP/1.1\r\nHost: a\r\n\r\n'),
       );
     const open = [await connected(port)];
     // A heartbeat keeps its connection only while the client uses at most half of its limit.

@@ -1,3 +1,4 @@
+import type { ServiceError } from '@grpc/grpc-js';
 import { untilTakenAway } from '../coordination/holding';
 import { KeyClaim } from '../coordination/key-claim';
 import { Session } from '../coordination/session';
@@ -5,7 +6,7 @@ import { TribuneError } from '../errors';
 import { KeyValues } from '../kv/key-values';
 import type { Transport } from '../transport/transport';
 import { isInterruption } from './agents';
-import type { Given } from './call';
+import { wasNeverSent, type Given } from './call';
 import type { Connection } from './connection';
 import type { UnlockRequest, Session as SessionRecord } from './proto/session';
 import { transportOf } from './transport/grpc-transport';
@@ -91,7 +92,10 @@ export class OpenSessions {
     );
   }
 
-  /** A lock that this client releases or deletes itself is not lost. It is watched again if the call turns out to have kept it. */
+  /**
+   * A lock that this client releases or deletes itself is not lost. It is watched again if the call turns out to have kept it. If the
+   * outcome is unknown, its own signal aborts.
+   */
   async giveUp<T>(
     isMeant: (held: HeldKey) => boolean,
     call: () => Promise<T>,
@@ -110,7 +114,8 @@ export class OpenSessions {
       if (hasKept(response)) keep();
       return response;
     } catch (error) {
-      if (!isInterruption(error)) keep();
+      if (!isInterruption(error) || wasNeverSent(error as ServiceError)) keep();
+      else for (const { loss } of meant) loss.abort(error);
       throw error;
     }
   }

@@ -92,6 +92,19 @@ test('the default deadline is 30 s, unless the caller has a signal', async () =>
   expect(await leftMs({ signal: new AbortController().signal })).toBe(Infinity);
 });
 
+test('a lock counts as lost when the outcome of its release is unknown', async () => {
+  const grpc = await clientOf('session.v1.Sessions', {
+    create: (_, respond) => respond(null, { id: 's', ttlMs: 3_600_000 }),
+    lock: (_, respond) => respond(null, { acquired: true }),
+    unlock: (_, respond) => respond(UNAVAILABLE),
+  });
+  const session = await grpc.openSession();
+  await grpc.sessions.lock({ key: 'a', session: 's' });
+  const lost = session.lostLock('a');
+  await expect(grpc.sessions.unlock({ key: 'a', session: 's' })).rejects.toMatchObject(UNAVAILABLE);
+  expect([lost.aborted, session.lost.aborted]).toEqual([true, false]);
+});
+
 test.each([
   ['is revoked ends', { code: status.UNAUTHENTICATED }, status.UNAUTHENTICATED],
   ['is unknown after an outage goes on', UNAVAILABLE, 'resumed'],
