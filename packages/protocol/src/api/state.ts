@@ -206,6 +206,8 @@ export interface RaftConfigurationInfo {
   readonly cluster?: string | undefined;
   /** @default none */
   readonly foreignServers?: readonly ForeignServerInfo[];
+  /** The ID of the server that has answered. Servers up to 0.5.1 do not send it. */
+  readonly serverId?: string | undefined;
 }
 
 /** A live server in the gossip pool that has the log of another cluster. */

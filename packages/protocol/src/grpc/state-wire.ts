@@ -249,6 +249,7 @@ export const configurationToWire = (info: RaftConfigurationInfo): Sent<StateProt
   index: info.index,
   cluster: info.cluster ?? '',
   foreignServers: [...(info.foreignServers ?? [])],
+  serverId: info.serverId ?? '',
 });
 
 export const configurationFromWire = (
@@ -260,6 +261,7 @@ export const configurationFromWire = (
   index: indexFromWire(String(wire.index), 'index'),
   ...(wire.cluster !== '' && { cluster: wire.cluster }),
   ...(wire.foreignServers.length > 0 && { foreignServers: wire.foreignServers }),
+  ...(wire.serverId !== '' && { serverId: wire.serverId }),
 });
 
 const healthFromWire = (wire: Received<StateProto['RaftServerHealth']>): RaftServerHealth => ({

@@ -121,8 +121,12 @@ describe('bootstrap_expect', () => {
     for (const each of all) each.stop();
   });
 
-  it('waits while one server does not answer', async () => {
-    states.set(addresses[1]!, empty);
+  it.each([
+    ['does not answer', undefined],
+    ['has another ID than gossip says', { ...empty, serverId: 'new-id' }],
+  ])('waits while one server %s', async (_, state) => {
+    states.set(addresses[1]!, { ...empty, serverId: 'b-id' });
+    if (state) states.set(addresses[2]!, state);
     const author = run('a-id');
     for (const name of ['a', 'b', 'c']) pool.set(server(name));
     await clock.elapse(5_000);

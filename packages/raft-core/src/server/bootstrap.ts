@@ -25,6 +25,8 @@ const BOOTSTRAP_TERM = 1;
 
 /** The state of another server before there is a leader. */
 export interface BootstrapState {
+  /** Servers up to 0.5.1 do not name themselves. */
+  readonly serverId?: string | undefined;
   readonly term: number;
   /** Its configuration; empty if it has none. */
   readonly servers: readonly Server[];
@@ -119,6 +121,12 @@ export class ExpectBootstrap {
     const states = await Promise.all(others.map(({ address }) => this.collaborators.stateOf(address)));
     if (states.some(({ term }) => term > BOOTSTRAP_TERM)) {
       this.note('the cluster exists already: waiting for its leader', false);
+      return undefined;
+    }
+    // After a rebuild, gossip can still name the former server at an address. A configuration with that ID would never get a quorum.
+    const replaced = others.find(({ id }, i) => (states[i]!.serverId ?? id) !== id);
+    if (replaced) {
+      this.note(`waiting until gossip knows the new server at ${replaced.address}`, false);
       return undefined;
     }
     const written = states.find(({ servers }) => servers.length > 0)?.servers;

@@ -14,9 +14,10 @@ export async function reportOf(
   const peer = connectState({ servers: () => [address], holdMs: 0, forwarded: true, ...ports });
   try {
     // The term is read last: it may only be too high.
-    const { servers, cluster } = await peer.raftConfiguration();
+    const { serverId, servers, cluster } = await peer.raftConfiguration();
     const { term, leaderId } = await peer.status();
     return {
+      serverId,
       term,
       cluster,
       leaderId: leaderId || undefined,

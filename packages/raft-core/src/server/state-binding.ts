@@ -154,7 +154,7 @@ export class StateBinding implements StateApi {
   }
 
   protected configurationHere(): RaftConfigurationInfo {
-    const { peers, leaderId, configurationIndex, role } = this.parts.node.status();
+    const { id: serverId, peers, leaderId, configurationIndex, role } = this.parts.node.status();
     const servers = peers.map(({ id, address, suffrage }) => ({
       id,
       node: this.parts.nameOf(id),
@@ -169,6 +169,7 @@ export class StateBinding implements StateApi {
       index: configurationIndex,
       cluster: this.parts.cluster(),
       foreignServers: this.parts.foreignServers(),
+      serverId,
     };
   }
 
