@@ -158,6 +158,10 @@ export class Cluster extends Deployment<SimAgent> {
     return this.settingsOf([...this.agents, { name, address, isServer: false }], this.agents.length);
   }
 
+  override runsPrevious(agent: SimAgent): boolean {
+    return this.rollout.isPrevious((agent instanceof DividedAgent ? agent.component('catalog-api') : agent).process);
+  }
+
   /** The server that leads according to itself, once there is one among these. */
   async leader(among = this.servers): Promise<SimAgent> {
     let leader: SimAgent | undefined;

@@ -45,7 +45,7 @@ export class Rollout {
   }
 
   isPrevious({ launch }: SimProcess): boolean {
-    return launch.checkout === this.builds.previous;
+    return this.hasPrevious && launch.checkout === this.builds.previous;
   }
 
   nextCheckout(agent: string): string {

@@ -3,7 +3,9 @@ import { agentAuthority } from '@tribune/testkit';
 import type { SimProcess } from '../../machine/process';
 import { Timeline } from '../../machine/timeline';
 import type { WanLink } from '../../machine/wan';
+import type { SimAgent } from '../agent';
 import { applicationsOn, Cluster, TLS_DIRECTORY, withSummary, type ClusterOptions } from '../cluster';
+import { DividedAgent } from '../divided-agent';
 import { accessorOf, agentToken, provision, registerLocalService } from '../provision';
 import { agentTokenOf, secretOf, TOKENS } from '../settings';
 import { MESH_GATEWAY_RULES, MESH_GATEWAY_TOKEN, MeshGateway } from './mesh-gateway';
@@ -204,6 +206,12 @@ export async function establish(dialer: Cluster, acceptor: Cluster): Promise<voi
     cluster.insist({ method: 'POST', path, token: cluster.operatorToken, body }, cluster.servers[0]);
   const { text } = await post(acceptor, '/peering/token', { PeerName: dialer.datacenter });
   await post(dialer, '/peering/establish', { PeerName: acceptor.datacenter, ...(JSON.parse(text) as object) });
+}
+
+/** Nothing could tell a peer the addresses of servers that have all moved at once, so their `catalog-api` stays where it was. */
+export function startInPlace(server: SimAgent): void {
+  if (server instanceof DividedAgent) server.start('catalog-api');
+  else server.start();
 }
 
 /** Starts a federation in virtual time, runs `scenario` with it, and ends it. */

@@ -3,11 +3,10 @@ import type { Cluster } from '../cluster';
 import { disturbServers, isolate, restart } from '../discovery/incidents/incident';
 import { mayFailAll } from '../discovery/incidents/of-servers';
 import { BOUNDS, WAN_BOUNDS } from '../discovery/model';
-import { DividedAgent } from '../divided-agent';
 import { accessorOf } from '../provision';
 import { TOKENS } from '../settings';
 import type { Copy } from './copies';
-import { REPLICATION_TOKEN } from './federation';
+import { REPLICATION_TOKEN, startInPlace } from './federation';
 import type { Path, Worlds } from './worlds';
 
 type Incident = (worlds: Worlds, copies: readonly Copy[]) => Promise<unknown>;
@@ -49,12 +48,7 @@ const degraded = ofServers(async ({ primary: world }, cluster) => {
   }
 });
 
-/** Nothing could tell a peer the addresses of servers that have all moved at once, so their `catalog-api` stays where it was. */
-function startAll({ servers }: Cluster): void {
-  for (const server of servers)
-    if (server instanceof DividedAgent) server.start('catalog-api');
-    else server.start();
-}
+const startAll = ({ servers }: Cluster): void => servers.forEach(startInPlace);
 
 const crashed = ofServers(async ({ primary: world }, cluster) => {
   for (const { machine } of cluster.servers) machine.losePower();

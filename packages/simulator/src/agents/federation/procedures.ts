@@ -45,6 +45,12 @@ async function retire(federation: ManualFederation, retired: Cluster, other: Clu
     await federation.operatorOf(importer).follow(step(1), { PEER: DATACENTER });
     await until(importer, path, /^200 \[]/);
   }
+  // A datacenter whose first join has failed is unknown until it retries.
+  for (const server of retired === peer ? [] : other.servers)
+    await other.until(`${DATACENTER} at ${server.name}`, async () => {
+      const { text } = await other.ask(server, 'GET /agent/members?wan=1');
+      return retired.servers.every(({ name }) => text.includes(`"${name}.${DATACENTER}"`));
+    });
   await Promise.all(retired.agents.map((agent) => agent.stop()));
   gateways.get(retired)?.machine.losePower();
   if (retired === peer) return;

@@ -91,6 +91,9 @@ export class Workload {
     const { status, index, text } = response;
     this.timeline.record(`${method} ${path} ${status} ${index} ${text}`);
     if (token !== TOKENS.application || request.signal?.aborted) return response;
+    // A client agent of 0.5.1 writes to that namespace if it has just failed to ask about the token.
+    const isMisplaced = method !== 'GET' && status === 403 && text.includes('in namespace "default"');
+    if (isMisplaced && !agent.isServer && this.cluster.runsPrevious(agent)) return response;
     if (status !== 200 && status !== 404) {
       this.history.failures.push({ request: `${method} ${path}`, agent: agent.name, sentMs, status, text });
     } else if (method === 'GET' && index !== undefined && !/stale|cached/.test(path)) {

@@ -1,7 +1,7 @@
 import { messageOf } from '@tribune/platform';
 import { type Cluster, type ClusterOptions } from '../cluster';
-import { DAY_MS, restartWith } from '../drills/drill';
-import { withFederation, type Federation } from '../federation/federation';
+import { DAY_MS } from '../drills/drill';
+import { startInPlace, withFederation, type Federation } from '../federation/federation';
 import { TOKENS } from '../settings';
 import { ChainChecker } from './chain-checker';
 import { issuedIn, withIssuedPrinted } from './issued-certificates';
@@ -100,7 +100,11 @@ class Years {
 
   private async restartLeader(): Promise<void> {
     const cluster = this.federation.timeline.pick(this.datacenters);
-    await restartWith(cluster, await cluster.leader());
+    const leader = await cluster.leader();
+    leader.process.kill();
+    await cluster.timeline.sleep(10);
+    startInPlace(leader);
+    await cluster.timeline.sleep(cluster.timeline.between(200, 1_000));
     await recovery(cluster);
   }
 

@@ -13,6 +13,8 @@ import { disturbAgent, isolate, note, restart, type Incident } from './incident'
 type NodeIncident = (world: World, agent: SimAgent, cluster: Cluster, routine: Routine) => Promise<void>;
 
 const token = TOKENS.operator;
+/** A failed node stays away for at most this long while the operator holds elections. */
+const ELECTIONS_MS = 60_000;
 
 /** The node fails and loses its locks during `absence`, which must wait for its argument. Afterwards it returns. */
 async function fail(
@@ -28,8 +30,11 @@ async function fail(
     const times = { fromMs: world.nowMs, doneMs: world.nowMs, withinMs: BOUNDS.failureDetection };
     state.add({ values: ['failed'], ...times });
     isEnded.add({ values: [true], ...times });
-    await absence(world.pause(BOUNDS.failureDetection + 4_000).then(() => routine.holdElections()));
+    const elections = world.pause(BOUNDS.failureDetection + 4_000).then(() => routine.holdElections());
+    // The elections wait for all writes, and one of those can be waiting for this agent.
+    await absence(Promise.race([elections, world.pause(BOUNDS.failureDetection + ELECTIONS_MS)]));
     state.add({ values: ['alive'], fromMs: world.nowMs, doneMs: world.nowMs, withinMs: afterMs });
+    await elections;
   });
 }
 

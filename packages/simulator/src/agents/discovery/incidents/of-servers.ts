@@ -68,8 +68,9 @@ export function mayFailAll(world: World, { clientAgents }: Cluster): void {
 }
 
 /** All servers stop, and a client agent restarts without them. One server returns before the others. */
-const outage: Incident = (world, { servers, clientAgents, rollout, servesStoredAnswers }) =>
+const outage: Incident = (world, cluster) =>
   disturbServers(world, BOUNDS.recovery, async () => {
+    const { servers, clientAgents, rollout, servesStoredAnswers } = cluster;
     const agent = world.timeline.pick(clientAgents);
     // A server of 0.5.1 would take the client agents back to its snapshot.
     const first = servers.find((server) => rollout.isCurrent(server))!;
@@ -81,8 +82,8 @@ const outage: Incident = (world, { servers, clientAgents, rollout, servesStoredA
       // Without ACLs, a restarted server serves its own stale reads from its last snapshot.
       for (const { name } of servers) world.checker.forget(name);
       // A client agent of 0.5.1 without stored answers asks for its DNS names as if it were that server.
-      for (const { name, process } of servesStoredAnswers ? [] : clientAgents)
-        if (rollout.isPrevious(process)) world.checker.forget(name);
+      for (const one of servesStoredAnswers ? [] : clientAgents)
+        if (cluster.runsPrevious(one)) world.checker.forget(one.name);
       first.start();
       await world.pause(15_000, 22_000);
     });
