@@ -191,7 +191,7 @@ export { openHealthProbe, type HealthProbeClient } from './grpc/probe-client';
 export { callUnary, openClient, unreachableReason } from './grpc/channel';
 export { RefusalLog } from './grpc/refusal-log';
 export { senderOf, vouchedSender, type Callers, type CallSender } from './grpc/call-sender';
-export { isAwaited } from './grpc/caller-presence';
+export { callerLeft, isAwaited } from './grpc/caller-presence';
 export { httpErrorOfRpc } from './grpc/http-error';
 export { rateLimited, rateLimitReason, ABOVE_SHARE, RETRY_ELSEWHERE, RETRY_LATER } from './grpc/rate-limit';
 export { permissionDenied, permissionDeniedReason, bearerToken, tokenOf } from './grpc/permission';

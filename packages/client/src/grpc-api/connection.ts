@@ -70,7 +70,7 @@ export class Connection {
       request: {},
       metadata,
       signal,
-      limitMs: this.timeoutMs ?? DEADLINE_MS,
+      limitMs: this.limitMsFor(undefined),
     });
     if (!(response as ListDatacentersResponse).hasTenants)
       throw new TribuneError('UNSUPPORTED', 'Namespaces and admin partitions are not enabled at this agent');

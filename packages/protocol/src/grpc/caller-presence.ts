@@ -5,6 +5,7 @@
 import { EventEmitter } from 'node:events';
 import type { Http2Session, Http2Stream } from 'node:http2';
 import { reportMissingInternal, sleep, systemClock } from '@tribune/platform';
+import { ApiError } from '../api/api-error';
 import type { ServedCall } from '../api/origin';
 
 /** A waiting client is pinged this often. */
@@ -79,6 +80,8 @@ export async function isAwaited(call: ServedCall | undefined): Promise<boolean> 
   if (!pings.has(session)) pings.set(session, new Pings(session));
   return (await pings.get(session)!.next()) && !call.cancelled && !stream.closed;
 }
+
+export const callerLeft = (): ApiError => new ApiError({ code: 'UNAVAILABLE' }, 'the client has left');
 
 /** Returns how long ago the client of a call is known to have been connected. */
 export function silenceOf(call: ServedCall): number {

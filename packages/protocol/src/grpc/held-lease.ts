@@ -4,6 +4,7 @@ import type { LeaseRegistration } from '@tribune/model';
 import type { Local } from '@tribune/tenancy';
 import { type LocalCalls } from '../api/catalog';
 import type { LeaseApi, LeasedInstance } from '../api/lease';
+import { callerLeft } from './caller-presence';
 
 /** A renewal has until the next one is due, which leaves the holder a third of the TTL to move to another agent. */
 const RENEWALS_PER_TTL = 3;
@@ -14,8 +15,6 @@ const RETRY_MS = 1_000;
 const FINAL: ReadonlySet<string> = new Set([
   ...['FAILED_PRECONDITION', 'INVALID_ARGUMENT', 'PERMISSION_DENIED', 'UNAUTHENTICATED'],
 ]);
-
-export const holderLeft = (): ApiError => new ApiError({ code: 'UNAVAILABLE' }, 'the client has left');
 
 /** The client of a stream. */
 export interface Holder {
@@ -58,9 +57,8 @@ export class HeldLease {
     return instance;
   }
 
-  /** The instance is gone at once, or after `drainMs`. It fails if the leader knows a newer stream. */
+  /** Removes the instance of an abandoned lease at once, or after `drainMs`. It fails if the leader knows a newer stream. */
   async release(drainMs: number): Promise<void> {
-    this.abandon();
     if (!this.held) return;
     await this.renewed(this.held);
     await this.api.release(this.held, drainMs);
@@ -85,7 +83,7 @@ export class HeldLease {
   }
 
   private async requireHolder(): Promise<void> {
-    if (!(await this.holder.isPresent())) throw holderLeft();
+    if (!(await this.holder.isPresent())) throw callerLeft();
   }
 
   /** Resolves with undefined if the lease has ended. */

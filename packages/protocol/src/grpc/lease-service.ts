@@ -3,8 +3,8 @@ import type { LeaseApi, LeasedInstance } from '../api/lease';
 import { apiErrorToStatus, asAnswer } from './api-status';
 import { apiUnary } from './api-unary';
 import { senderOf, type CallSender } from './call-sender';
-import { hasClosed, isAwaited, keepPinging, silenceOf } from './caller-presence';
-import { HeldLease, holderLeft } from './held-lease';
+import { callerLeft, hasClosed, isAwaited, keepPinging, silenceOf } from './caller-presence';
+import { HeldLease } from './held-lease';
 import * as wire from './lease-wire';
 import type { Implementation, LeaseProto, Received } from './messages';
 import { tokenOf } from './permission';
@@ -68,7 +68,7 @@ async function hold(call: HoldCall, api: LocalCalls<LeaseApi>): Promise<void> {
       if (!respond(instance)) await drained(call, broken.signal);
     }
     lease.abandon();
-    if (!(await hasClosed(call))) throw holderLeft();
+    if (!(await hasClosed(call))) throw callerLeft();
     await lease.release(drainMs);
     call.end();
   } catch (error) {

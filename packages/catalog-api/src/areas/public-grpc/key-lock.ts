@@ -1,7 +1,15 @@
 import { enforce, toWrite } from '@tribune/acl';
 import { LEFT_TO_SERVERS } from '@tribune/pipeline';
 import { sleep, type Clock } from '@tribune/platform';
-import { ApiError, isAwaited, type KvTxnOp, type LockRequest, type Sender, type Topic } from '@tribune/protocol';
+import {
+  ApiError,
+  callerLeft,
+  isAwaited,
+  type KvTxnOp,
+  type LockRequest,
+  type Sender,
+  type Topic,
+} from '@tribune/protocol';
 import { kvGet, session, type ReadTables, type View } from '@tribune/state-store';
 import { DEFAULT_TENANT, isSameTenant, localName, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { PublicKv } from './kv';
@@ -105,7 +113,7 @@ export class KeyLock {
   }
 
   private async requireCaller(): Promise<void> {
-    if (!(await isAwaited(this.parts.served))) throw new ApiError({ code: 'UNAVAILABLE' }, 'the client has left');
+    if (!(await isAwaited(this.parts.served))) throw callerLeft();
   }
 
   private async read(isStale: boolean): Promise<Obstacle | number> {
