@@ -38,7 +38,6 @@ export const RELEASES = [
   // This is 0.5.0 with a corrected manual.
   { commit: '8e7876b6929cd3be221eff4fabad38124d677f87' },
   { commit: 'adc5a3f5064ebdec9527df2bd0738bff9293debc', version: '0.5.1' },
-  { commit: '2b9fab00e95c16561ea27e6772e5f7d5e06d2b73', version: '0.6.0' },
 ];
 
 /**
