@@ -117,9 +117,9 @@ test('connections above the limit per client get 429 until others are closed', a
       );
     const open = [await connected(port)];
     // A heartbeat keeps its connection only while the client uses at most half of its limit.
-    expect(await heartbeat(open[0])).not.toContain('Connection: close');
+    expect(await heartbeat(open[0])).toMatch(/X-Tribune-Keep-Connection: true.*Connection: keep-alive/s);
     const second = await connected(port);
-    expect(await heartbeat(second)).toContain('Connection: close');
+    expect((await heartbeat(second)).match(/.*Connection: .*/g)).toEqual(['Connection: close']);
     await eventually('its end', () => second.destroyed);
     await counted(harness, 'tribune_catalog_api_connections 1\n');
     open.push(await connected(port), await connected(port));

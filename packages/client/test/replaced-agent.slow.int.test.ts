@@ -1,6 +1,7 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, VanishingRelay } from '@tribune/testkit';
 import { Tribune } from '../src';
-import { TRANSPORTS, TRIBUNE, useServer } from './servers';
+import { CONSUL_BINARY, TRANSPORTS, TRIBUNE, useServer } from './servers';
 
 const server = useServer({ binary: TRIBUNE });
 const TTL_MS = 10_000;
@@ -35,6 +36,54 @@ test('a watch avoids the pool after a time limit', async () => {
   const pool = jest.spyOn(globalThis, 'fetch').mockRejectedValue(new DOMException('', 'TimeoutError'));
   const watch = new Tribune({ address: relay.address }).kv.watch('color')[Symbol.asyncIterator]();
   expect((await watch.next().finally(() => pool.mockRestore())).value).toHaveLength(1);
+});
+
+test('a watch stays at an agent that resets further connections, as Consul does at its limit', async () => {
+  const [warnings, ending] = [[] as Error[], new AbortController()];
+  relay.state = 'resetting';
+  const tribune = new Tribune({
+    address: [server.address, server.address],
+    fetch: (url, init) => fetch(url.endsWith('/heartbeat') ? `http://${relay.address}` : url, init),
+    onWarning: (error) => warnings.push(error),
+  });
+  const lists = tribune.kv.watch('full/', { signal: ending.signal })[Symbol.asyncIterator]();
+  await lists.next();
+  const next = lists.next();
+  await eventually('two refused heartbeats', () => relay.met.resetting >= 2);
+  await server.tribune.kv.set('full/a', '1');
+  expect((await next).value).toMatchObject([{ key: 'full/a' }]);
+  expect(warnings).toEqual([]);
+  ending.abort();
+});
+
+describe.each([
+  ['Tribune', 2, TRIBUNE, false],
+  ['an earlier Tribune', 1, TRIBUNE, true],
+  ...(CONSUL_BINARY ? [['Consul', 1, CONSUL_BINARY, false] as const] : []),
+] as const)('at %s', (_, expected, binary, losesHeaders) => {
+  const own = useServer({ binary });
+
+  test(`a watch keeps ${expected} of the connections that it and its heartbeat use`, async () => {
+    const counter = await VanishingRelay.to(own.address);
+    const ending = new AbortController();
+    const sent: (string | null)[] = [];
+    const recordingFetch = async (url, init) => {
+      const response = await fetch(url, init);
+      if (!url.endsWith('/heartbeat')) return response;
+      sent.push(new Headers(init.headers).get('connection'));
+      return losesHeaders ? new Response(response.body, { status: response.status }) : response;
+    };
+    const tribune = new Tribune({ address: [counter.address, own.address], fetch: recordingFetch });
+    const lists = tribune.kv.watch('counted/', { signal: ending.signal })[Symbol.asyncIterator]();
+    await lists.next();
+    void lists.next();
+    await eventually('two heartbeats', () => sent.length >= 2);
+    await sleep(200);
+    await eventually('the remaining connections', () => counter.connections === expected);
+    expect(sent.slice(0, 2)).toEqual(['close', expected === 1 ? 'close' : null]);
+    ending.abort();
+    counter.stop();
+  });
 });
 
 describe.each(TRANSPORTS)('at %s', (_, chosen) => {

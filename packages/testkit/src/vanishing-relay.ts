@@ -23,6 +23,11 @@ export class VanishingRelay {
     return `127.0.0.1:${(this.server.address() as AddressInfo).port}`;
   }
 
+  /** Counts the open connections of clients. */
+  get connections(): number {
+    return [...this.sockets].filter(({ remotePort }) => remotePort !== this.port).length;
+  }
+
   /** The open connections stay open, but carry nothing any more. */
   silenceConnections(): void {
     for (const socket of this.sockets) socket.unpipe();

@@ -1,4 +1,4 @@
-import type { IncomingMessage } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { ClientConnections, type OtherConnections } from '@tribune/platform';
@@ -39,9 +39,11 @@ export class ConnectionCap {
     return this.streams.admit(stream) || this.refuse(stream, REFUSAL);
   }
 
-  /** Whether the connection should close after this request, so that heartbeats do not use up the limit that watches need. */
-  displaces({ url, socket }: IncomingMessage): boolean {
-    return url === HEARTBEAT_PATH && this.connections.isCrowded(socket);
+  /** Tells a heartbeat whether it may keep its connection, so that heartbeats do not use up the limit that watches need. */
+  ration({ url, socket }: IncomingMessage, response: ServerResponse): void {
+    if (url !== HEARTBEAT_PATH) return;
+    if (this.connections.isCrowded(socket)) response.shouldKeepAlive = false;
+    else response.setHeader('X-Tribune-Keep-Connection', 'true');
   }
 
   private refuse(connection: Duplex, answer: string): false {

@@ -223,7 +223,7 @@ export class HttpServer implements Startable {
     server.timeout = 0;
     server.on(connected, admit);
     server.on('request', (request, response) => {
-      if (this.cap.displaces(request)) response.shouldKeepAlive = false;
+      this.cap.ration(request, response);
       this.batch.add(response as HttpResponse);
     });
     server.on('checkContinue', (_request, response) => this.batch.add(response as HttpResponse));

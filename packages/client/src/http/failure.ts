@@ -20,12 +20,22 @@ export function refusal({ status, text }: Answer): TribuneError {
 
 /** The error for a request without an answer. */
 export function disconnection(address: string, error: unknown): TribuneError {
-  const { name, message, cause } = error as Error;
-  const inner = cause as NodeJS.ErrnoException | undefined;
-  const { code: reason, syscall } = inner?.code ? inner : (error as NodeJS.ErrnoException);
-  if (name === 'TimeoutError') return new TribuneError('TIMEOUT', `${address} did not answer in time`);
+  const code = failureCodeOf(error);
+  if (code === 'TIMEOUT') return new TribuneError(code, `${address} did not answer in time`);
+  const reason = systemErrorOf(error).code ?? (error as Error).message;
+  return new TribuneError(code, `No answer from ${address}: ${reason}`, undefined, { cause: error });
+}
+
+export function failureCodeOf(error: unknown): 'TIMEOUT' | 'UNREACHABLE' | 'INTERRUPTED' {
+  if ((error as Error).name === 'TimeoutError') return 'TIMEOUT';
+  const { code = '', syscall } = systemErrorOf(error);
   // A host can also become unreachable while a connection waits for its answer.
   const wasConnected = syscall === 'read' || syscall === 'write';
-  const code = NOT_CONNECTED.test(reason ?? '') && !wasConnected ? 'UNREACHABLE' : 'INTERRUPTED';
-  return new TribuneError(code, `No answer from ${address}: ${reason ?? message}`, undefined, { cause: error });
+  return NOT_CONNECTED.test(code) && !wasConnected ? 'UNREACHABLE' : 'INTERRUPTED';
+}
+
+/** Node's `fetch` wraps the error of the socket. */
+function systemErrorOf(error: unknown): NodeJS.ErrnoException {
+  const inner = (error as Error).cause as NodeJS.ErrnoException | undefined;
+  return inner?.code ? inner : (error as NodeJS.ErrnoException);
 }

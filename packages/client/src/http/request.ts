@@ -17,6 +17,8 @@ export interface Request {
   readonly copy?: number;
   /** It avoids the pool, whose connections may lead to an agent that has vanished. */
   readonly needsNewConnection?: boolean;
+  /** Its connection does not return to the pool. */
+  readonly closesConnection?: boolean;
 }
 
 export const renewalOf = ({ number, signal }: RenewalCopy): Request => ({ method: 'PUT', copy: number, signal });

@@ -15,8 +15,6 @@ import { Slots } from './slots';
  * 200 connections from one machine.
  */
 const REQUESTS_MAX = 64;
-/** No agent has this route. Its 404 needs neither a token nor the servers, and stays out of the audit log. */
-const HEARTBEAT_PATH = '/v1/heartbeat';
 
 interface Agent {
   readonly address: string;
@@ -36,7 +34,7 @@ export class Requests {
       address,
       heartbeat: isLocal
         ? undefined
-        : new Heartbeat((signal) => this.exchange(`${address}${HEARTBEAT_PATH}`, {}, signal)),
+        : new Heartbeat((path, request, signal) => this.exchange(`${address}${path}`, request, signal)),
     });
     this.agents = new Rotation(settings.addresses.map(agentAt));
   }
@@ -93,9 +91,10 @@ export class Requests {
 
   private async exchange(url: string, request: Request, signal: AbortSignal): Promise<Answer> {
     const { token, fetch: pooled, fetchOnNewConnection } = this.settings;
-    const { method = 'GET', body, copy, needsNewConnection } = request;
+    const { method = 'GET', body, copy, needsNewConnection, closesConnection } = request;
     const fetch = copy || needsNewConnection ? fetchOnNewConnection : pooled;
     const headers: Record<string, string> = token ? { 'X-Consul-Token': token } : {};
+    if (closesConnection) headers.Connection = 'close';
     const response = await fetch(url, { method, headers, body, signal, redirect: 'manual' });
     return new Answer(response.status, response.headers, new Uint8Array(await response.arrayBuffer()));
   }
