@@ -33,6 +33,13 @@ test('a definition that is valid only after a restart fails the reload', () => {
   expect(() => reloaded('', after)).toThrow(/partition.*until the agent restarts/);
 });
 
+test.each([
+  ['', 'locality { region = "east" } dns_config { prefer_locality = true }'],
+  ['ports { http = -1 }', 'watches = [{ type = "nodes", args = ["true"] }]'],
+])('a setting that works only after a restart does not hold up the others: %s %s', (before, after) => {
+  expect(reloaded(before, `${after} log_level = "debug"`).log.level).toBe('debug');
+});
+
 describe.each([
   ['https', 'https'],
   ['grpc_tls', 'grpc'],

@@ -5,6 +5,8 @@ import { buildConfig, systemMachine, type Machine } from './build/build-config';
 import { agentFields, leavesOf, valueAt, type PathedLeaf } from './schema/agent-fields';
 import { ConfigError, type Problem } from './schema/problem';
 
+const DEFINITION = /^(service|check)s?\b/;
+
 /** An older name is reloadable if its successor is. */
 export function isReloaded({ leaf }: PathedLeaf): boolean {
   const successor = leaf.replacedBy && leavesOf(agentFields).find(({ path }) => path.join('.') === leaf.replacedBy);
@@ -13,7 +15,8 @@ export function isReloaded({ leaf }: PathedLeaf): boolean {
 
 /**
  * Returns the configuration that is in force after a reload: the reloadable keys have their next values, and whatever is computed
- * from them follows. Throws if such a value is valid only with the next value of a key that needs a restart.
+ * from them follows. Throws if a service or a check is valid only with the next value of a key that needs a restart. Any other such
+ * value just has no effect until then.
  */
 export function takenOver(running: AgentConfig, next: AgentConfig, machine: Machine = systemMachine()): AgentConfig {
   const paths = leavesOf(agentFields).flatMap((one) => (isReloaded(one) ? [one.path] : []));
@@ -21,8 +24,7 @@ export function takenOver(running: AgentConfig, next: AgentConfig, machine: Mach
   const problems: Problem[] = [];
   const before = buildConfig(running.keys, running.isDev, machine, () => undefined);
   const after = buildConfig(keys, running.isDev, machine, (key, message) => {
-    if (paths.some((path) => key.startsWith(path.join('.'))))
-      problems.push({ key, message: `${message} until the agent restarts`, source: '' });
+    if (DEFINITION.test(key)) problems.push({ key, message: `${message} until the agent restarts`, source: '' });
   });
   if (problems.length > 0) throw new ConfigError(problems);
   return {
