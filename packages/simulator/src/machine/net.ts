@@ -129,7 +129,7 @@ export function http2Of(owner: SimProcess): object {
     ...{ constants, getDefaultSettings },
     connect(authority: string, options?: http2.ClientSessionOptions): http2.ClientHttp2Session {
       const createConnection = ({ hostname, port }: URL): TcpSocket => connectTo(owner, { host: hostname, port });
-      return http2.connect(authority, { createConnection, ...options });
+      return withLateGoaway(http2.connect(authority, { createConnection, ...options }));
     },
     createServer(options: http2.ServerOptions): http2.Http2Server {
       const { listen, address, close } = TcpServer.prototype;
@@ -140,6 +140,30 @@ export function http2Of(owner: SimProcess): object {
         Object.assign(socket, { _peername: { address: remoteAddress, port: remotePort } });
       });
       return Object.assign(server, { owner, allowHalfOpen: false, listen, address, close });
+    },
+  });
+}
+
+/**
+ * On a real socket, promises settle between two frames. Here they do not, so grpc-js would miss a GOAWAY that arrives together with the
+ * first settings, and would retry its call in an endless loop.
+ */
+function withLateGoaway(session: http2.ClientHttp2Session): http2.ClientHttp2Session {
+  const emit = session.emit.bind(session) as (event: string, ...args: unknown[]) => boolean;
+  const held: (() => void)[] = [];
+  let isHolding = false;
+  const release = (): void => {
+    isHolding = false;
+    for (const one of held.splice(0)) one();
+  };
+  return Object.assign(session, {
+    emit(event: string, ...args: unknown[]): boolean {
+      if (event === 'goaway' && isHolding) return held.push(() => emit(event, ...args)) > 0;
+      if (event === 'remoteSettings') {
+        isHolding = true;
+        queueMicrotask(() => process.nextTick(release));
+      }
+      return emit(event, ...args);
     },
   });
 }
