@@ -106,6 +106,18 @@ test('a release ends only the acquisition that it names, and only a deletion by 
   await session.end();
 });
 
+test('an exact watch leaves out the keys that begin like its own', async () => {
+  await Promise.all(['exact', 'exact/1'].map((key) => grpc.kv.put({ key })));
+  const watch = (exact: boolean) => grpc.kv.watch({ prefix: 'exact', exact })[Symbol.asyncIterator]();
+  const [all, one] = [watch(false), watch(true)];
+  expect((await all.next()).value.snapshot.entries).toHaveLength(2);
+  expect((await one.next()).value.snapshot.entries).toMatchObject([{ key: 'exact' }]);
+  await grpc.kv.put({ key: 'exact/2' });
+  await grpc.kv.delete({ key: 'exact', prefix: true });
+  expect((await one.next()).value.delta).toMatchObject({ upserts: [], removals: ['exact'] });
+  await Promise.all([all.return(), one.return()]);
+});
+
 test('errors name the field', async () => {
   await expect(grpc.kv.put({})).rejects.toThrow('INVALID_ARGUMENT: key');
 });

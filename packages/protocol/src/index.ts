@@ -145,6 +145,7 @@ export {
   type KvTxnOp,
   type KvTxnOutcome,
   type KvWatchEvent,
+  type KvWatchOptions,
 } from './api/kv';
 export {
   DISCOVERY_SERVICE,

@@ -1,4 +1,4 @@
-import type { ServiceError } from '@grpc/grpc-js';
+import { Metadata, type ServiceError } from '@grpc/grpc-js';
 import { untilTakenAway } from '../coordination/holding';
 import { KeyClaim } from '../coordination/key-claim';
 import { Session } from '../coordination/session';
@@ -9,13 +9,15 @@ import { isInterruption } from './agents';
 import { wasNeverSent, type Given } from './call';
 import type { Connection } from './connection';
 import type { UnlockRequest, Session as SessionRecord } from './proto/session';
+import { Calls } from './transport/calls';
 import { transportOf } from './transport/grpc-transport';
+import { oneKeyCalls } from './transport/kv';
 
 /** A session that the client renews. */
 export interface OpenSession {
   readonly id: string;
   /**
-   * It aborts before the servers can give the session's locks to others for lack of renewals. It also aborts when a deletion or a
+   * It aborts before the servers can give the session's locks to others for lack of renewals. It also aborts when another client or a
    * restore has taken the last lock that the session got from `sessions.lock`. The session is then still renewed, until it is ended.
    */
   readonly lost: AbortSignal;
@@ -42,6 +44,12 @@ export type HeldKey = Pick<UnlockRequest, 'key' | 'session'>;
 
 const notHeld = (key: string): TribuneError => new TribuneError('CONFLICT', `${key} is not held`);
 
+/** The reason of a caller's signal is no status of gRPC, and says nothing about the outcome. */
+function wasNotExecuted(error: unknown): boolean {
+  const isStatus = (error as Partial<ServiceError> | null)?.metadata instanceof Metadata;
+  return isStatus && (!isInterruption(error) || wasNeverSent(error as ServiceError));
+}
+
 /** Renews the sessions of one client, and watches their locks. */
 export class OpenSessions {
   private readonly open = new Map<string, Open>();
@@ -49,7 +57,7 @@ export class OpenSessions {
   private readonly closed: AbortSignal;
 
   constructor(connection: Connection) {
-    this.transport = transportOf(connection);
+    this.transport = { ...transportOf(connection), kv: oneKeyCalls(new Calls(connection, 'kv')) };
     this.closed = connection.agents.closed;
     this.closed.addEventListener('abort', () => {
       for (const { session } of this.open.values()) session.abandon(this.closed.reason);
@@ -114,7 +122,7 @@ export class OpenSessions {
       if (hasKept(response)) keep();
       return response;
     } catch (error) {
-      if (!isInterruption(error) || wasNeverSent(error as ServiceError)) keep();
+      if (wasNotExecuted(error)) keep();
       else for (const { loss } of meant) loss.abort(error);
       throw error;
     }

@@ -3,26 +3,33 @@ import { PassThrough } from 'node:stream';
 import { Server, ServerCredentials, status, type UntypedServiceImplementation } from '@grpc/grpc-js';
 import { fromJSON } from '@grpc/proto-loader';
 import { connectGrpc, type GrpcApi } from './connect';
+import { Connection } from './connection';
 import { DEFINITIONS } from './proto/definitions';
+import { Calls } from './transport/calls';
+import { oneKeyCalls } from './transport/kv';
 
 const definitions = fromJSON(DEFINITIONS, { longs: String });
 const UNAVAILABLE = { code: status.UNAVAILABLE };
 const closers: (() => void)[] = [];
 afterEach(() => closers.splice(0).forEach((close) => close()));
 
+function agentOf(service: string, handlers: UntypedServiceImplementation): Promise<string> {
+  const server = new Server();
+  server.addService(definitions[`tribune.${service}`] as never, handlers);
+  closers.push(() => server.forceShutdown());
+  return new Promise((resolve) =>
+    server.bindAsync('127.0.0.1:0', ServerCredentials.createInsecure(), (_, port) =>
+      resolve(`http://127.0.0.1:${port}`),
+    ),
+  );
+}
+
 /** Starts two agents that share their handlers, so that a test does not depend on which of them accepts a connection first. */
 async function clientOf(service: string, handlers: UntypedServiceImplementation, timeoutMs?: number): Promise<GrpcApi> {
-  const start = (): Promise<string> => {
-    const server = new Server();
-    server.addService(definitions[`tribune.${service}`] as never, handlers);
-    closers.push(() => server.forceShutdown());
-    return new Promise((resolve) =>
-      server.bindAsync('127.0.0.1:0', ServerCredentials.createInsecure(), (_, port) =>
-        resolve(`http://127.0.0.1:${port}`),
-      ),
-    );
-  };
-  const grpc = connectGrpc({ address: [await start(), await start()], timeoutMs });
+  const grpc = connectGrpc({
+    address: [await agentOf(service, handlers), await agentOf(service, handlers)],
+    timeoutMs,
+  });
   closers.unshift(grpc.close);
   return grpc;
 }
@@ -92,17 +99,32 @@ test('the default deadline is 30 s, unless the caller has a signal', async () =>
   expect(await leftMs({ signal: new AbortController().signal })).toBe(Infinity);
 });
 
-test('a lock counts as lost when the outcome of its release is unknown', async () => {
-  const grpc = await clientOf('session.v1.Sessions', {
-    create: (_, respond) => respond(null, { id: 's', ttlMs: 3_600_000 }),
-    lock: (_, respond) => respond(null, { acquired: true }),
-    unlock: (_, respond) => respond(UNAVAILABLE),
-  });
+const SESSIONS = {
+  create: (_, respond) => respond(null, { id: 's', ttlMs: 3_600_000 }),
+  lock: (_, respond) => respond(null, { acquired: true }),
+};
+
+test.each([
+  ['an interruption', (respond) => respond(UNAVAILABLE)],
+  ['its signal', (_, caller) => caller.abort()],
+])('only the lock counts as lost when %s leaves the outcome of its release unknown', async (_, end) => {
+  const caller = new AbortController();
+  const grpc = await clientOf('session.v1.Sessions', { ...SESSIONS, unlock: (_, respond) => end(respond, caller) });
   const session = await grpc.openSession();
   await grpc.sessions.lock({ key: 'a', session: 's' });
   const lost = session.lostLock('a');
-  await expect(grpc.sessions.unlock({ key: 'a', session: 's' })).rejects.toMatchObject(UNAVAILABLE);
+  await expect(grpc.sessions.unlock({ key: 'a', session: 's' }, { signal: caller.signal })).rejects.toBeDefined();
   expect([lost.aborted, session.lost.aborted]).toEqual([true, false]);
+});
+
+test('the watch of one key keeps no others, even if an earlier agent sends them', async () => {
+  const watch = jest.fn((call) => call.write({ snapshot: { revision: 1, entries: [{ key: 'a' }, { key: 'a/1' }] } }));
+  const connection = new Connection({ address: await agentOf('kv.v1.KV', { watch }) });
+  closers.unshift(() => connection.agents.close());
+  const lists = oneKeyCalls(new Calls(connection, 'kv')).watch('a')()[Symbol.asyncIterator]();
+  expect((await lists.next()).value).toMatchObject([{ key: 'a' }]);
+  expect(watch.mock.calls[0][0].request).toMatchObject({ prefix: 'a', exact: true });
+  await lists.return();
 });
 
 test.each([

@@ -45,19 +45,25 @@ export async function* watched(
   }
 }
 
+export interface EventOptions<Wire = Message> {
+  readonly tenant?: Tenant;
+  /** It reduces each message as it arrives, before the rest of its event is there. */
+  readonly trim?: (message: Wire) => Wire;
+}
+
 /** Returns what opens a watch at one agent. Each further stream continues after the last complete event. */
 export function eventsOf(
   connection: Connection,
   { path, requestSerialize, responseDeserialize }: Method,
   request: object,
-  tenant?: Tenant,
+  { tenant, trim = (message) => message }: EventOptions = {},
 ): (signal: AbortSignal) => AsyncIterable<readonly Message[]> {
   let position: { readonly fromRevision: string; readonly history: string } | undefined;
   async function* readAt(client: Client, signal: AbortSignal): AsyncGenerator<readonly Message[]> {
     const metadata = await connection.metadataFor(client, signal, tenant);
     const wanted = { ...request, ...position };
     const call = client.makeServerStreamRequest(path, requestSerialize, responseDeserialize, wanted, metadata);
-    for await (const event of wholeEvents(messagesOf(call, signal))) {
+    for await (const event of wholeEvents(messagesOf(call, signal), trim)) {
       const [first] = event as [Message];
       position = { fromRevision: partOf(first).revision, history: first.history };
       yield event;
@@ -67,10 +73,13 @@ export function eventsOf(
 }
 
 /** Holds the messages of an event back until its last one, so that an interruption leaves the reader no half of an event. */
-async function* wholeEvents(messages: AsyncIterable<Message>): AsyncGenerator<readonly Message[]> {
+async function* wholeEvents(
+  messages: AsyncIterable<Message>,
+  trim: (message: Message) => Message,
+): AsyncGenerator<readonly Message[]> {
   const event: Message[] = [];
   for await (const message of messages) {
-    event.push(message);
+    event.push(trim(message));
     if (!partOf(message).more) yield event.splice(0);
   }
 }

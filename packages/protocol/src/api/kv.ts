@@ -100,6 +100,11 @@ export type KvTxnOutcome =
   | { readonly committed: true; readonly revision: number; readonly results: readonly KvEntry[] }
   | { readonly committed: false; readonly revision: number; readonly errors: readonly KvTxnError[] };
 
+export interface KvWatchOptions extends WatchOptions {
+  /** Only the key that equals the prefix is watched. @default false */
+  readonly exact?: boolean;
+}
+
 export type KvWatchEvent = WatchEvent<KvEntry, string>;
 
 /** `kv.v1`: configuration and locks for applications. In-process object or {@link connectKv}. */
@@ -116,5 +121,5 @@ export interface KvApi {
   listKeys(request: KvList & { readonly separator?: string }): Promise<Revisioned<readonly StoredName[]>>;
   /** All operations or none. */
   txn(operations: readonly KvTxnOp[], reason?: Reasoned): Promise<KvTxnOutcome>;
-  watch(prefix: StoredName, options: WatchOptions, signal: AbortSignal): Watch<KvWatchEvent>;
+  watch(prefix: StoredName, options: KvWatchOptions, signal: AbortSignal): Watch<KvWatchEvent>;
 }

@@ -60,7 +60,8 @@ export function connectKv(settings: ApiClientSettings): LocalCalls<KvApi> & { cl
       return wire.txnOutcomeFromWire(await caller.write('txn', { ops: operations.map(wire.txnOpToWire), message }));
     },
     watch(prefix, options, signal) {
-      const open = () => caller.limited(stub.watch({ prefix, ...watchOptionsToWire(options) }, caller.metadata()));
+      const request = { prefix, exact: options.exact, ...watchOptionsToWire(options) };
+      const open = () => caller.limited(stub.watch(request, caller.metadata()));
       return caller.watch(() => readWatch(open, (event) => partFromWire(event, 'entries', wire.entryFromWire), signal));
     },
     close: () => stub.close(),

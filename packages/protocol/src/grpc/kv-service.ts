@@ -41,7 +41,11 @@ export function kvService(
       void serveWatch(
         call,
         (request, signal, token, sender) =>
-          apiFor(token, sender).watch(request.prefix, watchOptionsFromWire(request), signal),
+          apiFor(token, sender).watch(
+            request.prefix,
+            { ...watchOptionsFromWire(request), exact: request.exact },
+            signal,
+          ),
         entryBytes,
         (part) =>
           partToWire(

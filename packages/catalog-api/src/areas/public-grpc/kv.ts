@@ -16,11 +16,11 @@ import {
   type KvTxnOutcome,
   type KvVersion,
   type KvWatchEvent,
+  type KvWatchOptions,
   type Reasoned,
   type Revisioned,
   type Topic,
   type Watch,
-  type WatchOptions,
 } from '@tribune/protocol';
 import { succeeded } from '@tribune/replica';
 import {
@@ -169,7 +169,7 @@ export class PublicKv implements KvApi {
     });
   }
 
-  watch(prefix: StoredName, options: WatchOptions, signal: AbortSignal): Watch<KvWatchEvent> {
+  watch(prefix: StoredName, options: KvWatchOptions, signal: AbortSignal): Watch<KvWatchEvent> {
     return this.collaborators.state.watchKeys(prefix, options, signal, toList.keys(prefix));
   }
 }

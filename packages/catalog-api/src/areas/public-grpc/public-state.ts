@@ -14,6 +14,7 @@ import {
   invalidArgument,
   readMessage,
   type InTenant,
+  type KvWatchOptions,
   type PageOptions,
   type ReadOptions,
   type Revisioned,
@@ -193,14 +194,14 @@ export class PublicState {
   /** It also ends when some clients get other values, or no longer. */
   watchKeys(
     prefix: StoredName,
-    options: WatchOptions,
+    { exact, ...options }: KvWatchOptions,
     signal: AbortSignal,
     requires: Requirement,
   ): AsyncGenerator<WatchEvent<KvEntry, string>> {
     const { watches } = this.collaborators;
     const { node, address } = this.caller.origin;
     const open = ({ accessor, authorizer }: Grant) =>
-      watchedKeys(watches, prefix, authorizer, { node, address, accessor });
+      watchedKeys(watches, prefix, authorizer, { node, address, accessor }, exact);
     return this.follow({ open, keys: prefix, requires }, { ...options, tenant: tenantOf(prefix) }, signal);
   }
 

@@ -4,12 +4,14 @@ import type { Topic } from '@tribune/protocol';
 import {
   coversKey,
   inTenant,
+  kvGet,
   kvList,
   plainPrefixes,
   prefixWatch,
   rowAfter,
   StagedTables,
   type KeyReader,
+  type ReadTables,
 } from '@tribune/state-store';
 import { isQualified, localName, tenantOf, type StoredName } from '@tribune/tenancy';
 import { rowChanges, visibleTo, type Projection } from './projection';
@@ -36,14 +38,28 @@ export const keyProjection = (
   watch: prefixWatch(prefix),
   past: { kinds: ['kv'], subject: { of: 'keyPrefix', name: prefix } },
   bytesOf: ({ key, value }) => 128 + key.length + value.length,
+  items: (all) => kvList(seenBy(rules, reader, inTenant(all, tenantOf(prefix))), prefix).value,
+  changes: changesOf(rules, (key) => coversKey(prefix, key)),
+});
+
+/** The entry of one key, without the others that begin like it. */
+export const oneKeyProjection: typeof keyProjection = (key, rules, reader) => ({
+  ...keyProjection(key, rules, reader),
   items(all) {
-    const tables = inTenant(all, tenantOf(prefix));
-    return kvList(visibleTo(rules, reader ? new StagedTables(tables, reader) : tables), prefix).value;
+    const entry = kvGet(seenBy(rules, reader, inTenant(all, tenantOf(key))), key).value;
+    return entry ? [entry] : [];
   },
-  changes: (_tables, revisions) =>
+  changes: changesOf(rules, (other) => other === key),
+});
+
+const seenBy = (rules: Authorizer, reader: KeyReader | undefined, tables: ReadTables): ReadTables =>
+  visibleTo(rules, reader ? new StagedTables(tables, reader) : tables);
+
+const changesOf =
+  (rules: Authorizer, isWatched: (key: StoredName) => boolean): Projection<KvEntry, StoredName>['changes'] =>
+  (_tables, revisions) =>
     rowChanges<KvEntry>(revisions, (delta, changed) => {
       if (delta.table !== 'kv') return;
       const { key } = delta.row;
-      if (coversKey(prefix, key) && may(rules, toRead.key(key))) changed.set(key, rowAfter(delta));
-    }),
-});
+      if (isWatched(key) && may(rules, toRead.key(key))) changed.set(key, rowAfter(delta));
+    });

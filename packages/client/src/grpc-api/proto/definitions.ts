@@ -482,6 +482,7 @@ export const DEFINITIONS: object = {
                     fromRevision: { type: 'uint64', id: 2, protoName: 'from_revision' },
                     history: { type: 'string', id: 3 },
                     pageSize: { type: 'uint32', id: 4, protoName: 'page_size' },
+                    exact: { type: 'bool', id: 5 },
                   },
                 },
                 WatchEvent: {

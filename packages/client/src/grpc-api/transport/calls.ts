@@ -5,7 +5,7 @@ import { attempt, type Method } from '../call';
 import type { Connection, ServiceName, Tenant } from '../connection';
 import type { GrpcApi } from '../connect';
 import type { ListDatacentersResponse } from '../proto/catalog';
-import { eventsOf, type Message } from '../watch';
+import { type EventOptions, eventsOf, type Message } from '../watch';
 import { failureOf } from './failure';
 
 type Api<Service extends ServiceName> = GrpcApi[Service];
@@ -45,9 +45,9 @@ export class Calls<Service extends ServiceName> {
   watch<Name extends keyof Api<Service> & string>(
     name: Name,
     request: RequestOf<Api<Service>[Name]>,
-    tenant?: Tenant,
+    options?: EventOptions<ResponseOf<Api<Service>[Name]>>,
   ): (signal: AbortSignal) => ReturnType<OpenWatch<readonly ResponseOf<Api<Service>[Name]>[]>> {
-    const open = eventsOf(this.connection, this.methodOf(name), request as object, tenant);
+    const open = eventsOf(this.connection, this.methodOf(name), request as object, options as EventOptions | undefined);
     return (signal) => this.read(open, signal) as AsyncIterable<readonly ResponseOf<Api<Service>[Name]>[]>;
   }
 

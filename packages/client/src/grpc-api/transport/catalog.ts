@@ -13,7 +13,7 @@ export const catalogCalls = (catalog: Calls<'catalog'>, own: string | undefined)
     return (await catalog.send('instances', request, { signal, tenant: query })).instances.map(instanceFrom);
   },
   watch(service, query) {
-    const events = catalog.watch('watch', { service, datacenter: query.datacenter || own }, query);
+    const events = catalog.watch('watch', { service, datacenter: query.datacenter || own }, { tenant: query });
     const open = mirror(events, (event) => changeOf(event, query), query.signal);
     return () => {
       refuseNear(query);

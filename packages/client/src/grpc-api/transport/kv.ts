@@ -29,6 +29,29 @@ export const keyCalls = (kv: Calls<'kv'>): KeyCalls => ({
   watch: (prefix, signal) => mirror(kv.watch('watch', { prefix }), changeOf, signal),
 });
 
+/** Returns calls in which a prefix stands only for the key that equals it, because many other keys may begin like that of a lock. */
+export function oneKeyCalls(kv: Calls<'kv'>): KeyCalls {
+  const calls = keyCalls(kv);
+  return {
+    ...calls,
+    list: async (key, signal) => [(await calls.get(key, signal)) ?? []].flat(),
+    watch: (key, signal) =>
+      mirror(
+        kv.watch('watch', { prefix: key, exact: true }, { trim: (event) => onlyKey(key, event) }),
+        changeOf,
+        signal,
+      ),
+  };
+}
+
+/** Agents before 0.6.0 send the other keys, too. */
+function onlyKey(key: string, { snapshot, delta, ...event }: proto.WatchEvent): proto.WatchEvent {
+  const own = (entries: readonly proto.Entry[]): proto.Entry[] => entries.filter((entry) => entry.key === key);
+  return snapshot
+    ? { ...event, snapshot: { ...snapshot, entries: own(snapshot.entries) } }
+    : { ...event, delta: delta && { ...delta, upserts: own(delta.upserts) } };
+}
+
 const opOf = ({ verb, key, value, flags, index, session }: AnyOperation): Given<proto.TxnOp> => ({
   verb: verb.toUpperCase().replaceAll('-', '_') as proto.TxnOpVerb,
   ...{ key, session, flags: flags?.toString(), index: index?.toString() },
