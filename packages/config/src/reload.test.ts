@@ -37,7 +37,7 @@ test.each([
   ['', 'locality { region = "east" } dns_config { prefer_locality = true }'],
   ['ports { http = -1 }', 'watches = [{ type = "nodes", args = ["true"] }]'],
 ])('a setting that works only after a restart does not hold up the others: %s %s', (before, after) => {
-  expect(reloaded(before, `${after} log_level = "debug"`).log.level).toBe('debug');
+  expect(reloaded(before, `${after} log_level = "debug"`)).toMatchObject({ log: { level: 'debug' }, watches: [] });
 });
 
 describe.each([

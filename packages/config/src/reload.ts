@@ -37,6 +37,8 @@ export function takenOver(running: AgentConfig, next: AgentConfig, machine: Mach
       https: tlsAfter(running.tls.https, after.tls.https, running.https, next.https),
       grpc: tlsAfter(running.tls.grpc, after.tls.grpc, running.grpcTls, next.grpcTls),
     },
+    // Watches are clients of the HTTP API, and would otherwise have no address.
+    watches: running.http.length + running.https.length > 0 ? after.watches : running.watches,
     // An unchanged template can yield other addresses by now.
     dnsRecursors: after.dnsRecursors,
   };
