@@ -65,6 +65,7 @@ const reportingLocks = (sessions: Sessions, open: OpenSessions): Sessions => ({
       (held) => ends({ ...request, verb: 'UNLOCK' }, held),
       () => sessions.unlock(request, options),
       () => false,
+      options,
     ),
 });
 
@@ -77,6 +78,7 @@ const reportingReleases = (kv: KV, open: OpenSessions): KV => ({
       (held) => ends({ verb: 'UNLOCK', key, session }, held),
       () => kv.put(request, options),
       () => false,
+      options,
     );
   },
   delete: (request, options) =>
@@ -84,12 +86,14 @@ const reportingReleases = (kv: KV, open: OpenSessions): KV => ({
       (held) => ends({ verb: request.prefix ? 'DELETE_TREE' : 'DELETE', key: request.key }, held),
       () => kv.delete(request, options),
       ({ deleted }) => !deleted,
+      options,
     ),
   txn: (request, options) =>
     open.giveUp(
       (held) => (request.ops ?? []).some((op) => ends(op, held)),
       () => kv.txn(request, options),
       ({ committed }) => !committed,
+      options,
     ),
 });
 

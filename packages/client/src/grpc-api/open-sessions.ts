@@ -6,7 +6,7 @@ import { TribuneError } from '../errors';
 import { KeyValues } from '../kv/key-values';
 import type { Transport } from '../transport/transport';
 import { isInterruption } from './agents';
-import { wasNeverSent, type Given } from './call';
+import { wasNeverSent, type CallOptions, type Given } from './call';
 import type { Connection } from './connection';
 import type { UnlockRequest, Session as SessionRecord } from './proto/session';
 import { Calls } from './transport/calls';
@@ -108,7 +108,9 @@ export class OpenSessions {
     isMeant: (held: HeldKey) => boolean,
     call: () => Promise<T>,
     hasKept: (response: T) => boolean,
+    { signal }: CallOptions = {},
   ): Promise<T> {
+    signal?.throwIfAborted();
     const meant = [...this.open]
       .flatMap(([session, { locks }]) => [...locks].map(([key, lock]) => ({ key, session, ...lock })))
       .filter(isMeant);

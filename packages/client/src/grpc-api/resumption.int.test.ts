@@ -113,6 +113,8 @@ test.each([
   const session = await grpc.openSession();
   await grpc.sessions.lock({ key: 'a', session: 's' });
   const lost = session.lostLock('a');
+  await expect(grpc.sessions.unlock({ key: 'a', session: 's' }, { signal: AbortSignal.abort() })).rejects.toBeDefined();
+  expect(lost.aborted).toBe(false);
   await expect(grpc.sessions.unlock({ key: 'a', session: 's' }, { signal: caller.signal })).rejects.toBeDefined();
   expect([lost.aborted, session.lost.aborted]).toEqual([true, false]);
 });
