@@ -56,6 +56,27 @@ test('a watch stays at an agent that resets further connections, as Consul does 
   ending.abort();
 });
 
+test.each([
+  ['stays with its query if no other agent responds', false],
+  ['leaves for another agent that responds', true],
+])('at a silent agent that has granted no room, as Consul never does, a watch %s', async (_, isOtherAlive) => {
+  const [warnings, ending] = [[] as Error[], new AbortController()];
+  let heartbeats = 0;
+  const fallingSilent = async (url, init) => {
+    if (!url.endsWith('/heartbeat')) return fetch(url.replace('http://other', server.address), init);
+    if (url.startsWith('http://other') ? isOtherAlive : ++heartbeats === 1) return new Response('', { status: 404 });
+    throw new DOMException('', 'TimeoutError');
+  };
+  const onWarning = (error) => warnings.push(error);
+  const tribune = new Tribune({ address: [server.address, 'http://other'], fetch: fallingSilent, onWarning });
+  const lists = tribune.kv.watch('stalled/', { signal: ending.signal })[Symbol.asyncIterator]();
+  await lists.next();
+  void lists.next();
+  await eventually('the outcome', () => heartbeats >= 3 || warnings.length > 0);
+  expect(warnings).toMatchObject(isOtherAlive ? [{ code: 'TIMEOUT' }] : []);
+  ending.abort();
+});
+
 describe.each([
   ['Tribune', 2, TRIBUNE, false],
   ['an earlier Tribune', 1, TRIBUNE, true],

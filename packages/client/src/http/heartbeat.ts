@@ -7,21 +7,30 @@ import type { Request } from './request';
 
 /** No agent has this route. Its 404 needs neither a token nor the servers, and stays out of the audit log. */
 const PATH = '/v1/heartbeat';
-/** An agent sends this header while the client's address is far from its limit of connections. */
+/** An agent sends this header while the client's address is far from its limit of connections. Consul never sends it. */
 const ROOM_HEADER = 'x-tribune-keep-connection';
+/** An agent that the client would not leave is asked only this often whether it has room by now. */
+const RECHECK_MS = 60_000;
 
 /**
  * A blocking query cannot tell a silent agent from a state that does not change. While queries wait at an agent, one small request
- * for all of them finds that out, as gRPC's keepalive does. It keeps its connection only where the agent has room for it, because
- * a machine's watchers would otherwise need twice as many.
+ * for all of them finds that out, as gRPC's keepalive does. Unless the agent has room, this must not double the connections of a
+ * machine's watchers: the request then closes its connection, and the queries are given up only for another agent.
  */
 export class Heartbeat {
   private readonly waiting = new Set<(reason: unknown) => void>();
   private isRunning = false;
-  private hasRoom = false;
+  /** It is undefined until the agent has responded. */
+  private hasRoom: boolean | undefined;
 
-  /** @param send resolves if the agent sends any response */
-  constructor(private readonly send: (path: string, request: Request, signal: AbortSignal) => Promise<Answer>) {}
+  /**
+   * @param send resolves if the agent sends any response
+   * @param others returns the heartbeats of the client's other agents
+   */
+  constructor(
+    private readonly send: (path: string, request: Request, signal: AbortSignal) => Promise<Answer>,
+    private readonly others: () => readonly Heartbeat[],
+  ) {}
 
   /** Rejects with the error of a probe that fails before the query has ended. */
   guard<T>(query: Promise<T>): Promise<T> {
@@ -35,19 +44,34 @@ export class Heartbeat {
   private async run(): Promise<void> {
     this.isRunning = true;
     for (;;) {
-      await sleep(HEARTBEAT.intervalMs, undefined, { ref: false });
+      const staysAnyway = this.hasRoom === false && this.others().length === 0;
+      await sleep(staysAnyway ? RECHECK_MS : HEARTBEAT.intervalMs, undefined, { ref: false });
       if (this.waiting.size === 0) break;
-      await withDeadline(HEARTBEAT.timeoutMs, undefined, (signal) => this.probe(signal)).catch((error: unknown) => {
-        // An agent that is at its limit can reset a new connection, although it serves those that it has.
-        const mayBeFull = !this.hasRoom && failureCodeOf(error) === 'INTERRUPTED';
-        if (!mayBeFull) for (const reject of this.waiting) reject(error);
+      await this.probe().catch(async (error: unknown) => {
+        if (await this.shouldLeave(error)) for (const reject of this.waiting) reject(error);
       });
     }
     this.isRunning = false;
   }
 
-  private async probe(signal: AbortSignal): Promise<void> {
-    const { headers } = await this.send(PATH, { closesConnection: !this.hasRoom }, signal);
-    this.hasRoom = headers.has(ROOM_HEADER);
+  private async probe(): Promise<void> {
+    const request = { closesConnection: !this.hasRoom };
+    const answer = await withDeadline(HEARTBEAT.timeoutMs, undefined, (signal) => this.send(PATH, request, signal));
+    this.hasRoom = answer.headers.has(ROOM_HEADER);
+  }
+
+  private async shouldLeave(error: unknown): Promise<boolean> {
+    if (this.hasRoom) return true;
+    // An agent that is at its limit can reset a new connection, although it serves those that it has.
+    if (failureCodeOf(error) === 'INTERRUPTED') return false;
+    // Consul counts an abandoned query until its wait ends, so repeating the queries after a stall could exceed its limit.
+    return this.hasRoom === undefined || this.isAnotherAlive();
+  }
+
+  private isAnotherAlive(): Promise<boolean> {
+    return Promise.any(this.others().map((other) => other.probe())).then(
+      () => true,
+      () => false,
+    );
   }
 }

@@ -32,9 +32,7 @@ export class Requests {
     const isLocal = second === undefined && isLoopback(new URL(first!).host);
     const agentAt = (address: string): Agent => ({
       address,
-      heartbeat: isLocal
-        ? undefined
-        : new Heartbeat((path, request, signal) => this.exchange(`${address}${path}`, request, signal)),
+      heartbeat: isLocal ? undefined : this.heartbeatAt(address),
     });
     this.agents = new Rotation(settings.addresses.map(agentAt));
   }
@@ -48,6 +46,13 @@ export class Requests {
     } finally {
       this.slots.leave();
     }
+  }
+
+  private heartbeatAt(address: string): Heartbeat {
+    return new Heartbeat(
+      (path, request, signal) => this.exchange(`${address}${path}`, request, signal),
+      () => this.agents.all.flatMap((other) => (other.address === address ? [] : (other.heartbeat ?? []))),
+    );
   }
 
   private async enter(outer: AbortSignal | undefined): Promise<void> {
