@@ -12,7 +12,8 @@ function files(folder: string): string[] {
   });
 }
 
-const all = files(root);
+// The artefacts of a release include a copy of its changelog, whose links begin at the root.
+const all = files(root).filter((path) => relative(root, path).split(/[\\/]/)[0] !== 'release');
 const documents = all.filter((path) => path.endsWith('.md')).map((path) => [relative(root, path), path] as const);
 
 /** GitHub's anchor of a heading. */
