@@ -74,6 +74,35 @@ describe('certificates of the services on an agent', () => {
     expect((second as typeof first).index).toBeGreaterThan(first.index);
   });
 
+  test.each(['signer', 'agent too'])(
+    'one that is not yet valid is replaced after the clock of the %s was fast',
+    async (whose) => {
+      let skewMs = HOUR_MS;
+      const [wallMs, fastMs] = [clock.wallMs.bind(clock), () => wallMs() + skewMs];
+      if (whose !== 'signer') clock.wallMs = fastMs;
+      authority = new LocalAuthority(state, fastMs);
+      await authority.rotate();
+      leaves = new LeafCertificates({ authority, view: state.view, clock, random: seededRandom(1) });
+      const next = leaves.next(web, after((await leaves.current(web, 't')).index));
+      await within(2_000, next);
+      skewMs = 0;
+      const second = await within(20_000, next);
+      expect(Date.parse(second.validAfter)).toBeLessThanOrEqual(clock.wallMs());
+      expect(await within(HOUR_MS, leaves.next(web, after(second.index)))).toBe('late');
+    },
+  );
+
+  test('an agent whose own clock is slow asks less and less often', async () => {
+    authority = new LocalAuthority(state, () => clock.wallMs() + HOUR_MS);
+    await authority.rotate();
+    leaves = new LeafCertificates({ authority, view: state.view, clock, random: seededRandom(1) });
+    for (let passedMs = 0; passedMs < 24 * HOUR_MS; passedMs += 10_000) {
+      await leaves.current(web, 't');
+      clock.advance(10_000);
+    }
+    expect(authority.requests).toHaveLength(10);
+  });
+
   test('after a new root they are replaced within half a minute, and at once for who does not wait', async () => {
     const first = await leaves.current(web, 't');
     const next = leaves.next(web, after(first.index));

@@ -23,6 +23,8 @@ export interface LeafQuestion {
 
 /** A view gets the root of a new certificate within this time. */
 const ROOTS_DELAY_MS = 10_000;
+/** A certificate that is not yet valid is replaced at this age, which doubles each time, because this agent's clock may be the slow one. */
+const PREMATURE_MS = 10_000;
 
 /** The certificate of one owner. It is renewed while somebody waits for the next one. */
 export class RenewedLeaf {
@@ -34,6 +36,9 @@ export class RenewedLeaf {
   private hasSeenRoot = false;
   /** While its root is missing, this is when that no longer counts as a delay of the view. */
   private rootDueMs = Infinity;
+  /** When the last certificate arrived or its renewal was postponed, on the monotonic clock. */
+  private askedMs = 0;
+  private prematureMs = PREMATURE_MS;
   private issuing: { readonly token: string; readonly done: Promise<void> } | undefined;
   private readonly waiting = new Set<() => void>();
 
@@ -71,7 +76,17 @@ export class RenewedLeaf {
   }
 
   private get leftMs(): number {
-    return Math.min(this.renewAtMs, this.rootDueMs) - this.collaborators.clock.wallMs();
+    const leftMs = Math.min(this.renewAtMs, this.rootDueMs) - this.collaborators.clock.wallMs();
+    return this.isPremature ? Math.min(leftMs, this.prematureMs - this.ageMs) : leftMs;
+  }
+
+  /** Whether it was signed while a clock was fast, so that nobody accepts it yet. */
+  private get isPremature(): boolean {
+    return this.leaf !== undefined && Date.parse(this.leaf.validAfter) > this.collaborators.clock.wallMs();
+  }
+
+  private get ageMs(): number {
+    return this.collaborators.clock.monotonicMs() - this.askedMs;
   }
 
   /** After a new root, the renewal comes earlier. Returns what to watch. */
@@ -98,6 +113,7 @@ export class RenewedLeaf {
   private postpone(): void {
     this.renewAtMs = this.collaborators.clock.wallMs() + spreadMs(this.collaborators.random);
     if (this.rootDueMs !== Infinity) this.rootDueMs = this.renewAtMs;
+    this.askedMs = this.collaborators.clock.monotonicMs();
   }
 
   /** While the last certificate is valid, the servers may be busy or away. */
@@ -124,6 +140,8 @@ export class RenewedLeaf {
       throw error;
     });
     this.renewals.succeeded++;
+    this.prematureMs = this.isPremature ? this.prematureMs * 2 : PREMATURE_MS;
+    this.askedMs = clock.monotonicMs();
     this.leaf = leafOf(this.owner, issued, privateKey, this.leaf?.index ?? 0);
     this.issuedMs = clock.wallMs();
     this.renewAtMs = renewalMs(this.leaf, random, this.issuedMs);
@@ -134,7 +152,9 @@ export class RenewedLeaf {
   /** Resolves when the roots or the certificate change, when a renewal is due, and at the end of the wait. */
   private change(watch: readonly string[], signal: AbortSignal): Promise<void> {
     const { view, clock } = this.collaborators;
-    return sleep(clock, Math.max(this.leftMs, 0), signal, (wake) => {
+    // Nothing announces a correction of the clock, so a wait looks again whenever the certificate's age has doubled.
+    const waitMs = Math.min(this.leftMs, Math.max(this.ageMs, PREMATURE_MS));
+    return sleep(clock, Math.max(waitMs, 0), signal, (wake) => {
       const unpark = view.park(watch, wake);
       this.waiting.add(wake);
       return () => {
