@@ -1,6 +1,7 @@
 import type { SimAgent } from '../agent';
 import type { Cluster } from '../cluster';
 import { BOUNDS } from '../discovery/model';
+import { DividedAgent, type ComponentName } from '../divided-agent';
 import { TOKENS } from '../settings';
 
 const SERVICE = 'edited';
@@ -11,11 +12,11 @@ const MISTAKES: readonly object[] = [
   { dns_config: { node_ttl: 'soon' } },
   { ports: { dns: 'none' } },
 ];
-/** Only a running component can tell that these are wrong. Release 0.5.1 applies the rest of such a file. */
-const LATE_MISTAKES: readonly object[] = [
-  { check: { name: 'typo', service_id: 'edtied', ttl: '1m' } },
-  { dns_config: { recursor_timeout: '0s' } },
-];
+/** Only the named component can tell that these are wrong, and only while it runs. Release 0.5.1 applies the rest of such a file. */
+const LATE_MISTAKES: ReadonlyMap<object, ComponentName> = new Map<object, ComponentName>([
+  [{ check: { name: 'typo', service_id: 'edtied', ttl: '1m' } }, 'health-runner'],
+  [{ dns_config: { recursor_timeout: '0s' } }, 'dns-gateway'],
+]);
 
 const recoveryTokenOf = (address: string): string => `recovery-${address}`;
 
@@ -62,10 +63,16 @@ export class EditedFile {
   }
 
   private async makeMistake(): Promise<void> {
-    const mistakes = [...MISTAKES, ...(this.cluster.rollout.isCurrent(this.agent) ? LATE_MISTAKES : [])];
-    this.agent.misconfigure({ ...this.settingsWith(REFUSED_ADDRESS), ...this.cluster.timeline.pick(mistakes) });
-    await this.reload();
-    this.agent.configure({});
+    const { agent, cluster } = this;
+    const mistake = cluster.timeline.pick([
+      ...MISTAKES,
+      ...(cluster.rollout.isCurrent(agent) ? LATE_MISTAKES.keys() : []),
+    ]);
+    const judge = LATE_MISTAKES.get(mistake);
+    const isUnchecked = judge !== undefined && agent instanceof DividedAgent && agent.instancesOf(judge).length === 0;
+    agent.misconfigure({ ...this.settingsWith(REFUSED_ADDRESS), ...mistake });
+    if ((await this.reload()) && isUnchecked) this.possible.push(REFUSED_ADDRESS);
+    agent.configure({});
   }
 
   private settingsWith(address: string): object {
