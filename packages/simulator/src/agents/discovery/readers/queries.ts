@@ -64,7 +64,9 @@ export function overGrpc(service: string, selection: Selection, method: string, 
     consistency: mode === 'STALE' ? 'stale' : 'default',
     async ask(clients, agent, token) {
       const call = { service: CATALOG, method, token, request: { ...fields, consistency: mode } } as const;
-      const { code, text, response } = await clients.call<{ instances: GrpcInstance[] }>(agent, call);
+      const { code, text, response } = await clients.call<{ instances: GrpcInstance[]; found?: boolean }>(agent, call);
+      // This is HTTP's 404, which rebuilt servers rightly give until their restore.
+      if (response?.found === false) return 'the prepared query does not exist';
       return code === 0 ? response!.instances.map((one) => ({ address: one.service.address })) : `${code} ${text}`;
     },
   }));
