@@ -4,6 +4,7 @@ import { CERTIFICATE_ROOT, NAMESPACE } from '@tribune/model';
 import { ApiError } from '@tribune/protocol';
 import { qualify, tenant } from '@tribune/tenancy';
 import { LocalAuthority, LocalState, SimClock } from '@tribune/testkit';
+import type { Leaf } from './leaf';
 import { LeafCertificates } from './leaf-certificates';
 
 const HOUR_MS = 3_600_000;
@@ -92,15 +93,41 @@ describe('certificates of the services on an agent', () => {
     },
   );
 
-  test('an agent whose own clock is slow asks less and less often', async () => {
-    authority = new LocalAuthority(state, () => clock.wallMs() + HOUR_MS);
-    await authority.rotate();
-    leaves = new LeafCertificates({ authority, view: state.view, clock, random: seededRandom(1) });
-    for (let passedMs = 0; passedMs < 24 * HOUR_MS; passedMs += 10_000) {
-      await leaves.current(web, 't');
+  describe("while the signer's clock is an hour ahead", () => {
+    let [skewMs, first] = [0, undefined as unknown as Leaf];
+    beforeEach(async () => {
+      skewMs = HOUR_MS;
+      authority = new LocalAuthority(state, () => clock.wallMs() + skewMs);
+      await authority.rotate();
+      leaves = new LeafCertificates({ authority, view: state.view, clock, random: seededRandom(1) });
+      first = await leaves.current(web, 't');
+    });
+
+    test('the agent asks less and less often, and keeps the certificate that becomes valid first', async () => {
+      const next = leaves.next(web, after(first.index));
+      for (let passedMs = 0; passedMs < 2 * HOUR_MS; passedMs += 10_000) {
+        expect(await leaves.current(web, 't')).toBe(first);
+        clock.advance(10_000);
+      }
+      expect(await within(1_000, next)).toBe('late');
+      expect(authority.requests).toHaveLength(9);
+    });
+
+    test('the first read after its correction gets a valid certificate', async () => {
+      skewMs = 0;
       clock.advance(10_000);
-    }
-    expect(authority.requests).toHaveLength(10);
+      expect(Date.parse((await leaves.current(web, 't')).validAfter)).toBeLessThanOrEqual(clock.wallMs());
+    });
+
+    test.each([
+      ['are silent', () => new Promise<never>(() => undefined)],
+      ['refuse', () => Promise.reject(new ApiError({ code: 'PERMISSION_DENIED' }, 'no'))],
+    ])('reads get the present certificate if the servers %s', async (_, signLeaf) => {
+      authority.signLeaf = signLeaf;
+      clock.advance(10_000);
+      expect(await within(2_000, leaves.current(web, 't'))).toBe(first);
+      expect(await leaves.current(web, 't')).toBe(first);
+    });
   });
 
   test('after a new root they are replaced within half a minute, and at once for who does not wait', async () => {

@@ -31,7 +31,7 @@ export interface Leaf {
   readonly index: number;
 }
 
-export function leafOf({ service }: LeafOwner, issued: IssuedLeaf, privateKey: string, lastIndex: number): Leaf {
+export function leafOf({ service }: LeafOwner, issued: IssuedLeaf, privateKey: string): Leaf {
   const parsed = new X509Certificate(issued.certificate);
   return {
     service,
@@ -42,7 +42,6 @@ export function leafOf({ service }: LeafOwner, issued: IssuedLeaf, privateKey: s
     validAfter: formatTime(Date.parse(parsed.validFrom)),
     validBefore: formatTime(Date.parse(parsed.validTo)),
     rootId: issued.rootId,
-    // Two certificates can be of the same revision, and another server can be behind.
-    index: Math.max(issued.revision, lastIndex + 1),
+    index: issued.revision,
   };
 }

@@ -23,8 +23,10 @@ export interface LeafQuestion {
 
 /** A view gets the root of a new certificate within this time. */
 const ROOTS_DELAY_MS = 10_000;
-/** A certificate that is not yet valid is replaced at this age, which doubles each time, because this agent's clock may be the slow one. */
+/** While a certificate is not yet valid, the agent asks for an earlier one after this pause, which doubles each time. */
 const PREMATURE_MS = 10_000;
+/** A read waits only this long for that request, because the certificate is good if this agent's clock is the wrong one. */
+const PATIENCE_MS = 1_000;
 
 /** The certificate of one owner. It is renewed while somebody waits for the next one. */
 export class RenewedLeaf {
@@ -36,7 +38,7 @@ export class RenewedLeaf {
   private hasSeenRoot = false;
   /** While its root is missing, this is when that no longer counts as a delay of the view. */
   private rootDueMs = Infinity;
-  /** When the last certificate arrived or its renewal was postponed, on the monotonic clock. */
+  /** This is when the certificate arrived or an earlier one was last requested, on the monotonic clock. */
   private askedMs = 0;
   private prematureMs = PREMATURE_MS;
   private issuing: { readonly token: string; readonly done: Promise<void> } | undefined;
@@ -62,6 +64,7 @@ export class RenewedLeaf {
   async current(token: string): Promise<Leaf> {
     if (this.leaf) this.noticeRoot();
     if (!this.leaf || this.isReplaced || this.leftMs <= 0) await this.renewOr(token, () => undefined);
+    else if (this.needsEarlier) await this.briefly(this.askForEarlier(token));
     return this.leaf!;
   }
 
@@ -69,6 +72,7 @@ export class RenewedLeaf {
     if (!this.leaf) return this.current(token);
     while (this.leaf.index <= index && !signal.aborted) {
       const watch = this.noticeRoot();
+      if (this.needsEarlier) void this.askForEarlier(token);
       if (this.leftMs > 0) await this.change(watch, signal);
       else await this.renewOr(token, () => this.postpone());
     }
@@ -76,16 +80,15 @@ export class RenewedLeaf {
   }
 
   private get leftMs(): number {
-    const leftMs = Math.min(this.renewAtMs, this.rootDueMs) - this.collaborators.clock.wallMs();
-    return this.isPremature ? Math.min(leftMs, this.prematureMs - this.ageMs) : leftMs;
+    return Math.min(this.renewAtMs, this.rootDueMs) - this.collaborators.clock.wallMs();
   }
 
-  /** Whether it was signed while a clock was fast, so that nobody accepts it yet. */
-  private get isPremature(): boolean {
-    return this.leaf !== undefined && Date.parse(this.leaf.validAfter) > this.collaborators.clock.wallMs();
+  /** Nobody accepts a certificate yet that was signed while a clock was fast. */
+  private get needsEarlier(): boolean {
+    return this.pauseMs >= this.prematureMs && Date.parse(this.leaf!.validAfter) > this.collaborators.clock.wallMs();
   }
 
-  private get ageMs(): number {
+  private get pauseMs(): number {
     return this.collaborators.clock.monotonicMs() - this.askedMs;
   }
 
@@ -113,7 +116,6 @@ export class RenewedLeaf {
   private postpone(): void {
     this.renewAtMs = this.collaborators.clock.wallMs() + spreadMs(this.collaborators.random);
     if (this.rootDueMs !== Infinity) this.rootDueMs = this.renewAtMs;
-    this.askedMs = this.collaborators.clock.monotonicMs();
   }
 
   /** While the last certificate is valid, the servers may be busy or away. */
@@ -130,21 +132,45 @@ export class RenewedLeaf {
     }
   }
 
+  /** While the clocks still differ, a new certificate would become valid even later, so the present one stays. */
+  private async askForEarlier(token: string): Promise<void> {
+    const present = this.leaf!;
+    this.askedMs = this.collaborators.clock.monotonicMs();
+    this.prematureMs *= 2;
+    const other = await this.sign(token).catch(() => present);
+    if (this.leaf === present && Date.parse(other.validAfter) < Date.parse(present.validAfter)) this.use(other);
+  }
+
+  private briefly(request: Promise<void>): Promise<void> {
+    return sleep(this.collaborators.clock, PATIENCE_MS, undefined, (wake) => {
+      void request.then(wake);
+      return () => undefined;
+    });
+  }
+
   private async issue(token: string): Promise<void> {
-    const { authority, clock, random } = this.collaborators;
+    this.use(await this.sign(token));
+  }
+
+  private async sign(token: string): Promise<Leaf> {
     const privateKey = newPrivateKey();
     const { service, dnsNames = [] } = this.owner;
     const request = { service, dnsNames, publicKey: publicKeyOf(privateKey) };
-    const issued = await authority.signLeaf(request, token).catch((error: unknown) => {
+    const issued = await this.collaborators.authority.signLeaf(request, token).catch((error: unknown) => {
       this.renewals.failed++;
       throw error;
     });
     this.renewals.succeeded++;
-    this.prematureMs = this.isPremature ? this.prematureMs * 2 : PREMATURE_MS;
-    this.askedMs = clock.monotonicMs();
-    this.leaf = leafOf(this.owner, issued, privateKey, this.leaf?.index ?? 0);
+    return leafOf(this.owner, issued, privateKey);
+  }
+
+  private use(leaf: Leaf): void {
+    const { clock, random } = this.collaborators;
+    // Two certificates can be of the same revision, and another server can be behind.
+    this.leaf = { ...leaf, index: Math.max(leaf.index, (this.leaf?.index ?? 0) + 1) };
     this.issuedMs = clock.wallMs();
     this.renewAtMs = renewalMs(this.leaf, random, this.issuedMs);
+    [this.askedMs, this.prematureMs] = [clock.monotonicMs(), PREMATURE_MS];
     [this.isReplaced, this.hasSeenRoot, this.rootDueMs] = [false, false, Infinity];
     for (const wake of [...this.waiting]) wake();
   }
@@ -152,8 +178,8 @@ export class RenewedLeaf {
   /** Resolves when the roots or the certificate change, when a renewal is due, and at the end of the wait. */
   private change(watch: readonly string[], signal: AbortSignal): Promise<void> {
     const { view, clock } = this.collaborators;
-    // Nothing announces a correction of the clock, so a wait looks again whenever the certificate's age has doubled.
-    const waitMs = Math.min(this.leftMs, Math.max(this.ageMs, PREMATURE_MS));
+    // Nothing announces a correction of the clock, so a wait looks again whenever the pause has doubled.
+    const waitMs = Math.min(this.leftMs, Math.max(this.pauseMs, PREMATURE_MS));
     return sleep(clock, Math.max(waitMs, 0), signal, (wake) => {
       const unpark = view.park(watch, wake);
       this.waiting.add(wake);
