@@ -56,25 +56,37 @@ test('a watch stays at an agent that resets further connections, as Consul does 
   ending.abort();
 });
 
-test.each([
-  ['stays with its query if no other agent responds', false],
-  ['leaves for another agent that responds', true],
-])('at a silent agent that has granted no room, as Consul never does, a watch %s', async (_, isOtherAlive) => {
-  const [warnings, ending] = [[] as Error[], new AbortController()];
-  let heartbeats = 0;
-  const fallingSilent = async (url, init) => {
-    if (!url.endsWith('/heartbeat')) return fetch(url.replace('http://other', server.address), init);
-    if (url.startsWith('http://other') ? isOtherAlive : ++heartbeats === 1) return new Response('', { status: 404 });
-    throw new DOMException('', 'TimeoutError');
-  };
-  const onWarning = (error) => warnings.push(error);
-  const tribune = new Tribune({ address: [server.address, 'http://other'], fetch: fallingSilent, onWarning });
-  const lists = tribune.kv.watch('stalled/', { signal: ending.signal })[Symbol.asyncIterator]();
-  await lists.next();
-  void lists.next();
-  await eventually('the outcome', () => heartbeats >= 3 || warnings.length > 0);
-  expect(warnings).toMatchObject(isOtherAlive ? [{ code: 'TIMEOUT' }] : []);
-  ending.abort();
+describe.each([
+  ['before its first heartbeat', 0],
+  ['after it has granted no room, as Consul never does', 1],
+])('if an agent falls silent %s', (_, answered) => {
+  const timeOut = () => Promise.reject(new DOMException('', 'TimeoutError'));
+  const responding = (status) => () => Promise.resolve(new Response('', { status }));
+
+  test.concurrent.each([
+    // An only agent that has granted no room gets its next heartbeat after a minute.
+    ...(answered ? [] : [['stays if there is no other agent', undefined, []]]),
+    ['stays if the other agent is silent', timeOut, []],
+    ['stays if the other agent has no leader', responding(500), []],
+    ['stays if the other agent is at its limit', responding(429), []],
+    ['leaves for another agent that serves reads', fetch, [{ code: 'TIMEOUT' }]],
+  ])('a watch %s', async (_, readAtOther, expected) => {
+    const [warnings, ending] = [[] as Error[], new AbortController()];
+    let heartbeats = 0;
+    const fallingSilent = (url, init) => {
+      const [real, isOther] = [url.replace(/^http:\/\/\w+/, server.address), url.startsWith('http://other')];
+      if (!url.endsWith('/heartbeat')) return (isOther ? readAtOther! : fetch)(real, init);
+      return isOther || ++heartbeats <= answered ? responding(404)() : timeOut();
+    };
+    const address = readAtOther ? ['http://first', 'http://other'] : ['http://first'];
+    const tribune = new Tribune({ address, fetch: fallingSilent, onWarning: (error) => warnings.push(error) });
+    const lists = tribune.kv.watch('stalled/', { signal: ending.signal })[Symbol.asyncIterator]();
+    await lists.next();
+    void lists.next();
+    await eventually('the outcome', () => heartbeats >= answered + 2 || warnings.length > 0);
+    expect(warnings).toMatchObject(expected);
+    ending.abort();
+  });
 });
 
 describe.each([

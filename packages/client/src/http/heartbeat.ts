@@ -2,20 +2,22 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { withDeadline } from '../transport/deadline';
 import { HEARTBEAT } from '../transport/rotation';
 import type { Answer } from './answer';
-import { failureCodeOf } from './failure';
+import { failureCodeOf, refusal } from './failure';
 import type { Request } from './request';
 
 /** No agent has this route. Its 404 needs neither a token nor the servers, and stays out of the audit log. */
 const PATH = '/v1/heartbeat';
 /** An agent sends this header while the client's address is far from its limit of connections. Consul never sends it. */
 const ROOM_HEADER = 'x-tribune-keep-connection';
+/** No session has this ID. The read needs no permission, but it reaches the leader, as a blocking query does. */
+const READ_PATH = '/v1/session/info/00000000-0000-0000-0000-000000000000';
 /** An agent that the client would not leave is asked only this often whether it has room by now. */
 const RECHECK_MS = 60_000;
 
 /**
  * A blocking query cannot tell a silent agent from a state that does not change. While queries wait at an agent, one small request
  * for all of them finds that out, as gRPC's keepalive does. Unless the agent has room, this must not double the connections of a
- * machine's watchers: the request then closes its connection, and the queries are given up only for another agent.
+ * machine's watchers: the request then closes its connection, and the queries are given up only for another agent that can serve them.
  */
 export class Heartbeat {
   private readonly waiting = new Set<(reason: unknown) => void>();
@@ -55,23 +57,29 @@ export class Heartbeat {
   }
 
   private async probe(): Promise<void> {
-    const request = { closesConnection: !this.hasRoom };
-    const answer = await withDeadline(HEARTBEAT.timeoutMs, undefined, (signal) => this.send(PATH, request, signal));
-    this.hasRoom = answer.headers.has(ROOM_HEADER);
+    const { headers } = await this.ask(PATH);
+    this.hasRoom = headers.has(ROOM_HEADER);
   }
 
   private async shouldLeave(error: unknown): Promise<boolean> {
     if (this.hasRoom) return true;
     // An agent that is at its limit can reset a new connection, although it serves those that it has.
     if (failureCodeOf(error) === 'INTERRUPTED') return false;
-    // Consul counts an abandoned query until its wait ends, so repeating the queries after a stall could exceed its limit.
-    return this.hasRoom === undefined || this.isAnotherAlive();
-  }
-
-  private isAnotherAlive(): Promise<boolean> {
-    return Promise.any(this.others().map((other) => other.probe())).then(
+    // Consul counts an abandoned query until its wait ends, so queries that came back after a stall could exceed its limit.
+    return Promise.any(this.others().map((other) => other.read())).then(
       () => true,
       () => false,
     );
+  }
+
+  /** Rejects unless the agent can serve reads. */
+  private async read(): Promise<void> {
+    const answer = await this.ask(READ_PATH);
+    if (answer.status === 429 || answer.status >= 500) throw refusal(answer);
+  }
+
+  private ask(path: string): Promise<Answer> {
+    const request = { closesConnection: !this.hasRoom };
+    return withDeadline(HEARTBEAT.timeoutMs, undefined, (signal) => this.send(path, request, signal));
   }
 }
