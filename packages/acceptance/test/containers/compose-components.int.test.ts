@@ -197,6 +197,8 @@ describe('deploy/compose/components.yaml', () => {
         /^server-2 +raft-core +ready/m,
       );
       expect(await cli('kv', 'put', 'color', 'blue')).toContain('Success');
+      // A command that changes the first server must not reach another one instead.
+      if (services.includes('catalog-api-1')) await expect(cli('reload')).rejects.toThrow(/Error reloading/);
       await project.compose('run', '--rm', '--no-TTY', 'tokens');
       await project.compose('up', '--detach', '--wait', '--force-recreate', 'dns-gateway-2', 'dns-gateway');
       for (const name of ['dns-gateway-2', 'dns-gateway'])
