@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, VanishingRelay } from '@tribune/testkit';
 import { Tribune } from '../src';
-import { CONSUL_BINARY, TRANSPORTS, TRIBUNE, useServer } from './servers';
+import { CONSUL_BINARY, firstOf, TRANSPORTS, TRIBUNE, useServer } from './servers';
 
 const server = useServer({ binary: TRIBUNE });
 const TTL_MS = 10_000;
@@ -56,37 +56,67 @@ test('a watch stays at an agent that resets further connections, as Consul does 
   ending.abort();
 });
 
+const timeOut = () => Promise.reject(new DOMException('', 'TimeoutError'));
+const responding =
+  (status, body = '', headers = {}) =>
+  () =>
+    Promise.resolve(new Response(body, { status, headers }));
+const [withoutRoom, withRoom] = [responding(404), responding(404, '', { 'X-Tribune-Keep-Connection': 'true' })];
+const atServer = (url, init) => fetch(url.replace(/^http:\/\/\w+/, server.address), init);
+
 describe.each([
-  ['before its first heartbeat', 0],
-  ['after it has granted no room, as Consul never does', 1],
-])('if an agent falls silent %s', (_, answered) => {
-  const timeOut = () => Promise.reject(new DOMException('', 'TimeoutError'));
-  const responding = (status) => () => Promise.resolve(new Response('', { status }));
+  ['before its first heartbeat', undefined],
+  ['after it has granted no room, as Consul never does', withoutRoom],
+  ['after it has granted room', withRoom],
+])('if an agent falls silent %s', (_, firstHeartbeat) => {
+  const leavesAnyway = firstHeartbeat === withRoom;
 
   test.concurrent.each([
     // An only agent that has granted no room gets its next heartbeat after a minute.
-    ...(answered ? [] : [['stays if there is no other agent', undefined, []]]),
-    ['stays if the other agent is silent', timeOut, []],
-    ['stays if the other agent has no leader', responding(500), []],
-    ['stays if the other agent is at its limit', responding(429), []],
-    ['leaves for another agent that serves reads', fetch, [{ code: 'TIMEOUT' }]],
-  ])('a watch %s', async (_, readAtOther, expected) => {
+    ...(firstHeartbeat === withoutRoom ? [] : [[1, 'does not exist', undefined, undefined, leavesAnyway]]),
+    [1, 'is silent', timeOut, timeOut, leavesAnyway],
+    [1, 'has no leader', responding(500), withoutRoom, leavesAnyway],
+    [1, 'is at its limit', responding(429), responding(429), leavesAnyway],
+    [20, 'serves reads', atServer, withoutRoom, true],
+    [21, 'serves reads', atServer, withoutRoom, false],
+    [21, 'has room but no leader', responding(500), withRoom, false],
+    [21, 'has room and serves reads', atServer, withRoom, true],
+  ])('with %i watches, and another agent that %s', async (count, _, read, heartbeat, leaves) => {
     const [warnings, ending] = [[] as Error[], new AbortController()];
-    let heartbeats = 0;
+    let silences = firstHeartbeat ? -1 : 0;
     const fallingSilent = (url, init) => {
-      const [real, isOther] = [url.replace(/^http:\/\/\w+/, server.address), url.startsWith('http://other')];
-      if (!url.endsWith('/heartbeat')) return (isOther ? readAtOther! : fetch)(real, init);
-      return isOther || ++heartbeats <= answered ? responding(404)() : timeOut();
+      const isHeartbeat = url.endsWith('/heartbeat');
+      if (url.startsWith('http://other')) return isHeartbeat ? heartbeat() : read(url, init);
+      if (!isHeartbeat) return atServer(url, init);
+      return ++silences > 0 ? timeOut() : firstHeartbeat!();
     };
-    const address = readAtOther ? ['http://first', 'http://other'] : ['http://first'];
+    const address = read ? ['http://first', 'http://other'] : ['http://first'];
     const tribune = new Tribune({ address, fetch: fallingSilent, onWarning: (error) => warnings.push(error) });
-    const lists = tribune.kv.watch('stalled/', { signal: ending.signal })[Symbol.asyncIterator]();
-    await lists.next();
-    void lists.next();
-    await eventually('the outcome', () => heartbeats >= answered + 2 || warnings.length > 0);
-    expect(warnings).toMatchObject(expected);
-    ending.abort();
+    const watch = () => tribune.kv.watch('stalled/', { signal: ending.signal })[Symbol.asyncIterator]();
+    const watches = Array.from({ length: count }, watch);
+    await Promise.all(watches.map((lists) => lists.next()));
+    for (const lists of watches) void lists.next();
+    await eventually('the outcome', () => silences >= 2 || warnings.length >= count).finally(() => ending.abort());
+    expect(warnings.slice(0, count).map(({ message }) => message)).toEqual(
+      leaves ? watches.map(() => 'http://first did not answer in time') : [],
+    );
   });
+});
+
+test.each([
+  ['leaves an agent at its limit of connections', 'Your IP is issuing too many concurrent connections', 'other'],
+  ['stays at an agent that limits its rate', 'rate limit exceeded, try again later', 'first'],
+])('a watch %s', async (_, message, expected) => {
+  const hosts: string[] = [];
+  const refusingOnce = (url, init) =>
+    (hosts.push(new URL(url).host) > 1 ? atServer : responding(429, message))(url, init);
+  const tribune = new Tribune({
+    address: ['http://first', 'http://other'],
+    fetch: refusingOnce,
+    onWarning: () => undefined,
+  });
+  await firstOf(tribune.kv.watch('refused/'), () => true);
+  expect(hosts).toEqual(['first', expected]);
 });
 
 describe.each([

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { TribuneError } from '../errors';
 import { withDeadline } from '../transport/deadline';
 import { HEARTBEAT } from '../transport/rotation';
 import type { Answer } from './answer';
@@ -13,6 +14,8 @@ const ROOM_HEADER = 'x-tribune-keep-connection';
 const READ_PATH = '/v1/session/info/00000000-0000-0000-0000-000000000000';
 /** An agent that the client would not leave is asked only this often whether it has room by now. */
 const RECHECK_MS = 60_000;
+/** More queries than a tenth of the default limit of connections move only to an agent that has room. */
+const FEW_QUERIES = 20;
 
 /**
  * A blocking query cannot tell a silent agent from a state that does not change. While queries wait at an agent, one small request
@@ -43,6 +46,13 @@ export class Heartbeat {
     });
   }
 
+  /** Rejects unless this agent can serve the queries of a silent one. */
+  async admit(areFew: boolean): Promise<void> {
+    const [answer] = await Promise.all([this.ask(READ_PATH), areFew || this.probe()]);
+    if (answer.status === 429 || answer.status >= 500) throw refusal(answer);
+    if (!areFew && !this.hasRoom) throw new TribuneError('BUSY', 'The agent has no room for that many queries');
+  }
+
   private async run(): Promise<void> {
     this.isRunning = true;
     for (;;) {
@@ -62,20 +72,15 @@ export class Heartbeat {
   }
 
   private async shouldLeave(error: unknown): Promise<boolean> {
-    if (this.hasRoom) return true;
+    const [others, areFew] = [this.others(), this.waiting.size <= FEW_QUERIES];
+    if (this.hasRoom && (areFew || others.length === 0)) return true;
     // An agent that is at its limit can reset a new connection, although it serves those that it has.
-    if (failureCodeOf(error) === 'INTERRUPTED') return false;
+    if (!this.hasRoom && failureCodeOf(error) === 'INTERRUPTED') return false;
     // Consul counts an abandoned query until its wait ends, so queries that came back after a stall could exceed its limit.
-    return Promise.any(this.others().map((other) => other.read())).then(
+    return Promise.any(others.map((other) => other.admit(areFew))).then(
       () => true,
       () => false,
     );
-  }
-
-  /** Rejects unless the agent can serve reads. */
-  private async read(): Promise<void> {
-    const answer = await this.ask(READ_PATH);
-    if (answer.status === 429 || answer.status >= 500) throw refusal(answer);
   }
 
   private ask(path: string): Promise<Answer> {

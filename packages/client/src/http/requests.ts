@@ -5,7 +5,7 @@ import { withDeadline } from '../transport/deadline';
 import { SUPERSEDED } from '../transport/renewal';
 import { isLoopback, Rotation } from '../transport/rotation';
 import { Answer } from './answer';
-import { disconnection, refusal } from './failure';
+import { disconnection, isFaultOfAgent, refusal } from './failure';
 import { Heartbeat } from './heartbeat';
 import { queryOf, type Request } from './request';
 import { Slots } from './slots';
@@ -71,8 +71,7 @@ export class Requests {
       if (request.copy) this.agents.prefer(agent);
       return answer;
     } catch (error) {
-      const { status = 0 } = error as TribuneError;
-      if (error !== SUPERSEDED && (status === 0 || status >= 500)) this.agents.leave(agent);
+      if (error !== SUPERSEDED && isFaultOfAgent(error as TribuneError)) this.agents.leave(agent);
       throw error;
     }
   }
