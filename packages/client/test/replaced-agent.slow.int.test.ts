@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, VanishingRelay } from '@tribune/testkit';
 import { Tribune } from '../src';
-import { CONSUL_BINARY, firstOf, TRANSPORTS, TRIBUNE, useServer } from './servers';
+import { CONSUL_BINARY, TRANSPORTS, TRIBUNE, useServer } from './servers';
 
 const server = useServer({ binary: TRIBUNE });
 const TTL_MS = 10_000;
@@ -56,67 +56,44 @@ test('a watch stays at an agent that resets further connections, as Consul does 
   ending.abort();
 });
 
-const timeOut = () => Promise.reject(new DOMException('', 'TimeoutError'));
-const responding =
-  (status, body = '', headers = {}) =>
-  () =>
-    Promise.resolve(new Response(body, { status, headers }));
-const [withoutRoom, withRoom] = [responding(404), responding(404, '', { 'X-Tribune-Keep-Connection': 'true' })];
-const atServer = (url, init) => fetch(url.replace(/^http:\/\/\w+/, server.address), init);
+const silent = () => Promise.reject(new DOMException('', 'TimeoutError'));
+const responding = (headers) => () => Promise.resolve(new Response('', { status: 404, headers }));
+const HEARTBEATS = { silent, crowded: responding({}), roomy: responding({ 'X-Tribune-Keep-Connection': 'true' }) };
 
-describe.each([
-  ['before its first heartbeat', undefined],
-  ['after it has granted no room, as Consul never does', withoutRoom],
-  ['after it has granted room', withRoom],
-])('if an agent falls silent %s', (_, firstHeartbeat) => {
-  const leavesAnyway = firstHeartbeat === withRoom;
-
-  test.concurrent.each([
-    // An only agent that has granted no room gets its next heartbeat after a minute.
-    ...(firstHeartbeat === withoutRoom ? [] : [[1, 'does not exist', undefined, undefined, leavesAnyway]]),
-    [1, 'is silent', timeOut, timeOut, leavesAnyway],
-    [1, 'has no leader', responding(500), withoutRoom, leavesAnyway],
-    [1, 'is at its limit', responding(429), responding(429), leavesAnyway],
-    [20, 'serves reads', atServer, withoutRoom, true],
-    [21, 'serves reads', atServer, withoutRoom, false],
-    [21, 'has room but no leader', responding(500), withRoom, false],
-    [21, 'has room and serves reads', atServer, withRoom, true],
-  ])('with %i watches, and another agent that %s', async (count, _, read, heartbeat, leaves) => {
-    const [warnings, ending] = [[] as Error[], new AbortController()];
-    let silences = firstHeartbeat ? -1 : 0;
-    const fallingSilent = (url, init) => {
-      const isHeartbeat = url.endsWith('/heartbeat');
-      if (url.startsWith('http://other')) return isHeartbeat ? heartbeat() : read(url, init);
-      if (!isHeartbeat) return atServer(url, init);
-      return ++silences > 0 ? timeOut() : firstHeartbeat!();
-    };
-    const address = read ? ['http://first', 'http://other'] : ['http://first'];
-    const tribune = new Tribune({ address, fetch: fallingSilent, onWarning: (error) => warnings.push(error) });
-    const watch = () => tribune.kv.watch('stalled/', { signal: ending.signal })[Symbol.asyncIterator]();
-    const watches = Array.from({ length: count }, watch);
-    await Promise.all(watches.map((lists) => lists.next()));
-    for (const lists of watches) void lists.next();
-    await eventually('the outcome', () => silences >= 2 || warnings.length >= count).finally(() => ending.abort());
-    expect(warnings.slice(0, count).map(({ message }) => message)).toEqual(
-      leaves ? watches.map(() => 'http://first did not answer in time') : [],
-    );
-  });
-});
-
-test.each([
-  ['leaves an agent at its limit of connections', 'Your IP is issuing too many concurrent connections', 'other'],
-  ['stays at an agent that limits its rate', 'rate limit exceeded, try again later', 'first'],
-])('a watch %s', async (_, message, expected) => {
-  const hosts: string[] = [];
-  const refusingOnce = (url, init) =>
-    (hosts.push(new URL(url).host) > 1 ? atServer : responding(429, message))(url, init);
-  const tribune = new Tribune({
-    address: ['http://first', 'http://other'],
-    fetch: refusingOnce,
-    onWarning: () => undefined,
-  });
-  await firstOf(tribune.kv.watch('refused/'), () => true);
-  expect(hosts).toEqual(['first', expected]);
+// Consul and earlier agents respond to heartbeats as a crowded agent does.
+test.concurrent.each([
+  [1, 'stay at', 'silent', []],
+  [1, 'stay at', 'silent', ['silent']],
+  [1, 'stay at', 'silent', ['crowded']],
+  [20, 'leave', 'silent', ['roomy']],
+  [21, 'stay at', 'silent', ['roomy']],
+  [1, 'stay at', 'crowded', ['roomy']],
+  [1, 'leave', 'roomy', []],
+  [1, 'leave', 'roomy', ['silent', 'roomy']],
+  [1, 'stay at', 'roomy', ['crowded', 'roomy']],
+  [21, 'leave', 'roomy', ['roomy', 'crowded']],
+])('%i watches %s an agent that was %s at first and is silent now, if the others are %j', async (...row) => {
+  const [count, outcome, atFirst, others] = row;
+  const [warnings, ending] = [[] as Error[], new AbortController()];
+  let heartbeats = 0;
+  const fallingSilent = (url, init) => {
+    if (!url.endsWith('/heartbeat')) return fetch(url.replace(/^http:\/\/\w+/, server.address), init);
+    const { host } = new URL(url);
+    return HEARTBEATS[host !== 'first' ? host : ++heartbeats === 1 ? atFirst : 'silent']();
+  };
+  const address = ['first', ...others].map((host) => `http://${host}`);
+  const tribune = new Tribune({ address, fetch: fallingSilent, onWarning: (error) => warnings.push(error) });
+  const watch = () => tribune.kv.watch('stalled/', { signal: ending.signal })[Symbol.asyncIterator]();
+  const watches = Array.from({ length: count }, watch);
+  await Promise.all(watches.map((lists) => lists.next()));
+  for (const lists of watches) void lists.next();
+  // A crowded agent gets its second heartbeat only after a minute, and any other one would have had three by this time.
+  const outcomeIsKnown =
+    atFirst === 'crowded' ? sleep(7_000) : eventually('the outcome', () => heartbeats >= 3 || warnings.length >= count);
+  await outcomeIsKnown.finally(() => ending.abort());
+  expect(warnings.slice(0, count).map(({ message }) => message)).toEqual(
+    outcome === 'leave' ? watches.map(() => 'http://first did not answer in time') : [],
+  );
 });
 
 describe.each([
@@ -140,10 +117,11 @@ describe.each([
     const lists = tribune.kv.watch('counted/', { signal: ending.signal })[Symbol.asyncIterator]();
     await lists.next();
     void lists.next();
-    await eventually('two heartbeats', () => sent.length >= 2);
+    // An agent without room gets its second heartbeat only after a minute.
+    await eventually('the heartbeats', () => sent.length >= expected);
     await sleep(200);
     await eventually('the remaining connections', () => counter.connections === expected);
-    expect(sent.slice(0, 2)).toEqual(['close', expected === 1 ? 'close' : null]);
+    expect(sent.slice(0, 2)).toEqual(['close', null].slice(0, expected));
     ending.abort();
     counter.stop();
   });

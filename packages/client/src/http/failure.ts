@@ -18,10 +18,6 @@ export function refusal({ status, text }: Answer): TribuneError {
   return new TribuneError(CODES[status] ?? (status < 500 ? 'REFUSED' : 'SERVER_ERROR'), message, status);
 }
 
-/** Another agent may do better if this one has not responded, has failed, or accepts no more connections from this machine. */
-export const isFaultOfAgent = ({ status = 0, message }: TribuneError): boolean =>
-  status === 0 || status >= 500 || (status === 429 && message.includes('too many concurrent connections'));
-
 /** The error for a request without an answer. */
 export function disconnection(address: string, error: unknown): TribuneError {
   const code = failureCodeOf(error);

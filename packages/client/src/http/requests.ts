@@ -5,7 +5,7 @@ import { withDeadline } from '../transport/deadline';
 import { SUPERSEDED } from '../transport/renewal';
 import { isLoopback, Rotation } from '../transport/rotation';
 import { Answer } from './answer';
-import { disconnection, isFaultOfAgent, refusal } from './failure';
+import { disconnection, refusal } from './failure';
 import { Heartbeat } from './heartbeat';
 import { queryOf, type Request } from './request';
 import { Slots } from './slots';
@@ -51,7 +51,7 @@ export class Requests {
   private heartbeatAt(address: string): Heartbeat {
     return new Heartbeat(
       (path, request, signal) => this.exchange(`${address}${path}`, request, signal),
-      () => this.agents.all.flatMap((other) => (other.address === address ? [] : (other.heartbeat ?? []))),
+      () => this.agents.after(this.agents.current.address === address ? 1 : 0).heartbeat!,
     );
   }
 
@@ -71,7 +71,8 @@ export class Requests {
       if (request.copy) this.agents.prefer(agent);
       return answer;
     } catch (error) {
-      if (error !== SUPERSEDED && isFaultOfAgent(error as TribuneError)) this.agents.leave(agent);
+      const { status = 0 } = error as TribuneError;
+      if (error !== SUPERSEDED && (status === 0 || status >= 500)) this.agents.leave(agent);
       throw error;
     }
   }
