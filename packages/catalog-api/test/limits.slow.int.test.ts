@@ -117,7 +117,7 @@ test('connections above the limit per client get 429 until others are closed', a
       );
     const open = [await connected(port)];
     // A heartbeat keeps its connection only while the client uses at most half of its limit.
-    expect(await heartbeat(open[0])).toMatch(/X-Tribune-Keep-Connection: true.*Connection: keep-alive/s);
+    expect(await heartbeat(open[0])).toMatch(/X-Tribune-Room: used=1, spare=0\r.*Connection: keep-alive/s);
     const second = await connected(port);
     expect((await heartbeat(second)).match(/.*Connection: .*/g)).toEqual(['Connection: close']);
     await eventually('its end', () => second.destroyed);

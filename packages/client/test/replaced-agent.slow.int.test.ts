@@ -58,20 +58,32 @@ test('a watch stays at an agent that resets further connections, as Consul does 
 
 const silent = () => Promise.reject(new DOMException('', 'TimeoutError'));
 const responding = (headers) => () => Promise.resolve(new Response('', { status: 404, headers }));
-const HEARTBEATS = { silent, crowded: responding({}), roomy: responding({ 'X-Tribune-Keep-Connection': 'true' }) };
+const withRoom = (used, spare) => responding({ 'X-Tribune-Room': `used=${used}, spare=${spare}` });
+const HEARTBEATS = {
+  silent,
+  crowded: responding({}),
+  idle: withRoom(2, 98),
+  busy: withRoom(80, 20),
+  unlimited: withRoom(Infinity, Infinity),
+};
 
 // Consul and earlier agents respond to heartbeats as a crowded agent does.
 test.concurrent.each([
   [1, 'stay at', 'silent', []],
   [1, 'stay at', 'silent', ['silent']],
   [1, 'stay at', 'silent', ['crowded']],
-  [20, 'leave', 'silent', ['roomy']],
-  [21, 'stay at', 'silent', ['roomy']],
-  [1, 'stay at', 'crowded', ['roomy']],
-  [1, 'leave', 'roomy', []],
-  [1, 'leave', 'roomy', ['silent', 'roomy']],
-  [1, 'stay at', 'roomy', ['crowded', 'roomy']],
-  [21, 'leave', 'roomy', ['roomy', 'crowded']],
+  [20, 'leave', 'silent', ['busy']],
+  [21, 'stay at', 'silent', ['busy']],
+  [1, 'stay at', 'crowded', ['idle']],
+  [1, 'leave', 'idle', []],
+  [1, 'leave', 'idle', ['silent', 'busy']],
+  [1, 'stay at', 'idle', ['silent', 'crowded']],
+  [1, 'stay at', 'idle', ['crowded', 'idle']],
+  [21, 'stay at', 'idle', ['busy']],
+  [1, 'stay at', 'busy', ['busy']],
+  [21, 'leave', 'busy', ['idle', 'crowded']],
+  [1, 'stay at', 'unlimited', ['idle']],
+  [1, 'leave', 'unlimited', ['unlimited']],
 ])('%i watches %s an agent that was %s at first and is silent now, if the others are %j', async (...row) => {
   const [count, outcome, atFirst, others] = row;
   const [warnings, ending] = [[] as Error[], new AbortController()];

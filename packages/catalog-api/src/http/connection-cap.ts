@@ -39,11 +39,16 @@ export class ConnectionCap {
     return this.streams.admit(stream) || this.refuse(stream, REFUSAL);
   }
 
-  /** Tells a heartbeat whether it may keep its connection, so that heartbeats do not use up the limit that watches need. */
+  /**
+   * Tells a heartbeat how many connections its machine uses, and how many are left below half of the limit. Above that half, it closes
+   * the connection instead, so that heartbeats and moved watches do not take the connections that other requests need.
+   */
   ration({ url, socket }: IncomingMessage, response: ServerResponse): void {
     if (url !== HEARTBEAT_PATH) return;
-    if (this.connections.isCrowded(socket)) response.shouldKeepAlive = false;
-    else response.setHeader('X-Tribune-Keep-Connection', 'true');
+    const { used, max } = this.connections.usageOf(socket);
+    const spare = max === Infinity ? max : Math.floor(max / 2) - used;
+    if (spare < 0) response.shouldKeepAlive = false;
+    else response.setHeader('X-Tribune-Room', `used=${used}, spare=${spare}`);
   }
 
   private refuse(connection: Duplex, answer: string): false {

@@ -6,33 +6,37 @@ import type { Request } from './request';
 
 /** No agent has this route. Its 404 needs neither a token nor the servers, and stays out of the audit log. */
 const PATH = '/v1/heartbeat';
-/** An agent sends this header while the client's address uses at most half of its limit of connections. Consul never sends it. */
-const ROOM_HEADER = 'x-tribune-keep-connection';
+/** An agent sends this header while the client's machine uses at most half of its limit of connections. Consul never sends it. */
+const ROOM_HEADER = 'x-tribune-room';
 /** An agent without room is asked only this often whether it has room by now. */
 const RECHECK_MS = 60_000;
-/** If an agent falls silent before its first heartbeat, this many queries are assumed to fit into another one. */
-const FEW_QUERIES = 20;
+
+/** These are the connections of the client's machine at an agent. Both numbers are infinite if the agent has no limit. */
+interface Room {
+  readonly used: number;
+  /** This many more would still leave half of the limit free. */
+  readonly spare: number;
+}
 
 /**
  * A blocking query cannot tell a silent agent from a state that does not change. While queries wait at an agent, one small request
  * for all of them finds that out, as gRPC's keepalive does.
  *
- * Queries move only between agents that have room, because two halves fit into one limit. Elsewhere, they could take the connections
- * that renewals need, and Consul would also count the abandoned ones until their wait ends.
+ * The queries move only if the next agent has room for all connections of their machine, whose other processes move at the same time.
+ * Otherwise they could take the connections that renewals need. Consul would also count the abandoned ones until their wait ends.
  */
 export class Heartbeat {
   private readonly waiting = new Set<(reason: unknown) => void>();
   private isRunning = false;
-  /** It is undefined until the agent has responded. */
-  private hasRoom: boolean | undefined;
+  private room: Room | 'none' | 'unknown' = 'unknown';
 
   /**
    * @param send resolves if the agent sends any response
-   * @param successor returns the heartbeat of the agent that would get the queries, which is this one if there is no other
+   * @param successors returns the heartbeats of the other agents, in the order in which the queries would try them
    */
   constructor(
     private readonly send: (path: string, request: Request, signal: AbortSignal) => Promise<Answer>,
-    private readonly successor: () => Heartbeat,
+    private readonly successors: () => readonly Heartbeat[],
   ) {}
 
   /** Rejects with the error of a probe if the query should be repeated elsewhere. */
@@ -47,7 +51,7 @@ export class Heartbeat {
   private async run(): Promise<void> {
     this.isRunning = true;
     for (;;) {
-      await sleep(this.hasRoom === false ? RECHECK_MS : HEARTBEAT.intervalMs, undefined, { ref: false });
+      await sleep(this.room === 'none' ? RECHECK_MS : HEARTBEAT.intervalMs, undefined, { ref: false });
       if (this.waiting.size === 0) break;
       await this.probe().catch(async (error: unknown) => {
         if (await this.shouldLeave()) for (const reject of this.waiting) reject(error);
@@ -56,18 +60,29 @@ export class Heartbeat {
     this.isRunning = false;
   }
 
-  /** Resolves with whether the agent has room. Only then does the request keep its connection. */
-  private async probe(): Promise<boolean> {
-    const request = { closesConnection: !this.hasRoom };
+  /** Resolves with the number of spare connections. The request keeps its own only if the agent had room. */
+  private async probe(): Promise<number> {
+    const request = { closesConnection: typeof this.room === 'string' };
     const answer = await withDeadline(HEARTBEAT.timeoutMs, undefined, (signal) => this.send(PATH, request, signal));
-    return (this.hasRoom = answer.headers.has(ROOM_HEADER));
+    this.room = roomIn(answer);
+    return this.room === 'none' ? 0 : this.room.spare;
   }
 
   private async shouldLeave(): Promise<boolean> {
-    const [successor, hadRoom] = [this.successor(), this.hasRoom === true];
-    if (successor === this) return hadRoom;
-    const wouldFit = this.hasRoom ?? this.waiting.size <= FEW_QUERIES;
-    // A successor that fails, too, passes the queries on to the next agent.
-    return wouldFit && successor.probe().catch(() => hadRoom);
+    const [{ room }, successors] = [this, this.successors()];
+    if (room === 'none') return false;
+    // Another agent may have taken over the only address.
+    if (successors.length === 0) return room !== 'unknown';
+    const needed = Math.max(this.waiting.size, room === 'unknown' ? 1 : room.used);
+    for (const successor of successors) {
+      const spare = await successor.probe().catch(() => undefined);
+      if (spare !== undefined) return needed <= spare;
+    }
+    return false;
   }
+}
+
+function roomIn({ headers }: Answer): Room | 'none' {
+  const [, used, spare] = /^used=(\w+), spare=(\w+)/.exec(headers.get(ROOM_HEADER) ?? '') ?? [];
+  return used === undefined ? 'none' : { used: Number(used), spare: Number(spare) };
 }

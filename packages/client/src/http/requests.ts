@@ -51,7 +51,7 @@ export class Requests {
   private heartbeatAt(address: string): Heartbeat {
     return new Heartbeat(
       (path, request, signal) => this.exchange(`${address}${path}`, request, signal),
-      () => this.agents.after(this.agents.current.address === address ? 1 : 0).heartbeat!,
+      () => this.agents.inTurn.flatMap((other) => (other.address === address ? [] : (other.heartbeat ?? []))),
     );
   }
 

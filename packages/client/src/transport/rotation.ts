@@ -17,6 +17,11 @@ export class Rotation<Agent> {
     return this.after(0);
   }
 
+  /** Returns all agents, beginning with the current one. */
+  get inTurn(): readonly Agent[] {
+    return this.all.map((_, steps) => this.after(steps));
+  }
+
   after(steps: number): Agent {
     return this.all[(this.position + steps) % this.all.length]!;
   }

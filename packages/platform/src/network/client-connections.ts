@@ -31,10 +31,11 @@ export class ClientConnections {
     return true;
   }
 
-  /** Whether the client has more than half of the connections that it may have. */
-  isCrowded({ remoteAddress: address = '' }: Pick<Socket, 'remoteAddress'>): boolean {
-    const count = this.open.get(address);
-    return count !== undefined && count + (this.others?.count(address) ?? 0) > this.perClientMax(address) / 2;
+  /** Returns how many connections the client has, and how many it may have. Both are infinite if they are not counted. */
+  usageOf({ remoteAddress: address = '' }: Pick<Socket, 'remoteAddress'>): { used: number; max: number } {
+    const [count, max] = [this.open.get(address), this.perClientMax(address)];
+    if (count === undefined || max <= 0) return { used: Infinity, max: Infinity };
+    return { used: count + (this.others?.count(address) ?? 0), max };
   }
 
   private release(address: string): void {
