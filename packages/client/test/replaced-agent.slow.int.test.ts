@@ -61,6 +61,7 @@ const responding = (headers) => () => Promise.resolve(new Response('', { status:
 const withRoom = (used, spare) => responding({ 'X-Tribune-Room': `used=${used}, spare=${spare}` });
 const HEARTBEATS = {
   silent,
+  down: () => Promise.reject(Object.assign(new Error('refused'), { code: 'ECONNREFUSED' })),
   crowded: responding({}),
   idle: withRoom(2, 98),
   busy: withRoom(80, 20),
@@ -76,8 +77,9 @@ test.concurrent.each([
   [21, 'stay at', 'silent', ['busy']],
   [1, 'stay at', 'crowded', ['idle']],
   [1, 'leave', 'idle', []],
-  [1, 'leave', 'idle', ['silent', 'busy']],
-  [1, 'stay at', 'idle', ['silent', 'crowded']],
+  [1, 'leave', 'idle', ['down', 'busy']],
+  [1, 'stay at', 'idle', ['down', 'crowded']],
+  [1, 'stay at', 'idle', ['silent', 'idle']],
   [1, 'stay at', 'idle', ['crowded', 'idle']],
   [21, 'stay at', 'idle', ['busy']],
   [1, 'stay at', 'busy', ['busy']],

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { withDeadline } from '../transport/deadline';
 import { HEARTBEAT } from '../transport/rotation';
 import type { Answer } from './answer';
+import { failureCodeOf } from './failure';
 import type { Request } from './request';
 
 /** No agent has this route. Its 404 needs neither a token nor the servers, and stays out of the audit log. */
@@ -75,8 +76,12 @@ export class Heartbeat {
     if (successors.length === 0) return room !== 'unknown';
     const needed = Math.max(this.waiting.size, room === 'unknown' ? 1 : room.used);
     for (const successor of successors) {
-      const spare = await successor.probe().catch(() => undefined);
-      if (spare !== undefined) return needed <= spare;
+      try {
+        return needed <= (await successor.probe());
+      } catch (error) {
+        // The queries pass an agent that is down, but would wait at a silent one whose room is unknown.
+        if (failureCodeOf(error) !== 'UNREACHABLE') return false;
+      }
     }
     return false;
   }
