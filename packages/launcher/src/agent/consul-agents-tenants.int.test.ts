@@ -16,6 +16,11 @@ async function ask(line: string, token = root, body?: string | Buffer): Promise<
   return response.ok ? text && JSON.parse(text) : `${response.status} ${text}`;
 }
 
+async function metrics(): Promise<string> {
+  const url = `http://127.0.0.1:${server.agent.listening().http}/metrics`;
+  return (await fetch(url, { headers: { 'X-Consul-Token': root } })).text();
+}
+
 async function call(method: string, request: object): Promise<any> {
   const { error, body } = await agent.call(method, { Datacenter: 'dc1', Token: root, ...request });
   return error || body;
@@ -27,6 +32,8 @@ beforeAll(async () => {
   await server.agent.start();
   const archive = await consulArchiveOf(ENTERPRISE_RECORDS);
   await eventually(async () => JSON.stringify(await ask('GET /v1/health/node/s1')).includes('serfHealth'));
+  // A new leader raises the cluster level beside its other first writes, and tenants need that level.
+  await eventually(async () => /^tribune_raft_core_cluster_level [6-9]/m.test(await metrics()));
   expect(await ask('PUT /v1/snapshot', root, archive)).toBe('');
   const [member] = await ask('GET /v1/agent/members');
   agent = await ConsulClient.connect(Number(member.Tags.port));
