@@ -35,9 +35,17 @@ export async function rotateGossipKey(clusters: readonly Cluster[]): Promise<voi
   const server = primary.timeline.pick(primary.servers);
   const { encrypt: former } = server.settings as { readonly encrypt: string };
   const encrypt = Buffer.alloc(32, primary.timeline.random.uuid()).toString('base64');
-  for (const method of ['POST', 'PUT']) await primary.json(server, `${method} /operator/keyring`, { Key: encrypt });
-  await primary.json(server, 'DELETE /operator/keyring', { Key: former });
+  for (const method of ['POST', 'PUT']) await changeKeyring(primary, server, method, encrypt);
+  await changeKeyring(primary, server, 'DELETE', former);
   for (const cluster of clusters) cluster.configure({ encrypt });
+}
+
+/** Gossip chooses its targets at random, so about one query in a thousand misses a member. The operator then repeats it once. */
+async function changeKeyring(cluster: Cluster, server: SimAgent, method: string, Key: string): Promise<void> {
+  const send = (): Promise<unknown> => cluster.json(server, `${method} /operator/keyring`, { Key });
+  await send().catch((error: Error) =>
+    error.message.includes('nodes reported success') ? send() : Promise.reject(error),
+  );
 }
 
 /** A fault can make this fail, which the operator accepts. */
