@@ -37,7 +37,7 @@ const SAMPLES: Readonly<Record<string, readonly [rest: string, prints: RegExp]>>
   'connect envoy': ['-gateway=mesh -register -bootstrap -address=127.0.0.1:PORT -grpc-addr=127.0.0.1:PORT', /"admin"/],
   'connect proxy': ['-service=web -pprof-addr=127.0.0.1:PORT', /ready to serve/],
   debug: ['-capture=metrics -output=FOLDER/debug', /Beginning capture/],
-  events: ['', /color/],
+  events: ['-subject=key/color', /color/],
   exec: ['-verbose true', /Uploaded/],
   'health history': ['consul', /span/],
   'kv get': ['color', /history|No key/],
