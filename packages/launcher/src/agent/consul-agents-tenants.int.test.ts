@@ -33,7 +33,7 @@ beforeAll(async () => {
   const archive = await consulArchiveOf(ENTERPRISE_RECORDS);
   await eventually(async () => JSON.stringify(await ask('GET /v1/health/node/s1')).includes('serfHealth'));
   // A new leader raises the cluster level beside its other first writes, and tenants need that level.
-  await eventually(async () => /^tribune_raft_core_cluster_level [6-9]/m.test(await metrics()));
+  await eventually(async () => /^tribune_raft_core_cluster_level ([6-9]|\d{2,})$/m.test(await metrics()));
   expect(await ask('PUT /v1/snapshot', root, archive)).toBe('');
   const [member] = await ask('GET /v1/agent/members');
   agent = await ConsulClient.connect(Number(member.Tags.port));
