@@ -26,6 +26,7 @@ import { TagSync, withOwnersTags, type Tags } from '../announced-tags';
 import { routesTo, statusesOf } from '../component-status';
 import { LocalNode, type LocalAgent } from '../local-node';
 import type { Attachment, Reporter } from './attachment';
+import { Fallbacks } from './fallbacks';
 import { ISOLATED, Isolation } from './isolation';
 import { OwnerAudit } from './owner-audit';
 
@@ -38,6 +39,7 @@ const ISOLATION_MS = 10_000;
 export class AttachedNode extends LocalNode {
   override readonly files: StateFiles;
   protected readonly state: Followed<NodeState>;
+  private readonly fallbacks: Fallbacks;
   private readonly isolation: Isolation;
   private readonly tagSync: TagSync;
   private readonly routes = new Map<PieceName, readonly string[]>();
@@ -60,6 +62,7 @@ export class AttachedNode extends LocalNode {
     const { config, ports } = agent;
     this.files = attachment.files;
     this.state = attachment.state.node;
+    this.fallbacks = new Fallbacks(this.state);
     this.isolation = new Isolation(agent.composition);
     this.levelMax = config.keys.max_cluster_level;
     this.tagSync = new TagSync(
@@ -205,7 +208,8 @@ export class AttachedNode extends LocalNode {
   /** Without the owner, nothing is known to be ready, and the other servers stand in for this one. */
   private routesTo(name: PieceName): readonly string[] {
     const { pieces } = this.agent.config;
-    const { components = [], fallbackApis = [], fallbackServers = [] } = this.state.last ?? {};
+    const { components = [] } = this.state.last ?? {};
+    const { fallbackApis, fallbackServers } = this.fallbacks.others;
     if (name === pieces.node.ownerPiece)
       return [
         ...new Set([this.attachment.address, ...pieces.node.owners, ...(this.isDetached ? fallbackServers : [])]),
@@ -215,7 +219,7 @@ export class AttachedNode extends LocalNode {
   }
 
   override isOtherServer(address: string): boolean {
-    return this.state.last?.fallbackServers.includes(address) ?? false;
+    return this.fallbacks.others.fallbackServers.includes(address);
   }
 
   /** An owner that has just restarted does not know its `catalog-api` yet, whose address therefore stays until it is missing. */
@@ -257,6 +261,7 @@ export class AttachedNode extends LocalNode {
       this.uselessMs = 0;
       stream?.end('that server has no leader or no gossip');
     }
+    this.fallbacks.tick(REPORT_INTERVAL_MS);
     this.isolation.tick(REPORT_INTERVAL_MS);
     if (this.isolation.outdatedMs > (!state && this.isGateway ? ISOLATION_MS : COMPONENT_GRACE_MS))
       this.attachment.outdate(ISOLATED);
