@@ -203,6 +203,17 @@ describe.each([
     owner = new Child('owner', [TRIBUNE, 'agent', file, '-pieces=gossip,raft-core,health-runner'], {}, []);
     cluster.servers[0]!.start('-pieces=catalog-api,dns-gateway');
     await cluster.start();
+    const { http } = cluster.servers[0]!;
+    await eventually('the front ends are attached, and their owner knows the other servers', async () => {
+      const components = await http.json<{ Version: string }[]>('/v1/operator/components?node=s0', headers);
+      const members = await http.json<{ Tags: { cluster?: string } }[]>('/v1/agent/members', headers);
+      return (
+        components.filter(({ Version }) => Version).length === names.length &&
+        members.filter(({ Tags }) => Tags.cluster).length === cluster.servers.length
+      );
+    });
+    // A reload returns when the front ends have the owner's current state.
+    await http.put('/v1/agent/reload', undefined, headers);
   });
   afterAll(() => Promise.all([owner.stop('SIGKILL'), cluster.dispose()]));
 

@@ -114,6 +114,10 @@ export class Answers implements Startable {
     return this.mirror.loaded;
   }
 
+  get hasData(): boolean {
+    return this.mirror.hasData || this.elsewhere.hasData;
+  }
+
   get cachedAnswers(): number {
     return this.cache.size;
   }

@@ -39,6 +39,8 @@ export interface DnsGatewayCollaborators {
 export interface DnsGateway extends Startable, DnsApi {
   /** For UDP and TCP; 0 before `start`, and without addresses. */
   readonly port: number;
+  /** Whether it can answer queries from memory while the catalog is unreachable. */
+  readonly hasAnswers: boolean;
   /** Ready when the first snapshot of names and nodes has arrived. */
   readiness(): Readiness;
   /** Applies new settings without losing queries. Throws {@link OptionsInvalid} and changes nothing if they are invalid. */
@@ -88,6 +90,10 @@ class Gateway implements DnsGateway {
 
   get port(): number {
     return this.listeners.port;
+  }
+
+  get hasAnswers(): boolean {
+    return this.answers.hasData || !this.others.isEmpty;
   }
 
   async start(): Promise<void> {

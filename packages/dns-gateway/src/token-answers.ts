@@ -18,6 +18,10 @@ export class TokenAnswers {
 
   constructor(private readonly create: (token: string, tenant: Tenant) => Answers) {}
 
+  get isEmpty(): boolean {
+    return this.kept.size === 0;
+  }
+
   async for(token: string, tenant: Tenant): Promise<Answers> {
     const key = sharedKey({ tenant, token });
     const answers = this.kept.get(key) ?? this.started(token, tenant);

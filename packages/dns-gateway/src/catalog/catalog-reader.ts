@@ -35,6 +35,8 @@ export interface CatalogReader {
 export interface CatalogMirror extends CatalogReader, Startable {
   /** The first snapshot has arrived. */
   readonly loaded: boolean;
+  /** Whether it holds anything that the catalog has sent. */
+  readonly hasData: boolean;
   /** Number of open watches. */
   readonly watchCount: number;
 }

@@ -60,6 +60,10 @@ export class FullMirror implements CatalogMirror {
     return this.nodesFirst.arrived && this.namesFirst.arrived;
   }
 
+  get hasData(): boolean {
+    return this.nodesFirst.arrived || this.namesFirst.arrived || this.pool.hasData;
+  }
+
   get isCutOff(): boolean {
     return this.interrupted.size > 0;
   }

@@ -45,6 +45,10 @@ export class OnDemandMirror implements CatalogMirror {
     this.nodeList = new Fetched({ keepMs: NODE_LIST_KEEP_MS, entriesMax: 1 }, collaborators.clock);
   }
 
+  get hasData(): boolean {
+    return this.pool.hasData;
+  }
+
   get watchCount(): number {
     return this.pool.size;
   }

@@ -69,6 +69,11 @@ export class WatchPool {
     return this.watches.size;
   }
 
+  /** Returns whether any watch has its first snapshot. */
+  get hasData(): boolean {
+    return this.watches.size > this.opening.size;
+  }
+
   /** Returns whether as many watches have no result as may be open at a time. */
   get isFlooded(): boolean {
     return this.empty.size >= EMPTY_WATCHES_MAX;

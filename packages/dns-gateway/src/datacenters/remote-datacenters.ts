@@ -32,6 +32,11 @@ export class RemoteDatacenters {
     this.names = new CatalogFetch(list, collaborators, { keepMs: NAMES_KEEP_MS, entriesMax: 1 });
   }
 
+  /** A datacenter is opened only after the catalog has listed it. */
+  get hasData(): boolean {
+    return this.open.size > 0;
+  }
+
   get watchCount(): number {
     let count = 0;
     for (const one of this.open.values()) count += one.watchCount;

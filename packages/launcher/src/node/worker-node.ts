@@ -7,7 +7,6 @@ import { LocalNode, type LocalAgent } from './local-node';
 
 /** A worker of one of several programs sees its node through that program, and calls the same neighbours. */
 export class WorkerNode extends LocalNode {
-  private hasHadCatalog = false;
   private timer: Timer | undefined;
 
   constructor(
@@ -39,8 +38,7 @@ export class WorkerNode extends LocalNode {
 
   /** A worker that is still loading has no outdated answers, and must not make the others stop. */
   private report(): void {
-    const isCutOff = this.agent.composition().isCutOff();
-    this.hasHadCatalog ||= !isCutOff;
-    this.parent.reportCutOff(isCutOff && this.hasHadCatalog);
+    const composition = this.agent.composition();
+    this.parent.reportCutOff(composition.isCutOff() && composition.hasAnswers());
   }
 }

@@ -89,6 +89,7 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
     pieceAddresses: () =>
       Object.fromEntries([...listeners].flatMap(([name, one]) => (one ? [[name, one.address()]] : []))),
     isCutOff: () => pieces.some(([, piece]) => piece.isCutOff?.()),
+    hasAnswers: () => pieces.some(([, piece]) => piece.hasAnswers?.()),
     listening: () => ({
       ...{ ...catalog.listening(), dns: dns.port(), serverRpc: state.port?.() ?? 0 },
       ...{ serfLan: gossip.port('lan') ?? 0, serfWan: gossip.port('wan') },

@@ -78,6 +78,7 @@ export function dnsGatewayPiece(
     components: isUsed ? [...probing, component] : [],
     dns,
     port: () => gateway?.port ?? 0,
+    hasAnswers: () => gateway?.hasAnswers ?? false,
     serve: (grpc) => void grpc.add(DNS_SERVICE, dnsService(dns)),
     reload(next) {
       const settings = dnsSettingsOf(next);

@@ -87,6 +87,8 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
     config.keys.performance.rpc_hold_timeout,
     ports.clock,
   );
+  let isLoaded = false;
+  void view.whenReady().then(() => (isLoaded = true));
   const data = { state, journal, authority, view, access };
   const uses = new TokenUseReport({ access, view, state, clock: ports.clock, node: config.nodeName });
   const xds = xdsElsewhere(proxiesAt(input));
@@ -117,6 +119,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
     },
     transferLeadership: () => state.transferLeadership(undefined, token),
     isCutOff: () => here.includes('catalog-api') && !view.readiness().ready,
+    hasAnswers: () => here.includes('catalog-api') && isLoaded,
     secret: () => serverSecret(view.tables) ?? token,
     close() {
       for (const client of [link, state, answering, xds]) client?.close();

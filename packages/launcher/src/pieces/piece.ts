@@ -24,6 +24,8 @@ export interface Piece {
   readonly reload?: ReloadStep;
   /** Whether a front end of this process reads the catalog from this piece, and cannot reach it now. */
   isCutOff?(): boolean;
+  /** Whether this piece holds a part of the catalog, from which a front end of this process keeps answering while it is cut off. */
+  hasAnswers?(): boolean;
   /** After the components have stopped. */
   close?(): void;
 }

@@ -11,15 +11,14 @@ export const ISOLATED = 'the servers have a leader, but this component cannot re
 /** Measures how long a front end has been without the catalog beside a healthy quorum. Its old answers are only for an outage. */
 export class Isolation {
   private isolatedMs = 0;
-  private hasAnswers = false;
   private hasQuorum = false;
   private isAsking = false;
 
-  constructor(private readonly composition: () => Pick<Composition, 'isCutOff' | 'state'>) {}
+  constructor(private readonly composition: () => Pick<Composition, 'isCutOff' | 'hasAnswers' | 'state'>) {}
 
   /** How long its answers have been outdated without the excuse of an outage. */
   get outdatedMs(): number {
-    return this.hasAnswers ? this.isolatedMs : 0;
+    return this.composition().hasAnswers() ? this.isolatedMs : 0;
   }
 
   readiness(): Readiness {
@@ -28,7 +27,6 @@ export class Isolation {
 
   tick(elapsedMs: number): void {
     const isCutOff = this.composition().isCutOff();
-    this.hasAnswers ||= !isCutOff;
     this.hasQuorum &&= isCutOff;
     this.isolatedMs = this.hasQuorum ? this.isolatedMs + elapsedMs : 0;
     if (isCutOff) void this.ask();

@@ -216,6 +216,55 @@ test('without secrets for another server, a restart of the owner ends no session
     expect(calls()).toBe(before);
   }));
 
+test.each(['catalog-api', 'dns-gateway'])(
+  'an isolated %s drops its answers, however soon after its start it has lost the catalog',
+  (name) =>
+    withCluster({ ...ONE, servers: 3, hasTenants: false }, async (cluster) => {
+      const { clients, network, servers, timeline } = cluster;
+      const [server] = servers;
+      const isGateway = name === 'dns-gateway';
+      const ask = async () =>
+        isGateway
+          ? (await clients.resolve(server, 'consul.service.consul')).code === 'NOERROR'
+          : (await cluster.ask(server, 'GET /catalog/service/consul?stale')).status === 200;
+      const answers = () => ask().catch(() => false);
+      server.configure({ pieces: { token: 'its own' } });
+      for (const afterMs of [0, 3_000]) {
+        await server.stop('SIGQUIT');
+        server.start();
+        await timeline.sleep(10_000);
+        server.component(name).process.kill();
+        const { machine } = server.replace(name);
+        await cluster.until('an answer', answers);
+        await timeline.sleep(afterMs);
+        if (isGateway) for (const one of servers) network.cut(machine, one.component('catalog-api').machine);
+        else server.component('raft-core').process.kill();
+        await timeline.sleep(GRACE_MS + 30_000);
+        expect([afterMs, await answers()]).toEqual([afterMs, false]);
+      }
+    }),
+);
+
+test('the front ends of a raft-core that keeps crashing use the other servers', () =>
+  withCluster({ ...ONE, servers: 3, hasTenants: false }, async (cluster) => {
+    const { clients, servers, timeline } = cluster;
+    const [server, other] = servers;
+    for (const [at, lifeMs] of [0, 300, 800, 1_500].entries()) {
+      const Address = `192.0.2.${at + 1}`;
+      await timeline.sleep(5_000);
+      server.component('raft-core').process.kill();
+      await runs(cluster, server.replace('raft-core'));
+      await timeline.sleep(lifeMs);
+      server.component('raft-core').process.kill();
+      await timeline.sleep(10_000);
+      await cluster.json(other, 'PUT /catalog/register', { Node: 'db', Address });
+      await timeline.sleep(5_000);
+      const { Node } = await cluster.json(server, 'GET /catalog/node/db?stale');
+      const { addresses } = await clients.resolve(server, 'db.node.consul');
+      expect([lifeMs, Node.Address, addresses]).toEqual([lifeMs, Address, [Address]]);
+    }
+  }));
+
 test('no registration is confirmed that the owner has not saved', () =>
   withCluster({ ...ONE, hasAcls: false }, async (cluster) => {
     const [server] = cluster.servers;
