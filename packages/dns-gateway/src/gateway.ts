@@ -93,7 +93,7 @@ class Gateway implements DnsGateway {
   }
 
   get hasAnswers(): boolean {
-    return this.answers.hasData || !this.others.isEmpty;
+    return this.answers.hasData || this.others.hasData;
   }
 
   async start(): Promise<void> {

@@ -7,30 +7,35 @@ import type { DnsSettings } from './options';
 /** Tokens whose queries are answered at the same time. Above it, what was kept for the least recently used one is dropped. */
 const TOKENS_MAX = 64;
 
-const stop = async (answers: Promise<Answers>): Promise<void> => (await answers).stop();
+interface Kept {
+  readonly answers: Answers;
+  readonly started: Promise<Answers>;
+}
+
+const stop = async ({ started }: Kept): Promise<void> => (await started).stop();
 
 /** Answers for queries with access tokens or tenants of their own, each as its token may read the catalog. */
 export class TokenAnswers {
-  private readonly kept = new BoundedMap<string, Promise<Answers>>({
+  private readonly kept = new BoundedMap<string, Kept>({
     sizeMax: TOKENS_MAX,
-    onEvict: (answers) => void stop(answers),
+    onEvict: (kept) => void stop(kept),
   });
 
   constructor(private readonly create: (token: string, tenant: Tenant) => Answers) {}
 
-  get isEmpty(): boolean {
-    return this.kept.size === 0;
+  get hasData(): boolean {
+    return [...this.kept.values()].some(({ answers }) => answers.hasData);
   }
 
   async for(token: string, tenant: Tenant): Promise<Answers> {
     const key = sharedKey({ tenant, token });
-    const answers = this.kept.get(key) ?? this.started(token, tenant);
-    this.kept.set(key, answers);
-    return answers;
+    const kept = this.kept.get(key) ?? this.start(token, tenant);
+    this.kept.set(key, kept);
+    return kept.started;
   }
 
   reload(settings: DnsSettings): void {
-    for (const answers of this.kept.values()) void answers.then((one) => one.reload(settings));
+    for (const { started } of this.kept.values()) void started.then((one) => one.reload(settings));
   }
 
   async stop(): Promise<void> {
@@ -39,9 +44,8 @@ export class TokenAnswers {
     await Promise.all(all.map(stop));
   }
 
-  private async started(token: string, tenant: Tenant): Promise<Answers> {
+  private start(token: string, tenant: Tenant): Kept {
     const answers = this.create(token, tenant);
-    await answers.start();
-    return answers;
+    return { answers, started: answers.start().then(() => answers) };
   }
 }

@@ -66,6 +66,18 @@ describe.each(Object.entries(makers))('the %s mirror of the catalog', (_name, Mi
     expect(catalog.opened.filter((name) => name.startsWith('service/'))).toEqual(['service/web']);
   });
 
+  it('has data from its first snapshot on, but not while it only waits for one', async () => {
+    await known(() => mirror.instances('web'));
+    catalog.cut();
+    const collaborators = { catalog, clock, random: seededRandom(1), logger: silentLogger };
+    const late = new Mirror({ watchesMax: 10, watchIdleMs: IDLE_MS }, collaborators, () => undefined);
+    await late.start();
+    late.connectInstances('web');
+    await settle();
+    expect([mirror.hasData, late.hasData]).toEqual([true, false]);
+    await late.stop();
+  });
+
   it('knows the names above those of nodes', async () => {
     await catalog.register(registration('db', { node: 'db.rack1.EU' }));
     await eventually('the node', async () => (await known(() => mirror.node('db.rack1.eu'))).value);
