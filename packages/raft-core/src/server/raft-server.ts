@@ -212,8 +212,12 @@ class Server implements RaftServer {
     return this.follower?.isCurrent || (this.core?.node.isStarted === true && !!this.raftStatus().leaderAddress);
   }
 
+  get clusterId(): string {
+    return this.identity?.id ?? '';
+  }
+
   liveServers(): readonly Member[] {
-    return this.members.liveServersBeside(this.options.id, this.identity?.id ?? '');
+    return this.members.liveServersBeside(this.options.id, this.clusterId);
   }
 
   noteMissing(kinds: readonly string[]): void {

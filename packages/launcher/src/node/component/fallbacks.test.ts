@@ -1,19 +1,21 @@
-import { COMPONENT_GRACE_MS } from '@tribune/model';
 import { Followed } from '@tribune/platform';
 import type { NodeState } from '@tribune/protocol';
-import { Fallbacks } from './fallbacks';
+import { DISCOVERY_MS, Fallbacks } from './fallbacks';
 
-const stateOf = (servers: string[], hasLeader = true) =>
-  ({ fallbackApis: servers, fallbackServers: servers, hasLeader }) as unknown as NodeState;
+const stateOf = (serverClusterId: string, ...servers: string[]) =>
+  ({ serverClusterId, fallbackApis: servers, fallbackServers: servers }) as unknown as NodeState;
 
 test.each([
-  ['has just started', stateOf([]), COMPONENT_GRACE_MS, ['former']],
-  ['has no leader', stateOf([], false), 2 * COMPONENT_GRACE_MS, ['former']],
-  ['is the only server', stateOf([]), COMPONENT_GRACE_MS + 1, []],
-  ['knows another server', stateOf(['new']), 2 * COMPONENT_GRACE_MS, ['new']],
-])('the stand-ins for an owner that %s', (_, last, elapsedMs, expected) => {
+  ['has just started', 'a', stateOf('a'), DISCOVERY_MS, ['former']],
+  ['is the only server', 'a', stateOf('a'), DISCOVERY_MS + 1, []],
+  ['knows another server', 'a', stateOf('a', 'new'), 0, ['new']],
+  ['belongs to another cluster', 'a', stateOf('b'), 0, []],
+  ['has lost its log', 'a', stateOf(''), 0, []],
+  ['is of a version that names no cluster', '', stateOf(''), 0, []],
+  ['names servers but no cluster', '', stateOf('', 'new'), 0, ['new']],
+])('the stand-ins for an owner that %s', (_, formerCluster, last, elapsedMs, expected) => {
   const state = new Followed<NodeState>();
-  state.set(stateOf(['former']));
+  state.set(stateOf(formerCluster, 'former'));
   const fallbacks = new Fallbacks(state);
   state.set(last);
   fallbacks.tick(elapsedMs);

@@ -181,6 +181,7 @@ export class NodeOwner extends LocalNode {
     const { kinds } = program.hello;
     const { serf_lan = '', serf_wan = '' } = this.statuses.find(({ kind }) => kind === 'gossip')?.addresses ?? {};
     // That of a server is for its public gRPC port, and that of a client agent for every connection to the servers.
+    const { server } = this.agent.composition();
     const needsCertificate = config.mode === 'server' ? kinds.includes('catalog-api') : kinds.join() !== 'gossip';
     return {
       nodeId: identity.nodeId,
@@ -197,7 +198,8 @@ export class NodeOwner extends LocalNode {
       fallbackApis: this.fallbackApis,
       fallbackServers: kinds.some((kind) => isRepeated(kind as PieceName)) ? this.fallbackServers : [],
       isFirst: !this.isFirstApi && this.roster.running('catalog-api') === program,
-      hasLeader: this.agent.composition().server?.hasLeader ?? false,
+      hasLeader: server?.hasLeader ?? false,
+      serverClusterId: server?.clusterId ?? '',
       hasLeft: this.hasLeft,
       clusterIds: config.mode === 'client' && !program.hello.isRunning ? [...this.savedClusters()] : [],
     };

@@ -245,7 +245,7 @@ test.each(['catalog-api', 'dns-gateway'])(
     }),
 );
 
-test('the front ends of a raft-core that keeps crashing use the other servers', () =>
+test('the front ends of a raft-core that keeps crashing use the other servers of its cluster', () =>
   withCluster({ ...ONE, servers: 3, hasTenants: false }, async (cluster) => {
     const { clients, servers, timeline } = cluster;
     const [server, other] = servers;
@@ -263,6 +263,23 @@ test('the front ends of a raft-core that keeps crashing use the other servers', 
       const { addresses } = await clients.resolve(server, 'db.node.consul');
       expect([lifeMs, Node.Address, addresses]).toEqual([lifeMs, Address, [Address]]);
     }
+
+    // The front ends must not return to those servers after their raft-core has founded another cluster.
+    const behind = ['raft-core', 'gossip', 'health-runner'];
+    const { Config } = await cluster.json(server, 'GET /agent/self');
+    for (const name of behind) server.component(name).process.kill();
+    await cluster.json(other, `PUT /agent/force-leave/${server.name}?prune`);
+    const anew = { data_dir: `${DATA_DIR}/new`, retry_join: [], bootstrap_expect: 1, encrypt: KEY };
+    server.configure({ ...anew, node_id: Config.NodeID });
+    for (const name of behind) server.replace(name);
+    await cluster.until('the new cluster', async () => {
+      const { status, text } = await cluster.ask(server, 'GET /catalog/node/db?stale');
+      return status === 200 && JSON.parse(text) === null;
+    });
+    server.component('raft-core').process.kill();
+    await timeline.sleep(10_000);
+    expect((await cluster.ask(server, 'PUT /kv/for-the-new-cluster', 'x')).status).toBe(500);
+    expect((await cluster.ask(other, 'GET /kv/for-the-new-cluster')).status).toBe(404);
   }));
 
 test('no registration is confirmed that the owner has not saved', () =>
