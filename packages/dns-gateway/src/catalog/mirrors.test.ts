@@ -73,7 +73,7 @@ describe.each(Object.entries(makers))('the %s mirror of the catalog', (_name, Mi
     const late = new Mirror({ watchesMax: 10, watchIdleMs: IDLE_MS }, collaborators, () => undefined);
     await late.start();
     late.connectInstances('web');
-    await settle();
+    await new Promise(setImmediate);
     expect([mirror.hasData, late.hasData]).toEqual([true, false]);
     await late.stop();
   });
