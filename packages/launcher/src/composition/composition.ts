@@ -98,8 +98,8 @@ export interface Composition {
   pieceAddresses(): Readonly<Record<string, string>>;
   /** Whether a front end of this process has lost the source of its catalog. */
   isCutOff(): boolean;
-  /** Whether a front end has read the catalog, so that it has answers that can become outdated. */
-  hasAnswers(): boolean;
+  /** Whether such a front end still answers from what it has read there. One that is loading does not. */
+  isOutdated(): boolean;
   listening(): Listening;
   /** After the components have stopped. */
   close(): void;

@@ -38,7 +38,6 @@ export class WorkerNode extends LocalNode {
 
   /** A worker that is still loading has no outdated answers, and must not make the others stop. */
   private report(): void {
-    const composition = this.agent.composition();
-    this.parent.reportCutOff(composition.isCutOff() && composition.hasAnswers());
+    this.parent.reportCutOff(this.agent.composition().isOutdated());
   }
 }

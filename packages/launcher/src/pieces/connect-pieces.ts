@@ -59,7 +59,7 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
     ? (require('./catalog-api') as typeof CatalogModule).catalogApiPiece(input, {
         ...{ state, membership, agent, dns: dns.dns },
       })
-    : elsewhere().catalogApiElsewhere(input);
+    : elsewhere().catalogApiElsewhere(input, dns);
   const pieces: readonly (readonly [PieceName, Piece])[] = [
     ['gossip', gossip],
     ['raft-core', state],
@@ -89,7 +89,7 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
     pieceAddresses: () =>
       Object.fromEntries([...listeners].flatMap(([name, one]) => (one ? [[name, one.address()]] : []))),
     isCutOff: () => pieces.some(([, piece]) => piece.isCutOff?.()),
-    hasAnswers: () => pieces.some(([, piece]) => piece.hasAnswers?.()),
+    isOutdated: () => pieces.some(([, piece]) => piece.isCutOff?.() && piece.hasBeenRead?.()),
     listening: () => ({
       ...{ ...catalog.listening(), dns: dns.port(), serverRpc: state.port?.() ?? 0 },
       ...{ serfLan: gossip.port('lan') ?? 0, serfWan: gossip.port('wan') },

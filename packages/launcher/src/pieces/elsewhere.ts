@@ -119,7 +119,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
     },
     transferLeadership: () => state.transferLeadership(undefined, token),
     isCutOff: () => here.includes('catalog-api') && !view.readiness().ready,
-    hasAnswers: () => here.includes('catalog-api') && isLoaded,
+    hasBeenRead: () => isLoaded,
     secret: () => serverSecret(view.tables) ?? token,
     close() {
       for (const client of [link, state, answering, xds]) client?.close();
@@ -154,7 +154,7 @@ export function healthRunnerElsewhere(input: CompositionInput): HealthPiece {
 /** What other agents ask a server for, and this process has others answer. */
 const FOR_AGENTS = ['tribune.tunnel.v1.Tunnel', ...PUBLIC_SERVICES] as const;
 
-export function catalogApiElsewhere(input: CompositionInput): CatalogPiece {
+export function catalogApiElsewhere(input: CompositionInput, dns: Pick<DnsPiece, 'hasAnswers'>): CatalogPiece {
   const { config, ports } = input;
   const to = channelTo(input, 'catalog-api');
   const client = openClient('tribune.catalog.v1.Catalog', to);
@@ -172,6 +172,7 @@ export function catalogApiElsewhere(input: CompositionInput): CatalogPiece {
     components: [],
     api: () => api,
     isCutOff: () => config.pieces.here.includes('dns-gateway') && config.dns.length > 0 && !isConnected(client),
+    hasBeenRead: () => dns.hasAnswers(),
     serveAgents(grpc) {
       for (const name of FOR_AGENTS) addRelay(grpc, name, { client: () => client });
     },
@@ -191,5 +192,11 @@ export function catalogApiElsewhere(input: CompositionInput): CatalogPiece {
 
 export function dnsGatewayElsewhere(input: CompositionInput): DnsPiece {
   const dns = connectDns(channelTo(input, 'dns-gateway'));
-  return { components: [], dns, port: () => input.config.dns[0]?.port ?? 0, close: () => dns.close() };
+  return {
+    components: [],
+    dns,
+    hasAnswers: () => false,
+    port: () => input.config.dns[0]?.port ?? 0,
+    close: () => dns.close(),
+  };
 }

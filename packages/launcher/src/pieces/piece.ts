@@ -24,8 +24,8 @@ export interface Piece {
   readonly reload?: ReloadStep;
   /** Whether a front end of this process reads the catalog from this piece, and cannot reach it now. */
   isCutOff?(): boolean;
-  /** Whether this piece holds a part of the catalog, from which a front end of this process keeps answering while it is cut off. */
-  hasAnswers?(): boolean;
+  /** Whether that front end has already read from this piece, and would keep answering from memory. */
+  hasBeenRead?(): boolean;
   /** After the components have stopped. */
   close?(): void;
 }
@@ -70,6 +70,8 @@ export interface CatalogPiece extends Piece {
 }
 
 export interface DnsPiece extends Piece {
+  /** Whether a gateway in this process can answer queries from memory. */
+  hasAnswers(): boolean;
   readonly dns: DnsApi;
   port(): number;
 }

@@ -45,8 +45,8 @@ export function composeProcesses(input: CompositionInput): Composition {
     ...composition,
     processes,
     isCutOff: () => composition.isCutOff() || processes.isCutOff,
-    // A worker reports that it is cut off only if it has answers.
-    hasAnswers: () => composition.hasAnswers() || processes.isCutOff,
+    // A worker reports that it is cut off only if it is outdated.
+    isOutdated: () => composition.isOutdated() || processes.isCutOff,
     reloadSteps: [...composition.reloadSteps, (next) => processes.prepareReload(next)],
     close() {
       composition.close();

@@ -14,11 +14,11 @@ export class Isolation {
   private hasQuorum = false;
   private isAsking = false;
 
-  constructor(private readonly composition: () => Pick<Composition, 'isCutOff' | 'hasAnswers' | 'state'>) {}
+  constructor(private readonly composition: () => Pick<Composition, 'isCutOff' | 'isOutdated' | 'state'>) {}
 
   /** How long its answers have been outdated without the excuse of an outage. */
   get outdatedMs(): number {
-    return this.composition().hasAnswers() ? this.isolatedMs : 0;
+    return this.composition().isOutdated() ? this.isolatedMs : 0;
   }
 
   readiness(): Readiness {
