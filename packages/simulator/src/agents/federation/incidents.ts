@@ -71,7 +71,11 @@ const split: Strike = async (worlds, cluster) => {
   const absence = { fromMs: world.nowMs, toMs: Infinity, agent: server.name };
   for (const { all } of [world.disturbances, ...Object.values(worlds.disturbances)]) all.push(absence);
   await unsettle();
-  await isolate(cluster, server, () => world.pause(WAN_BOUNDS.recovery + 45_000).then(unsettle));
+  // A server of 0.5.1 dials a peer without a leader, and exports its outdated instances.
+  const isOutdated = cluster === worlds.federation.primary && !cluster.rollout.isCurrent(server);
+  await worlds.blank(isOutdated ? ['peering'] : [], () =>
+    isolate(cluster, server, () => world.pause(WAN_BOUNDS.recovery + 45_000).then(unsettle)),
+  );
   absence.toMs = world.nowMs;
 };
 
