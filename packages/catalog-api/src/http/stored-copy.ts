@@ -95,7 +95,8 @@ export class StoredCopy implements OutageCopy {
 
   keep({ statusCode, statusMessage, rawHeaders }: KeptAnswer['head'], given?: Buffer): void {
     const { stored, question } = this;
-    if (statusCode === 404 || (statusCode === 200 && !given)) stored.dropResponse(question);
+    if (statusCode === 404) stored.recordAbsence(question);
+    if (statusCode === 200 && !given) stored.dropResponse(question);
     const isEmpty = given !== undefined && given.length <= EMPTY_BYTES_MAX;
     if (statusCode !== 200 || (isEmpty && stored.former?.peek(question))) return;
     if (!isEmpty) stored.former?.end(question);

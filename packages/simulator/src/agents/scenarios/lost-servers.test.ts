@@ -91,6 +91,11 @@ test.each(SHAPES)('discovery lasts from the loss of all servers until the restor
     first.start();
     await expectServed(25_000);
     for (const server of others) server.start();
+    // The new leader says that it has no such query, and can do so before the agent knows that the cluster is new.
+    const waiting = Array.from({ length: 50 }, (_, at) =>
+      cluster.timeline.sleep(100 * at).then(() => db.http(TOKENS.application, '/query/nearest/execute')),
+    );
+    await Promise.all(waiting);
     await expectServed(20_000);
     // With TLS, the new servers do not even accept the agent's certificate.
     expect(db.agent.hasPrinted(/WARN.*new cluster/)).toBe(!hasTls);
@@ -108,6 +113,20 @@ test.each(SHAPES)('discovery lasts from the loss of all servers until the restor
     await db.expectFor(1_000, NEW);
   }),
 );
+
+test('a query that was deleted does not return in an outage', () =>
+  withCluster({ seed: 1, servers: 1, clientAgents: 1 }, async (cluster) => {
+    const db = await databaseIn(cluster);
+    const execute = () => db.http(TOKENS.application, '/query/nearest/execute?stale');
+    expect(await execute()).toBe(OLD);
+    await cluster.timeline.sleep(6_000);
+    const [{ ID }] = await cluster.json(db.server, 'GET /query');
+    await cluster.ask(db.server, `DELETE /query/${ID}`);
+    await cluster.timeline.sleep(500);
+    expect(await execute()).toBe(404);
+    await loseServers(cluster);
+    expect(await execute()).toBe(500);
+  }));
 
 test('a cluster that is filled without a restore takes over each name for good', () =>
   withCluster({ seed: 1, servers: 1, clientAgents: 1, hasAcls: false }, async (cluster) => {
