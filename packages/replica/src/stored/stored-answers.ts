@@ -133,15 +133,6 @@ export class StoredAnswers {
     return this.recorder.responses.has(secret, request);
   }
 
-  /**
-   * A server has said that the subject does not exist. That is recorded like a response, and so is discarded if the feed then shows
-   * that the server belongs to a new cluster.
-   */
-  recordAbsence(question: Forwarded): void {
-    if (!this.hasResponse(question)) return;
-    this.record(question, { encode: () => undefined, revision: 0, isVolatile: true })?.end();
-  }
-
   /** A server has given a response that cannot be stored. */
   dropResponse({ secret, request }: Forwarded): void {
     this.recorder.responses.delete(secret, request);

@@ -138,7 +138,7 @@ export class PreparedQueryService {
   }
 
   async explain(idOrName: string, isStale: boolean, caller: Caller, hasTenants: boolean): Promise<Once> {
-    const found = await this.find(idOrName, isStale);
+    const found = await this.find(idOrName, isStale && this.topics.allowsStale(caller));
     const grant = await caller.grant();
     if (!found) throw notFound('Query not found');
     if (isNamed(found.query) && !listsQuery(grant, found.query)) throw new HttpError(403, 'Permission denied');
@@ -177,9 +177,10 @@ export class PreparedQueryService {
   async run(
     idOrName: string,
     execution: Execution,
-    isStale: boolean,
+    acceptsStale: boolean,
     caller: Caller,
   ): Promise<ExecutedQuery | undefined> {
+    const isStale = acceptsStale && this.topics.allowsStale(caller);
     if (!isStale && this.topics.isAtClient) await this.forwardEarly(idOrName, execution, caller);
     const found = await this.find(idOrName, isStale, execution.agentNode);
     if (!found) return undefined;
@@ -249,7 +250,7 @@ export class PreparedQueryService {
     const { authorizer } = grant;
     const wanted = execution.near || service.Near;
     const topics = instanceTopics(name, { connect, isSorted: wanted !== '' });
-    const { value } = await this.topics.read(topics, isStale, async (all) => {
+    const { value } = await this.topics.read(topics, isStale && this.topics.allowsStale(caller), async (all) => {
       const own = inTenant(all, tenant);
       const tables = authorizer.isUnlimited ? own : tablesWith(name, new VisibleTables(own, authorizer), grant);
       const near = this.nodeOf(tables, wanted, execution, tenant.partition);

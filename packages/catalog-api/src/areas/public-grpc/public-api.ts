@@ -110,7 +110,7 @@ export function createPublicApi(settings: PublicApiOptions, collaborators: Publi
   const { peers: links = new Peers(view, { clock, random, logger }) } = collaborators;
   const peers = new PeerReads(view, links, remote);
   const queries = new PreparedQueryService(
-    new TopicReads(fence, permits ?? null),
+    new TopicReads(fence, view, permits ?? null),
     entryWrites,
     resources,
     remote,

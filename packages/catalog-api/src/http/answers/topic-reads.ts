@@ -1,9 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { LEFT_TO_SERVERS } from '@tribune/pipeline';
+import { LEFT_TO_SERVERS, type Caller } from '@tribune/pipeline';
 import type { Revisioned, Topic } from '@tribune/protocol';
 import { Fence, jointPermit, type Permits } from '@tribune/replica';
-import type { ReadTables } from '@tribune/state-store';
-import { PERMITS } from '../tokens';
+import type { ReadTables, View } from '@tribune/state-store';
+import { PERMITS, VIEW } from '../tokens';
 
 const ANYBODY = { token: '', origin: { node: '', address: '' } };
 
@@ -15,6 +15,7 @@ const ANYBODY = { token: '', origin: { node: '', address: '' } };
 export class TopicReads {
   constructor(
     private readonly fence: Fence,
+    @Inject(VIEW) private readonly view: View,
     @Inject(PERMITS) private readonly permits: Permits | null,
   ) {}
 
@@ -29,6 +30,11 @@ export class TopicReads {
         return query(tables);
       });
     });
+  }
+
+  /** Returns false while this server has only its last snapshot, which is too old for the clients of other agents. */
+  allowsStale({ origin }: Pick<Caller, 'origin'>): boolean {
+    return this.view.isOutdatedFor?.(origin.node) !== true;
   }
 
   get isAtClient(): boolean {
