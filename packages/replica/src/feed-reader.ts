@@ -68,6 +68,14 @@ export class FeedReader {
     this.endBackoff?.();
   }
 
+  /** Opens another stream without a backoff, at the server that is now in use. */
+  reconnect(): void {
+    this.backoffMs = BACKOFF_MIN_MS;
+    this.reopen();
+    this.retry();
+    this.hurry?.();
+  }
+
   private async read(): Promise<void> {
     const { clock, random, logger } = this.collaborators;
     const { signal } = this.abort;

@@ -60,7 +60,9 @@ export class PartialView extends BaseView {
         rule,
         linkState: this.linkState,
         ways: collaborators.link?.ways,
-        hurry: () => this.reader.send({ kind: 'await', revision: this.awaited }),
+        // A higher revision would replace the one that an ignored stream waits for.
+        hurry: () => this.reader.send({ kind: 'await', revision: 0 }),
+        reconnect: () => this.reader.reconnect(),
       });
   }
 

@@ -80,6 +80,15 @@ export class StoredCopy implements OutageCopy {
     return this.isCached ? outage.isSuspected : outage.hasBegun;
   }
 
+  /** A rebuilt cluster lacks everything until its restore, which must not erase the stored response of the former one. */
+  untilAttributed({ head: { statusCode }, body }: KeptAnswer): Promise<void> | undefined {
+    const { stored, question } = this;
+    const isAbsent = statusCode === 404 || (statusCode === 200 && body.length <= EMPTY_BYTES_MAX);
+    return isAbsent && !stored.outage.knowsCluster && stored.hasResponse(question)
+      ? stored.outage.untilClusterIsKnown()
+      : undefined;
+  }
+
   replaces({ head: { statusCode = 500 }, body }: KeptAnswer): boolean {
     if (statusCode >= 500) return true;
     const isLacking = statusCode !== 200 || body.length <= EMPTY_BYTES_MAX;
@@ -95,8 +104,7 @@ export class StoredCopy implements OutageCopy {
 
   keep({ statusCode, statusMessage, rawHeaders }: KeptAnswer['head'], given?: Buffer): void {
     const { stored, question } = this;
-    if (statusCode === 404) stored.recordAbsence(question);
-    if (statusCode === 200 && !given) stored.dropResponse(question);
+    if (statusCode === 404 || (statusCode === 200 && !given)) stored.dropResponse(question);
     const isEmpty = given !== undefined && given.length <= EMPTY_BYTES_MAX;
     if (statusCode !== 200 || (isEmpty && stored.former?.peek(question))) return;
     if (!isEmpty) stored.former?.end(question);

@@ -12,6 +12,8 @@ export interface OutageCopy {
   readonly isAccepted: boolean;
   /** Returns whether the servers are known to be away, so that the client need not wait for an attempt. */
   isPreferred(): boolean;
+  /** Returns a promise if it is too early to tell what this answer of a server means for the copy. It never rejects. */
+  untilAttributed(answer: KeptAnswer): Promise<void> | undefined;
   /** Returns whether a copy is better than this answer of a server. */
   replaces(answer: KeptAnswer): boolean;
   /** Takes what the client gets from a server. A body that is streamed is left out. */

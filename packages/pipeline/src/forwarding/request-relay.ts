@@ -210,6 +210,12 @@ export class RequestRelay {
 
   /** Sends an answer that has arrived completely. */
   private give(relayed: RelayedRequest, answer: KeptAnswer): void {
+    const attributed = relayed.copy?.untilAttributed(answer);
+    if (attributed) void attributed.then(() => this.giveBest(relayed, answer));
+    else this.giveBest(relayed, answer);
+  }
+
+  private giveBest(relayed: RelayedRequest, answer: KeptAnswer): void {
     if (relayed.copy?.replaces(answer) && this.giveCopy(relayed)) return;
     relayed.copy?.keep(answer.head, answer.body);
     if (!relayed.response.closed) sending(relayed, () => this.giveWhole(relayed, answer));

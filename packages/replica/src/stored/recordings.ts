@@ -4,8 +4,8 @@ import { responseKey, tokenKey, type StoredEntries } from './stored-entries';
 
 /** A server's response to one token. */
 export interface RecordedResponse {
-  /** It is called later, and again after each change, until the recording ends. Undefined removes the stored response. */
-  readonly encode: () => string | undefined;
+  /** It is called later, and again after each change, until the recording ends. */
+  readonly encode: () => string;
   /** The response includes all changes up to this revision. */
   readonly revision: number;
   /** The memory that only `encode` keeps alive. */

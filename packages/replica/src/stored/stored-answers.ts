@@ -6,7 +6,7 @@ import type { StoredAnswersOptions } from './options';
 import type { Applicant } from '../tokens/permits';
 import type { AgeRule } from '../age-rule';
 import { FormerAnswers } from './former-answers';
-import { Outage } from './outage';
+import { Outage, type Reconnection } from './outage';
 import { markKey, type Question } from './question';
 import { Recall, unlessRefused, type Recalled } from './recall';
 import { AnswerRecorder, type RecorderParts } from './recorder';
@@ -14,13 +14,11 @@ import type { RecordedResponse, Recording } from './recordings';
 import { StoredEntries } from './stored-entries';
 import { Succession } from './succession';
 
-export interface StoredAnswersParts extends Omit<RecorderParts, 'succession'> {
+export interface StoredAnswersParts extends Omit<RecorderParts, 'succession'>, Reconnection {
   readonly view: View;
   readonly rule: AgeRule;
   readonly linkState: LinkState;
   readonly ways: Ways | undefined;
-  /** Makes the feed reconnect before those of idle agents. */
-  readonly hurry: () => void;
 }
 
 /** A question that a server responds to. */
@@ -48,7 +46,7 @@ export class StoredAnswers {
   ) {
     const entries = (this.entries = new StoredEntries(options, parts));
     const succession = (this.succession = new Succession(entries, parts));
-    const outage = (this.outage = new Outage(parts.linkState, parts.clock, parts.hurry));
+    const outage = (this.outage = new Outage(parts.linkState, parts.clock, parts));
     const allowsUnknown = (): boolean => options.allowsUnknown && outage.isSuspected;
     const reading = { ...parts, entries, hasAcls: this.hasAcls, allowsUnknown };
     const applicant = (secret: string): Applicant => this.recorder.applicant(secret);
@@ -167,6 +165,7 @@ export class StoredAnswers {
 
   lost(): void {
     const { clock, rule } = this.parts;
+    this.outage.begin();
     this.recorder.lost();
     this.expiry ??= clock.setTimer(rule.remainingMs(0) + 1, () => this.interrupt());
   }

@@ -95,7 +95,11 @@ test.each(SHAPES)('discovery lasts from the loss of all servers until the restor
     const waiting = Array.from({ length: 50 }, (_, at) =>
       cluster.timeline.sleep(100 * at).then(() => db.http(TOKENS.application, '/query/nearest/execute')),
     );
+    const polled = waiting.map((_, at) =>
+      cluster.timeline.sleep(100 * at + 7).then(() => db.http(TOKENS.application, '/query/nearest/execute?stale')),
+    );
     await Promise.all(waiting);
+    expect(new Set(await Promise.all(polled))).toEqual(new Set([OLD]));
     await expectServed(20_000);
     // With TLS, the new servers do not even accept the agent's certificate.
     expect(db.agent.hasPrinted(/WARN.*new cluster/)).toBe(!hasTls);
@@ -114,19 +118,29 @@ test.each(SHAPES)('discovery lasts from the loss of all servers until the restor
   }),
 );
 
-test('a query that was deleted does not return in an outage', () =>
-  withCluster({ seed: 1, servers: 1, clientAgents: 1 }, async (cluster) => {
-    const db = await databaseIn(cluster);
-    const execute = () => db.http(TOKENS.application, '/query/nearest/execute?stale');
-    expect(await execute()).toBe(OLD);
-    await cluster.timeline.sleep(6_000);
-    const [{ ID }] = await cluster.json(db.server, 'GET /query');
-    await cluster.ask(db.server, `DELETE /query/${ID}`);
-    await cluster.timeline.sleep(500);
-    expect(await execute()).toBe(404);
-    await loseServers(cluster);
-    expect(await execute()).toBe(500);
-  }));
+test.each([{ seed: 1, hasFeed: true }, ...[3, 4, 6].map((seed) => ({ seed, hasFeed: false }))])(
+  'a query that was deleted does not return in an outage: %j',
+  ({ seed, hasFeed }) =>
+    withCluster({ seed, servers: 1, clientAgents: 1, hasTls: hasFeed }, async (cluster) => {
+      const db = await databaseIn(cluster);
+      const execute = (mode = '?stale') => db.http(TOKENS.application, `/query/nearest/execute${mode}`);
+      expect(await execute()).toBe(OLD);
+      await cluster.timeline.sleep(6_000);
+      const [{ ID }] = await cluster.json(db.server, 'GET /query');
+      await cluster.ask(db.server, `DELETE /query/${ID}`);
+      await cluster.timeline.sleep(500);
+      if (!hasFeed) {
+        db.server.process.kill();
+        await cluster.timeline.sleep(10_000);
+        db.server.start();
+        // The first response of the server arrives before the agent's feed has reconnected.
+        while ((await execute('')) === 500) await cluster.timeline.sleep(50);
+      } else expect(await execute()).toBe(404);
+      await loseServers(cluster);
+      await db.restartAgent();
+      expect(await execute()).toBe(500);
+    }),
+);
 
 test('a cluster that is filled without a restore takes over each name for good', () =>
   withCluster({ seed: 1, servers: 1, clientAgents: 1, hasAcls: false }, async (cluster) => {
@@ -219,13 +233,23 @@ test.each(['combined', 'apart'])(
       const read = async (agent) => JSON.stringify(await cluster.clients.call(agent, { ...call, method: 'Instances' }));
       expect(await read(db.server)).toContain(OLD);
       expect(await read(db.agent)).not.toContain(OLD);
+      const execute = { ...call, method: 'ExecuteQuery', request: { query: 'nearest', consistency: 'STALE' } };
+      expect(JSON.stringify(await cluster.clients.call(db.server, execute))).toContain(OLD);
+      expect(JSON.stringify(await cluster.clients.call(db.agent, execute))).not.toContain(OLD);
+      expect(await db.http('', '/query/nearest/explain?stale')).toBe(500);
       const events = [];
       const follow = (stream) => stream.on('data', (event) => events.push(event));
       await cluster.clients.stream(db.agent, { ...call, method: 'Watch' }, new AbortController().signal, follow);
       expect(events).toEqual([]);
       db.agent.settings = { ...db.agent.settings, stored_answers: { enabled: false } };
       await db.restartAgent();
+      const readers = [
+        () => db.dns('db.service'),
+        () => db.dns('nearest.query'),
+        () => db.http('', '/query/nearest/execute?stale'),
+        () => cluster.timeline.sleep(500),
+      ];
       for (const endMs = cluster.timeline.nowMs + 40_000; cluster.timeline.nowMs < endMs;)
-        expect((await Promise.all([db.dns('db.service'), cluster.timeline.sleep(500)]))[0]).not.toBe(OLD);
+        expect(await Promise.all(readers.map((one) => one()))).not.toContain(OLD);
     }),
 );
