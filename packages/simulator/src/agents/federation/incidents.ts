@@ -23,7 +23,10 @@ export const disturbCluster = (worlds: Worlds, cluster: Cluster, act: () => Prom
 const ofServers =
   (strike: Strike): Strike =>
   (worlds, cluster, copies) =>
-    disturbCluster(worlds, cluster, () => strike(worlds, cluster, copies));
+    disturbCluster(worlds, cluster, () => {
+      worlds.forgetServers(cluster);
+      return strike(worlds, cluster, copies);
+    });
 
 const partitioned: Strike = (worlds, cluster) =>
   worlds.disturb(worlds.pathsOf(cluster), async () => {
