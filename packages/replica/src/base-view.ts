@@ -33,6 +33,8 @@ export abstract class BaseView implements FeedView {
   private doubt: { readonly ended: Promise<void>; readonly end: () => void } | undefined;
   private readonly gapListeners = new Set<() => void>();
   private hasGap = false;
+  /** The revision of the latest progress from a server that has had a leader since its start. */
+  private ledRevision = Infinity;
   private isReady = false;
   private readyWaiters: (() => void)[] = [];
   private readonly requireWaiters = new Set<RequireWaiter>();
@@ -66,6 +68,10 @@ export abstract class BaseView implements FeedView {
 
   get disconnectedMs(): number {
     return this.linkState.hasFeed ? 0 : this.linkState.disconnectedAt(this.collaborators.clock.monotonicMs());
+  }
+
+  get hasCaughtUp(): boolean {
+    return this.revision >= this.ledRevision;
   }
 
   get isUnconfirmed(): boolean {
@@ -151,6 +157,7 @@ export abstract class BaseView implements FeedView {
     if (this.revision === event.revision && this.replica.isComplete) {
       const [atMs, { lastContactMs = Infinity }] = [this.collaborators.clock.monotonicMs(), event];
       this.lastProgress = { atMs, lastContactMs };
+      if (Number.isFinite(lastContactMs)) this.ledRevision = event.revision;
       this.showHistory();
       this.doubt?.end();
       this.doubt = undefined;

@@ -74,7 +74,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const isRead = here.includes('catalog-api') || here.includes('health-runner');
   // The metrics of a copy that nobody starts would say that it has lost its servers.
   const view = createReplica({ topics }, { ...ports, state: feed, ...(!isRead && { metrics: new Metrics() }) });
-  holdBack(view, config.nodeName, () => Number.isFinite(view.lastProgress?.lastContactMs));
+  holdBack(view, config.nodeName, () => view.hasCaughtUp);
   const { accessControl, datacenter, primaryDatacenter } = config;
   const rules = { ...accessControl, datacenter, serviceSecret: token, isSecondary: primaryDatacenter !== datacenter };
   const access = accessControl.isEnabled

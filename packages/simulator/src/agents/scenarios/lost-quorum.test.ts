@@ -30,6 +30,26 @@ test('a server without a quorum serves metrics, health and stale reads by HTTP a
     expect((await ask('GET /kv/kept?raw')).text).toBe('value');
   }));
 
+test.each(['combined', 'apart'] as const)(
+  'the first leader, %s, serves the stale reads of client agents without a quorum',
+  (layout) =>
+    withCluster({ seed: 1, layout, clientAgents: 1 }, async (cluster) => {
+      const last = await cluster.leader();
+      const statuses = (): Promise<number[]> =>
+        Promise.all(
+          ['/query/nearest/execute', '/query', '/catalog/nodes'].map(
+            async (path) => (await cluster.ask(cluster.clientAgents[0], `GET ${path}?stale`)).status,
+          ),
+        );
+      await cluster.json(last, 'POST /query', { Name: 'nearest', Service: { Service: 'consul' } });
+      for (const server of cluster.servers) if (server !== last) server.process.kill();
+      await cluster.timeline.sleep(15_000);
+      expect(await statuses()).toEqual([200, 200, 200]);
+      const { LastContact } = await cluster.json(last, 'GET /query/nearest/execute?stale');
+      expect(LastContact).toBeLessThan(60_000);
+    }),
+);
+
 // It keeps its identity: its volume is not mounted, or the directory was deleted.
 test.each([
   ['the directory with its log', 'was cut off', (entry: string) => entry === 'raft'],
