@@ -23,6 +23,7 @@ export abstract class BaseView implements FeedView {
   serverValueBytesMax: number | undefined;
   serverIntentionPolicy: View['serverIntentionPolicy'];
   lastProgress: View['lastProgress'];
+  hasCaughtUp = true;
   protected readonly reader: FeedReader;
   protected readonly metrics: ReplicaMetrics;
   protected readonly linkState: LinkState;
@@ -33,8 +34,6 @@ export abstract class BaseView implements FeedView {
   private doubt: { readonly ended: Promise<void>; readonly end: () => void } | undefined;
   private readonly gapListeners = new Set<() => void>();
   private hasGap = false;
-  /** The revision of the latest progress from a server that has had a leader since its start. */
-  private ledRevision = Infinity;
   private isReady = false;
   private readyWaiters: (() => void)[] = [];
   private readonly requireWaiters = new Set<RequireWaiter>();
@@ -68,10 +67,6 @@ export abstract class BaseView implements FeedView {
 
   get disconnectedMs(): number {
     return this.linkState.hasFeed ? 0 : this.linkState.disconnectedAt(this.collaborators.clock.monotonicMs());
-  }
-
-  get hasCaughtUp(): boolean {
-    return this.revision >= this.ledRevision;
   }
 
   get isUnconfirmed(): boolean {
@@ -145,6 +140,7 @@ export abstract class BaseView implements FeedView {
   }
 
   protected receive(event: FeedEvent): void {
+    if (event.kind === 'progress') this.hasCaughtUp = !event.isOutdated;
     this.replica.receive(event);
     if (event.kind === 'snapshot' && event.first) this.metrics.snapshots.inc();
     if (!this.linkState.hasFeed) this.metrics.connected.set(1);
@@ -157,7 +153,6 @@ export abstract class BaseView implements FeedView {
     if (this.revision === event.revision && this.replica.isComplete) {
       const [atMs, { lastContactMs = Infinity }] = [this.collaborators.clock.monotonicMs(), event];
       this.lastProgress = { atMs, lastContactMs };
-      if (Number.isFinite(lastContactMs)) this.ledRevision = event.revision;
       this.showHistory();
       this.doubt?.end();
       this.doubt = undefined;

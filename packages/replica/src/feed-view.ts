@@ -37,7 +37,7 @@ export interface ReplicaCollaborators {
 
 /** A view that is kept current by a feed. It keeps its rows while no server can be reached. */
 export interface FeedView extends View, Startable {
-  /** False while the rows can be those of a restarted server's last snapshot. It stays true if the server only loses its quorum. */
+  /** This is false while the rows can be those of a restarted server's last snapshot. */
   readonly hasCaughtUp: boolean;
   /** Only with the option `tokens`. */
   readonly permits?: Permits | undefined;

@@ -146,6 +146,8 @@ export type FeedEvent =
       readonly countedIds?: readonly number[];
       /** The reads of these subscriptions no longer count. */
       readonly uncountedIds?: readonly number[];
+      /** The server has restarted, and has not caught up with a leader yet. Servers up to 0.5.1 never say so. */
+      readonly isOutdated?: true;
     };
 
 /** A revision, and the number of consecutive deltas that belong to it. */

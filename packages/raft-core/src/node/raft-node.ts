@@ -409,9 +409,6 @@ export class RaftNode implements Startable {
       this.logger.warn('event loop was blocked', { stalledMs: Math.round(stalledMs) });
     }
     this.raft?.patienceIs(this.collaborators.patience?.() ?? 1);
-    // A server that has only ever led must not look like one that has had no leader since its start.
-    if (this.leaderHeardMs === -Infinity && this.raft?.role === 'leader')
-      this.leaderHeardMs = this.collaborators.clock.monotonicMs();
     this.input((raft) => raft.tick());
   }
 

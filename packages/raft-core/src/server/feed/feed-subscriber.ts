@@ -311,6 +311,7 @@ export class FeedSubscriber implements FeedStream {
       intentionPolicy: this.hasSentProgress ? undefined : this.hub.intentionPolicy,
       fenceId: this.fences?.reportAt(revision),
       valueBytesMax: this.hub.loweredValueLimit,
+      isOutdated: this.hub.isCurrent ? undefined : true,
       sharedIndexes: this.subscriptions.has(ALL) ? undefined : this.hub.sharedIndexesAt(revision),
     };
     this.sentHistory = history;

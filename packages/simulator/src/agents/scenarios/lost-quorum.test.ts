@@ -45,8 +45,13 @@ test.each(['combined', 'apart'] as const)(
       for (const server of cluster.servers) if (server !== last) server.process.kill();
       await cluster.timeline.sleep(15_000);
       expect(await statuses()).toEqual([200, 200, 200]);
-      const { LastContact } = await cluster.json(last, 'GET /query/nearest/execute?stale');
-      expect(LastContact).toBeLessThan(60_000);
+      if (layout === 'combined') return;
+      const { process, address } = last.component('catalog-api');
+      process.kill();
+      await cluster.timeline.sleep(300);
+      last.replace('catalog-api', address);
+      await cluster.timeline.sleep(15_000);
+      expect(await statuses()).toEqual([200, 200, 200]);
     }),
 );
 
