@@ -57,6 +57,15 @@ export class Caller implements Requester {
     }
   }
 
+  /** Whether a server must catch up before it can resolve the token. */
+  isHeld(): boolean {
+    try {
+      return !this.access.isRemote && this.grant() instanceof Promise;
+    } catch {
+      return false;
+    }
+  }
+
   /** Resolves the token for {@link tenant}, after `fence`. Never throws, because a request that names its tenant may need no token. */
   findTenant(fence?: Promise<void>): void | Promise<void> {
     if (this.isTenantAssumed) return;

@@ -33,7 +33,7 @@ export const tokenTenant: Stage<Operation> = ({ fence, view }, next) => {
   };
   return (operation) => {
     if (operation.hasTenants) return withTenant(operation);
-    if (operation.isRead || view.isPartial || !mayBeNew(operation)) return next(operation);
+    if (operation.isRead || view.isPartial || !mayBeBehind(operation)) return next(operation);
     // A server that lacks the token can also lack the switch, and a write cannot be decoded again after its handler.
     return chain(fence.pass(), () => {
       if (hasTenants(view.tables)) operation.decodeWithTenants?.();
@@ -43,6 +43,9 @@ export const tokenTenant: Stage<Operation> = ({ fence, view }, next) => {
 };
 
 const mayBeNew = ({ reach, caller }: Operation): boolean => !worksWithoutLeader(reach) && caller.isUnknown();
+
+const mayBeBehind = ({ reach, caller }: Operation): boolean =>
+  !worksWithoutLeader(reach) && (caller.isHeld() || caller.isUnknown());
 
 /** The agent's own routes, and those for status and operators, need no tenant from the state and must not wait in an outage. */
 const worksWithoutLeader = ({ answeredBy, tenancy, limitedAs }: Operation['reach']): boolean =>

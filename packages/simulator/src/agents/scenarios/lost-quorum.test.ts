@@ -1,5 +1,5 @@
 import type { SimAgent } from '../agent';
-import { DATA_DIR, withCluster } from '../outside-jest';
+import { DATA_DIR, NAMESPACE, TOKENS, withCluster } from '../outside-jest';
 
 const SERVERS = { seed: 1, hasAcls: false, clientAgents: 0 };
 
@@ -52,6 +52,28 @@ test.each(['combined', 'apart'] as const)(
       last.replace('catalog-api', address);
       await cluster.timeline.sleep(15_000);
       expect(await statuses()).toEqual([200, 200, 200]);
+    }),
+);
+
+test.each(['combined', 'apart'] as const)(
+  'a write that waits at a restarted server, %s, stays in the namespace of its token',
+  (layout) =>
+    withCluster({ seed: 1, layout, clientAgents: 1, hasTls: false }, async (cluster) => {
+      const [first, ...others] = cluster.servers;
+      const put = (agent: SimAgent, path: string, body = '') =>
+        cluster.clients.http(agent, { method: 'PUT', path, body, token: TOKENS.application });
+      const { ID } = JSON.parse((await put(first, '/session/create', '{"TTL": "60s", "NodeChecks": []}')).text);
+      for (const { process } of cluster.servers) process.kill();
+      await cluster.timeline.sleep(3_000);
+      first.start();
+      await cluster.timeline.sleep(15_000);
+      const waiting = [first, cluster.clientAgents[0]].flatMap((agent) =>
+        [`/session/renew/${ID}`, `/kv/${agent.name}`].map(async (path) => (await put(agent, path)).status),
+      );
+      await cluster.timeline.sleep(4_000);
+      for (const server of others) server.start();
+      expect(await Promise.all(waiting)).toEqual([200, 200, 200, 200]);
+      expect(await cluster.json(first, `GET /kv/?keys&ns=${NAMESPACE}`)).toEqual(['client-1', 'server-1']);
     }),
 );
 
