@@ -57,12 +57,14 @@ export class Caller implements Requester {
     }
   }
 
-  /** Whether a server must catch up before it can resolve the token. */
-  isHeld(): boolean {
+  /** Returns a promise while a server that is catching up has no trace of the token. It rejects if that takes too long. */
+  untilCaughtUp(): Promise<unknown> | undefined {
+    if (this.token === '' || this.access.isRemote || this.access.knows?.(this.token)) return undefined;
     try {
-      return !this.access.isRemote && this.grant() instanceof Promise;
+      const grant = this.grant();
+      return grant instanceof Promise ? grant.catch(ignoreAccessError) : undefined;
     } catch {
-      return false;
+      return undefined;
     }
   }
 
@@ -143,4 +145,8 @@ export class Caller implements Requester {
   require(requirement: Requirement): void | Promise<void> {
     return chain(this.grant(), (grant) => enforce(grant, requirement));
   }
+}
+
+function ignoreAccessError(error: unknown): void {
+  if (!(error instanceof AccessError)) throw error;
 }

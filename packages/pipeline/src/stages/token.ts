@@ -31,21 +31,22 @@ export const tokenTenant: Stage<Operation> = ({ fence, view }, next) => {
     // A server that was catching up learns only now that it lacks the token.
     return found.then(() => (!isFenced && mayBeNew(operation) ? withTenant(operation) : proceed(operation)));
   };
+  const decodedAgain = (operation: Operation, otherwise: typeof next): Outcome<unknown> => {
+    if (hasTenants(view.tables)) operation.decodeWithTenants?.();
+    return operation.hasTenants ? withTenant(operation) : otherwise(operation);
+  };
+  // A server that lacks the token can also lack the switch, and a write cannot be decoded again after its handler.
+  const write = (operation: Operation): Outcome<unknown> =>
+    mayBeNew(operation) ? chain(fence.pass(), () => decodedAgain(operation, next)) : next(operation);
   return (operation) => {
     if (operation.hasTenants) return withTenant(operation);
-    if (operation.isRead || view.isPartial || !mayBeBehind(operation)) return next(operation);
-    // A server that lacks the token can also lack the switch, and a write cannot be decoded again after its handler.
-    return chain(fence.pass(), () => {
-      if (hasTenants(view.tables)) operation.decodeWithTenants?.();
-      return operation.hasTenants ? withTenant(operation) : next(operation);
-    });
+    if (operation.isRead || view.isPartial) return next(operation);
+    const caughtUp = operation.reach.tenancy === 'none' ? undefined : operation.caller.untilCaughtUp();
+    return caughtUp ? caughtUp.then(() => decodedAgain(operation, write)) : write(operation);
   };
 };
 
 const mayBeNew = ({ reach, caller }: Operation): boolean => !worksWithoutLeader(reach) && caller.isUnknown();
-
-const mayBeBehind = ({ reach, caller }: Operation): boolean =>
-  !worksWithoutLeader(reach) && (caller.isHeld() || caller.isUnknown());
 
 /** The agent's own routes, and those for status and operators, need no tenant from the state and must not wait in an outage. */
 const worksWithoutLeader = ({ answeredBy, tenancy, limitedAs }: Operation['reach']): boolean =>

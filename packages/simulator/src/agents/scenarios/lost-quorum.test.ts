@@ -67,12 +67,21 @@ test.each(['combined', 'apart'] as const)(
       await cluster.timeline.sleep(3_000);
       first.start();
       await cluster.timeline.sleep(15_000);
+      const sentMs = cluster.timeline.nowMs;
+      expect(await put(first, '/kv/late')).toMatchObject({
+        status: 500,
+        text: expect.stringMatching(/^No cluster leader/),
+      });
+      expect(cluster.timeline.nowMs - sentMs).toBeLessThan(10_000);
+      const registered = put(first, '/agent/service/register', '{"Name": "late"}');
       const waiting = [first, cluster.clientAgents[0]].flatMap((agent) =>
         [`/session/renew/${ID}`, `/kv/${agent.name}`].map(async (path) => (await put(agent, path)).status),
       );
       await cluster.timeline.sleep(4_000);
       for (const server of others) server.start();
       expect(await Promise.all(waiting)).toEqual([200, 200, 200, 200]);
+      expect((await registered).status).toBe(200);
+      expect(await cluster.json(first, `GET /agent/services?ns=${NAMESPACE}`)).toHaveProperty('late');
       expect(await cluster.json(first, `GET /kv/?keys&ns=${NAMESPACE}`)).toEqual(['client-1', 'server-1']);
     }),
 );
