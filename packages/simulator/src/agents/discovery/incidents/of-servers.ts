@@ -1,3 +1,4 @@
+import type { SimAgent } from '../../agent';
 import { restoreOf } from '../../backups';
 import type { Cluster } from '../../cluster';
 import { DividedAgent } from '../../divided-agent';
@@ -88,6 +89,9 @@ const outage: Incident = (world, cluster) =>
       await world.pause(15_000, 22_000);
     });
     for (const server of servers) if (server !== first) server.start();
+    // Without ACLs, a server of 0.5.1 also serves its snapshot to client agents in the moment before it has caught up.
+    const mayGoBack = (server: SimAgent): boolean => cluster.runsPrevious(server) || rollout.isPrevious(server.process);
+    if (!cluster.hasAcls && servers.some(mayGoBack)) for (const { name } of clientAgents) world.checker.forget(name);
   });
 
 /** Saves a snapshot, and lets the applications move on from it. Some change only then, so nothing later repairs them. */
