@@ -58,11 +58,11 @@ export class Caller implements Requester {
   }
 
   /** Returns a promise while a server that is catching up has no trace of the token. It rejects if that takes too long. */
-  untilCaughtUp(): Promise<unknown> | undefined {
+  untilCaughtUp(): Promise<void> | undefined {
     if (this.token === '' || this.access.isRemote || this.access.knows?.(this.token)) return undefined;
     try {
       const grant = this.grant();
-      return grant instanceof Promise ? grant.catch(ignoreAccessError) : undefined;
+      return grant instanceof Promise ? grant.then(() => undefined, ignoreAccessError) : undefined;
     } catch {
       return undefined;
     }

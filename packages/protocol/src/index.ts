@@ -28,6 +28,7 @@ export {
   type FeedEvent,
   type FeedRequest,
   type FeedStream,
+  type ConfirmedFence,
   type FenceResult,
   type IntentionPolicy,
   type LeaderStatus,

@@ -1,4 +1,6 @@
+import type { Fence } from '@tribune/replica';
 import { hasTenants } from '@tribune/state-store';
+import type { Caller } from '../caller';
 import { chain } from '../chain';
 import type { Operation } from '../operation';
 import { TO_SERVER, type Outcome } from '../outcome';
@@ -39,12 +41,25 @@ export const tokenTenant: Stage<Operation> = ({ fence, view }, next) => {
   const write = (operation: Operation): Outcome<unknown> =>
     mayBeNew(operation) ? chain(fence.pass(), () => decodedAgain(operation, next)) : next(operation);
   return (operation) => {
+    const { caller, reach } = operation;
     if (operation.hasTenants) return withTenant(operation);
     if (operation.isRead || view.isPartial) return next(operation);
-    const caughtUp = operation.reach.tenancy === 'none' ? undefined : operation.caller.untilCaughtUp();
-    return caughtUp ? caughtUp.then(() => decodedAgain(operation, write)) : write(operation);
+    const caughtUp = reach.tenancy === 'none' && worksWithoutLeader(reach) ? undefined : caller.untilCaughtUp();
+    if (!caughtUp) return write(operation);
+    return untilSwitchIsKnown(fence, caller, caughtUp).then(() => decodedAgain(operation, write));
   };
 };
+
+/**
+ * Waits until a server has caught up, or a leader has said that tenancy is disabled. The wait for the token sets the time limit only
+ * while there is no leader, because loading a large state can take longer.
+ */
+async function untilSwitchIsKnown(fence: Fence, caller: Caller, caughtUp: Promise<void>): Promise<void> {
+  const confirmed = await Promise.race([caughtUp, fence.confirm().catch(() => caughtUp)]);
+  if (!confirmed) return;
+  await fence.hasTenantsAt(confirmed);
+  caller.renew();
+}
 
 const mayBeNew = ({ reach, caller }: Operation): boolean => !worksWithoutLeader(reach) && caller.isUnknown();
 

@@ -41,8 +41,15 @@ export type ProposeResult =
     }
   | { readonly kind: 'unknown'; readonly reason: string };
 
-/** `confirmed`: every write acknowledged before the call has a revision at or below this one. */
-export type FenceResult = { readonly kind: 'confirmed'; readonly revision: number } | { readonly kind: 'noLeader' };
+export interface ConfirmedFence {
+  readonly kind: 'confirmed';
+  /** Every write that was acknowledged before the call has this revision or a lower one. */
+  readonly revision: number;
+  /** The server has seen that tenancy is disabled at this revision or a later one. Without this member, it may be enabled. */
+  readonly isWithoutTenants?: true | undefined;
+}
+
+export type FenceResult = ConfirmedFence | { readonly kind: 'noLeader' };
 
 /** One message has at most this many reads of keys, or renewals of sessions. */
 export const BATCH_ITEMS_MAX = declareSize({ name: 'protocol.batchItems', default: 256, min: 2, isShared: true });

@@ -104,7 +104,11 @@ describe('state.v1 on the wire', () => {
     expect(wire.statusFromWire(roundTrip('Status', 'response', wire.statusToWire(status)))).toEqual(status);
   });
 
-  it.each<FenceResult>([{ kind: 'confirmed', revision: 0 }, { kind: 'noLeader' }])('keeps a fence $kind', (fence) => {
+  it.each<FenceResult>([
+    { kind: 'confirmed', revision: 0 },
+    { kind: 'confirmed', revision: 7, isWithoutTenants: true },
+    { kind: 'noLeader' },
+  ])('keeps a fence $kind', (fence) => {
     expect(wire.fenceFromWire(roundTrip('ReadFence', 'response', wire.fenceToWire(fence)))).toEqual(fence);
   });
 

@@ -63,13 +63,14 @@ export function proposeResultFromWire(wire: Received<StateProto['ProposeResult']
 
 export function fenceToWire(result: FenceResult): Sent<StateProto['ReadFenceResponse']> {
   return result.kind === 'confirmed'
-    ? { confirmed: true, revision: result.revision }
-    : { confirmed: false, revision: 0 };
+    ? { confirmed: true, revision: result.revision, isWithoutTenants: result.isWithoutTenants }
+    : { confirmed: false, revision: 0, isWithoutTenants: undefined };
 }
 
 export function fenceFromWire(wire: Received<StateProto['ReadFenceResponse']>): FenceResult {
   if (!wire.confirmed) return { kind: 'noLeader' };
-  return { kind: 'confirmed', revision: indexFromWire(String(wire.revision), 'revision') };
+  const revision = indexFromWire(String(wire.revision), 'revision');
+  return { kind: 'confirmed', revision, isWithoutTenants: wire.isWithoutTenants || undefined };
 }
 
 function topicToWire(topic: Topic): Sent<StateProto['Topic']> {

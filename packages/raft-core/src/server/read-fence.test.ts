@@ -31,7 +31,7 @@ it('a fence includes the writes after a restore that this server has not applied
     await new Promise(setImmediate);
     state.apply(at + 1, encodeCommand(command));
   }
-  expect(await result).toEqual({ kind: 'confirmed', revision: BACKUP_INDEX + 1 });
+  expect(await result).toEqual({ kind: 'confirmed', revision: BACKUP_INDEX + 1, isWithoutTenants: true });
 });
 
 it('a server that stays behind asks the leader for the revision', async () => {

@@ -1,6 +1,6 @@
 import type { Clock, Count } from '@tribune/platform';
 import { Coalesced, type FenceResult, type StateApi } from '@tribune/protocol';
-import type { StateMachine } from '@tribune/state-store';
+import { hasTenants, type StateMachine } from '@tribune/state-store';
 import type { ReadIndexOutcome } from '../node/outcomes';
 import type { LeaderRouter } from './leader-router';
 import type { ServerMetrics } from './metrics';
@@ -82,7 +82,10 @@ export class ReadFence {
   }
 
   private fenceAt(index: number): FenceResult {
-    return { kind: 'confirmed', revision: this.machine.revisionOf(index) };
+    const { view } = this.machine;
+    const revision = this.machine.revisionOf(index);
+    const isWithoutTenants = view.revision >= revision && !hasTenants(view.tables);
+    return { kind: 'confirmed', revision, isWithoutTenants: isWithoutTenants || undefined };
   }
 
   private async route(): Promise<FenceResult> {

@@ -1,8 +1,9 @@
-import type { FenceResult, Revisioned, StateApi, Topic } from '@tribune/protocol';
-import { inTenant, type ReadTables, type View } from '@tribune/state-store';
+import type { ConfirmedFence, FenceResult, Revisioned, StateApi, Topic } from '@tribune/protocol';
+import { hasTenants, inTenant, type ReadTables, type View } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
 import { LeaderHold } from './leader-hold';
 import { noLeader } from './state-error';
+import { SWITCH_TOPICS } from './tenancy-switch';
 
 export type AskedFence = FenceResult | Promise<FenceResult>;
 
@@ -50,6 +51,22 @@ export class Fence {
     return this.reach(fence);
   }
 
+  /** Waits for a leader, but not for the view. */
+  async confirm(first: AskedFence = this.state.readFence()): Promise<ConfirmedFence> {
+    const fence = await this.hold.answer(() => this.state.readFence(), first);
+    if (fence.kind !== 'confirmed') throw noLeader();
+    return fence;
+  }
+
+  /** Returns whether tenancy is enabled. It waits for the view, unless the server has ruled that out. */
+  async hasTenantsAt({ revision, isWithoutTenants }: ConfirmedFence): Promise<boolean> {
+    if (isWithoutTenants) return false;
+    return this.view.withTopics(SWITCH_TOPICS, async () => {
+      await this.view.atLeast(revision);
+      return hasTenants(this.view.tables);
+    });
+  }
+
   private reach(fence: FenceResult): boolean | Promise<boolean> {
     if (fence.kind !== 'confirmed') return false;
     const reached = this.view.atLeast(fence.revision);
@@ -57,8 +74,7 @@ export class Fence {
   }
 
   private async waitForLeader(first: AskedFence): Promise<void> {
-    const fence = await this.hold.answer(() => this.state.readFence(), first);
-    if (fence.kind !== 'confirmed') throw noLeader();
-    await this.view.atLeast(fence.revision);
+    const { revision } = await this.confirm(first);
+    await this.view.atLeast(revision);
   }
 }

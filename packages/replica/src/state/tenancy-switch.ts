@@ -25,7 +25,7 @@ export interface TenancySwitchCollaborators {
   readonly isExpected?: boolean;
 }
 
-const TOPICS = [{ kind: 'entries', of: TENANCY.kind }] as const;
+export const SWITCH_TOPICS = [{ kind: 'entries', of: TENANCY.kind }] as const;
 const RETRY_MS = 250;
 /** A request waits at most this long for the servers to confirm that the switch is off. */
 const CONFIRM_MS = 2_000;
@@ -99,7 +99,7 @@ export class TenancySwitch implements Tenancy, Startable {
     const stopped = new Promise((resolve) => signal.addEventListener('abort', resolve, { once: true }));
     while (!signal.aborted) {
       try {
-        await view.withTopics(TOPICS, () => {
+        await view.withTopics(SWITCH_TOPICS, () => {
           this.isKnown = !signal.aborted;
           return stopped;
         });
@@ -125,7 +125,7 @@ export class TenancySwitch implements Tenancy, Startable {
     try {
       const fence = await state.readFence();
       if (fence.kind !== 'confirmed') return false;
-      await view.withTopics(TOPICS, () => view.atLeast(fence.revision));
+      await view.withTopics(SWITCH_TOPICS, () => view.atLeast(fence.revision));
       return true;
     } catch {
       return false;

@@ -1,10 +1,29 @@
 import { checkIn, instanceIn } from '@tribune/model';
 import type { Fence } from '@tribune/replica';
 import type { TxnOperation } from '@tribune/state-store';
-import { localName, NO_NAME, type Local, type StoredName, type Tenant } from '@tribune/tenancy';
+import { DEFAULT_NAME, localName, NO_NAME, type Local, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { namedTenant, type NamedTenant } from '../../http/request-tenant';
 import { meantCheckId, refuseMarkedNames } from '../catalog/registration-tenant';
+import { tenantNamedIn, type TxnRequest } from './txn.json';
+
+const tenantOfRequest = ({ reach, headers, query }: Call): NamedTenant =>
+  namedTenant({ ...reach, tenancy: 'namespace' }, headers, query);
+
+const isOtherTenant = ({ partition, namespace }: NamedTenant): boolean =>
+  [partition, namespace].some((name) => name && name !== DEFAULT_NAME);
+
+/** Returns whether a transaction names a tenant other than the default one, which is ignored while tenancy is disabled. */
+export const namesTenant = (call: Call, request: TxnRequest): boolean =>
+  request.some((operation) => operation && isOtherTenant(tenantNamedIn(operation))) ||
+  isOtherTenant(tenantOfRequest(call));
+
+/** Enables tenants for a call if the cluster has them, although this server has not seen that yet. */
+export async function confirmTenancy(call: Call, fence: Fence): Promise<void> {
+  if (!(await fence.hasTenantsAt(await fence.confirm()))) return;
+  call.decodeWithTenants();
+  await call.caller.findTenant();
+}
 
 /** Gives an operation its stored names. What it does not say about its tenant comes from the request, and then from the token. */
 export async function storedOperation(
@@ -13,7 +32,7 @@ export async function storedOperation(
   operation: Local<TxnOperation>,
   named: NamedTenant,
 ): Promise<TxnOperation> {
-  const ofRequest = namedTenant({ ...call.reach, tenancy: 'namespace' }, call.headers, call.query);
+  const ofRequest = tenantOfRequest(call);
   const tenant = call.tenantWith({
     partition: named.partition || ofRequest.partition,
     namespace: named.namespace || ofRequest.namespace,

@@ -15,7 +15,7 @@ import type { CatalogApiOptions } from '../../http/options';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { OPTIONS, PERMITS, QUERY_RESOURCES } from '../../http/tokens';
 import { storedKeyProblem } from '../kv/kv-key';
-import { qualifiedOperation, storedOperation } from './txn-tenants';
+import { confirmTenancy, namesTenant, qualifiedOperation, storedOperation } from './txn-tenants';
 import { errorJson, operationsOf, resultJson, txnRequest, writes, type TxnRequest } from './txn.json';
 import { TxnService } from './txn.service';
 
@@ -46,6 +46,11 @@ export class TxnController {
     if (lacksRows && !MAY_WRITE.test(body.toString('latin1'))) return TO_SERVER;
     const request = this.requestIn(body, call);
     const isReadOnly = !request.some(writes);
+    const isStale = consistency === 'stale';
+    if (!call.hasTenants && !(isReadOnly && isStale) && namesTenant(call, request)) {
+      if (this.permits) return TO_SERVER;
+      await confirmTenancy(call, this.fence);
+    }
     // With tenants, the stored ID of a check depends on the catalog.
     const needsCatalog = call.hasTenants && request.some((operation) => operation?.Check);
     if ((isReadOnly && lacksRows) || (needsCatalog && this.permits)) return TO_SERVER;
@@ -54,7 +59,7 @@ export class TxnController {
       ? await Promise.all(given.map((operation, at) => storedOperation(call, this.fence, operation, tenants[at]!)))
       : given.map((operation) => qualifiedOperation(call, call.tenant, operation));
     const run = QueryRun.of(this.resources, call);
-    const outcome = await this.outcomeOf(call, operations, errors, isReadOnly, consistency === 'stale', run);
+    const outcome = await this.outcomeOf(call, operations, errors, isReadOnly, isStale, run);
     return replyOf(outcome, isReadOnly, call, run);
   }
 

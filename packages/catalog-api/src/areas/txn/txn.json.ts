@@ -101,7 +101,7 @@ export function operationsOf(request: TxnRequest, datacenter: string, hasTenants
   return { operations, tenants, errors };
 }
 
-const tenantNamedIn = ({ KV, Node, Service, Check }: TxnOp): NamedTenant =>
+export const tenantNamedIn = ({ KV, Node, Service, Check }: TxnOp): NamedTenant =>
   KV ? { partition: KV.Partition, namespace: KV.Namespace } : (Node?.Node ?? Service?.Service ?? Check?.Check ?? {});
 
 const KV_WRITES = new Set(['set', 'cas', 'lock', 'unlock', 'delete', 'delete-cas', 'delete-tree']);

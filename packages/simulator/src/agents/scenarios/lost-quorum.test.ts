@@ -74,17 +74,43 @@ test.each(['combined', 'apart'] as const)(
       });
       expect(cluster.timeline.nowMs - sentMs).toBeLessThan(10_000);
       const registered = put(first, '/agent/service/register', '{"Name": "late"}');
-      const waiting = [first, cluster.clientAgents[0]].flatMap((agent) =>
-        [`/session/renew/${ID}`, `/kv/${agent.name}`].map(async (path) => (await put(agent, path)).status),
-      );
+      const set = (Key: string, Namespace?: string) => JSON.stringify([{ KV: { Verb: 'set', Key, Namespace } }]);
+      const waiting = [first, cluster.clientAgents[0]].flatMap((agent) => [
+        put(agent, `/session/renew/${ID}`),
+        put(agent, `/kv/${agent.name}`),
+        put(agent, '/txn', set(`${agent.name}/txn`)),
+        cluster.ask(agent, 'PUT /txn', set(`${agent.name}/named`, NAMESPACE)),
+      ]);
       await cluster.timeline.sleep(4_000);
       for (const server of others) server.start();
-      expect(await Promise.all(waiting)).toEqual([200, 200, 200, 200]);
+      for (const response of await Promise.all(waiting)) expect(response).toMatchObject({ status: 200 });
       expect((await registered).status).toBe(200);
       expect(await cluster.json(first, `GET /agent/services?ns=${NAMESPACE}`)).toHaveProperty('late');
-      expect(await cluster.json(first, `GET /kv/?keys&ns=${NAMESPACE}`)).toEqual(['client-1', 'server-1']);
+      expect(await cluster.json(first, `GET /kv/?keys&ns=${NAMESPACE}`)).toEqual(
+        ['client-1', 'server-1'].flatMap((name) => [name, `${name}/named`, `${name}/txn`]),
+      );
     }),
 );
+
+test('without ACLs, a transaction that waits at a restarted catalog-api stays in the namespace that it names', () =>
+  withCluster({ ...SERVERS, layout: 'apart', hasTls: false }, async (cluster) => {
+    const [first, ...others] = cluster.servers;
+    await cluster.insist({ method: 'PUT', path: '/operator/tenancy', token: '', body: { Enabled: true } }, first);
+    await cluster.json(first, 'PUT /namespace', { Name: NAMESPACE });
+    await cluster.json(first, 'PUT /kv/app/kept', 'value');
+    await cluster.json(first, `PUT /kv/app/deleted?ns=${NAMESPACE}`, 'value');
+    for (const { process } of cluster.servers) process.kill();
+    await cluster.timeline.sleep(3_000);
+    first.start();
+    await cluster.timeline.sleep(15_000);
+    const body = JSON.stringify([{ KV: { Verb: 'delete-tree', Key: 'app/', Namespace: NAMESPACE } }]);
+    const waiting = cluster.ask(first, 'PUT /txn', body);
+    await cluster.timeline.sleep(3_000);
+    for (const server of others) server.start();
+    expect(await waiting).toMatchObject({ status: 200 });
+    expect(await cluster.json(first, 'GET /kv/app/?keys&ns=default')).toEqual(['app/kept']);
+    expect(await cluster.ask(first, `GET /kv/app/?keys&ns=${NAMESPACE}`)).toMatchObject({ status: 404 });
+  }));
 
 // It keeps its identity: its volume is not mounted, or the directory was deleted.
 test.each([
