@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
-import type { TenancySwitch } from '@tribune/replica';
+import type { Fence, TenancySwitch } from '@tribune/replica';
+import type { Call } from './call';
 
 const NAMES_TENANT = /^\/v1\/(?:namespace|partition)|[?&](?:ns|namespace|partition|ap|sg|sameness-group)=[^&]/;
 
@@ -14,4 +15,14 @@ export function needsConfirmation(
 ): boolean {
   if (headers['x-consul-namespace'] || headers['x-consul-partition'] || NAMES_TENANT.test(url)) return true;
   return !isKnown && hasTokens && method !== 'GET';
+}
+
+/**
+ * Enables tenants for a call if the cluster has them, although this agent has not seen that yet. Handlers need this if they would
+ * otherwise ignore the tenant that a body names, instead of refusing it.
+ */
+export async function confirmTenancy(call: Call, fence: Fence): Promise<void> {
+  if (!(await fence.hasTenantsAt(await fence.confirm()))) return;
+  call.decodeWithTenants();
+  await call.caller.findTenant();
 }

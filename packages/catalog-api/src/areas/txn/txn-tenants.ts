@@ -18,13 +18,6 @@ export const namesTenant = (call: Call, request: TxnRequest): boolean =>
   request.some((operation) => operation && isOtherTenant(tenantNamedIn(operation))) ||
   isOtherTenant(tenantOfRequest(call));
 
-/** Enables tenants for a call if the cluster has them, although this server has not seen that yet. */
-export async function confirmTenancy(call: Call, fence: Fence): Promise<void> {
-  if (!(await fence.hasTenantsAt(await fence.confirm()))) return;
-  call.decodeWithTenants();
-  await call.caller.findTenant();
-}
-
 /** Gives an operation its stored names. What it does not say about its tenant comes from the request, and then from the token. */
 export async function storedOperation(
   call: Call,

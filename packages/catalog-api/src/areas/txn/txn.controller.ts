@@ -13,9 +13,10 @@ import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
+import { confirmTenancy } from '../../http/tenancy';
 import { OPTIONS, PERMITS, QUERY_RESOURCES } from '../../http/tokens';
 import { storedKeyProblem } from '../kv/kv-key';
-import { confirmTenancy, namesTenant, qualifiedOperation, storedOperation } from './txn-tenants';
+import { namesTenant, qualifiedOperation, storedOperation } from './txn-tenants';
 import { errorJson, operationsOf, resultJson, txnRequest, writes, type TxnRequest } from './txn.json';
 import { TxnService } from './txn.service';
 
@@ -48,8 +49,8 @@ export class TxnController {
     const isReadOnly = !request.some(writes);
     const isStale = consistency === 'stale';
     if (!call.hasTenants && !(isReadOnly && isStale) && namesTenant(call, request)) {
-      if (this.permits) return TO_SERVER;
       await confirmTenancy(call, this.fence);
+      if (call.hasTenants && this.permits) return TO_SERVER;
     }
     // With tenants, the stored ID of a check depends on the catalog.
     const needsCatalog = call.hasTenants && request.some((operation) => operation?.Check);

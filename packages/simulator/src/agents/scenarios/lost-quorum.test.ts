@@ -92,7 +92,7 @@ test.each(['combined', 'apart'] as const)(
     }),
 );
 
-test('without ACLs, a transaction that waits at a restarted catalog-api stays in the namespace that it names', () =>
+test('without ACLs, writes that wait at a restarted catalog-api stay in the namespace that their bodies name', () =>
   withCluster({ ...SERVERS, layout: 'apart', hasTls: false }, async (cluster) => {
     const [first, ...others] = cluster.servers;
     await cluster.insist({ method: 'PUT', path: '/operator/tenancy', token: '', body: { Enabled: true } }, first);
@@ -105,11 +105,20 @@ test('without ACLs, a transaction that waits at a restarted catalog-api stays in
     await cluster.timeline.sleep(15_000);
     const body = JSON.stringify([{ KV: { Verb: 'delete-tree', Key: 'app/', Namespace: NAMESPACE } }]);
     const waiting = cluster.ask(first, 'PUT /txn', body);
+    const session = cluster.ask(first, 'PUT /session/create', JSON.stringify({ Namespace: NAMESPACE, NodeChecks: [] }));
     await cluster.timeline.sleep(3_000);
     for (const server of others) server.start();
-    expect(await waiting).toMatchObject({ status: 200 });
+    expect(await Promise.all([waiting, session])).toMatchObject([{ status: 200 }, { status: 200 }]);
+    expect(await cluster.json(first, `GET /session/list?ns=${NAMESPACE}`)).toHaveLength(1);
     expect(await cluster.json(first, 'GET /kv/app/?keys&ns=default')).toEqual(['app/kept']);
     expect(await cluster.ask(first, `GET /kv/app/?keys&ns=${NAMESPACE}`)).toMatchObject({ status: 404 });
+  }));
+
+test('without tenancy, the transaction of a client agent that names a namespace needs no catalog-api', () =>
+  withCluster({ ...SERVERS, layout: 'apart', clientAgents: 1, hasTls: false }, async (cluster) => {
+    for (const server of cluster.servers) server.component('catalog-api').process.kill();
+    const body = JSON.stringify([{ KV: { Verb: 'set', Key: 'key', Namespace: NAMESPACE } }]);
+    expect(await cluster.ask(cluster.clientAgents[0], 'PUT /txn', body)).toMatchObject({ status: 200 });
   }));
 
 // It keeps its identity: its volume is not mounted, or the directory was deleted.
