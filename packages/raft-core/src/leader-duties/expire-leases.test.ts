@@ -66,6 +66,9 @@ describe('an instance with a lease', () => {
   it('is renewed only for its newest stream, which is remembered for a TTL after a release', async () => {
     const renewFor = async (hold?: number) =>
       (await duty.renew([{ instance: 'a', lease: 'a-lease', hold }], confirmed))![0];
+    for (let at = 0; at < 7; at++) world.apply(registered(`other-${at}`));
+    // This stream has a revision of the cluster before a rebuild.
+    expect(await renewFor(1_000)).toBe('renewed');
     expect([await renewFor(5), await renewFor(7), await renewFor(5), await renewFor()]).toEqual([
       'renewed',
       'renewed',

@@ -100,7 +100,8 @@ export class ExpireLeases implements Duty {
       const row = view.tables.services.get(leasedNodeOf(instance), instance);
       const isCurrent = row?.lease?.id === lease && !row.lease.isEnding && !this.isExpired(row);
       if (!this.unfollow || !isCurrent || this.holds.isSuperseded(key)) continue;
-      this.holds.note(key, this.nowMs() + row.lease.ttlMs);
+      // A stream from before a rebuild has a revision of the former cluster, which would outrank all later streams.
+      if ((key.hold ?? 0) <= view.revision) this.holds.note(key, this.nowMs() + row.lease.ttlMs);
       if (this.isRenewedLate(keyOf(row), row.lease.ttlMs)) this.grace.renewalWasLate();
       this.arm(row);
     }
