@@ -124,7 +124,15 @@ export type { ForeignTransaction } from './transaction/foreign-transaction';
 export { connectTarget, inCatalogOrder, isPlainInstance } from './tables/services';
 export { rowAfter, rowBefore } from './view/delta';
 export type { CoordinateRow, Delta, DeltaOf, EntryRow, LockDelayRow, Rows, SettingRow, TableName } from './view/delta';
-export { holdBack, type ChangeListener, type DeferredFence, type Indexed, type View, type WatchKey } from './view/view';
+export {
+  holdBack,
+  needsLeaderFor,
+  type ChangeListener,
+  type DeferredFence,
+  type Indexed,
+  type View,
+  type WatchKey,
+} from './view/view';
 export { Replica } from './view/replica';
 export { isRowOf, topicKey } from './view/topics';
 export { TopicFilter } from './view/topic-filter';

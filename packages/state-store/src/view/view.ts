@@ -75,6 +75,13 @@ export interface DeferredFence {
   end(): boolean;
 }
 
+/**
+ * Returns whether even a stale read for the clients of that node must wait for a leader. A server without any state would say that
+ * nothing exists, and a restarted one would take another agent's clients back to its last snapshot.
+ */
+export const needsLeaderFor = (view: View, node: string): boolean =>
+  view.isOutdatedFor?.(node) === true || (view.revision === 0 && !view.isPartial);
+
 /** After a restart, a server has only its last snapshot. That is too old for the clients of other agents until it has caught up. */
 export function holdBack(view: View, ownNode: string, hasCaughtUp: () => boolean): void {
   view.isOutdatedFor = (node) => node !== '' && node !== ownNode && !hasCaughtUp();

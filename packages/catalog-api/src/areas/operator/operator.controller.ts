@@ -5,6 +5,7 @@ import { badRequest } from '@tribune/platform/http-error';
 import type { StateApi, TermInfo } from '@tribune/protocol';
 import { readOptions } from '../../http/read-options';
 import type { Call } from '../../http/call';
+import { noClusterLeader } from '../../http/http-error';
 import { empty, json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
@@ -29,9 +30,11 @@ export class OperatorController {
 
   @Serves('GET /v1/operator/raft/configuration')
   async configuration(call: Call): Promise<Reply> {
-    readOptions(call, 0);
+    const { consistency } = readOptions(call, 0);
     await call.caller.require(toRead.operator());
     const [{ servers }, { appliedIndex }] = await Promise.all([this.operator.configuration(), this.state.status()]);
+    // A server with an empty log knows no configuration, which does not mean that its cluster has no servers.
+    if (servers.length === 0 && consistency !== 'stale') throw noClusterLeader();
     const rows = servers.map((server) => ({
       ID: server.id,
       Node: server.node,

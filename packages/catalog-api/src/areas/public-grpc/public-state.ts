@@ -24,7 +24,7 @@ import {
 } from '@tribune/protocol';
 import type { KvEntry } from '@tribune/model';
 import type { Committed, LeaderWatch, StateError, Writes } from '@tribune/replica';
-import { resumptionStart, type Command, type ReadTables } from '@tribune/state-store';
+import { needsLeaderFor, resumptionStart, type Command, type ReadTables } from '@tribune/state-store';
 import { DEFAULT_TENANT, tenantOf, type StoredName } from '@tribune/tenancy';
 import { isToldOfHidden } from '../../http/answers/read-access';
 import { watcherOf } from '../kv/watchers/watching-clients';
@@ -142,14 +142,8 @@ export class PublicState {
     );
   }
 
-  /**
-   * A server without any state would say that nothing exists, and a restarted one would take another agent's clients back to its last
-   * snapshot. In both cases, even a stale read waits for a leader.
-   */
   private get stale(): typeof LOCAL {
-    const { revision, isPartial, isOutdatedFor } = this.collaborators.watches.view;
-    const isOutdated = isOutdatedFor?.(this.caller.origin.node);
-    return isOutdated || (revision === 0 && !isPartial) ? LINEARIZABLE : LOCAL;
+    return needsLeaderFor(this.collaborators.watches.view, this.caller.origin.node) ? LINEARIZABLE : LOCAL;
   }
 
   private evaluate<T>(

@@ -5,8 +5,8 @@ import { messageOf, type Clock, type Logger, type Random, type Timer } from '@tr
 import { STALLED_READER_MS } from '@tribune/platform/http';
 import { HttpError } from '@tribune/platform/http-error';
 import { ApiError, type StateApi } from '@tribune/protocol';
-import { LeaderWatch } from '@tribune/replica';
-import { resumptionStart } from '@tribune/state-store';
+import { Fence, LeaderWatch } from '@tribune/replica';
+import { needsLeaderFor, resumptionStart } from '@tribune/state-store';
 import { withLocalNames, type StoredName } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { acceptsGzip } from '../../http/gzip';
@@ -60,6 +60,7 @@ export class EventStreams {
     private readonly watches: Watches,
     private readonly journal: JournalReads,
     private readonly leader: LeaderWatch,
+    private readonly fence: Fence,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(RANDOM) private readonly random: Random,
     @Inject(LOGGER) private readonly logger: Logger,
@@ -71,6 +72,7 @@ export class EventStreams {
 
   async open(call: Call, { topics, since, heartbeatMs }: StreamRequest): Promise<Reply> {
     const { watches } = this;
+    if (needsLeaderFor(watches.view, call.agentNode)) await this.fence.pass();
     const guard = await call.guard({ isFiltered: true, keys: keysOf(topics) });
     const { grant } = guard;
     enforceTopics(grant, topics);

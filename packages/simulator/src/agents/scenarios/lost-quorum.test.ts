@@ -157,6 +157,9 @@ test.each([
       for (const server of [two, three]) expect(await cluster.json(server, 'GET /status/leader')).toBe('');
       await timeline.sleep(300);
     }
+    for (const path of ['/watch?topic=kv:kept/', '/operator/raft/configuration'])
+      expect(await cluster.ask(two, `GET ${path}`)).toMatchObject({ status: 500, text: 'No cluster leader' });
+    expect(await cluster.json(two, 'GET /operator/raft/configuration?stale')).toMatchObject({ Servers: [] });
 
     one.start();
     await cluster.leader();
