@@ -51,6 +51,8 @@ test('a server that has lost its disk does not conclude that there are no namesp
   withCluster({ seed: 1, clientAgents: 0 }, async (cluster) => {
     const { servers, clients, network, timeline } = cluster;
     const { follower } = await rolesOf(cluster);
+    // Gossip can take longer than the default of 7 s to bring the server back.
+    follower.configure({ performance: { rpc_hold_timeout: '60s' } });
     follower.machine.replaceDisk();
     const repairs = servers.map(({ machine }) => network.cut(follower.machine, machine));
     await timeline.sleep(1);
