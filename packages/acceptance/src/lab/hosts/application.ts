@@ -65,7 +65,8 @@ export class Application {
 }
 
 /** A write that is in flight when its server stops has an unknown outcome. 0.2.0 and Consul have other words for that. */
+const UNKNOWN_OUTCOME =
+  / write: .*(may or may not|UNAVAILABLE: (read ECONNRESET|Connection dropped)|leadership (lost|transfer))/;
+
 export const unexpected = (failures: readonly string[]): readonly string[] =>
-  failures.filter(
-    (failure) => !/ write: .*(may or may not|UNAVAILABLE: read ECONNRESET|leadership (lost|transfer))/.test(failure),
-  );
+  failures.filter((failure) => !UNKNOWN_OUTCOME.test(failure));
