@@ -39,7 +39,10 @@ test("the pages use the field's terms, which readers search for", () => {
 
 test('only the upgrade guide speaks of earlier releases', () => {
   const releases = read('../CHANGELOG.md').match(/(?<=^## \[)[\d.]+/gm)!;
-  const mention = new RegExp(`(?<![\\d.])(${releases.join('|').replaceAll('.', '\\.')})(?!\\.?\\d)`);
+  // The next versions count, too, or the commit that releases one would be the first to fail.
+  const [major, minor, patch] = releases[0].split('.').map(Number);
+  const versions = [...releases, `${major}.${minor}.${patch + 1}`, `${major}.${minor + 1}.0`];
+  const mention = new RegExp(`(?<![\\d.])(${versions.join('|').replaceAll('.', '\\.')})(?!\\.?\\d)`);
   expect(written.filter((path) => mention.test(read(path)))).toEqual(['guides/upgrade.md']);
 });
 
