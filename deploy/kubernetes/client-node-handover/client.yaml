@@ -564,7 +564,7 @@ spec:
               value: tribune-client
             - name: HANDOVER
               value: node
-          image: tribune/agent:0.5.1
+          image: tribune/agent:0.6.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

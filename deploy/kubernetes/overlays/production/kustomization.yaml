@@ -4,4 +4,4 @@ resources: [../../base, namespace.yaml]
 components: [../../client-node-handover]
 images:
   - name: tribune/agent
-    newTag: 0.5.1
+    newTag: 0.6.0
