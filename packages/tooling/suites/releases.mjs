@@ -38,6 +38,7 @@ export const RELEASES = [
   // This is 0.5.0 with a corrected manual.
   { commit: '8e7876b6929cd3be221eff4fabad38124d677f87' },
   { commit: 'adc5a3f5064ebdec9527df2bd0738bff9293debc', version: '0.5.1' },
+  { commit: '7a2b1109b121287f859e955d150f709373553ec7', version: '0.6.0' },
 ];
 
 /**
