@@ -439,6 +439,47 @@ describe('reload', () => {
   });
 });
 
+describe('a check in a file whose service has gone', () => {
+  const disk = check({ name: 'disk', serviceId: 'web', ttlNs: 3600e9 });
+  const web = service({ name: 'web' });
+  const ways: Record<string, () => Promise<unknown>> = {
+    'with its file': async () => {
+      await agent.runner.reload([web], [disk], {});
+      expect(await agent.runner.reload([], [disk], {})).toEqual({ ok: true });
+    },
+    'through the API': async () => {
+      await agent.register({ name: 'web' });
+      await agent.runner.reload([], [disk], {});
+      await agent.runner.deregisterService('web');
+    },
+    'between the two phases of a reload': async () => {
+      await agent.register({ name: 'web' });
+      expect(agent.runner.mistakesIn({ services: [], checks: [disk] })).toEqual([]);
+      await agent.runner.deregisterService('web');
+      expect(await agent.runner.commitReload({ services: [], checks: [disk] }, {})).toMatchObject({ ok: false });
+    },
+  };
+  beforeEach(async () => {
+    agent = await new RunnerFixture().start();
+  });
+
+  test.each(Object.keys(ways))('%s refuses no reload until it is edited', async (way) => {
+    await ways[way]();
+    expect(await agent.runner.reload([service({ name: 'new' })], [{ ...disk }], {})).toEqual({ ok: true });
+    expect(agent.logger.messages('error')).toContain('definition refused');
+    expect(await agent.runner.reload([], [{ ...disk, notes: 'edited' }], {})).toMatchObject({ ok: false });
+    await agent.clock.elapse(0);
+    expect([agent.catalogServices(), agent.catalogChecks()]).toEqual([['new'], []]);
+  });
+
+  test('is a mistake if it is new, also in the reload that removes the service', async () => {
+    await agent.runner.reload([web], [], {});
+    expect(await agent.runner.reload([], [disk], {})).toMatchObject({ reason: 'ServiceID "web" does not exist' });
+    await agent.clock.elapse(0);
+    expect(agent.catalogServices()).toEqual(['web']);
+  });
+});
+
 test('a reload keeps the status of unchanged checks, and removes deleted checks and sidecars', async () => {
   const web = {
     name: 'web',

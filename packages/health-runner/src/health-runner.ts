@@ -16,6 +16,7 @@ import { inPartition, NO_NAME, type StoredName } from '@tribune/tenancy';
 import { AliasWatcher } from './checks/alias/alias-watcher';
 import { CheckRunners } from './checks/check-runners';
 import { CheckRegistry } from './local/check-registry';
+import { mistakesAmong, refusalsOf, type FileDefinitions } from './local/examination';
 import { FormerTenants } from './local/former-tenants';
 import { LastResults } from './local/last-results';
 import { checkRow } from './local/local-records';
@@ -73,8 +74,8 @@ export class HealthRunner implements AgentApi, Startable {
   private readonly syncer: Syncer;
   private readonly syncWait: SyncWait;
   private hasDefinitions = false;
-  /** The files have had these mistakes since the start, which skips such definitions. */
-  private skipped: ReadonlyMap<string, string> = new Map();
+  /** Those of the last reload, including the skipped ones. Before it, the settings have them. */
+  private reloaded: FileDefinitions | undefined;
   /** `discard_check_output`; can change at run time. */
   discardsOutput: boolean;
   private localNode: LocalNode;
@@ -212,7 +213,6 @@ export class HealthRunner implements AgentApi, Startable {
 
   private async restore(): Promise<void> {
     await this.registry.load(this.settings.restartMs);
-    this.skipped = this.registrar.refusalsOf(this.settings.services, this.settings.checks);
     await loadDefinitions(this.restoring, this.settings.services, this.settings.checks);
     await restoreStored(this.restoring);
     await this.formerTenants.start();
@@ -338,33 +338,45 @@ export class HealthRunner implements AgentApi, Startable {
     });
   }
 
-  /** Returns what prevents a reload. A definition that is already skipped does not, or it would block every new certificate. */
-  newRefusalsOf(services: readonly ServiceDefinition[], checks: readonly CheckDefinition[]): readonly string[] {
+  /** Returns what prevents a reload. */
+  mistakesIn(definitions: FileDefinitions): readonly string[] {
     if (this.settings.awaitDefinitions && !this.hasDefinitions) return [];
-    return [...this.registrar.refusalsOf(services, checks)].flatMap(([id, reason]) =>
-      this.skipped.has(id) ? [] : reason,
-    );
+    return mistakesAmong(refusalsOf(definitions, this.local.services(), this.settings), this.reloaded ?? this.settings);
   }
 
-  /** Removes what the files no longer define; unchanged definitions keep their status and schedule. */
-  reload(
+  /** Changes nothing if the definitions have a new mistake. */
+  async reload(
     services: readonly ServiceDefinition[],
     checks: readonly CheckDefinition[],
     nodeMeta: Readonly<Record<string, string>>,
   ): Promise<AgentOutcome> {
-    return this.guarded(() => this.replaceDefinitions(services, checks, nodeMeta));
+    const mistakes = this.mistakesIn({ services, checks });
+    return mistakes.length > 0 ? failed(mistakes.join('\n')) : this.commitReload({ services, checks }, nodeMeta);
+  }
+
+  /**
+   * Removes what the files no longer define; unchanged definitions keep their status and schedule. A definition that has become invalid
+   * since the reload was checked is skipped, because the other components no longer turn back.
+   */
+  commitReload(definitions: FileDefinitions, nodeMeta: Readonly<Record<string, string>>): Promise<AgentOutcome> {
+    return this.guarded(() => this.replaceDefinitions(definitions, nodeMeta));
   }
 
   private async replaceDefinitions(
-    services: readonly ServiceDefinition[],
-    checks: readonly CheckDefinition[],
+    { services, checks }: FileDefinitions,
     nodeMeta: Readonly<Record<string, string>>,
   ): Promise<AgentOutcome> {
-    const refusals = this.newRefusalsOf(services, checks);
-    if (refusals.length > 0) return failed(refusals.join('\n'));
-    this.skipped = this.registrar.refusalsOf(services, checks);
+    const refusals = refusalsOf({ services, checks }, this.local.services(), this.settings);
+    const problems = [...mistakesAmong(refusals, this.reloaded ?? this.settings)];
+    this.reloaded = { services, checks };
+    for (const [one, reason] of refusals)
+      this.logger.error('definition refused', {
+        id: 'service' in one ? one.service.id : one.checkId || one.name,
+        reason,
+      });
+    const isValid = (one: ServiceDefinition | CheckDefinition): boolean => !refusals.has(one);
     this.registrar.takeDefined();
-    const problems = await loadDefinitions(this.restoring, services, checks);
+    problems.push(...(await loadDefinitions(this.restoring, services.filter(isValid), checks.filter(isValid))));
     const defined = this.registrar.takeDefined();
     for (const { id, fromFile } of this.local.services()) {
       if (fromFile && !defined.services.has(id)) await this.registrar.deregisterService(id);
@@ -433,4 +445,10 @@ export function createHealthRunner(
   collaborators: HealthRunnerCollaborators,
 ): HealthRunner {
   return new HealthRunner(options, collaborators);
+}
+
+/** Returns what a runner without any registrations of applications would refuse in a reload to these options. */
+export function mistakesInFiles(next: HealthRunnerOptions, former: FileDefinitions): readonly string[] {
+  const settings = settingsOf(next);
+  return mistakesAmong(refusalsOf(settings, [], settings), former);
 }

@@ -3,5 +3,5 @@
  * @packageDocumentation
  */
 export type { ViewOfToken } from './checks/alias/token-views';
-export { createHealthRunner, HealthRunner } from './health-runner';
+export { createHealthRunner, HealthRunner, mistakesInFiles } from './health-runner';
 export type { HealthRunnerOptions } from './options';

@@ -11,13 +11,10 @@ import type { AgentOutcome } from '@tribune/protocol';
 import { localName, unscoped, type StoredName } from '@tribune/tenancy';
 import type { AgentStore } from '../persistence/agent-store';
 import type { CheckOrigin, CheckRegistry } from './check-registry';
+import { examineCheck, examineService, type DefinitionRules } from './examination';
 import type { LocalServiceRecord } from './local-records';
 import type { LocalState } from './local-state';
-import { DONE, failed, notFound, unknownCheck, unknownService } from './outcomes';
-import { refusalOf, type ScriptPolicy } from './script-policy';
-import { expandSidecar, type Registered, type SidecarOptions } from './sidecar';
-
-export type RegistrarOptions = ScriptPolicy & SidecarOptions;
+import { DONE, notFound, unknownCheck, unknownService } from './outcomes';
 
 export interface RegistrarCollaborators {
   readonly local: LocalState;
@@ -39,7 +36,7 @@ export class Registrar {
   private readonly definitions = new Map<string, ServiceDefinition>();
 
   constructor(
-    private readonly options: RegistrarOptions,
+    private readonly options: DefinitionRules,
     private readonly collaborators: RegistrarCollaborators,
   ) {}
 
@@ -52,7 +49,7 @@ export class Registrar {
 
   async registerService(definition: ServiceDefinition, origin: ServiceOrigin): Promise<AgentOutcome> {
     const { local } = this.collaborators;
-    const { refusal, sidecar } = this.examineService(definition, origin.fromFile, () => local.services());
+    const { refusal, sidecar } = examineService(definition, origin.fromFile, () => local.services(), this.options);
     if (refusal) return refusal;
     const isNew = this.isNew(definition, origin);
     if (isNew) local.noteRegistration(definition.service.id);
@@ -62,47 +59,6 @@ export class Registrar {
     if (isNew) local.noteRegistration(sidecar.service.id);
     await this.addService(sidecar, definition.service.id, origin);
     return DONE;
-  }
-
-  /** Returns the reasons for which definitions of files would be refused, by the definitions' IDs. It changes nothing. */
-  refusalsOf(services: readonly ServiceDefinition[], checks: readonly CheckDefinition[]): ReadonlyMap<string, string> {
-    const registered = new Map(this.collaborators.local.services().map((one): [string, Registered] => [one.id, one]));
-    const refusals = new Map<string, string>();
-    for (const definition of services) {
-      const { refusal, sidecar = definition } = this.examineService(definition, true, () => [...registered.values()]);
-      if (refusal?.ok === false) refusals.set(`service ${definition.service.id}`, refusal.reason);
-      else for (const { service } of [definition, sidecar]) registered.set(service.id, { id: service.id, service });
-    }
-    for (const check of checks) {
-      const refusal = this.examineCheck(check, true, (id) => registered.has(id));
-      if (refusal?.ok === false) refusals.set(`check ${check.checkId || check.name}`, refusal.reason);
-    }
-    return refusals;
-  }
-
-  private examineService(
-    definition: ServiceDefinition,
-    fromFile: boolean,
-    registered: () => readonly Registered[],
-  ): { readonly refusal: AgentOutcome | undefined; readonly sidecar?: ServiceDefinition } {
-    if (definition.service.id === '') return { refusal: failed('ServiceID missing') };
-    const sidecar = definition.sidecar ? expandSidecar(definition, registered(), this.options) : undefined;
-    if (sidecar && 'problem' in sidecar) return { refusal: failed(sidecar.problem) };
-    const wanted = [...definition.checks, ...(sidecar?.definition.checks ?? [])];
-    const refusal = wanted.map((check) => refusalOf(check, fromFile, this.options)).find(Boolean);
-    return { refusal, sidecar: sidecar?.definition };
-  }
-
-  private examineCheck(
-    check: CheckDefinition,
-    fromFile: boolean,
-    exists: (id: StoredName) => boolean,
-  ): AgentOutcome | undefined {
-    const { checkId, name, serviceId } = check;
-    if (checkId === '' && name === '') return failed('CheckID missing');
-    const refusal = refusalOf(check, fromFile, this.options);
-    if (refusal || serviceId === '' || exists(serviceId)) return refusal;
-    return notFound(`ServiceID "${localName(serviceId)}" does not exist`);
   }
 
   /** A reload reads all files again: a definition that has not changed is no new registration. */
@@ -117,7 +73,7 @@ export class Registrar {
   async registerCheck(given: CheckDefinition, { fromFile, isPartOfService }: CheckSource): Promise<AgentOutcome> {
     const { local, registry } = this.collaborators;
     const definition = { ...given, checkId: given.checkId || unscoped(given.name) };
-    const refusal = this.examineCheck(definition, fromFile, (id) => local.service(id) !== undefined);
+    const refusal = examineCheck(definition, fromFile, (id) => local.service(id) !== undefined, this.options);
     if (refusal) return refusal;
     registry.add(definition, { fromFile, isPartOfService, keepState: fromFile });
     await this.storeCheck(definition, { fromFile, isPartOfService });

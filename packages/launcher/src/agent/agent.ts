@@ -119,7 +119,7 @@ export class Agent {
       onFatal: hooks.onFatal,
     });
     const logger = owner ? { ...ports.logger, info: ports.logger.debug } : ports.logger;
-    this.reloader = new Reloader(config, this.reloadSteps(), logger, owner !== undefined);
+    this.reloader = new Reloader(config, identity, this.reloadSteps(), logger, owner !== undefined);
     this.tokens.follow((name) => this.useToken(name));
     this.watches = new WatchRunner(config.watches, {
       ...ports,

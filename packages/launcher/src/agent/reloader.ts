@@ -1,6 +1,8 @@
 import { takenOver, type AgentConfig } from '@tribune/config';
 import { messageOf, type Logger } from '@tribune/platform';
 import type { Commit, PreparedReload, ReloadStep } from '../composition/composition';
+import { standInRefusals } from '../composition/stand-in';
+import type { AgentIdentity } from '../options/identity';
 import { keysForRestart } from './reload';
 
 /** Reloads a process in two phases: every part prepares, and then all commit, or none does. */
@@ -13,6 +15,7 @@ export class Reloader {
    */
   constructor(
     public inForce: AgentConfig,
+    private readonly identity: AgentIdentity,
     private readonly steps: readonly ReloadStep[],
     private readonly logger: Pick<Logger, 'info' | 'warn' | 'error'>,
     private readonly isWorker: boolean,
@@ -25,11 +28,16 @@ export class Reloader {
       const config = this.isWorker ? files : takenOver(this.inForce, files);
       const commits = await Promise.all(this.steps.map(async (step) => step(config)));
       const commit = (): Promise<readonly string[]> => this.commit(config, commits, keysForRestart(config, files));
-      return { problems: [], commit: () => (this.committing = this.committing.then(commit)) };
+      const change = { former: this.inForce, next: config };
+      return {
+        problems: [],
+        refusalsInPlaceOf: (kind) => standInRefusals(kind, change, this.identity),
+        commit: () => (this.committing = this.committing.then(commit)),
+      };
     } catch (error) {
       const problems = messageOf(error).split('\n');
       this.logger.error('reload failed, keeping the previous configuration', { problems });
-      return { problems, commit: async () => problems };
+      return { problems, refusalsInPlaceOf: () => [], commit: async () => problems };
     }
   }
 

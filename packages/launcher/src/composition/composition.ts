@@ -2,7 +2,7 @@ import type { Agent } from 'node:http';
 import type { AccessControl } from '@tribune/acl';
 import type { AgentControl } from '@tribune/catalog-api';
 import type { ClientLimits } from '@tribune/client-limits';
-import type { AgentConfig } from '@tribune/config';
+import type { AgentConfig, PieceName } from '@tribune/config';
 import type { QueryLimit } from '@tribune/dns-gateway';
 import type { GatewayRoutes, RemoteCatalogs } from '@tribune/federation';
 import type { BoundSocket, Clock, LogSource, Metrics, Random, SocketName, Telemetry } from '@tribune/platform';
@@ -69,6 +69,8 @@ export type ReloadStep = (config: AgentConfig) => Commit | Promise<Commit>;
 
 export interface PreparedReload {
   readonly problems: readonly string[];
+  /** Returns what this component would refuse, if it were there to be asked. */
+  refusalsInPlaceOf(kind: PieceName): readonly string[];
   /** Changes nothing if there are problems, and returns them. */
   commit(): Promise<readonly string[]>;
 }

@@ -42,12 +42,12 @@ export function healthRunnerPiece(input: CompositionInput, data: DataPlane): Hea
       grpc.add(AGENT, service.implementation(), { agents: refused(AGENT, FOR_SERVERS) });
     },
     reload(next) {
-      failOn(runner?.newRefusalsOf(next.services, next.checks) ?? []);
+      failOn(runner?.mistakesIn(next) ?? []);
       return async () => {
         current = next;
         if (!runner) return;
         runner.discardsOutput = next.keys.discard_check_output;
-        const outcome = await runner.reload(next.services, next.checks, next.nodeMeta);
+        const outcome = await runner.commitReload(next, next.nodeMeta);
         if (!outcome.ok) throw new Error(outcome.reason);
       };
     },

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Spent } from '@tribune/client-limits';
-import { planOf, type AgentConfig, type Invocation, type PieceName } from '@tribune/config';
+import { PIECES, planOf, type AgentConfig, type Invocation, type PieceName } from '@tribune/config';
 import {
   copyDescriptor,
   inheritedSockets,
@@ -16,6 +16,7 @@ import {
   type SocketName,
 } from '@tribune/platform';
 import type { AgentTokenName } from '@tribune/protocol';
+import { standInRefusals } from '../composition/stand-in';
 import { clientSockets } from '../host/client-sockets';
 import {
   failOn,
@@ -104,6 +105,8 @@ class AgentProcesses implements PieceProcesses {
 
   async prepareReload(config: AgentConfig): Promise<Commit> {
     const next = { ...config, pieces: this.own.pieces };
+    const away = PIECES.filter((name) => this.isAway(name));
+    failOn(away.flatMap((name) => standInRefusals(name, { former: this.current, next }, this.input.identity)));
     await this.askAll('checkReload', next);
     return () => {
       this.current = next;
@@ -153,6 +156,12 @@ class AgentProcesses implements PieceProcesses {
     if (from) this.input.ports.clientLimits?.charge(spent);
     for (const one of this.all)
       if (one !== from && (one.piece === 'catalog-api' || one.piece === 'dns-gateway')) one.offer('spent', spent);
+  }
+
+  /** Whether the piece runs in workers, all of which are being restarted. */
+  private isAway(name: PieceName): boolean {
+    const workers = this.all.filter(({ piece }) => piece === name);
+    return workers.length > 0 && workers.every(({ calls }) => !calls);
   }
 
   private async askAll(call: 'checkReload' | 'reload', config: AgentConfig): Promise<void> {

@@ -65,7 +65,7 @@ export class ProgramRun implements Startable {
       tokens,
       composition: () => this.composition,
       readiness: () => this.readiness(),
-      prepareReload: async () => ({ problems: [], commit: () => control.reload() }),
+      prepareReload: async () => ({ problems: [], refusalsInPlaceOf: () => [], commit: () => control.reload() }),
     });
     const input: CompositionInput = {
       node,

@@ -22,6 +22,8 @@ import { Roster } from './roster';
 /** A reload or a new token waits this long for the attached programs. */
 const APPLY_MS = 20_000;
 
+type Distribution = Record<'applied' | 'late', readonly AttachedProgram[]>;
+
 /** The owner of a node's state, to which the node's other programs attach. Everything that it tells them follows from `publish`. */
 export class NodeOwner extends LocalNode {
   readonly ownership: Ownership;
@@ -211,7 +213,12 @@ export class NodeOwner extends LocalNode {
     const own = await this.agent.prepareReload();
     if (own.problems.length > 0) return own.problems;
     const id = (this.preparedId = random.uuid());
-    const problems = await this.problemsOf(({ hello, report }) => (hello.isReplica ? [] : report.refusals));
+    const asked = await this.distribute();
+    const away = this.presence.awayBesides([...asked.applied, ...asked.late]);
+    const problems = [
+      ...problemsOf(asked, ({ hello, report }) => (hello.isReplica ? [] : report.refusals)),
+      ...away.flatMap((kind) => own.refusalsInPlaceOf(kind)),
+    ];
     this.preparedId = '';
     if (problems.length > 0) {
       logger.error('reload failed, keeping the previous configuration', { problems });
@@ -221,20 +228,11 @@ export class NodeOwner extends LocalNode {
     const ofOwner = await own.commit();
     this.reloadId = id;
     this.hasReloaded = true;
-    return [...ofOwner, ...(await this.problemsOf(({ report }) => report.errors))];
-  }
-
-  private async problemsOf(reported: (program: AttachedProgram) => readonly string[]): Promise<readonly string[]> {
-    const { applied, late } = await this.distribute();
-    const named = ({ hello }: AttachedProgram, problem: string): string => `${hello.kinds.join()}: ${problem}`;
-    return [
-      ...new Set(applied.flatMap((program) => reported(program).map((problem) => named(program, problem)))),
-      ...late.map((program) => named(program, `the reload has not ended within ${APPLY_MS / 1000} s`)),
-    ];
+    return [...ofOwner, ...problemsOf(await this.distribute(), ({ report }) => report.errors)];
   }
 
   /** Waits until the running programs have applied the state. One that detaches meanwhile gets it when it returns. */
-  private async distribute(): Promise<Record<'applied' | 'late', readonly AttachedProgram[]>> {
+  private async distribute(): Promise<Distribution> {
     this.publish();
     const tests = new Map(this.roster.programs.map((program) => [program, program.catchingUp()]));
     const those = (hasApplied: boolean): readonly AttachedProgram[] =>
@@ -273,4 +271,15 @@ export class NodeOwner extends LocalNode {
       isRelay: (host) => this.roster.running('gossip')?.host === host,
     };
   }
+}
+
+function problemsOf(
+  { applied, late }: Distribution,
+  reported: (program: AttachedProgram) => readonly string[],
+): readonly string[] {
+  const named = ({ hello }: AttachedProgram, problem: string): string => `${hello.kinds.join()}: ${problem}`;
+  return [
+    ...new Set(applied.flatMap((program) => reported(program).map((problem) => named(program, problem)))),
+    ...late.map((program) => named(program, `the reload has not ended within ${APPLY_MS / 1000} s`)),
+  ];
 }

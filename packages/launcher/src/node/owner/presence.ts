@@ -4,6 +4,7 @@ import { messageOf, type Startable } from '@tribune/platform';
 import { unreported, type ComponentStatus, type RequiredServices } from '@tribune/protocol';
 import type { LocalAgent } from '../local-node';
 import { Absences } from './absences';
+import type { AttachedProgram } from './attached-program';
 import type { OwnerFiles } from './owner-files';
 import type { Roster } from './roster';
 
@@ -47,6 +48,12 @@ export class Presence implements Startable {
 
   isUnattached(kind: string): boolean {
     return this.probes?.isReached(kind) === true && !this.hasAttached(kind);
+  }
+
+  /** Returns the components that the node should have, but that are neither among these programs nor at their fixed address. */
+  awayBesides(programs: readonly AttachedProgram[]): readonly PieceName[] {
+    const expected = this.absences.expected as readonly PieceName[];
+    return expected.filter((kind) => !programs.some((one) => one.runs(kind)) && !this.isUnattached(kind));
   }
 
   observe(elapsedMs: number): void {

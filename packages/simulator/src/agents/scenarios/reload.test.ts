@@ -535,3 +535,29 @@ test('a leader that registers its own node again keeps the metadata of the last 
     await cluster.until('the registration', async () => (await nodes()).length > 0, 120_000);
     expect(await nodes()).toMatchObject([{ Meta: { rack: 'b' } }]);
   }));
+
+test.each([
+  ['health-runner', MISTAKE, 'ServiceID "unknown" does not exist'],
+  ['dns-gateway', { dns_config: { recursor_timeout: '0s' } }, 'is not positive'],
+] as const)('while %s is away, a reload refuses its mistakes, and accepts other changes', (name, mistake, reason) =>
+  withCluster({ seed: 1, servers: 1, clientAgents: 0, layout: 'apart' }, async (cluster) => {
+    const [server] = cluster.servers;
+    const statusWith = async (token: string) =>
+      (await cluster.clients.http(server, { path: '/agent/members', token })).status;
+    server.component(name).process.kill();
+    await cluster.timeline.sleep(1_000);
+    server.configure({
+      ...withValue(server.settings, ['acl', 'tokens', 'agent_recovery'], 'rotated'),
+      service: { name: 'added', ...IN_SHOP },
+    });
+    server.misconfigure(mistake);
+    expect(await cluster.ask(server, 'PUT /agent/reload')).toMatchObject({
+      status: 500,
+      text: expect.stringContaining(reason),
+    });
+    expect(await statusWith('rotated')).toBe(403);
+    server.configure({});
+    await cluster.json(server, 'PUT /agent/reload');
+    expect(await statusWith('rotated')).toBe(200);
+  }),
+);

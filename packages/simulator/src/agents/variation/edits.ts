@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import type { SimAgent } from '../agent';
 import type { Cluster } from '../cluster';
 import { BOUNDS } from '../discovery/model';
@@ -12,7 +13,7 @@ const MISTAKES: readonly object[] = [
   { dns_config: { node_ttl: 'soon' } },
   { ports: { dns: 'none' } },
 ];
-/** Only the named component can tell that these are wrong, and only while it runs. Release 0.5.1 applies the rest of such a file. */
+/** These pass the parser. The named component finds them, or the owner while that one is away. */
 const LATE_MISTAKES: ReadonlyMap<object, ComponentName> = new Map<object, ComponentName>([
   [{ check: { name: 'typo', service_id: 'edtied', ttl: '1m' } }, 'health-runner'],
   [{ dns_config: { recursor_timeout: '0s' } }, 'dns-gateway'],
@@ -23,8 +24,10 @@ const recoveryTokenOf = (address: string): string => `recovery-${address}`;
 /** An operator moves a service in the file of one agent, and rotates its recovery token. The catalog must have the last version that a reload has accepted. */
 export class EditedFile {
   private version = 0;
-  /** These are the address of the last accepted reload, and those of later ones whose outcome is unknown. */
-  private possible = ['nothing'];
+  /** This is the address of the last accepted reload. */
+  private accepted = 'nothing';
+  /** This edit has had no successful reload yet. The programs are those that ran when it was written. */
+  private pending: { readonly address: string; readonly programs: readonly object[] } | undefined;
   private isEditing = false;
 
   constructor(
@@ -37,7 +40,8 @@ export class EditedFile {
     if (this.isEditing) return;
     this.isEditing = true;
     // Applications reload the client agents, too, and expect that to succeed.
-    const hasMistake = this.agent.isServer && this.version > 0 && this.cluster.timeline.random.next() < 0.3;
+    const mayErr = this.agent.isServer && this.version > 0 && !this.pending;
+    const hasMistake = mayErr && this.cluster.timeline.random.next() < 0.3;
     if (this.possible.includes(await this.read())) await (hasMistake ? this.makeMistake() : this.move());
     this.isEditing = false;
   }
@@ -45,8 +49,11 @@ export class EditedFile {
   async review(): Promise<void> {
     const { timeline } = this.cluster;
     for (const endMs = timeline.nowMs + BOUNDS.resync; ; await timeline.sleep(1_000)) {
+      // A program that starts reads the edited file without the others, so the operator repeats the reload.
+      if (this.hasRestartedSinceEdit) await this.edit();
       const address = await this.read();
-      const seen = (await this.hasPossibleToken()) ? address : `${address}, but no recovery token works,`;
+      const isWhole = !this.possible.includes(address) || (await this.hasTokenOf(address));
+      const seen = isWhole ? address : `${address}, whose recovery token does not work,`;
       if (this.possible.includes(seen)) return;
       if (timeline.nowMs > endMs)
         throw new Error(
@@ -55,24 +62,50 @@ export class EditedFile {
     }
   }
 
+  private get possible(): readonly string[] {
+    return [this.accepted, ...(this.pending ? [this.pending.address] : [])];
+  }
+
+  private get programs(): readonly object[] {
+    const { agent } = this;
+    const all = agent instanceof DividedAgent ? agent.names.flatMap((name) => agent.instancesOf(name)) : [agent];
+    return all.map(({ process }) => process);
+  }
+
+  private get hasRestartedSinceEdit(): boolean {
+    const { pending, programs } = this;
+    if (!pending) return false;
+    return programs.length !== pending.programs.length || programs.some((one) => !pending.programs.includes(one));
+  }
+
+  /** Repeats the reload of the last edit if that has failed. */
   private async move(): Promise<void> {
-    const address = `10.202.${++this.version >> 8}.${this.version & 255}`;
-    this.possible.push(address);
+    this.pending ??= { address: `10.202.${++this.version >> 8}.${this.version & 255}`, programs: this.programs };
+    const { address } = this.pending;
     this.agent.configure(this.settingsWith(address));
-    if (await this.reload()) this.possible = [address];
+    if (!(await this.reload())) return;
+    this.accepted = address;
+    this.pending = undefined;
   }
 
   private async makeMistake(): Promise<void> {
     const { agent, cluster } = this;
-    const mistake = cluster.timeline.pick([
-      ...MISTAKES,
-      ...(cluster.rollout.isCurrent(agent) ? LATE_MISTAKES.keys() : []),
-    ]);
-    const judge = LATE_MISTAKES.get(mistake);
-    const isUnchecked = judge !== undefined && agent instanceof DividedAgent && agent.instancesOf(judge).length === 0;
+    const mistake = cluster.timeline.pick(
+      [...MISTAKES, ...LATE_MISTAKES.keys()].filter((one) => !this.isMissedBy060(one)),
+    );
     agent.misconfigure({ ...this.settingsWith(REFUSED_ADDRESS), ...mistake });
-    if ((await this.reload()) && isUnchecked) this.possible.push(REFUSED_ADDRESS);
+    await this.reload();
     agent.configure({});
+  }
+
+  /** An owner of release 0.6.0 checks nothing in place of a component that is away. */
+  private isMissedBy060(mistake: object): boolean {
+    const { agent } = this;
+    const judge = LATE_MISTAKES.get(mistake);
+    if (!judge || !(agent instanceof DividedAgent) || agent.instancesOf(judge).length > 0) return false;
+    const owner = agent.component(agent.owner).process;
+    if (!this.cluster.rollout.isPrevious(owner)) return false;
+    return (require(join(owner.launch.checkout, 'package.json')) as { readonly version: string }).version === '0.6.0';
   }
 
   private settingsWith(address: string): object {
@@ -89,13 +122,9 @@ export class EditedFile {
     return status === 200;
   }
 
-  /** A program that restarts after a failed reload reads the edited file, so the token can be newer than the address. */
-  private async hasPossibleToken(): Promise<boolean> {
-    for (const address of this.possible) {
-      const request = { path: '/agent/members', token: recoveryTokenOf(address) };
-      if (address === 'nothing' || (await this.cluster.clients.http(this.agent, request)).status !== 403) return true;
-    }
-    return false;
+  private async hasTokenOf(address: string): Promise<boolean> {
+    const request = { path: '/agent/members', token: recoveryTokenOf(address) };
+    return address === 'nothing' || (await this.cluster.clients.http(this.agent, request)).status !== 403;
   }
 
   private async read(): Promise<string> {
