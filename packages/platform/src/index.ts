@@ -92,6 +92,8 @@ export { hasEcdhCurve, isEcdhCurve } from './tls/ecdh-curves';
 export { systemAuthorityWarnings } from './tls/system-authorities';
 export { trustAnchors, withTrust } from './tls/trust';
 export { certificateText, type HandshakeFailure, type HeldCertificate } from './tls/certificate-facts';
+export { distrustOf } from './tls/own-chain';
+export { readOwnChain } from './tls/tls-files';
 export { HandshakeQueue } from './tls/handshake-queue';
 export { tlsDefaults, usesTls, type TlsSettings, type TlsVersion } from './tls/tls-settings';
 export { reloadedAtHangup, serviceSecurity, tlsSettingsOf, tlsSpecs } from './tls/service-security';

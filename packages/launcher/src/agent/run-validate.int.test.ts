@@ -1,6 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { TestAuthority } from '@tribune/platform/testing';
 import { runAgent } from './run-agent';
 import { runValidate } from './run-validate';
 
@@ -44,6 +45,26 @@ test('refuses a provider that does not exist, and warns of an argument that is i
   expect(printed.error).toBe('retry_join_wan: the argument namespce is ignored; did you mean namespace?\n');
   expect(await runValidate([joining('host=a provider=vsphere')])).toBe(1);
   expect(printed.error).toMatch(/join.hcl: retry_join_wan: the provider "vsphere" is not supported: .* or exec=/);
+});
+
+test("refuses a server's certificate that its CA does not trust, if servers verify each other", async () => {
+  const [own, other] = [await TestAuthority.create(), await TestAuthority.create()];
+  for (const one of [own, other]) await one.write('a');
+  const codeOf = (certificate: string, more = 'verify_outgoing = true', isServer = true) =>
+    runValidate([
+      file(
+        'tls.hcl',
+        `data_dir = "/d" bind_addr = "127.0.0.1" server = ${isServer} tls { defaults { ${more} key_file = "unreadable"
+        ca_file = ${JSON.stringify(own.caFile)} cert_file = ${JSON.stringify(certificate)} } }`,
+      ),
+    ]);
+  const [trusted, foreign] = [own.certFile('a'), other.certFile('a')];
+  expect([await codeOf(trusted), await codeOf('elsewhere.pem'), await codeOf(foreign, '')]).toEqual([0, 0, 0]);
+  expect([await codeOf(foreign, undefined, false), await codeOf(foreign)]).toEqual([0, 1]);
+  expect(printed.error).toMatch(
+    /tls.internal_rpc: cert_file .* is not signed by a CA in ca_file .*issued by CN=Test CA/,
+  );
+  for (const one of [own, other]) one.remove();
 });
 
 test('files can be of another extension, folders are read whole, and no argument is an error', async () => {

@@ -41,6 +41,7 @@ export class OwningAgent {
     this.control = {
       components: () => theirs.components(),
       reload: () => theirs.reload(),
+      mayReload: (secret) => theirs.mayReload(secret),
       leave: () => theirs.leave(),
       setToken: (name, secret) => theirs.setToken(name, secret),
     };

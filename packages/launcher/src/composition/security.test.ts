@@ -1,3 +1,5 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { Metrics, tlsDefaults, type TlsSettings, type TransportSecurity } from '@tribune/platform';
 import { TestAuthority } from '@tribune/platform/testing';
 import { RecordingLogger, SimClock } from '@tribune/testkit';
@@ -54,6 +56,65 @@ describe("the agent's transport security", () => {
     expect(() => security.reload(broken)).toThrow(/tls\.https: key_file: open \/missing/);
     expect(security.internalRpc !== 'plain' && security.internalRpc.contextOptions().cert).toBe(before);
     expect(messages()).toEqual([]);
+  });
+
+  describe("a server's certificate", () => {
+    const path = (name: string): string => join(ca.folder, name);
+    const joined = (name: string, ...files: readonly string[]): string => {
+      writeFileSync(path(name), files.map((file) => readFileSync(file, 'utf8')).join('\n'));
+      return path(name);
+    };
+    const serverWith = (settings: TlsSettings) =>
+      ({ ...NONE, mode: 'server', tls: tlsOf({ verifyOutgoing: true, ...settings, verifyIncoming: true }) }) as const;
+    const cases: Record<string, TlsSettings> = {};
+    beforeAll(async () => {
+      const [other, issuer] = [await TestAuthority.create(), await ca.intermediate()];
+      const [below, namesake] = [await issuer.intermediate(), await other.intermediate({ commonName: 'Twin' })];
+      const twin = await ca.intermediate({ commonName: 'Twin' });
+      const copied = async (name: string, of: TestAuthority, ...chain: readonly TestAuthority[]) => {
+        const { certFile, keyFile } = await of.settings('a');
+        const certificates = joined(`${name}.pem`, certFile, ...chain.map(({ caFile }) => caFile));
+        return { ...tlsDefaults, caFile: ca.caFile, certFile: certificates, keyFile: joined(`${name}.key`, keyFile) };
+      };
+      mkdirSync(path('both'));
+      for (const [at, one] of [ca, other].entries()) joined(`both/${at}.pem`, one.caFile);
+      const [foreign, bare] = [await copied('foreign', other), await copied('bare', issuer)];
+      Object.assign(cases, {
+        'of the CA': await copied('own', ca),
+        'of the second CA in ca_file': { ...foreign, caFile: joined('both.pem', ca.caFile, other.caFile) },
+        'of the second CA in ca_path': { ...foreign, caFile: '', caPath: path('both') },
+        'with its intermediates in any order': await copied('deep', below, issuer, below),
+        'of an intermediate in ca_file': { ...bare, caFile: joined('issuer.pem', issuer.caFile) },
+        'of another CA': foreign,
+        'that brings its own root': await copied('rooted', other, other),
+        'without its intermediate': bare,
+        'of a namesake of the CA': { ...(await copied('named', namesake)), caFile: joined('twin.pem', twin.caFile) },
+      });
+      for (const one of [other, issuer, below, namesake, twin]) one.remove();
+    });
+
+    test.each([
+      'of the CA',
+      'of the second CA in ca_file',
+      'of the second CA in ca_path',
+      'with its intermediates in any order',
+      'of an intermediate in ca_file',
+    ])('%s is accepted', (name) => {
+      new AgentSecurity(serverWith(cases['of the CA']), logger).reload(serverWith(cases[name]));
+      expect(messages()).not.toContain('the certificate is not trusted');
+    });
+
+    test.each(['of another CA', 'that brings its own root', 'without its intermediate', 'of a namesake of the CA'])(
+      '%s is refused by a reload, but stops neither a start nor later reloads',
+      (name) => {
+        const [good, bad] = [serverWith(cases['of the CA']), serverWith(cases[name])];
+        expect(() => new AgentSecurity(good, logger).reload(bad)).toThrow(/not signed by a CA in ca_file .*issued by/);
+        new AgentSecurity({ ...good, mode: 'client' }, logger).reload(bad);
+        expect(messages()).not.toContain('the certificate is not trusted');
+        new AgentSecurity(bad, logger).reload(bad);
+        expect(messages().filter((one) => one === 'the certificate is not trusted')).toHaveLength(2);
+      },
+    );
   });
 
   test('a CA that expires soon has a warning and a metric, as the certificate has', async () => {

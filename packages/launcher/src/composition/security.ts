@@ -13,10 +13,12 @@ import {
   type Security,
   type TlsSettings,
 } from '@tribune/platform';
+import { hasServerCertificate } from './server-trust';
 
 type Tls = AgentConfig['tls'];
 type Settings = Pick<AgentConfig, 'tls' | 'https' | 'grpcTls'> & {
   readonly mode?: AgentConfig['mode'];
+  readonly pieces?: AgentConfig['pieces'];
   readonly certificateAuthority?: AgentConfig['certificateAuthority'];
   readonly telemetry: Pick<AgentConfig['telemetry'], 'expiryWarnings'>;
 };
@@ -38,13 +40,14 @@ export class AgentSecurity {
   /** The last certificate that servers have issued. */
   issued: IssuedCertificate | undefined;
   private readonly followers = new Set<(issued: IssuedCertificate) => void>();
+  private readonly hasServerCertificate: boolean;
   private warnings: Settings['telemetry']['expiryWarnings'];
   private failure: (HandshakeFailure & { readonly atMs: number }) | undefined;
   private readonly loggedAtMs = { own: -Infinity, server: -Infinity };
 
   /** Throws when a file is missing or wrong. */
   constructor(
-    { tls, https, grpcTls, telemetry, mode, certificateAuthority }: Settings,
+    { tls, https, grpcTls, telemetry, mode, pieces, certificateAuthority }: Settings,
     private readonly logger: Logger,
     private readonly clock: Clock = systemClock,
   ) {
@@ -55,7 +58,9 @@ export class AgentSecurity {
     if (isPeer) this.peering = tls.grpc.takesIssued ? (this.grpc as TransportSecurity) : issuedOnly();
     for (const one of this.all()) one.followFailures((failure) => this.noteFailure(one.protocol, failure));
     this.warnings = telemetry.expiryWarnings;
+    this.hasServerCertificate = hasServerCertificate({ mode, pieces });
     this.warnOfExpiry();
+    this.warnOfDistrust();
   }
 
   /** Reads the files again. Throws if one is wrong; the certificates in use then stay. */
@@ -71,7 +76,9 @@ export class AgentSecurity {
     ];
     const changes = names.map((name) => {
       const security = this[name];
-      return security === 'plain' ? () => undefined : security.prepareReload(tls[name]);
+      return security === 'plain'
+        ? () => undefined
+        : security.prepareReload(tls[name], name === 'internalRpc' && this.hasServerCertificate);
     });
     return () => {
       for (const apply of changes) apply();
@@ -81,6 +88,7 @@ export class AgentSecurity {
       this.failure = undefined;
       this.warnings = telemetry.expiryWarnings;
       this.warnOfExpiry();
+      this.warnOfDistrust();
     };
   }
 
@@ -146,6 +154,13 @@ export class AgentSecurity {
       if (leftMs <= criticalMs) this.logger.error(message, fields);
       else this.logger.warn(message, fields);
     }
+  }
+
+  /** The server starts nevertheless, because it may be the only one, or the others may trust more authorities. */
+  private warnOfDistrust(): void {
+    const reason = this.hasServerCertificate && this.internalRpc !== 'plain' ? this.internalRpc.distrust : undefined;
+    if (reason !== undefined)
+      this.logger.error('the certificate is not trusted', { protocol: PROTOCOLS.internalRpc, reason });
   }
 
   /** Listeners log the clients that they refuse. */

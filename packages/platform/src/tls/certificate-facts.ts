@@ -28,10 +28,13 @@ const nameOf = ({ subject, subjectAltName }: X509Certificate): string => shown(s
 
 /** Of the certificates in these PEM texts, returns the one that expires first, or none. */
 export function firstToExpire(source: HeldCertificate['source'], texts: readonly string[]): readonly HeldCertificate[] {
-  const all = texts.flatMap(pemBlocks).flatMap(readable);
+  const all = certificatesIn(texts);
   const held = all.map((one) => ({ source, subject: nameOf(one), expiryMs: Date.parse(one.validTo) }));
   return held.toSorted((a, b) => a.expiryMs - b.expiryMs).slice(0, 1);
 }
+
+export const certificatesIn = (texts: readonly string[]): readonly X509Certificate[] =>
+  texts.flatMap(pemBlocks).flatMap(readable);
 
 /** Only the first certificate of a file is checked when it is read. */
 function readable(pem: string): readonly X509Certificate[] {

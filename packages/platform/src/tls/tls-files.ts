@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { CodedError, messageOf } from '../errors/coded-error';
 import { fileErrorText } from '../errors/file-error';
+import type { OwnChain } from './own-chain';
 import type { TlsSettings } from './tls-settings';
 
 export class TlsError extends CodedError<{ code: 'TLS_SETTINGS_INVALID'; protocol: string }> {}
@@ -33,6 +34,22 @@ export function readTlsFiles(protocol: string, settings: TlsSettings): TlsFiles 
     refuse('verify_incoming needs a certificate (cert_file and key_file)');
   if (verifyOutgoing && authorities.length === 0) refuse('verify_outgoing needs certificate authorities (ca_file)');
   return { authorities, keyPair };
+}
+
+/** Returns undefined if these files cannot be read here. It needs no private key, which few users may read. */
+export function readOwnChain(settings: TlsSettings): OwnChain | undefined {
+  const refuse: Refuse = (problem) => {
+    throw new Error(problem);
+  };
+  if (settings.certFile === '' || settings.keyFile === '') return undefined;
+  try {
+    return {
+      certificate: read('cert_file', settings.certFile, refuse),
+      authorities: readAuthorities(settings, refuse),
+    };
+  } catch {
+    return undefined;
+  }
 }
 
 type Refuse = (problem: string) => never;

@@ -3,7 +3,8 @@ import { isDeepStrictEqual } from 'node:util';
 import type { DetailedPeerCertificate, PeerCertificate, SecureContextOptions, TlsOptions, TLSSocket } from 'node:tls';
 import { firstToExpire, type HandshakeFailure, type HeldCertificate } from './certificate-facts';
 import { cipherList } from './cipher-suites';
-import { readTlsFiles, type KeyPair, type TlsFiles } from './tls-files';
+import { distrustOf } from './own-chain';
+import { readTlsFiles, TlsError, type KeyPair, type TlsFiles } from './tls-files';
 import { tlsDefaults, type TlsSettings } from './tls-settings';
 import { pemBlocks } from './system-authorities';
 import { trustAnchors } from './trust';
@@ -51,9 +52,22 @@ export class TransportSecurity {
     return this.current;
   }
 
-  /** Reads the files again. Throws if they are wrong; nothing changes before the result is called. */
-  prepareReload(settings: TlsSettings = this.current): () => void {
-    const files = readTlsFiles(this.protocol, settings);
+  /** Why the authorities of the files do not trust the certificate of the files, if they do not. */
+  get distrust(): string | undefined {
+    return distrustIn(this.files, this.current);
+  }
+
+  /**
+   * Reads the files again. Throws if they are wrong; nothing changes before the result is called.
+   *
+   * @param needsOwnTrust the authorities must trust the certificate, unless the files that are in use have the same flaw
+   */
+  prepareReload(settings: TlsSettings = this.current, needsOwnTrust = false): () => void {
+    const { protocol } = this;
+    const files = readTlsFiles(protocol, settings);
+    const distrust = needsOwnTrust ? distrustIn(files, settings) : undefined;
+    if (distrust !== undefined && !(isDeepStrictEqual(files, this.files) && this.distrust !== undefined))
+      throw new TlsError({ code: 'TLS_SETTINGS_INVALID', protocol }, `tls.${protocol}: ${distrust}`);
     return () => {
       this.files = files;
       this.current = settings;
@@ -208,6 +222,9 @@ export class TransportSecurity {
     for (const listener of [...this.followers]) listener();
   }
 }
+
+const distrustIn = ({ keyPair, authorities }: TlsFiles, settings: TlsSettings): string | undefined =>
+  keyPair && distrustOf({ certificate: keyPair.certificate, authorities }, settings);
 
 /** This rules out most certificates of client agents without parsing them, which takes a third as long as their handshake. */
 function mayName({ subjectaltname = '' }: PeerCertificate, name: string): boolean {

@@ -44,6 +44,7 @@ import { RequestAccess } from './request-access';
 import { privateFolder } from '../storage/private-folder';
 import { rpcPort } from './rpc-port';
 import { serverAccess } from './server-access';
+import { StoredTokens } from './stored-tokens';
 import { serverAuthority } from './server-authority';
 import { ServerCore } from './server-core';
 import { ServerLimits } from './server-limits';
@@ -96,6 +97,7 @@ class Server implements RaftServer {
   readonly state: StateApi;
   readonly journal: JournalApi;
   readonly authority: CertificateAuthority;
+  readonly allowsByStoredTokens: RaftServer['allowsByStoredTokens'];
   readonly access: LocalAccessControl;
   private readonly requestAccess: RequestAccess;
   private readonly replicated: ReplicatedState;
@@ -145,7 +147,10 @@ class Server implements RaftServer {
     });
     this.metrics = serverMetrics(collaborators.metrics);
     handleDivergence(this.replicated.audit, { collaborators, metrics: this.metrics, dataDir: () => this.dataDir });
-    this.access = serverAccess(options, { collaborators, view: this.view, canCheckTokens: () => this.canCheckTokens });
+    const accessParts = { collaborators, view: this.view, canCheckTokens: () => this.canCheckTokens };
+    this.access = serverAccess(options, accessParts);
+    const stored = new StoredTokens(options, accessParts);
+    this.allowsByStoredTokens = (secret, requirement) => stored.allows(secret, requirement);
     this.requestAccess = new RequestAccess(
       this.access,
       this.view,

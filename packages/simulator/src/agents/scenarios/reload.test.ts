@@ -561,3 +561,30 @@ test.each([
     expect(await statusWith('rotated')).toBe(200);
   }),
 );
+
+test.each(['combined', 'all-apart'] as const)(
+  'with the layout %s, a server that has restarted without a leader reloads for its stored tokens only',
+  (layout) =>
+    withCluster(
+      {
+        seed: 1,
+        servers: 2,
+        clientAgents: 0,
+        layout,
+        settings: { raft_snapshot_threshold: 1, raft_snapshot_interval: '5s' },
+      },
+      async (cluster) => {
+        const [server] = cluster.servers;
+        const statusOf = async (method: string, path: string, token: string) =>
+          (await cluster.clients.http(server, { method, path, token })).status;
+        await cluster.timeline.sleep(15_000);
+        for (const one of cluster.servers) await one.stop('SIGQUIT');
+        server.start();
+        await cluster.timeline.sleep(10_000);
+        expect(await statusOf('PUT', '/agent/reload', TOKENS.operator)).toBe(200);
+        for (const token of [TOKENS.application, 'unknown', ''])
+          expect(await statusOf('PUT', '/agent/reload', token)).toBeGreaterThanOrEqual(403);
+        expect(await statusOf('PUT', '/agent/maintenance?enable=true', TOKENS.operator)).toBe(500);
+      },
+    ),
+);
