@@ -1,8 +1,11 @@
-import { Metadata, ServerInterceptingCall } from '@grpc/grpc-js';
+import { PassThrough } from 'node:stream';
+import { Metadata, ServerInterceptingCall, status } from '@grpc/grpc-js';
 import { silentLogger, systemClock } from '@tribune/platform';
 import { isAwaited } from './caller-presence';
 import { openClient } from './channel';
+import { leaseService } from './lease-service';
 import { GrpcServer } from './server';
+import { sessionService } from './session-service';
 
 const SERVICE = 'tribune.session.v1.Sessions';
 
@@ -50,4 +53,26 @@ test.each([
   };
   expect([await isAwaited({ cancelled: false, stream: { session } } as any), left]).toEqual([isPresent, []]);
   clock.mockRestore();
+});
+
+test('without the stream of a call, the calls that need the fence fail before they are executed', async () => {
+  const warning = jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+  const api = { lock: jest.fn(), unlock: jest.fn(), register: jest.fn() };
+  const callOf = (request: object): any =>
+    Object.assign(new PassThrough({ objectMode: true }), {
+      ...{ request, cancelled: false, metadata: new Metadata(), getPeer: () => '127.0.0.1:1' },
+    });
+  const sessions = sessionService(() => api as any);
+  const held = callOf({});
+  const failures = await Promise.all([
+    new Promise((resolve) => sessions.lock(callOf({ key: 'a', session: 's' }), resolve)),
+    new Promise((resolve) => sessions.unlock(callOf({ key: 'a', session: 's' }), resolve)),
+    new Promise((resolve) => leaseService(() => api as any).hold(held.on('error', resolve).end({ registration: {} }))),
+  ]);
+  held.destroy();
+  warning.mockRestore();
+  for (const failure of failures)
+    expect(failure).toMatchObject({ code: status.UNAVAILABLE, details: expect.stringContaining('grpc-js') });
+  expect(Object.values(api).flatMap(({ mock }) => mock.calls)).toEqual([]);
+  expect(await isAwaited(callOf({}))).toBe(false);
 });

@@ -32,6 +32,16 @@ const streamOf = (wrapper: Wrapper | undefined): Http2Stream | undefined =>
 /** Returns an object that is the same for all open calls of one connection. */
 export const connectionOf = (call: ServedCall): object | undefined => streamOf(call as Wrapper)?.session;
 
+/** Throws if this version of grpc-js hides the call's stream, without which a late request looks like any other. */
+export function requireStream(call: ServedCall): void {
+  if (streamOf(call as Wrapper)) return;
+  reportMissingInternal("grpc-js's stream of a call", 'requests for locks and held leases fail');
+  throw new ApiError(
+    { code: 'UNAVAILABLE' },
+    'this agent cannot tell late requests from others with its version of grpc-js',
+  );
+}
+
 /** All calls of a connection share its pings, because Node allows only ten at a time. */
 class Pings {
   /** When the last ping that the client has answered was sent. */
@@ -74,9 +84,8 @@ const pings = new WeakMap<Http2Session, Pings>();
 export async function isAwaited(call: ServedCall | undefined): Promise<boolean> {
   if (!call || call.cancelled) return !call;
   const stream = streamOf(call as Wrapper);
-  if (!stream) reportMissingInternal("grpc-js's stream of a call", 'late requests for locks and leases are executed');
   const session = stream?.session;
-  if (!session) return !stream;
+  if (!session) return false;
   if (!pings.has(session)) pings.set(session, new Pings(session));
   return (await pings.get(session)!.next()) && !call.cancelled && !stream.closed;
 }
@@ -118,6 +127,7 @@ export async function whileAwaited<T>(
   call: ServedCall,
   wait: (call: ServedCall) => Promise<T>,
 ): Promise<T | undefined> {
+  requireStream(call);
   let attempt: Attempt;
   call.once('cancelled', () => attempt.cancel());
   do {

@@ -3,7 +3,7 @@ import type { LeaseApi, LeasedInstance } from '../api/lease';
 import { apiErrorToStatus, asAnswer } from './api-status';
 import { apiUnary } from './api-unary';
 import { senderOf, type CallSender } from './call-sender';
-import { callerLeft, hasClosed, isAwaited, keepPinging, silenceOf } from './caller-presence';
+import { callerLeft, hasClosed, isAwaited, keepPinging, requireStream, silenceOf } from './caller-presence';
 import { HeldLease } from './held-lease';
 import * as wire from './lease-wire';
 import type { Implementation, LeaseProto, Received } from './messages';
@@ -59,6 +59,7 @@ async function hold(call: HoldCall, api: LocalCalls<LeaseApi>): Promise<void> {
   void keepPinging(call, broken.signal);
   let drainMs = 0;
   try {
+    requireStream(call);
     // The end of the requests is not yet that of the answers.
     for await (const { registration, ...request } of requestsOf(call)) {
       ({ drainMs } = request);

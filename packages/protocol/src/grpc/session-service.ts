@@ -2,7 +2,7 @@ import { ApiError } from '../api/api-error';
 import type { HeldKey, SessionApi, UnlockRequest } from '../api/session';
 import { apiUnary } from './api-unary';
 import type { CallSender } from './call-sender';
-import { connectionOf, whileAwaited } from './caller-presence';
+import { connectionOf, requireStream, whileAwaited } from './caller-presence';
 import type { Implementation, SessionProto } from './messages';
 import { safeFromWire } from './wire-fields';
 
@@ -33,6 +33,7 @@ export function sessionService(
     }),
     unlock: apiUnary(async ({ key, session, ...request }, token, sender) => {
       const fencingToken = safeFromWire(request.fencingToken ?? '0', 'fencing_token');
+      if (fencingToken === 0) requireStream(sender.call!);
       const api = apiFor(token, sender);
       const last = lastLocks.get(connectionOf(sender.call!) ?? {});
       const unlocking =
