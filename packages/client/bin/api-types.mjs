@@ -11,6 +11,7 @@ const ASKED = [
   'GET /v1/health/service/{service}',
   'GET /v1/kv/{key}',
   'GET /v1/lease/list',
+  'PUT /v1/agent/check/deregister/{id}',
   'PUT /v1/agent/check/pass/{id}',
   'PUT /v1/agent/service/deregister/{id}',
   'PUT /v1/agent/service/maintenance/{id}',

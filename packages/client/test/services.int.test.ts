@@ -81,6 +81,92 @@ describe.each(SERVERS)('services of %s', (name, chosen) => {
     await lost.release();
   });
 
+  /** Returns a client that can be cut off, and a wait for its next renewals. */
+  function interruptible() {
+    const link = { isDown: false, renewals: 0 };
+    const failing =
+      (send: (...args: any[]) => Promise<any>, isRenewal = false) =>
+      async (...args: unknown[]) => {
+        if (isRenewal) link.renewals++;
+        if (link.isDown) throw new TribuneError('INTERRUPTED', 'no response');
+        return send(...args);
+      };
+    const { services } = server.clientWith((own: any) => {
+      const cut = (calls: any) => {
+        for (const method of ['renew', 'suspend', 'update', 'register'])
+          if (calls[method]) calls[method] = failing(calls[method].bind(calls), method === 'renew');
+        return calls;
+      };
+      const { atAgent } = own;
+      own.settings.timeoutMs = 3_000;
+      own.atAgent = (...args: unknown[]) => cut(atAgent(...args));
+      cut(own.leases);
+    });
+    const renewed = async (count = link.renewals + 3) => eventually(() => link.renewals >= count);
+    return { services, link, renewed };
+  }
+  const put = (path: string, body?: object) =>
+    fetch(`${server.address}/v1/${path}`, { method: 'PUT', body: JSON.stringify(body) });
+  const checksOf = async (service: string) => {
+    const checks = (await (await fetch(`${server.address}/v1/health/checks/${service}`)).json()) as any[];
+    return checks.map(({ CheckID }) => CheckID).sort();
+  };
+  const OWNERS = [...(chosen.transport ? [] : ['agent']), ...(name === 'Consul' ? [] : ['lease'])];
+  const leaseOf = (owner: string) => (owner === 'lease' ? {} : false);
+
+  test.each(OWNERS)("with its %s, an operator's maintenance and checks outlast changes and outages", async (owner) => {
+    const { services, link, renewed } = interruptible();
+    const id = `operated-${owner}`;
+    renewSooner(15_000);
+    const checks = [{ tcp: true }, { tcp: true }] as const;
+    const operated = await services.register({ name: id, id, port: 80, lease: leaseOf(owner), checks });
+    await operated.suspend('warming up');
+    await operated.resume();
+    await renewed();
+    if (owner === 'lease') await put(`catalog/instance/leased/${id}`, { Maintenance: true, Reason: 'broken disk' });
+    else {
+      await put(`agent/service/maintenance/${id}?enable=true&reason=broken+disk`);
+      await put('agent/check/register', { ID: 'disk', Name: 'disk', ServiceID: id, TTL: '1h' });
+    }
+    await operated.update({ checks: checks.slice(1) });
+    link.isDown = true;
+    await renewed();
+    link.isDown = false;
+    await renewed();
+    const own = owner === 'lease' ? [expect.any(String)] : ['disk', `process:${id}`, `service:${id}:2`];
+    await eventually(async () => (await checksOf(id)).length === own.length + 1);
+    expect(await checksOf(id)).toEqual([`_service_maintenance:${id}`, ...own]);
+    await operated.release();
+  });
+
+  test.each(OWNERS)('with its %s, a resume and an update that fail are repeated', async (owner) => {
+    const { services, link } = interruptible();
+    const watch = () => server.tribune.services.watch(`resumed-${owner}`, { passing: false });
+    renewSooner(15_000);
+    const resumed = await services.register({ name: `resumed-${owner}`, port: 80, lease: leaseOf(owner) });
+    await resumed.suspend('warming up');
+    await firstOf(watch(), ([one]) => one?.status === 'critical');
+    link.isDown = true;
+    await expect(resumed.resume()).rejects.toThrow('no response');
+    await expect(resumed.update({ port: 81 })).rejects.toThrow('no response');
+    link.isDown = false;
+    await firstOf(watch(), ([one]) => one?.status === 'passing' && one.port === 81);
+    await resumed.release();
+  });
+
+  if (name !== 'Consul')
+    test('a suspension that a backup brings back is ended again', async () => {
+      const { services } = server.tribune;
+      renewSooner(15_000);
+      const warm = await services.register({ name: 'warm', port: 80 });
+      await warm.suspend('warming up');
+      const backup = await (await fetch(`${server.address}/v1/snapshot`)).arrayBuffer();
+      await warm.resume();
+      expect((await fetch(`${server.address}/v1/snapshot`, { method: 'PUT', body: backup })).status).toBe(200);
+      await eventually(async () => (await services.instances('warm')).length === 1);
+      await warm.release();
+    });
+
   test('an instance gets no new requests while it is drained', async () => {
     const { services } = server.tribune;
     const drained = await services.register({ name: 'drained', port: 80 });

@@ -108,6 +108,8 @@ export interface LeasedInstance {
   readonly TTL: string;
   readonly Address: string;
   readonly Node: string;
+  /** A renewal has this while the instance is in maintenance */
+  readonly MaintenanceReason?: string;
 }
 
 /** Where requests go. */
@@ -115,6 +117,7 @@ export type ApiPath =
   | `/v1/health/service/${string}`
   | `/v1/kv/${string}`
   | `/v1/lease/list`
+  | `/v1/agent/check/deregister/${string}`
   | `/v1/agent/check/pass/${string}`
   | `/v1/agent/service/deregister/${string}`
   | `/v1/agent/service/maintenance/${string}`

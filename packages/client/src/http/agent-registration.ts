@@ -13,24 +13,29 @@ const REMOVED_AFTER = '1m';
 
 /** An instance at the agent that answers. A check does what else a lease does: it fails when this process no longer reports. */
 export class AgentRegistration implements Registrar {
+  readonly canGoBack = false;
+  /** The agent may have this many checks of the definition. */
+  private checkCount = 0;
+
   constructor(
     private readonly requests: Requests,
     private readonly id: string,
     private readonly ttlMs: number,
   ) {}
 
+  /** It also removes the checks of a predecessor with the same ID. */
   register(definition: ServiceDefinition, signal?: AbortSignal): Promise<unknown> {
-    const { Checks, ...others } = bodyOf(definition, definition.address ?? '127.0.0.1');
-    const report = {
-      ...{ CheckID: this.checkId, Name: 'Process reports', Status: 'passing' },
-      ...{ TTL: `${this.ttlMs}ms`, DeregisterCriticalServiceAfter: REMOVED_AFTER },
-    };
-    const body = JSON.stringify({ ...others, Checks: [report, ...(Checks as object[])] });
-    return this.put('/v1/agent/service/register', { body, query: { 'replace-existing-checks': true }, signal });
+    return this.write(definition, { query: { 'replace-existing-checks': true }, signal });
   }
 
-  update(definition: ServiceDefinition): Promise<unknown> {
-    return this.register(definition);
+  /** It removes only its own former checks, because others are an operator's, and so is Consul's check for maintenance. */
+  async update(definition: ServiceDefinition): Promise<void> {
+    await this.write(definition, {});
+    for (const count = definition.checks?.length ?? 0; this.checkCount > count; this.checkCount--) {
+      // Agents number the checks from 1, and the first is the report.
+      const id = `service:${this.id}:${this.checkCount + 1}`;
+      await this.put(`/v1/agent/check/deregister/${pathOf(id)}`, { accepts: [404] });
+    }
   }
 
   renew(signal: AbortSignal): Promise<unknown> {
@@ -54,6 +59,17 @@ export class AgentRegistration implements Registrar {
 
   private get checkId(): string {
     return `process:${this.id}`;
+  }
+
+  private write(definition: ServiceDefinition, request: Pick<Request, 'query' | 'signal'>): Promise<unknown> {
+    const { Checks, ...others } = bodyOf(definition, definition.address ?? '127.0.0.1');
+    const report = {
+      ...{ CheckID: this.checkId, Name: 'Process reports', Status: 'passing' },
+      ...{ TTL: `${this.ttlMs}ms`, DeregisterCriticalServiceAfter: REMOVED_AFTER },
+    };
+    const body = JSON.stringify({ ...others, Checks: [report, ...(Checks as object[])] });
+    this.checkCount = Math.max(this.checkCount, definition.checks?.length ?? 0);
+    return this.put('/v1/agent/service/register', { ...request, body });
   }
 
   private put(path: ApiPath, request: Omit<Request, 'method'>, isRepeatable = true): Promise<unknown> {

@@ -29,8 +29,8 @@ export const leaseCalls = (requests: Requests): LeaseCalls => ({
 });
 
 function leaseFrom(answer: Answer): LeasedInstance {
-  const { ID: id, Lease: lease, Address: address } = answer.json<LeaseResponse>();
-  return { id, lease, address };
+  const { ID: id, Lease: lease, Address: address, MaintenanceReason: maintenanceReason } = answer.json<LeaseResponse>();
+  return { id, lease, address, maintenanceReason };
 }
 
 /** Consul does not have the route. Tribune responds with 404 only if the lease has ended during the request. */

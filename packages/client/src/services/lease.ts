@@ -12,6 +12,7 @@ import type { Registrar } from './registrar';
  * of its registration cannot take the instance from itself or from a successor.
  */
 export class Lease implements Registrar {
+  readonly canGoBack = true;
   private held: LeasedInstance;
   private definition!: ServiceDefinition;
   /** A registration under the present lease has had no response, and can still arrive. */
@@ -25,6 +26,10 @@ export class Lease implements Registrar {
     private readonly ttlMs: number,
   ) {
     this.held = { id, lease: randomUUID(), address: '' };
+  }
+
+  get maintenanceReason(): string | undefined {
+    return this.held.maintenanceReason;
   }
 
   async register(definition: ServiceDefinition, signal?: AbortSignal): Promise<void> {

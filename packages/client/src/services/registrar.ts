@@ -2,6 +2,10 @@ import type { ServiceDefinition } from './definition';
 
 /** Keeps an instance in the catalog: by a lease, or at an agent. */
 export interface Registrar {
+  /** An outage can end with the restore of a backup from before a change. An agent keeps its own registrations. */
+  readonly canGoBack: boolean;
+  /** The reason of the instance's maintenance at the last renewal, if it had one and the servers report it. */
+  readonly maintenanceReason?: string | undefined;
   /** Takes the instance over if another process has it. */
   register(definition: ServiceDefinition, signal?: AbortSignal): Promise<unknown>;
   /** Also registers an instance that is missing. Rejects with `CONFLICT` if another process has taken the instance over. */

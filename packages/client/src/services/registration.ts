@@ -6,6 +6,7 @@ import type { Transport } from '../transport/transport';
 import { checkDefinition, type ServiceDefinition } from './definition';
 import { Lease } from './lease';
 import type { Registrar } from './registrar';
+import { Suspension } from './suspension';
 
 export interface ReleaseOptions {
   /** How long requests can still arrive from clients that have not heard of it. The process must answer them. Default: 0. */
@@ -22,6 +23,8 @@ export interface RegisterOptions extends ServiceDefinition {
   readonly signal?: AbortSignal;
 }
 
+type Part = 'definition' | 'suspension';
+
 const TTL_MS = 15_000;
 const RETRY_MS = 1_000;
 
@@ -31,10 +34,9 @@ export class Registration {
   private readonly kept: Promise<void>;
   private definition: ServiceDefinition;
   private released: Promise<void> | undefined;
-  /** Why it gets no requests. */
-  private suspension: string | undefined;
-  /** The servers have lost the instance or one of its changes, and do not have all of it again yet. */
-  private isOutdated = false;
+  private readonly suspension = new Suspension();
+  /** The servers may lack these parts, which are sent again after the next renewal. */
+  private readonly outdated = new Set<Part>();
   private hasChanged = false;
   private changing: Promise<unknown> = Promise.resolve();
 
@@ -74,19 +76,19 @@ export class Registration {
     const definition = { ...this.definition, ...changes };
     checkDefinition(definition);
     this.definition = definition;
-    await this.change(() => this.registrar.update(definition));
+    await this.change('definition', () => this.registrar.update(definition));
   }
 
   /** Keeps requests away, for example while a database does not answer. */
   async suspend(reason: string): Promise<void> {
-    this.suspension = reason;
-    await this.change(() => this.registrar.suspend(reason));
+    this.suspension.set(reason);
+    await this.change('suspension', () => this.registrar.suspend(reason));
   }
 
   /** Ends `suspend`. */
   async resume(): Promise<void> {
-    this.suspension = undefined;
-    await this.change(() => this.registrar.suspend(undefined));
+    this.suspension.set(undefined);
+    await this.change('suspension', () => this.registrar.suspend(undefined));
   }
 
   /** Removes the instance. Resolves when no more requests are to be expected. */
@@ -110,9 +112,17 @@ export class Registration {
     await this.registrar.release(drainMs);
   }
 
-  private change(send: () => Promise<unknown>): Promise<unknown> {
+  private change(part: Part, send: () => Promise<unknown>): Promise<unknown> {
     this.hasChanged = true;
-    return this.inTurn(send);
+    return this.inTurn(async () => {
+      try {
+        await send();
+        this.outdated.delete(part);
+      } catch (error) {
+        if (!isRefused(error)) this.outdated.add(part);
+        throw error;
+      }
+    });
   }
 
   /** Changes are sent one after the other, so that the last one counts. */
@@ -141,24 +151,30 @@ export class Registration {
   }
 
   private async renew(signal: AbortSignal): Promise<void> {
+    const { registrar, suspension, outdated } = this;
     try {
-      await this.registrar.renew(signal);
+      await registrar.renew(signal);
+      if (suspension.hasEnded(registrar.maintenanceReason)) outdated.add('suspension');
     } catch (error) {
-      // An outage can end with the restore of a backup from before a change.
       const isMissing = (error as TribuneError).code === 'NOT_FOUND';
-      this.isOutdated ||= isMissing || this.hasChanged;
+      if (isMissing || (registrar.canGoBack && this.hasChanged)) outdated.add('definition');
       if (!isMissing) throw error;
     }
-    if (this.isOutdated) await this.inTurn(() => this.registerAgain());
+    if (outdated.size > 0) await this.inTurn(() => this.repair());
   }
 
-  private async registerAgain(): Promise<void> {
-    await this.registrar.update(this.definition);
-    if (this.suspension !== undefined)
-      await this.registrar.suspend(this.suspension).catch((error: Error) => {
+  /** A maintenance that this process has not asked for is left alone. */
+  private async repair(): Promise<void> {
+    const { registrar, suspension, outdated } = this;
+    if (outdated.has('definition')) {
+      await registrar.update(this.definition);
+      if (suspension.reason !== undefined) outdated.add('suspension');
+    }
+    if (outdated.has('suspension'))
+      await registrar.suspend(suspension.reason).catch((error: Error) => {
         if (!isRefused(error)) throw error;
         this.onWarning(error);
       });
-    this.isOutdated = false;
+    outdated.clear();
   }
 }

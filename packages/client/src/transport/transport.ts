@@ -75,6 +75,8 @@ export interface LeaseKey {
 
 export interface LeasedInstance extends LeaseKey {
   readonly address: string;
+  /** A renewal has this while the instance is in maintenance. */
+  readonly maintenanceReason?: string | undefined;
 }
 
 export interface LeaseRegistration extends ServiceDefinition {

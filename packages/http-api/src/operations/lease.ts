@@ -4,13 +4,16 @@ import { parameter, READ, required } from '../description/parameters';
 
 const leasedInstanceSchema = schema.titled(
   'LeasedInstance',
-  schema.object({
-    ID: schema.string,
-    Lease: schema.described('To renew, change or release the registration', schema.string),
-    TTL: schema.string,
-    Address: schema.string,
-    Node: schema.string,
-  }),
+  schema.object(
+    {
+      ID: schema.string,
+      Lease: schema.described('To renew, change or release the registration', schema.string),
+      TTL: schema.string,
+      Address: schema.string,
+      Node: schema.string,
+    },
+    { MaintenanceReason: schema.described('A renewal has this while the instance is in maintenance', schema.string) },
+  ),
 );
 
 const leaseRowSchema = schema.titled(

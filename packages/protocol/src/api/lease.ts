@@ -6,6 +6,8 @@ export interface LeasedInstance extends Local<LeaseKey> {
   readonly address: string;
   /** Only a registration has one, and only at a server of 0.6.0 or later. */
   readonly revision?: number | undefined;
+  /** A renewal has this while the instance is in maintenance. It can be empty. */
+  readonly maintenanceReason?: string | undefined;
 }
 
 /**

@@ -84,8 +84,9 @@ export function instanceToWire({
   ttlMs,
   address,
   revision,
+  maintenanceReason,
 }: LeasedInstance): Sent<LeaseProto['Instance']> {
-  return { id: instance, lease, ttlMs, address, revision };
+  return { id: instance, lease, ttlMs, address, revision, maintenanceReason };
 }
 
 export function instanceFromWire({
@@ -93,8 +94,16 @@ export function instanceFromWire({
   lease,
   ttlMs,
   address,
+  maintenanceReason,
   ...wire
 }: Received<LeaseProto['Instance']>): LeasedInstance {
   const revision = safeFromWire(wire.revision ?? '0', 'revision');
-  return { instance: id, lease, ttlMs, address, ...(revision > 0 && { revision }) };
+  return {
+    instance: id,
+    lease,
+    ttlMs,
+    address,
+    ...(revision > 0 && { revision }),
+    ...(maintenanceReason !== undefined && { maintenanceReason }),
+  };
 }

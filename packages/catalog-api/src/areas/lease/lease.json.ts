@@ -6,12 +6,13 @@ import { tenantJson } from '../../http/tenant-json';
 
 const duration = (ms: number): string => formatGoDuration(ms * 1e6);
 
-export const leasedInstanceJson = ({ instance, lease, ttlMs, address }: LeasedInstance): object => ({
+export const leasedInstanceJson = ({ instance, lease, ttlMs, address, maintenanceReason }: LeasedInstance): object => ({
   ID: localName(instance),
   Lease: lease,
   TTL: duration(ttlMs),
   Address: address,
   Node: LEASED_NODE,
+  ...(maintenanceReason !== undefined && { MaintenanceReason: maintenanceReason }),
 });
 
 /** Without the lease, which only its holder needs. */

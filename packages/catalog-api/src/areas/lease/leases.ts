@@ -3,7 +3,7 @@ import { isLocalClient, type Random } from '@tribune/platform';
 import { leasedNodeOf, type LeaseKey, type LeaseRegistration, type ServiceInstance } from '@tribune/model';
 import { ApiError, invalidArgument, type LeasedInstance, type MembershipApi, type Sender } from '@tribune/protocol';
 import { Fence, succeeded, Writes, type Requester } from '@tribune/replica';
-import { hasTenants, type View } from '@tribune/state-store';
+import { hasTenants, overrideOf, type View } from '@tribune/state-store';
 import { inDefaultTenant, inPartition, localName, tenantOf, withSuffix, type StoredName } from '@tribune/tenancy';
 import { MEMBERSHIP, OPTIONS, RANDOM, VIEW } from '../../http/tokens';
 import { REASON_MAX } from '../override/override.json';
@@ -50,7 +50,10 @@ export class Leases {
     const row = renewal === 'renewed' ? await this.find(key) : undefined;
     if (!row) throw unknown(key.instance);
     const { ttlMs } = row.lease!;
-    return { instance: row.id, lease: key.lease, ttlMs, address: await this.follow(row, by) };
+    const leased = { instance: row.id, lease: key.lease, ttlMs, address: await this.follow(row, by) };
+    // A restore can bring back a suspension that the process has ended, and it has no other way to notice that.
+    const { maintenance, reason = '' } = overrideOf(this.view.tables, row.node, row.id) ?? {};
+    return maintenance ? { ...leased, maintenanceReason: reason } : leased;
   }
 
   async release({ instance, lease }: LeaseKey, drainMs: number, by: Requester): Promise<void> {

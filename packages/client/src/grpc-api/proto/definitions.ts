@@ -592,13 +592,19 @@ export const DEFINITIONS: object = {
                   },
                 },
                 Instance: {
-                  oneofs: { _revision: { oneof: ['revision'] } },
+                  oneofs: { _revision: { oneof: ['revision'] }, _maintenanceReason: { oneof: ['maintenanceReason'] } },
                   fields: {
                     id: { type: 'string', id: 1 },
                     lease: { type: 'string', id: 2 },
                     ttlMs: { type: 'uint32', id: 3, protoName: 'ttl_ms' },
                     address: { type: 'string', id: 4 },
                     revision: { type: 'uint64', id: 5, options: { proto3_optional: true } },
+                    maintenanceReason: {
+                      type: 'string',
+                      id: 6,
+                      protoName: 'maintenance_reason',
+                      options: { proto3_optional: true },
+                    },
                   },
                 },
                 ReleaseRequest: {

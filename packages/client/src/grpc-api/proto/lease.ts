@@ -112,6 +112,8 @@ export interface Instance {
   readonly address: string;
   /** The revision of the registration. Only `Register` returns it. */
   readonly revision?: string;
+  /** A renewal has this while the instance is in maintenance. It is the reason, which can be empty. */
+  readonly maintenanceReason?: string;
 }
 
 export interface ReleaseRequest {
