@@ -2,7 +2,7 @@ import { eventually } from '@tribune/testkit';
 import { z } from 'zod';
 import { SERVERS, firstOf, useServer } from './servers';
 
-describe.each(SERVERS)('keys of %s', (_, chosen) => {
+describe.each(SERVERS)('keys of %s', (name, chosen) => {
   const server = useServer(chosen);
 
   test('values are bytes, text or JSON', async () => {
@@ -41,7 +41,36 @@ describe.each(SERVERS)('keys of %s', (_, chosen) => {
     expect(await kv.keys('odd/')).toEqual([key]);
     expect(await kv.delete(key)).toBe(true);
     expect(await kv.get(key)).toBeUndefined();
-    expect(await kv.set('a/../b', 'x').catch(({ code }) => code)).toBe(chosen.transport ? true : 'INVALID');
+    await expect(kv.set('a/../b', 'x')).rejects.toMatchObject({ code: 'INVALID' });
+  });
+
+  if (name !== 'Consul')
+    test.each([
+      ['/a', false, false],
+      ['a//b', false, true],
+      ['a/./b', false, true],
+      ['a/../b', false, false],
+      [' a', false, false],
+      ['a ', false, false],
+      ['a%20b', false, false],
+      ['a/%2e%2e/b', false, false],
+      ['a\tb', false, true],
+      ['a/', true, true],
+      ['a..b', true, true],
+      ['a%41', true, true],
+      ['50% of %20', true, true],
+    ])('the key %j can be set: %s, and in a transaction: %s', async (key, isSet, isTransacted) => {
+      const { kv } = server.tribune;
+      const writes = [kv.set(key, 'x'), kv.transaction([{ verb: 'set', key, value: 'x' }])];
+      const outcomes = await Promise.allSettled(writes);
+      expect(outcomes.map(({ status }) => status === 'fulfilled')).toEqual([isSet, isTransacted]);
+    });
+
+  test('a transaction has up to 128 operations', async () => {
+    const sets = (length: number) =>
+      Array.from({ length }, (_, at) => ({ verb: 'set', key: `most/${at}`, value: '' }) as const);
+    expect(await server.tribune.kv.transaction(sets(128))).toHaveLength(128);
+    await expect(server.tribune.kv.transaction(sets(129))).rejects.toMatchObject({ code: 'REFUSED' });
   });
 
   test('no update is lost when many change the same key', async () => {

@@ -137,7 +137,9 @@ export { Replica } from './view/replica';
 export { isRowOf, topicKey } from './view/topics';
 export { TopicFilter } from './view/topic-filter';
 export { serviceEntries, topicSnapshot } from './view/topic-snapshot';
-export { isReadOnlyTxn, READ_VERBS, readTxn } from './commands/txn';
+export { isReadOnlyTxn, READ_VERBS, readTxn, WRITE_RESULTS } from './commands/txn';
+export { wouldOmitResults } from './commands/txn-forecast';
+export type { TxnOutcome } from './commands/outcome';
 export { malformedUuid } from './commands/uuid';
 export { HASH_FORMAT } from './snapshot/hash';
 export {

@@ -7,7 +7,7 @@ import type { Stamp } from './journal';
 /** Bytes of one value, as in Consul. */
 export const KV_VALUE_BYTES_MAX = 512 * 1024;
 /** Operations of one transaction, as in Consul. */
-export const KV_TXN_OPERATIONS_MAX = 64;
+export const KV_TXN_OPERATIONS_MAX = 128;
 
 export interface KvPut extends Reasoned {
   readonly key: StoredName;

@@ -80,13 +80,13 @@ export class RequestAccess {
 
   /** A transaction can read rows besides those that it writes. */
   visible(token: string, outcome: Outcome): Outcome {
-    if (!this.control.isEnabled || outcome.kind !== 'txn' || outcome.results.length === 0) return outcome;
+    if (!this.control.isEnabled || outcome.kind !== 'txn' || !outcome.results?.length) return outcome;
     try {
       return { ...outcome, results: visibleResults(this.control.resolve(token).authorizer, outcome.results) };
     } catch (error) {
       sentenceOf(error);
       // The token was deleted while the transaction was written.
-      return { ...outcome, results: [] };
+      return { ...outcome, results: null };
     }
   }
 

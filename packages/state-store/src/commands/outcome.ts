@@ -5,14 +5,15 @@ export type Outcome =
   /** `ok` is the `true` or `false` of KV writes, and always true for registrations. */
   | { readonly kind: 'done'; readonly ok: boolean }
   | { readonly kind: 'session'; readonly id: string }
-  | {
-      readonly kind: 'txn';
-      readonly results: readonly TxnResult[];
-      readonly errors: readonly TxnError[];
-      /** More results than {@link ResultLimits} allow: they are omitted. The writes were applied. */
-      readonly isOversized?: boolean;
-    }
+  | TxnOutcome
   | { readonly kind: 'error'; readonly message: string };
+
+export interface TxnOutcome {
+  readonly kind: 'txn';
+  /** It is null if the transaction has succeeded, but its results are omitted, for example because they exceed {@link ResultLimits}. */
+  readonly results: readonly TxnResult[] | null;
+  readonly errors: readonly TxnError[];
+}
 
 export type TxnResult =
   /** `value` is omitted from results of writes, as in Consul. */
@@ -24,7 +25,7 @@ export type TxnResult =
 /** Limits for the results of a transaction. */
 export interface ResultLimits {
   readonly rowsMax: number;
-  /** Bytes of values. */
+  /** Bytes of keys and values. */
   readonly bytesMax: number;
 }
 

@@ -2,7 +2,8 @@ import { aCheck, aNode, aService } from '../testing/builders';
 import { harness } from '../testing/harness';
 import { decodeOutcome, encodeOutcome } from '../encoding/outcome-codec';
 import type { KvOperation, KvTxnRead, TxnOperation } from './command';
-import { isReadOnlyTxn, readTxn } from './txn';
+import { isReadOnlyTxn, readTxn, WRITE_RESULTS } from './txn';
+import { wouldOmitResults } from './txn-forecast';
 
 const value = Buffer.from('x');
 const S1 = '11111111-1111-1111-1111-111111111111';
@@ -170,9 +171,30 @@ test('a write with too many results is applied, and says that its results are om
   const h = harness();
   for (let i = 0; i < 5_000; i++) h.set(`t/${i}`, 'v');
   const outcome = h.txn(set('a'), kv({ verb: 'get-tree', key: 't/' }), kv({ verb: 'get-tree', key: 't/1' }));
-  expect(outcome).toEqual({ kind: 'txn', results: [], errors: [], isOversized: true });
+  expect(outcome).toEqual({ kind: 'txn', results: null, errors: [] });
   expect(decodeOutcome(encodeOutcome(outcome))).toEqual(outcome);
   expect(h.tables.kv.get('a')).toBeDefined();
+});
+
+describe('the forecast of omitted results', () => {
+  const tree = (key: string) => kv({ verb: 'get-tree', key });
+  const large = kv({ verb: 'set', key: 'new', value: new Uint8Array(500_000), flags: 0n });
+  const gets = (count: number) => Array.from({ length: count }, () => kv({ verb: 'get', key: 'new' }));
+
+  test.each([
+    ['the most rows', [set('a'), tree('t/')], false],
+    ['one more row', [set('a'), set('b'), tree('t/')], true],
+    ['a row that it adds to the tree', [set('t/new'), tree('t/')], true],
+    ['a tree that it deletes first', [kv({ verb: 'delete-tree', key: 't/' }), tree('t/'), tree('t/')], false],
+    ['a condition that fails', [kv({ verb: 'check-not-exists', key: 't/1' }), set('a'), tree('t/'), tree('t/')], false],
+    ['six reads of its own large value', [large, ...gets(6)], false],
+    ['seven of them', [large, ...gets(7)], true],
+  ])('agrees with a transaction with %s, and changes nothing', (_, operations, isOmitted) => {
+    const h = harness();
+    for (let i = 0; i < 4_095; i++) h.set(`t/${i}`, 'v');
+    expect([wouldOmitResults(h.tables, operations), h.tables.kv.size]).toEqual([isOmitted, 4_095]);
+    expect(h.txn(...operations)).toMatchObject({ results: isOmitted ? null : expect.any(Array) });
+  });
 });
 
 describe('a read-only transaction', () => {
@@ -185,7 +207,11 @@ describe('a read-only transaction', () => {
   test('is answered from the tables; missing keys are empty where requested', () => {
     const h = harness();
     h.set('a/1', '1');
-    const outcome = readTxn(h.tables, [kv({ verb: 'get-tree', key: 'a/' }), kv({ verb: 'get-or-empty', key: 'none' })]);
+    const outcome = readTxn(
+      h.tables,
+      [kv({ verb: 'get-tree', key: 'a/' }), kv({ verb: 'get-or-empty', key: 'none' })],
+      WRITE_RESULTS,
+    );
     expect(outcome).toMatchObject({
       results: [{ entry: { key: 'a/1' } }, { entry: { key: 'none', modifyIndex: 0 }, withValue: true }],
     });

@@ -3,13 +3,13 @@ import { assert } from '@tribune/platform';
 import type { ReadTables, Tables } from '../tables/tables';
 import { Transaction } from '../transaction/transaction';
 import type { TxnOperation } from './command';
-import type { OperationEffect, Outcome, ResultLimits, TxnError, TxnResult } from './outcome';
+import type { OperationEffect, ResultLimits, TxnError, TxnOutcome, TxnResult } from './outcome';
 import { destroySession } from './session';
 import { runCheckOperation, runNodeOperation, runServiceOperation } from './txn-catalog';
 import { runKvOperation } from './txn-kv';
 
 /** The outcome of a write is sent from the leader in one message, and is created on the event loop of consensus. */
-const WRITE_RESULTS: ResultLimits = { rowsMax: 4_096, bytesMax: 3 << 20 };
+export const WRITE_RESULTS: ResultLimits = { rowsMax: 4_096, bytesMax: 3 << 20 };
 
 /**
  * All operations in order, or none. Operations after a failed one still run, so that the answer can contain every
@@ -19,7 +19,7 @@ export function applyTxn(
   txn: Transaction,
   operations: readonly TxnOperation[],
   limits: ResultLimits = WRITE_RESULTS,
-): Outcome {
+): TxnOutcome {
   const delayed = lockDelayErrors(txn, operations);
   if (delayed.length > 0) return { kind: 'txn', results: [], errors: delayed };
   const results = new ResultList(limits);
@@ -29,14 +29,13 @@ export function applyTxn(
     if ('what' in effect) errors.push({ opIndex, what: effect.what });
     else results.add(effect.results);
   });
-  if (errors.length === 0) {
-    return results.isOversized
-      ? { kind: 'txn', results: [], errors, isOversized: true }
-      : { kind: 'txn', results: results.rows, errors };
-  }
+  if (errors.length === 0) return { kind: 'txn', results: results.isOversized ? null : results.rows, errors };
   txn.rollback();
   return { kind: 'txn', results: [], errors };
 }
+
+export const kvResultBytes = ({ key, value }: { readonly key: string; readonly value?: Uint8Array }): number =>
+  Buffer.byteLength(key) + (value?.length ?? 0);
 
 class ResultList {
   readonly rows: TxnResult[] = [];
@@ -54,7 +53,7 @@ class ResultList {
     if (this.isOversized) return;
     for (const result of results) {
       this.rows.push(result);
-      if (result.kind === 'kv') this.bytes += result.entry.value.length;
+      if (result.kind === 'kv') this.bytes += kvResultBytes(result.entry);
     }
     this.isOversized = this.bytes > this.limits.bytesMax;
   }
@@ -102,11 +101,7 @@ export function isReadOnlyTxn(operations: readonly TxnOperation[]): boolean {
 }
 
 /** Answers a read-only transaction from these tables. */
-export function readTxn(
-  tables: ReadTables,
-  operations: readonly TxnOperation[],
-  limits: ResultLimits = WRITE_RESULTS,
-): Outcome {
+export function readTxn(tables: ReadTables, operations: readonly TxnOperation[], limits: ResultLimits): TxnOutcome {
   assert(isReadOnlyTxn(operations), 'the transaction is read-only');
   return applyTxn(new Transaction(tables as Tables, 0), operations, limits);
 }

@@ -21,9 +21,8 @@ export function decodeOutcome(bytes: Uint8Array): Outcome {
     case TXN:
       return {
         kind: 'txn',
-        results: (fields[1] as Fields[]).map(resultFrom),
+        results: fields[3] === true ? null : (fields[1] as Fields[]).map(resultFrom),
         errors: (fields[2] as [number, string][]).map(errorFrom),
-        ...(fields[3] === true ? { isOversized: true } : {}),
       };
     case ERROR:
       return { kind: 'error', message: fields[1] as string };
@@ -44,9 +43,9 @@ function outcomeFields(outcome: Outcome): Fields {
     case 'txn':
       return [
         TXN,
-        outcome.results.map(resultFields),
+        outcome.results?.map(resultFields) ?? [],
         outcome.errors.map((error) => [error.opIndex, error.what]),
-        ...(outcome.isOversized ? [true] : []),
+        ...(outcome.results ? [] : [true]),
       ];
     case 'error':
       return [ERROR, outcome.message];

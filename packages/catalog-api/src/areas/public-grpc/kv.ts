@@ -1,4 +1,4 @@
-import { toList, toRead, transactionErrors, visibleResults, type Grant } from '@tribune/acl';
+import { toList, toRead, visibleResults } from '@tribune/acl';
 import { VERSIONS, VERSIONS_MAX } from '@tribune/http-api';
 import type { KvEntry } from '@tribune/model';
 import {
@@ -31,15 +31,16 @@ import {
   PastKeys,
   readTxn,
   type KvOperation,
-  type Outcome,
   type ReadTables,
   type TxnOperation,
+  type TxnResult,
 } from '@tribune/state-store';
 import { localName, type StoredName } from '@tribune/tenancy';
 import { actionOf } from '../journal/action';
 import type { Reader } from '../history/row-journal';
 import { entryAfter, type RowVersion } from '../history/row-version';
 import type { KeyHistory } from '../kv/history/key-history';
+import { appliedWithoutResults, deniedRead, READ_ROWS_MAX, READ_TOO_LARGE, resultsOfWrite } from '../txn/txn-results';
 import { withApiErrors } from './api-errors';
 import type { List, RowKind } from './pages';
 import type { PublicState } from './public-state';
@@ -47,6 +48,8 @@ import { ENTRIES, KEYS } from './row-kinds';
 
 const under = (prefix: StoredName): readonly Topic[] => [{ kind: 'kvPrefix', prefix }];
 const UINT64_MAX = 2n ** 64n - 1n;
+/** A response is one message, which is encoded in one step. */
+const READ_RESULTS = { rowsMax: READ_ROWS_MAX, bytesMax: 32 << 20 };
 const NO_BYTES = new Uint8Array(0);
 
 /** `kv.v1`: reads from the view, writes as commands, watches with a shared log of changes. */
@@ -139,21 +142,35 @@ export class PublicKv implements KvApi {
       throw invalidArgument('ops', `has more than ${KV_TXN_OPERATIONS_MAX} operations`);
     operations.forEach((operation, at) => checkOperation(operation, at, this.collaborators.valueBytesMax));
     const commands = operations.map((operation): TxnOperation => ({ kind: 'kv', operation }));
-    if (!isReadOnlyTxn(commands)) {
-      const { revision, outcome } = await this.collaborators.state.commit(
-        { type: 'txn', operations: commands },
-        message,
-      );
-      return txnOutcome(revision, outcome, await this.collaborators.state.caller.grant());
-    }
-    const topics = operations.flatMap(({ key }) => under(key));
-    const { state } = this.collaborators;
-    const { revision, value } = await state.readAll(topics, (tables, grant) => {
-      const errors = transactionErrors(grant, commands, tables);
-      const outcome: Outcome = errors.length > 0 ? { kind: 'txn', results: [], errors } : readTxn(tables, commands);
-      return { outcome, grant };
+    return isReadOnlyTxn(commands)
+      ? this.readTxn(
+          commands,
+          operations.flatMap(({ key }) => under(key)),
+        )
+      : this.writeTxn(commands, message);
+  }
+
+  private async readTxn(operations: readonly TxnOperation[], topics: readonly Topic[]): Promise<KvTxnOutcome> {
+    const { revision, value } = await this.collaborators.state.readAll(topics, (tables, grant) => {
+      const { results, errors } = deniedRead(grant, operations, tables) ?? readTxn(tables, operations, READ_RESULTS);
+      return { results: results && visibleResults(grant.authorizer, results), errors };
     });
-    return txnOutcome(revision, value.outcome, value.grant);
+    if (!value.results) throw new ApiError({ code: 'FAILED_PRECONDITION' }, READ_TOO_LARGE);
+    return value.errors.length > 0
+      ? { committed: false, revision, errors: value.errors }
+      : committed(revision, value.results);
+  }
+
+  private async writeTxn(operations: readonly TxnOperation[], message: string | undefined): Promise<KvTxnOutcome> {
+    const { state } = this.collaborators;
+    const { revision, outcome } = await state.commit({ type: 'txn', operations }, message);
+    if (outcome.kind !== 'txn') throw new ApiError({ code: 'FAILED_PRECONDITION' }, 'not a transaction');
+    if (outcome.errors.length > 0) return { committed: false, revision, errors: outcome.errors };
+    try {
+      return committed(revision, await resultsOfWrite(outcome, state.caller));
+    } catch (cause) {
+      throw new ApiError({ code: 'UNKNOWN' }, appliedWithoutResults(cause), { cause });
+    }
   }
 
   private entryAt(key: StoredName, revision: number): Promise<KvEntry | undefined> {
@@ -196,17 +213,8 @@ function putOperation({ key, value, flags = 0n, condition }: KvPut): KvOperation
   }
 }
 
-function txnOutcome(revision: number, outcome: Outcome, { authorizer }: Grant): KvTxnOutcome {
-  if (outcome.kind !== 'txn') {
-    throw new ApiError(
-      { code: 'FAILED_PRECONDITION' },
-      outcome.kind === 'error' ? outcome.message : 'not a transaction',
-    );
-  }
-  if (outcome.errors.length > 0) return { committed: false, revision, errors: outcome.errors };
-  const results = visibleResults(authorizer, outcome.results).flatMap((result) =>
-    result.kind === 'kv' ? [result] : [],
-  );
+function committed(revision: number, all: readonly TxnResult[]): KvTxnOutcome {
+  const results = all.flatMap((result) => (result.kind === 'kv' ? [result] : []));
   return {
     committed: true,
     revision,

@@ -206,7 +206,9 @@ export class PublicState {
   ): AsyncGenerator<WatchEvent<Item, Key>> {
     const { watches, guards, leader } = this.collaborators;
     const { keys, requires } = followed;
-    const guard = guards.of(await this.admit(requires, this.stale), keys === undefined ? undefined : [keys]);
+    // A new watch of keys begins as a read does. Those of the catalog also serve DNS, and must open without a leader.
+    const start = keys === undefined || options.fromRevision || options.isStale ? this.stale : LINEARIZABLE;
+    const guard = guards.of(await this.admit(requires, start), keys === undefined ? undefined : [keys]);
     const leave = watches.admit(guard.grant);
     const forget =
       keys === undefined

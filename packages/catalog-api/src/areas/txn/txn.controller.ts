@@ -2,8 +2,9 @@ import { Controller, Inject } from '@nestjs/common';
 import { encodeJson, writeIndented } from '@tribune/http-api';
 import { TO_SERVER } from '@tribune/pipeline';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
+import { KV_TXN_OPERATIONS_MAX } from '@tribune/protocol';
 import { Fence, type Permits } from '@tribune/replica';
-import type { Outcome, TxnError, TxnOperation, TxnResult } from '@tribune/state-store';
+import type { TxnResult } from '@tribune/state-store';
 import { encodeRows, type Frame } from '../../http/answers/content';
 import { readOptions } from '../../http/read-options';
 import { FRESH, queryMetaJson } from '../../http/answers/reads';
@@ -16,12 +17,11 @@ import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { confirmTenancy } from '../../http/tenancy';
 import { OPTIONS, PERMITS, QUERY_RESOURCES } from '../../http/tokens';
 import { storedKeyProblem } from '../kv/kv-key';
+import type { WholeOutcome } from './txn-results';
 import { namesTenant, qualifiedOperation, storedOperation } from './txn-tenants';
 import { errorJson, operationsOf, resultJson, txnRequest, writes, type TxnRequest } from './txn.json';
 import { TxnService } from './txn.service';
 
-/** Operations in one transaction (64 in Consul 1.8, 128 since). */
-const OPERATIONS_MAX = 128;
 /** Verbs that can create a key. */
 const STORES: ReadonlySet<string> = new Set(['set', 'cas', 'lock', 'unlock']);
 /** A body without such a verb goes to a server unparsed. A server can handle any transaction, so a miss does no harm. */
@@ -60,20 +60,10 @@ export class TxnController {
       ? await Promise.all(given.map((operation, at) => storedOperation(call, this.fence, operation, tenants[at]!)))
       : given.map((operation) => qualifiedOperation(call, call.tenant, operation));
     const run = QueryRun.of(this.resources, call);
-    const outcome = await this.outcomeOf(call, operations, errors, isReadOnly, isStale, run);
-    return replyOf(outcome, isReadOnly, call, run);
-  }
-
-  private outcomeOf(
-    call: Call,
-    operations: readonly TxnOperation[],
-    errors: readonly TxnError[],
-    isReadOnly: boolean,
-    isStale: boolean,
-    run: QueryRun,
-  ): TxnOutcome | Promise<TxnOutcome> {
-    if (errors.length > 0) return { kind: 'txn', results: [], errors };
-    return isReadOnly ? this.txn.read(operations, isStale, run, call) : this.txn.write(operations, call.caller);
+    const respond = (outcome: WholeOutcome): Promise<Reply> => replyOf(outcome, isReadOnly, call, run);
+    if (errors.length > 0) return respond({ kind: 'txn', results: [], errors });
+    if (isReadOnly) return respond(await this.txn.read(operations, isStale, run, call));
+    return this.txn.write(operations, call.caller, respond);
   }
 
   private bodyOf(call: Call): Promise<Buffer> {
@@ -88,8 +78,11 @@ export class TxnController {
   private requestIn(body: Buffer, call: Call): TxnRequest {
     const { allowsAnyKey, kvMaxValueSize } = call.keyLimits;
     const request = decodeBytes(call, body, txnRequest, true, 'Failed to parse body: ') ?? [];
-    if (request.length > OPERATIONS_MAX) {
-      throw new HttpError(413, `Transaction contains too many operations (${request.length} > ${OPERATIONS_MAX})`);
+    if (request.length > KV_TXN_OPERATIONS_MAX) {
+      throw new HttpError(
+        413,
+        `Transaction contains too many operations (${request.length} > ${KV_TXN_OPERATIONS_MAX})`,
+      );
     }
     for (const op of request) {
       if (!op?.KV) continue;
@@ -112,10 +105,8 @@ export class TxnController {
 
 const READ_HEADERS = ['X-Consul-Knownleader', 'true', 'X-Consul-Lastcontact', '0'];
 
-type TxnOutcome = Extract<Outcome, { kind: 'txn' }>;
-
 async function replyOf(
-  { results, errors }: TxnOutcome,
+  { results, errors }: WholeOutcome,
   isReadOnly: boolean,
   { layout, hasTenants }: Call,
   run: QueryRun,

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { transactionErrors, visibleResults } from '@tribune/acl';
+import { visibleResults } from '@tribune/acl';
 import { answeredHere, LINEARIZABLE, LOCAL, type Caller, type GrantedRead } from '@tribune/pipeline';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
@@ -11,17 +11,21 @@ import {
   type ReadTables,
   type TxnError,
   type TxnOperation,
+  type TxnOutcome,
   type TxnResult,
 } from '@tribune/state-store';
 import { PUBLIC } from '../../http/answers/read-access';
 import type { Call } from '../../http/call';
 import type { QueryRun } from '../../http/queries/query-run';
 import { PERMITS } from '../../http/tokens';
-
-type TxnOutcome = Extract<Outcome, { kind: 'txn' }>;
-
-/** Maximum rows in the result of a read-only transaction. */
-const RESULT_ROWS_MAX = 65_536;
+import {
+  appliedWithoutResults,
+  deniedRead,
+  READ_ROWS_MAX,
+  READ_TOO_LARGE,
+  resultsOfWrite,
+  type WholeOutcome,
+} from './txn-results';
 
 /** Transactions. Read-only ones need no Raft log entry: they are evaluated on the view after a read fence. */
 @Injectable()
@@ -31,14 +35,14 @@ export class TxnService {
     @Inject(PERMITS) private readonly permits: Permits | null,
   ) {}
 
-  read(operations: readonly TxnOperation[], isStale: boolean, run: QueryRun, call: Call): Promise<TxnOutcome> {
-    const evaluate = async (tables: ReadTables, { grant }: GrantedRead): Promise<TxnOutcome> => {
-      const errors = transactionErrors(grant, operations, tables);
-      if (errors.length > 0) return { kind: 'txn', results: [], errors };
+  read(operations: readonly TxnOperation[], isStale: boolean, run: QueryRun, call: Call): Promise<WholeOutcome> {
+    const evaluate = async (tables: ReadTables, { grant }: GrantedRead): Promise<WholeOutcome> => {
+      const denied = deniedRead(grant, operations, tables);
+      if (denied) return denied;
       const hasTrees = operations.some((each) => each.kind === 'kv' && each.operation.verb === 'get-tree');
       const outcome = hasTrees
         ? await this.readTrees(frozenTables(tables), operations, run)
-        : asTxn(readTxn(tables, operations));
+        : readWhole(tables, operations, run);
       return { ...outcome, results: visibleResults(grant.authorizer, outcome.results) };
     };
     const query = { topics: topicsOf(operations), crossesTenants: true, access: PUBLIC, evaluate };
@@ -46,31 +50,45 @@ export class TxnService {
   }
 
   /** Evaluates the operations in time slices on one consistent state: a tree can have many thousand rows. */
-  private async readTrees(tables: ReadTables, operations: readonly TxnOperation[], run: QueryRun): Promise<TxnOutcome> {
-    const limits = { rowsMax: RESULT_ROWS_MAX, bytesMax: run.resources.limits.replyBytesMax };
+  private async readTrees(
+    tables: ReadTables,
+    operations: readonly TxnOperation[],
+    run: QueryRun,
+  ): Promise<WholeOutcome> {
     const results: TxnResult[] = [];
     const errors: TxnError[] = [];
     await run.each(operations, (operation, opIndex) => {
-      const one = asTxn(readTxn(tables, [operation], limits));
+      const one = readWhole(tables, [operation], run);
       for (const { what } of one.errors) errors.push({ opIndex, what });
       for (const result of one.results) results.push(result);
-      if (one.isOversized || results.length > limits.rowsMax) throw oversized('Read fewer keys at a time.');
+      if (results.length > READ_ROWS_MAX) throw new HttpError(413, READ_TOO_LARGE);
     });
     return { kind: 'txn', results: errors.length > 0 ? [] : results, errors };
   }
 
-  async write(operations: readonly TxnOperation[], caller: Caller): Promise<TxnOutcome> {
+  /** It also makes the response, because no failure after the commit may look like a refusal. */
+  async write<Response>(
+    operations: readonly TxnOperation[],
+    caller: Caller,
+    respond: (outcome: WholeOutcome) => Promise<Response>,
+  ): Promise<Response> {
     const outcome = asTxn(await this.writes.propose({ type: 'txn', operations }, caller));
-    if (outcome.isOversized) throw oversized('Its writes were applied; read the keys in separate requests.');
-    // The leader has filtered the results. A client agent's copy of the token can be out of date, and would hide too much.
-    if (this.permits) return outcome;
-    const { authorizer } = await caller.grant();
-    return { ...outcome, results: visibleResults(authorizer, outcome.results) };
+    if (outcome.errors.length > 0) return respond({ ...outcome, results: [] });
+    try {
+      // The leader has filtered the results. A client agent's copy of the token can be out of date, and would hide too much.
+      return await respond({ ...outcome, results: await resultsOfWrite(outcome, this.permits ? undefined : caller) });
+    } catch (error) {
+      throw serverError(appliedWithoutResults(error));
+    }
   }
 }
 
-const oversized = (advice: string): HttpError =>
-  new HttpError(413, `The result of the transaction is too large. ${advice}`);
+function readWhole(tables: ReadTables, operations: readonly TxnOperation[], run: QueryRun): WholeOutcome {
+  const limits = { rowsMax: READ_ROWS_MAX, bytesMax: run.resources.limits.replyBytesMax };
+  const { results, errors } = readTxn(tables, operations, limits);
+  if (!results) throw new HttpError(413, READ_TOO_LARGE);
+  return { kind: 'txn', results, errors };
+}
 
 /** Topics that the operations read. */
 function topicsOf(operations: readonly TxnOperation[]): readonly Topic[] {

@@ -13,11 +13,12 @@ export interface KV {
   delete(request: Given<DeleteRequest>, options?: CallOptions): Promise<DeleteResponse>;
   /** Lists the entries or keys with a prefix, in byte order. */
   list(request: Given<ListRequest>, options?: CallOptions): Promise<ListResponse>;
-  /** Atomic: applies all operations or none. */
+  /** Atomic: applies all of up to 128 operations, or none. FAILED_PRECONDITION: the results would be too large, and nothing was applied. */
   txn(request: Given<TxnRequest>, options?: CallOptions): Promise<TxnResponse>;
   /**
    * Everything under one prefix: a snapshot, then deltas. Resume on any server with the last revision seen; if the deltas since
-   * then are gone, the watch starts with a snapshot. The first message is sent at once.
+   * then are gone, the watch starts with a snapshot. The first message is sent at once. Without a revision, it has every write that
+   * was completed before the call.
    */
   watch(request: Given<WatchRequest>, options?: CallOptions): AsyncIterable<WatchEvent>;
 }

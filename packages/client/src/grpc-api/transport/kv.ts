@@ -6,6 +6,7 @@ import type { Given } from '../call';
 import type * as proto from '../proto/kv';
 import type { Calls } from './calls';
 import { type Change, inByteOrder, mirror } from './mirror';
+import { checkPathKey, checkStoredKey } from './stored-keys';
 
 export const keyCalls = (kv: Calls<'kv'>): KeyCalls => ({
   async get(key, signal) {
@@ -15,6 +16,7 @@ export const keyCalls = (kv: Calls<'kv'>): KeyCalls => ({
   list: async (prefix, signal) => (await kv.send('list', { prefix }, { signal })).entries.map(entryFrom),
   keys: async (prefix, signal) => [...(await kv.send('list', { prefix, keysOnly: true }, { signal })).keys],
   async set(key, value, { flags, cas, session: acquire }) {
+    checkPathKey(key);
     if (cas !== undefined && acquire !== undefined)
       throw new TribuneError('REFUSED', 'cas and session exclude one another');
     return (await kv.send('put', { key, value, flags: flags?.toString(), cas: cas?.toString(), acquire })).written;
@@ -23,6 +25,7 @@ export const keyCalls = (kv: Calls<'kv'>): KeyCalls => ({
     (await kv.send('delete', { key, prefix, cas: cas?.toString() })).deleted,
   async transact(operations, signal) {
     if (operations.length === 0) return { results: [], errors: [] };
+    for (const one of operations) if ('value' in one) checkStoredKey(one.key);
     const { results, errors } = await kv.send('txn', { ops: operations.map(opOf) }, { signal });
     return { results: results.map(entryFrom), errors };
   },

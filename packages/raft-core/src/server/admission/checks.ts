@@ -35,6 +35,7 @@ import { loopbackCheckRefusal } from './loopback-checks';
 import type { MemoryGuard } from './memory-guard';
 import { checkedProposal } from './proposal-check';
 import type { TenantAdmission } from './tenancy/tenant-admission';
+import { largeResultsRefusal } from './txn-results';
 import { refused, type Finding, type Verdict, type Write } from './write';
 import type { WriteOrder } from './write-order';
 
@@ -75,6 +76,7 @@ export const CHECKS: readonly Check[] = [
   newRule,
   order,
   keyRules,
+  results,
   records,
   tenants,
 ];
@@ -202,6 +204,10 @@ function order(write: Write, parts: CheckParts): Finding {
 
 function keyRules(write: Write, parts: CheckParts): Finding {
   return confirmed(parts.keyRules.refusalOf(write), parts);
+}
+
+function results(write: Write, parts: CheckParts): Finding {
+  return confirmed(largeResultsRefusal(write, parts.view.tables), parts);
 }
 
 /** It follows `order`, because a restore can bring back a state without seals. */

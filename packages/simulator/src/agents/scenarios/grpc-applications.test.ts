@@ -256,3 +256,41 @@ test.each([{}, { layout: 'apart' }] as const)('an application needs only gRPC: %
     await checkRebuilds(cluster);
   }),
 );
+
+test('a new watch of keys at a server that lags begins with the writes that were completed before it', () =>
+  withCluster({ seed: 1, clientAgents: 0 }, async (cluster) => {
+    const leader = await cluster.leader();
+    const follower = cluster.servers.find((server) => server !== leader)!;
+    const reconnect = cutOff(cluster, follower);
+    await applicationAt(cluster, leader).call('kv.Put', { key: 'p/new' });
+    const { messages } = applicationAt(cluster, follower).open('kv.Watch', { prefix: 'p/' });
+    await cluster.timeline.sleep(200);
+    reconnect();
+    await cluster.until('the snapshot', () => messages.length > 0);
+    expect(messages[0].snapshot.entries).toMatchObject([{ key: 'p/new' }]);
+  }));
+
+test('a transaction whose results outgrow their limit in the log says that it was applied', () =>
+  withCluster({ seed: 1, clientAgents: 0, layout: 'combined' }, async (cluster) => {
+    const leader = await cluster.leader();
+    const application = applicationAt(cluster, leader);
+    const gets = Array.from({ length: 7 }, () => 'p/grows');
+    await application.call('kv.Put', { key: 'p/grows' });
+    const reconnect = cutOff(cluster, leader);
+    const growing = application.call('kv.Put', { key: 'p/grows', value: Buffer.alloc(500_000) });
+    await cluster.timeline.sleep(100);
+    const body = [{ KV: { Verb: 'set', Key: 'p/http' } }, ...gets.map((Key) => ({ KV: { Verb: 'get', Key } }))];
+    const responses = Promise.all([
+      cluster.clients.http(leader, { method: 'PUT', path: '/txn', token: TOKENS.application, body }),
+      application.call('kv.Txn', { ops: [{ key: 'p/grpc' }, ...gets.map((one) => ({ verb: 'GET', key: one }))] }),
+    ]);
+    await cluster.timeline.sleep(50);
+    reconnect();
+    await growing;
+    const text = expect.stringContaining('The transaction was applied');
+    expect(await responses).toMatchObject([
+      { status: 500, text },
+      { code: status.UNKNOWN, text },
+    ]);
+    expect((await application.call('kv.List', { prefix: 'p/', keysOnly: true })).keys).toHaveLength(3);
+  }));
