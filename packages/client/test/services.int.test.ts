@@ -109,7 +109,7 @@ describe.each(SERVERS)('services of %s', (name, chosen) => {
     fetch(`${server.address}/v1/${path}`, { method: 'PUT', body: JSON.stringify(body) });
   const checksOf = async (service: string) => {
     const checks = (await (await fetch(`${server.address}/v1/health/checks/${service}`)).json()) as any[];
-    return checks.map(({ CheckID }) => CheckID).sort();
+    return checks.map(({ CheckID }): string => CheckID).sort();
   };
   const OWNERS = [...(chosen.transport ? [] : ['agent']), ...(name === 'Consul' ? [] : ['lease'])];
   const leaseOf = (owner: string) => (owner === 'lease' ? {} : false);

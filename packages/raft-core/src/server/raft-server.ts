@@ -150,7 +150,7 @@ class Server implements RaftServer {
     const accessParts = { collaborators, view: this.view, canCheckTokens: () => this.canCheckTokens };
     this.access = serverAccess(options, accessParts);
     const stored = new StoredTokens(options, accessParts);
-    this.allowsByStoredTokens = (secret, requirement) => stored.allows(secret, requirement);
+    this.allowsByStoredTokens = (secret, requirement) => stored.permits(secret, requirement);
     this.requestAccess = new RequestAccess(
       this.access,
       this.view,

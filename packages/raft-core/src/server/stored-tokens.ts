@@ -14,7 +14,7 @@ export class StoredTokens {
     private readonly parts: ServerAccessParts,
   ) {}
 
-  allows(secret: string, requirement: Requirement): boolean {
+  permits(secret: string, requirement: Requirement): boolean {
     try {
       const resolver = (this.resolver ??= this.open());
       return resolver !== undefined && may(resolver.resolve(secret, false).authorizer, requirement);
