@@ -280,7 +280,7 @@ describe.each(bindings)('the public API %s', (binding) => {
     const session = '00000000-0000-0000-0000-00000000dead';
     const acquire = kv.put({ key: 'k', value: text(''), condition: { kind: 'acquire', session } });
     await expect(acquire).rejects.toMatchObject({ code: 'FAILED_PRECONDITION' });
-    const many = Array.from({ length: 65 }, () => ({ verb: 'get', key: 'k' }) as const);
+    const many = Array.from({ length: 129 }, () => ({ verb: 'get', key: 'k' }) as const);
     await expect(kv.txn(many)).rejects.toMatchObject({ detail: { field: 'ops' } });
   });
 
