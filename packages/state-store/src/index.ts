@@ -122,7 +122,7 @@ export { WrappedTables } from './tables/wrapped-tables';
 export { PastKeys } from './tables/past-keys';
 export type { ForeignTransaction } from './transaction/foreign-transaction';
 export { connectTarget, inCatalogOrder, isPlainInstance } from './tables/services';
-export { rowAfter, rowBefore } from './view/delta';
+export { cutBy, rowAfter, rowBefore, withCutKeys } from './view/delta';
 export type { CoordinateRow, Delta, DeltaOf, EntryRow, LockDelayRow, Rows, SettingRow, TableName } from './view/delta';
 export {
   holdBack,

@@ -1,5 +1,5 @@
 import { declareSize, withinHeap, withinMemory } from '@tribune/platform';
-import { retainedBy, type Delta, type View } from '@tribune/state-store';
+import { cutBy, retainedBy, type Delta, type View } from '@tribune/state-store';
 
 /** The changed rows of one revision. */
 export interface RevisionChanges {
@@ -95,7 +95,7 @@ export class RecentChanges {
   private take(revision: number, deltas: readonly Delta[], isReplaced = false): void {
     const after = this.last;
     this.last = revision;
-    if (isReplaced || revision < after) return this.restart(revision);
+    if (isReplaced || revision < after || deltas.some(cutBy)) return this.restart(revision);
     if (deltas.length === 0) return;
     this.kept.push(after < revision - 1 ? { revision, after, deltas } : { revision, deltas });
     const bytes = bytesOf(deltas);

@@ -1,5 +1,5 @@
 import { sleep, type Clock } from '@tribune/platform';
-import type { Delta, TableName, View } from '@tribune/state-store';
+import { cutBy, type Delta, type TableName, type View } from '@tribune/state-store';
 
 export type RowOf<T extends TableName> = Extract<Delta, { readonly table: T }>['row'];
 
@@ -34,10 +34,13 @@ export abstract class ChangedRows<Name> {
     this.changed.set(key, name);
   }
 
-  /** Calls `take` for each changed row of a table. */
-  protected follow<T extends TableName>(view: Pick<View, 'follow'>, table: T, take: (row: RowOf<T>) => void): void {
+  /** Calls `take` for each changed row of a table. Of a very large deleted tree, it gets only the keys that begin with `prefix`. */
+  protected follow<T extends TableName>(view: Pick<View, 'follow'>, table: T, take: (row: RowOf<T>) => void, prefix = ''): void {
     const listener = (_revision: number, deltas: readonly Delta[]): void => {
-      for (const delta of deltas) if (delta.table === table) take(delta.row as RowOf<T>);
+      for (const delta of deltas) {
+        if (delta.table === table) take(delta.row as RowOf<T>);
+        else if (table === 'kv') for (const row of cutBy(delta)?.keys(prefix) ?? []) take(row as RowOf<T>);
+      }
       if (this.changed.size > 0) this.wake();
     };
     this.unfollow.push(view.follow(listener, [table]));

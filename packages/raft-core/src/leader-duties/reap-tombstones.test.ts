@@ -52,6 +52,19 @@ describe('tombstones', () => {
     expect(left()).toEqual([]);
   });
 
+  it('of a great many keys are removed in several commands', async () => {
+    const value = Buffer.from('x');
+    for (let step = 0; step < 160; step++)
+      for (const verb of ['set', 'delete']) {
+        const operationOf = (_, i) => ({ kind: 'kv', operation: { verb, key: `${step}/${i}`, value, flags: 0n } });
+        world.apply({ type: 'txn', operations: Array.from({ length: 256 }, operationOf) });
+      }
+    let most = 0;
+    world.machine.view.follow((_revision, deltas) => (most = Math.max(most, deltas.length)));
+    await world.settle(16 * MINUTE);
+    expect([left(), most <= 32_768]).toEqual([[], true]);
+  });
+
   it('with huge names are removed within a minute', async () => {
     for (let at = 0; at < 9; at++) remove(String(at).repeat(1 << 20));
     await world.settle(MINUTE + 1_000);

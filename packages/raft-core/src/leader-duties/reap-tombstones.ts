@@ -19,6 +19,8 @@ const GRANULARITY_MS = declareSize({
 /** When the long names among the tombstones exceed this length together, they are kept only until the next round. */
 const LONG_NAMES_MAX = 8 << 20;
 const LONG_NAME_LENGTH = 256;
+/** The servers apply a command in one turn of the event loop, and the deletion of a namespace leaves a tombstone for each key. */
+const TOMBSTONES_PER_STEP = declareSize({ name: 'raft-core.reapedTombstonesPerStep', default: 32_768, min: 2 });
 
 /**
  * Deletes KV tombstones after blocking queries had time to see the deletion. Every 30 s the current revision is
@@ -52,13 +54,14 @@ export class ReapTombstones implements Duty {
   private async reap(untilMs: number): Promise<void> {
     const { logger, propose, view } = this.collaborators;
     const old = this.notes.filter(({ atMs }) => atMs <= untilMs);
-    const throughIndex = old.at(-1)?.revision;
-    if (throughIndex === undefined) return;
-    if (!hasTombstone(view.tables.tombstones.rows(), throughIndex)) return this.forget(throughIndex);
+    const last = old.at(-1)?.revision;
+    if (last === undefined) return;
     const keepsIndexes = storedLevel(view.tables) >= ENFORCED_LEVEL;
-    const result = await propose({ type: 'tombstone-reap', throughIndex, ...(keepsIndexes && { keepsIndexes }) });
-    if (result.kind === 'applied') this.forget(throughIndex);
-    else logger.warn('tombstones could not be reaped, retrying', { reason: result.reason });
+    for (const throughIndex of stepsThrough(last, view.tables.tombstones.rows())) {
+      const result = await propose({ type: 'tombstone-reap', throughIndex, ...(keepsIndexes && { keepsIndexes }) });
+      if (result.kind !== 'applied') return logger.warn('tombstones could not be reaped, retrying', { reason: result.reason });
+    }
+    this.forget(last);
   }
 
   private forget(throughIndex: number): void {
@@ -66,9 +69,15 @@ export class ReapTombstones implements Duty {
   }
 }
 
-function hasTombstone(rows: Iterable<{ readonly index: number }>, throughIndex: number): boolean {
-  for (const { index } of rows) if (index <= throughIndex) return true;
-  return false;
+/** Returns the ascending indexes through which the steps reap, and none if no tombstone is that old. */
+function stepsThrough(last: number, rows: Iterable<{ readonly index: number }>): ReadonlySet<number> {
+  const old: number[] = [];
+  for (const { index } of rows) if (index <= last) old.push(index);
+  const sorted = Float64Array.from(old).sort();
+  const steps = new Set<number>();
+  for (let count = 0; TOMBSTONES_PER_STEP.isExceededBy(old.length - count);)
+    steps.add(sorted[(count += TOMBSTONES_PER_STEP.value) - 1]!);
+  return old.length > 0 ? steps.add(last) : steps;
 }
 
 function areTooLarge(rows: Iterable<{ readonly key: string }>): boolean {

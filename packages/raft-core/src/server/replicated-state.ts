@@ -1,6 +1,6 @@
 import { sleep, SLICE_MS, type Clock } from '@tribune/platform';
 import type { Journal } from '@tribune/journal';
-import { differences, frozenTables, StateMachine, stampTimeMs, type Applied, type Outcome } from '@tribune/state-store';
+import { cutBy, type Delta, differences, frozenTables, StateMachine, stampTimeMs, withCutKeys, type Applied, type Outcome } from '@tribune/state-store';
 import type { StateMachine as RaftStateMachine } from '../node/state-machine';
 import { FeedHub, feedHubDefaults, type FeedHubOptions } from './feed/feed-hub';
 import { historyDefaults, type HistoryLimits } from './feed/history';
@@ -51,10 +51,10 @@ export class ReplicatedState implements RaftStateMachine {
     else this.feed.record(index, deltas, command.length);
     this.journal?.add({
       revision: index,
-      deltas: replaced ? differences(tables, frozenTables(this.machine.view.tables)) : deltas,
+      deltas: replaced ? differences(tables, frozenTables(this.machine.view.tables)) : withCutKeys(deltas),
       stamp,
       appliedMs: this.clock.wallMs(),
-      bytes: command.length + deltas.length * DELTA_BYTES,
+      bytes: command.length + deltas.reduce(countRows, 0) * DELTA_BYTES,
     });
     return outcome;
   }
@@ -101,6 +101,8 @@ export class ReplicatedState implements RaftStateMachine {
 
 /** About the memory of a changed row, besides what the command contains. */
 const DELTA_BYTES = 200;
+
+const countRows = (rows: number, delta: Delta): number => rows + 1 + (cutBy(delta)?.keyCount ?? 0);
 
 /** After each chunk a snapshot pauses for this many times the time the chunk took. */
 const PAUSE_FACTOR = 6;

@@ -1,7 +1,8 @@
 import { VIRTUAL_ADDRESS_POOL } from '@tribune/model';
 import type { ReadTables, Tables } from '../tables/tables';
+import { bytesOfKey, bytesOfRow } from '../tenancy/row-usage';
 import { Transaction } from '../transaction/transaction';
-import type { Delta, Rows, TableName } from '../view/delta';
+import { cutBy, type Delta, type Rows, type TableName } from '../view/delta';
 import { ensureCheck } from './check';
 import type {
   Command,
@@ -93,7 +94,8 @@ class Forecast {
       default:
         command satisfies never;
     }
-    return txn.deltas.filter((delta) => !isCounter(delta));
+    const deltas = txn.deltas.filter((delta) => !isCounter(delta));
+    return deltas.some(cutBy) ? [...offsettingDeletions(deltas), ...deltas] : deltas;
   }
 
   private register(command: RegisterCommand): void {
@@ -157,6 +159,20 @@ class Forecast {
     const result = change();
     for (const delta of deltas.splice(start)) if (CATALOG.includes(delta.table)) deltas.push(delta);
     return result;
+  }
+}
+
+/** Lists the keys of each large deleted tree until they outweigh all that the command writes. Further ones would change no verdict. */
+function* offsettingDeletions(deltas: readonly Delta[]): Generator<Delta> {
+  const puts = deltas.filter(({ op }) => op === 'put');
+  const writtenBytes = puts.reduce((sum, delta) => sum + bytesOfRow(delta), 0);
+  for (const delta of puts) {
+    let [keys, bytes] = [0, 0];
+    for (const row of cutBy(delta)?.keys() ?? []) {
+      yield { table: 'kv', op: 'delete', row };
+      bytes += bytesOfKey(row);
+      if (++keys > puts.length && bytes > writtenBytes) break;
+    }
   }
 }
 

@@ -1,7 +1,10 @@
 import { DEFAULT_TENANT, QUALIFIED_RANGE, type StoredName } from '@tribune/tenancy';
 import { REAPED_INDEX } from '../tables/indexes';
+import { prefixRange, type KeyRange } from '../tables/row-tree';
+import { tenantRanges } from '../tables/tenant-ranges';
 import { isKeyUnder, namesOneTenant } from '../tenancy/stored-names';
 import type { Transaction } from '../transaction/transaction';
+import type { TombstoneRow } from '../view/delta';
 import type { TombstoneReapCommand } from './command';
 import type { KvEffect, Outcome } from './outcome';
 
@@ -26,6 +29,8 @@ export function deleteTree(txn: Transaction, prefix: StoredName): void {
   const { read } = txn;
   if (!namesOneTenant(read, prefix)) return;
   const sparesQualified = prefix === '' && !isKeyUnder(read, prefix, QUALIFIED_RANGE[0]);
+  const ranges = sparesQualified ? tenantRanges(DEFAULT_TENANT) : [prefixRange(prefix)];
+  if (txn.isLargeTree(ranges)) return deleteLargeTree(txn, prefix, ranges);
   const removed = sparesQualified ? txn.removeKeysOf(DEFAULT_TENANT) : txn.removeKeys(prefix);
   if (removed === 0) return;
   txn.touch('kv');
@@ -34,13 +39,20 @@ export function deleteTree(txn: Transaction, prefix: StoredName): void {
   addTombstone(txn, prefix, true);
 }
 
+function deleteLargeTree(txn: Transaction, prefix: StoredName, ranges: readonly KeyRange[]): void {
+  txn.cutTree(ranges, { key: prefix, index: txn.index, tree: true });
+  txn.touch('kv');
+  txn.touch('tombstones');
+}
+
 function addTombstone(txn: Transaction, key: StoredName, tree: boolean): void {
   txn.put('tombstones', { key, index: txn.index, tree });
   txn.touch('tombstones');
 }
 
 export function applyTombstoneReap(txn: Transaction, { throughIndex, keepsIndexes }: TombstoneReapCommand): Outcome {
-  const old = [...txn.read.tombstones.rows()].filter((row) => row.index <= throughIndex);
+  const old: TombstoneRow[] = [];
+  for (const row of txn.read.tombstones.rows()) if (row.index <= throughIndex) old.push(row);
   for (const row of old) txn.remove('tombstones', row);
   const index = old.reduce((newest, row) => Math.max(newest, row.index), 0);
   if (keepsIndexes && index > txn.read.indexes.get(REAPED_INDEX)) txn.put('indexes', { name: REAPED_INDEX, index });

@@ -1,7 +1,7 @@
 import type { KvEntry } from '@tribune/model';
 import type { StoredName, Tenant } from '@tribune/tenancy';
 import { SEPARATOR, sortKey } from './order';
-import { KEY_MAX, RowTree, type KeyRange } from './row-tree';
+import { prefixRange, RowTree, type KeyRange } from './row-tree';
 import type { ReadTable, Table } from './table';
 import { tenantRanges } from './tenant-ranges';
 
@@ -56,8 +56,7 @@ export class KvTable implements ReadKv, Table<KvEntry> {
   }
 
   eachWithPrefix(prefix: StoredName, visit: KeyVisitor): void {
-    const from = sortKey(prefix);
-    this.eachIn([[from, from + KEY_MAX + SEPARATOR]], visit);
+    this.eachIn([prefixRange(prefix)], visit);
   }
 
   eachOf(scope: Tenant, visit: KeyVisitor): void {
@@ -106,6 +105,34 @@ export class KvTable implements ReadKv, Table<KvEntry> {
     return this.released(this.byKey.deleteRanges(tenantRanges(scope)));
   }
 
+  countIn(ranges: readonly KeyRange[], max: number): number {
+    return this.byKey.countIn(ranges, max);
+  }
+
+  rowsIn(ranges: readonly KeyRange[]): IterableIterator<KvEntry> {
+    return this.byKey.rowsIn(ranges);
+  }
+
+  /** Removes the entries in these ranges without reading them. It takes a step for each session that holds any key. */
+  cut(ranges: readonly KeyRange[]): void {
+    const { byKey, bySession } = this;
+    byKey.cut(ranges);
+    for (let held = bySession.keyFrom(''); held !== undefined;) {
+      const session = held.slice(0, held.indexOf(SEPARATOR));
+      for (const [from, to] of ranges) {
+        const locks: readonly KeyRange[] = [[lockKey(session, from), lockKey(session, to)]];
+        if (bySession.countIn(locks, 1) > 0) bySession.cut(locks);
+      }
+      held = bySession.keyFrom(session + AFTER_SEPARATOR);
+    }
+  }
+
+  /** Takes over the entries of an earlier clone. */
+  revertTo(earlier: KvTable): void {
+    this.byKey.revertTo(earlier.byKey);
+    this.bySession.revertTo(earlier.bySession);
+  }
+
   clone(): KvTable {
     return new KvTable(this.byKey.clone(), this.bySession.clone(), this.largestValueBytes);
   }
@@ -122,6 +149,8 @@ export class KvTable implements ReadKv, Table<KvEntry> {
     return removed;
   }
 }
+
+const AFTER_SEPARATOR = '\x01';
 
 function lockKey(session: string, key: string): string {
   return session + SEPARATOR + key;

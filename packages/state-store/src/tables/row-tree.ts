@@ -1,5 +1,6 @@
 import BTree from 'sorted-btree';
-import { compareKeys } from './order';
+import { cutRange } from './cut-range';
+import { compareKeys, SEPARATOR, sortKey } from './order';
 
 /**
  * Higher than every character that can follow a prefix: keys are valid text, so the highest unit never occurs twice in
@@ -10,13 +11,19 @@ export const KEY_MAX = '\uffff\uffff';
 /** A range includes its first key, and not its second. */
 export type KeyRange = readonly [from: string, to: string];
 
+/** Returns the range of the keys that begin with a text. */
+export function prefixRange(prefix: string): KeyRange {
+  const from = sortKey(prefix);
+  return [from, from + KEY_MAX + SEPARATOR];
+}
+
 /** Rows in key order: one index of a table. A clone shares its nodes with the original until one of them is written. */
 export class RowTree<Row> {
   /** The last row that was read or written. A command reads a row, then writes it: this saves one tree lookup. */
   private lastKey: string | undefined;
   private lastRow: Row | undefined;
 
-  constructor(private readonly tree: BTree<string, Row> = new BTree<string, Row>(undefined, compareKeys)) {}
+  constructor(private tree: BTree<string, Row> = new BTree<string, Row>(undefined, compareKeys)) {}
 
   get size(): number {
     return this.tree.size;
@@ -50,6 +57,30 @@ export class RowTree<Row> {
     for (const [from, to] of ranges) this.tree.deleteRange(from, to, false);
     this.lastKey = undefined;
     return rows;
+  }
+
+  /** Deletes the rows in these ranges without reading them. */
+  cut(ranges: readonly KeyRange[]): void {
+    for (const [from, to] of ranges) cutRange(this.tree, from, to);
+    this.lastKey = undefined;
+  }
+
+  /** Takes over the rows of an earlier clone. */
+  revertTo(earlier: RowTree<Row>): void {
+    this.tree = earlier.tree.clone();
+    this.lastKey = undefined;
+  }
+
+  /** Counts the rows in these ranges, but stops at `max`. */
+  countIn(ranges: readonly KeyRange[], max: number): number {
+    let count = 0;
+    this.eachIn(ranges, () => ++count < max);
+    return count;
+  }
+
+  /** Returns the lowest key that is not below `from`. */
+  keyFrom(from: string): string | undefined {
+    return this.tree.getPairOrNextHigher(from)?.[0];
   }
 
   /** Calls `visit` for each row whose key starts with `prefix`, in order, until it returns false. */

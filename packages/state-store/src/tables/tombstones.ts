@@ -1,6 +1,6 @@
 import { isUnder, truncated, type StoredName } from '@tribune/tenancy';
 import { sortKey } from './order';
-import { RowTree } from './row-tree';
+import { RowTree, type KeyRange } from './row-tree';
 import type { ReadTable, Table } from './table';
 import type { TombstoneRow } from '../view/delta';
 
@@ -19,8 +19,8 @@ export interface ReadTombstones extends ReadTable<TombstoneRow> {
 export class TombstoneTable implements ReadTombstones, Table<TombstoneRow> {
   constructor(
     private readonly byKey = new RowTree<TombstoneRow>(),
-    /** Key length → number of trees with a key of that length: the lookups that {@link treesAbove} needs. */
-    private readonly treeLengths = new Map<number, number>(),
+    /** Key length → number of trees with a key of that length, or more after a cut: the lookups that {@link treesAbove} needs. */
+    private treeLengths = new Map<number, number>(),
   ) {}
 
   get size(): number {
@@ -74,6 +74,25 @@ export class TombstoneTable implements ReadTombstones, Table<TombstoneRow> {
     this.byKey.delete(sortKey(before.key));
     if (before.tree) this.count(before.key.length, -1);
     return before;
+  }
+
+  countIn(ranges: readonly KeyRange[], max: number): number {
+    return this.byKey.countIn(ranges, max);
+  }
+
+  rowsIn(ranges: readonly KeyRange[]): IterableIterator<TombstoneRow> {
+    return this.byKey.rowsIn(ranges);
+  }
+
+  /** Removes the tombstones in these ranges without reading them. */
+  cut(ranges: readonly KeyRange[]): void {
+    this.byKey.cut(ranges);
+  }
+
+  /** Takes over the tombstones of an earlier clone. */
+  revertTo(earlier: TombstoneTable): void {
+    this.byKey.revertTo(earlier.byKey);
+    this.treeLengths = new Map(earlier.treeLengths);
   }
 
   clone(): TombstoneTable {

@@ -1,11 +1,12 @@
-import { TENANCY } from '@tribune/model';
+import { TENANCY, type KvEntry } from '@tribune/model';
 import { qualify, type Tenant } from '@tribune/tenancy';
+import type { CutTree } from '../tables/cut-tree';
 import { TABLE_NAMES } from '../tables/tables';
-import { rowAfter, rowBefore, type Delta } from '../view/delta';
+import { cutBy, rowAfter, rowBefore, type Delta } from '../view/delta';
 import type { View } from '../view/view';
 import { hasFirstQuota } from './quota-version';
 import type { TableRow } from './row-tenant';
-import { bytesOfRow, COUNTED_AS, noAmounts, payerOfRow, RESOURCES, type Amounts } from './row-usage';
+import { bytesOfKey, bytesOfRow, COUNTED_AS, noAmounts, payerOfRow, RESOURCES, type Amounts } from './row-usage';
 
 const counters = new WeakMap<View, TenantUsage>();
 
@@ -29,6 +30,12 @@ export function usageIn(view: View, tenant: Tenant): Readonly<Amounts> {
 export const totalBytesIn = (view: View, tenant: Tenant): number => countedIn(view, tenant).Bytes;
 
 const nothingCounted = (): Counted => ({ ...noAmounts(), keyBytes: 0 });
+
+function bytesOfKeys(entries: Iterable<KvEntry>): number {
+  let bytes = 0;
+  for (const entry of entries) bytes += bytesOfKey(entry);
+  return bytes;
+}
 
 /** Counts all rows once, and then follows the changes. It ends when the state is replaced, or the switch is turned off. */
 class TenantUsage {
@@ -55,7 +62,20 @@ class TenantUsage {
       const [before, after] = [rowBefore(delta), rowAfter(delta)];
       if (after) this.count(delta, 1);
       if (before) this.count({ table, row: before } as TableRow, -1);
+      const cut = cutBy(delta);
+      if (cut) this.subtract(cut, payerOfRow(this.view.tables, delta));
     }
+  }
+
+  /** Reads the keys that were removed or those that the tenant has left, whichever are fewer. */
+  private subtract(cut: CutTree, tenant: Tenant): void {
+    const amounts = this.of(tenant);
+    amounts.Keys -= cut.keyCount;
+    const bytes =
+      amounts.Keys < cut.keyCount ? amounts.keyBytes - bytesOfKeys(cut.keysLeftTo(tenant)) : bytesOfKeys(cut.keys());
+    amounts.keyBytes -= bytes;
+    amounts.Bytes -= bytes;
+    for (const row of cut.tombstones()) amounts.Bytes -= bytesOfRow({ table: 'tombstones', row });
   }
 
   private count(of: TableRow, sign: number): void {

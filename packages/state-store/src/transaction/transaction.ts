@@ -1,7 +1,15 @@
 import type { KvEntry } from '@tribune/model';
 import type { StoredName, Tenant } from '@tribune/tenancy';
-import type { Delta, Rows, TableName } from '../view/delta';
+import { cutBy, type Delta, type Rows, type TableName, type TombstoneRow } from '../view/delta';
+import { CutTree } from '../tables/cut-tree';
+import type { KeyRange } from '../tables/row-tree';
 import type { ReadTables, Tables } from '../tables/tables';
+
+/**
+ * The recursive deletes of one command list at most this many rows, which takes about 50 ms with all listeners. The histories of
+ * feeds and watches could not keep many more.
+ */
+export const LISTED_ROWS_MAX = 32_768;
 
 /**
  * The writes of one command: visible to it at once, recorded as deltas, and rolled back when the command fails. There
@@ -42,6 +50,21 @@ export class Transaction {
     return this.recordRemoved(this.tables.kv.removeTenant(tenant));
   }
 
+  /** Whether these ranges have keys, and too many of them or of tombstones for a delta each. */
+  isLargeTree(ranges: readonly KeyRange[]): boolean {
+    const { kv, tombstones } = this.tables;
+    const room = LISTED_ROWS_MAX - this.deltas.length;
+    const keys = kv.countIn(ranges, room + 1);
+    return keys > 0 && keys + tombstones.countIn(ranges, room + 1) > room;
+  }
+
+  /** Replaces the keys and tombstones in these ranges by one tombstone, in a time that does not depend on their number. */
+  cutTree(ranges: readonly KeyRange[], row: TombstoneRow): void {
+    const cut = CutTree.outOf(this.tables, ranges);
+    this.tables.tombstones.put(row);
+    this.deltas.push({ table: 'tombstones', op: 'put', row, cut });
+  }
+
   /** Sets the index of a table or group of rows to this revision. */
   touch(name: string): void {
     if (this.tables.indexes.get(name) !== this.index) this.put('indexes', { name, index: this.index });
@@ -60,7 +83,9 @@ export class Transaction {
 
 function undo(tables: Tables, delta: Delta): void {
   const table = tables.table(delta.table);
-  if (delta.op === 'delete') table.put(delta.row);
+  const cut = cutBy(delta);
+  if (cut) cut.putBack(tables);
+  else if (delta.op === 'delete') table.put(delta.row);
   else if (delta.before) table.put(delta.before);
   else table.remove(delta.row);
 }

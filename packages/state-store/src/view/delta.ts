@@ -1,5 +1,6 @@
 import type { HealthCheck, KvEntry, Node, ServiceInstance, Session } from '@tribune/model';
 import type { StoredName } from '@tribune/tenancy';
+import type { CutTree } from '../tables/cut-tree';
 
 /** Every row of the state, by table. The key of a row consists of its unique fields, so a replica is a plain copy. */
 export interface Rows {
@@ -67,12 +68,32 @@ export interface PutDelta<T extends TableName> {
   readonly op: 'put';
   readonly row: Rows[T];
   readonly before?: Rows[T];
+  /**
+   * The tombstone of a very large tree stands for the rows that it has replaced, which have no deltas. Such a change is never sent:
+   * replicas get a snapshot instead.
+   */
+  readonly cut?: CutTree;
 }
 export interface DeleteDelta<T extends TableName> {
   readonly table: T;
   readonly op: 'delete';
   /** The previous row (at least its key fields). */
   readonly row: Rows[T];
+}
+
+/** Returns the rows that were removed with this change, and have no deltas of their own. */
+export const cutBy = (delta: Delta): CutTree | undefined =>
+  delta.table === 'tombstones' && delta.op === 'put' ? delta.cut : undefined;
+
+/** Lists the changes of a command with a delta for each key, however large a deleted tree was. The list is computed while it is read. */
+export const withCutKeys = (deltas: readonly Delta[]): Iterable<Delta> =>
+  deltas.some(cutBy) ? listingCutKeys(deltas) : deltas;
+
+function* listingCutKeys(deltas: readonly Delta[]): Generator<Delta> {
+  for (const delta of deltas) {
+    for (const row of cutBy(delta)?.keys() ?? []) yield { table: 'kv', op: 'delete', row };
+    yield delta;
+  }
 }
 
 /** The row before a change; undefined if there was none. Replicas do not know it. */

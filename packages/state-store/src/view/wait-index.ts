@@ -1,7 +1,8 @@
 import { STAGED_KEY, type HealthCheck, type ServiceInstance } from '@tribune/model';
 import type { StoredName } from '@tribune/tenancy';
+import type { CutTree } from '../tables/cut-tree';
 import { connectTarget } from '../tables/services';
-import type { Delta } from './delta';
+import { cutBy, type Delta } from './delta';
 import { ROW_WATCH, touchRow } from './row-watches';
 import type { WatchKey } from './view';
 import type { ReadTables } from '../tables/tables';
@@ -77,6 +78,8 @@ export class WaitIndex {
       if (waiters) for (const waiter of waiters) woken.add(waiter);
     };
     if (delta.table === 'kv') return this.touchKv(delta.row.key, touch);
+    const cut = cutBy(delta);
+    if (cut) for (const key of this.waiters.keys()) if (isChangedBy(cut, key)) touch(key);
     // Some clients have another value from now on, or no longer.
     if (delta.table === 'entries' && delta.row.kind === STAGED_KEY) this.touchKv(delta.row.name, touch);
     touchCatalog(tables, delta, touch);
@@ -101,6 +104,11 @@ const KV_PREFIX = 'kv-prefix/';
 
 function prefixLength(key: WatchKey): number {
   return key.startsWith(KV_PREFIX) ? key.length - KV_PREFIX.length : -1;
+}
+
+function isChangedBy(cut: CutTree, key: WatchKey): boolean {
+  if (key.startsWith('kv/')) return cut.has(key.slice('kv/'.length) as StoredName);
+  return key === 'kv' || (key.startsWith(KV_PREFIX) && !cut.keys(key.slice(KV_PREFIX.length)).next().done);
 }
 
 function touchCatalog(tables: ReadTables, delta: Delta, touch: (key: WatchKey) => void): void {

@@ -20,6 +20,6 @@ export class ChangedKeys extends ChangedRows<string> {
       if (name !== undefined) this.add(name, name);
     };
     view.tables.kv.eachWithPrefix(inDefaultTenant(prefix), take);
-    this.follow(view, 'kv', take);
+    this.follow(view, 'kv', take, prefix);
   }
 }

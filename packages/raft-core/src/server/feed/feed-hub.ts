@@ -3,7 +3,7 @@ import { LIMIT_KINDS } from '@tribune/config-entry';
 import { STAGED_KEY } from '@tribune/model';
 import { declareSize, type Clock, type Timer } from '@tribune/platform';
 import { KV_VALUE_BYTES_MAX, type FeedStream, type IntentionPolicy, type Topic } from '@tribune/protocol';
-import { retainedBy, type Delta } from '@tribune/state-store';
+import { cutBy, retainedBy, type Delta } from '@tribune/state-store';
 import { ClientTokens, type TokenSource } from './client-tokens';
 import type { StreamFences } from './deferred-fences';
 import type { FeedCharge } from './feed-charge';
@@ -121,7 +121,9 @@ export class FeedHub {
   commit(revision: number): void {
     if (revision <= this.committed) return;
     const { pending } = this;
-    if (pending.length > 0) this.history.push(new Batch(this.committed, revision, pending, this.pendingWeight));
+    // The keys of a very large tree have no deltas, so the subscribers that it concerns need a snapshot.
+    if (pending.some(({ deltas }) => deltas.some(cutBy))) this.history.reset(revision);
+    else if (pending.length > 0) this.history.push(new Batch(this.committed, revision, pending, this.pendingWeight));
     this.pending = [];
     this.pendingWeight = 0;
     this.committed = revision;

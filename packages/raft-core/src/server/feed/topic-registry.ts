@@ -1,6 +1,6 @@
 import { declareSize } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
-import { topicKey, type Delta } from '@tribune/state-store';
+import { isRowOf, topicKey, type Delta } from '@tribune/state-store';
 import { truncated } from '@tribune/tenancy';
 import { SharedChunks } from './shared-chunks';
 import { EVERY_SERVICE } from './topic-candidates';
@@ -74,8 +74,8 @@ export class TopicRegistry<Subscriber> {
   select(revision: number, deltas: readonly Delta[]): ReadonlyMap<string, readonly Delta[]> | undefined {
     if (this.tracked.size === (this.tracked.has(ALL) ? 1 : 0)) return undefined;
     const selected = new Map<string, readonly Delta[]>();
-    for (const [key, tracked] of this.candidates(deltas)) {
-      const chosen = tracked.selector!.select(deltas);
+    for (const [key, tracked, offered] of this.candidates(deltas)) {
+      const chosen = tracked.selector!.select(offered);
       if (chosen.length === 0) continue;
       remember(tracked, revision);
       tracked.snapshot = undefined;
@@ -141,32 +141,41 @@ export class TopicRegistry<Subscriber> {
     else this.prefixLengths.delete(length);
   }
 
-  /** Each key that client agents read is a prefix, so there can be many thousands. Only the deletion of a tree visits all. */
-  private prefixKeys(deltas: readonly Delta[]): Iterable<string> {
-    const keys = new Set<string>();
+  /**
+   * Sorts the changes of keys and tombstones by the prefixes that they concern. Each key that client agents read is a prefix, so there
+   * can be many thousands. Only the tombstone of a tree visits all.
+   */
+  private byPrefix(deltas: readonly Delta[]): ReadonlyMap<string, readonly Delta[]> {
+    const found = new Map<string, Delta[]>();
+    const add = (key: string, delta: Delta): void => void (found.get(key)?.push(delta) ?? found.set(key, [delta]));
     for (const delta of deltas) {
-      if (delta.table !== 'kv' && delta.table !== 'tombstones') continue;
-      if (delta.table === 'tombstones' && delta.row.tree) return this.prefixes.keys();
-      for (const length of this.prefixLengths.keys())
-        keys.add(topicKey({ kind: 'kvPrefix', prefix: truncated(delta.row.key, length) }));
+      if (delta.table === 'tombstones' && delta.row.tree) {
+        for (const [key, { topic }] of this.prefixes) if (topic.kind === 'kvPrefix' && isRowOf(topic, delta)) add(key, delta);
+      } else if (delta.table === 'kv' || delta.table === 'tombstones') {
+        for (const length of this.prefixLengths.keys()) {
+          if (length > delta.row.key.length) continue;
+          const key = topicKey({ kind: 'kvPrefix', prefix: truncated(delta.row.key, length) });
+          if (this.prefixes.has(key)) add(key, delta);
+        }
+      }
     }
-    return keys;
+    return found;
   }
 
   private serviceKeys(): readonly string[] {
     return [...this.tracked].filter(([, { topic }]) => topic.kind === 'service').map(([key]) => key);
   }
 
-  private *candidates(deltas: readonly Delta[]): Generator<[string, TrackedTopic<Subscriber>]> {
+  /** Lists the topics that the deltas may concern, each with the deltas that its selector must see. */
+  private *candidates(deltas: readonly Delta[]): Generator<[string, TrackedTopic<Subscriber>, readonly Delta[]]> {
     const keys = [...this.source.candidates(deltas)];
     for (const key of keys.includes(EVERY_SERVICE) ? new Set([...keys, ...this.serviceKeys()]) : keys) {
       const tracked = this.tracked.get(key);
-      if (tracked) yield [key, tracked];
+      if (tracked) yield [key, tracked, deltas];
     }
-    for (const key of this.prefixKeys(deltas)) {
-      const tracked = this.prefixes.get(key);
-      if (tracked) yield [key, tracked];
-    }
+    let indexes: readonly Delta[] | undefined;
+    for (const [key, own] of this.byPrefix(deltas))
+      yield [key, this.prefixes.get(key)!, own.concat((indexes ??= deltas.filter(({ table }) => table === 'indexes')))];
   }
 }
 

@@ -101,8 +101,11 @@ function changeBy({ kv }: ReadTables, operation: KvOperation): KeyWrite {
 
 /** Whoever writes what is there, or deletes what does not exist, needs nobody. */
 function changesNothing({ kv }: ReadTables, operation: KvOperation): boolean {
-  if (operation.verb === 'delete-tree')
-    return !kv.withPrefix(operation.key).some(({ key }) => isUnder(operation.key, key));
+  if (operation.verb === 'delete-tree') {
+    let isEmpty = true;
+    kv.eachWithPrefix(operation.key, ({ key }) => (isEmpty = !isUnder(operation.key, key)));
+    return isEmpty;
+  }
   const entry = kv.get(operation.key);
   if (!('value' in operation)) return entry === undefined;
   return entry?.flags === operation.flags && Buffer.compare(entry.value, operation.value) === 0;
