@@ -192,6 +192,15 @@ export class HttpClient {
     }
   }
 
+  /** Yields the text of a response from {@link stream} as it arrives. */
+  async *textOf(request: HttpRequest, message: IncomingMessage): AsyncGenerator<string> {
+    try {
+      yield* message.setEncoding('utf8') as AsyncIterable<string>;
+    } catch (error) {
+      throw this.failureOf(request, error as Error);
+    }
+  }
+
   private async withConnectionError<T>(request: HttpRequest, work: Promise<T>): Promise<T> {
     try {
       return await work;

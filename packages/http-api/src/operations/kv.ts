@@ -21,6 +21,13 @@ export const kv = operations(COMMON, {
       ...READ,
       parameter('raw', 'Returns the value alone', flag),
       parameter('recurse', 'Returns all entries whose keys begin with this key', flag),
+      ofServers(
+        parameter(
+          'stream',
+          'With `recurse`: sends one entry per line, however many there are. It does not block',
+          flag,
+        ),
+      ),
       parameter('keys', 'Returns all keys that begin with this key', flag),
       parameter('separator', 'With `keys`: ends each key at the first separator after the given key'),
       ofServers(

@@ -23,6 +23,7 @@ import { asEntry, asRaw, KvService } from './kv.service';
 import { keyTopics, stagedTopics } from '../../watch/projections/keys';
 import { Watches } from '../../watch/watches';
 import { RestoreRequests } from './restore/restore-requests';
+import { streamList } from './streamed-list';
 import { asksForWatchers, WatcherReads } from './watchers/watcher-reads';
 import { countWatcher } from './watchers/watching-clients';
 
@@ -95,6 +96,11 @@ export class KvController {
   private serve(call: Call, key: StoredName, read: KeyRead): Answering | Promise<Answering> {
     const topics = [...keyTopics(key), ...(isQualified(key) ? stagedTopics(this.options.nodeName, key) : this.staged)];
     const { access, evaluate } = read;
+    if (asksForStream(call.query))
+      return streamList(call, {
+        ...{ topics, keys: key, access },
+        evaluate: (tables, { grant }) => this.kv.entries(tables, key, grant.authorizer),
+      });
     const reply = this.reads.serve(call, { topics, keys: key, family: 'kv', access, evaluate });
     return chain(reply, (answering) => {
       if (answering instanceof Waiting)
@@ -132,6 +138,8 @@ function withHeaders(answering: Answering, headers: readonly string[]): Answerin
     return new Waiting((send, fail) => answering.subscribe((reply) => send(extended(reply)), fail));
   return extended(answering);
 }
+
+const asksForStream = (query: Query): boolean => query.has('stream') && query.has('recurse') && !query.has('keys');
 
 const formOf = (query: Query, hasTenants: boolean): typeof asRaw =>
   query.has('raw') ? asRaw : (found) => asEntry(found, hasTenants);

@@ -51,9 +51,15 @@ export class KvService {
     this.runs = new EncodedRuns(ENTRIES, clock);
   }
 
+  entries(tables: ReadTables, prefix: StoredName, rules: Authorizer): Indexed<readonly KvEntry[]> {
+    const all = kvList(tables, prefix);
+    return spansNamespaces(prefix)
+      ? { ...all, value: all.value.filter(({ key }) => mayList(rules, prefix, key)) }
+      : all;
+  }
+
   list(tables: ReadTables, prefix: StoredName, rules: Authorizer, hasTenants: boolean): Evaluated {
-    const { index, watch, value: all } = kvList(tables, prefix);
-    const value = spansNamespaces(prefix) ? all.filter(({ key }) => mayList(rules, prefix, key)) : all;
+    const { index, watch, value } = this.entries(tables, prefix, rules);
     const encode = (entry: KvEntry, isIndented: boolean): string => encodeKvEntry(entry, isIndented, hasTenants);
     const reuses = { runs: this.runs, form: String(hasTenants) };
     const content = value.length > 0 ? ({ kind: 'list', rows: value, encode, reuses } as const) : NOT_FOUND;

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { exactText } from '@tribune/platform/file-text';
-import { CommandError, expectArguments } from '../../errors/command-error';
+import { CommandError, expectArguments, withContext } from '../../errors/command-error';
 import { text, toggle } from '../../flags/flag';
 import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
@@ -11,10 +11,10 @@ import { withProgress } from '../../terminal/progress';
 import { readArgument } from '../../terminal/read-argument';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
-import { queryKv } from './get';
-import { decodeBase64, withoutSlash } from './key';
+import { decodeBase64, withoutSlash, type KvPair } from './key';
 import { withDestinations } from './key-destinations';
 import { writeKeys, type KeyEntry } from './key-writer';
+import { streamedPairs } from './streamed-pairs';
 
 export const kvExport = command({
   usage: 'kv export [KEY_OR_PREFIX]',
@@ -30,19 +30,32 @@ export const kvExport = command({
   async run({ args, terminal, client }) {
     expectArguments(args, 1);
     const prefix = withoutSlash(args[0] ?? '');
-    const pairs = await withProgress(terminal, { title: 'Exporting', unit: 'bytes' }, (advance) =>
-      queryKv(client(), { key: prefix, recurse: true }, terminal, advance),
+    await withProgress(terminal, { title: 'Exporting', unit: 'bytes' }, (advance) =>
+      withContext('Error querying Consul agent', () => printList(streamedPairs(client(), prefix, advance), terminal)),
     );
-    const entries = (pairs ?? []).map(({ Key, Flags, Value, Namespace, Partition }) => ({
-      key: Key,
-      flags: Flags,
-      value: Value ?? '',
-      ...(Namespace && { namespace: Namespace }),
-      ...(Partition && { partition: Partition }),
-    }));
-    terminal.print(printJson(entries, '\t'));
     return 0;
   },
+});
+
+/** Prints one JSON list. It gets its closing bracket only if it is complete. */
+async function printList(batches: AsyncIterable<readonly KvPair[]>, terminal: Terminal): Promise<void> {
+  // Only whole lines are printed, and the last one of a batch may still need a comma.
+  let lastLine = '[';
+  for await (const pairs of batches) {
+    if (pairs.length === 0) continue;
+    const members = printJson(pairs.map(exported), '\t').slice('['.length, -'\n\t}\n]'.length);
+    terminal.print(lastLine + (lastLine === '[' ? '' : ',') + members);
+    lastLine = '\t}';
+  }
+  terminal.print(lastLine === '[' ? '[]' : `${lastLine}\n]`);
+}
+
+const exported = ({ Key, Flags, Value, Namespace, Partition }: KvPair): JsonObject => ({
+  key: Key,
+  flags: Flags,
+  value: Value ?? '',
+  ...(Namespace && { namespace: Namespace }),
+  ...(Partition && { partition: Partition }),
 });
 
 export const kvImport = command({

@@ -95,13 +95,11 @@ export function queryKv<const Given extends ParametersOf<'GET /v1/kv/{key}'>>(
   client: HttpClient,
   asked: Given,
   terminal?: Terminal,
-  onReceived?: (bytes: number) => void,
 ): Promise<AnswerOf<HttpApi['GET /v1/kv/{key}'], Given> | null> {
   return withContext('Error querying Consul agent', async () => {
     const { status, headers, body } = await client.request({
       ...addressOf('GET /v1/kv/{key}', asked),
       accepts: [404],
-      onReceived,
     });
     const missing = headers['x-tribune-keys-not-kept'];
     if (missing !== undefined)

@@ -1,0 +1,35 @@
+import { addressOf } from '@tribune/http-api/address';
+import { unexpectedStatus } from '../../http/failure';
+import type { HttpClient } from '../../http/http-client';
+import { parseJson } from '../../json/exact-json';
+import type { Advance } from '../../terminal/progress';
+import type { KvPair } from './key';
+
+/**
+ * Yields the entries below a prefix in batches, as they arrive. Each line that begins with an object is an entry. The other lines are
+ * the rest of the list: its brackets, or all of it if the server does not know `stream`, like Consul.
+ */
+export async function* streamedPairs(
+  client: HttpClient,
+  prefix: string,
+  advance: Advance,
+): AsyncGenerator<readonly KvPair[]> {
+  const request = addressOf('GET /v1/kv/{key}', { key: prefix, recurse: true, stream: true });
+  const message = await client.stream(request);
+  const { statusCode = 0 } = message;
+  let [rest, unfinished] = ['', ''];
+  for await (const piece of client.textOf(request, message)) {
+    advance(Buffer.byteLength(piece));
+    const lines = piece.split('\n');
+    lines[0] = unfinished + lines[0];
+    unfinished = lines.pop()!;
+    const pairs: KvPair[] = [];
+    for (const line of lines) {
+      if (statusCode !== 200 || !line.startsWith('{')) rest += `${line}\n`;
+      else pairs.push(parseJson(line.endsWith(',') ? line.slice(0, -1) : line) as unknown as KvPair);
+    }
+    yield pairs;
+  }
+  if (statusCode === 200) yield parseJson(rest + unfinished) as unknown as readonly KvPair[];
+  else if (statusCode !== 404) throw unexpectedStatus(statusCode, rest + unfinished);
+}
