@@ -116,6 +116,7 @@ export {
   sortedMap,
   writeIndented,
   type JsonLayout,
+  boundIndentedText,
   boundMemberNames,
   MEMBER_NAMES_MAX,
 } from './json/go-json';

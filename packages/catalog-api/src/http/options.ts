@@ -174,6 +174,8 @@ export type CatalogApiSettings = Omit<CatalogApiOptions, 'limits'> & { readonly 
 
 const CACHED_RESPONSES = declareSize({ name: 'catalog-api.cachedResponses', default: 8_192, min: 4 });
 
+export const REPLY_BYTES_MAX = withinMemory(256 * 1_048_576, 1 / 8);
+
 /** Defaults of all options that have one. */
 export const catalogApiDefaults: Omit<CatalogApiOptions, 'http' | 'nodeName' | 'nodeId'> = {
   datacenter: 'dc1',
@@ -192,7 +194,7 @@ export const catalogApiDefaults: Omit<CatalogApiOptions, 'http' | 'nodeName' | '
     bodyBytesMax: 1_048_576,
     blockingQueriesMax: 50_000,
     queryTimeMs: 10_000,
-    replyBytesMax: withinMemory(256 * 1_048_576, 1 / 8),
+    replyBytesMax: REPLY_BYTES_MAX,
     answersMax: CACHED_RESPONSES,
     answerBytesMax: withinMemory(64 * 1_048_576, 1 / 16),
   },

@@ -21,8 +21,10 @@ export function joinMap(texts: ReadonlyMap<string, string>, layout: JsonLayout):
 function writeMap(keys: string[], textOf: (key: string) => string, lineBreak: string): string {
   if (keys.length === 0) return '{}';
   const [inner, colon] = lineBreak === '' ? ['', ':'] : [`${lineBreak}    `, ': '];
-  const members = keys.sort(compareUtf8).map((key) => inner + encodeString(key) + colon + textOf(key));
-  return `{${members.join(',')}${lineBreak}}`;
+  let out = '';
+  for (const key of keys.sort(compareUtf8))
+    out = extended(out, `${out === '' ? '' : ','}${inner}${encodeString(key)}${colon}${textOf(key)}`);
+  return `{${out}${lineBreak}}`;
 }
 
 function writeCompact(value: unknown): string {
@@ -57,12 +59,34 @@ function nameOf(key: string): string {
   return name;
 }
 
+/** Indentation can make a deeply nested value a thousand times as long as it was stored. */
+export interface TextLimit {
+  readonly lengthMax: number;
+  readonly refusal: () => Error;
+}
+
+let textLimit: TextLimit | undefined;
+
+/** An agent passes its limit for responses here. */
+export function boundIndentedText(limit: TextLimit): void {
+  textLimit = limit;
+}
+
+/** V8 copies the parts only when the text is read, so a refused one has taken little memory. */
+function extended(text: string, more: string): string {
+  if (textLimit && text.length + more.length > textLimit.lengthMax) throw textLimit.refusal();
+  return text + more;
+}
+
 /** `lineBreak` is a line feed and the indentation of the line it starts: four spaces a level. */
 export function writeIndented(value: unknown, lineBreak: string): string {
   const inner = `${lineBreak}    `;
   if (Array.isArray(value)) {
     if (value.length === 0) return '[]';
-    return `[${inner}${value.map((item) => writeIndented(item, inner)).join(`,${inner}`)}${lineBreak}]`;
+    let items = '';
+    for (const item of value)
+      items = extended(items, `${items === '' ? '' : ','}${inner}${writeIndented(item, inner)}`);
+    return `[${items}${lineBreak}]`;
   }
   if (!isRecord(value)) return writeScalar(value);
   if (value instanceof ReorderedMap)
@@ -71,7 +95,7 @@ export function writeIndented(value: unknown, lineBreak: string): string {
   for (const key in value) {
     const member = value[key];
     if (member !== undefined)
-      out += `${out === '' ? '' : ','}${inner}${encodeString(key)}: ${writeIndented(member, inner)}`;
+      out = extended(out, `${out === '' ? '' : ','}${inner}${encodeString(key)}: ${writeIndented(member, inner)}`);
   }
   return out === '' ? '{}' : `{${out}${lineBreak}}`;
 }

@@ -1,5 +1,6 @@
 import { quoteGo } from '@tribune/http-api';
 import type { Requester } from '@tribune/replica';
+import type { ReadTables } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import { HistoryError } from '../../http/history-error';
 import type { Moment } from './moment';
@@ -16,6 +17,14 @@ export interface PastRow<T extends PastTable> extends Pick<ChangedRow<T>, 'entry
 
 /** A moment to go back to, or a revision whose changes alone are taken back. */
 export type RestoreAim = Moment | { readonly undo: number | 'last' };
+
+/** Gets each row while the journal is still being read, and ends that by throwing. It is not known yet whether the row has changed again. */
+export type FoundTarget<T extends PastTable> = (
+  name: StoredName,
+  row: PastRow<T>,
+  tables: ReadTables,
+  undone?: number,
+) => void;
 
 /** What rows are to become again. Those that have not changed since are not here. */
 export class RestoreTarget<T extends PastTable> {
@@ -37,11 +46,14 @@ export class RestoreTarget<T extends PastTable> {
     given: RowSubject,
     aim: RestoreAim,
     reader: Reader,
+    found?: FoundTarget<T>,
   ): Promise<RestoreTarget<T>> {
     const subject = { name: given.name, isPrefix: given.isPrefix };
     if ('undo' in aim) {
       const undone = aim.undo === 'last' ? await history.lastChange(subject, reader) : aim.undo;
-      const since = await history.since(subject, { revision: undone - 1 }, reader);
+      const since = await history.since(subject, { revision: undone - 1 }, reader, (name, row, tables) => {
+        if (row.firstChange === undone) found?.(name, row, tables, undone);
+      });
       return new RestoreTarget(
         since.revision,
         undoing(subject, undone, since),
@@ -49,7 +61,7 @@ export class RestoreTarget<T extends PastTable> {
         `undo of revision ${undone}`,
       );
     }
-    const since = await history.since(subject, aim, reader);
+    const since = await history.since(subject, aim, reader, found);
     if (!subject.isPrefix && !isThere(history, subject.name, since)) throw wasNotThere(subject.name, since.revision);
     return new RestoreTarget(
       since.revision,

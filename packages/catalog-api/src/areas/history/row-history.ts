@@ -8,7 +8,7 @@ import type { Moment } from './moment';
 import type { PastTable, RowNames, RowSubject } from './past-table';
 import { RowJournal, type Reader, type VersionPage } from './row-journal';
 import { entryAfter, joined, type RowVersion } from './row-version';
-import { ChangeCollector, type RowsSince } from './rows-since';
+import { ChangeCollector, type FoundRow, type RowsSince } from './rows-since';
 
 export interface VersionQuery {
   readonly limit: number;
@@ -73,12 +73,14 @@ export class RowHistory<T extends PastTable> {
   }
 
   /** Which rows were different then. */
-  async since(subject: RowSubject, moment: Moment, reader: Reader): Promise<RowsSince<T>> {
+  async since(subject: RowSubject, moment: Moment, reader: Reader, found?: FoundRow<T>): Promise<RowsSince<T>> {
     const { revision: tablesRevision, value: tables } = await this.read(subject.name, frozenTables);
     const revision =
       'revision' in moment ? moment.revision : await this.revisionAt(subject, moment.timeMs, tablesRevision, reader);
     if (revision > tablesRevision) throw notYet(revision, tablesRevision);
-    const collector = new ChangeCollector(this.names, subject.name, revision);
+    const collector = new ChangeCollector(this.names, subject.name, revision, (name, row) =>
+      found?.(name, row, tables),
+    );
     const query = { afterRevision: revision, throughRevision: tablesRevision, order: 'oldestFirst' } as const;
     let begin: VersionPage<T> | undefined;
     for await (const page of this.journal.pages(subject, query, reader)) {

@@ -28,6 +28,9 @@ export interface RowsSince<T extends PastTable> {
 /** Of the values that are kept in memory until an answer or a write is made of them. */
 const BYTES_MAX = withinMemory(64 << 20, 1 / 16);
 
+/** Gets each row at its first change, with the present tables. It ends the search by throwing. */
+export type FoundRow<T extends PastTable> = (name: StoredName, row: ChangedRow<T>, tables: ReadTables) => void;
+
 /** Collects changes in the order in which they were made. */
 export class ChangeCollector<T extends PastTable> {
   readonly changed = new Map<StoredName, ChangedRow<T>>();
@@ -37,6 +40,7 @@ export class ChangeCollector<T extends PastTable> {
     private readonly names: RowNames<T>,
     private readonly name: string,
     private readonly revision: number,
+    private readonly found?: (name: StoredName, row: ChangedRow<T>) => void,
   ) {}
 
   add(version: RowVersion<T>): void {
@@ -50,12 +54,9 @@ export class ChangeCollector<T extends PastTable> {
     const entry = entryBefore(version);
     // Versions are also removed for their number; then the oldest one follows another that is newer than the revision.
     const isKnown = (entry?.modifyIndex ?? 0) <= this.revision;
-    this.changed.set(name, {
-      entry: isKnown ? entry : undefined,
-      isKnown,
-      firstChange: revision,
-      lastChange: revision,
-    });
+    const row = { entry: isKnown ? entry : undefined, isKnown, firstChange: revision, lastChange: revision };
+    this.changed.set(name, row);
+    this.found?.(name, row);
     this.bytes += isKnown ? (entry?.value.length ?? 0) : 0;
     if (this.bytes > BYTES_MAX) throw tooMany(this.name);
   }

@@ -1,4 +1,5 @@
 import {
+  boundIndentedText,
   boundMemberNames,
   encodeJson,
   encodeString,
@@ -11,6 +12,7 @@ import { chain } from '@tribune/pipeline';
 import { declareSize, noteBuffer, processMemory } from '@tribune/platform';
 import { HttpError } from '@tribune/platform/http-error';
 import type { WatchKey } from '@tribune/state-store';
+import { REPLY_BYTES_MAX } from '../options';
 import type { QueryRun } from '../queries/query-run';
 import type { EncodedRuns } from './encoded-runs';
 import { fitting, memoryUsedUp } from './room';
@@ -73,6 +75,11 @@ export function encodeContent(content: Content, layout: JsonLayout, run: QueryRu
 }
 
 boundMemberNames(declareSize({ name: 'catalog-api.encodedMemberNames', default: MEMBER_NAMES_MAX, min: 64 }));
+
+const tooLarge = (bytesMax: number): HttpError =>
+  new HttpError(413, `The answer has more than ${bytesMax} bytes. Ask for less, such as a longer prefix.`);
+
+boundIndentedText({ lengthMax: REPLY_BYTES_MAX, refusal: () => tooLarge(REPLY_BYTES_MAX) });
 
 /** A shorter list is encoded within one time slice anyway. */
 const REUSED_ROWS_MIN = declareSize({ name: 'catalog-api.reusedRows', default: 256, min: 2 });
@@ -203,6 +210,6 @@ class BodyText {
     this.bytes += piece.length;
     if (PIECE_LENGTH.isReachedBy(this.bytes) && processMemory.isExhausted) throw memoryUsedUp();
     if (this.bytes <= this.bytesMax) return;
-    throw new HttpError(413, `The answer has more than ${this.bytesMax} bytes. Ask for less, such as a longer prefix.`);
+    throw tooLarge(this.bytesMax);
   }
 }

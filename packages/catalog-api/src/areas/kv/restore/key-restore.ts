@@ -13,7 +13,7 @@ import { QueryRun, type QueryResources } from '../../../http/queries/query-run';
 import { QUERY_RESOURCES } from '../../../http/tokens';
 import { KeyChanges } from '../changes/key-changes';
 import { KeyHistory } from '../history/key-history';
-import { restoreCommand } from './restore-command';
+import { refusingEarly, restoreCommand } from './restore-command';
 import { RestorePlan, type KeptKey, type RestoreStep } from './restore-plan';
 
 export interface RestoreRequest extends RowSubject {
@@ -61,7 +61,7 @@ export class KeyRestore {
   async run(request: RestoreRequest, caller: Caller, signal: AbortSignal): Promise<Restored | undefined> {
     await requireWrite(request, caller);
     const reader = { token: caller.token, signal };
-    const target = await RestoreTarget.find(this.history, request, request.aim, reader);
+    const target = await RestoreTarget.find(this.history, request, request.aim, reader, refusingEarly(request.name));
     const { cas, isPrefix, name } = request;
     if (isPrefix && cas !== undefined && target.lastChange > cas) return undefined;
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {

@@ -52,7 +52,7 @@ export class RestorePlan {
   }
 }
 
-function hasSameContent(one: KvEntry | undefined, other: KvEntry | undefined): boolean {
+export function hasSameContent(one: KvEntry | undefined, other: KvEntry | undefined): boolean {
   if (!one || !other) return one === other;
   return one.flags === other.flags && Buffer.compare(one.value, other.value) === 0;
 }
