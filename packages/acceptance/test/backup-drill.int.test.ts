@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Metadata } from '@grpc/grpc-js';
@@ -127,6 +127,20 @@ test("the xDS worker and the schedule follow a restore that replaces the servers
     expect.stringMatching(/:alive$/),
   ]);
   await agent.http.put(`/v1/session/destroy/${ID}`, '', old.headers);
+  await eventually('a further snapshot', () => count('Saved snapshot') > 1);
+  await agent.kill();
+});
+
+test('after a reset of the bootstrap, the schedule does not wait for its own former lock', async () => {
+  const { agent, headers } = await guardedServer({ snapshot_agent: { snapshot: { interval: '1h' } } });
+  await agent.process.prints(/Saved snapshot/);
+  const [{ Session }] = await agent.http.json('/v1/kv/consul-snapshot/lock', headers);
+  const refusal = await agent.http.put('/v1/acl/bootstrap').catch(String);
+  writeFileSync(join(agent.dataFolder, 'acl-bootstrap-reset'), /reset index: (\d+)/.exec(refusal)[1]);
+  const renewed = { 'x-consul-token': JSON.parse(await agent.http.put('/v1/acl/bootstrap')).SecretID };
+  const count = (line: string): number => agent.process.output.split(line).length - 1;
+  await eventually('the schedule starts again', () => count('Snapshot agent running') > 1);
+  expect((await agent.http.json('/v1/session/list', renewed)).map(({ ID }) => ID)).not.toContain(Session);
   await eventually('a further snapshot', () => count('Saved snapshot') > 1);
   await agent.kill();
 });

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join, resolve } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { snapshotAgentSettings, type AgentConfig } from '@tribune/config';
 import {
   joinHostPort,
@@ -31,6 +32,8 @@ export interface SnapshotProcessParts {
 
 const POLL_MS = 1_000;
 const RESTART_MS = 10_000;
+/** Consul's clients mark the key of a lock with these flags. */
+const LOCK_FLAG = '3304740253564472344';
 const BUNDLED = join(__dirname, 'tribune.js');
 const COMMAND = existsSync(BUNDLED) ? BUNDLED : join(__dirname, '../../../../dist/tribune.js');
 
@@ -42,15 +45,20 @@ export class SnapshotProcess implements Component {
   readonly name = 'snapshot-agent';
   private readonly process: Component;
   private readonly service: string;
+  private readonly lockKey: string;
+  private readonly nodeName: string;
   private timer: Timer | undefined;
 
   constructor(
-    config: Pick<AgentConfig, 'snapshotAgent' | 'tls'>,
+    config: Pick<AgentConfig, 'snapshotAgent' | 'tls' | 'nodeName'>,
     private readonly parts: SnapshotProcessParts,
   ) {
     const { dataPath, clock } = parts;
     const folder = resolve(dataPath, 'saved-snapshots');
-    this.service = snapshotAgentSettings(config.snapshotAgent).get('snapshot.service') || 'consul-snapshot';
+    const settings = snapshotAgentSettings(config.snapshotAgent);
+    this.service = settings.get('snapshot.service') || 'consul-snapshot';
+    this.lockKey = settings.get('snapshot.lock_key') || 'consul-snapshot/lock';
+    this.nodeName = config.nodeName;
     makeFolder(folder, 0o700);
     const child = new ProcessComponent(
       {
@@ -60,7 +68,12 @@ export class SnapshotProcess implements Component {
       },
       clock,
     );
-    this.process = new SecretHolder(child, parts.secret, parts, () => this.removeSavingCheck());
+    this.process = new SecretHolder(child, parts.secret, parts, async () => {
+      await this.removeSavingCheck();
+      await this.releaseLock().catch((error: unknown) =>
+        parts.logger.warn('the next snapshot waits until the former lock has expired', { reason: messageOf(error) }),
+      );
+    });
   }
 
   async start(): Promise<void> {
@@ -104,6 +117,17 @@ export class SnapshotProcess implements Component {
     await this.put(`/v1/agent/check/deregister/${id}`, {}).catch(() => undefined);
   }
 
+  /** The lock of the former process would last until its session has expired, and then for its lock delay. */
+  private async releaseLock(): Promise<void> {
+    const listed = await this.ask('GET', `/v1/session/node/${encodeURIComponent(this.nodeName)}`);
+    const key = this.lockKey.split('/').map(encodeURIComponent).join('/');
+    for (const { ID, Name } of JSON.parse(listed) as readonly { readonly ID: string; readonly Name: string }[]) {
+      if (Name !== this.service) continue;
+      await this.ask('PUT', `/v1/kv/${key}?release=${ID}&flags=${LOCK_FLAG}`);
+      await this.ask('PUT', `/v1/session/destroy/${ID}`);
+    }
+  }
+
   /** A process that ends at once never registers its checks. This is the check that it takes over when it runs. */
   private async raiseAlarm(reason: string): Promise<void> {
     const id = this.serviceId;
@@ -113,19 +137,23 @@ export class SnapshotProcess implements Component {
     await this.put(`/v1/agent/check/update/${encodeURIComponent(check.CheckID)}`, { Status: 'critical', Output });
   }
 
-  private put(path: string, body: object): Promise<void> {
+  private async put(path: string, body: object): Promise<void> {
+    await this.ask('PUT', path, JSON.stringify(body));
+  }
+
+  /** Resolves with the body of the response. */
+  private ask(method: string, path: string, body?: string): Promise<string> {
     const { api, secret } = this.parts;
     const asked = {
-      method: 'PUT',
+      method,
       path,
       headers: { 'X-Consul-Token': secret() },
       signal: timeoutSignal(RESTART_MS),
     };
     return new Promise((done, fail) => {
-      requestOwnApi(api(), { ...asked, agent: false }, JSON.stringify(body), (response) => {
-        response.resume();
-        if (response.statusCode === 200) done();
-        else fail(new Error(`status ${response.statusCode}`));
+      requestOwnApi(api(), { ...asked, agent: false }, body, (response) => {
+        if (response.statusCode !== 200) fail(new Error(`status ${response.statusCode}`));
+        text(response).then(done, fail);
       }).on('error', fail);
     });
   }
