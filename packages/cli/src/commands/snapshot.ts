@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { createReadStream, createWriteStream } from 'node:fs';
-import { rm, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { join, parse } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
@@ -16,11 +16,12 @@ import { unexpectedStatus } from '../http/failure';
 import type { HttpClient } from '../http/http-client';
 import { command } from './command';
 import { counting, withProgress, type Advance } from '../terminal/progress';
+import { withTemporaryPath } from '../terminal/temporary-path';
 import type { Terminal } from '../terminal/terminal';
 import { identitiesIn, recipientsOf } from './snapshots/age-keys';
 import { writeEncrypted } from './snapshots/encrypted-snapshot';
 import { identityFlags, recipientFlags } from './snapshots/encryption-flags';
-import { openSnapshot, type SnapshotFile } from './snapshots/snapshot-file';
+import { LARGE_READS, openSnapshot, type SnapshotFile } from './snapshots/snapshot-file';
 
 export const snapshotSave = command({
   usage: 'snapshot save [options] FILE',
@@ -53,15 +54,11 @@ export const snapshotSave = command({
     const path = await withSuffixes(client(), fileOf(args), flags['append-filename'].split(','));
     // The file gets its name when it is complete and verified.
     const unverified = `${path}.unverified.tmp${randomInt(1e9)}`;
-    try {
-      const { Index } = await withProgress(terminal, { title: 'Saving', unit: 'bytes' }, (advance) =>
-        saveVerified(client(), unverified, { recipients, advance }),
-      );
+    await withTemporaryPath(unverified, async () => {
+      const { Index } = await saveVerified(client(), unverified, { recipients, terminal });
       await withContext('Error renaming snapshot', () => renameFile(unverified, path));
       terminal.print(`Saved and verified snapshot to index ${Index}`);
-    } finally {
-      await rm(unverified, { force: true });
-    }
+    });
     return 0;
   },
 });
@@ -92,27 +89,41 @@ async function datacenterOf(client: HttpClient): Promise<string> {
 interface Download {
   /** The snapshot counts as saved only after `PUT /v1/snapshot/stored`. */
   readonly pending?: boolean;
+  readonly signal?: AbortSignal;
   readonly advance?: Advance;
 }
+
+interface Saving extends Omit<Download, 'advance'> {
+  readonly recipients: readonly string[];
+  /** Shows the progress. */
+  readonly terminal?: Pick<Terminal, 'showStatus'>;
+}
+
+const SAVING = { title: 'Saving', unit: 'bytes' } as const;
 
 /** Saves a snapshot, encrypted if there are recipients, and verifies its checksums. */
 export async function saveVerified(
   client: HttpClient,
   path: string,
-  { recipients, ...how }: Download & { readonly recipients: readonly string[] },
+  { recipients, terminal = {}, ...how }: Saving,
 ): Promise<SnapshotSummary> {
   const context = 'Error verifying snapshot';
   if (recipients.length === 0) {
     const { readArchive } = require('@tribune/consul-data') as typeof import('@tribune/consul-data');
-    await download(client, path, how);
-    return withContext(context, () => readArchive(createReadStream(path)));
+    await withProgress(terminal, SAVING, (advance) => download(client, path, { ...how, advance }));
+    const { size: total } = await stat(path);
+    return withProgress(terminal, { title: 'Verifying', unit: 'bytes', total }, (advance) =>
+      withContext(context, () => readArchive(counted(createReadStream(path, LARGE_READS), advance))),
+    );
   }
-  const archive = await requested(client, how);
-  return withContext(context, () =>
-    writeEncrypted(archive, recipients, () => createFile(path))
-      .catch((error: NodeJS.ErrnoException) => Promise.reject(error.syscall ? writeError(path, error) : error))
-      .finally(() => archive.destroy()),
-  );
+  return withProgress(terminal, SAVING, async (advance) => {
+    const archive = await requested(client, { ...how, advance });
+    return withContext(context, () =>
+      writeEncrypted(archive, recipients, () => createFile(path))
+        .catch((error: NodeJS.ErrnoException) => Promise.reject(error.syscall ? writeError(path, error) : error))
+        .finally(() => archive.destroy()),
+    );
+  });
 }
 
 export async function download(client: HttpClient, path: string, how: Download = {}): Promise<void> {
@@ -120,9 +131,12 @@ export async function download(client: HttpClient, path: string, how: Download =
   await pipeline(archive, createFile(path)).catch((error: Error) => Promise.reject(writeError(path, error)));
 }
 
-async function requested(client: HttpClient, { pending, advance = () => undefined }: Download): Promise<Readable> {
+async function requested(
+  client: HttpClient,
+  { pending, signal, advance = () => undefined }: Download,
+): Promise<Readable> {
   const answer = await withContext('Error saving snapshot', async () => {
-    const message = await client.stream(addressOf('GET /v1/snapshot', pending ? { pending } : {}));
+    const message = await client.stream({ ...addressOf('GET /v1/snapshot', pending ? { pending } : {}), signal });
     if (message.statusCode === 200) return message;
     throw unexpectedStatus(message.statusCode ?? 0, await textOf(message));
   });

@@ -17,7 +17,7 @@ const REDRAW_MS = 200;
 
 /** Runs `work`, and meanwhile shows its progress if standard error is a terminal. */
 export async function withProgress<T>(
-  { showStatus }: Terminal,
+  { showStatus }: Pick<Terminal, 'showStatus'>,
   what: Work,
   work: (advance: Advance) => Promise<T>,
 ): Promise<T> {
@@ -42,7 +42,7 @@ export function progressText({ title, unit, total }: Work, done: number, elapsed
   if (!total) return `${title}: ${amount(done)}${noun} after ${Math.floor(elapsedMs / 1000)}s`;
   const share = `${title}: ${amount(done)} of ${amount(total)}${noun} (${Math.floor((100 * done) / total)}%)`;
   if (done === 0) return share;
-  if (done >= total) return `${share}, waiting for the servers`;
+  if (done >= total) return `${share}, waiting for the servers after ${Math.floor(elapsedMs / 1000)}s`;
   return `${share}, ${Math.ceil((elapsedMs * (total - done)) / done / 1000)}s left`;
 }
 

@@ -1,10 +1,11 @@
 import { createReadStream, createWriteStream } from 'node:fs';
-import { mkdtemp, rm, stat } from 'node:fs/promises';
+import { mkdtemp, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { CommandError, withContext } from '../../errors/command-error';
+import { withTemporaryPath } from '../../terminal/temporary-path';
 import { bucketStoreAt } from './bucket-store';
 import { s3Environment, S3Store, type S3Settings } from './s3-store';
 import { clustersIn, type SnapshotCluster } from './snapshot-clusters';
@@ -63,15 +64,13 @@ export const withStored = <T>(store: SnapshotStore, name: string, use: (path: st
 /** A snapshot is read several times, which a pipe or a download does not allow. */
 async function withCopy<T>(open: () => Promise<Readable>, use: (path: string) => Promise<T>): Promise<T> {
   const folder = await mkdtemp(join(tmpdir(), 'snapshot-'));
-  try {
+  return withTemporaryPath(folder, async () => {
     const path = join(folder, 'copy.snap');
     await withContext('Error reading snapshot', async () =>
       pipeline(await open(), createWriteStream(path, { mode: 0o600 })),
     );
-    return await use(path);
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+    return use(path);
+  });
 }
 
 interface Candidate extends SnapshotContents {

@@ -10,6 +10,9 @@ import { decrypted, isEncrypted } from './encrypted-snapshot';
 
 type Use = (chunk: Uint8Array) => void;
 
+/** Each read is a job for another thread, so Node's small pieces would cost more than their checksums. */
+export const LARGE_READS = { highWaterMark: 512 * 1024 };
+
 export interface SnapshotFile {
   readonly path: string;
   /** The private keys that may open it. Undefined for a command that takes none. */
@@ -31,7 +34,7 @@ export async function checkReadable(path: string): Promise<void> {
 export async function openSnapshot({ path, identities }: SnapshotFile): Promise<OpenSnapshot> {
   await checkReadable(path);
   if (!identities || !isEncrypted(await firstBytes(path, 32)))
-    return { isEncrypted: false, read: () => createReadStream(path) };
+    return { isEncrypted: false, read: () => createReadStream(path, LARGE_READS) };
   async function* read(): AsyncGenerator<Uint8Array> {
     const file = createReadStream(path);
     try {

@@ -1,9 +1,10 @@
 import { randomInt } from 'node:crypto';
-import { rm, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { foregroundClock, sleep } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
 import type { HttpClient } from '../../http/http-client';
+import { withTemporaryPath } from '../../terminal/temporary-path';
 import { LockStore } from '../lock/lock-store';
 import { Mutex } from '../lock/mutex';
 import { saveVerified } from '../snapshot';
@@ -27,18 +28,19 @@ export interface SnapshotScheduleParts {
 }
 
 /** Saves one snapshot, checks that it can be read, and deletes the oldest ones. Returns its name. */
-export async function saveSnapshot({ settings, client, store, log }: SnapshotScheduleParts): Promise<string> {
+export async function saveSnapshot(
+  { settings, client, store, log }: SnapshotScheduleParts,
+  signal?: AbortSignal,
+): Promise<string> {
   const name = newSnapshotName();
   const path = join(store.folder, `${name}.unverified.tmp${randomInt(1e9)}`);
-  try {
-    await saveVerified(client, path, { pending: true, recipients: settings.recipients });
+  await withTemporaryPath(path, async () => {
+    await saveVerified(client, path, { pending: true, signal, recipients: settings.recipients });
     const { size } = await stat(path);
     await store.keep(path, name);
     // Earlier servers lack this call, and have recorded the download.
     await client.tell('PUT /v1/snapshot/stored', { size }).catch(() => undefined);
-  } finally {
-    await rm(path, { force: true });
-  }
+  });
   const warn = (what: string) => (error: unknown) => log(`[WARN] ${what}: ${messageOf(error)}`);
   const old = await expired(store, name, settings.retain).catch(warn('old snapshots are still there'));
   for (const one of old ?? []) await store.remove(one).catch(warn(`${one} is still there`));
@@ -96,7 +98,7 @@ export class SnapshotSchedule {
     const lost = lock.untilLost(over).then(() => ending.abort());
     try {
       await this.service.begin();
-      await this.saveUntil(over);
+      await this.saveUntil(over, signal);
     } finally {
       ending.abort();
       await lost;
@@ -106,17 +108,18 @@ export class SnapshotSchedule {
     }
   }
 
-  /** Returns after too many failures, so that another snapshot agent can try. */
-  private async saveUntil(signal: AbortSignal): Promise<void> {
+  /** Returns after too many failures, so that another snapshot agent can try. Only `interrupted` ends a download. */
+  private async saveUntil(signal: AbortSignal, interrupted: AbortSignal): Promise<void> {
     const { settings, log } = this.parts;
     for (let failures = 0; !signal.aborted && failures < settings.maxFailures;) {
       try {
-        const name = await saveSnapshot(this.parts);
+        const name = await saveSnapshot(this.parts, interrupted);
         failures = 0;
         log(`[INFO] Saved snapshot ${name}`);
         const next = new Date(Date.now() + settings.intervalMs).toISOString();
         await this.service.saved(`saved ${name} in ${placeOf(settings)}, next at ${next}`);
       } catch (error) {
+        if (interrupted.aborted) return;
         failures += 1;
         log(`[ERR] Snapshot failed: ${messageOf(error)}`);
         await this.service.failed(messageOf(error)).catch(() => undefined);
