@@ -14,6 +14,7 @@ export {
   readConsulArchive,
   writeArchive,
   type ArchiveMeta,
+  type ArchiveTrust,
 } from './archive/snapshot-archive';
 export { CONSUL_STATE_START, consulRecords } from './archive/consul-records';
 export { framed } from './archive/state-frames';

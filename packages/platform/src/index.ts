@@ -143,6 +143,7 @@ export {
   ProcessMemory,
   processSources,
   type MemoryLimits,
+  type MemorySources,
 } from './memory/process-memory';
 export { RecentLatency } from './metrics/recent-latency';
 export { mergedReadings } from './metrics/merged-readings';

@@ -63,7 +63,7 @@ export { decodeOutcome, encodeOutcome } from './encoding/outcome-codec';
 export { EncodingError } from './encoding/packer';
 export { decodeStamp, stampCommand, stampLength, stampTimeMs } from './encoding/stamp';
 export { levelMarkOf } from './encoding/level-codec';
-export { encodeChunks } from './snapshot/chunks';
+export { encodeChunks, joinChunks } from './snapshot/chunks';
 
 export type { Change } from './journal/change';
 export { decodeChange, encodeChange } from './journal/change-codec';

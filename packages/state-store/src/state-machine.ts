@@ -150,6 +150,12 @@ export class StateMachine {
     return this.staging && { id: this.staging.id, chunks: this.staging.next };
   }
 
+  /** What an unfinished restore has in memory: the `origin` of its tables and of those that they will replace, and their estimated size. */
+  get staged(): { readonly origin: object; readonly replaces: object; readonly bytes: number } | undefined {
+    const { staging, tables } = this;
+    return staging && { origin: staging.tables.origin, replaces: tables.origin, bytes: staging.addedBytes };
+  }
+
   /** `stamp` begins with the stamp of the command. */
   private applyCommand(index: number, command: Uint8Array, stamp?: Uint8Array): Applied {
     // The most frequent command; this decoder accepts only valid ones.
@@ -197,7 +203,7 @@ export class StateMachine {
       return { outcome: { kind: 'error', message: `Malformed command: ${problem}` }, deltas: [] };
     }
     const revision = this.revisionOfStep(index, command);
-    const { outcome, staging, replacement } = restoreStep(revision, command, this.staging);
+    const { outcome, staging, replacement } = restoreStep(revision, command, this.staging, this.tables);
     this.staging = staging;
     if (replacement) this.replace(replacement, revision);
     else this.live.advance(revision, []);

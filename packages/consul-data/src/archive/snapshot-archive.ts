@@ -94,6 +94,9 @@ async function* tarFile(
   yield tarPadding(size);
 }
 
+/** `verified`: the same private copy was read to its end before, so its SHA-256 sums are not computed again. gzip still checks its own. */
+export type ArchiveTrust = 'unverified' | 'verified';
+
 /**
  * Reads a snapshot file from its first byte to its last and gives each chunk of the state to `use`. Resolves with the
  * meta data only if every byte is what was written; until then the chunks must not be used.
@@ -101,16 +104,18 @@ async function* tarFile(
 export function readArchive(
   file: AsyncIterable<Uint8Array>,
   use: (chunk: Uint8Array) => void | Promise<void> = () => undefined,
+  trust: ArchiveTrust = 'unverified',
 ): Promise<ArchiveMeta> {
-  return read(unsealed(startingAsGzip(file)), unframed, use);
+  return read(trust === 'verified' ? file : unsealed(startingAsGzip(file)), { divide: unframed, use, trust });
 }
 
 /** The same for a snapshot file of Consul, which has no seal: its checksums are those of the files inside. */
 export function readConsulArchive(
   file: AsyncIterable<Uint8Array>,
   use: (record: ConsulRecord) => void | Promise<void>,
+  trust: ArchiveTrust = 'unverified',
 ): Promise<ArchiveMeta> {
-  return read(startingAsGzip(file), consulRecords, use);
+  return read(startingAsGzip(file), { divide: consulRecords, use, trust });
 }
 
 /** False also for what is no snapshot at all: {@link readArchive} says what is wrong with it. */
@@ -138,37 +143,35 @@ export async function readArchiveMeta(file: AsyncIterable<Uint8Array>): Promise<
   }
 }
 
-/** How the state is divided. */
-type Divide<T> = (state: AsyncIterable<Uint8Array>) => AsyncIterable<T>;
+interface Reading<T> {
+  /** How the state is divided. */
+  readonly divide: (state: AsyncIterable<Uint8Array>) => AsyncIterable<T>;
+  readonly use: (part: T) => void | Promise<void>;
+  readonly trust: ArchiveTrust;
+}
 
-async function read<T>(
-  file: AsyncIterable<Uint8Array>,
-  divide: Divide<T>,
-  use: (part: T) => void | Promise<void>,
-): Promise<ArchiveMeta> {
+async function read<T>(file: AsyncIterable<Uint8Array>, reading: Reading<T>): Promise<ArchiveMeta> {
   try {
-    return await readTar(new ByteReader(gunzipped(file)), divide, use);
+    return await readTar(new ByteReader(gunzipped(file)), reading);
   } catch (error) {
     if (!(error instanceof ArchiveError) || error.message.startsWith(NOT_GZIP)) throw error;
     throw new ArchiveError(`failed to read snapshot file: ${error.message}`, error);
   }
 }
 
-async function readTar<T>(
-  reader: ByteReader,
-  divide: Divide<T>,
-  use: (part: T) => void | Promise<void>,
-): Promise<ArchiveMeta> {
+async function readTar<T>(reader: ByteReader, { divide, use, trust }: Reading<T>): Promise<ArchiveMeta> {
   const text = await takeMeta(reader);
   const meta = metaOf(text);
   const state = await readTarHeader(reader, NAMES[1]);
   const hash = createHash('sha256');
-  for await (const part of divide(hashed(reader.stream(state.size), hash))) await use(part);
+  const bytes = reader.stream(state.size);
+  for await (const part of divide(trust === 'verified' ? bytes : hashed(bytes, hash))) await use(part);
   await skipPadding(reader, state.size);
   const sums = await readTarHeader(reader, NAMES[2]);
   const expected = sumsOf(sha256(text), hash.digest('hex'));
   const isSame = sums.size === expected.length && isSameList((await reader.take(sums.size)).toString(), expected);
-  if (!isSame || meta.Size !== state.size) throw new ArchiveError('a file does not have the checksum of SHA256SUMS');
+  if ((!isSame && trust !== 'verified') || meta.Size !== state.size)
+    throw new ArchiveError('a file does not have the checksum of SHA256SUMS');
   await skipPadding(reader, sums.size);
   // Reading to the end is what checks the seal.
   for await (const end of reader.rest())

@@ -35,7 +35,12 @@ export abstract class ChangedRows<Name> {
   }
 
   /** Calls `take` for each changed row of a table. Of a very large deleted tree, it gets only the keys that begin with `prefix`. */
-  protected follow<T extends TableName>(view: Pick<View, 'follow'>, table: T, take: (row: RowOf<T>) => void, prefix = ''): void {
+  protected follow<T extends TableName>(
+    view: Pick<View, 'follow'>,
+    table: T,
+    take: (row: RowOf<T>) => void,
+    prefix = '',
+  ): void {
     const listener = (_revision: number, deltas: readonly Delta[]): void => {
       for (const delta of deltas) {
         if (delta.table === table) take(delta.row as RowOf<T>);

@@ -13,6 +13,10 @@ test('a process that is large for its room is left to V8', () => {
   expect(new BufferPolicy(16 * MIB).growth(10 * MIB, 40 * MIB, 60 * MIB)).toBeUndefined();
 });
 
+test('garbage keeps its room beside many stored values', () => {
+  expect(new BufferPolicy(200 * MIB).growth(10 * MIB, 40 * MIB, 1_960 * MIB)).toBe(10);
+});
+
 test('memory is released twice after a flood, and not after a few large values', () => {
   const policy = new BufferPolicy(200 * MIB);
   const releasesAfter = (total: number): number[] =>

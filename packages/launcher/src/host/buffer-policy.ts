@@ -33,7 +33,9 @@ export class BufferPolicy {
     this.quietChecks = totalBytes - this.lastTotal >= FLOW_BYTES ? 0 : this.quietChecks + 1;
     this.lastTotal = totalBytes;
     const percent = Math.floor((100 * this.roomBytes) / (heapBytes + bufferBytes));
-    return this.quietChecks < LASTS_CHECKS && percent >= PERCENT_MIN ? percent : undefined;
+    // V8 takes its steps from the heap alone, so they stay small however many buffers a server stores.
+    const isRoomy = percent >= PERCENT_MIN || this.roomBytes >= heapBytes;
+    return this.quietChecks < LASTS_CHECKS && isRoomy ? Math.max(1, percent) : undefined;
   }
 
   /** Whether the memory that the buffers have taken should be returned to the system at this check. */

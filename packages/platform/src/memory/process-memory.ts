@@ -29,6 +29,8 @@ export interface MemorySources {
   collect(): void;
   /** The part of the full heap that so many bytes are. */
   shareOf?(bytes: number): number;
+  /** The same for the heap or for all memory, whichever they fill sooner. */
+  largestShareOf?(bytes: number): number;
 }
 
 export interface MemoryLimits {
@@ -75,6 +77,11 @@ export class ProcessMemory {
     this.unmeasured += share;
   }
 
+  /** Much has become unused, so the next measurement must not rely on the last one. */
+  noteRelease(): void {
+    this.measuredMs = this.collectAgainMs = -Infinity;
+  }
+
   private measure(): number {
     const { sources } = this;
     const nowMs = sources.nowMs();
@@ -114,6 +121,7 @@ export interface MemoryDemands {
 export function processSources({ reservedBytes = () => 0, others = () => [] }: MemoryDemands = {}): MemorySources {
   const own = ownMemoryLimits();
   let heapFullBytes = heapFullBytesOf(own);
+  let fullBytes = fullBytesOf(own);
   return {
     nowMs: () => systemClock.monotonicMs(),
     used() {
@@ -121,9 +129,11 @@ export function processSources({ reservedBytes = () => 0, others = () => [] }: M
       const { heapUsed, arrayBuffers } = process.memoryUsage();
       const heapBytes = heapUsed + reservedBytes();
       heapFullBytes = Math.min(...limits.map(heapFullBytesOf));
-      return Math.max((heapBytes + arrayBuffers) / Math.min(...limits.map(fullBytesOf)), heapBytes / heapFullBytes);
+      fullBytes = Math.min(...limits.map(fullBytesOf));
+      return Math.max((heapBytes + arrayBuffers) / fullBytes, heapBytes / heapFullBytes);
     },
     shareOf: (bytes) => bytes / heapFullBytes,
+    largestShareOf: (bytes) => bytes / Math.min(heapFullBytes, fullBytes),
     collect() {
       collectGarbage();
       // Buffers are released when the next collection begins.

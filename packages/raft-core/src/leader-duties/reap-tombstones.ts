@@ -59,7 +59,8 @@ export class ReapTombstones implements Duty {
     const keepsIndexes = storedLevel(view.tables) >= ENFORCED_LEVEL;
     for (const throughIndex of stepsThrough(last, view.tables.tombstones.rows())) {
       const result = await propose({ type: 'tombstone-reap', throughIndex, ...(keepsIndexes && { keepsIndexes }) });
-      if (result.kind !== 'applied') return logger.warn('tombstones could not be reaped, retrying', { reason: result.reason });
+      if (result.kind !== 'applied')
+        return logger.warn('tombstones could not be reaped, retrying', { reason: result.reason });
     }
     this.forget(last);
   }

@@ -12,10 +12,15 @@ const COMMAND_BYTES = 128;
 
 const LAST = 1_000;
 
-function snapshotsAfter(stateBytes: number): Snapshots {
+function snapshotsAfter(stateBytes: number, stateMachine = {}): Snapshots {
   const last = { meta: { index: LAST, term: 1, configuration: noConfiguration }, bytes: stateBytes };
-  const snapshotStore = { latest: () => last } as unknown as SnapshotStore;
-  const ports = { snapshotStore, clock: new SimClock(), logger: silentLogger } as unknown as SnapshotsCollaborators;
+  const snapshotStore = { latest: () => last, save: async () => last } as unknown as SnapshotStore;
+  const ports = {
+    snapshotStore,
+    stateMachine,
+    clock: new SimClock(),
+    logger: silentLogger,
+  } as unknown as SnapshotsCollaborators;
   return new Snapshots(completeOptions({ id: 'a', address: '127.0.0.1:1' }), ports);
 }
 
@@ -86,4 +91,20 @@ test('a reload changes when the next snapshot is due, and what stays behind it',
   expect([due(99), due(100), snapshots.compactionPoint(LAST)]).toEqual([false, true, LAST - 10]);
   snapshots.reload({});
   expect([due(16_383), due(16_384), snapshots.compactionPoint(LAST)]).toEqual([false, true, 0]);
+});
+
+test('a backup makes a snapshot due only when it is complete, and takes no room from other writes', async () => {
+  const backups = { bytes: 0, isArriving: true };
+  const snapshots = snapshotsAfter(MIB, { backups, snapshot: () => ({ chunks: [] }) });
+  snapshots.volume.applied(LAST, 0);
+  const end = LAST + 300;
+  for (let index = LAST + 1; index <= end; index++) snapshots.volume.applied(index, 2 * MIB);
+  backups.bytes = 600 * MIB;
+  expect([snapshots.isDue(end), snapshots.logFill]).toEqual([false, 0]);
+  backups.isArriving = false;
+  expect([snapshots.isDue(end), snapshots.logFill]).toEqual([true, 0]);
+  await snapshots.take({ index: end, term: 1, configuration: noConfiguration });
+  snapshots.cleared(end);
+  snapshots.volume.applied(end + 1, 200 * MIB);
+  expect(snapshots.logFill).toBeGreaterThan(1);
 });

@@ -37,6 +37,11 @@ export class Snapshots {
   readonly intake: SnapshotIntake;
   /** The part of {@link volume} that was deleted from disk. Cached, as every proposal needs it. */
   private clearedVolume = 0;
+  /**
+   * The volume of restored backups when the last snapshot began, and when the log was last cleared. A backup stays in the log until it
+   * is complete, and takes no room from other writes. Otherwise both states would be written again and again meanwhile.
+   */
+  private readonly backupBytes = { taken: 0, cleared: 0 };
   private readonly stopping = new AbortController();
 
   constructor(
@@ -69,7 +74,8 @@ export class Snapshots {
     const last = this.latest?.index ?? 0;
     const { snapshotThreshold } = this.options;
     const entries = appliedIndex - last;
-    const bytes = this.volume.since(last);
+    const { backups } = this.collaborators.stateMachine;
+    const bytes = this.volume.since(last) - (backups?.isArriving ? backups.bytes - this.backupBytes.taken : 0);
     if (entries >= LOG_PER_STATE * snapshotThreshold || bytes >= this.dueBytes) return true;
     return entries >= snapshotThreshold && bytes >= this.snapshotBytesMin;
   }
@@ -91,13 +97,15 @@ export class Snapshots {
     // At least the volume at which a snapshot is due; otherwise proposals and the snapshot would wait for each other.
     const least = 2 * (snapshotThresholdBytes + trailingBytes);
     const bytesMax = Math.max(logBytesMax, least, 2 * this.bytes) + this.dueBytes - snapshotThresholdBytes;
-    return (this.volume.total - this.clearedVolume) / bytesMax;
+    const backupBytes = (this.collaborators.stateMachine.backups?.bytes ?? 0) - this.backupBytes.cleared;
+    return (this.volume.total - this.clearedVolume - backupBytes) / bytesMax;
   }
 
   /** The log up to here was deleted from disk. A compaction can end after a later one. */
   cleared(index: LogIndex): void {
     this.clearedVolume = Math.max(this.clearedVolume, this.volume.upTo(index));
     this.volume.forget(index);
+    this.backupBytes.cleared = this.backupBytes.taken;
   }
 
   /** The log up to here can be deleted once the snapshot at `index` is durable. */
@@ -145,7 +153,9 @@ export class Snapshots {
     const { snapshotStore, stateMachine, logger, clock } = this.collaborators;
     const startedMs = clock.monotonicMs();
     const { chunks } = stateMachine.snapshot();
+    const backupBytes = stateMachine.backups?.bytes ?? 0;
     const { bytes } = await snapshotStore.save(meta, untilAborted(chunks, this.stopping.signal));
+    this.backupBytes.taken = backupBytes;
     logger.info('snapshot created', { index: meta.index, bytes, tookMs: Math.round(clock.monotonicMs() - startedMs) });
     return meta.index;
   }

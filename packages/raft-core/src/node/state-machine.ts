@@ -18,6 +18,8 @@ export interface StateMachine {
    * most a few milliseconds to create.
    */
   snapshot(): { readonly index: LogIndex; readonly chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array> };
+  /** The volume of the commands so far that have carried the rows of backups, and whether a backup is still arriving. */
+  readonly backups?: { readonly bytes: number; readonly isArriving: boolean };
   /** Replaces the state by a snapshot. `apply` is not called until the promise resolves. */
   restore(chunks: AsyncIterable<Uint8Array>, index: LogIndex): Promise<void>;
 }

@@ -19,7 +19,10 @@ test('replicas lose all keys of a very large tree at once, and keep the others',
   try {
     const operationOf = (key: string) => ({ kind: 'kv', operation: setKey(key, 'x').operation });
     for (let from = 0; from < KEYS; from += 1_000)
-      await write(state, { type: 'txn', operations: Array.from({ length: 1_000 }, (_, i) => operationOf(`m/${from + i}`)) });
+      await write(state, {
+        type: 'txn',
+        operations: Array.from({ length: 1_000 }, (_, i) => operationOf(`m/${from + i}`)),
+      });
     await write(state, setKey('other', 'x'));
     await Promise.all(replicas.map((replica) => replica.start()));
     const topics = ['m/', 'm/17', 'other'].map((prefix) => ({ kind: 'kvPrefix', prefix }));

@@ -1,6 +1,16 @@
 import { sleep, SLICE_MS, type Clock } from '@tribune/platform';
 import type { Journal } from '@tribune/journal';
-import { cutBy, type Delta, differences, frozenTables, StateMachine, stampTimeMs, withCutKeys, type Applied, type Outcome } from '@tribune/state-store';
+import {
+  cutBy,
+  type Delta,
+  differences,
+  frozenTables,
+  StateMachine,
+  stampTimeMs,
+  withCutKeys,
+  type Applied,
+  type Outcome,
+} from '@tribune/state-store';
 import type { StateMachine as RaftStateMachine } from '../node/state-machine';
 import { FeedHub, feedHubDefaults, type FeedHubOptions } from './feed/feed-hub';
 import { historyDefaults, type HistoryLimits } from './feed/history';
@@ -16,6 +26,8 @@ export class ReplicatedState implements RaftStateMachine {
   /** Gets all changes. @default none */
   journal?: Pick<Journal, 'add' | 'reached' | 'skipTo' | 'synced'>;
   readonly logTimes = new LogTimes();
+
+  readonly backups = { bytes: 0, isArriving: false };
 
   private appliedBytes = 0;
   private newestMs = 0;
@@ -41,12 +53,20 @@ export class ReplicatedState implements RaftStateMachine {
     this.appliedBytes += command.length;
     const { machine } = this;
     const { tables } = machine.view;
+    const before = machine.restoring;
     const { outcome, deltas, replaced, audit, stamp } = this.applyEntry(logIndex, command);
     const index = machine.revision;
     if (stamp) this.newestMs = stampTimeMs(stamp);
     this.logTimes.record(logIndex, stamp ? this.newestMs : this.clock.wallMs());
     if (audit?.report) this.audit.received(audit.report);
     else if (audit) this.audit.mark(index);
+    const { restoring } = machine;
+    this.backups.isArriving = restoring !== undefined;
+    if (restoring && before && restoring.chunks > before.chunks) {
+      // It changes nothing yet, and the journal's queue would keep the whole entry for its stamp.
+      this.backups.bytes += command.length;
+      return outcome;
+    }
     if (replaced) this.replaced(index);
     else this.feed.record(index, deltas, command.length);
     this.journal?.add({
@@ -79,6 +99,7 @@ export class ReplicatedState implements RaftStateMachine {
     const builder = this.machine.restore(index);
     for await (const chunk of inTurns(chunks)) builder.push(chunk);
     builder.finish();
+    this.backups.isArriving = this.machine.restoring !== undefined;
     this.journal?.skipTo(this.machine.revision);
     this.replaced(this.machine.revision);
   }

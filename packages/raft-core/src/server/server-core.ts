@@ -203,7 +203,7 @@ export class ServerCore {
         grantOf: (token) => access.grantOf(token),
         appliedMs: () => replicated.stampedMs,
       }),
-      memory: new MemoryGuard(replicated.machine.view, () =>
+      memory: new MemoryGuard(replicated.machine, () =>
         members.servers().flatMap(({ status, memory }) => (status !== 'left' && memory ? [memory] : [])),
       ),
       isOnOneMachine: isLoopback(splitHostPort(options.advertiseAddress)?.host ?? options.advertiseAddress),

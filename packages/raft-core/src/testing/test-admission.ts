@@ -43,7 +43,7 @@ export function testAdmission({ clock, schemas, ...parts }: TestAdmissionParts):
       exceeded: () => undefined,
     }),
     stamps: new Stamps('leader', { clock, grantOf: (token) => access.grantOf(token), appliedMs: () => 0 }),
-    memory: { isFull: false, enter: () => true, leave: () => undefined },
+    memory: { isFull: false, isFullForRestore: false, enter: () => true, leave: () => undefined },
     shares: { findingOn: () => undefined, leave: () => undefined },
     hasCaughtUp: () => true,
     isHandingOver: () => false,

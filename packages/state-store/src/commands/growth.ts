@@ -15,7 +15,6 @@ const SHORT_OUTPUT_LENGTH = 2_048;
 
 /** Whether a command adds rows or bytes. A server whose memory is nearly full refuses only these. */
 export function adds(tables: ReadTables, command: Command): boolean {
-  if (command.type.startsWith('restore-')) return command.type !== 'restore-abort';
   const grows = (delta: Delta): boolean => limitedBytesAfter(tables, delta) > limitedBytesBefore(tables, delta);
   return forecast(tables, command).some((delta) => delta.table !== 'tombstones' && grows(delta));
 }

@@ -19,8 +19,12 @@ function filled(others = 0): Harness {
   state.apply({ type: 'entry-set', ...TENANCY, value: '{}' });
   state.register('n');
   for (const id of SESSIONS) state.createSession(id, { node: 'n' });
-  const keys = Array.from({ length: LISTED_ROWS_MAX + 100 + others }, (_, i) => (i < others ? `o/${i}` : `m/${i % 9}/${i}`));
-  state.txn(...[...keys, 'l', 'm', 'm0', 'm/gone', 'm/sub/gone', 'n/gone', qualify(TEAM, 'm/1')].map((key) => set(key)));
+  const keys = Array.from({ length: LISTED_ROWS_MAX + 100 + others }, (_, i) =>
+    i < others ? `o/${i}` : `m/${i % 9}/${i}`,
+  );
+  state.txn(
+    ...[...keys, 'l', 'm', 'm0', 'm/gone', 'm/sub/gone', 'n/gone', qualify(TEAM, 'm/1')].map((key) => set(key)),
+  );
   state.txn(op('delete', 'm/gone'), op('delete-tree', 'm/sub/'), op('delete', 'n/gone'));
   for (const id of SESSIONS) for (const folder of 'amz') state.lock(`${folder}/${id}`, id);
   return state;
@@ -29,7 +33,16 @@ function filled(others = 0): Harness {
 function observed(state: Harness, operations: readonly object[]) {
   const { view } = state.machine;
   const woken = [];
-  const watches = ['kv', 'kv/m/1/1', 'kv/m/none', 'kv/l', 'kv-prefix/m', 'kv-prefix/m/2/', 'kv-prefix/m/x', 'kv-prefix/l'];
+  const watches = [
+    'kv',
+    'kv/m/1/1',
+    'kv/m/none',
+    'kv/l',
+    'kv-prefix/m',
+    'kv-prefix/m/2/',
+    'kv-prefix/m/x',
+    'kv-prefix/l',
+  ];
   for (const key of watches) view.park([key], () => woken.push(key));
   usageIn(view, DEFAULT_TENANT);
   const outcome = state.txn(...operations);
@@ -40,7 +53,9 @@ function observed(state: Harness, operations: readonly object[]) {
     held: SESSIONS.map((id) => state.tables.kv.heldBy(id).map(({ key }) => key)),
     above: state.tables.tombstones.treesAbove('m/sub/x'),
     usage: [DEFAULT_TENANT, TEAM].map((tenant) => usageIn(view, tenant)),
-    history: [...withCutKeys(state.last.deltas)].flatMap(({ table, op, row }) => (table === 'kv' ? `${op} ${row.key}` : [])).join(),
+    history: [...withCutKeys(state.last.deltas)]
+      .flatMap(({ table, op, row }) => (table === 'kv' ? `${op} ${row.key}` : []))
+      .join(),
   };
 }
 
@@ -65,8 +80,12 @@ test.each([
 
 test('the forecast of a transaction that replaces a large tree shows that it frees more than it writes', () => {
   const state = filled();
-  const deltas = forecast(state.tables, { type: 'txn', operations: [op('delete-tree', 'm/'), set('m/1', 'x'.repeat(9_000))] });
-  const sum = (of: (delta) => number) => deltas.reduce((total, delta) => total + (delta.op === 'put' ? 1 : -1) * of(delta), 0);
+  const deltas = forecast(state.tables, {
+    type: 'txn',
+    operations: [op('delete-tree', 'm/'), set('m/1', 'x'.repeat(9_000))],
+  });
+  const sum = (of: (delta) => number) =>
+    deltas.reduce((total, delta) => total + (delta.op === 'put' ? 1 : -1) * of(delta), 0);
   expect([sum(() => 1) < 0, sum(bytesOfRow) < 0, deltas.length < 2_000]).toEqual([true, true, true]);
   expect(state.entry('m/1/1')).toBeDefined();
 });

@@ -1,3 +1,4 @@
+import { latin1Slice } from '@tribune/platform';
 import { decodedName } from '@tribune/tenancy';
 import { readKvSet, readKvSets, writeKvSet, writeKvSets } from './kv-set-codec';
 import { ownedValue, sharedFlags } from './owned-value';
@@ -33,9 +34,20 @@ export function decodeCommand(bytes: Uint8Array): Command {
   if (operation) return { type: 'kv', operation };
   const operations = readKvSets(bytes);
   if (operations) return { type: 'txn', operations };
-  const fields = isKv(bytes) ? viewVersioned(bytes) : unpackVersioned(bytes);
+  const fields = isKv(bytes) ? viewVersioned(bytes) : (viewedChunk(bytes) ?? unpackVersioned(bytes));
   if (!Array.isArray(fields)) throw new EncodingError({ code: 'STATE_ENCODING' }, 'bytes are not a valid encoding');
   return fields[0] === KV ? { type: 'kv', operation: kvFrom(fields) } : (fields[1] as Command);
+}
+
+/** The first member of a chunk's map, and its place in the command. */
+const CHUNK_TYPE = { text: '\xa4type\xadrestore-chunk', at: 6 };
+
+/** The rows of a restore are decoded on their own, so they need no copy. */
+function viewedChunk(bytes: Uint8Array): Fields | undefined {
+  const { text, at } = CHUNK_TYPE;
+  if (bytes.length < 4_096 || latin1Slice.call(bytes, at, at + text.length) !== text) return undefined;
+  const fields = viewVersioned(bytes) as Fields;
+  return (fields[1] as Command | undefined)?.type === 'restore-chunk' ? fields : undefined;
 }
 
 /** Version byte, a MessagePack list of at most 15 elements, its first element. */

@@ -1,5 +1,5 @@
 import { Packr, RESERVE_START_SPACE } from 'msgpackr';
-import { CodedError } from '@tribune/platform';
+import { CodedError, noteBuffer } from '@tribune/platform';
 
 /**
  * Bytes of this package: one version byte, then MessagePack values one after another. Lists stand for records (see the
@@ -67,7 +67,8 @@ function objectsFrom(value: unknown): unknown {
 export function joinVersioned(parts: readonly Uint8Array[]): Uint8Array {
   let length = 1;
   for (const part of parts) length += part.length;
-  const joined = new Uint8Array(length);
+  const joined = new Uint8Array(Buffer.allocUnsafeSlow(length).buffer);
+  noteBuffer(length);
   joined[0] = ENCODING_VERSION;
   let at = 1;
   for (const part of parts) {

@@ -41,6 +41,10 @@ export function* encodeChunks(deltas: Iterable<Delta>): Generator<Uint8Array> {
   if (parts.length > 0) yield joinVersioned(parts);
 }
 
+/** Returns one chunk with the rows of all of these. */
+export const joinChunks = (chunks: readonly Uint8Array[]): Uint8Array =>
+  chunks.length === 1 ? chunks[0]! : joinVersioned(chunks.map((chunk) => chunk.subarray(1)));
+
 /** The complete state of a server: its level, the tables, and an unfinished restore. */
 export function* stateChunks(mark: LevelMark, tables: Tables, staging: Staging | undefined): Generator<Uint8Array> {
   if (mark.level > 0) yield encodeLevelMark(mark);

@@ -180,3 +180,20 @@ test('an audit changes nothing, and is passed to its handler', () => {
   expect([h.machine.hash(), h.last.deltas, h.last.audit]).toEqual([before, [], { type: 'audit', previous }]);
   expect(h.apply({ type: 'audit', previous: 7 } as never)).toMatchObject({ kind: 'error' });
 });
+
+test('a restore shares the rows that are equal with the present state, also after a restart', () => {
+  const h = source();
+  const chunks = chunksOf(h.machine);
+  h.set('k1', 'changed');
+  stage(h, chunks);
+  const restarted = harness();
+  const builder = restarted.machine.restore(h.revision);
+  for (const chunk of chunksOf(h.machine)) builder.push(chunk);
+  builder.finish();
+  for (const one of [h, restarted]) {
+    const same = one.entry('k0');
+    one.apply({ type: 'restore-commit', id: 'r1', chunks: chunks.length });
+    expect(one.entry('k0')).toBe(same);
+    expect(Buffer.from(one.entry('k1').value).toString()).toBe('saved');
+  }
+});

@@ -5,6 +5,9 @@ import { decodeDeltas } from '../encoding/delta-codec';
 import { Tables } from '../tables/tables';
 import { RESTORED_INDEX } from '../tables/indexes';
 import type { StagingMark } from '../encoding/staging-codec';
+import type { Delta } from '../view/delta';
+import { memoryOf } from '../view/memory';
+import { putShared } from './shared-row';
 
 /**
  * An unfinished restore: the rows of another state, collected beside the current tables. So no command takes long, and
@@ -12,6 +15,9 @@ import type { StagingMark } from '../encoding/staging-codec';
  * middle of a restore continues it.
  */
 export class Staging implements StagingMark {
+  /** The chunks that this server has applied have added at most about this much to its memory. It is not part of the state. */
+  addedBytes = 0;
+
   constructor(
     readonly id: string,
     /** The index at which the restore began; no row gets a higher one. */
@@ -25,13 +31,23 @@ export class Staging implements StagingMark {
     return new Staging(this.id, this.indexMax, this.next, this.tables.clone());
   }
 
-  add(chunk: Uint8Array): void {
+  add(chunk: Uint8Array, current: Tables): void {
     for (const { table, row } of decodeDeltas(chunk)) {
-      this.tables.table(table).put(withIndexesUpTo(this.indexMax, row));
+      const delta = { table, op: 'put', row: withIndexesUpTo(this.indexMax, row) } as Delta;
+      const isShared = putShared(this.tables, delta, current);
+      this.addedBytes += (table === 'kv' ? KEY_PLACE_BYTES : PLACES_BYTES) + (isShared ? 0 : mostBytesOf(delta));
     }
     this.next++;
   }
 }
+
+/** A key has a place in one tree. Other rows are in several, under compound keys. */
+const [KEY_PLACE_BYTES, PLACES_BYTES] = [32, 1_024];
+const KEY_ROW_BYTES = 400;
+
+/** A text can have two bytes per character. */
+const mostBytesOf = (delta: Delta): number =>
+  delta.table === 'kv' ? KEY_ROW_BYTES + 2 * delta.row.key.length + delta.row.value.length : 2 * memoryOf(delta.row);
 
 /** The result of a restore command: the unfinished restore, or tables that replace the current ones. */
 export interface RestoreStep {
@@ -42,7 +58,12 @@ export interface RestoreStep {
 
 const DONE: Outcome = { kind: 'done', ok: true };
 
-export function restoreStep(index: number, command: RestoreCommand, staging: Staging | undefined): RestoreStep {
+export function restoreStep(
+  index: number,
+  command: RestoreCommand,
+  staging: Staging | undefined,
+  current: Tables,
+): RestoreStep {
   // A new restore replaces an earlier one, whose next chunk is refused.
   if (command.type === 'restore-begin') return { outcome: DONE, staging: new Staging(command.id, index, 0) };
   if (staging?.id !== command.id) return failed('the restore was aborted or replaced by another one', staging);
@@ -50,7 +71,7 @@ export function restoreStep(index: number, command: RestoreCommand, staging: Sta
     case 'restore-abort':
       return { outcome: DONE };
     case 'restore-chunk':
-      return addChunk(command.sequence, command.rows, staging);
+      return addChunk(command, staging, current);
     case 'restore-commit':
       if (staging.next !== command.chunks) return failed(`chunk ${staging.next} of ${command.chunks} is missing`);
       staging.tables.indexes.put({ name: RESTORED_INDEX, index });
@@ -58,12 +79,16 @@ export function restoreStep(index: number, command: RestoreCommand, staging: Sta
   }
 }
 
-function addChunk(sequence: number, rows: Uint8Array, staging: Staging): RestoreStep {
+function addChunk(
+  { sequence, rows }: Extract<RestoreCommand, { type: 'restore-chunk' }>,
+  staging: Staging,
+  current: Tables,
+): RestoreStep {
   // Sent again because the answer was lost.
   if (sequence < staging.next) return { outcome: DONE, staging };
   if (sequence !== staging.next) return failed(`received chunk ${sequence} instead of chunk ${staging.next}`);
   try {
-    staging.add(rows);
+    staging.add(rows, current);
   } catch (error) {
     // Whatever the error is: the current tables are unchanged, and the result is the same on every server.
     return failed(`chunk ${sequence} cannot be read: ${messageOf(error)}`);

@@ -11,7 +11,11 @@ test('leaves a valid tree without the range, which can be written, and leaves it
   fc.assert(
     fc.property(fc.nat(1_000), fc.constantFrom(4, 32), fc.array(step, { maxLength: 5 }), (count, nodeSize, steps) => {
       let keys = Array.from({ length: count }, (_, i) => keyOf(i + 100));
-      const tree = new BTree(keys.map((one) => [one, one]), compareKeys, nodeSize);
+      const tree = new BTree(
+        keys.map((one) => [one, one]),
+        compareKeys,
+        nodeSize,
+      );
       const clones = [];
       for (const { from, to, added, isCloned } of steps) {
         if (isCloned) clones.push({ clone: tree.clone(), keys });

@@ -61,6 +61,8 @@ export class Tables implements ReadTables {
     readonly settings = new SettingTable(),
     readonly indexes = new IndexTable(),
     readonly entries = new EntryTable(),
+    /** All clones share this object, so it is in memory as long as any of them is. */
+    readonly origin: object = {},
   ) {}
 
   /** The table with this name, for code that handles all tables in the same way. */
@@ -82,6 +84,7 @@ export class Tables implements ReadTables {
       this.settings.clone(),
       this.indexes.clone(),
       this.entries.clone(),
+      this.origin,
     );
   }
 }

@@ -23,6 +23,7 @@ class Restore {
     const done = (async (): Promise<number> => {
       await this.session.begin();
       await this.session.add(NO_ROWS);
+      await this.session.flush();
       return this.session.commit();
     })();
     done.catch(() => undefined);

@@ -1,14 +1,25 @@
 import { crc32 } from 'node:zlib';
-import { sleep, type Clock } from '@tribune/platform';
+import { declareSize, sleep, type Clock } from '@tribune/platform';
 import { serverError, type HttpError } from '@tribune/platform/http-error';
 import type { ProposeResult } from '@tribune/protocol';
-import { decodeOutcome, encodeCommand, type Outcome, type RestoreCommand, type View } from '@tribune/state-store';
+import {
+  decodeOutcome,
+  encodeCommand,
+  joinChunks,
+  type Outcome,
+  type RestoreCommand,
+  type View,
+} from '@tribune/state-store';
 import { noClusterLeader } from '../../http/http-error';
 
 /** Delay before a failed step is retried. Milliseconds. */
 const RETRY_MS = 100;
 /** Time limit for one step; longer than several elections. Milliseconds. */
 const WAIT_MAX_MS = 30_000;
+
+/** Each step waits for the disks, so it takes several chunks of the file. Applying them takes a few milliseconds. */
+const STEP_CHUNKS = declareSize({ name: 'catalog-api.restoredChunksPerStep', default: 8, min: 1 });
+const STEP_BYTES_MAX = 1 << 20;
 
 /** Result of a step. `isRetried`: an earlier attempt has an unknown outcome and may have been applied. */
 interface Step {
@@ -26,6 +37,7 @@ interface Step {
 export class RestoreSession {
   private sequence = 0;
   private beginRevision = 0;
+  private readonly waiting: Uint8Array[] = [];
 
   constructor(
     private readonly id: string,
@@ -39,8 +51,17 @@ export class RestoreSession {
     this.beginRevision = revisionOf(await this.step({ type: 'restore-begin', id: this.id, index }));
   }
 
-  async add(rows: Uint8Array): Promise<void> {
+  /** Sends the chunks in order, but maybe only with the next call, or with {@link flush}. */
+  async add(chunk: Uint8Array): Promise<void> {
+    const bytes = this.waiting.reduce((sum, { length }) => sum + length, chunk.length);
+    if (bytes > STEP_BYTES_MAX || STEP_CHUNKS.isReachedBy(this.waiting.length)) await this.flush();
+    this.waiting.push(chunk);
+  }
+
+  async flush(): Promise<void> {
+    if (this.waiting.length === 0) return;
     const { id, sequence } = this;
+    const rows = joinChunks(this.waiting.splice(0));
     revisionOf(await this.step({ type: 'restore-chunk', id, sequence, rows, checksum: crc32(rows) }));
     this.sequence++;
   }

@@ -11,7 +11,7 @@ export interface Scratch {
   close(): Promise<void>;
 }
 
-const READ_BYTES = declareSize({ name: 'catalog-api.scratchReadBytes', default: 64 * 1024, min: 500 });
+const READ_BYTES = declareSize({ name: 'catalog-api.scratchReadBytes', default: 512 * 1024, min: 500 });
 /** All snapshots in memory together may take this share of the memory limit. */
 const MEMORY_SHARE = 0.25;
 const UNWRITABLE = new Set(['EROFS', 'EACCES', 'ENOENT']);

@@ -1,4 +1,4 @@
-import { randomUUID } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import {
   ArchiveError,
@@ -10,6 +10,7 @@ import {
   readConsulArchive,
   writeArchive,
   type ArchiveMeta,
+  type ArchiveTrust,
 } from '@tribune/consul-data';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
@@ -33,7 +34,7 @@ export interface SavedState {
 }
 
 /** Reads a snapshot to its end and gives out its rows in chunks. */
-type ReadRows = (use: (rows: Uint8Array) => void | Promise<void>) => Promise<ArchiveMeta>;
+type ReadRows = (use: (rows: Uint8Array) => void | Promise<void>, trust?: ArchiveTrust) => Promise<ArchiveMeta>;
 
 interface Validated {
   readonly meta: ArchiveMeta;
@@ -76,11 +77,16 @@ export class SnapshotService {
           yield chunk.rows;
         }
       };
-      for await (const bytes of framed(chunks())) await spool.append(bytes);
+      const hash = createHash('sha256');
+      for await (const bytes of framed(chunks())) {
+        hash.update(bytes);
+        await spool.append(bytes);
+      }
+      await spool.flush();
       const [{ term }, configuration] = await Promise.all([state.status(), state.raftConfiguration()]);
       if (isStale && index === 0) throw noClusterLeader();
       const meta = metaOf({ index, term, size: spool.size, wallMs: clock.wallMs() }, configuration);
-      const content = { size: spool.size, sha256: spool.digest(), bytes: spool.read() };
+      const content = { size: spool.size, sha256: hash.digest('hex'), bytes: spool.read() };
       return { index, file: readAndClose(writeArchive(meta, content, Math.floor(clock.wallMs() / 1000)), spool) };
     } catch (error) {
       await spool.close();
@@ -118,6 +124,7 @@ export class SnapshotService {
     try {
       spool = await Spool.create(this.options.dataDir);
       await receive(upload, spool);
+      await spool.flush();
       let inferred: readonly string[] = [];
       const check = (rows: ConsulRows): void => {
         if (!isPartial) refuseUnsupported(rows.unsupported);
@@ -158,7 +165,8 @@ export class SnapshotService {
     logger.warn('restoring snapshot', { snapshot: meta.ID, index: meta.Index });
     try {
       await session.begin(Math.max(meta.Index, revisionMin));
-      await readRows((rows) => session.add(rows));
+      await readRows((rows) => session.add(rows), 'verified');
+      await session.flush();
     } catch (error) {
       await session.abort();
       throw error;
@@ -184,14 +192,14 @@ async function receive(upload: AsyncIterable<Uint8Array>, spool: Spool): Promise
 
 const ownRows =
   (spool: Spool): ReadRows =>
-  (use) =>
-    readArchive(spool.read(), use);
+  (use, trust) =>
+    readArchive(spool.read(), use, trust);
 
 const consulRows =
   (spool: Spool, check: (rows: ConsulRows) => void): ReadRows =>
-  async (use) => {
+  async (use, trust) => {
     const rows = new ConsulRows(use);
-    const meta = await readConsulArchive(spool.read(), (record) => rows.add(record));
+    const meta = await readConsulArchive(spool.read(), (record) => rows.add(record), trust);
     await rows.flush();
     check(rows);
     return meta;

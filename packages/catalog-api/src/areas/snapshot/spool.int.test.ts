@@ -8,6 +8,7 @@ test('without a directory for temporary files, a snapshot passes through data_di
   const missing = jest.spyOn(os, 'tmpdir').mockReturnValue(join(dataDir, 'missing'));
   const spool = await Spool.create(dataDir).finally(() => missing.mockRestore());
   await spool.append(Buffer.from('rows'));
+  await spool.flush();
   expect(String((await spool.read().next()).value)).toBe('rows');
   expect(readdirSync(dataDir)).toEqual([]);
   await spool.close();

@@ -49,7 +49,7 @@ export interface CheckParts {
   readonly order: WriteOrder;
   readonly keyRules: KeyRulesCheck;
   readonly tenants: TenantAdmission;
-  readonly memory: Pick<MemoryGuard, 'isFull' | 'enter' | 'leave'>;
+  readonly memory: Pick<MemoryGuard, 'isFull' | 'isFullForRestore' | 'enter' | 'leave'>;
   /** Admits an entry that the leader must store before it can admit a write. */
   readonly admitOwn: (entry: EntryCommand) => Promise<Verdict>;
   /** Whether this server has caught up with a leader since its start. */
@@ -84,6 +84,10 @@ export const CHECKS: readonly Check[] = [
 const MEMORY_FULL = refused(
   'the memory of the server is nearly full: delete something, or give all servers more memory and restart them',
   true,
+);
+const RESTORE_TOO_LARGE = refused(
+  'it does not fit into the memory of the servers beside their present data, which stays as it is: restore it into empty servers, or give all servers more memory',
+  false,
 );
 export const TOO_MANY = refused('too many pending writes', true);
 const NOT_YET = refused('not possible before all servers have been upgraded to this version', false);
@@ -134,7 +138,14 @@ function size(write: Write, parts: CheckParts): Finding {
 
 function memory(write: Write, { view: { tables }, memory: guard }: CheckParts): Finding {
   const grows = (): boolean => adds(tables, write.command);
-  if (guard.isFull && !keepsClusterWorking(write, tables) && grows() && (!write.shortenOutputs(tables) || grows()))
+  if (write.kind === 'restore-chunk') {
+    if (guard.isFullForRestore) return RESTORE_TOO_LARGE;
+  } else if (
+    guard.isFull &&
+    !keepsClusterWorking(write, tables) &&
+    grows() &&
+    (!write.shortenOutputs(tables) || grows())
+  )
     return MEMORY_FULL;
   return write.source === 'leader' || guard.enter(write) ? undefined : TOO_MANY;
 }

@@ -1,6 +1,7 @@
 import type { ServiceInstance } from '@tribune/model';
 import { ProcessMemory, processSources, withinHeap, type MemoryLimits } from '@tribune/platform';
-import { memoryOf, rowAfter, rowBefore, type Delta, type EntryRow, type View } from '@tribune/state-store';
+import { memoryOf, rowAfter, rowBefore, type Delta, type EntryRow, type StateMachine } from '@tribune/state-store';
+import { RestoreMemory } from './restore-memory';
 import type { Write } from './write';
 
 /** Writes in progress may take this much of the heap together. A single one is always possible. */
@@ -13,33 +14,57 @@ const COPIES = 3;
 const PARSED_MEMBER_BYTES = 40;
 /** The list of services needs this much for each tag while it removes duplicates. */
 const TAG_BYTES = 80;
+/** A restore may fill the memory to this multiple of what counts as full, which leaves room for all that an overfull server had. */
+const RESTORE_MAX = 1.2;
+/** Other writes may go a little further meanwhile, so that the restore is refused first. */
+const BESIDE_RESTORE_MAX = 1.25;
 
 /** Says whether every server has memory for more data. All servers have the same data, so the smallest one decides. */
 export class MemoryGuard {
   private readonly memory: ProcessMemory;
+  private readonly restore: RestoreMemory;
+  private wasFull = false;
   private readonly pending = new Map<Write, number>();
   private pendingBytes = 0;
   /** This much is held free for what the first read makes of the rows and then keeps: parsed entries, and the tags of each service. */
   private derivedBytes = 0;
 
   /** @param others the limits that the other servers announce */
-  constructor(view: View, others: () => readonly MemoryLimits[], sources = processSources) {
-    this.memory = new ProcessMemory(sources({ reservedBytes: () => this.derivedBytes, others }));
+  constructor(
+    machine: Pick<StateMachine, 'view' | 'staged'>,
+    others: () => readonly MemoryLimits[],
+    sources = processSources,
+  ) {
+    const { view } = machine;
+    const measured = sources({ reservedBytes: () => this.derivedBytes, others });
+    this.memory = new ProcessMemory(measured);
+    this.restore = new RestoreMemory(machine, measured, () => this.memory.noteRelease());
     for (const row of view.tables.entries.rows()) this.derivedBytes += parsedBytesOf(row);
     for (const row of view.tables.services.rows()) this.derivedBytes += tagBytesOf(row);
-    view.follow((_revision, deltas) => this.follow(deltas), ['entries', 'services']);
+    view.follow((_revision, deltas, isReplaced = false) => this.follow(deltas, isReplaced), ['entries', 'services']);
   }
 
+  /** The memory that a restore takes for a while refuses no other write: the verdict from before it holds. */
   get isFull(): boolean {
-    return this.memory.isFull;
+    const { restore, wasFull } = this;
+    if (wasFull && restore.isBuilding) return true;
+    return (this.wasFull =
+      restore.hasSecondState && !wasFull ? restore.exceeds(BESIDE_RESTORE_MAX) : this.memory.isFull);
+  }
+
+  get isFullForRestore(): boolean {
+    return this.restore.exceeds(RESTORE_MAX);
   }
 
   /** Counts a write until it leaves. Returns false if too many large ones are in progress. */
   enter(write: Write): boolean {
+    // A restore sends one chunk at a time, which counts when it is applied.
+    if (write.kind === 'restore-chunk') return true;
     // The value of a key is not on the heap, and the proposer limits the size of all commands.
     const { length } = write.bytes;
     if (length < DECODED_BYTES_MIN || write.kind === 'kv') {
       this.memory.noteGrowth(COPIES * Math.min(length, DECODED_BYTES_MIN));
+      this.restore.noteGrowth(COPIES * Math.max(length, DECODED_BYTES_MIN));
       return true;
     }
     if (this.pending.has(write)) return true;
@@ -56,9 +81,11 @@ export class MemoryGuard {
     this.pending.delete(write);
     this.pendingBytes -= bytes;
     this.memory.noteGrowth(bytes);
+    this.restore.noteGrowth(bytes);
   }
 
-  private follow(deltas: readonly Delta[]): void {
+  private follow(deltas: readonly Delta[], isReplaced: boolean): void {
+    this.restore.update(isReplaced);
     for (const delta of deltas) {
       if (delta.table === 'entries')
         this.derivedBytes += parsedBytesOf(rowAfter(delta)) - parsedBytesOf(rowBefore(delta));

@@ -150,7 +150,8 @@ export class TopicRegistry<Subscriber> {
     const add = (key: string, delta: Delta): void => void (found.get(key)?.push(delta) ?? found.set(key, [delta]));
     for (const delta of deltas) {
       if (delta.table === 'tombstones' && delta.row.tree) {
-        for (const [key, { topic }] of this.prefixes) if (topic.kind === 'kvPrefix' && isRowOf(topic, delta)) add(key, delta);
+        for (const [key, { topic }] of this.prefixes)
+          if (topic.kind === 'kvPrefix' && isRowOf(topic, delta)) add(key, delta);
       } else if (delta.table === 'kv' || delta.table === 'tombstones') {
         for (const length of this.prefixLengths.keys()) {
           if (length > delta.row.key.length) continue;
