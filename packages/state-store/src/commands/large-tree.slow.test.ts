@@ -32,7 +32,7 @@ function filled(others = 0): Harness {
 
 function observed(state: Harness, operations: readonly object[]) {
   const { view } = state.machine;
-  const woken = [];
+  const woken: string[] = [];
   const watches = [
     'kv',
     'kv/m/1/1',
