@@ -1,8 +1,8 @@
 import type { KvEntry } from '@tribune/model';
-import type { StoredName, Tenant } from '@tribune/tenancy';
+import type { Tenant } from '@tribune/tenancy';
 import type { TombstoneRow } from '../view/delta';
 import type { KvTable } from './kv';
-import { sortKey } from './order';
+import { SEPARATOR, sortKey } from './order';
 import { prefixRange, type KeyRange } from './row-tree';
 import type { Tables } from './tables';
 import type { TombstoneTable } from './tombstones';
@@ -31,8 +31,7 @@ export class CutTree {
 
   /** Lists the removed keys in their order. With a prefix, only those that begin with it. */
   keys(prefix = ''): IterableIterator<KvEntry> {
-    const [low, high] = prefixRange(prefix);
-    return this.before.kv.rowsIn(this.ranges.map(([from, to]) => [from < low ? low : from, to > high ? high : to]));
+    return this.before.kv.rowsIn(this.within(prefixRange(prefix)));
   }
 
   tombstones(): IterableIterator<TombstoneRow> {
@@ -44,14 +43,24 @@ export class CutTree {
     return this.kvAfter.rowsOf(tenant);
   }
 
-  has(key: StoredName): boolean {
-    const place = sortKey(key);
-    return this.ranges.some(([from, to]) => from <= place && place < to) && this.before.kv.get(key) !== undefined;
+  has(key: string): boolean {
+    return this.before.kv.countIn(this.within([sortKey(key), sortKey(key) + SEPARATOR]), 1) > 0;
+  }
+
+  hasPrefix(prefix: string): boolean {
+    return this.before.kv.countIn(this.within(prefixRange(prefix)), 1) > 0;
   }
 
   /** Undoes the removal. All later changes of the tables must have been undone before. */
   putBack({ kv, tombstones }: KeyTables): void {
     kv.revertTo(this.before.kv);
     tombstones.revertTo(this.before.tombstones);
+  }
+
+  /** Returns the removed parts of a range. */
+  private within([low, high]: KeyRange): readonly KeyRange[] {
+    return this.ranges
+      .map(([from, to]): KeyRange => [from < low ? low : from, to > high ? high : to])
+      .filter(([from, to]) => from < to);
   }
 }

@@ -107,8 +107,8 @@ function prefixLength(key: WatchKey): number {
 }
 
 function isChangedBy(cut: CutTree, key: WatchKey): boolean {
-  if (key.startsWith('kv/')) return cut.has(key.slice('kv/'.length) as StoredName);
-  return key === 'kv' || (key.startsWith(KV_PREFIX) && !cut.keys(key.slice(KV_PREFIX.length)).next().done);
+  if (key.startsWith('kv/')) return cut.has(key.slice('kv/'.length));
+  return key === 'kv' || (key.startsWith(KV_PREFIX) && cut.hasPrefix(key.slice(KV_PREFIX.length)));
 }
 
 function touchCatalog(tables: ReadTables, delta: Delta, touch: (key: WatchKey) => void): void {
