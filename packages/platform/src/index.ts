@@ -46,6 +46,7 @@ export {
 } from './memory/owned-bytes';
 export { BoundedMap } from './limits/bounded-map';
 export { TokenBucket, type Rate } from './limits/token-bucket';
+export { WeakCache } from './limits/weak-cache';
 export { ClientConnections, type OtherConnections } from './network/client-connections';
 export {
   boundSockets,

@@ -1,6 +1,6 @@
 import { DEFAULT_TENANT } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
-import { policiesIn } from './layers';
+import { layersIn } from './layers';
 import { PolicyAuthorizer, type AuthorizerOptions } from './policy-authorizer';
 import type { Policy } from './rule-table';
 import { TenantAuthorizer } from './tenant-authorizer';
@@ -12,5 +12,6 @@ export function createAuthorizer(policies: readonly Policy[], options: Authorize
   if (options.hasTenants) return new TenantAuthorizer(policies, options);
   // A secondary datacenter without tenants can have policies with blocks from its primary.
   const isPlain = policies.every(({ tenant }) => tenant === undefined);
-  return new PolicyAuthorizer(isPlain ? policies : policiesIn(DEFAULT_TENANT, policies), options);
+  const layers = layersIn(DEFAULT_TENANT, policies);
+  return new PolicyAuthorizer(policies, isPlain ? [layers.flat()] : layers, options);
 }

@@ -4,12 +4,17 @@ import { reachProblem, scopeOf, selects } from '../rules/reach';
 import type { Rule, Scope, Selector } from '../rules/rule';
 import { RuleTable, type Decider, type Policy } from './rule-table';
 
-/** A layer holds the rules of all policies that have the same scope. A layer decides only where those before it are silent. */
-export interface Layer extends Required<Scope> {
-  /** Its position among the layers of an authorizer. */
-  readonly rank: number;
-  readonly deciders: readonly Decider[];
+/** The rules of one policy that have the same scope. All authorizers with that policy share it. */
+export interface Section extends Required<Scope> {
+  /** No other section of this process has it. */
+  readonly id: number;
+  /** Among the sections that hold for a tenant, those with the same order form a layer. */
+  readonly order: readonly number[];
+  readonly deciders: ReadonlyMap<Rule['resource'], readonly Decider[]>;
 }
+
+/** A layer holds the rules of all policies that have the same scope. A layer decides only where those before it are silent. */
+export type Layer = readonly Section[];
 
 interface Placed extends Required<Scope> {
   readonly decider: Decider;
@@ -17,42 +22,61 @@ interface Placed extends Required<Scope> {
   readonly isFromNamespace: boolean;
 }
 
-/** Returns the layers in the order in which they decide. Rules beyond the reach of their policy are dropped. */
-export function layersOf(policies: readonly Policy[]): readonly Layer[] {
-  const placed = policies.flatMap((policy) => policy.rules.flatMap((rule) => place(rule, policy) ?? []));
-  const groups = groupBy(placed, (one) => `${orderOf(one).join()} ${one.partition.name} ${one.namespace.name}`);
-  return [...groups.values()]
-    .sort((a, b) => compare(orderOf(a[0]!), orderOf(b[0]!)))
-    .map((group, rank) => {
-      const { partition, namespace } = group[0]!;
-      return { rank, partition, namespace, deciders: group.map(({ decider }) => decider) };
-    });
+const sections = new WeakMap<Policy, readonly Section[]>();
+let lastId = 0;
+
+/** Rules beyond the reach of their policy are dropped. */
+function sectionsOf(policy: Policy): readonly Section[] {
+  const known = sections.get(policy);
+  if (known) return known;
+  const placed = policy.rules.flatMap((rule) => place(rule, policy) ?? []);
+  const groups = groupBy(placed, (one) => `${one.isFromNamespace} ${labelOf(one.partition)} ${labelOf(one.namespace)}`);
+  const made = [...groups.values()].map(sectionOf);
+  sections.set(policy, made);
+  return made;
 }
 
-export const holdsFor = (tenant: Tenant, { partition, namespace }: Layer): boolean =>
-  selects(partition, tenant.partition) && selects(namespace, tenant.namespace);
+/** Returns the layers that hold for a tenant, in the order in which they decide. */
+export function layersIn(tenant: Tenant, policies: readonly Policy[]): readonly Layer[] {
+  const holding = policies.flatMap((policy) => sectionsOf(policy).filter((one) => holdsFor(tenant, one)));
+  return [...groupBy(holding, ({ order }) => order.join()).values()].sort((a, b) => compare(a[0]!.order, b[0]!.order));
+}
 
-/** Returns the policies with only those rules that no earlier layer overrides, so that they decide as one set. */
-export function flattened(layers: readonly Layer[]): readonly Policy[] {
+/** Returns the sections of all tenants, in the order in which they decide. */
+export const sectionsInOrder = (policies: readonly Policy[]): readonly Section[] =>
+  policies.flatMap(sectionsOf).sort((a, b) => compare(a.order, b.order));
+
+/** Returns the rules of a policy for a tenant that no earlier layer overrides, which decide alike as one set. */
+export function rulesIn(tenant: Tenant, policy: Policy): readonly Rule[] {
   const earlier: ReadonlyMap<string, RuleTable>[] = [];
   const isOpen = ({ rule }: Decider): boolean => !earlier.some((tables) => tables.get(rule.resource)?.covers(rule));
-  const kept = layers.flatMap(({ deciders }, at) => {
-    const open = deciders.filter(isOpen);
-    if (at < layers.length - 1) earlier.push(tablesByResource(open));
-    return open;
+  return layersIn(tenant, [policy]).flatMap((layer) => {
+    const open = layer.flatMap(({ deciders }) => [...deciders.values()].flat()).filter(isOpen);
+    earlier.push(tablesByResource(open));
+    const kept = new Set(open.map(({ rule }) => rule));
+    return policy.rules.filter((rule) => kept.has(rule));
   });
-  return [...groupBy(kept, ({ policy }) => policy)].map(([policy, own]) => ({
-    ...policy,
-    rules: own.map(({ rule }) => rule),
-  }));
 }
 
-/** Returns the policies with the rules that decide in one tenant. */
-export const policiesIn = (tenant: Tenant, policies: readonly Policy[]): readonly Policy[] =>
-  flattened(layersOf(policies).filter((layer) => holdsFor(tenant, layer)));
+const holdsFor = (tenant: Tenant, { partition, namespace }: Section): boolean =>
+  selects(partition, tenant.partition) && selects(namespace, tenant.namespace);
 
 const tablesByResource = (deciders: readonly Decider[]): ReadonlyMap<string, RuleTable> =>
   new Map([...groupBy(deciders, ({ rule }) => rule.resource)].map(([name, own]) => [name, new RuleTable(own)]));
+
+const labelOf = ({ name, isPrefix }: Selector): string => `${isPrefix} ${name}`;
+
+function sectionOf(group: readonly Placed[]): Section {
+  const { partition, namespace } = group[0]!;
+  const all = group.map(({ decider }) => decider);
+  return {
+    id: ++lastId,
+    partition,
+    namespace,
+    order: orderOf(group[0]!),
+    deciders: groupBy(all, ({ rule }) => rule.resource),
+  };
+}
 
 function place(rule: Rule, policy: Policy): Placed | undefined {
   const { tenant = DEFAULT_TENANT } = policy;

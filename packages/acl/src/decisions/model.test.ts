@@ -99,11 +99,14 @@ interface PolicySet {
   readonly defaultPolicy: 'allow' | 'deny';
 }
 
+/** Long policies have tables of their own. They seldom deny, because that would decide about nearly every name. */
 function randomSet(): PolicySet {
-  const policies = Array.from({ length: 1 + random.integer(3) }, (_, n) => ({
+  const hasLong = random.next() < 0.1;
+  const isKept = ({ access }: Rule): boolean => !hasLong || access !== 'deny' || random.next() < 0.02;
+  const policies = Array.from({ length: 1 + random.integer(hasLong ? 8 : 3) }, (_, n) => ({
     id: `${n}`,
     name: `policy-${n}`,
-    rules: Array.from({ length: random.integer(15) }, randomRule),
+    rules: Array.from({ length: random.integer(hasLong ? pick([15, 500, 500]) : 15) }, randomRule).filter(isKept),
   }));
   return { policies, defaultPolicy: pick(['allow', 'deny']) };
 }

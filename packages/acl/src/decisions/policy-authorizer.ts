@@ -1,7 +1,8 @@
-import { createHash } from 'node:crypto';
+import { createHash, hash } from 'node:crypto';
 import { namedPort } from '@tribune/model';
 import { unscoped } from '@tribune/tenancy';
 import {
+  RESOURCES,
   UNLIMITED,
   type Authorizer,
   type Explanation,
@@ -10,8 +11,10 @@ import {
   type Resource,
 } from '../authorizer';
 import { ruleText } from '../rules/rule';
-import { grants, type Decider, type Policy, type RuleTable } from './rule-table';
-import { tablesOf, type RuleTables } from './rule-tables';
+import type { CombinedRules } from './combined-rules';
+import type { Layer } from './layers';
+import { grants, type Decider, type Policy } from './rule-table';
+import { rulesFor } from './rule-tables';
 
 export interface AuthorizerOptions {
   /** What applies where no rule does. `allow` does not include the management of access control. */
@@ -29,15 +32,15 @@ export type LocalRequirement = Pick<Requirement, 'resource' | 'permission'> & { 
 /** The decisions of rules that all hold for one tenant. Names are local. */
 export class PolicyAuthorizer implements Authorizer {
   readonly isUnlimited: boolean;
-  private readonly tables: RuleTables;
+  private readonly rules = new Map<Resource, CombinedRules>();
   private knownId: string | undefined;
 
   constructor(
     private readonly policies: readonly Policy[],
+    private readonly layers: readonly Layer[],
     private readonly options: AuthorizerOptions,
   ) {
-    this.tables = tablesOf(policies);
-    this.isUnlimited = (Object.keys(this.tables) as Resource[]).every((resource) => this.allowsAll(resource, 'write'));
+    this.isUnlimited = RESOURCES.every((resource) => this.allowsAll(resource, 'write'));
   }
 
   get servicesConfigureEnvoy(): boolean | undefined {
@@ -50,7 +53,7 @@ export class PolicyAuthorizer implements Authorizer {
   }
 
   hasRules(resource: Resource): boolean {
-    return !this.tables[resource].isEmpty;
+    return !this.rulesFor(resource).isEmpty;
   }
 
   allows(resource: Resource, permission: Permission, name = ''): boolean {
@@ -58,15 +61,15 @@ export class PolicyAuthorizer implements Authorizer {
   }
 
   allowsAll(resource: Resource, permission: Permission): boolean {
-    return this.decides(resource, permission, this.tables[resource].forAll(permission));
+    return this.decides(resource, permission, this.rulesFor(resource).forAll(permission));
   }
 
   allowsAny(resource: Resource, permission: Permission): boolean {
-    return this.decides(resource, permission, this.tables[resource].forAny(permission));
+    return this.decides(resource, permission, this.rulesFor(resource).forAny(permission));
   }
 
   allowsKeyTree(prefix: string, permission: Permission = 'write'): boolean {
-    return this.decides('key', permission, this.tables.key.forTree(prefix, permission));
+    return this.decides('key', permission, this.rulesFor('key').forTree(prefix, permission));
   }
 
   explain({ resource, permission, name }: LocalRequirement): Explanation {
@@ -77,9 +80,15 @@ export class PolicyAuthorizer implements Authorizer {
     return { isAllowed, rule: { policy: policy.name, policyId: policy.id, text: ruleText(rule) } };
   }
 
+  private rulesFor(resource: Resource): CombinedRules {
+    let known = this.rules.get(resource);
+    if (!known) this.rules.set(resource, (known = rulesFor(resource, this.layers)));
+    return known;
+  }
+
   /** An intention for `*` is seen by those who may read any intention, and changed by those who may change all. */
   private find(resource: Resource, permission: Permission, name: string): Decider | undefined {
-    const table = this.tables[resource];
+    const table = this.rulesFor(resource);
     if (resource === 'intention' && name === '*')
       return permission === 'read' ? table.forAny(permission) : table.forAll(permission);
     const found = table.find(name);
@@ -99,7 +108,7 @@ export class PolicyAuthorizer implements Authorizer {
 }
 
 /** A named port (`api:admin`) belongs to its service, unless a rule is for exactly this name. */
-function deciderOfPort(name: string, table: RuleTable, found: Decider | undefined): Decider | undefined {
+function deciderOfPort(name: string, table: CombinedRules, found: Decider | undefined): Decider | undefined {
   const port = namedPort(unscoped(name));
   if (!port || (found && !found.rule.isPrefix)) return found;
   const ofService = table.find(port.service);
@@ -109,12 +118,18 @@ function deciderOfPort(name: string, table: RuleTable, found: Decider | undefine
 /** Depends on everything that decisions and explanations depend on. */
 export function digest(policies: readonly Policy[], options: AuthorizerOptions): string {
   const { defaultPolicy, enableKeyListPolicy, hasTenants } = options;
-  const contents = policies
-    .map(({ id, name, rules, tenant, isDefault }) =>
-      JSON.stringify([id, name, rules, ...(hasTenants ? [tenant, isDefault] : [])]),
-    )
+  const parts = policies
+    .map((one) => (hasTenants ? JSON.stringify([contentOf(one), one.tenant, one.isDefault]) : contentOf(one)))
     .sort();
-  const hash = createHash('sha256').update(`${defaultPolicy} ${enableKeyListPolicy}${hasTenants ? ' tenants' : ''}`);
-  for (const content of contents) hash.update('\n').update(content);
-  return hash.digest('base64url').slice(0, 27);
+  const all = createHash('sha256').update(`${defaultPolicy} ${enableKeyListPolicy}${hasTenants ? ' tenants' : ''}`);
+  for (const part of parts) all.update('\n').update(part);
+  return all.digest('base64url').slice(0, 27);
+}
+
+const contents = new WeakMap<Policy, string>();
+
+function contentOf(policy: Policy): string {
+  let known = contents.get(policy);
+  if (!known) contents.set(policy, (known = hash('sha256', JSON.stringify([policy.id, policy.name, policy.rules]))));
+  return known;
 }

@@ -1,5 +1,6 @@
 import { BoundedMap, declareSize } from '@tribune/platform';
 import type { Tenant } from '@tribune/tenancy';
+import { groupBy } from '../rules/group-by';
 import type { Access, PolicyRules, Rule } from '../rules/rule';
 
 export interface Policy {
@@ -18,11 +19,23 @@ export interface Decider {
   readonly policy: Policy;
   /** That of the rule, except for intentions. */
   readonly access: Access;
+  /** The access is that which the rule states for intentions. */
+  readonly isStated?: boolean;
 }
 
 const LEVELS = { deny: 0, read: 1, list: 2, write: 3 } as const;
 /** Of two rules for the same name, deny comes before write before list before read. */
 const PRECEDENCE = { read: 0, list: 1, write: 2, deny: 3 } as const;
+
+/** A rule that states the access to intentions comes before one that only implies it. */
+const rankOf = ({ rule, access, isStated }: Decider): number =>
+  isStated ? PRECEDENCE.deny + 1 + PRECEDENCE[access] : PRECEDENCE[rule.access];
+
+/** Compares two rules for the same name. Of equal ones, the same policy explains a decision whatever their order. */
+export function outranks(one: Decider, other: Decider): boolean {
+  const lead = rankOf(one) - rankOf(other);
+  return lead > 0 || (lead === 0 && one.policy.id < other.policy.id);
+}
 
 export const grants = (access: Access, permission: Access): boolean => LEVELS[access] >= LEVELS[permission];
 
@@ -36,7 +49,10 @@ const LENGTHS_SEARCHED = 2;
 
 type Names = BoundedMap<string, Decider | undefined>;
 /** The table that began to remember first is emptied to make room, and begins again when it is asked. */
-const remembering = new BoundedMap<Names, true>({ sizeMax: REMEMBERING_MAX, onEvict: (_, names) => names.clear() });
+const remembering = new BoundedMap<WeakRef<Names>, true>({
+  sizeMax: REMEMBERING_MAX,
+  onEvict: (_, names) => names.deref()?.clear(),
+});
 
 /** The rules for one resource. A rule for exactly a name comes before prefixes, and a longer prefix before a shorter one. */
 export class RuleTable {
@@ -45,35 +61,29 @@ export class RuleTable {
   /** Lengths of the prefixes, the longest first. */
   private readonly lengths: readonly number[];
   private remembered: Names | undefined;
-  private lowest: Decider | undefined;
-  private highest: Decider | undefined;
+  private byAccess: ReadonlyMap<Access, readonly Decider[]> | undefined;
 
   constructor(deciders: Iterable<Decider>) {
     for (const decider of deciders) this.add(decider);
     const lengths = new Set<number>();
     for (const prefix of this.prefixes.keys()) lengths.add(prefix.length);
     this.lengths = [...lengths].sort((a, b) => b - a);
-    for (const decider of this.deciders()) this.compare(decider);
   }
 
-  get isEmpty(): boolean {
-    return this.lowest === undefined;
+  /** The rules with this access that are left after merging. */
+  with(access: Access): readonly Decider[] {
+    this.byAccess ??= groupBy([...this.exact.values(), ...this.prefixes.values()], (one) => one.access);
+    return this.byAccess.get(access) ?? [];
   }
 
-  /** The rules that are left after merging. */
-  *deciders(): Iterable<Decider> {
-    yield* this.exact.values();
-    yield* this.prefixes.values();
-  }
-
-  /** Whether there is a rule for the same name or prefix. */
-  has({ isPrefix, name }: Rule): boolean {
-    return this.rulesLike(isPrefix).has(name);
+  /** The rule for the same name or prefix. */
+  like({ isPrefix, name }: Pick<Rule, 'isPrefix' | 'name'>): Decider | undefined {
+    return this.rulesLike(isPrefix).get(name);
   }
 
   /** Whether these rules decide about every name that another rule is about. */
   covers(rule: Rule): boolean {
-    return this.has(rule) || this.searchPrefix(rule.name) !== undefined;
+    return this.like(rule) !== undefined || this.searchPrefix(rule.name) !== undefined;
   }
 
   /** The rule that decides about a name. */
@@ -81,33 +91,14 @@ export class RuleTable {
     return this.exact.get(name) ?? this.findPrefix(name);
   }
 
-  /** The rule that decides whether a permission holds for all names: one that refuses it, or the rule for everything. */
-  forAll(permission: Access): Decider | undefined {
-    return this.lowest && !grants(this.lowest.access, permission) ? this.lowest : this.prefixes.get('');
-  }
-
-  /** The rule that decides whether a permission holds for any name: one that grants it, or the rule for everything. */
-  forAny(permission: Access): Decider | undefined {
-    return this.highest && grants(this.highest.access, permission) ? this.highest : this.prefixes.get('');
-  }
-
-  /** The rule that decides whether a permission holds for all names with a prefix. */
-  forTree(prefix: string, permission: Access): Decider | undefined {
-    const base = this.findPrefix(prefix);
-    if (base && !grants(base.access, permission)) return base;
-    for (const decider of this.deciders()) {
-      if (!grants(decider.access, permission) && decider.rule.name.startsWith(prefix)) return decider;
-    }
-    return base;
-  }
-
-  private findPrefix(name: string): Decider | undefined {
+  /** The rule with the longest prefix of a name. */
+  findPrefix(name: string): Decider | undefined {
     if (this.lengths.length <= LENGTHS_SEARCHED || name.length > REMEMBERED_LENGTH_MAX) return this.searchPrefix(name);
     const remembered: Names = (this.remembered ??= new BoundedMap({ sizeMax: REMEMBERED_MAX }));
     const known = remembered.get(name);
     if (known !== undefined || remembered.has(name)) return known;
     const found = this.searchPrefix(name);
-    if (remembered.size === 0) remembering.set(remembered, true);
+    if (remembered.size === 0) remembering.set(new WeakRef(remembered), true);
     remembered.set(name, found);
     return found;
   }
@@ -128,11 +119,6 @@ export class RuleTable {
     const { isPrefix, name } = decider.rule;
     const rules = this.rulesLike(isPrefix);
     const before = rules.get(name);
-    if (!before || PRECEDENCE[decider.access] > PRECEDENCE[before.access]) rules.set(name, decider);
-  }
-
-  private compare(decider: Decider): void {
-    if (!this.lowest || !grants(decider.access, this.lowest.access)) this.lowest = decider;
-    if (!this.highest || !grants(this.highest.access, decider.access)) this.highest = decider;
+    if (!before || outranks(decider, before)) rules.set(name, decider);
   }
 }

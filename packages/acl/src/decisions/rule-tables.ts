@@ -1,56 +1,52 @@
+import { declareSize, WeakCache } from '@tribune/platform';
 import type { Resource } from '../authorizer';
-import { groupBy } from '../rules/group-by';
-import { RuleTable, type Decider, type Policy } from './rule-table';
+import { CombinedRules } from './combined-rules';
+import type { Layer, Section } from './layers';
+import { RuleTable, type Decider } from './rule-table';
 
-export type RuleTables = Readonly<Record<Resource, RuleTable>>;
+/** A section with more rules for a resource is never copied for a single token. Shorter ones are merged, which makes decisions faster. */
+const SHORT_RULES_MAX = declareSize({ name: 'acl.mergedRules', default: 16, min: 1 });
+/** So many long sections of a layer have a table each. The others have one together, so a decision searches few tables. */
+const SEPARATE_MAX = declareSize({ name: 'acl.separateTables', default: 4, min: 1 });
 
 /** Agents cache thousands of tokens, and most of them have rules for only a few resources. */
-const NO_RULES = new RuleTable([]);
+const NO_RULES = new CombinedRules([]);
+const FOLLOW_OPERATOR: ReadonlySet<Resource> = new Set<Resource>(['mesh', 'namespace', 'peering']);
 
-/** The rules of all policies by resource. */
-export function tablesOf(policies: readonly Policy[]): RuleTables {
-  const deciders = groupBy(decidersOf(policies), ({ rule }) => rule.resource);
-  const table = (resource: Decider['rule']['resource']): RuleTable =>
-    deciders.has(resource) ? new RuleTable(deciders.get(resource)!) : NO_RULES;
-  const operator = table('operator');
-  const service = table('service');
-  return {
-    acl: table('acl'),
-    agent: table('agent'),
-    event: table('event'),
-    intention: new RuleTable(intentionsOf(service, deciders.get('service') ?? [])),
-    key: table('key'),
-    keyring: table('keyring'),
-    // Without rules of their own, mesh and peering follow the rule for the operator.
-    mesh: orElse(table('mesh'), operator),
-    namespace: orElse(table('namespace'), operator),
-    node: table('node'),
-    operator,
-    peering: orElse(table('peering'), operator),
-    query: table('query'),
-    service,
-    session: table('session'),
-  };
+const sharedTables = new WeakCache<RuleTable>();
+
+/** Returns the rules of all layers for one resource. Without rules of their own, some resources follow the rule for the operator. */
+export function rulesFor(resource: Resource, layers: readonly Layer[]): CombinedRules {
+  const tables = layers.map((layer) => tablesOf(resource, layer)).filter((some) => some.length > 0);
+  if (tables.length > 0) return new CombinedRules(tables);
+  return FOLLOW_OPERATOR.has(resource) ? rulesFor('operator', layers) : NO_RULES;
 }
 
-/** By the id of the policy, so that the same one explains a decision whatever the order. */
-function* decidersOf(policies: readonly Policy[]): Iterable<Decider> {
-  for (const policy of [...policies].sort((a, b) => (a.id < b.id ? -1 : 1))) {
-    for (const rule of policy.rules) yield { rule, policy, access: rule.access };
-  }
+function tablesOf(resource: Resource, layer: Layer): readonly RuleTable[] {
+  const count = (section: Section): number => decidersOf(resource, section).length;
+  const isLong = (section: Section): boolean => SHORT_RULES_MAX.isExceededBy(count(section));
+  const long = layer.filter(isLong).sort((a, b) => count(b) - count(a));
+  const separate = long.splice(0, SEPARATE_MAX.limit(long.length));
+  const shared = [...separate.map((one) => [one]), ...(long.length > 0 ? [long] : [])];
+  const tables = shared.map((some) => sharedTable(resource, some));
+  const short = layer.filter((one) => count(one) > 0 && !isLong(one));
+  return short.length > 0 ? [...tables, tableOf(resource, short)] : tables;
 }
 
-const orElse = (table: RuleTable, other: RuleTable): RuleTable => (table.isEmpty ? other : table);
+const sharedTable = (resource: Resource, sections: readonly Section[]): RuleTable =>
+  sharedTables.obtain(`${resource} ${sections.map(({ id }) => id).join()}`, () => tableOf(resource, sections));
+
+function tableOf(resource: Resource, sections: readonly Section[]): RuleTable {
+  const deciders = sections.flatMap((section) => decidersOf(resource, section));
+  return new RuleTable(resource === 'intention' ? deciders.map(forIntentions) : deciders);
+}
+
+const decidersOf = (resource: Resource, { deciders }: Section): readonly Decider[] =>
+  deciders.get(resource === 'intention' ? 'service' : resource) ?? [];
 
 /** Where rules say nothing about intentions, whoever may read or write a service may read its intentions. */
-function* intentionsOf(services: RuleTable, all: readonly Decider[]): Iterable<Decider> {
-  const stated = new RuleTable(all.flatMap(statedIntentions));
-  yield* stated.deciders();
-  for (const decider of services.deciders()) {
-    if (!stated.has(decider.rule)) yield decider.access === 'write' ? { ...decider, access: 'read' } : decider;
-  }
-}
-
-function statedIntentions({ rule, policy }: Decider): Decider[] {
-  return rule.intentions === undefined ? [] : [{ rule, policy, access: rule.intentions }];
+function forIntentions(decider: Decider): Decider {
+  const { intentions } = decider.rule;
+  if (intentions !== undefined) return { ...decider, access: intentions, isStated: true };
+  return decider.access === 'write' ? { ...decider, access: 'read' } : decider;
 }

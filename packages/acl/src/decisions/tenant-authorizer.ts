@@ -19,8 +19,8 @@ import {
   type Resource,
 } from '../authorizer';
 import { LEVELS } from '../rules/reach';
-import type { Scope } from '../rules/rule';
-import { flattened, holdsFor, layersOf, type Layer } from './layers';
+import type { Scope, Selector } from '../rules/rule';
+import { layersIn, sectionsInOrder } from './layers';
 import { digest, PolicyAuthorizer, type AuthorizerOptions } from './policy-authorizer';
 import type { Policy } from './rule-table';
 
@@ -33,18 +33,17 @@ const DEFAULT_PARTITION: Tenant = { partition: DEFAULT_NAME, namespace: ANY_NAME
 /** Decides about qualified names, with the rules that hold for the tenant of each. */
 export class TenantAuthorizer implements Authorizer {
   readonly isUnlimited: boolean;
-  private readonly layers: readonly Layer[];
   private readonly byTenant = new BoundedMap<string, PolicyAuthorizer>({ sizeMax: REMEMBERED_MAX });
   /** Tenants for which the same layers hold share their rule tables. */
   private readonly byLayers = new BoundedMap<string, PolicyAuthorizer>({ sizeMax: REMEMBERED_MAX });
   private readonly inDefault: PolicyAuthorizer;
+  private readonly knownSamples: Partial<Record<keyof Scope, readonly string[]>> = {};
   private knownId: string | undefined;
 
   constructor(
     private readonly policies: readonly Policy[],
     private readonly options: AuthorizerOptions,
   ) {
-    this.layers = layersOf(policies);
     this.inDefault = this.rulesOf(DEFAULT_TENANT);
     const resources = Object.keys(LEVELS) as Resource[];
     this.isUnlimited = this.inDefault.isUnlimited && resources.every((resource) => this.allowsAll(resource, 'write'));
@@ -109,15 +108,17 @@ export class TenantAuthorizer implements Authorizer {
 
   /** Returns one name for each combination of blocks that can hold for a partition or a namespace. */
   private samples(level: keyof Scope): readonly string[] {
-    const named = this.layers.map(({ [level]: { name, isPrefix } }) => (isPrefix ? name + OTHER : name));
-    return [...new Set([OTHER, DEFAULT_NAME, ...named])];
+    const sampleOf = ({ name, isPrefix }: Selector): string => (isPrefix ? name + OTHER : name);
+    return (this.knownSamples[level] ??= [
+      ...new Set([OTHER, DEFAULT_NAME, ...sectionsInOrder(this.policies).map((one) => sampleOf(one[level]))]),
+    ]);
   }
 
   private rulesOf(tenant: Tenant): PolicyAuthorizer {
     return remembered(this.byTenant, `${tenant.partition}/${tenant.namespace}`, () => {
-      const layers = this.layers.filter((layer) => holdsFor(tenant, layer));
-      const key = layers.map(({ rank }) => rank).join();
-      return remembered(this.byLayers, key, () => new PolicyAuthorizer(flattened(layers), this.options));
+      const layers = layersIn(tenant, this.policies);
+      const key = layers.flatMap((sections) => sections.map(({ id }) => id)).join();
+      return remembered(this.byLayers, key, () => new PolicyAuthorizer(this.policies, layers, this.options));
     });
   }
 }

@@ -26,12 +26,26 @@ export function linkedObjects(tables: ReadTables, privileges: LinkedPrivileges):
   const roles = (privileges.Roles ?? []).flatMap(({ ID }) => ifOwnedBy(owner, roleWithId(tables, ID)) ?? []);
   const holders = [privileges, ...roles.map(roleOf)];
   const policyIds = [...new Set(holders.flatMap(({ Policies = [] }) => Policies).map(({ ID }) => ID))];
+  const qualifier = hasTenants(tables) ? owner : undefined;
   return {
     roles,
     policies: policyIds.flatMap((id) => ifOwnedBy(owner, policyWithId(tables, id)) ?? []),
     policyIds,
-    synthetic: holders.flatMap((holder) => syntheticPolicies(holder, hasTenants(tables) ? owner : undefined)),
+    synthetic: [
+      ...syntheticPolicies(privileges, qualifier),
+      ...roles.flatMap((role) => syntheticOfRole(role, qualifier)),
+    ],
   };
+}
+
+const ofRoles = new WeakMap<EntryRow, { readonly hasTenant: boolean; readonly policies: readonly Policy[] }>();
+
+/** All tokens of a role share the policies of its identities. They have the tenant of the role. */
+function syntheticOfRole(role: EntryRow, owner: Tenant | undefined): readonly Policy[] {
+  const hasTenant = owner !== undefined;
+  if (ofRoles.get(role)?.hasTenant !== hasTenant)
+    ofRoles.set(role, { hasTenant, policies: syntheticPolicies(roleOf(role), owner) });
+  return ofRoles.get(role)!.policies;
 }
 
 /** Returns the privileges that all tokens of a namespace get. They belong to the namespace `default` of its partition. */

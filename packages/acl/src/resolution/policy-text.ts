@@ -1,9 +1,10 @@
+import { WeakCache } from '@tribune/platform';
 import { DEFAULT_TENANT, isDefaultTenant, type Tenant } from '@tribune/tenancy';
 import { createAuthorizer, type AuthorizerOptions } from '../decisions/create-authorizer';
 import type { Authorizer } from '../authorizer';
-import { policiesIn } from '../decisions/layers';
+import { layersIn, rulesIn } from '../decisions/layers';
 import type { Policy as ParsedPolicy } from '../decisions/rule-table';
-import { tablesOf } from '../decisions/rule-tables';
+import { rulesFor } from '../decisions/rule-tables';
 import { builtinPolicy, rulesWithAllTenants } from '../objects/builtin-policies';
 import type { Policy } from '../objects/objects';
 import { ownerOf } from '../objects/ownership';
@@ -27,8 +28,16 @@ export function policyText(policy: Policy): PolicyText {
   return { ID, Name, Rules, tenant: tenantOfRules(policy) };
 }
 
-/** Throws a `RulesError` for rules that cannot be read. */
+const parsedPolicies = new WeakCache<ParsedPolicy>();
+
+/** All authorizers with this policy share the result. Throws a `RulesError` for rules that cannot be read. */
 export function parsedPolicy(policy: PolicyText, hasTenants = false): ParsedPolicy {
+  const { ID, Name, Rules, tenant, isDefault } = policy;
+  const key = JSON.stringify([ID, Name, tenant, isDefault, hasTenants]) + Rules;
+  return parsedPolicies.obtain(key, () => parse(policy, hasTenants));
+}
+
+function parse(policy: PolicyText, hasTenants: boolean): ParsedPolicy {
   const { ID: id, Name: name, isDefault } = policy;
   const builtin = hasTenants && isDefaultTenant(policy.tenant ?? DEFAULT_TENANT) ? builtinPolicy(id) : undefined;
   const text = builtin ? rulesWithAllTenants(policy) : policy.Rules;
@@ -47,10 +56,12 @@ export const authorizerOf = (policies: readonly PolicyText[], options: Authorize
 export function flatRules(policy: Policy): string {
   const text = policyText(policy);
   if (!text.tenant) return text.Rules;
-  const rules = policiesIn(DEFAULT_TENANT, [parsedPolicy(text)]).flatMap((one) => one.rules);
-  const named = rules.filter(({ resource }) => resource !== 'namespace' && !UNNAMED.has(resource));
+  const parsed = parsedPolicy(text);
+  const layers = layersIn(DEFAULT_TENANT, [parsed]);
+  const named = rulesIn(DEFAULT_TENANT, parsed).filter(
+    ({ resource }) => resource !== 'namespace' && !UNNAMED.has(resource),
+  );
   // A policy can set each of the other resources only once.
-  const tables = tablesOf([{ id: text.ID, name: text.Name, rules }]);
-  const unnamed = [...UNNAMED].flatMap((resource) => tables[resource].find('')?.rule ?? []);
+  const unnamed = [...UNNAMED].flatMap((resource) => rulesFor(resource, layers).find('')?.rule ?? []);
   return [...new Set([...unnamed, ...named].map(unscopedText))].join('\n');
 }

@@ -15,6 +15,12 @@ import { parsedPolicy, policyText, type PolicyText } from './policy-text';
  */
 const SETS_MAX = declareSize({ name: 'acl.sharedRuleSets', default: 16_384, min: 4 });
 
+/** The sets may together keep this much that they do not share. */
+const BYTES_MAX = 128 << 20;
+/** A set costs this much for each of its policies, and merges the rules of short ones into tables of its own. */
+const POLICY_BYTES = 256;
+const MERGED_BYTES_MAX = 1_024;
+
 interface Source {
   readonly policies: readonly PolicyText[];
   readonly options: AuthorizerOptions;
@@ -30,66 +36,73 @@ export interface Rules {
   readonly dependsOn: ReadonlySet<string>;
   /** The revision at which one of them was last changed. */
   readonly changedAt: number;
+  /** A grant no longer needs these rules. They end with their last one. */
+  release(): void;
 }
 
-/** Authorizers, one for all tokens with the same set of policies. */
+interface Shared extends Rules {
+  holders: number;
+}
+
+/** Authorizers, one for all tokens with the same privileges. Those with different ones still share the rules of each policy. */
 export class SharedRules {
-  private readonly byPrivileges = new BoundedMap<string, Rules>({
+  private readonly byPrivileges = new BoundedMap<string, Shared>({
     sizeMax: SETS_MAX,
+    weightMax: BYTES_MAX,
     onEvict: (rules) => (rules.isCurrent = false),
   });
-  private readonly byPolicies = new BoundedMap<string, Authorizer>({ sizeMax: SETS_MAX });
 
   constructor(
     private readonly datacenter: string,
     private readonly options: AuthorizerOptions,
   ) {}
 
+  /** The caller must release the result. */
   of(tables: ReadTables, privileges: LinkedPrivileges): Rules {
     const key = keyOf(privileges);
-    const known = this.byPrivileges.get(key);
-    if (known) return known;
-    const set = policySet(tables, privileges, this.datacenter);
-    const { dependsOn } = set;
-    const options = hasTenants(tables) ? { ...this.options, hasTenants: true } : this.options;
-    const source = { policies: textsOf(set), options };
-    const rules = {
-      authorizer: this.authorizer(hashesOf(set), source),
-      source,
-      isCurrent: true,
-      dependsOn,
-      changedAt: lastChange(tables, dependsOn),
-    };
-    this.byPrivileges.set(key, rules);
+    const rules = this.byPrivileges.get(key) ?? this.add(key, tables, privileges);
+    rules.holders++;
     return rules;
   }
 
-  /** This policy, role or namespace has changed. */
-  changed(entry: string): void {
+  /** This policy, role or namespace has changed. Returns whether any rules have ended. */
+  changed(entry: string): boolean {
+    const { size } = this.byPrivileges;
     for (const [key, { dependsOn }] of this.byPrivileges) if (dependsOn.has(entry)) this.end(key);
+    return this.byPrivileges.size < size;
   }
 
   /** Tenants were turned on, or a restore has turned them off. */
   endAll(): void {
     for (const key of this.byPrivileges.keys()) this.end(key);
-    this.byPolicies.clear();
+  }
+
+  private add(key: string, tables: ReadTables, privileges: LinkedPrivileges): Shared {
+    const set = policySet(tables, privileges, this.datacenter);
+    const options = hasTenants(tables) ? { ...this.options, hasTenants: true } : this.options;
+    const policies = textsOf(set);
+    const rules: Shared = {
+      authorizer: createAuthorizer(
+        policies.map((policy) => withRules(policy, options)),
+        options,
+      ),
+      source: { policies, options },
+      isCurrent: true,
+      dependsOn: set.dependsOn,
+      changedAt: lastChange(tables, set.dependsOn),
+      holders: 0,
+      release: () => {
+        if (--rules.holders === 0 && rules.isCurrent) this.end(key);
+      },
+    };
+    this.byPrivileges.set(key, rules, Math.min(bytesOf(policies), BYTES_MAX));
+    return rules;
   }
 
   /** Whoever has these rules must ask again: from now on nobody would tell them of changes. */
   private end(key: string): void {
     this.byPrivileges.get(key)!.isCurrent = false;
     this.byPrivileges.delete(key);
-  }
-
-  private authorizer(key: string, { policies, options }: Source): Authorizer {
-    const known = this.byPolicies.get(key);
-    if (known) return known;
-    const made = createAuthorizer(
-      policies.map((policy) => withRules(policy, options)),
-      options,
-    );
-    this.byPolicies.set(key, made);
-    return made;
   }
 }
 
@@ -98,12 +111,8 @@ const textsOf = ({ policies, defaults }: PolicySet): readonly PolicyText[] => [
   ...defaults.map((policy) => ({ ...policyText(policy), isDefault: true })),
 ];
 
-const hashesOf = ({ policies, defaults }: PolicySet): string =>
-  JSON.stringify(
-    [policies, defaults].map((some) =>
-      some.map((one) => [one.ID, one.Hash, one.Partition, one.Namespace, one.HasBlocks]),
-    ),
-  );
+const bytesOf = (policies: readonly PolicyText[]): number =>
+  policies.reduce((sum, { Rules }) => sum + POLICY_BYTES + Math.min(Rules.length, MERGED_BYTES_MAX), 0);
 
 /** A missing entry may have been deleted at the last change of its kind. */
 function lastChange(tables: ReadTables, entryKeys: ReadonlySet<string>): number {

@@ -90,7 +90,7 @@ test('identities and templates give their rights in their datacenters', () => {
   expect(authorizer.allows('mesh', 'read')).toBe(true);
 });
 
-test('an unchanged token resolves to the same grant, and tokens with the same policies share an authorizer', () => {
+test('an unchanged token resolves to the same grant, and tokens with the same policies share responses', () => {
   const other = '33333333-3333-3333-3333-333333333333';
   const scene = new Scene(
     policy('p1', READ),
@@ -100,7 +100,7 @@ test('an unchanged token resolves to the same grant, and tokens with the same po
   );
   const grant = scene.resolver.resolve(SECRET);
   expect(scene.resolver.resolve(SECRET)).toBe(grant);
-  expect(scene.resolver.resolve(other).authorizer).toBe(grant.authorizer);
+  expect(scene.resolver.resolve(other).authorizer.id).toBe(grant.authorizer.id);
 });
 
 test.each<[string, (scene: Scene) => void]>([

@@ -45,7 +45,13 @@ const SECRET_LENGTH_MAX = 1_024;
 
 /** The accessor of the token that servers use among themselves. */
 const SERVER_ACCESSOR = 'server-management-token';
-const SERVER_RULES: Rules = { authorizer: UNLIMITED, isCurrent: true, dependsOn: new Set(), changedAt: 0 };
+const SERVER_RULES: Rules = {
+  authorizer: UNLIMITED,
+  isCurrent: true,
+  dependsOn: new Set(),
+  changedAt: 0,
+  release: () => undefined,
+};
 
 interface TokenFacts {
   readonly accessor: string;
@@ -136,8 +142,13 @@ class TokenGrant implements Grant {
     return { accessor, place };
   }
 
+  get hasCurrentRules(): boolean {
+    return this.rules.isCurrent;
+  }
+
   end(): void {
     this.hasEnded = true;
+    this.rules.release();
   }
 }
 
@@ -178,6 +189,11 @@ class Grants {
 
   endAll(): void {
     for (const name of [...this.byName.keys()]) this.end(name);
+  }
+
+  /** A token that is not used again would keep the former rules of its policies in memory. */
+  endOutdated(): void {
+    for (const [name, grant] of this.byName) if (!grant.hasCurrentRules) this.end(name);
   }
 
   takeUses(): readonly TokenUse[] {
@@ -267,7 +283,12 @@ export class TokenResolver implements AccessControl {
     // A secondary datacenter can have copied the token from its primary without having its tenant.
     if (!namespaceOf(tables, tenant)) throw unknownToken();
     const rules = this.rules.of(tables, token);
-    if (this.options.isSecondary) requireTrusted(tables, row, rules);
+    try {
+      if (this.options.isSecondary) requireTrusted(tables, row, rules);
+    } catch (error) {
+      rules.release();
+      throw error;
+    }
     const changedAt = Math.max(row.modifyIndex, rules.changedAt);
     const { AccessorID: accessor, SecretID: secret, Description: description, Local: isLocal } = token;
     const facts = { accessor, description, secret, name: row.name, tenant, expiresMs, isLocal, changedAt };
@@ -300,9 +321,9 @@ export class TokenResolver implements AccessControl {
     if (kind === ACL_KINDS.token) this.grants.end(name);
     // Its tokens end with it.
     else if (kind === ACL_KINDS.authMethod && delta.op === 'delete') this.grants.endAll();
-    else if (kind === ACL_KINDS.policy || kind === ACL_KINDS.role || kind === NAMESPACE)
-      this.rules.changed(entryKey(kind, name));
-    else if (isDistrust(delta.row)) this.grants.endAll();
+    else if (kind === ACL_KINDS.policy || kind === ACL_KINDS.role || kind === NAMESPACE) {
+      if (this.rules.changed(entryKey(kind, name))) this.grants.endOutdated();
+    } else if (isDistrust(delta.row)) this.grants.endAll();
     else if (kind === TENANCY.kind) {
       this.grants.endAll();
       this.rules.endAll();
