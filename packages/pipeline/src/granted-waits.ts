@@ -16,13 +16,19 @@ const POLL_MS = 1_000;
 /** With more waits, each is polled less often. */
 const WAITS_PER_POLL = declareSize({ name: 'pipeline.waitsPerPoll', default: 2_000, min: 2 });
 
-/** Tells waits and streams at once when their token or its policies change, or the canary values of their keys. */
+/** So many waits are told in one turn of the event loop. Each resolves its token again, and may repeat its query. */
+const WAITS_PER_TURN = declareSize({ name: 'pipeline.waitsPerTurn', default: 32, min: 1 });
+
+/** Tells waits and streams when their token or its policies change, or the canary values of their keys. It does so in steps. */
 export class GrantedWaits {
   private readonly waits = new Set<Wait>();
   private readonly changedKeys = new Set<StoredName>();
   /** The wait that was polled last comes last. */
   private readonly polled = new Set<Wait>();
+  /** These have yet to be told, each with whether its keys have other values. */
+  private readonly due = new Map<Wait, boolean>();
   private timer: Timer | undefined;
+  private hasChanges = false;
   private isScheduled = false;
 
   constructor(
@@ -49,22 +55,38 @@ export class GrantedWaits {
     return this.add(wait);
   }
 
-  /** Tells the waits that applied changes concern. A guard calls it before an output, because that may precede the next turn. */
-  notifyOutdated(): void {
-    if (!this.isScheduled) return;
-    this.isScheduled = false;
+  /** Tells one wait now if applied changes concern it. A guard calls this before an output, because that may precede its step. */
+  notifyIfOutdated(wait: Wait): void {
+    this.findOutdated();
+    if (this.due.size > 0) this.notify(wait);
+  }
+
+  private notify(wait: Wait): void {
+    const hasOtherValues = this.due.get(wait);
+    if (this.due.delete(wait)) wait.outdated(hasOtherValues!);
+  }
+
+  private findOutdated(): void {
+    if (!this.hasChanges) return;
+    this.hasChanges = false;
     const changed = [...this.changedKeys];
     this.changedKeys.clear();
     const sees = ({ keys }: Wait): boolean =>
       keys?.some((start) => changed.some((key) => coversKey(start, key))) ?? false;
     for (const wait of this.waits) {
       const hasOtherValues = sees(wait);
-      if (hasOtherValues || !wait.grant.isCurrent) wait.outdated(hasOtherValues);
+      if (hasOtherValues || !wait.grant.isCurrent) this.makeDue(wait, hasOtherValues);
     }
+  }
+
+  private makeDue(wait: Wait, hasOtherValues: boolean): void {
+    if (!this.due.get(wait)) this.due.set(wait, hasOtherValues);
+    this.schedule();
   }
 
   private delete(wait: Wait): void {
     this.waits.delete(wait);
+    this.due.delete(wait);
     if (!this.polled.delete(wait) || this.polled.size > 0) return;
     this.timer?.cancel();
     this.timer = undefined;
@@ -78,26 +100,35 @@ export class GrantedWaits {
         if (left-- === 0) return;
         this.polled.delete(wait);
         this.polled.add(wait);
-        if (!wait.grant.isCurrent) wait.outdated(false);
+        if (!wait.grant.isCurrent) this.makeDue(wait, false);
       }
     });
   }
 
   private observe(deltas: readonly Delta[]): void {
     if (this.waits.size === 0) return;
-    let isChanged = false;
     for (const delta of deltas) {
       if (delta.table === 'entries' && delta.row.kind === STAGED_KEY) this.changedKeys.add(delta.row.name);
       else if (!changesAccess(delta)) continue;
-      isChanged = true;
+      this.hasChanges = true;
     }
-    if (isChanged) this.schedule();
+    if (this.hasChanges) this.schedule();
   }
 
   /** Later: the caller is the state machine, which is applying a batch. */
   private schedule(): void {
     if (this.isScheduled) return;
     this.isScheduled = true;
-    setImmediate(() => this.notifyOutdated());
+    setImmediate(() => this.step());
+  }
+
+  private step(): void {
+    this.findOutdated();
+    this.isScheduled = false;
+    let left = WAITS_PER_TURN.limit(this.due.size);
+    for (const wait of this.due.keys()) {
+      if (left-- === 0) return this.schedule();
+      this.notify(wait);
+    }
   }
 }

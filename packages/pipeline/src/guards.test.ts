@@ -1,4 +1,4 @@
-import { toRead, unknownToken, UNLIMITED, type AccessControl, type Grant } from '@tribune/acl';
+import { ACL_KINDS, toRead, unknownToken, UNLIMITED, type AccessControl, type Grant } from '@tribune/acl';
 import { sleep } from '@tribune/platform';
 import { ownChange } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
@@ -120,4 +120,20 @@ describe.each([false, true])('with tokens that are resolved remotely: %s', (isRe
     await ended;
     expect(guard.allowsOutput()).toBe(false);
   });
+});
+
+test('many waits learn of an edited policy in steps, and one that has an output learns of it first', async () => {
+  let observe;
+  const view = { follow: (listener) => (observe = listener) } as unknown as View;
+  const waits = new GrantedWaits(view, { isEnabled: true } as AccessControl, new SimClock());
+  const told: number[] = [];
+  const all = Array.from({ length: 200 }, (_, at) => ({ grant: grantWith('a', false), outdated: () => told.push(at) }));
+  for (const wait of all) waits.add(wait);
+  observe(2, [{ table: 'entries', op: 'put', row: { kind: ACL_KINDS.policy, name: 'p' } }]);
+  waits.notifyIfOutdated(all[199]);
+  expect(told).toEqual([199]);
+  await turn();
+  expect(told.length).toBeLessThan(50);
+  for (let step = 0; step < 10; step++) await turn();
+  expect(told.toSorted((a, b) => a - b)).toEqual([...all.keys()]);
 });

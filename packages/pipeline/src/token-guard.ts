@@ -55,7 +55,7 @@ export class TokenGuard {
 
   /** Returns whether an output may be sent now. It never throws, and is a promise only if the token must be fetched. */
   allowsOutput(): boolean | Promise<boolean> {
-    this.waits.notifyOutdated();
+    this.waits.notifyIfOutdated(this);
     if (this.hasEnded) return false;
     if (this.grant.isCurrent || this.isProvisional) return true;
     // The rows leave the replica with their permit.

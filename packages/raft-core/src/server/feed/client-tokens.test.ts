@@ -371,3 +371,17 @@ describe('a second token', () => {
     expect([borrowed.isCounted, (await read('once')).isCounted]).toEqual([true, true]);
   });
 });
+
+test('tokens with long policies are followed until their texts fill the room, and again when some has become free', async () => {
+  const { permit, apply, setPolicy, deleteToken } = await scene();
+  await setPolicy(`key_prefix "app/" { policy = "read" }\n#${'x'.repeat(500_000)}`);
+  const secrets = Array.from({ length: 40 }, (_, at) => `secret-${at}`);
+  const facts = { Description: '', Local: false, CreateTime: '2020-01-01T00:00:00Z', Policies: [{ ID: 'p' }] };
+  for (const SecretID of secrets)
+    await apply({ type: 'entry-set', ...tokenEntry({ ...facts, AccessorID: SecretID, SecretID } as never) });
+  const permits = [await permit(prefix('app/'))];
+  for (const secret of secrets.slice(1)) permits.push(await permit(prefix('app/'), secret));
+  expect(permits.filter(Boolean)).toHaveLength(34);
+  await deleteToken();
+  expect(await permit(prefix('app/'), secrets[0])).toMatchObject({ isCurrent: true });
+});

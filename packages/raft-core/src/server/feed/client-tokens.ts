@@ -33,12 +33,16 @@ export const WITHOUT_ACLS: Omit<TokenSource, 'view'> = {
 };
 
 interface FollowedToken extends FeedClient {
-  readonly terms: string;
+  /** The terms contain the text of every policy, so only their digest and length are kept. */
+  readonly termsHash: string;
+  readonly termsLength: number;
   readonly unwatch: () => void;
   grant: Grant;
 }
 
 const TOKENS_MAX = 1_024;
+/** The agent keeps the terms of each token for an outage. Further tokens are left to the servers. */
+const TERMS_BYTES_MAX = 16 << 20;
 /** A larger catalog or key prefix is not copied to a client agent for a token. */
 const ROWS_MAX = 10_000;
 const VALUE_BYTES_MAX = 4 << 20;
@@ -55,6 +59,7 @@ export class ClientTokens {
   private readonly counted = new Set<number>();
   /** The agent has yet to learn whether the reads of these subscriptions count. */
   private readonly unreported = new Set<number>();
+  private termsBytes = 0;
 
   constructor(
     private readonly source: TokenSource,
@@ -67,12 +72,15 @@ export class ClientTokens {
   }
 
   follow({ id, secret, node, address }: FeedRequest & { kind: 'token' }): FeedEvent {
-    const grant = this.tokens.size < TOKENS_MAX ? this.source.grantOf(secret) : undefined;
+    const hasRoom = this.tokens.size < TOKENS_MAX && this.termsBytes < TERMS_BYTES_MAX;
+    const grant = hasRoom ? this.source.grantOf(secret) : undefined;
     const terms = grant?.terms?.();
     if (!grant || terms === undefined) return { kind: 'refused', id };
     const place = { node, address };
     grant.usedFrom?.(place);
-    this.tokens.set(id, { secret, place, terms, grant, unwatch: this.watch(secret) });
+    const unwatch = this.watch(secret);
+    this.tokens.set(id, { secret, place, termsHash: hashOf(terms), termsLength: terms.length, grant, unwatch });
+    this.termsBytes += terms.length;
     return { kind: 'granted', id, terms };
   }
 
@@ -82,7 +90,7 @@ export class ClientTokens {
     if (secret === undefined) return false;
     const terms = this.source.grantOf(secret, false)?.terms?.();
     // A server that cannot check tokens yet must not cost the agent its answers.
-    return terms === undefined || hash('sha256', terms, 'base64url') === termsHash;
+    return terms === undefined || hashOf(terms) === termsHash;
   }
 
   clientOf(id: number | undefined): FeedClient | undefined {
@@ -93,7 +101,9 @@ export class ClientTokens {
   drop(id: number): boolean {
     this.counted.delete(id);
     this.unreported.delete(id);
-    this.tokens.get(id)?.unwatch();
+    const token = this.tokens.get(id);
+    token?.unwatch();
+    this.termsBytes -= token?.termsLength ?? 0;
     return this.tokens.delete(id);
   }
 
@@ -101,11 +111,17 @@ export class ClientTokens {
     for (const id of this.tokens.keys()) this.drop(id);
   }
 
-  /** The tokens that have been deleted, have expired or have other permissions. The others count as used. */
-  changed(): readonly number[] {
+  /** Returns the tokens that must be resolved again. The others count as used. */
+  outdated(): readonly number[] {
     const ids: number[] = [];
-    for (const [id, token] of this.tokens) if (!this.isUnchanged(token)) ids.push(id);
+    for (const [id, token] of this.tokens) if (!isCurrent(token)) ids.push(id);
     return ids;
+  }
+
+  /** Returns whether a token has been deleted, has expired or has other permissions. */
+  hasChanged(id: number): boolean {
+    const token = this.tokens.get(id);
+    return token !== undefined && !this.isUnchanged(token);
   }
 
   /** Returns whether the agent may cache the topic with its current rows. */
@@ -154,14 +170,24 @@ export class ClientTokens {
   }
 
   private isUnchanged(token: FollowedToken): boolean {
-    if (!token.grant.isCurrent) {
-      const grant = this.source.grantOf(token.secret);
-      if (grant?.terms?.() !== token.terms) return false;
-      token.grant = grant;
-    }
-    if (token.grant.lacksPlace) token.grant.usedFrom?.(token.place);
+    if (isCurrent(token)) return true;
+    const grant = this.source.grantOf(token.secret);
+    if (grant?.authorizer.id !== token.grant.authorizer.id) return false;
+    const terms = grant.terms?.();
+    if (terms === undefined || hashOf(terms) !== token.termsHash) return false;
+    token.grant = grant;
+    if (grant.lacksPlace) grant.usedFrom?.(token.place);
     return true;
   }
+}
+
+const hashOf = (terms: string): string => hash('sha256', terms, 'base64url');
+
+/** The question counts as a use of the token. */
+function isCurrent({ grant, place }: FollowedToken): boolean {
+  if (!grant.isCurrent) return false;
+  if (grant.lacksPlace) grant.usedFrom?.(place);
+  return true;
 }
 
 /** Many tokens may read all nodes and services. Listing a service's instances for them would slow down every reconnection. */

@@ -1,4 +1,4 @@
-import { CodedError, declareSize } from '@tribune/platform';
+import { CodedError, declareSize, eventLoopTurns, systemClock } from '@tribune/platform';
 import { type FeedEvent, type FeedRequest, type FeedStream, type IntentionPolicy, type Topic } from '@tribune/protocol';
 import { encodeDeltas, topicKey } from '@tribune/state-store';
 import type { ClientTokens } from './client-tokens';
@@ -71,6 +71,8 @@ export class FeedSubscriber implements FeedStream {
   private restartDue = false;
   /** The subscriptions of clients' tokens must be checked again. */
   private reviewDue = false;
+  /** The tokens of clients may have changed since they were last checked. */
+  private tokensDue = false;
   /** It has had a snapshot since it last had nothing to do. */
   private hasBegunSnapshots = false;
   private heartbeatsAhead = 0;
@@ -141,6 +143,7 @@ export class FeedSubscriber implements FeedStream {
   }
 
   wake(): void {
+    this.tokensDue = this.tokens !== undefined;
     this.resume?.();
     this.resume = undefined;
   }
@@ -156,6 +159,7 @@ export class FeedSubscriber implements FeedStream {
         const request = this.requests.shift();
         if (request) yield* this.handle(request);
         else if (this.hasChanges()) yield* this.catchUp();
+        else if (this.tokensDue) yield* this.refuseChangedTokens();
         else await this.untilWoken();
       }
     } finally {
@@ -233,12 +237,25 @@ export class FeedSubscriber implements FeedStream {
     return this.revoked().length > 0 || (this.tokens?.hasReport === true && !this.isAhead());
   }
 
-  /** The tokens of clients, and their subscriptions, that must end. */
+  /** One edit of a policy can concern all tokens of all agents, so they are resolved and refused in steps. */
+  private async *refuseChangedTokens(): AsyncGenerator<FeedEvent> {
+    this.tokensDue = false;
+    for (const id of this.tokens!.outdated()) {
+      if (eventLoopTurns.isSpent) await eventLoopTurns.next();
+      const startMs = systemClock.monotonicMs();
+      const hasChanged = this.tokens!.hasChanged(id);
+      eventLoopTurns.charge(systemClock.monotonicMs() - startMs);
+      if (!hasChanged) continue;
+      this.progressDue = true;
+      yield this.refuse(id);
+    }
+  }
+
+  /** The subscriptions of clients' tokens that must end. */
   private revoked(): readonly number[] {
     const { tokens } = this;
-    if (!tokens) return [];
-    const ids = [...tokens.changed()];
-    if (!this.reviewDue) return ids;
+    if (!tokens || !this.reviewDue) return [];
+    const ids: number[] = [];
     for (const each of this.subscriptions.all()) if (!tokens.review(each)) ids.push(each.id);
     this.reviewDue = ids.length > 0;
     return ids;
@@ -278,6 +295,7 @@ export class FeedSubscriber implements FeedStream {
 
     const target = this.hub.revision;
     // The tokens are checked after the target is fixed, so no progress passes a revocation.
+    if (this.tokens) yield* this.refuseChangedTokens();
     for (const id of this.revoked()) yield this.refuse(id);
     const { active } = this.subscriptions;
     let behind = [...active].filter(({ needsSnapshot }) => !needsSnapshot);
