@@ -355,3 +355,4 @@ export {
 } from './default-intention';
 export { embeddedCheckIds, maintainedInstance, sidecarCheckIds, sidecarIdOf } from './check-ids';
 export { RECORD_SEAL, sealDigest, SEALS_REQUIRED } from './record-seal';
+export { sharedTags } from './shared-tags';

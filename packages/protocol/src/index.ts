@@ -283,6 +283,7 @@ export { connectKv } from './client/kv-client';
 export { connectLeases } from './client/lease-client';
 export { connectPublicApi, type PublicClient } from './client/public-client';
 export { callDirectly, serveDirectly } from './grpc/direct-stream';
+export { queueLittle } from './grpc/read-ahead';
 export { TlsCredentials } from './grpc/tls-credentials';
 export type {
   AttachingCaller,

@@ -3,7 +3,7 @@ import { status, type ServerWritableStream, type UntypedServiceImplementation } 
 import { AccessError } from '@tribune/acl';
 import type { TokenGuard } from '@tribune/pipeline';
 import { messageOf, unmappedAddress } from '@tribune/platform';
-import type { Received, SubscribeProto } from '@tribune/protocol';
+import { queueLittle, type Received, type SubscribeProto } from '@tribune/protocol';
 import { isQualified } from '@tribune/tenancy';
 import { markedName } from '../community-guard';
 import type { ServerApi } from '../http/server-api';
@@ -39,6 +39,7 @@ export class Subscriptions {
   private async serve(call: SubscribeCall): Promise<void> {
     const ender = new AbortController();
     call.on('cancelled', () => ender.abort());
+    queueLittle(call);
     let guard: TokenGuard | undefined;
     try {
       const topic = TOPICS[call.request.Topic];

@@ -40,12 +40,12 @@ export function otherDatacenter(
   const watch = <Item, Key>(
     subject: Omit<RemoteSubject<Item, Key>, 'open'>,
     open: (from: WatchOptions & InDatacenter, signal: AbortSignal) => Watch<WatchEvent<Item, Key>>,
-    { fromRevision, history, isStale }: WatchOptions,
+    { fromRevision, history, isStale, relay }: WatchOptions,
     signal: AbortSignal,
   ): Watch<WatchEvent<Item, Key>> =>
     // A shared subscription begins with a snapshot, which suffices for DNS but not for a client that resumes.
     fromRevision && !isStale
-      ? open({ datacenter, fromRevision, history }, signal)
+      ? open({ datacenter, fromRevision, history, relay }, signal)
       : watches.watch(
           { ...subject, name: keyOf(subject.name), open: (either) => open({ datacenter }, either) },
           signal,

@@ -1,5 +1,6 @@
 import { ApiError, type Watch, type WatchEvent } from '@tribune/protocol';
-import { BoundedMap } from '@tribune/platform';
+import { BoundedMap, declareSize } from '@tribune/platform';
+import { memoryOf } from '@tribune/state-store';
 
 /** Something of another datacenter that can be watched. */
 export interface RemoteSubject<Item, Key> {
@@ -13,6 +14,7 @@ export interface RemoteSubject<Item, Key> {
 
 /** Changes that wait for a slow watcher. With more it gets a snapshot instead. */
 const BACKLOG_MAX = 2_048;
+const BACKLOG_BYTES_MAX = declareSize({ name: 'federation.watchBacklogBytes', default: 4 << 20, min: 1_024 });
 
 /** Watches of other datacenters. Those of the same thing share one subscription, which ends with the last of them. */
 export class SharedWatches {
@@ -48,18 +50,30 @@ export class SharedWatches {
 
 /** How far one watcher has come. */
 class Place<Item, Key> {
-  readonly backlog: WatchEvent<Item, Key>[] = [];
+  private readonly backlog: { readonly event: WatchEvent<Item, Key>; readonly bytes: number }[] = [];
+  private bytes = 0;
   needsSnapshot = true;
   wake: () => void = () => undefined;
 
-  add(event: WatchEvent<Item, Key>): void {
+  /** @param bytesOf is called only if the watcher is behind */
+  add(event: WatchEvent<Item, Key>, bytesOf: () => number): void {
     // The snapshot will contain it.
-    if (!this.needsSnapshot) this.backlog.push(event);
-    if (this.backlog.length > BACKLOG_MAX) {
-      this.backlog.length = 0;
+    if (!this.needsSnapshot) {
+      const bytes = this.backlog.length > 0 ? bytesOf() : 0;
+      this.backlog.push({ event, bytes });
+      this.bytes += bytes;
+    }
+    if (this.backlog.length > BACKLOG_MAX || BACKLOG_BYTES_MAX.isExceededBy(this.bytes)) {
+      this.backlog.length = this.bytes = 0;
       this.needsSnapshot = true;
     }
     this.wake();
+  }
+
+  take(): WatchEvent<Item, Key> | undefined {
+    const next = this.backlog.shift();
+    this.bytes -= next?.bytes ?? 0;
+    return next?.event;
   }
 }
 
@@ -101,7 +115,7 @@ class SharedWatch<Item, Key> {
   }
 
   private nextFor(place: Place<Item, Key>): WatchEvent<Item, Key> | undefined {
-    if (!place.needsSnapshot) return place.backlog.shift();
+    if (!place.needsSnapshot) return place.take();
     if (!this.last) return undefined;
     place.needsSnapshot = false;
     return { kind: 'snapshot', ...this.last, items: [...this.items.values()] };
@@ -125,7 +139,8 @@ class SharedWatch<Item, Key> {
     else for (const key of event.removals) this.items.delete(idOfKey(key));
     for (const item of event.kind === 'snapshot' ? event.items : event.upserts) this.items.set(idOf(item), item);
     this.last = { revision: event.revision, history: event.history };
-    for (const place of this.places) place.add(event);
+    let bytes: number | undefined;
+    for (const place of this.places) place.add(event, () => (bytes ??= memoryOf(event)));
   }
 
   /** A watch that comes now needs a new subscription. */

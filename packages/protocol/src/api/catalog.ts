@@ -140,6 +140,8 @@ export interface InstanceKey {
 export type WatchEvent<Item, Key> = WatchChange<Item, Key> & {
   /** Needed to resume; see {@link WatchOptions}. */
   readonly history: string;
+  /** The next event continues this one. Only a watch with a {@link WatchOptions.relay} gets such parts. */
+  readonly more?: boolean;
 };
 
 export type WatchChange<Item, Key> =
@@ -166,6 +168,13 @@ export interface WatchOptions {
   readonly history?: string;
   /** The watch stays open when its agent loses the leader. This option is not sent to other processes. @default false */
   readonly isStale?: boolean;
+  /** The caller only passes the events on, so those of another process need not be assembled. @default events are whole */
+  readonly relay?: WatchRelay | undefined;
+}
+
+/** A watch that reads from another process sets this, so that a slow client is charged for what waits at that end. */
+export interface WatchRelay {
+  countUnread?: (count: (bytes: number, shared?: object) => void) => void;
 }
 
 /** Which instances a watch gives. @default those of the service */

@@ -78,20 +78,25 @@ function callsOf(stub: Stub, caller: ApiCaller<CatalogProto['Catalog']>): LocalC
       const open = () => caller.limited(stub.watch(request, caller.metadata()));
       const fromWire = (event: Received<CatalogProto['WatchEvent']>) =>
         withRemovals(partFromWire(event, 'instances', wire.instanceFromWire), instanceKeyFromWire);
-      return caller.watch(() => readWatch(open, fromWire, signal));
+      return caller.watch(() => readWatch(open, fromWire, signal, options.relay));
     },
     watchServices({ datacenter = '', ...options }, signal) {
       const open = () =>
         caller.limited(stub.watchServices({ datacenter, ...watchOptionsToWire(options) }, caller.metadata()));
       return caller.watch(() =>
-        readWatch(open, (event) => withRemovals(listPartFromWire(event, sentName), sentName), signal),
+        readWatch(open, (event) => withRemovals(listPartFromWire(event, sentName), sentName), signal, options.relay),
       );
     },
     watchNodes({ node = '', datacenter = '', ...options }, signal) {
       const open = () =>
         caller.limited(stub.watchNodes({ node, datacenter, ...watchOptionsToWire(options) }, caller.metadata()));
       return caller.watch(() =>
-        readWatch(open, (event) => withRemovals(listPartFromWire(event, wire.listedNodeFromWire), sentName), signal),
+        readWatch(
+          open,
+          (event) => withRemovals(listPartFromWire(event, wire.listedNodeFromWire), sentName),
+          signal,
+          options.relay,
+        ),
       );
     },
   };

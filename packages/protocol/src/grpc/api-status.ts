@@ -2,6 +2,7 @@ import { Metadata, status, type ServiceError } from '@grpc/grpc-js';
 import { messageOf } from '@tribune/platform';
 import { withLocalNames } from '@tribune/tenancy';
 import { ApiError, unknownOutcome, type ApiErrorDetail } from '../api/api-error';
+import { RESPONSE_TOO_LARGE } from './rpc-error';
 import { RpcError, toServiceError } from './server';
 
 const STATUS: Record<ApiErrorDetail['code'], status> = {
@@ -34,6 +35,8 @@ export function apiErrorFromStatus(thrown: unknown, isWrite: boolean): Error {
     new ApiError(detail, detail.code === 'UNKNOWN' && !isFromServer(metadata) ? unknownOutcome(message) : message, {
       cause: thrown,
     });
+  // grpc-js reports whatever keeps it from decoding a message as its own failure.
+  if (message.endsWith(RESPONSE_TOO_LARGE)) return new ApiError({ code: 'RESOURCE_EXHAUSTED' }, RESPONSE_TOO_LARGE);
   switch (code) {
     case status.INVALID_ARGUMENT:
       return fail({

@@ -65,23 +65,31 @@ export function catalogService(
     watch: (call) =>
       void serveWatch(
         call,
-        ({ service, connect, kind, ...request }, signal, token, sender) =>
-          apiFor(token, sender).watch(service, { ...watchOptions(request), connect, ...(kind && { kind }) }, signal),
+        ({ service, connect, kind, ...request }, signal, token, sender, relay) =>
+          apiFor(token, sender).watch(
+            service,
+            { ...watchOptions(request), relay, connect, ...(kind && { kind }) },
+            signal,
+          ),
         instanceBytes,
         (part) => partToWire(withRemovals(part, instanceKeyToWire), 'instances', wire.instanceToWire),
       ),
     watchServices: (call) =>
       void serveWatch(
         call,
-        (request, signal, token, sender) => apiFor(token, sender).watchServices(watchOptions(request), signal),
+        (request, signal, token, sender, relay) =>
+          apiFor(token, sender).watchServices({ ...watchOptions(request), relay }, signal),
         nameBytes,
         (part) => listPartToWire(withRemovals(part, shown), shown),
       ),
     watchNodes: (call) =>
       void serveWatch(
         call,
-        ({ node, ...request }, signal, token, sender) =>
-          apiFor(token, sender).watchNodes({ ...watchOptions(request), ...(node === '' ? {} : { node }) }, signal),
+        ({ node, ...request }, signal, token, sender, relay) =>
+          apiFor(token, sender).watchNodes(
+            { ...watchOptions(request), relay, ...(node === '' ? {} : { node }) },
+            signal,
+          ),
         nodeBytes,
         (part) => listPartToWire(withRemovals(part, shown), wire.listedNodeToWire),
       ),

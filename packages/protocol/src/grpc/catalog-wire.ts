@@ -2,6 +2,7 @@ import {
   aggregatedStatus,
   checkIn,
   indexedCheck,
+  sharedTags,
   type CheckServiceNode,
   type HealthCheck,
   type Node,
@@ -126,7 +127,10 @@ export function checkToWire(check: Local<Unindexed<HealthCheck>>): Sent<CatalogP
 
 export function checkFromWire(wire: Received<CatalogProto['Check']>, field = 'check'): Local<HealthCheck> {
   const definition = jsonFromWire(wire.definitionJson, `${field}.definition_json`) ?? {};
-  return indexedCheck(checkIn(DEFAULT_TENANT, { ...wire, definition }), indexesFromWire(wire, field));
+  return indexedCheck(
+    checkIn(DEFAULT_TENANT, { ...wire, definition, serviceTags: sharedTags(wire.serviceTags) }),
+    indexesFromWire(wire, field),
+  );
 }
 
 /** Converts a node of a response, which names its partition. */

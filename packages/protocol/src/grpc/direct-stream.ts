@@ -11,6 +11,7 @@ import type { Http2Stream, ServerHttp2Stream } from 'node:http2';
 import type { Readable, Writable } from 'node:stream';
 import { isBrokenInvariant } from '@tribune/platform';
 import { MessageFrames, writeFramed } from './message-frames';
+import { limitBuffer, ReadAhead } from './read-ahead';
 import { toServiceError } from './server';
 
 interface Codec {
@@ -21,6 +22,8 @@ interface Codec {
 interface ServerCall {
   /** Absent behind an interceptor. */
   readonly stream?: ServerHttp2Stream;
+  /** An interceptor passes everything on to this. */
+  readonly nextCall?: ServerCall;
   readonly handler: Codec;
   readonly maxReceiveMessageSize: number;
   readonly incomingEncoding: string;
@@ -69,6 +72,21 @@ export function serveDirectly<Request, Response>(
   writeDirectly(end, () => stream.headersSent);
 }
 
+/** Returns the HTTP/2 stream of a call that this process serves. */
+export function servedStreamOf(call: object): ServerHttp2Stream | undefined {
+  let inner = (call as { readonly call?: ServerCall }).call;
+  while (inner?.nextCall) inner = inner.nextCall;
+  return inner?.stream;
+}
+
+/** A stream of which there can be thousands is full at this size, instead of Node's 64 KiB. */
+const LITTLE_BYTES = 16 << 10;
+
+export function bufferLittle(call: object): void {
+  const stream = servedStreamOf(call);
+  if (stream) limitBuffer(stream, '_writableState', LITTLE_BYTES);
+}
+
 /** For the client's side, when the call is made. The server must not compress. */
 export function callDirectly<Response>(
   call: ClientReadableStream<Response> | ClientDuplexStream<never, Response>,
@@ -85,7 +103,8 @@ export function callDirectly<Response>(
     const { http2Stream: stream, decoder } = attempt.call.child;
     const end = { call, stream, codec: call as unknown as Codec, fail };
     call.once('status', () => stream.removeAllListeners('data'));
-    if (!isAmidMessages(attempt.call.child)) readDirectly(end, decoder.maxReadMessageLength);
+    if (isAmidMessages(attempt.call.child)) new ReadAhead(call, stream).takeSingly();
+    else readDirectly(end, decoder.maxReadMessageLength);
     if ('write' in call)
       writeDirectly({ ...end, call }, () => attempt.nextMessageToSend === retrying!.getNextBufferIndex());
   });
@@ -93,12 +112,13 @@ export function callDirectly<Response>(
 
 /** @param bytesMax of a message; -1 for no limit */
 function readDirectly({ call, stream, codec, fail }: End<Readable>, bytesMax: number): void {
-  const frames = new MessageFrames(bytesMax < 0 ? Infinity : bytesMax, (bytes) => {
+  const ahead = new ReadAhead(call, stream, () => frames.heldBytes);
+  const frames: MessageFrames = new MessageFrames(bytesMax < 0 ? Infinity : bytesMax, (bytes) => {
     if (call.destroyed) return;
     const message = codec.deserialize(bytes);
     if (call.readableFlowing && call.readableLength === 0) call.emit('data', message);
     // grpc-js resumes it when the call is read again.
-    else if (!call.push(message)) stream.pause();
+    else if (!ahead.push(message, bytes.length)) stream.pause();
   });
   stream.removeAllListeners('data').on('data', (chunk: Buffer) => {
     try {

@@ -40,10 +40,10 @@ export function kvService(
     watch: (call) =>
       void serveWatch(
         call,
-        (request, signal, token, sender) =>
+        (request, signal, token, sender, relay) =>
           apiFor(token, sender).watch(
             request.prefix,
-            { ...watchOptionsFromWire(request), exact: request.exact },
+            { ...watchOptionsFromWire(request), exact: request.exact, relay },
             signal,
           ),
         entryBytes,

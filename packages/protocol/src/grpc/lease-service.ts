@@ -7,8 +7,8 @@ import { callerLeft, hasClosed, isAwaited, keepPinging, requireStream, silenceOf
 import { HeldLease } from './held-lease';
 import * as wire from './lease-wire';
 import type { Implementation, LeaseProto, Received } from './messages';
+import { PacedWriter } from './paced-writer';
 import { tokenOf } from './permission';
-import { drained } from './watch-stream';
 import { safeFromWire } from './wire-fields';
 
 type HoldCall = Parameters<Implementation<LeaseProto['Leases']>['hold']>[0];
@@ -42,8 +42,9 @@ export function leaseService(
 /** Messages are handled one after the other. Only an end by the client is a release: a broken connection may come back elsewhere. */
 async function hold(call: HoldCall, api: LocalCalls<LeaseApi>): Promise<void> {
   const fail = (error: unknown): void => void call.emit('error', asAnswer(apiErrorToStatus(error)));
+  const writer = new PacedWriter(call);
   const respond = (instance: LeasedInstance): boolean =>
-    call.write(wire.instanceToWire({ ...instance, revision: undefined }));
+    writer.write(wire.instanceToWire({ ...instance, revision: undefined }));
   const lease = new HeldLease(api, {
     isPresent: () => isAwaited(call),
     silenceMs: () => silenceOf(call),
@@ -66,7 +67,7 @@ async function hold(call: HoldCall, api: LocalCalls<LeaseApi>): Promise<void> {
       if (!registration) continue;
       const instance = await lease.register(wire.registrationFromWire(registration));
       // Who sends registrations without reading the answers has to wait.
-      if (!respond(instance)) await drained(call, broken.signal);
+      if (!respond(instance)) await writer.taken();
     }
     lease.abandon();
     if (!(await hasClosed(call))) throw callerLeft();

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import {
   makeGenericClientConstructor,
+  status,
   type MethodDefinition,
   type ServiceClientConstructor,
   type ServiceDefinition,
@@ -9,7 +10,9 @@ import {
 import type { PackageDefinition } from '@grpc/proto-loader';
 import type { IConversionOptions } from 'protobufjs';
 import { BufferReader } from 'protobufjs/minimal';
+import { BoundedMap, declareSize, withinHeap } from '@tribune/platform';
 import type * as FileDescriptors from './file-descriptors';
+import { RESPONSE_TOO_LARGE, RpcError } from './rpc-error';
 import { methodsOf, type MessageType, type ServiceMethod } from './service-methods';
 
 const BUNDLED = join(__dirname, 'proto');
@@ -119,6 +122,7 @@ function load(name: ServiceName): Loaded {
 function methodDefinition(service: ServiceName, method: ServiceMethod): MethodDefinition<object, object> {
   const request = codecOf(() => method.request);
   const response = codecOf(() => method.response);
+  const decode = service === 'tribune.catalog.v1.Catalog' ? ifItFits(response.deserialize) : response.deserialize;
   const isPublicWatch = method.name.startsWith('Watch') && PUBLIC_SERVICES.some((name) => name === service);
   return {
     path: `/${service}/${method.name}`,
@@ -128,7 +132,7 @@ function methodDefinition(service: ServiceName, method: ServiceMethod): MethodDe
     requestSerialize: request.serialize,
     requestDeserialize: request.deserialize,
     responseSerialize: method.name.startsWith('Watch') ? encodedOnce(response.serialize) : response.serialize,
-    responseDeserialize: isPublicWatch ? decodedOnce(response.deserialize) : response.deserialize,
+    responseDeserialize: isPublicWatch ? decodedOnce(decode) : decode,
   };
 }
 
@@ -154,11 +158,40 @@ function codecOf(typeOf: () => MessageType) {
   };
 }
 
-/** A client agent receives one change for many watchers in a row. */
-function decodedOnce(deserialize: (bytes: Buffer) => object): (bytes: Buffer) => object {
-  let last: { readonly bytes: Buffer; readonly message: object } | undefined;
+/** A response of the catalog consists of short texts, which take many times its size in memory. */
+function ifItFits(deserialize: (bytes: Buffer) => object): (bytes: Buffer) => object {
+  const bytesMax = withinHeap(Infinity, 1 / 20);
   return (bytes) => {
-    if (!last?.bytes.equals(bytes)) last = { bytes, message: deserialize(bytes) };
+    if (bytes.length > bytesMax) throw new RpcError(status.RESOURCE_EXHAUSTED, RESPONSE_TOO_LARGE);
+    return deserialize(bytes);
+  };
+}
+
+const DECODED_MAX = declareSize({ name: 'protocol.decodedMessages', default: 64, min: 2 });
+const DECODED_BYTES_MAX = 2 << 20;
+/** A shorter message is compared only with the last one. Longer ones are found by a beginning of this length. */
+const HEAD_BYTES = 256;
+
+interface Decoded {
+  readonly bytes: Buffer;
+  readonly message: object;
+}
+
+/** A client agent receives one change for many watchers: in a row, or mixed with the next changes if they are large. */
+function decodedOnce(deserialize: (bytes: Buffer) => object): (bytes: Buffer) => object {
+  const recent = new BoundedMap<string, Decoded>({ sizeMax: DECODED_MAX, weightMax: DECODED_BYTES_MAX });
+  const decoded = (bytes: Buffer): Decoded => {
+    if (bytes.length < HEAD_BYTES) return { bytes, message: deserialize(bytes) };
+    const key = bytes.toString('latin1', 0, HEAD_BYTES);
+    const known = recent.use(key);
+    if (known?.bytes.equals(bytes)) return known;
+    const made = { bytes, message: deserialize(bytes) };
+    recent.set(key, made, bytes.length);
+    return made;
+  };
+  let last: Decoded | undefined;
+  return (bytes) => {
+    if (!last?.bytes.equals(bytes)) last = decoded(bytes);
     return last.message;
   };
 }

@@ -41,6 +41,11 @@ export class MessageFrames {
     private readonly take: (message: Buffer) => void,
   ) {}
 
+  /** The beginning of a message that is not complete yet has this size. */
+  get heldBytes(): number {
+    return this.held.reduce((sum, { length }) => sum + length, 0);
+  }
+
   /** Throws an {@link RpcError} for a message that is too long, or compressed. */
   add(chunk: Buffer): void {
     if (this.held.length === 0) return this.split(chunk);

@@ -1,4 +1,4 @@
-import type { Writable } from 'node:stream';
+import type { Readable, Writable } from 'node:stream';
 import {
   Metadata,
   status,
@@ -17,10 +17,12 @@ import { unknownOutcome } from '../api/api-error';
 import type { Sender } from '../api/origin';
 import { apiErrorToStatus, relayedTrailers } from './api-status';
 import { senderOf, withSender, withTenant, type CallSender } from './call-sender';
-import { serveDirectly } from './direct-stream';
+import { serveDirectly, servedStreamOf } from './direct-stream';
 import { rawDefinition, type ServiceName } from './load-service';
 import { tokenOf, withToken } from './permission';
+import { limitBuffer } from './read-ahead';
 import type { GrpcServer } from './server';
+import { awaitReader, type SlowReader } from './slow-readers';
 
 export interface RelayOptions {
   /** For the next call. A thrown error is the answer. */
@@ -46,6 +48,8 @@ export interface OfferedStream {
   /** Opens the same call at the other process, for a taker that passes the messages on itself. */
   readonly forward: () => ClientDuplexStream<Buffer, Buffer>;
 }
+
+const WINDOW_BYTES = 64 << 10;
 
 type Method = MethodDefinition<Buffer, Buffer>;
 type ServerStream = ServerWritableStream<Buffer, Buffer> | ServerDuplexStream<Buffer, Buffer>;
@@ -136,9 +140,31 @@ function join(call: ServerStream, asked: ClientReadableStream<Buffer>, hasReques
   asked.on('metadata', () => call.sendMetadata(new Metadata()));
   asked.on('error', ({ code, details }: ServiceError) => call.emit('error', { code, details }));
   // Both carry objects, which Node's types of pipes do not know.
-  asked.pipe(call as unknown as Writable);
-  if (hasRequests) (call as ServerDuplexStream<Buffer, Buffer>).pipe(asked as unknown as Writable);
+  pipeSingly(asked, call as unknown as Writable);
+  if (hasRequests) pipeSingly(call as ServerDuplexStream<Buffer, Buffer>, asked as unknown as Writable);
   for (const event of ['cancelled', 'close'] as const) call.on(event, () => asked.cancel());
+  countWhileFull(call, asked);
+}
+
+/** Each side would otherwise hold 16 messages of any size. grpc-js reads and sends them one at a time anyway. */
+function pipeSingly(from: Readable, to: Writable): void {
+  limitBuffer(from, '_readableState', 1);
+  limitBuffer(to, '_writableState', 1);
+  from.pipe(to);
+}
+
+/** Besides the message that is being sent, the relay holds the next one, and as much as HTTP/2 lets the other process send. */
+function countWhileFull(call: ServerStream, asked: Readable): void {
+  const stream = servedStreamOf(call);
+  const reader: SlowReader = {
+    stream,
+    countUnread: (count) => count(2 * (stream?.writableLength ?? 0) + WINDOW_BYTES),
+  };
+  let forget: (() => void) | undefined;
+  asked.on('pause', () => {
+    if (call.writableNeedDrain) forget = awaitReader(reader);
+  });
+  for (const event of ['drain', 'finish', 'close']) call.on(event, () => forget?.());
 }
 
 function metadataOf(

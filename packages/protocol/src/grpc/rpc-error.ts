@@ -13,3 +13,5 @@ export function toServiceError(thrown: unknown): Partial<ServiceError> {
   const code = thrown instanceof RpcError ? thrown.detail.status : status.INTERNAL;
   return { code, details: messageOf(thrown), message: messageOf(thrown) };
 }
+
+export const RESPONSE_TOO_LARGE = 'the response is too large for the memory of this agent: ask for less, or for pages';

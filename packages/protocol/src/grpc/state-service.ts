@@ -16,6 +16,7 @@ import { PartialFeeds, type PartialFeed } from './partial-feeds';
 import { tokenOf } from './permission';
 import { ResultBatcher, type ProposeCall } from './result-batcher';
 import { refused, RpcError, toServiceError, unary } from './server';
+import { queueLittle } from './read-ahead';
 import * as wire from './state-wire';
 
 /** Calls that a server forwards carry this, so that they are never forwarded a second time. */
@@ -251,6 +252,7 @@ export class StateService {
     call.on('close', release);
     call.on('cancelled', release);
     call.on('error', release);
+    queueLittle(call);
     try {
       for await (const event of stream) {
         if (event.kind === 'progress') partial.revision = Math.max(partial.revision, event.revision);

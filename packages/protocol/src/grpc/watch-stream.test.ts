@@ -40,3 +40,12 @@ test('watchers of the same thing get the same message, which is encoded once', a
   const { responseSerialize } = loadService('tribune.kv.v1.KV').definition['Watch']!;
   expect(responseSerialize(first!)).toBe(responseSerialize(second!));
 });
+
+test('a part that is passed on stays one for the client', async () => {
+  const part = { kind: 'snapshot', revision: 2, items: [entry('a'), entry('b')], history: 'h' } as const;
+  const sent = await sentTo([
+    { ...part, more: true },
+    { ...part, items: [entry('c')] },
+  ]);
+  expect(sent).toMatchObject([{ snapshot: { more: true } }, { snapshot: { more: false } }]);
+});

@@ -1,41 +1,46 @@
-import { once } from 'node:events';
 import type { ClientReadableStream, ServerWritableStream, ServiceError } from '@grpc/grpc-js';
-import { eventLoopTurns, systemClock, timeLimit } from '@tribune/platform';
-import { ApiError } from '../api/api-error';
-import type { Watch, WatchEvent } from '../api/catalog';
+import { eventLoopTurns, systemClock } from '@tribune/platform';
+import type { Watch, WatchEvent, WatchRelay } from '../api/catalog';
 import { apiErrorFromStatus, apiErrorToStatus, asAnswer } from './api-status';
 import { senderOf, type CallSender } from './call-sender';
-import { callDirectly, serveDirectly } from './direct-stream';
+import { bufferLittle, callDirectly, serveDirectly } from './direct-stream';
+import { PacedWriter } from './paced-writer';
 import { tokenOf } from './permission';
-import { PartAssembler, partsOf, type WatchPart } from './watch-wire';
+import { countReadAhead, receiveLittle } from './read-ahead';
+import { PartAssembler, partsOf, relayedEvent, type WatchPart } from './watch-wire';
 
-/** A watch is closed if the client reads nothing for this time. It can resume with a snapshot. Milliseconds. */
-const STALLED_MS = 60_000;
-/** Limit of unread messages of all clients; above it a slow watch is closed at once. */
-const UNREAD_MESSAGES_MAX = 1_024;
-let unread = 0;
 /** Without a reason, each abort would create an exception with a stack trace. */
 const ENDED = new Error('the watch has ended');
 
 /** Serves one watch. The next message is created after the client has read the last, so a slow client costs one message. */
-export async function serveWatch<Request extends { readonly pageSize: number }, Item, Key, Wire>(
+export async function serveWatch<Request extends { readonly pageSize: number }, Item, Key, Wire extends object>(
   call: ServerWritableStream<Request, Wire>,
-  open: (request: Request, signal: AbortSignal, token: string, sender: CallSender) => Watch<WatchEvent<Item, Key>>,
+  open: (
+    request: Request,
+    signal: AbortSignal,
+    token: string,
+    sender: CallSender,
+    relay: WatchRelay,
+  ) => Watch<WatchEvent<Item, Key>>,
   bytesOf: (item: Item) => number,
   toWire: (part: WatchPart<Item, Key>) => NoInfer<Wire>,
 ): Promise<void> {
   serveDirectly(call);
+  bufferLittle(call);
   const aborter = new AbortController();
   const abort = (): void => aborter.abort(ENDED);
   for (const event of ['cancelled', 'close', 'error'] as const) call.on(event, abort);
+  const relay: WatchRelay = {};
+  const writer = new PacedWriter(call, (count) => relay.countUnread?.(count));
   try {
-    for await (const event of open(call.request, aborter.signal, tokenOf(call), senderOf(call))) {
+    for await (const event of open(call.request, aborter.signal, tokenOf(call), senderOf(call), relay)) {
       for (const part of sharedParts(event, bytesOf, toWire, call.request.pageSize || Infinity)) {
         if (eventLoopTurns.isSpent) await eventLoopTurns.next();
         const startMs = systemClock.monotonicMs();
-        const isTaken = call.write(part());
+        const { message, bytes } = part();
+        const isTaken = writer.write(message, bytes);
         eventLoopTurns.charge(systemClock.monotonicMs() - startMs);
-        if (!isTaken) await drained(call, aborter.signal);
+        if (!isTaken) await writer.taken();
         if (aborter.signal.aborted) return;
       }
     }
@@ -45,52 +50,38 @@ export async function serveWatch<Request extends { readonly pageSize: number }, 
   }
 }
 
-interface SharedMessage {
+interface Message {
+  readonly message: object;
+  readonly bytes: number;
+}
+
+interface SharedMessage extends Message {
   readonly revision: number;
   readonly history: string;
-  readonly message: unknown;
 }
 
 /** By the rows of the event, which all watchers of the same thing share. */
 const messages = new WeakMap<object, SharedMessage>();
 
 /** The messages of an event, each made when it is sent. One that has the whole event is the same for all watchers. */
-function* sharedParts<Item, Key, Wire>(
+function* sharedParts<Item, Key>(
   event: WatchEvent<Item, Key>,
   bytesOf: (item: Item) => number,
-  toWire: (part: WatchPart<Item, Key>) => Wire,
+  toWire: (part: WatchPart<Item, Key>) => object,
   itemsMax: number,
-): Generator<() => Wire> {
+): Generator<() => Message> {
   const { revision, history } = event;
   const rows = event.kind === 'snapshot' ? event.items : event.upserts;
   const count = rows.length + (event.kind === 'delta' ? event.removals.length : 0);
   const known = count <= itemsMax ? messages.get(rows) : undefined;
-  if (known?.revision === revision && known.history === history) return yield () => known.message as Wire;
-  let isWhole = true;
+  if (known?.revision === revision && known.history === history) return yield () => known;
   for (const part of partsOf(event, bytesOf, itemsMax)) {
-    isWhole &&= !part.more;
+    const isWhole = part.items.length + part.removals.length === count;
     yield () => {
-      const message = toWire(part);
-      if (isWhole) messages.set(rows, { revision, history, message });
-      return message;
+      const made = { revision, history, message: toWire(part), bytes: part.bytes ?? 0 };
+      if (isWhole) messages.set(rows, made);
+      return made;
     };
-  }
-}
-
-/** Resolves when the client has read enough for another message. */
-export async function drained(call: NodeJS.EventEmitter, signal: AbortSignal): Promise<void> {
-  if (unread >= UNREAD_MESSAGES_MAX)
-    throw new ApiError({ code: 'RESOURCE_EXHAUSTED' }, 'too many unread messages of slow clients');
-  unread++;
-  const limit = timeLimit(signal, STALLED_MS);
-  try {
-    await once(call, 'drain', { signal: limit.signal });
-  } catch (error) {
-    if (!signal.aborted)
-      throw new ApiError({ code: 'RESOURCE_EXHAUSTED' }, 'the client reads too slowly', { cause: error });
-  } finally {
-    limit.end();
-    unread--;
   }
 }
 
@@ -102,10 +93,13 @@ export async function* readWatch<Item, Key, Wire extends object>(
   open: () => ClientReadableStream<Wire>,
   fromWire: (wire: Wire) => WatchPart<Item, Key>,
   signal: AbortSignal,
+  relay?: WatchRelay,
 ): AsyncGenerator<WatchEvent<Item, Key>> {
   if (signal.aborted) return;
   const call = open();
   callDirectly(call);
+  receiveLittle(call);
+  if (relay) relay.countUnread = (count) => countReadAhead(call, count);
   const cancel = (): void => call.cancel();
   signal.addEventListener('abort', cancel, { once: true });
   const assembler = new PartAssembler<Item, Key>();
@@ -113,7 +107,7 @@ export async function* readWatch<Item, Key, Wire extends object>(
     for await (const wire of call as AsyncIterable<Wire>) {
       const part = (parts.get(wire) as WatchPart<Item, Key> | undefined) ?? fromWire(wire);
       parts.set(wire, part);
-      const event = assembler.add(part);
+      const event = relay ? relayedEvent(part) : assembler.add(part);
       if (event) yield event;
     }
   } catch (thrown) {

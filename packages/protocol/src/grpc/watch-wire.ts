@@ -11,6 +11,8 @@ export interface WatchPart<Item, Key> {
   readonly removals: readonly Key[];
   readonly more: boolean;
   readonly history: string;
+  /** Its estimated size, if it was cut here. */
+  readonly bytes?: number;
 }
 
 /** Size of one message: bounds the memory per slow client and stays below the default receive limit (4 MiB). */
@@ -32,12 +34,13 @@ export function* partsOf<Item, Key>(
   do {
     let to = from;
     const end = Math.min(all.length, from + itemsMax);
-    for (let bytes = 0; to < end && (to === from || !PART_BYTES.isExceededBy(bytes + bytesOf(all[to]!))); to++)
+    let bytes = 0;
+    for (; to < end && (to === from || !PART_BYTES.isExceededBy(bytes + bytesOf(all[to]!))); to++)
       bytes += bytesOf(all[to]!);
     const gone = removals.slice(removed, removed + Math.min(removalsPerPart, itemsMax - (to - from)));
     removed += gone.length;
-    const more = to < all.length || removed < removals.length;
-    yield { kind, revision, items: all.slice(from, to), removals: gone, more, history };
+    const more = to < all.length || removed < removals.length || event.more === true;
+    yield { kind, revision, items: all.slice(from, to), removals: gone, more, history, bytes };
     from = to;
   } while (from < all.length || removed < removals.length);
 }
@@ -64,6 +67,10 @@ export class PartAssembler<Item, Key> {
     return part.more ? undefined : eventOf({ ...part, items: this.items.splice(0), removals: this.removals.splice(0) });
   }
 }
+
+/** Returns a part as an event that the next one may continue. */
+export const relayedEvent = <Item, Key>(part: WatchPart<Item, Key>): WatchEvent<Item, Key> =>
+  part.more ? { ...eventOf(part), more: true } : eventOf(part);
 
 const eventOf = <Item, Key>({
   kind,

@@ -22,7 +22,7 @@ const WITH_PROCESS_STATE = [
   'platform/dist/memory/process-memory.js',
   'platform/dist/network/inherited-sockets.js',
   'platform/dist/network/spare-descriptors.js',
-  'protocol/dist/grpc/watch-stream.js',
+  'protocol/dist/grpc/slow-readers.js',
 ];
 
 export const hasProcessState = (path: string): boolean => WITH_PROCESS_STATE.some((end) => path.endsWith(end));

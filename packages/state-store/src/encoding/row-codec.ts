@@ -1,4 +1,12 @@
-import type { HealthCheck, KvEntry, Lease, Node, ServiceInstance, Session } from '@tribune/model';
+import {
+  sharedTags,
+  type HealthCheck,
+  type KvEntry,
+  type Lease,
+  type Node,
+  type ServiceInstance,
+  type Session,
+} from '@tribune/model';
 import { ownedValue, sharedFlags } from './owned-value';
 import type {
   CoordinateRow,
@@ -136,7 +144,7 @@ export const checkCodec = codec<HealthCheck>(
     output: f[5],
     serviceId: f[6],
     serviceName: f[7],
-    serviceTags: f[8],
+    serviceTags: sharedTags(f[8]),
     type: f[9],
     interval: f[13] ?? '',
     timeout: f[14] ?? '',
