@@ -18,20 +18,17 @@ export interface StampsCollaborators {
   readonly appliedMs: () => number;
 }
 
-interface Known {
-  readonly grant: Grant | undefined;
-  readonly author: Author;
-}
-
 const AUTHORS_MAX = declareSize({ name: 'raft-core.cachedAuthors', default: 4_096, min: 1 });
+/** This bounds the descriptions of their tokens together. */
+const DESCRIPTION_BYTES_MAX = 4 << 20;
 /** Differences between the clocks of servers, and small corrections. Larger ones are most likely repairs of a wrong clock. */
 const BACK_MAX_MS = 60_000;
 
 /** Adds to commands who wants them, when, and why. Only the leader does this, so that all entries have the time of one clock. */
 export class Stamps {
-  private readonly authors = new BoundedMap<string, Known>({ sizeMax: AUTHORS_MAX });
+  private readonly authors = new BoundedMap<string, Author>({ sizeMax: AUTHORS_MAX, weightMax: DESCRIPTION_BYTES_MAX });
   /** Most often the next one is the same. */
-  private last: Known | undefined;
+  private last: Author | undefined;
   private readonly leader: Author;
   private lastMs = 0;
 
@@ -60,20 +57,19 @@ export class Stamps {
     const { node, address } = origin;
     const grant = this.collaborators.grantOf(token);
     grant?.usedFrom?.(origin);
+    const { accessor = '', description = '' } = grant ?? {};
     const { last } = this;
-    if (last && last.grant === grant && last.author.address === address && last.author.node === node)
-      return last.author;
-    return (this.last = this.known(grant, node, address)).author;
+    const isSame = last?.accessor === accessor && last.address === address && last.node === node;
+    if (isSame && last.description === description) return last;
+    return (this.last = this.known({ accessor, description, node, address }));
   }
 
-  private known(grant: Grant | undefined, node: string, address: string): Known {
-    const accessor = grant?.accessor ?? '';
-    const name = `${accessor}\n${node}\n${address}`;
+  /** It keeps no grant, which would keep the former rules of its policies in memory. */
+  private known(author: Author): Author {
+    const name = `${author.accessor}\n${author.node}\n${author.address}`;
     const before = this.authors.get(name);
-    // A token whose description changes gets a new grant.
-    if (before && before.grant === grant) return before;
-    const known = { grant, author: { accessor, description: grant?.description ?? '', node, address } };
-    this.authors.set(name, known);
-    return known;
+    if (before?.description === author.description) return before;
+    this.authors.set(name, author, author.description.length);
+    return author;
   }
 }

@@ -34,6 +34,7 @@ import type { FairShare } from './fair-share';
 import { loopbackCheckRefusal } from './loopback-checks';
 import type { MemoryGuard } from './memory-guard';
 import { checkedProposal } from './proposal-check';
+import { tagCopiesRefusal } from './tag-copies';
 import type { TenantAdmission } from './tenancy/tenant-admission';
 import { largeResultsRefusal } from './txn-results';
 import { refused, type Finding, type Verdict, type Write } from './write';
@@ -73,6 +74,7 @@ export const CHECKS: readonly Check[] = [
   share,
   access,
   loopback,
+  tagCopies,
   newRule,
   order,
   keyRules,
@@ -202,6 +204,10 @@ function access(write: Write, parts: CheckParts): Finding {
 
 function loopback(write: Write, parts: CheckParts): Finding {
   return parts.isOnOneMachine ? confirmed(loopbackCheckRefusal(write, parts.view.tables), parts) : undefined;
+}
+
+function tagCopies(write: Write, parts: CheckParts): Finding {
+  return write.source === 'leader' ? undefined : confirmed(tagCopiesRefusal(write, parts.view.tables), parts);
 }
 
 /** A rule is checked before it takes its place in the order, where it makes other writes wait. */

@@ -37,7 +37,7 @@ export function feedSourceOf(machine: StateMachine): FeedSource {
   };
 }
 
-/** Rows of a node or a small service: encoded at once, which is cheaper than a snapshot of all tables. */
+/** Rows of a node or a small service: listed at once, which is cheaper than a snapshot of all tables. */
 const INSTANCES_AT_ONCE = declareSize({ name: 'raft-core.instancesAtOnce', default: 64, min: 1 });
 /** The same for a KV prefix, in bytes of its rows: reading a single key subscribes to such a topic. */
 const PREFIX_BYTES_AT_ONCE = declareSize({ name: 'raft-core.prefixBytesAtOnce', default: 65_536, min: 256 });
@@ -45,7 +45,8 @@ const ROW_BYTES = 256;
 
 function snapshotOf(machine: StateMachine, topic: Topic): Iterable<Uint8Array> {
   const { tables } = machine.view;
-  if (isSmall(tables, topic)) return [...encodeChunks(topicSnapshot(tables, topic))];
+  // Rows never change, so the list keeps their revision. Even few of them can be large, and are encoded when they are read.
+  if (isSmall(tables, topic)) return encodeChunks([...topicSnapshot(tables, topic)]);
   return encodeChunks(topicSnapshot(machine.snapshot().tables, topic));
 }
 

@@ -1,6 +1,6 @@
 import { CodedError, declareSize, eventLoopTurns, systemClock } from '@tribune/platform';
 import { type FeedEvent, type FeedRequest, type FeedStream, type IntentionPolicy, type Topic } from '@tribune/protocol';
-import { encodeDeltas, topicKey } from '@tribune/state-store';
+import { encodeDeltas, memoryOf, topicKey } from '@tribune/state-store';
 import type { ClientTokens } from './client-tokens';
 import type { StreamFences } from './deferred-fences';
 import { ofDefaultTenant, rowsOfDefaultTenant, wholeStateRefused } from './earlier-subscribers';
@@ -50,8 +50,11 @@ interface Snapshot {
 const HEARTBEATS_AHEAD_MAX = 3;
 /** Smaller snapshots are sent without yielding to the event loop. */
 const SMALL_CHUNK_BYTES = declareSize({ name: 'raft-core.smallChunkBytes', default: 16 << 10, min: 64 });
+/** No client agent keeps a larger topic for its clients. */
+const CACHED_BYTES_MAX = 32 << 20;
 /** Requests that wait while the subscriber does not read its events. */
 const REQUESTS_MAX = 65_536;
+const REQUEST_BYTES_MAX = 64 << 20;
 
 /**
  * One Feed stream. It stores only a position in the history per subscription. Events are created when the consumer asks for the
@@ -60,6 +63,7 @@ const REQUESTS_MAX = 65_536;
 export class FeedSubscriber implements FeedStream {
   private readonly subscriptions = new Subscriptions();
   private readonly requests: FeedRequest[] = [];
+  private requestBytes = 0;
   private awaited = 0;
   /** The history of the subscriber's rows while this server has yet to catch up with them. */
   private historyAhead: string | undefined;
@@ -93,11 +97,12 @@ export class FeedSubscriber implements FeedStream {
 
   send(request: FeedRequest): void {
     if (request.kind === 'fence') return this.fences?.request(request.id);
-    if (this.requests.length >= REQUESTS_MAX) {
+    if (this.requests.length >= REQUESTS_MAX || this.requestBytes > REQUEST_BYTES_MAX) {
       this.fail();
       throw new FeedError({ code: 'FEED_TOO_MANY_REQUESTS' }, 'too many requests on a feed whose events are not read');
     }
     this.requests.push(request);
+    this.requestBytes += memoryOf(request);
     this.wake();
   }
 
@@ -176,6 +181,7 @@ export class FeedSubscriber implements FeedStream {
 
   private async *handle(request: FeedRequest): AsyncGenerator<FeedEvent> {
     this.hasRequested = true;
+    this.requestBytes -= memoryOf(request);
     if (request.kind === 'await') return this.await(request.revision);
     this.drop(request.id);
     if (request.kind === 'subscribe') yield* this.subscribe(request);
@@ -421,6 +427,7 @@ export class FeedSubscriber implements FeedStream {
     const { revision, rest, hidesTenants } = taken;
     const visibility = tokenId === undefined ? this.visibility : undefined;
     let chunk = taken.head;
+    let sentBytes = 0;
     for (let first = true; !this.ended && (first || !chunk.done); first = false) {
       const all: Uint8Array = chunk.done ? encodeDeltas([]) : chunk.value;
       const visible = visibility?.rows(all) ?? all;
@@ -430,6 +437,8 @@ export class FeedSubscriber implements FeedStream {
         if (!first || SMALL_CHUNK_BYTES.isExceededBy(rows.length)) await new Promise(setImmediate);
         chunk = rest.next();
       }
+      sentBytes += rows.length;
+      if (subscription.forCache && sentBytes > CACHED_BYTES_MAX) return yield this.refuse(id);
       this.charge?.(this.tokens?.clientOf(tokenId), rows.length);
       yield { kind: 'snapshot', id, revision, rows, first, last: chunk.done === true };
     }
