@@ -133,7 +133,7 @@ export { lastUse, TOKEN_USES, unusedSinceMs, useCommands, type LastUse } from '.
 export { SERVICE_TEMPLATE, syntheticPolicy, templateNamed, TEMPLATES, type Template } from './objects/templates';
 
 export { decodeTerms, type DecodedTerms } from './resolution/grant-terms';
-export { authorizerOf, flatRules, tenantOfRules, type PolicyText } from './resolution/policy-text';
+export { authorizerOf, flatRules, parsedPolicy, tenantOfRules, type PolicyText } from './resolution/policy-text';
 export { enforceMethodAddresses, namesSpecialAddress } from './enforcement/method-addresses';
 export { tokenDirectory } from './resolution/token-directory';
 export { withRecoveryToken } from './resolution/recovery-token';

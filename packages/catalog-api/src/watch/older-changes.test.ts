@@ -5,9 +5,11 @@ import { frozenTables, type ReadTables } from '@tribune/state-store';
 import { randomCommands } from '@tribune/state-store/testing';
 import { LocalState, SimClock } from '@tribune/testkit';
 import { memoryJournal } from '../../test/harness/memory-journal';
+import { OlderChanges } from './older-changes';
 import { instanceProjection } from './projections/instances';
 import { keyProjection } from './projections/keys';
 import type { Projection } from './projections/projection';
+import { RecentChanges } from './recent-changes';
 import { watchDefaults, Watches } from './watches';
 
 const COMMANDS = 400;
@@ -88,3 +90,16 @@ describe('changes from the journal', () => {
 
 const sorted = <Item>(items: ReadonlyMap<string, Item>): ReadonlyMap<string, Item> =>
   new Map([...items].sort(([a], [b]) => (a < b ? -1 : 1)));
+
+test('a search of the journal gives up when few changes are too large', async () => {
+  const state = new LocalState(new SimClock());
+  const journal = await memoryJournal(state);
+  const after = state.machine.revision;
+  for (let at = 0; at < 10; at++)
+    state.apply({ type: 'kv', operation: { verb: 'set', key: 'a', value: Buffer.alloc(10_000, at), flags: 0n } });
+  const older = new OlderChanges(state.view, new RecentChanges(state.view, watchDefaults.recent), journal);
+  const search = (bytesMax: number) =>
+    older.search({ kinds: ['kv'] }, { after, through: state.machine.revision }, { countMax: 100, bytesMax });
+  expect([(await search(1 << 20))?.length, await search(50_000)]).toEqual([10, undefined]);
+  await journal.stop();
+});

@@ -34,22 +34,23 @@ export class OlderChanges {
     }
   }
 
-  /** The changes after a revision, up to another one. Undefined if there are more than `countMax`, or if some are missing. */
+  /** The changes after a revision, up to another one. Undefined if there are more than the limits allow, or if some are missing. */
   async search(
     search: Search,
     { after, through }: { readonly after: number; readonly through: number },
-    countMax: number,
+    { countMax, bytesMax }: { readonly countMax: number; readonly bytesMax: number },
   ): Promise<readonly RevisionChanges[] | undefined> {
     if (after < this.view.tables.indexes.floor) return undefined;
     const found = new Map<number, Delta[]>();
     const query: JournalQuery = {
       ...{ ...search, afterRevision: after, throughRevision: through, order: 'oldestFirst', limit: PAGE.value },
     };
-    for (let cursor: string | undefined, count = 0; ;) {
+    for (let cursor: string | undefined, count = 0, bytes = 0; ;) {
       const page = await this.journal.read({ ...query, cursor }, serverSecret(this.view.tables));
       PAGE.observe(page.entries.length);
       count += page.entries.length;
-      if (page.completeAfter > after || count > countMax) return undefined;
+      for (const { change } of page.entries) bytes += change.length;
+      if (page.completeAfter > after || count > countMax || bytes > bytesMax) return undefined;
       for (const { revision, change } of page.entries) {
         const deltas = found.get(revision);
         if (deltas) deltas.push(decodeChange(change));
@@ -74,7 +75,8 @@ export class OlderChanges {
     const older: RevisionChanges[] = [];
     for (let after = revision; !recent.reaches(after);) {
       const through = recent.reachesTo;
-      const found = await this.search(WATCHED, { after, through }, recent.room - older.length);
+      const limits = { countMax: recent.room - older.length, bytesMax: recent.bytesMax };
+      const found = await this.search(WATCHED, { after, through }, limits);
       if (!found) return undefined;
       older.push(...found);
       after = through;

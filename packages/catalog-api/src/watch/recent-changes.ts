@@ -77,6 +77,10 @@ export class RecentChanges {
     return this.limits.revisionsMax - (this.kept.length - this.start);
   }
 
+  get bytesMax(): number {
+    return this.limits.bytesMax;
+  }
+
   /** The changes after a revision that is not below the floor, oldest first. */
   after(revision: number): readonly RevisionChanges[] {
     return this.kept.slice(this.placeAfter(revision));

@@ -59,7 +59,7 @@ export interface SubjectLimits {
 }
 
 /** Changes that one search in the journal can find for a subject. */
-const RECALLED_MAX = 4_096;
+const RECALLED_LIMITS = { countMax: 4_096, bytesMax: 4 << 20 };
 
 /** Changes that a watcher gets at once. */
 const PAGE_MAX = declareSize({ name: 'catalog-api.watchPage', default: 256, min: 2 });
@@ -117,7 +117,7 @@ export class RowSubject<Item, Key> implements Subject<Item, Key> {
     const { past } = this.projection;
     if (recent.reaches(revision) || !past || revision >= view.revision) return;
     const span = { after: revision, through: view.revision };
-    const found = await older.search(past, span, RECALLED_MAX).catch(() => undefined);
+    const found = await older.search(past, span, RECALLED_LIMITS).catch(() => undefined);
     if (found) this.recalled.keep(span, [...this.projection.changes(view.tables, found)]);
   }
 

@@ -1,6 +1,7 @@
 import {
   AccessError,
   authorizerOf,
+  parsedPolicy,
   unknownToken,
   UNLIMITED_GRANT,
   type AccessControl,
@@ -46,6 +47,8 @@ interface KnownGrant extends Grant {
 
 /** Tokens that are remembered. */
 const TOKENS_MAX = 4_096;
+/** The texts of their policies may have this length. Tokens that are not used again keep former versions of them. */
+const POLICY_BYTES_MAX = 16 << 20;
 
 /**
  * The permissions of tokens on a client agent, which has no tokens of its own. It asks a server, and caches the response until the
@@ -55,7 +58,9 @@ export class RemoteAccess implements AccessControl {
   readonly isEnabled = true;
   readonly isRemote = true;
   readonly defaultPolicy: AccessControl['defaultPolicy'];
-  private readonly known = new BoundedMap<string, KnownGrant>({ sizeMax: TOKENS_MAX });
+  private readonly known = new BoundedMap<string, KnownGrant>({ sizeMax: TOKENS_MAX, weightMax: POLICY_BYTES_MAX });
+  /** Tokens share a parsed policy, so it counts only for one of them. */
+  private readonly payers = new WeakMap<object, string>();
   private readonly asking = new Map<string, Promise<Grant>>();
 
   constructor(
@@ -101,7 +106,7 @@ export class RemoteAccess implements AccessControl {
       // A new token can belong to a tenant that has replaced the one that the replica still shows.
       if (!isDefaultTenant(token.tenant) && !this.known.has(secret)) await this.collaborators.catchUp?.();
       const grant = this.grantOf(secret, token);
-      this.known.set(secret, grant);
+      this.known.set(secret, grant, this.chargeFor(secret, token));
       return grant;
     } catch (error) {
       if (error instanceof AccessError) {
@@ -112,6 +117,18 @@ export class RemoteAccess implements AccessControl {
       this.collaborators.logger.warn('no server tells about a token', { reason: messageOf(error), downPolicy });
       return this.withoutServers(secret);
     }
+  }
+
+  private chargeFor(secret: string, { policies }: KnownToken): number {
+    let bytes = 0;
+    for (const policy of policies) {
+      const parsed = parsedPolicy(policy, true);
+      const payer = this.payers.get(parsed);
+      if (payer !== undefined && payer !== secret && this.known.has(payer)) continue;
+      this.payers.set(parsed, secret);
+      bytes += policy.Rules.length;
+    }
+    return Math.min(bytes, POLICY_BYTES_MAX);
   }
 
   private withoutServers(secret: string): Grant {

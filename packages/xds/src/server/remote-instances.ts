@@ -4,6 +4,7 @@ import { BoundedMap, sleep, type Timer } from '@tribune/platform';
 import type { CheckServiceNode } from '@tribune/model';
 import {
   INSTANCE_IDS,
+  instanceBytes,
   WatchedItems,
   type CatalogApi,
   type InstanceKey,
@@ -21,6 +22,12 @@ const PATIENCE_MS = 3_000;
 const LAST_ANSWERS_MAX = 4_096;
 const LAST_INSTANCES_MAX = 20_000;
 
+/** An instance counts once more for each such part of its size. */
+const INSTANCE_BYTES = 8 << 10;
+
+const weightOf = (instances: Instances): number =>
+  instances.reduce((sum, one) => sum + Math.ceil(instanceBytes(one) / INSTANCE_BYTES), 0);
+
 type Instances = readonly CheckServiceNode[];
 
 interface Answer {
@@ -30,7 +37,7 @@ interface Answer {
 }
 
 /** What the streams that have ended knew last, by token and question, with the permissions that the token had. */
-type LastAnswers = BoundedMap<string, { readonly instances: Instances; readonly authorizer: Authorizer | undefined }>;
+type LastAnswers = BoundedMap<string, { readonly instances: Instances; readonly rulesId: string | undefined }>;
 
 const lastAnswers = new WeakMap<RemoteCollaborators, LastAnswers>();
 
@@ -84,7 +91,7 @@ export class RemoteInstances implements RemoteDatacenters {
   /** Returns what an earlier stream with the same token and permissions was told. */
   lastAnswer(question: RemoteQuestion, authorizer: Authorizer): Instances | undefined {
     const last = lastAnswersOf(this.collaborators).use(this.keyOf(nameOf(question)));
-    return last?.authorizer === authorizer ? last.instances : undefined;
+    return last?.rulesId === authorizer.id ? last.instances : undefined;
   }
 
   /** Keeps the answers to these questions current, and no others. */
@@ -111,7 +118,8 @@ export class RemoteInstances implements RemoteDatacenters {
   private stop(name: string, answer: Answer): void {
     const { authorizer, collaborators } = this;
     const instances = answer.current();
-    if (instances) lastAnswersOf(collaborators).set(this.keyOf(name), { instances, authorizer }, instances.length);
+    if (instances)
+      lastAnswersOf(collaborators).set(this.keyOf(name), { instances, rulesId: authorizer?.id }, weightOf(instances));
     answer.stop();
     this.endWait(name);
     this.answers.delete(name);
