@@ -11,6 +11,7 @@ const access = tokensWith({
     node_prefix "" { policy = "write" } query_prefix "" { policy = "write" } session_prefix "" { policy = "write" }
     service_prefix "" { policy = "write" intentions = "write" }`,
   web: 'node_prefix "" { policy = "read" } service "web" { policy = "write" } key_prefix "web/" { policy = "write" }',
+  oneNode: 'node "open" { policy = "read" } service_prefix "" { policy = "read" }',
 });
 
 /** Nothing listens there. */
@@ -100,6 +101,20 @@ test('the topology denies a call that no intention allows', async () => {
     { ...call, Source: 'batch', Access: 'allow', IsRegistered: false },
   ]);
   expect(await callsFor('web')).toEqual([]);
+});
+
+test('the topology has the links of proxies on hidden nodes, and tells of hidden neighbours', async () => {
+  const register = (Node: string, Service: object) =>
+    as('management', 'PUT /v1/catalog/register', { Node, Address: '10.0.0.1', Service });
+  const Upstreams = [{ DestinationName: 'store', LocalBindPort: 1 }];
+  const Proxy = { DestinationServiceName: 'shop', Mode: 'transparent', Upstreams };
+  await register('closed', { Kind: 'connect-proxy', Service: 'shop-proxy', Port: 1, Proxy });
+  for (const Service of ['shop', 'store']) await register('open', { Service });
+  const topologyOf = (name: string) => as('oneNode', `GET /v1/internal/ui/service-topology/${name}?kind=`);
+  const [shop, store] = [await topologyOf('shop'), await topologyOf('store')];
+  expect(jsonOf(shop)).toMatchObject({ Upstreams: [{ Name: 'store' }], TransparentProxy: true, FilteredByACLs: false });
+  expect(jsonOf(store)).toMatchObject({ Downstreams: [{ Name: 'shop', Nodes: ['open'] }], FilteredByACLs: true });
+  expect([shop, store].map(({ headers }) => headers['x-consul-results-filtered-by-acls'])).toEqual([undefined, 'true']);
 });
 
 test('no route changes anything for a token without permissions', async () => {

@@ -117,35 +117,40 @@ describe('the links of a topology', () => {
     ];
   }
 
-  test.each([1, 2, 3, 4])('are those of a full scan, in its order and with its hidden rows: seed %i', async (seed) => {
-    const random = seededRandom(seed);
-    const pick = <T>(all: readonly T[]): T => all[random.integer(all.length)];
-    const hasTenants = seed % 2 === 0;
-    const store = storeHarness();
-    if (hasTenants) store.apply({ type: 'entry-set', ...TENANCY, value: '{}' });
-    for (let step = 0; step < 150; step++) {
-      const own = hasTenants ? pick(TENANTS) : DEFAULT_TENANT;
-      const [node, service] = [inPartition(own.partition, `n${random.integer(4)}`), qualify(own, pick(NAMES))];
-      const kind = pick(['', '', 'connect-proxy', 'connect-proxy', 'ingress-gateway']);
-      const Upstreams = [{ DestinationName: pick(NAMES) }, { DestinationName: pick(NAMES) }];
-      const proxy = { DestinationServiceName: pick(NAMES), Mode: pick(['', '', 'transparent']), Upstreams };
-      const instance = { id: qualify(own, `i${random.integer(5)}`), service, kind, connectNative: step % 7 === 0 };
-      if (random.integer(8) === 0) store.deregister(node);
-      else store.register(node, { service: { ...instance, ...(kind === 'connect-proxy' && { proxy }) } });
-      if (step % 20 === 19) {
-        const Listeners = [{ Port: 80, Protocol: 'tcp', Services: [{ Name: pick(['*', 'web']) }] }];
-        const value = JSON.stringify({ Name: 'gate', Listeners });
-        store.apply({ type: 'entry-set', kind: ingressGateway.kind, name: 'gate', value });
+  test.each([1, 2, 3, 4])(
+    'are those of a full scan, in its order, and a token is told if it misses a neighbour: seed %i',
+    async (seed) => {
+      const random = seededRandom(seed);
+      const pick = <T>(all: readonly T[]): T => all[random.integer(all.length)];
+      const hasTenants = seed % 2 === 0;
+      const store = storeHarness();
+      if (hasTenants) store.apply({ type: 'entry-set', ...TENANCY, value: '{}' });
+      for (let step = 0; step < 150; step++) {
+        const own = hasTenants ? pick(TENANTS) : DEFAULT_TENANT;
+        const [node, service] = [inPartition(own.partition, `n${random.integer(4)}`), qualify(own, pick(NAMES))];
+        const kind = pick(['', '', 'connect-proxy', 'connect-proxy', 'ingress-gateway']);
+        const Upstreams = [{ DestinationName: pick(NAMES) }, { DestinationName: pick(NAMES) }];
+        const proxy = { DestinationServiceName: pick(NAMES), Mode: pick(['', '', 'transparent']), Upstreams };
+        const instance = { id: qualify(own, `i${random.integer(5)}`), service, kind, connectNative: step % 7 === 0 };
+        if (random.integer(8) === 0) store.deregister(node);
+        else store.register(node, { service: { ...instance, ...(kind === 'connect-proxy' && { proxy }) } });
+        if (step % 20 === 19) {
+          const Listeners = [{ Port: 80, Protocol: 'tcp', Services: [{ Name: pick(['*', 'web']) }] }];
+          const value = JSON.stringify({ Name: 'gate', Listeners });
+          store.apply({ type: 'entry-set', kind: ingressGateway.kind, name: 'gate', value });
+        }
+        const policies = [{ ID: 'p', Name: 'p', Rules: pick(RULES) }];
+        const authorizer = authorizerOf(policies, { defaultPolicy: pick(['allow', 'deny']), hasTenants });
+        const [fast, plain, whole] = [1, 2, 3].map(() => new VisibleTables(store.tables, authorizer));
+        const run = new QueryRun(resources, () => true);
+        const links = await MeshLinks.of(service, 'dc1', fast, run);
+        const found = [links.upstreams, links.downstreams, links.services(), links.unboundCallers(() => true)];
+        expect(found.map((names) => [...names])).toEqual(await scanned(service, plain, run));
+        const query = topologyQuery({ service, kind: '', datacenter: 'dc1', isAllowedByDefault: false, hasTenants });
+        const [{ members: shown }, { members: all }] = [await query(whole, run), await query(store.tables, run)];
+        expect(shown.FilteredByACLs).toBe(whole.hasHidden);
+        if (!whole.hasHidden) expect(shown).toEqual(all);
       }
-      const policies = [{ ID: 'p', Name: 'p', Rules: pick(RULES) }];
-      const authorizer = authorizerOf(policies, { defaultPolicy: pick(['allow', 'deny']), hasTenants });
-      const [fast, plain, whole] = [1, 2, 3].map(() => new VisibleTables(store.tables, authorizer));
-      const run = new QueryRun(resources, () => true);
-      const links = await MeshLinks.of(service, 'dc1', fast, run);
-      const found = [links.upstreams, links.downstreams, links.services(), links.unboundCallers(() => true)];
-      expect(found.map((names) => [...names])).toEqual(await scanned(service, plain, run));
-      await topologyQuery({ service, kind: '', datacenter: 'dc1', isAllowedByDefault: false, hasTenants })(whole, run);
-      if (plain.hasHidden) expect(whole.hasHidden).toBe(true);
-    }
-  });
+    },
+  );
 });

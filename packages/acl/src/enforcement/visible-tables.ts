@@ -90,13 +90,6 @@ export class VisibleTables extends WrappedTables implements ReadTables {
     this.visibility.isAsked = (node) => fits(this.all.nodes.get(node)?.meta);
   }
 
-  /** The query is about all instances, but reads only some. {@link hasHidden} also tells about the others. */
-  widenToAllInstances(): void {
-    const { authorizer, service: isVisible } = this.visibility;
-    if (authorizer.allowsAll('node', 'read') && authorizer.allowsAll('service', 'read')) return;
-    for (const row of this.all.services.rows()) if (!isVisible(row) && this.hasHidden) return;
-  }
-
   /** For `frozenTables`. */
   clone(): VisibleTables {
     return new VisibleTables(frozenTables(this.all), this.visibility.authorizer, this.visibility);

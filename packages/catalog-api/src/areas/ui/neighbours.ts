@@ -1,3 +1,4 @@
+import { VisibleTables } from '@tribune/acl';
 import type { Decisions } from '@tribune/config-entry';
 import type { ServiceInstance } from '@tribune/model';
 import { instanceHealth, type ReadTables } from '@tribune/state-store';
@@ -36,9 +37,10 @@ export async function neighboursJson(
   hasTenants: boolean,
 ): Promise<readonly object[]> {
   const sources = await sourcesOf(side, run);
-  const summaries = await summariesOf([...sources.keys()], tables, run);
+  const all = tables instanceof VisibleTables ? tables.all : tables;
+  const summaries = await summariesOf([...sources.keys()], all, tables, run);
   for (const name of side.routedTo ? sources.keys() : []) {
-    const datacenter = summaries.get(name)?.instances ? undefined : side.routedTo!(name);
+    const datacenter = all.services.hasSpelled(name) ? undefined : side.routedTo!(name);
     if (datacenter === undefined) continue;
     sources.set(name, 'routing-config');
     summaries.named(name).datacenter = datacenter;
@@ -71,12 +73,18 @@ async function sourcesOf(
 }
 
 /** With their proxies, whose checks count as well. */
-async function summariesOf(names: readonly StoredName[], tables: ReadTables, run: QueryRun): Promise<ServiceSummaries> {
+async function summariesOf(
+  names: readonly StoredName[],
+  all: ReadTables,
+  visible: ReadTables,
+  run: QueryRun,
+): Promise<ServiceSummaries> {
   const summaries = new ServiceSummaries();
   const seen = new Set<ServiceInstance>();
   await run.each(names, (name) => {
-    for (const instance of [...tables.services.named(name), ...tables.services.connectFor(name)]) {
-      const row = seen.has(instance) ? undefined : instanceHealth(tables, instance);
+    for (const instance of [...all.services.named(name), ...all.services.connectFor(name)]) {
+      const isShown = !seen.has(instance) && (visible === all || visible.services.find(instance) !== undefined);
+      const row = isShown ? instanceHealth(visible, instance) : undefined;
       seen.add(instance);
       if (row) summaries.add(row);
     }

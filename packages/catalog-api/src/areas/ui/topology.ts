@@ -26,20 +26,20 @@ export interface TopologyRequest extends Tenancy {
   readonly isAllowedByDefault: boolean;
 }
 
-/** The services that a service connects to, and those that connect to it. */
+/** The services that a service connects to, and those that connect to it. As in Consul, a token only limits which of their instances it sees. */
 export const topologyQuery =
   (request: TopologyRequest): CatalogQuery =>
   async (tables, run) => {
     const { service, kind, datacenter } = request;
     const entries = new StoredEntries(tables);
-    if (tables instanceof VisibleTables) tables.widenToAllInstances();
-    const links = await MeshLinks.of(service, datacenter, tables, run);
+    const all = tables instanceof VisibleTables ? tables.all : tables;
+    const links = await MeshLinks.of(service, datacenter, all, run);
     const members = {
       Protocol: protocolFor(request, entries),
-      TransparentProxy: kind === '' && isFullyTransparent(tables, service),
+      TransparentProxy: kind === '' && isFullyTransparent(all, service),
       Upstreams: await neighboursJson(upstreamsOf(request, links, entries), tables, run, request.hasTenants),
       Downstreams: await neighboursJson(downstreamsOf(request, links, entries), tables, run, request.hasTenants),
-      FilteredByACLs: false,
+      FilteredByACLs: tables instanceof VisibleTables && tables.hasHidden,
     };
     return { kind: 'members', members };
   };
