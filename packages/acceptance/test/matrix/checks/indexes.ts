@@ -8,7 +8,7 @@ import { canBlock } from './http-paths';
 import { exists, sendRead } from './reads';
 import { isSelected, type Report } from './report';
 
-const indexOf = ({ headers }: Response): number => Number(headers['x-consul-index'] ?? Number.NaN);
+export const indexOf = ({ headers }: Response): number => Number(headers['x-consul-index'] ?? Number.NaN);
 
 /**
  * A client goes from agent to agent with the same query, while unrelated objects change. The agents evaluate the query at different

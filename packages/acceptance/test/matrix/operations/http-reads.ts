@@ -41,7 +41,7 @@ const SAMPLES: Partial<Record<OperationName, readonly Sample[]>> = {
   'GET /v1/health/service/{service}': queries('', 'explain'),
   'GET /v1/health/services': queries('', 'service=$&since=1-0'),
   'GET /v1/health/state/{state}': [{ parts: { state: 'any' } }],
-  'GET /v1/catalog/gateway-services/{gateway}': [{ parts: { gateway: '$-in' } }],
+  'GET /v1/catalog/gateway-services/{gateway}': [{ parts: { gateway: '$-in' } }, { parts: { gateway: '$-out' } }],
   'GET /v1/config/{kind}': entries,
   'GET /v1/config/{kind}/{name}': [...entries, { ...entries[1], query: 'history' }],
   'POST /v1/discovery-chain/{service}': [{ body: () => ({ OverrideConnectTimeout: '7s' }) }],

@@ -3,7 +3,7 @@ import { ACL_KINDS, changedRole, ifOwnedBy, roleEntry, roleJson, roleNamed, role
 import { givenRole } from '@tribune/http-api';
 import type { Random } from '@tribune/platform';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
-import { entries, malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
+import { latestEntryIndex, malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { json, type Answering, type Reply } from '../../http/reply';
@@ -18,7 +18,8 @@ import { missing, ownerIn } from './owner';
 
 const KIND = ACL_KINDS.role;
 /** Answers contain the names of policies. */
-const WATCH = [KIND, ACL_KINDS.policy].map((kind) => `entries/${kind}`);
+const SHOWN_KINDS = [KIND, ACL_KINDS.policy];
+const WATCH = SHOWN_KINDS.map((kind) => `entries/${kind}`);
 
 @Controller()
 export class RoleController {
@@ -36,10 +37,11 @@ export class RoleController {
     return this.reads.serve(call, {
       evaluate: (tables, grant) => {
         if (policy !== '') checkId(policy);
-        const { rows: all, ...found } = listed(call, KIND, tables, grant);
+        const { rows: all, isFiltered } = listed(call, KIND, tables, grant);
         const rows = policy === '' ? all : all.filter((row) => hasPolicy(row, policy));
         const roles = byName(rows, (row) => roleOf(row).Name).map((row) => roleJson(tables, row, call.hasTenants));
-        return { ...found, watch: WATCH, content: { kind: 'json', value: roles } };
+        const index = latestEntryIndex(tables, SHOWN_KINDS);
+        return { index, isFiltered, watch: WATCH, content: { kind: 'json', value: roles } };
       },
     });
   }
@@ -97,7 +99,7 @@ export class RoleController {
       evaluate: (tables) => {
         const row = find(tables);
         if (!row) throw notFound(missing(call, 'role'));
-        const { index } = entries(tables, KIND);
+        const index = latestEntryIndex(tables, SHOWN_KINDS);
         return { index, watch: WATCH, content: { kind: 'json', value: roleJson(tables, row, call.hasTenants) } };
       },
     });

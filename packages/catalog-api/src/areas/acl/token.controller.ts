@@ -38,7 +38,8 @@ import { TokenService } from './token.service';
 
 const KIND = ACL_KINDS.token;
 /** Answers contain the names of policies and roles, and the defaults of namespaces. */
-const WATCH = [KIND, ACL_KINDS.policy, ACL_KINDS.role, NAMESPACE].map((kind) => `entries/${kind}`);
+const SHOWN_KINDS = [KIND, ACL_KINDS.policy, ACL_KINDS.role, NAMESPACE];
+const WATCH = SHOWN_KINDS.map((kind) => `entries/${kind}`);
 const CLONE = /\/clone$/;
 const UNKNOWN = /ACL not found$/;
 
@@ -194,7 +195,7 @@ const answered = (tables: ReadTables, value: unknown, uses?: AskedUses): Evaluat
 
 /** What an answer depends on. */
 const followed = (tables: ReadTables, uses: AskedUses | undefined): Pick<Evaluated, 'index' | 'watch'> => ({
-  index: Math.max(latestEntryIndex(tables, [KIND]), uses?.indexOf(tables) ?? 0),
+  index: Math.max(latestEntryIndex(tables, SHOWN_KINDS), uses?.indexOf(tables) ?? 0),
   watch: uses ? [...WATCH, ...uses.watch] : WATCH,
 });
 

@@ -3,7 +3,7 @@ import { toRead } from '@tribune/acl';
 import { exportedServices, importedServices, resolvedExports, serviceIntentions } from '@tribune/config-entry';
 import { entriesIndex, ENTRY_TOPICS, ENTRY_WATCHES, StoredEntries } from '@tribune/config-entry/stored-entries';
 import { movedTo, partitionOfName } from '@tribune/model';
-import { frozenTables, type ReadTables } from '@tribune/state-store';
+import { frozenTables, maxIndex, type ReadTables } from '@tribune/state-store';
 import { shownName, tenantOf, type StoredName } from '@tribune/tenancy';
 import { needs } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
@@ -53,7 +53,7 @@ export class ExportedServicesController {
     valueOf: (tables: ReadTables, run: QueryRun) => Promise<object>,
   ): Answering | Promise<Answering> {
     const evaluate: ReadSpec['evaluate'] = (tables) => ({
-      index: entriesIndex(tables),
+      index: Math.max(entriesIndex(tables), maxIndex(tables, 'services')),
       watch: [...ENTRY_WATCHES, 'services'],
       content: {
         kind: 'deferred',

@@ -7,12 +7,13 @@ import {
   isSameName,
   terminatingGateway,
   type GatewayService,
+  type IngressGateway,
   type LinkedGateway,
   type Stored,
 } from '@tribune/config-entry';
 import { entriesIndex, ENTRY_TOPICS, ENTRY_WATCHES, StoredEntries } from '@tribune/config-entry/stored-entries';
-import { namedPort } from '@tribune/model';
-import { frozenTables, type ReadTables } from '@tribune/state-store';
+import { isWildcard, namedPort } from '@tribune/model';
+import { frozenTables, maxIndex, serviceIndex, type ReadTables } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import type { QueryRun } from '../../http/queries/query-run';
@@ -43,16 +44,48 @@ export async function gatewayLinks(
   return links.flat();
 }
 
+export const hasWildcard = ({ Listeners }: IngressGateway): boolean =>
+  (Listeners ?? []).some(({ Services }) => Services?.some(({ Name }) => isWildcard(Name)));
+
+/** This rises when a service, or the one that has this named port, joins or leaves the catalog or the mesh. */
+const presenceIndex = (tables: ReadTables, service: StoredName): number =>
+  Math.max(
+    ...withOwnerOfPort(service).flatMap((name) =>
+      [false, true].map((connect) => serviceIndex(tables, name, { connect, checks: false })),
+    ),
+  );
+
+function withOwnerOfPort(service: StoredName): readonly StoredName[] {
+  const port = namedPort(service);
+  return port ? [service, port.service] : [service];
+}
+
+/** Returns the index of the registrations on which the services of a gateway depend. Others do not end its blocking queries. */
+function registrationsIndex(tables: ReadTables, name: StoredName): number {
+  const entries = new StoredEntries(tables);
+  const ingress = entries.get(ingressGateway, name);
+  const linked = (entries.get(terminatingGateway, name)?.Services ?? []).map(({ Name }) => Name);
+  const dependsOnAll = entries.get(apiGateway, name) ?? ((ingress && hasWildcard(ingress)) || linked.some(isWildcard));
+  if (dependsOnAll) return maxIndex(tables, 'services');
+  return linked.reduce((index, service) => Math.max(index, presenceIndex(tables, service)), 0);
+}
+
+/** Returns the index of the {@link gatewaysTo} a service that are ingress gateways. */
+export function ingressLinksIndex(tables: ReadTables, service: StoredName): number {
+  const dependsOnService = new StoredEntries(tables).ofKind(ingressGateway).some(hasWildcard);
+  return Math.max(entriesIndex(tables), dependsOnService ? presenceIndex(tables, service) : 0);
+}
+
 export function gatewayServicesOf(
   tables: ReadTables,
-  gateway: string,
+  gateway: StoredName,
   { authorizer }: Grant,
   hasTenants: boolean,
 ): Evaluated {
   let hasHidden = false;
   return {
     isFiltered: () => hasHidden,
-    index: entriesIndex(tables),
+    index: Math.max(entriesIndex(tables), registrationsIndex(tables, gateway)),
     watch: [...ENTRY_WATCHES, 'services'],
     content: {
       kind: 'deferred',
@@ -75,8 +108,7 @@ export function gatewaysTo(
   kind: 'api-gateway' | 'ingress-gateway',
 ): readonly StoredName[] {
   const entries = new StoredEntries(tables);
-  const port = namedPort(service);
-  const services = [service, ...(port ? [port.service] : [])].flatMap((name) => meshServicesNamed(tables, name));
+  const services = withOwnerOfPort(service).flatMap((name) => meshServicesNamed(tables, name));
   const gateways: readonly Stored<LinkedGateway>[] =
     kind === 'api-gateway' ? entries.stored(apiGateway) : entries.stored(ingressGateway);
   return gateways

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { entriesIndex, ENTRY_WATCHES } from '@tribune/config-entry/stored-entries';
+import { ENTRY_WATCHES } from '@tribune/config-entry/stored-entries';
 import { localityOf, type CheckServiceNode, type HealthCheck } from '@tribune/model';
 import {
   checksInState,
@@ -18,7 +18,7 @@ import { watchNear } from '../catalog/near';
 import { selectRows, type RowForm, type RowSelection } from '../catalog/row-selection';
 import { mergeCentralConfig } from '../config-entry/central-config';
 import { healthJson, healthRows } from './health.json';
-import { gatewaysTo } from '../config-entry/gateways';
+import { gatewaysTo, ingressLinksIndex } from '../config-entry/gateways';
 import type { ReadablePlace } from './sameness';
 import { namedByPeer } from '../../http/answers/imported-answers';
 import type { QueryRun } from '../../http/queries/query-run';
@@ -91,7 +91,7 @@ export class HealthService {
     );
     const rows = found.flatMap(({ value }) => value);
     return {
-      index: Math.max(entriesIndex(tables), ...found.map(({ index }) => index)),
+      index: Math.max(ingressLinksIndex(tables, service), ...found.map(({ index }) => index)),
       watch: watchNear(selection.near, [...ENTRY_WATCHES, 'services', 'checks', 'nodes']),
       content: selectRows(tables, rows, selection, INSTANCE_FORM),
       headers: chosen.passingOnly ? protectionHeaders(rows) : undefined,

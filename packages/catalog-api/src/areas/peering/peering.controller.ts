@@ -17,7 +17,14 @@ import { establishRequest, introduction, peeringRecord, tokenRequest, type Type 
 import { chain, type Caller } from '@tribune/pipeline';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { partitionOfName, PEERING } from '@tribune/model';
-import { entries, frozenTables, type EntryRow, type ReadTables } from '@tribune/state-store';
+import {
+  entries,
+  frozenTables,
+  latestEntryIndex,
+  maxIndex,
+  type EntryRow,
+  type ReadTables,
+} from '@tribune/state-store';
 import { isInTenant, type StoredName } from '@tribune/tenancy';
 import { FILTERED, needs } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
@@ -173,7 +180,7 @@ export class PeeringController {
       const exported = async (run: QueryRun): Promise<readonly StoredName[]> =>
         peering ? (await PeerExports.of(peering.Name, frozenTables(tables), run)).services : [];
       return {
-        index: entriesIndex(tables),
+        index: Math.max(entriesIndex(tables), latestEntryIndex(tables, [PEERING]), maxIndex(tables, 'services')),
         watch: [...ENTRY_WATCHES, `entries/${PEERING}`, 'services'],
         content: {
           kind: 'deferred',

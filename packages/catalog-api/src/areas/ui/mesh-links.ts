@@ -5,13 +5,13 @@ import {
   leadsTo,
   servicesLinkedTo,
   upstreamName,
-  type IngressGateway,
 } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
-import { isWildcard, partitionOfName, proxyDestination, type JsonObject, type ServiceInstance } from '@tribune/model';
+import { partitionOfName, proxyDestination, type JsonObject, type ServiceInstance } from '@tribune/model';
 import { inCatalogOrder, type ReadTables } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import type { QueryRun } from '../../http/queries/query-run';
+import { hasWildcard } from '../config-entry/gateways';
 import { meshServicesIn } from '../config-entry/mesh-services';
 import { isTransparent } from './service-summary';
 
@@ -105,6 +105,3 @@ export class MeshLinks {
     if (this.sources.has(upstream)) this.downstreams.add(downstream);
   }
 }
-
-const hasWildcard = ({ Listeners }: IngressGateway): boolean =>
-  (Listeners ?? []).some(({ Services }) => Services?.some(({ Name }) => isWildcard(Name)));
