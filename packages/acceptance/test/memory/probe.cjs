@@ -24,7 +24,9 @@ const CACHES = [
 
 // An agent keeps some things up to a count or an age that would take hours to reach. With their smallest sizes, they are full before
 // the first measurement, and whatever still grows afterwards has no bound.
-process[SIZE_CHOOSER] = (size) => new Size(size.changesResults || CACHES.includes(size.name) ? size.min : size.default);
+const kept = process.env.PROBE_KEEPS?.split(' ') ?? [];
+const isLowered = ({ name, changesResults }) => (changesResults || CACHES.includes(name)) && !kept.includes(name);
+process[SIZE_CHOOSER] = (size) => new Size(isLowered(size) ? size.min : size.default);
 
 /** Returns the bytes that glibc has handed out. Unlike the resident size, they do not depend on what it keeps for later. */
 function allocatedBytes() {
