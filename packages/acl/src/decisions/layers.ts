@@ -10,7 +10,7 @@ export interface Section extends Required<Scope> {
   readonly id: number;
   /** Among the sections that hold for a tenant, those with the same order form a layer. */
   readonly order: readonly number[];
-  readonly deciders: ReadonlyMap<Rule['resource'], readonly Decider[]>;
+  readonly deciders: Readonly<Partial<Record<Rule['resource'], readonly Decider[]>>>;
 }
 
 /** A layer holds the rules of all policies that have the same scope. A layer decides only where those before it are silent. */
@@ -51,7 +51,7 @@ export function rulesIn(tenant: Tenant, policy: Policy): readonly Rule[] {
   const earlier: ReadonlyMap<string, RuleTable>[] = [];
   const isOpen = ({ rule }: Decider): boolean => !earlier.some((tables) => tables.get(rule.resource)?.covers(rule));
   return layersIn(tenant, [policy]).flatMap((layer) => {
-    const open = layer.flatMap(({ deciders }) => [...deciders.values()].flat()).filter(isOpen);
+    const open = layer.flatMap(({ deciders }) => Object.values(deciders).flat()).filter(isOpen);
     earlier.push(tablesByResource(open));
     const kept = new Set(open.map(({ rule }) => rule));
     return policy.rules.filter((rule) => kept.has(rule));
@@ -74,7 +74,7 @@ function sectionOf(group: readonly Placed[]): Section {
     partition,
     namespace,
     order: orderOf(group[0]!),
-    deciders: groupBy(all, ({ rule }) => rule.resource),
+    deciders: Object.fromEntries(groupBy(all, ({ rule }) => rule.resource)),
   };
 }
 

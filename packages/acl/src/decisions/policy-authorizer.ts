@@ -32,7 +32,7 @@ export type LocalRequirement = Pick<Requirement, 'resource' | 'permission'> & { 
 /** The decisions of rules that all hold for one tenant. Names are local. */
 export class PolicyAuthorizer implements Authorizer {
   readonly isUnlimited: boolean;
-  private readonly rules = new Map<Resource, CombinedRules>();
+  private readonly rules: Partial<Record<Resource, CombinedRules>> = {};
   private knownId: string | undefined;
 
   constructor(
@@ -81,9 +81,7 @@ export class PolicyAuthorizer implements Authorizer {
   }
 
   private rulesFor(resource: Resource): CombinedRules {
-    let known = this.rules.get(resource);
-    if (!known) this.rules.set(resource, (known = rulesFor(resource, this.layers)));
-    return known;
+    return (this.rules[resource] ??= rulesFor(resource, this.layers));
   }
 
   /** An intention for `*` is seen by those who may read any intention, and changed by those who may change all. */

@@ -61,7 +61,7 @@ export class RuleTable {
   /** Lengths of the prefixes, the longest first. */
   private readonly lengths: readonly number[];
   private remembered: Names | undefined;
-  private byAccess: ReadonlyMap<Access, readonly Decider[]> | undefined;
+  private byAccess: Partial<Record<Access, readonly Decider[]>> | undefined;
 
   constructor(deciders: Iterable<Decider>) {
     for (const decider of deciders) this.add(decider);
@@ -72,8 +72,10 @@ export class RuleTable {
 
   /** The rules with this access that are left after merging. */
   with(access: Access): readonly Decider[] {
-    this.byAccess ??= groupBy([...this.exact.values(), ...this.prefixes.values()], (one) => one.access);
-    return this.byAccess.get(access) ?? [];
+    this.byAccess ??= Object.fromEntries(
+      groupBy([...this.exact.values(), ...this.prefixes.values()], (one) => one.access),
+    );
+    return this.byAccess[access] ?? [];
   }
 
   /** The rule for the same name or prefix. */

@@ -42,7 +42,7 @@ function tableOf(resource: Resource, sections: readonly Section[]): RuleTable {
 }
 
 const decidersOf = (resource: Resource, { deciders }: Section): readonly Decider[] =>
-  deciders.get(resource === 'intention' ? 'service' : resource) ?? [];
+  deciders[resource === 'intention' ? 'service' : resource] ?? [];
 
 /** Where rules say nothing about intentions, whoever may read or write a service may read its intentions. */
 function forIntentions(decider: Decider): Decider {
