@@ -39,7 +39,9 @@ class Watcher {
     this.last = { target, response };
     if (!before || !hasIndex(before) || !hasIndex(response)) return;
     const who = `after ${change}, for ${this.caller.name}`;
-    if (this.differ(before, response) && !(indexOf(response) > indexOf(before)))
+    // As in Consul, a few routes never report an index.
+    const isIndexed = [before, response].some((one) => !Number.isNaN(indexOf(one)));
+    if (isIndexed && this.differ(before, response) && !(indexOf(response) > indexOf(before)))
       report.add(name, 'the body changes without a higher index', who, before, response);
     const fresh = await this.send(http, `step=${step}`);
     // Background work can have changed it between the two.

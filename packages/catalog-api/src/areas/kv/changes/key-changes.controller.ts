@@ -5,7 +5,7 @@ import { KEY_PROPOSAL, KEY_RULES, STAGED_KEY } from '@tribune/model';
 import { nameIn } from '@tribune/federation';
 import { badRequest } from '@tribune/platform/http-error';
 import { Fence } from '@tribune/replica';
-import { firstProblem, latestEntryIndex } from '@tribune/state-store';
+import { firstProblem, kvGet, latestEntryIndex } from '@tribune/state-store';
 import { isUnder, localName, NO_NAME, withLocalNames, type StoredName } from '@tribune/tenancy';
 import { FILTERED, needs } from '../../../http/answers/read-access';
 import { Reads } from '../../../http/answers/reads';
@@ -49,7 +49,7 @@ export class KeyChangesController {
         const rows = KINDS.flatMap((kind) => tables.entries.ofKind(kind)).filter(({ name }) => isUnder(prefix, name));
         const visible = rows.filter((row) => canReadEntry(authorizer, row));
         const value = visible.flatMap((row) => changeIn(tables, row) ?? []);
-        const newest = Math.max(0, ...visible.map(({ name }) => tables.kv.get(name)?.modifyIndex ?? 0));
+        const newest = Math.max(0, ...visible.map(({ name }) => kvGet(tables, name).index));
         return {
           index: Math.max(latestEntryIndex(tables, KINDS), newest),
           watch: [...KINDS.map((kind) => `entries/${kind}`), ...visible.map(({ name }) => `kv/${name}`)],
@@ -70,11 +70,7 @@ export class KeyChangesController {
       evaluate: (tables, { authorizer }) => {
         const { proposal, staged } = keyState(tables, key);
         const found = [staged, proposal].find((one) => one?.state === 'staged' || one?.state === 'waiting');
-        const indexes = [
-          latestEntryIndex(tables, KINDS),
-          tables.indexes.get('nodes'),
-          tables.kv.get(key)?.modifyIndex ?? 0,
-        ];
+        const indexes = [latestEntryIndex(tables, KINDS), tables.indexes.get('nodes'), kvGet(tables, key).index];
         return {
           index: Math.max(...indexes),
           watch: [...KINDS.map((kind) => `entries/${kind}`), 'nodes', `kv/${key}`],
