@@ -227,3 +227,17 @@ test.each([
   const answer = await as(root)(line, line.startsWith('PUT') ? {} : undefined);
   expect([answer.status, textOf(answer)]).toEqual([500, sentence]);
 });
+
+test('a streamed list of keys has only those that the token may read, and says so', async () => {
+  const reader = as(
+    await createToken('key_prefix "streamed/" { policy = "read" }\nkey "streamed/secret" { policy = "deny" }'),
+  );
+  for (const key of ['open', 'secret']) await as(root)(`PUT /v1/kv/streamed/${key}`, 'x');
+  const listed = await reader('GET /v1/kv/streamed/?recurse&stream');
+  expect(jsonOf(listed)).toMatchObject([{ Key: 'streamed/open' }]);
+  expect(listed.headers['x-consul-results-filtered-by-acls']).toBe('true');
+  for (const one of [ask, as({ SecretID: 'b1e0c6a2-0000-4000-8000-000000000000' })])
+    expect((await one('GET /v1/kv/streamed/?recurse&stream')).status).toBe(
+      (await one('GET /v1/kv/streamed/?recurse')).status,
+    );
+});

@@ -6,6 +6,7 @@ import { asking, indexOf, jsonOf, textOf } from './harness/ask';
 let harness;
 let ask;
 const get = async (path, headers?) => jsonOf(await ask(`GET /v1/${path}`, undefined, headers));
+const compact = (answer) => [answer.status, textOf(answer).replace(/\s/g, '')];
 const status = async (line, body?) => (await ask(line, body)).status;
 const create = (name) => harness.state.apply({ type: 'entry-set', kind: NAMESPACE, name, value: '{}' });
 const turnSwitchOn = () => harness.state.apply({ type: 'entry-set', ...TENANCY, value: '{}' });
@@ -57,6 +58,18 @@ describe('with namespaces', () => {
     expect(jsonOf(await waiting)).toEqual(['app/color', 'app/size']);
     for (const line of ['GET /v1/kv/app/color?ns=*', 'DELETE /v1/kv/?recurse&ns=*', 'GET /v1/kv/?keys&ns=*&at=1s'])
       expect(await status(line)).toBe(400);
+  });
+
+  test('a streamed list has the entries of the plain one', async () => {
+    for (const key of ['app', 'app/', 'app0', 'b/app/x'])
+      for (const ns of ['default', 'a']) await ask(`PUT /v1/kv/${key}?ns=${ns}`, ns);
+    for (const prefix of ['', 'app', 'app/', 'none'])
+      for (const ns of ['default', 'a', '*']) {
+        const [plain, streamed] = await Promise.all(
+          ['', '&stream'].map((how) => ask(`GET /v1/kv/${prefix}?recurse&ns=${ns}${how}`)),
+        );
+        expect(compact(streamed)).toEqual(compact(plain));
+      }
   });
 
   test('a session exists only in its namespace', async () => {

@@ -23,7 +23,7 @@ import { asEntry, asRaw, KvService } from './kv.service';
 import { keyTopics, stagedTopics } from '../../watch/projections/keys';
 import { Watches } from '../../watch/watches';
 import { RestoreRequests } from './restore/restore-requests';
-import { streamList } from './streamed-list';
+import { StreamedLists } from './streamed-list';
 import { asksForWatchers, WatcherReads } from './watchers/watcher-reads';
 import { countWatcher } from './watchers/watching-clients';
 
@@ -38,6 +38,7 @@ export class KvController {
     private readonly kv: KvService,
     private readonly reads: Reads,
     private readonly past: PastReads,
+    private readonly streamed: StreamedLists,
     private readonly restores: RestoreRequests,
     private readonly watchers: WatcherReads,
     private readonly watches: Watches,
@@ -96,11 +97,7 @@ export class KvController {
   private serve(call: Call, key: StoredName, read: KeyRead): Answering | Promise<Answering> {
     const topics = [...keyTopics(key), ...(isQualified(key) ? stagedTopics(this.options.nodeName, key) : this.staged)];
     const { access, evaluate } = read;
-    if (asksForStream(call.query))
-      return streamList(call, {
-        ...{ topics, keys: key, access },
-        evaluate: (tables, { grant }) => this.kv.entries(tables, key, grant.authorizer),
-      });
+    if (asksForStream(call.query)) return this.streamed.answer(call, key, { topics, access });
     const reply = this.reads.serve(call, { topics, keys: key, family: 'kv', access, evaluate });
     return chain(reply, (answering) => {
       if (answering instanceof Waiting)

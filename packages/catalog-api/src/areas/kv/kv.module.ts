@@ -8,6 +8,7 @@ import { KeyChanges } from './changes/key-changes';
 import { KeyChangesController } from './changes/key-changes.controller';
 import { KvController } from './kv.controller';
 import { KvService } from './kv.service';
+import { StreamedLists } from './streamed-list';
 import { KeyRestore } from './restore/key-restore';
 import { RestoreRequests } from './restore/restore-requests';
 import { WatcherAnswers } from './watchers/watcher-answers';
@@ -16,6 +17,7 @@ import { WatcherReads } from './watchers/watcher-reads';
 export const kvArea: ModuleMetadata = {
   controllers: [KvController, KeyChangesController],
   providers: [
+    StreamedLists,
     KvService,
     KeyChanges,
     KeyHistory,

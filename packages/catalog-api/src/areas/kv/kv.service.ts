@@ -51,15 +51,9 @@ export class KvService {
     this.runs = new EncodedRuns(ENTRIES, clock);
   }
 
-  entries(tables: ReadTables, prefix: StoredName, rules: Authorizer): Indexed<readonly KvEntry[]> {
-    const all = kvList(tables, prefix);
-    return spansNamespaces(prefix)
-      ? { ...all, value: all.value.filter(({ key }) => mayList(rules, prefix, key)) }
-      : all;
-  }
-
   list(tables: ReadTables, prefix: StoredName, rules: Authorizer, hasTenants: boolean): Evaluated {
-    const { index, watch, value } = this.entries(tables, prefix, rules);
+    const { index, watch, value: all } = kvList(tables, prefix);
+    const value = spansNamespaces(prefix) ? all.filter(({ key }) => mayList(rules, prefix, key)) : all;
     const encode = (entry: KvEntry, isIndented: boolean): string => encodeKvEntry(entry, isIndented, hasTenants);
     const reuses = { runs: this.runs, form: String(hasTenants) };
     const content = value.length > 0 ? ({ kind: 'list', rows: value, encode, reuses } as const) : NOT_FOUND;
@@ -82,7 +76,7 @@ export class KvService {
 const NOT_FOUND = { kind: 'notFound' } as const;
 
 /** Whether the token may list the prefix in the namespace of this key. */
-const mayList = (rules: Authorizer, prefix: string, key: StoredName): boolean =>
+export const mayList = (rules: Authorizer, prefix: string, key: StoredName): boolean =>
   may(rules, toList.keys(qualifyLike(key, localName(prefix))));
 
 /** A list of names cannot tell namespaces apart, so a key that several of them have is in it once. */

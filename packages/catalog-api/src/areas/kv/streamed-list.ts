@@ -1,34 +1,74 @@
+import { Inject, Injectable } from '@nestjs/common';
 import type { KvEntry } from '@tribune/model';
-import { hasHiddenRows, type DirectQuery } from '@tribune/pipeline';
+import { hasHiddenRows, rowsFor, type DirectQuery, type GrantedRead } from '@tribune/pipeline';
 import { declareSize, noteBuffer } from '@tribune/platform';
-import type { Indexed } from '@tribune/state-store';
-import { HIDDEN_ROWS, isToldOfHidden } from '../../http/answers/read-access';
+import { coversKey, frozenTables, spansNamespaces, type ReadTables, type View } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
+import { HIDDEN_ROWS, isToldOfHidden, PUBLIC } from '../../http/answers/read-access';
 import type { Call } from '../../http/call';
 import { indexHeaders } from '../../http/index-headers';
 import { readOptions } from '../../http/read-options';
 import { empty, stream, type Answering, type Reply } from '../../http/reply';
+import { VIEW } from '../../http/tokens';
 import { encodeKvEntry } from './kv.json';
+import { mayList } from './kv.service';
 
-/** So many characters are encoded in one turn of the event loop. */
+/** So many keys are examined, and so many characters are encoded, in one turn of the event loop. */
+const KEYS_PER_TURN = declareSize({ name: 'catalog-api.streamedKeysPerTurn', default: 4_096, min: 2 });
 const PIECE_LENGTH = declareSize({ name: 'catalog-api.streamedPieceLength', default: 262_144, min: 256 });
 
-type ListQuery = DirectQuery<Indexed<readonly KvEntry[]>>;
-
 /** Answers `?recurse&stream`: the entries of one revision, which are encoded only as fast as the client reads them. */
-export async function streamList(call: Call, list: ListQuery): Promise<Answering> {
-  const options = readOptions(call, 0);
-  const guard = await call.guard(list.access);
-  const query: DirectQuery<Reply> = {
-    ...list,
-    evaluate: async (tables, read) => {
-      const { index, value: entries } = await list.evaluate(tables, read);
-      const isFiltered = hasHiddenRows(tables) && isToldOfHidden(read.grant);
-      const headers = [...indexHeaders(index, read.freshness), ...(isFiltered ? HIDDEN_ROWS : [])];
+@Injectable()
+export class StreamedLists {
+  constructor(@Inject(VIEW) private readonly view: View) {}
+
+  async answer(
+    call: Call,
+    prefix: StoredName,
+    scope: Pick<DirectQuery<Reply>, 'topics' | 'access'>,
+  ): Promise<Answering> {
+    const options = readOptions(call, 0);
+    const guard = await call.guard(scope.access);
+    const evaluate = async (_tables: ReadTables, read: GrantedRead): Promise<Reply> => {
+      const { tables, revision } = this.view;
+      const { entries, hasHidden } = await visibleEntries(frozenTables(tables), prefix, read);
+      const isFiltered = hasHidden && isToldOfHidden(read.grant);
+      const headers = [...indexHeaders(revision, read.freshness), ...(isFiltered ? HIDDEN_ROWS : [])];
       if (entries.length === 0) return empty(404, headers);
       return stream('application/json', guard.download(call.signal, piecesOf(entries, call.hasTenants)), headers);
-    },
-  };
-  return call.read(query, options);
+    };
+    return call.read({ ...scope, keys: prefix, evaluate }, options);
+  }
+}
+
+/** It walks the keys without the token's filter, because that would skip any number of hidden ones in a single step. */
+async function visibleEntries(
+  all: ReadTables,
+  prefix: StoredName,
+  read: GrantedRead,
+): Promise<{ readonly entries: readonly KvEntry[]; readonly hasHidden: boolean }> {
+  const visible = rowsFor(read)(all);
+  const unfiltered = rowsFor({ ...read, query: { ...read.query, access: PUBLIC } })(all);
+  const isWide = read.grant.hasTenants && spansNamespaces(prefix);
+  const entries: KvEntry[] = [];
+  let examined = 0;
+  for (const { key } of isWide ? unfiltered.kv.rows() : startingWith(unfiltered, prefix)) {
+    const entry = !isWide || coversKey(prefix, key) ? visible.kv.get(key) : undefined;
+    if (entry && (!isWide || mayList(read.grant.authorizer, prefix, key))) entries.push(entry);
+    if (!KEYS_PER_TURN.isReachedBy(++examined)) continue;
+    examined = 0;
+    await new Promise(setImmediate);
+  }
+  return { entries, hasHidden: hasHiddenRows(visible) };
+}
+
+function* startingWith({ kv }: ReadTables, prefix: StoredName): Generator<KvEntry> {
+  const own = kv.get(prefix);
+  if (own) yield own;
+  for (const entry of kv.rows(prefix)) {
+    if (!entry.key.startsWith(prefix)) return;
+    yield entry;
+  }
 }
 
 async function* piecesOf(entries: readonly KvEntry[], hasTenants: boolean): AsyncGenerator<string> {

@@ -219,10 +219,12 @@ async function validate(readRows: ReadRows): Promise<Validated> {
   let hasTenants = false;
   let clusterId: string | undefined;
   try {
-    const meta = await readRows((rows) => {
+    const meta = await readRows(async (rows) => {
       const deltas = decodeDeltas(rows);
       hasTenants ||= deltas.some(isTenancySwitch);
       clusterId ??= savedClusterId(deltas);
+      // One piece of the file can have a hundred chunks of small rows.
+      await new Promise(setImmediate);
     });
     return { meta, hasTenants, clusterId };
   } catch (error) {
