@@ -69,9 +69,7 @@ export class SimAgent implements Agent {
     this.isStopping = false;
     started.atExit(() => {
       const { error } = started.uncaught ?? {};
-      // Release 0.5.1 gives up a stop without a leader too early.
-      const isExcused = this.isStopping && started.launch.checkout === this.machine.network.releasedCheckout;
-      if (started.uncaught && !isExcused) this.failures.push(error instanceof Error ? error.stack! : String(error));
+      if (started.uncaught) this.failures.push(error instanceof Error ? error.stack! : String(error));
       started.timeline.after(0, () => exit.abort());
     });
     if (started.launch.checkout !== OWN_CHECKOUT) started.timeline.log(this.name, 'runs another build');

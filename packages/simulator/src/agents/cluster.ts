@@ -92,8 +92,6 @@ export class Cluster extends Deployment<SimAgent> {
     this.applications = site?.applications ?? applicationsOn(timeline);
     this.network = this.applications.machine.network;
     if (options.hasSlowReaders) this.network.slowReader = this.applications.machine;
-    // The clusters of a federation share their network, and a peer may have no previous release.
-    this.network.releasedCheckout ??= options.builds?.previous;
     const { isIpv6 = false } = options;
     const places = [...placesOf(servers, true, isIpv6, site), ...placesOf(clientAgents, false, isIpv6, site)];
     const divided = { combined: 0, apart: servers, 'all-apart': servers + 1 }[layout];
@@ -156,10 +154,6 @@ export class Cluster extends Deployment<SimAgent> {
   /** The configuration with which a machine would be a client agent. */
   clientSettingsOf({ name, address }: SimAgent): object {
     return this.settingsOf([...this.agents, { name, address, isServer: false }], this.agents.length);
-  }
-
-  override runsPrevious(agent: SimAgent): boolean {
-    return this.rollout.isPrevious((agent instanceof DividedAgent ? agent.component('catalog-api') : agent).process);
   }
 
   /** The server that leads according to itself, once there is one among these. */

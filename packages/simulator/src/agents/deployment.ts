@@ -57,11 +57,6 @@ export abstract class Deployment<A extends Agent = Agent> {
     return this.agents.filter(({ isServer }) => !isServer);
   }
 
-  /** Whether the program that serves an agent's API is of the previous release. */
-  runsPrevious(_agent: Agent): boolean {
-    return false;
-  }
-
   /** Sends a request such as `PUT /kv/a` once, with the operator's token. */
   ask(agent: Agent, line: string, body?: Request['body']): Promise<Response> {
     const [method, path] = line.split(' ') as [string, string];

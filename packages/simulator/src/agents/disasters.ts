@@ -5,6 +5,7 @@ import { deposeLeader } from './deposed-leader';
 import type { Outage, Rollback } from './history';
 import { agentToken, createTenants, registerLocalService } from './provision';
 import { LOCAL_SERVICE } from './settings';
+import { stallLeader } from './stalled-leader';
 import { meetOtherCluster } from './two-clusters';
 import { count } from './workloads/census';
 import { SUBJECTS, writeNext } from './workloads/subjects';
@@ -189,6 +190,8 @@ const DISASTERS = {
   },
   /** The server of a busy client agent wakes up and still believes that it leads, while the others have a newer value. */
   'deposed-leader': deposeLeader,
+  /** The leader's heartbeats arrive, and its entries do not. */
+  'stalled-leader': stallLeader,
   /** Servers with a log of their own join the cluster, and agents of both clusters restart. */
   'two-clusters': (cluster, workload) => meetOtherCluster(cluster, (agent) => restartAll([agent], workload)),
 } satisfies Record<string, Disaster>;
@@ -196,6 +199,7 @@ const DISASTERS = {
 export type DisasterName = keyof typeof DISASTERS;
 /** A run can have one disaster of each stage, in this order. */
 export const DISASTER_STAGES: readonly (readonly DisasterName[])[] = [
+  ['stalled-leader'],
   ['deposed-leader', 'minority', 'two-clusters'],
   ['restored-servers', 'new-servers', 'hibernation'],
   ['dead-server', 'demoted-server', 'months'],

@@ -1,6 +1,7 @@
 import type { SimAgent } from './agent';
 import { rollBack } from './backups';
 import type { Cluster } from './cluster';
+import { blockConnections, connectionsOf } from './connections';
 import { DividedAgent, type ComponentName } from './divided-agent';
 import type { Outage } from './history';
 import { registerLocalService } from './provision';
@@ -107,6 +108,14 @@ const COMPONENT_FAULTS = {
   }),
 } satisfies Record<string, Fault>;
 
+/** These let some connections between two machines work while others do not. */
+const CONNECTION_FAULTS = {
+  'no-new-connections': lasting(({ cluster, victim }) => blockConnections(cluster, victim, cluster.agents)),
+  'stalled-connections': lasting(({ cluster: { agents, timeline }, victim }) =>
+    connectionsOf(victim, agents).flatMap((socket) => (timeline.random.next() < 0.4 ? [socket.stall()] : [])),
+  ),
+} satisfies Record<string, Fault>;
+
 const FAULTS = {
   crash: outage(
     'down',
@@ -161,12 +170,15 @@ const FAULTS = {
     return [() => machine.skewClock(0)];
   }),
   restore: ({ workload, spanMs }) => rollBack(workload, Math.min(spanMs, BACKUP_AGE_MS_MAX)),
+  ...CONNECTION_FAULTS,
   ...COMPONENT_FAULTS,
 } satisfies Record<string, Fault>;
 
 export type FaultName = keyof typeof FAULTS;
 export const FAULT_NAMES = Object.keys(FAULTS) as readonly FaultName[];
 export const isOfComponent = (name: string): boolean => name in COMPONENT_FAULTS;
+/** The previous release stops committing under these faults, so a run has them only if all agents are of this one. */
+export const stallsWrites = (name: string): boolean => name in CONNECTION_FAULTS || name === 'stalled-leader';
 
 /**
  * Injects faults of these kinds until `endMs`, each at least once, and returns when all are repaired.

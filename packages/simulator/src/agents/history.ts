@@ -134,6 +134,31 @@ export interface Majority {
   readonly toMs: number;
 }
 
+/** A write at a server, and what that server said about the cluster's health at the same time. */
+export interface Probe {
+  readonly server: string;
+  readonly sentMs: number;
+  /** Infinity if the write has failed. */
+  readonly writtenMs: number;
+  readonly isHealthy: boolean;
+}
+
+/** A time in which the leader's entries cannot take their usual way, although the servers can still form a quorum. */
+export interface Stall {
+  readonly name: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly probes: readonly Probe[];
+}
+
+/** A request that may change something, from its start until its result or error. */
+export interface WriteRequest {
+  readonly request: string;
+  readonly agent: string;
+  readonly sentMs: number;
+  readonly receivedMs: number;
+}
+
 /** The certificate that an agent gave to its service. */
 export interface Leaf {
   readonly agent: string;
@@ -180,6 +205,8 @@ export class History {
   readonly leaves: Leaf[] = [];
   readonly outages: Outage[] = [];
   readonly majorities: Majority[] = [];
+  readonly stalls: Stall[] = [];
+  readonly writeRequests: WriteRequest[] = [];
   readonly rollbacks: Rollback[] = [];
   readonly resources: { readonly agent: string; readonly before: Resources; readonly after: Resources }[] = [];
   /** From this time on, the cluster must have recovered from all faults. */

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type * as Model from '@tribune/model';
-import { OWN_CHECKOUT, type SimProcess } from '../machine/process';
+import { OWN_CHECKOUT } from '../machine/process';
 import type { Timeline } from '../machine/timeline';
 
 /** Each is the directory of a built checkout. */
@@ -42,10 +42,6 @@ export class Rollout {
   /** The defects of a release's components can no longer be fixed, so a run provokes them only where none of them runs. */
   isCurrent({ name }: { readonly name: string }): boolean {
     return !this.hasPrevious || this.upgraded.has(name);
-  }
-
-  isPrevious({ launch }: SimProcess): boolean {
-    return this.hasPrevious && launch.checkout === this.builds.previous;
   }
 
   nextCheckout(agent: string): string {

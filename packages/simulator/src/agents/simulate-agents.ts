@@ -3,7 +3,7 @@ import { check } from './checkers';
 import { withCluster, type Cluster } from './cluster';
 import { DISASTER_NAMES, injectDisasters, without, type DisasterName } from './disasters';
 import { exercise } from './exercise';
-import { FAULT_NAMES, injectFaults, isOfComponent, type FaultName } from './faults';
+import { FAULT_NAMES, injectFaults, isOfComponent, stallsWrites, type FaultName } from './faults';
 import type { History } from './history';
 import { useLibrary } from './library';
 import { provision } from './provision';
@@ -97,10 +97,12 @@ async function disturb(
   useLibrary(cluster, workload);
   const isHeads = (): boolean => timeline.random.next() < 0.5;
   // Leaving kinds out lets the others strike more often, and in combinations that a full mix seldom has.
-  const chosen = faults ?? [
-    ...FAULT_NAMES.filter((name) => (isOfComponent(name) ? layout !== 'combined' : isHeads())),
-    ...(isHeads() ? [timeline.pick(DISASTER_NAMES)] : []),
-  ];
+  const chosen =
+    faults ??
+    [
+      ...FAULT_NAMES.filter((name) => (isOfComponent(name) ? layout !== 'combined' : isHeads())),
+      ...(isHeads() ? [timeline.pick(DISASTER_NAMES)] : []),
+    ].filter((name) => !cluster.rollout.hasPrevious || !stallsWrites(name));
   await injectDisasters(cluster, workload, chosen);
   const kinds = FAULT_NAMES.filter((name) => chosen.includes(name));
   const elections = timeline.sleep(timeline.between(0, seconds * 1000)).then(() => routine.holdElections());

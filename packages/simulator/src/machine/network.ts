@@ -20,6 +20,15 @@ export interface SocketBuffers {
   readonly readDelayMs: number;
 }
 
+/** One direction between two machines. */
+interface Link {
+  readonly from: Machine;
+  readonly to: Machine;
+}
+
+/** What a firewall does with the first packet of a connection. */
+export type Verdict = 'reject' | 'drop';
+
 const BUFFERS = {
   usual: { bytes: 256 << 10, readDelayMs: 0 },
   small: { bytes: 8 << 10, readDelayMs: 0 },
@@ -54,13 +63,12 @@ export class Network {
   lossless: Machine | undefined;
   /** A quarter of the connections from this machine are read slowly. All sockets then have small buffers. */
   slowReader: Machine | undefined;
-  /** Release 0.5.1 tears messages and truncates relayed responses with small buffers, so its connections keep the usual ones. */
-  releasedCheckout: string | undefined;
   readonly wan = new Wan();
   readonly tcp = new Ports<object>();
   readonly udp = new Ports<object>();
   private readonly machines = new Map<string, Machine>();
-  private readonly cuts = new Set<{ readonly from: Machine; readonly to: Machine; readonly bytesMin: number }>();
+  private readonly cuts = new Set<Link & { readonly bytesMin: number }>();
+  private readonly firewalls = new Set<Link & { readonly verdict: Verdict }>();
   private addresses = 0;
   private nextPort = FIRST_EPHEMERAL_PORT;
 
@@ -77,8 +85,8 @@ export class Network {
   }
 
   /** Returns the buffers of a new connection from this process. */
-  buffersAt({ machine, launch }: SimProcess): SocketBuffers {
-    if (!this.slowReader || launch.checkout === this.releasedCheckout) return BUFFERS.usual;
+  buffersAt({ machine }: SimProcess): SocketBuffers {
+    if (!this.slowReader) return BUFFERS.usual;
     return machine === this.slowReader && this.timeline.random.next() < 0.25 ? BUFFERS.slow : BUFFERS.small;
   }
 
@@ -99,6 +107,19 @@ export class Network {
     return () => void this.cuts.delete(cut);
   }
 
+  /** Makes new TCP connections fail while open ones continue, as a stateful firewall does. Returns what lets them pass again. */
+  block(from: Machine, to: Machine, verdict: Verdict): () => void {
+    const firewall = { from, to, verdict };
+    this.firewalls.add(firewall);
+    return () => void this.firewalls.delete(firewall);
+  }
+
+  /** Returns undefined if a new connection may pass. */
+  verdictOn(from: Machine, to: Machine): Verdict | undefined {
+    for (const firewall of this.firewalls) if (covers(firewall, from, to)) return firewall.verdict;
+    return undefined;
+  }
+
   /** Whether a packet that is sent now arrives. */
   carries(from: Machine, to: Machine, bytes = 0): boolean {
     if (!from.isOn || !to.isOn || !from.host.isOn || !to.host.isOn) return false;
@@ -109,11 +130,8 @@ export class Network {
     return this.loss === 0 || this.timeline.random.next() >= this.loss;
   }
 
-  /** A cut between two computers also separates their containers. */
   isCut(from: Machine, to: Machine, bytes = 0): boolean {
-    const isLocal = from.host === to.host;
-    const covers = (end: Machine, one: Machine): boolean => end === one || (!isLocal && end === one.host);
-    for (const cut of this.cuts) if (covers(cut.from, from) && covers(cut.to, to) && bytes >= cut.bytesMin) return true;
+    for (const cut of this.cuts) if (covers(cut, from, to) && bytes >= cut.bytesMin) return true;
     return false;
   }
 
@@ -121,4 +139,10 @@ export class Network {
   latencyMs(): number {
     return this.timeline.random.next() < 0.02 ? this.timeline.between(1, 20) : this.timeline.between(0.1, 0.6);
   }
+}
+
+/** A link between two computers is also that between their containers. */
+function covers(link: Link, from: Machine, to: Machine): boolean {
+  const isAt = (end: Machine, one: Machine): boolean => end === one || (from.host !== to.host && end === one.host);
+  return isAt(link.from, from) && isAt(link.to, to);
 }

@@ -44,6 +44,7 @@ export class TcpSocket extends Duplex {
   private hasSentFin = false;
   /** The machine lost power, and with it all knowledge of this connection. */
   private isForgotten = false;
+  private isStalled = false;
   private idle: Timeout | undefined;
   private readonly forget: () => void;
 
@@ -75,9 +76,23 @@ export class TcpSocket extends Duplex {
     this.connecting = true;
     if (target) this.wanDelayMs = machine.network.wan.delayMs(machine, target);
     const isAnswered = (): boolean =>
-      !!target && machine.network.carries(machine, target) && machine.network.carries(target, machine);
+      !!target &&
+      machine.network.verdictOn(machine, target) !== 'drop' &&
+      machine.network.carries(machine, target) &&
+      machine.network.carries(target, machine);
     this.persist(RETRY.synMs, RETRY.synLimitMs, isAnswered, () => this.reach(target!, port, host));
     return this;
+  }
+
+  /** The machine at the other end, once the connection is open. */
+  get remote(): Machine | undefined {
+    return this.peer?.owner.machine;
+  }
+
+  /** Drops the packets of only this connection, as a middlebox does that has forgotten it. Returns what lets them pass again. */
+  stall(): () => void {
+    this.isStalled = true;
+    return () => void (this.isStalled = false);
   }
 
   setTimeout(ms: number, listener?: () => void): this {
@@ -149,7 +164,7 @@ export class TcpSocket extends Duplex {
   private reach(target: Machine, port: number | string, host: string): void {
     if (this.destroyed || !this.owner.isAlive) return;
     const acceptor = target.network.tcp.at({ address: target.address, port, host }) as Acceptor | undefined;
-    if (!acceptor?.owner.isAlive)
+    if (!acceptor?.owner.isAlive || target.network.verdictOn(this.owner.machine, target))
       return this.break(systemError('ECONNREFUSED', 'connect', `${target.address}:${port}`));
     const accepted = new TcpSocket(acceptor.owner, acceptor.allowHalfOpen, { ...this.buffers, readDelayMs: 0 });
     [this.peer, accepted.peer] = [accepted, this];
@@ -184,7 +199,8 @@ export class TcpSocket extends Duplex {
     const { machine } = this.owner;
     this.isSending = true;
     const { length } = this.outbox[0]!;
-    const arrives = (): boolean => machine.network.carries(machine, peer.owner.machine, length);
+    const arrives = (): boolean =>
+      !this.isStalled && !peer.isStalled && machine.network.carries(machine, peer.owner.machine, length);
     this.persist(RETRY.dataMs, RETRY.dataLimitMs, arrives, () => {
       this.isSending = false;
       peer.receive(this.takeFlight());

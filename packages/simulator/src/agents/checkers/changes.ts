@@ -57,10 +57,13 @@ function deadlineOf(history: History, { agent, openedMs, failsWhenCutOff }: Subs
   return mustReact ? Math.min(healthyMs, reactionMs(history, agent, dueMs)) : healthyMs;
 }
 
-/** A read gets a response or an error in time, whatever has happened to the servers. */
+/** A read or a write gets a response or an error in time, whatever has happened to the servers. */
 export const noHangs: Checker = function* (history) {
   for (const reading of history.readings)
     if (reading.receivedMs > reactionMs(history, reading.agent, reading.sentMs)) yield describe(reading);
+  for (const { request, agent, sentMs, receivedMs } of history.writeRequests)
+    if (receivedMs > reactionMs(history, agent, sentMs))
+      yield `${request} at ${agent}, sent at ${seconds(sentMs)}, had not ended before ${seconds(receivedMs)}`;
 };
 
 /**

@@ -9,6 +9,7 @@ import {
   oneLockHolder,
   validCertificates,
 } from './cluster';
+import { steadyCommits, trueHealth } from './progress';
 import { linearizableReads, noFalseAnswers, revocation, risingIndexes } from './reads';
 import { completeRestores, stillPromised } from './rollbacks';
 
@@ -16,7 +17,7 @@ import { completeRestores, stillPromised } from './rollbacks';
 export const CHECKERS = {
   ...{ linearizableReads, risingIndexes, noFalseAnswers, revocation, noMissedChanges, noHangs, majorityServes },
   ...{ oneLockHolder, noEarlyExpiry, noRemovals, noLeaks, validCertificates, completeRestores, convergence },
-  ...{ completeStreams, eventualLeader, lastingClients },
+  ...{ completeStreams, eventualLeader, lastingClients, steadyCommits, trueHealth },
 };
 
 const SHOWN_MAX = 3;

@@ -20,19 +20,10 @@ const BROKEN_MS = 3 * WAN_BOUNDS.revocation;
 export const disturbCluster = (worlds: Worlds, cluster: Cluster, act: () => Promise<unknown>): Promise<unknown> =>
   worlds.disturb(worlds.pathsOf(cluster), () => disturbServers(worlds.of(cluster), BOUNDS.recovery, act));
 
-/** A server of 0.5.1 that has just restarted, or has no leader, dials a peer and exports its outdated instances. */
-function excusingExports(worlds: Worlds, cluster: Cluster, act: () => Promise<unknown>): Promise<unknown> {
-  const mayBeOutdated = cluster === worlds.federation.primary && cluster.rollout.hasPrevious;
-  return worlds.blank(mayBeOutdated ? ['peering'] : [], act);
-}
-
 const ofServers =
   (strike: Strike): Strike =>
   (worlds, cluster, copies) =>
-    disturbCluster(worlds, cluster, () => {
-      worlds.forgetServers(cluster);
-      return excusingExports(worlds, cluster, () => strike(worlds, cluster, copies));
-    });
+    disturbCluster(worlds, cluster, () => strike(worlds, cluster, copies));
 
 const partitioned: Strike = (worlds, cluster) =>
   worlds.disturb(worlds.pathsOf(cluster), async () => {
@@ -80,9 +71,7 @@ const split: Strike = async (worlds, cluster) => {
   const absence = { fromMs: world.nowMs, toMs: Infinity, agent: server.name };
   for (const { all } of [world.disturbances, ...Object.values(worlds.disturbances)]) all.push(absence);
   await unsettle();
-  await excusingExports(worlds, cluster, () =>
-    isolate(cluster, server, () => world.pause(WAN_BOUNDS.recovery + 45_000).then(unsettle)),
-  );
+  await isolate(cluster, server, () => world.pause(WAN_BOUNDS.recovery + 45_000).then(unsettle));
   absence.toMs = world.nowMs;
 };
 

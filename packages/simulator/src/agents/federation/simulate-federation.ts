@@ -77,8 +77,7 @@ function optionsOf(run: FederationRun): FederationOptions {
     replicatesTokens: seed % 4 !== 2 || (run.events ?? []).some((one) => one in OF_REPLICATION),
     // The initial management token also works in a primary that has started empty.
     ...(seed % 5 === 1 && { replicationToken: TOKENS.operator }),
-    // The only server of a peer on 0.5.1 exports outdated instances after a restart. The primary still mixes the versions.
-    peer: { clientAgents: 1, builds: { current: run.builds?.current } },
+    peer: { clientAgents: 1 },
   };
 }
 

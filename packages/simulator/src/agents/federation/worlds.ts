@@ -73,11 +73,6 @@ export class Worlds {
     return this.checkers.at(-1)!;
   }
 
-  /** Accepts that the stale reads of these servers' own clients go back, as they do after a restart without ACLs. */
-  forgetServers({ servers, hasAcls }: Cluster): void {
-    for (const { name } of hasAcls ? [] : servers) for (const checker of this.checkers) checker.forget(name);
-  }
-
   /** The paths that begin or end at a cluster. */
   pathsOf(cluster: Cluster): readonly Path[] {
     const { secondary, peer } = this.federation;

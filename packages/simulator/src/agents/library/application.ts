@@ -54,11 +54,8 @@ export class Application {
       : new Tribune({ ...this.options(agents, PORTS.http), fetch: this.mishaps.fetch });
   }
 
-  /** Agents of 0.5.1 execute late `Unlock` and `Hold` messages, so this client avoids the previous release. */
   connectGrpc(): GrpcApi.GrpcApi {
-    const { agents, rollout } = this.cluster;
-    const current = agents.filter((agent) => rollout.isCurrent(agent));
-    const options = { ...this.options(current, PORTS.grpc), timeoutMs: TIMEOUT_MS };
+    const options = { ...this.options(this.cluster.agents, PORTS.grpc), timeoutMs: TIMEOUT_MS };
     return this.load<typeof GrpcApi>('@tribune/client/grpc-api').connectGrpc(options);
   }
 

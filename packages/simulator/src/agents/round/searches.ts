@@ -1,7 +1,7 @@
-import { DISASTER_STAGES } from '../disasters';
+import { DISASTER_NAMES, DISASTER_STAGES } from '../disasters';
 import { OF_COMPONENTS } from '../discovery/incidents/of-components';
 import { INCIDENT_NAMES } from '../discovery/simulate-discovery';
-import { FAULT_NAMES, isOfComponent } from '../faults';
+import { FAULT_NAMES, isOfComponent, stallsWrites } from '../faults';
 import { OF_DATACENTERS, OF_REPLICATION } from '../federation/incidents';
 import { PROCEDURES } from '../federation/procedures';
 import type { Switch } from '../variation/switches';
@@ -27,11 +27,19 @@ export interface Family {
   readonly fixed?: Readonly<Partial<Record<Switch, boolean>>>;
 }
 
+const isOrdinary = (name: string): boolean => !isOfComponent(name) && !stallsWrites(name);
+
 /** The longest runs come first, so that all cores finish together. */
 export const FAMILIES: readonly Family[] = [
   { search: 'discovery', lists: [Object.keys(OF_COMPONENTS)], parts: 2, fixed: { apart: true } },
   { search: 'discovery', lists: [INCIDENT_NAMES.filter((name) => !(name in OF_COMPONENTS))], parts: 2 },
-  { search: 'agents', lists: [...DISASTER_STAGES, FAULT_NAMES.filter((name) => !isOfComponent(name))], parts: 3 },
+  { search: 'agents', lists: [...DISASTER_STAGES, FAULT_NAMES].map((names) => names.filter(isOrdinary)), parts: 3 },
+  {
+    search: 'agents',
+    lists: [[...DISASTER_NAMES, ...FAULT_NAMES].filter(stallsWrites)],
+    parts: 1,
+    fixed: { upgrade: false },
+  },
   {
     search: 'federation',
     lists: [OF_DATACENTERS],

@@ -64,8 +64,6 @@ export class FrontEnds {
       if (isCutOff && agent.isServer) return [];
       const port = agent.ports.http;
       if (!(agent instanceof DividedAgent)) return [{ program: agent, interfaces: ['HTTP', 'DNS'], port }];
-      // In release 0.5.1, a front end stays with its lost `raft-core`.
-      if (agent.names.some((name) => this.cluster.rollout.isPrevious(agent.component(name).process))) return [];
       const gateways = isCutOff ? [] : agent.instancesOf('dns-gateway');
       return [
         ...agent.instancesOf('catalog-api').map((program): FrontEnd => ({ program, interfaces: ['HTTP'], port })),

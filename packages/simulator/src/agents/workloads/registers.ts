@@ -33,16 +33,17 @@ interface KvResponse {
   readonly written?: boolean;
 }
 
-const byGrpc: Interface = async ({ clients }, agent, key, action) => {
+const byGrpc: Interface = async (workload, agent, key, action) => {
   const method = { get: 'Get', put: 'Put', cas: 'Put', delete: 'Delete' }[action.kind];
   const value = 'value' in action ? Buffer.from(action.value) : undefined;
   const request = { key, value, cas: action.kind === 'cas' ? action.index : undefined };
-  const { response } = await clients.call<KvResponse>(agent, {
+  const call = workload.clients.call<KvResponse>(agent, {
     service: KV,
     method,
     token: TOKENS.application,
     request,
   });
+  const { response } = await (action.kind === 'get' ? call : workload.timeWrite(agent, `gRPC ${method}`, call));
   if (!response) return undefined;
   if (action.kind !== 'get') return { done: response.written ?? true };
   return {

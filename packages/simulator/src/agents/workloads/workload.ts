@@ -83,17 +83,24 @@ export class Workload {
     return this.cluster.hasTenants ? text : text.replaceAll(NAMED_NAMESPACE, '');
   }
 
+  /** Records how long a write that has just been sent takes to end. */
+  async timeWrite<T>({ name: agent }: Agent, request: string, outcome: Promise<T>): Promise<T> {
+    const sentMs = this.nowMs;
+    const result = await outcome;
+    this.history.writeRequests.push({ request, agent, sentMs, receivedMs: this.nowMs });
+    return result;
+  }
+
   /** Sends a request, by default with the applications' token, and records that token's failures and the indexes of its default reads. */
   async http(agent: Agent, request: Omit<Request, 'token'> & Partial<Request>): Promise<Response> {
     const { method = 'GET', path, token = TOKENS.application } = request;
     const sentMs = this.nowMs;
-    const response = await this.clients.http(agent, { ...request, path: this.scoped(path), token });
+    const sent = this.clients.http(agent, { ...request, path: this.scoped(path), token });
+    const isTimed = method !== 'GET' && path !== '/snapshot';
+    const response = await (isTimed ? this.timeWrite(agent, `${method} ${path}`, sent) : sent);
     const { status, index, text } = response;
     this.timeline.record(`${method} ${path} ${status} ${index} ${text}`);
     if (token !== TOKENS.application || request.signal?.aborted) return response;
-    // A client agent of 0.5.1 writes to that namespace if it has just failed to ask about the token.
-    const isMisplaced = method !== 'GET' && status === 403 && text.includes('in namespace "default"');
-    if (isMisplaced && !agent.isServer && this.cluster.runsPrevious(agent)) return response;
     if (status !== 200 && status !== 404) {
       this.history.failures.push({ request: `${method} ${path}`, agent: agent.name, sentMs, status, text });
     } else if (method === 'GET' && index !== undefined && !/stale|cached/.test(path)) {

@@ -1,4 +1,3 @@
-import type { SimAgent } from '../../agent';
 import { restoreOf } from '../../backups';
 import type { Cluster } from '../../cluster';
 import { DividedAgent } from '../../divided-agent';
@@ -71,27 +70,18 @@ export function mayFailAll(world: World, { clientAgents }: Cluster): void {
 /** All servers stop, and a client agent restarts without them. One server returns before the others. */
 const outage: Incident = (world, cluster) =>
   disturbServers(world, BOUNDS.recovery, async () => {
-    const { servers, clientAgents, rollout, servesStoredAnswers } = cluster;
+    const { servers, clientAgents } = cluster;
     const agent = world.timeline.pick(clientAgents);
-    // A server of 0.5.1 would take the client agents back to its snapshot.
-    const first = servers.find((server) => rollout.isCurrent(server))!;
+    const first = world.timeline.pick(servers);
     await note(world, world.disturbances.outages, {}, async () => {
       for (const { process } of servers) process.kill();
       await world.pause(8_000, 15_000);
       await note(world, world.disturbances.absences, { agent, afterMs: 1_000 }, () => restart(agent));
       await world.pause(3_000, 8_000);
-      // Without ACLs, a restarted server serves its own stale reads from its last snapshot.
-      for (const { name } of servers) world.checker.forget(name);
-      // A client agent of 0.5.1 without stored answers asks for its DNS names as if it were that server.
-      for (const one of servesStoredAnswers ? [] : clientAgents)
-        if (cluster.runsPrevious(one)) world.checker.forget(one.name);
       first.start();
       await world.pause(15_000, 22_000);
     });
     for (const server of servers) if (server !== first) server.start();
-    // Without ACLs, a server of 0.5.1 also serves its snapshot to client agents in the moment before it has caught up.
-    const mayGoBack = (server: SimAgent): boolean => cluster.runsPrevious(server) || rollout.isPrevious(server.process);
-    if (!cluster.hasAcls && servers.some(mayGoBack)) for (const { name } of clientAgents) world.checker.forget(name);
   });
 
 /** Saves a snapshot, and lets the applications move on from it. Some change only then, so nothing later repairs them. */
