@@ -60,11 +60,31 @@ export interface AccessControl {
   resolve(secret: string, isUse?: boolean): Grant | Promise<Grant>;
   /** Whether the token is known to exist. It neither asks nor waits, and so grants nothing. @default no token is */
   knows?(secret: string): boolean;
+  /**
+   * The same as {@link resolve}, except that a restarted server which finds no leader judges the token by its own tables. The token
+   * may have been deleted since, so this is only for reading those tables, which it could do while it was valid, and for a reload.
+   */
+  resolveInOutage?(secret: string, isUse?: boolean): Grant | Promise<Grant>;
 }
+
+/** The error of a restarted server for all other requests with a token. */
+export const CATCHING_UP = 'No cluster leader: this server checks no token until it has caught up with a leader';
+
+/** Returns the access control for DNS and stale snapshots, which must outlast a power cut. */
+export const forOutages = (access: AccessControl): AccessControl =>
+  access.resolveInOutage
+    ? {
+        isEnabled: access.isEnabled,
+        defaultPolicy: access.defaultPolicy,
+        knows: (secret) => access.knows?.(secret) ?? false,
+        resolve: (secret, isUse) => access.resolveInOutage!(secret, isUse),
+      }
+    : access;
 
 /** With all tables in this process, as on servers. */
 export interface LocalAccessControl extends AccessControl {
   resolve(secret: string, isUse?: boolean): Grant;
+  resolveInOutage?(secret: string, isUse?: boolean): Grant;
   /** The tokens that were used since the last call. */
   takeUses?(): readonly TokenUse[];
 }

@@ -26,6 +26,8 @@ export { ruleText, type Access, type PolicyRules, type Rule } from './rules/rule
 export { RulesError } from './rules/rules-error';
 export {
   enforce,
+  CATCHING_UP,
+  forOutages,
   NO_ACCESS_CONTROL,
   UNLIMITED_GRANT,
   type AccessControl,

@@ -5,7 +5,7 @@ import { tokenDirectory } from '@tribune/acl';
 import { fairnessOf } from '@tribune/client-limits';
 import { Datacenters, PrimaryDatacenter, TokenLookup } from '@tribune/federation';
 import { clientAddress, relayedSender } from '@tribune/pipeline/forwarding';
-import { createPipeline, ReadDeadlines, type PipelineSettings } from '@tribune/pipeline';
+import { createPipeline, Deadlines, type PipelineSettings } from '@tribune/pipeline';
 import { TenancySwitch, type RequestBudget } from '@tribune/replica';
 import { PeerTokens } from './areas/peering/peer-tokens';
 import { pageSettings } from './areas/web-ui/page-settings';
@@ -109,7 +109,7 @@ function sharedBy(
       reaches: (name) => agentFor(name) !== undefined,
     },
     dispatcher: {
-      deadlines: new ReadDeadlines(clock, leaderHoldMs),
+      deadlines: new Deadlines(clock, leaderHoldMs),
       metrics: new RequestCounter(context.get(CatalogApiMetrics)),
       logger: logger.child('http'),
       tenancy: context.get(TenancySwitch),

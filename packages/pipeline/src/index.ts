@@ -21,7 +21,7 @@ export {
   type ReadOptions,
 } from './query';
 export { FRESH, hasHiddenRows, rowsFor, type Freshness, type GrantedRead } from './read';
-export { ReadDeadlines } from './read-deadlines';
+export { Deadlines, overdue } from './deadlines';
 export type { PipelineSettings } from './stage';
 export { NO_PATH } from './stages/forwarding';
 export type { Guarded, GuardedAccess, TokenGuard } from './token-guard';

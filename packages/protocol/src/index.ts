@@ -200,7 +200,7 @@ export { permissionDenied, permissionDeniedReason, bearerToken, tokenOf } from '
 export { FOR_SERVERS, StateService, unavailable } from './grpc/state-service';
 export { MembershipService } from './grpc/membership-service';
 export { pingSlackFor, type Connection } from './link/connection';
-export { LinkState, type LinkPhase } from './link/link-state';
+export { LEADERLESS_MS, LinkState, type LinkPhase } from './link/link-state';
 export { lineageOf, type ListedServer } from './link/own-cluster';
 export { SENDS_MAX } from './link/retry-rule';
 export { ServerLink } from './link/server-link';

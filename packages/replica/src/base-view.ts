@@ -24,6 +24,7 @@ export abstract class BaseView implements FeedView {
   serverIntentionPolicy: View['serverIntentionPolicy'];
   lastProgress: View['lastProgress'];
   hasCaughtUp = true;
+  isWhole = true;
   protected readonly reader: FeedReader;
   protected readonly metrics: ReplicaMetrics;
   protected readonly linkState: LinkState;
@@ -140,7 +141,7 @@ export abstract class BaseView implements FeedView {
   }
 
   protected receive(event: FeedEvent): void {
-    if (event.kind === 'progress') this.hasCaughtUp = !event.isOutdated;
+    if (event.kind === 'progress') this.judgeAge(event);
     this.replica.receive(event);
     if (event.kind === 'snapshot' && event.first) this.metrics.snapshots.inc();
     if (!this.linkState.hasFeed) this.metrics.connected.set(1);
@@ -158,6 +159,13 @@ export abstract class BaseView implements FeedView {
       this.doubt = undefined;
     }
     this.progress();
+  }
+
+  /** Rows that were current stay as good as they were when their server restarts, unless they go back with it. */
+  private judgeAge({ revision, isOutdated, isIncomplete }: FeedEvent & { kind: 'progress' }): void {
+    const keepsRows = this.isReady && revision >= this.revision;
+    this.hasCaughtUp = !isOutdated || (keepsRows && this.hasCaughtUp);
+    this.isWhole = !isIncomplete || (keepsRows && this.isWhole);
   }
 
   private showHistory(): void {

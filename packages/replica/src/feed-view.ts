@@ -37,8 +37,10 @@ export interface ReplicaCollaborators {
 
 /** A view that is kept current by a feed. It keeps its rows while no server can be reached. */
 export interface FeedView extends View, Startable {
-  /** This is false while the rows can be those of a restarted server's last snapshot. */
+  /** This is false while the rows are those of a restarted server that has not caught up with a leader. */
   readonly hasCaughtUp: boolean;
+  /** This is false while they can also be older than those with which that server stopped. */
+  readonly isWhole: boolean;
   /** Only with the option `tokens`. */
   readonly permits?: Permits | undefined;
   /** Only with the option `stored`. */

@@ -26,6 +26,6 @@ export { EntryWrites, type EntryWrite } from './state/entry-writes';
 export { LeaderHold } from './state/leader-hold';
 export { LeaderWatch } from './state/leader-watch';
 export { Writes, type AppliedOutcome, type Requester, succeeded, type Committed } from './state/writes';
-export { noLeader, StateError } from './state/state-error';
+export { noLeader, outcomeUnknown, StateError } from './state/state-error';
 export { TokenUseReport } from './state/token-use-report';
 export { TenancySwitch, type SwitchMemory } from './state/tenancy-switch';

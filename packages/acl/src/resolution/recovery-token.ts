@@ -14,6 +14,7 @@ export function withRecoveryToken(access: AccessControl, tokens: AgentTokens, no
     defaultPolicy: access.defaultPolicy,
     isRemote: access.isRemote,
     knows: (secret) => access.knows?.(secret) === true || (access.isEnabled && isRecovery(secret)),
+    resolveInOutage: access.resolveInOutage?.bind(access),
     resolve(secret, isUse) {
       if (!isRecovery(secret)) return access.resolve(secret, isUse);
       const grant: Grant = {

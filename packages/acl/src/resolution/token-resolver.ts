@@ -34,8 +34,8 @@ export interface ResolverOptions extends AuthorizerOptions {
   readonly isSecondary?: boolean;
   /** Is told of each secret for which there is no token. */
   readonly unknown?: (secret: string) => void;
-  /** Throws while the view may be too old to tell what a token may do. It is called for tokens that are not remembered. */
-  readonly requireCurrent?: () => void;
+  /** Throws while the view may be too old to tell what a token may do. */
+  readonly requireCurrent?: (acceptsOutage: boolean) => void;
   /** Tokens that are remembered. @default 16384 */
   readonly tokensMax?: number;
 }
@@ -240,11 +240,13 @@ export class TokenResolver implements AccessControl {
   }
 
   resolve(secret: string, isUse = true): Grant {
-    const given = secret === '' ? ANONYMOUS_SECRET : secret;
-    const known = this.grants.get(given);
-    const grant = known?.isValid ? known : this.find(given);
-    if (isUse) grant.use();
-    return grant;
+    this.options.requireCurrent?.(false);
+    return this.lookUp(secret, isUse);
+  }
+
+  resolveInOutage(secret: string, isUse = true): Grant {
+    this.options.requireCurrent?.(true);
+    return this.lookUp(secret, isUse);
   }
 
   knows(secret: string): boolean {
@@ -262,9 +264,16 @@ export class TokenResolver implements AccessControl {
     this.unfollow();
   }
 
+  private lookUp(secret: string, isUse: boolean): Grant {
+    const given = secret === '' ? ANONYMOUS_SECRET : secret;
+    const known = this.grants.get(given);
+    const grant = known?.isValid ? known : this.find(given);
+    if (isUse) grant.use();
+    return grant;
+  }
+
   private find(secret: string): TokenGrant {
     this.searches++;
-    this.options.requireCurrent?.();
     if (secret.length > SECRET_LENGTH_MAX) throw unknownToken();
     const { tables } = this.view;
     const name = secretName(secret);

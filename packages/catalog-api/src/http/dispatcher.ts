@@ -1,6 +1,14 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { isRepeatable, passedBy } from '@tribune/pipeline/forwarding';
-import { Forward, LEFT_TO_SERVERS, TO_SERVER, Waiting, type Pipeline, type ReadDeadlines } from '@tribune/pipeline';
+import {
+  Forward,
+  LEFT_TO_SERVERS,
+  overdue,
+  TO_SERVER,
+  Waiting,
+  type Pipeline,
+  type Deadlines,
+} from '@tribune/pipeline';
 import { systemClock, type Logger } from '@tribune/platform';
 import { percentDecode, Query } from '@tribune/platform/http';
 import { forwardedKeyLimits, readMessage, type KeyLimits, type ReadMessage, type Sender } from '@tribune/protocol';
@@ -29,7 +37,7 @@ import { needsConfirmation } from './tenancy';
 export interface DispatcherCollaborators {
   readonly pipeline: Pipeline;
   readonly forwarder: Forwarder;
-  readonly deadlines: ReadDeadlines;
+  readonly deadlines: Deadlines;
   readonly view: Pick<View, 'serverValueBytesMax'>;
   readonly metrics: RequestMetrics;
   readonly logger: Logger;
@@ -155,11 +163,9 @@ export class Dispatcher {
         : given;
     const { node, address } = senderOf(request);
     const reason = method === 'GET' ? NO_REASON : readMessage(query.get('message'));
-    const caller = tokens.callerOf(headers, query, {
-      node,
-      address,
-      message: 'problem' in reason ? '' : reason.message,
-    });
+    const origin = { node, address, message: 'problem' in reason ? '' : reason.message };
+    const isRescue = method === 'GET' && route.pattern === '/v1/snapshot' && query.has('stale');
+    const caller = tokens.callerOf(headers, query, origin, isRescue);
     const layout = query.has('pretty') ? 'pretty' : dev ? 'indented' : 'compact';
     const exchange: Exchange = {
       request,
@@ -205,13 +211,16 @@ export class Dispatcher {
     }
   }
 
-  /** Fails a read that waits for too long. A transaction is one if its body has only verbs that read. */
+  /** Fails a request that waits for too long. The time starts again while its body is still arriving. */
   private limit(exchange: Exchange, call: Call): void {
     if (!hasDeadline(call)) return;
-    this.collaborators.deadlines.begin(call.response, (error) => {
-      const { method, path, bodyRead: body, response } = call;
-      if (call.isOver || response.headersSent || !isRepeatable({ method, path, body })) return;
-      this.refuse(exchange, call, error);
+    const bytesBefore = call.isRead ? Infinity : call.request.socket.bytesRead;
+    this.collaborators.deadlines.begin(call.response, () => {
+      const { method, path, bodyRead: body, request, response } = call;
+      if (call.isOver || response.headersSent) return;
+      if (!request.complete && request.socket.bytesRead > bytesBefore) return this.limit(exchange, call);
+      // A transaction is a read if its body has only verbs that read.
+      this.refuse(exchange, call, overdue(call.isRead || isRepeatable({ method, path, body }) ? 'read' : 'write'));
       call.isOverdue = true;
     });
   }
@@ -300,9 +309,12 @@ export class Dispatcher {
   }
 }
 
-/** The agent's own routes wait by their own rules, and a snapshot takes as long as its size requires. */
-const hasDeadline = ({ isRead, reach, route }: Call): boolean =>
-  isRead ? reach.answeredBy !== 'agent' && route !== '/v1/snapshot' : route === '/v1/txn';
+/** A snapshot takes as long as its size requires. */
+const OF_SNAPSHOTS = /^\/v1\/(?:snapshot$|namespace-restore\/)/;
+
+/** The agent's own routes wait by their own rules, except that maintenance can need a write at the servers. */
+const hasDeadline = ({ reach, route }: Call): boolean =>
+  reach.answeredBy === 'agent' ? route.includes('/maintenance') : !OF_SNAPSHOTS.test(route);
 
 /** Only the metrics and the audit log see this reply. */
 const CLIENT_HAS_LEFT = empty(500);

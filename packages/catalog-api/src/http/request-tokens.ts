@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { AccessError, type AccessControl } from '@tribune/acl';
+import { AccessError, forOutages, type AccessControl } from '@tribune/acl';
 import { Caller } from '@tribune/pipeline';
 import type { Query } from '@tribune/platform/http';
 import { bearerToken, type Origin } from '@tribune/protocol';
@@ -17,10 +17,15 @@ export class RequestTokens {
     if (!this.access.isEnabled) throw new AccessError({ code: 'DISABLED' }, 'ACL support disabled');
   }
 
-  /** The parameter wins over the headers. */
-  callerOf(headers: IncomingHttpHeaders, query: Query, origin: Origin): Caller {
+  /**
+   * The parameter wins over the headers.
+   *
+   * @param isRescue the request saves a server's own state, which must also work after a restart without a quorum
+   */
+  callerOf(headers: IncomingHttpHeaders, query: Query, origin: Origin, isRescue = false): Caller {
     const given = query.size > 0 ? query.get('token') : '';
-    return new Caller(given || headerToken(headers) || this.userToken(), this.access, origin);
+    const access = isRescue ? forOutages(this.access) : this.access;
+    return new Caller(given || headerToken(headers) || this.userToken(), access, origin);
   }
 }
 

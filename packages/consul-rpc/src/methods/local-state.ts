@@ -1,6 +1,7 @@
 import { AccessError, enforce, type AccessControl, type Grant, type Requirement } from '@tribune/acl';
 import {
   createPipeline,
+  Deadlines,
   hasHiddenRows,
   LINEARIZABLE,
   LOCAL,
@@ -60,6 +61,7 @@ const STALE: Consistency = { ...LINEARIZABLE, consistency: 'stale', maxStaleMs: 
 export class LocalState {
   readonly guard: CommunityGuard;
   private readonly writes: Writes;
+  private readonly deadlines: Deadlines;
   private readonly access: AccessControl;
   private readonly pipeline: Pipeline;
   private readonly agent: ConsulAgent | undefined;
@@ -68,6 +70,7 @@ export class LocalState {
     const { state, clock, random } = parts;
     this.guard = new CommunityGuard(parts.view);
     this.writes = new Writes(state, new LeaderHold(clock, random, { leaderHoldMs: HOLD_MS }));
+    this.deadlines = new Deadlines(clock, HOLD_MS);
     const { isEnabled, defaultPolicy } = parts.access;
     this.access = { isEnabled, defaultPolicy, resolve: (secret) => this.grant(secret) };
     // Consul's agents ask another server themselves, so a read does not wait for a leader.
@@ -132,7 +135,7 @@ export class LocalState {
 
   /** What no operation of the HTTP API writes. False if the condition of the command does not hold. */
   write(command: Command, token: string, { node, address }: ConsulAgent): Promise<boolean> {
-    return this.writes.ask(command, { token, origin: { node, address, message: '' } });
+    return this.deadlines.limit(this.writes.ask(command, { token, origin: { node, address, message: '' } }), 'write');
   }
 
   /** Throws an `AccessError` for an unknown token. */

@@ -38,15 +38,17 @@ export function dnsGatewayPiece(
   // Queries by gRPC reach a process of its own from the one that has the API.
   const callers = config.pieces.here.includes('catalog-api') ? 'applications' : 'agents';
   let gateway: DnsGateway | undefined;
-  // A gateway that knows only the public API has no copy of the state.
-  const probed = tenancy ? undefined : new ProbedTenancy(api, ports.clock, () => dnsTokenOf(tokens));
+  // A gateway that knows only the public API has no copy of the state, and one beside a restarted server gets none without a leader.
+  const isBesideServer = config.mode === 'server' && !config.pieces.here.includes('catalog-api');
+  const probed =
+    tenancy && !isBesideServer ? undefined : new ProbedTenancy(api, ports.clock, () => dnsTokenOf(tokens), tenancy);
   const probing = probed ? [new InlineComponent('tenancy', () => probed)] : [];
   const component = new InlineComponent(
     'dns-gateway',
     () =>
       (gateway = createDnsGateway(given ?? dnsOptionsOf(current), {
         ...ports,
-        tenancy: tenancy && stored ? withFormerTenants(tenancy, stored) : (tenancy ?? probed),
+        tenancy: tenancy && stored ? withFormerTenants(tenancy, stored) : (probed ?? tenancy),
         countQueries: (sender, token, requests) =>
           charge({
             token,

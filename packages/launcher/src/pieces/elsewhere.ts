@@ -1,4 +1,4 @@
-import { NO_ACCESS_CONTROL, serverSecret, TokenResolver, withRecoveryToken } from '@tribune/acl';
+import { CATCHING_UP, NO_ACCESS_CONTROL, serverSecret, TokenResolver, withRecoveryToken } from '@tribune/acl';
 import type * as FederationModule from '@tribune/federation';
 import {
   addRelay,
@@ -18,6 +18,8 @@ import {
   openTunnel,
   PUBLIC_SERVICES,
   ServerLink,
+  statsOfServer,
+  unavailable,
   type PublicClient,
 } from '@tribune/protocol';
 import { Metrics, splice, type Security } from '@tribune/platform';
@@ -48,6 +50,8 @@ export function gossipElsewhere(input: CompositionInput): GossipPiece {
   };
 }
 
+const OWN_STATS_MS = 500;
+
 /** The state of this server: a copy, if a piece of this process reads it. */
 export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const { config, ports, tokens } = input;
@@ -65,7 +69,17 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const link = new ServerLink(options);
   input.node.follow(() => link.abandonUnlisted());
   const toServer = { ...options, link };
-  const state = withRecentStatus(connectState(toServer), ports.clock);
+  const client = connectState(toServer);
+  const isStandIn = (): boolean => input.node.isOtherServer(link.address ?? '');
+  // Another server can stand in for the state, but its role in Raft is not that of this node.
+  const stats: typeof client.stats = async () => {
+    const figures = await client.stats();
+    if (!isStandIn()) return figures;
+    const own = servers().find((address) => !input.node.isOtherServer(address));
+    if (own === undefined) throw unavailable('the raft-core of this node is away');
+    return statsOfServer(own, securityAt(own), OWN_STATS_MS);
+  };
+  const state = withRecentStatus({ ...client, stats }, ports.clock);
   const journal = connectJournal(toServer);
   const authority = connectAuthority(toServer);
   const answering = here.includes('catalog-api') && copy !== 'all' ? connectAnsweringServers(toServer) : undefined;
@@ -74,19 +88,26 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const isRead = here.includes('catalog-api') || here.includes('health-runner');
   // The metrics of a copy that nobody starts would say that it has lost its servers.
   const view = createReplica({ topics }, { ...ports, state: feed, ...(!isRead && { metrics: new Metrics() }) });
-  holdBack(view, config.nodeName, () => view.hasCaughtUp);
+  holdBack(
+    view,
+    config.nodeName,
+    () => view.hasCaughtUp,
+    () => view.isWhole,
+  );
   const { accessControl, datacenter, primaryDatacenter } = config;
   const rules = { ...accessControl, datacenter, serviceSecret: token, isSecondary: primaryDatacenter !== datacenter };
+  const requireCurrent = (acceptsOutage: boolean): void => {
+    if (!view.hasCaughtUp && !acceptsOutage) throw unavailable(CATCHING_UP);
+  };
   const access = accessControl.isEnabled
-    ? new TokenResolver(view, rules, () => ports.clock.wallMs())
+    ? new TokenResolver(view, { ...rules, requireCurrent }, () => ports.clock.wallMs())
     : NO_ACCESS_CONTROL;
-  // The server sends no rows before its own are current.
-  const held = heldAccess(
-    access,
-    () => view.revision > 0 || view.readiness().ready,
-    config.keys.performance.rpc_hold_timeout,
-    ports.clock,
-  );
+  const tables = {
+    isCurrent: () => view.hasCaughtUp && (view.revision > 0 || view.readiness().ready),
+    // With ACLs, a restarted server sends its rows only once it has waited in vain for a leader.
+    isInOutage: () => view.revision > 0,
+  };
+  const held = heldAccess(access, tables, config.keys.performance.rpc_hold_timeout, ports.clock);
   let isLoaded = false;
   void view.whenReady().then(() => (isLoaded = true));
   const data = { state, journal, authority, view, access };

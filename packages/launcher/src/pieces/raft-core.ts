@@ -79,7 +79,11 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
       });
   const drain = new LeaderlessDrain({ ...ports, status: () => state.status(), logger: ports.logger.child('xds') });
   const discovery = xds.relay && drain.covering(xds.relay);
-  const held = heldAccess(access, () => server.canCheckTokens, config.keys.performance.rpc_hold_timeout, ports.clock);
+  const tables = {
+    isCurrent: () => server.canCheckTokens,
+    isInOutage: () => server.isInOutage,
+  };
+  const held = heldAccess(access, tables, config.keys.performance.rpc_hold_timeout, ports.clock);
   const clients = {
     ...data,
     access: access.isEnabled ? withRecoveryToken(held, tokens, config.nodeName) : access,

@@ -76,11 +76,15 @@ const RAFT: readonly ConsulMetric[] = [
 ];
 
 const LEADER: readonly ConsulMetric[] = [
-  gauge('autopilot.healthy', 'tribune_raft_core_healthy', '1 if all servers are healthy; only the leader knows it'),
+  gauge(
+    'autopilot.healthy',
+    'tribune_raft_core_healthy',
+    '1 on the leader if all servers are healthy; 0 on every server while no leader commits',
+  ),
   gauge(
     'autopilot.failure_tolerance',
     'tribune_raft_core_failure_tolerance',
-    'Servers that may fail; only the leader knows it',
+    'Servers that may fail, on the leader; 0 on every server while no leader commits',
   ),
   sample('leader.reconcile', 'tribune_raft_core_reconcile_seconds', 'Time to compare all members with the catalog'),
   sample(

@@ -155,6 +155,8 @@ export type FeedEvent =
       readonly uncountedIds?: readonly number[];
       /** The server has restarted, and has not caught up with a leader yet. Servers up to 0.5.1 never say so. */
       readonly isOutdated?: true;
+      /** Its rows can also be older than those with which it stopped. */
+      readonly isIncomplete?: true;
     };
 
 /** A revision, and the number of consecutive deltas that belong to it. */
@@ -183,6 +185,8 @@ export interface LeaderStatus {
    * entry that was committed before it is missing.
    */
   readonly lastContactMs: number;
+  /** The server has known no leader that commits for five seconds, or its leader has committed nothing for that long. */
+  readonly isStalled?: boolean | undefined;
   /** `address:port` of the voters. */
   readonly peers: readonly string[];
 }

@@ -174,6 +174,7 @@ export function feedEventToWire(event: FeedEvent, lastContactMs?: number): Sent<
           valueBytesMax,
           lastContactMs: contact,
           isOutdated: event.isOutdated,
+          isIncomplete: event.isIncomplete,
           countedIds: event.countedIds as number[] | undefined,
           uncountedIds: event.uncountedIds as number[] | undefined,
         },
@@ -207,6 +208,7 @@ export function feedEventFromWire(wire: Received<StateProto['FeedEvent']>): Feed
       uncountedIds: wire.progress.uncountedIds?.length ? wire.progress.uncountedIds : undefined,
       valueBytesMax: valueBytesMax || undefined,
       isOutdated: wire.progress.isOutdated || undefined,
+      isIncomplete: wire.progress.isIncomplete || undefined,
       defaultPolicy: defaultPolicy || undefined,
       intentionPolicy: INTENTION_POLICIES.find((known) => known === intentionPolicy),
       fenceId: fenceId === undefined ? undefined : indexFromWire(String(fenceId), 'progress.fence_id'),
@@ -237,6 +239,7 @@ const contactFromWire = (ms: number): number => (ms < 0 ? Infinity : ms);
 export const statusToWire = (status: LeaderStatus): Sent<StateProto['StatusResponse']> => ({
   ...status,
   lastContactMs: contactToWire(status.lastContactMs),
+  isStalled: status.isStalled ?? false,
 });
 
 export const statusFromWire = (wire: Received<StateProto['StatusResponse']>): LeaderStatus => ({
@@ -245,6 +248,7 @@ export const statusFromWire = (wire: Received<StateProto['StatusResponse']>): Le
   commitIndex: indexFromWire(String(wire.commitIndex), 'commit_index'),
   appliedIndex: indexFromWire(String(wire.appliedIndex), 'applied_index'),
   lastContactMs: contactFromWire(wire.lastContactMs),
+  isStalled: wire.isStalled || undefined,
 });
 
 export const configurationToWire = (info: RaftConfigurationInfo): Sent<StateProto['RaftConfigurationResponse']> => ({

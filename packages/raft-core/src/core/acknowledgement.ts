@@ -47,7 +47,7 @@ function reportForeign(state: RaftState, id: ServerId, follower: Progress, commi
 }
 
 export function onHeartbeatResponse(state: RaftState, response: HeartbeatResponse): void {
-  const { from, readToken, recoveryId, canQuiesce = false } = response;
+  const { from, readToken, recoveryId, canQuiesce = false, isWriting = false } = response;
   const leadership = state.leadership;
   const follower = leadership?.progress.get(from);
   if (!leadership || !follower) return;
@@ -55,6 +55,7 @@ export function onHeartbeatResponse(state: RaftState, response: HeartbeatRespons
   follower.heard();
   follower.resume();
   follower.canQuiesce = canQuiesce;
+  follower.isWriting = isWriting;
   if (!follower.isFullMember) return;
   probeIfLagging(state, from, follower);
   countForRecoveries(state, from, readToken);
@@ -68,6 +69,7 @@ export function maybeCommit(state: RaftState): void {
     id === state.id ? state.log.stableIndex : (progress.get(id)?.matchIndex ?? 0),
   );
   if (index <= state.log.commitIndex || !state.log.isOfTerm(index, state.term)) return;
+  state.leadership!.stalledTicks = 0;
   state.commitTo(index);
   afterCommit(state);
   if (state.leadership) maybeAskSuccessor(state);

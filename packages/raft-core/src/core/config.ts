@@ -25,8 +25,8 @@ export interface RaftConfig {
   readonly cacheBytesMax: number | Size;
   /** A learner that lacks more entries than this is not promoted (R12). */
   readonly promotionLagMax: number;
-  /** A leader whose disk write takes longer transfers leadership (R21). */
-  readonly diskStallTicks: number;
+  /** A leader is stalled if entries wait for this long and it commits none (R32). */
+  readonly stallTicks: number;
   /**
    * How long the answers of a quorum allow the leader to serve reads without asking again (R8). 0 or absent: it always
    * asks.
@@ -49,6 +49,8 @@ export interface PersistentState {
   readonly configurations: readonly { readonly index: LogIndex; readonly configuration: Configuration }[];
   /** The newest snapshot. */
   readonly snapshot?: SnapshotMeta;
+  /** The entries up to here are committed, and are applied without a leader (S9). @default those of the snapshot */
+  readonly commitIndex?: LogIndex;
   /** The state machine is still loading that snapshot, and `Raft.restored` will follow. @default it has loaded it */
   readonly isRestoring?: boolean;
   /** The log has to be recovered: see `RestoredLog.missingUpTo`. */

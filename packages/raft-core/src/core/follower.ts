@@ -38,9 +38,12 @@ export function onHeartbeat(state: RaftState, message: Heartbeat): void {
   else if (message.recovery) recoveryAnswered(state, message.from, message.recovery.id, message.recovery.upTo);
   joinQuiescence(state, message.quiesceTicks);
   state.answeringTerm = message.answersReads ? message.term : undefined;
+  state.stalledTerm = message.isStalled ? message.term : undefined;
+  const { from: to, readToken } = message;
   const recoveryId = state.recovery?.id ?? 0;
   const canQuiesce = Boolean(state.config.quiesceTicks);
-  state.send({ type: 'heartbeatResponse', to: message.from, readToken: message.readToken, recoveryId, canQuiesce });
+  const isWriting = state.log.stableIndex < state.log.lastIndex;
+  state.send({ type: 'heartbeatResponse', to, readToken, recoveryId, canQuiesce, isWriting });
 }
 
 /** The snapshot was received, verified and made durable. */

@@ -6,6 +6,7 @@ import { Progress } from './progress';
 import { hasQuorum } from './quorum';
 import { broadcastHeartbeat } from './replication';
 import { beginQuiescence } from './quiescence';
+import { keepsCommitting, leaveHungDisk } from './stall';
 import type { RaftState } from './state';
 import { tickTransfer } from './transfer';
 
@@ -50,13 +51,16 @@ function syncProgress(state: RaftState): void {
   }
 }
 
-export function tickLeader(state: RaftState): void {
+/** @param diskTicks how long the current write to this server's disk has taken */
+export function tickLeader(state: RaftState, diskTicks: number): void {
   const leadership = state.leadership!;
   for (const [id, follower] of leadership.progress) {
     follower.silentTicks++;
     if (follower.removedTicks !== undefined && --follower.removedTicks <= 0) leadership.progress.delete(id);
   }
   if (++leadership.quorumElapsed >= state.electionTicks && !keepsQuorum(state)) return;
+  if (!keepsCommitting(state, diskTicks)) return;
+  leaveHungDisk(state, diskTicks);
   tickTransfer(state);
   if (++leadership.heartbeatElapsed >= state.config.heartbeatTicks) sendRegularHeartbeat(state);
   else if (leadership.quickest.tick()) broadcastHeartbeat(state);

@@ -30,11 +30,12 @@ export class RaftLog {
     this.base = restored.base;
     this.lastIndex = restored.lastIndex;
     this.stableIndex = restored.lastIndex;
-    this.commitIndex = this.appliedIndex = restored.snapshot?.index ?? restored.base.index;
+    this.appliedIndex = restored.snapshot?.index ?? restored.base.index;
+    this.commitIndex = Math.max(this.appliedIndex, restored.commitIndex ?? 0);
     this.starts = [...restored.termStarts];
     this.cache = new EntryCache(restored.lastIndex + 1, cacheBytesMax);
     assert(
-      this.base.index <= this.commitIndex && this.commitIndex <= this.lastIndex,
+      this.base.index <= this.appliedIndex && this.commitIndex <= this.lastIndex,
       'base ≤ snapshot ≤ last at start',
     );
   }

@@ -94,6 +94,8 @@ export interface Heartbeat extends Envelope {
   readonly quiesceTicks?: number;
   /** The receiver may send a {@link ReadRequest}. */
   readonly answersReads?: boolean;
+  /** Entries have waited for too long, and none was committed; see `stall.ts`. */
+  readonly isStalled?: boolean;
 }
 
 export interface HeartbeatResponse extends Envelope {
@@ -103,6 +105,8 @@ export interface HeartbeatResponse extends Envelope {
   readonly recoveryId: number;
   /** Servers that cannot quiesce omit it. */
   readonly canQuiesce?: boolean;
+  /** The sender has received entries that are not on its disk yet. */
+  readonly isWriting?: boolean;
 }
 
 /** A follower asks for a read index, see `follower-reads.ts`. */

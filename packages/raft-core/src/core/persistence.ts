@@ -5,6 +5,7 @@
  */
 import { assert } from '@tribune/platform';
 import { ownVoteIsDurable } from './candidate';
+import type { LogIndex, LogPosition } from './message';
 import type { Persist } from './ready';
 import { maybeCommit } from './acknowledgement';
 import { maybeEndRecovery } from './log-recovery';
@@ -16,11 +17,14 @@ export class Persistence {
   /** One entry can be larger than a batch may be. It then gets the time of this many batches. */
   weight = 1;
   private currentBatch: Persist | undefined;
+  private notedIndex: LogIndex;
 
   constructor(
     private readonly state: RaftState,
     private readonly batchBytesMax: number,
-  ) {}
+  ) {
+    this.notedIndex = state.log.commitIndex;
+  }
 
   get isBusy(): boolean {
     return this.currentBatch !== undefined;
@@ -46,6 +50,16 @@ export class Persistence {
     this.weight = Math.max(1, Math.ceil((entries[0]?.data.byteLength ?? 0) / this.batchBytesMax));
     this.currentBatch = { hardState, reset, entries, isRecovering, thenSend };
     return this.currentBatch;
+  }
+
+  /** Returns the last entry that is both committed and durable, if that has changed. */
+  nextCommitted(): LogPosition | undefined {
+    const { log, pendingReset } = this.state;
+    const index = Math.min(log.commitIndex, log.stableIndex);
+    // A snapshot that replaces the log counts as stable before its batch is.
+    if (index <= this.notedIndex || pendingReset || this.currentBatch?.reset) return undefined;
+    this.notedIndex = index;
+    return { index, term: log.termAt(index)! };
   }
 
   done(batch: Persist): void {

@@ -28,6 +28,14 @@ export class Progress {
   recentlyActive = false;
   /** Ticks of the leader since the last answer. */
   silentTicks = 0;
+  /** Ticks for which it has lacked entries and acknowledged none (R32). */
+  waitingTicks = 0;
+  /** The last of those ticks in which it has answered heartbeats without any sign that entries reach it. */
+  unreachedTicks = 0;
+  /** Its last answer to a heartbeat said that it has entries which are not on its disk yet. */
+  isWriting = false;
+  /** The largest unanswered entry may take as long as this many appends. */
+  weight = 1;
   /** A regular heartbeat was sent, and no heartbeat has been answered since (R16). */
   isProbeDue = false;
   /** It has said that it can quiesce (R25). */
@@ -99,6 +107,7 @@ export class Progress {
       this.fastestAnswerMs = Math.min(this.fastestAnswerMs, nowMs - this.sentMs);
     this.releaseUpTo(index);
     const isNewer = index > this.matchIndex;
+    if (isNewer) this.advanced();
     this.matchIndex = Math.max(this.matchIndex, index);
     this.nextIndex = Math.max(this.nextIndex, this.matchIndex + 1);
     if (this.state === 'probe' || (this.state === 'snapshot' && index >= this.snapshotIndex)) this.becomeReplicate();
@@ -146,6 +155,11 @@ export class Progress {
   snapshotEnded(index: LogIndex | undefined): void {
     if (this.state !== 'snapshot') return;
     this.becomeProbe(Math.max(this.matchIndex, index ?? 0) + 1);
+  }
+
+  private advanced(): void {
+    this.waitingTicks = this.unreachedTicks = 0;
+    if (!this.awaitsAnswer) this.weight = 1;
   }
 
   private becomeReplicate(): void {

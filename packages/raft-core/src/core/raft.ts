@@ -27,6 +27,7 @@ import type { ReadContext } from './read-index';
 import type { LogLoad, Persist, Ready } from './ready';
 import { type ChangeStart, startChange } from './reconfiguration';
 import { isQuorumNear, onLoaded, replicate } from './replication';
+import { isCommitting, isLeaderStalled } from './stall';
 import { RaftState } from './state';
 import { claimTerm, type TermClaim } from './term-claim';
 import { type RaftStatus, statusOf } from './status';
@@ -76,6 +77,15 @@ export class Raft {
   /** Whether this server leads and has applied an entry of its own term. */
   get isEstablished(): boolean {
     return this.state.leadership?.isEstablished ?? false;
+  }
+
+  /** Whether this server knows a leader that commits what it is given (R32). */
+  get isCommitting(): boolean {
+    return isCommitting(this.state);
+  }
+
+  get isLeaderStalled(): boolean {
+    return isLeaderStalled(this.state);
   }
 
   get term(): Term {
@@ -138,10 +148,10 @@ export class Raft {
   /** One unit of time. */
   tick(): void {
     const { state, persistence } = this;
-    if (persistence.isBusy && ++persistence.ticks === this.config.diskStallTicks * persistence.weight)
-      this.diskStalled();
+    if (persistence.isBusy) persistence.ticks++;
     state.tickElection();
-    if (state.leadership) return tickLeader(state);
+    if (state.leadership)
+      return tickLeader(state, persistence.isBusy ? Math.floor(persistence.ticks / persistence.weight) : 0);
     tickReadRequests(state);
     if (state.electionElapsed < state.electionTimeout + state.graceTicks) return;
     // The only voter waits for its own disk: another election would only raise the term.
@@ -267,6 +277,7 @@ export class Raft {
       facts: state.facts.splice(0),
       messages: state.messages.splice(0),
       persist,
+      committed: this.persistence.nextCommitted(),
       restore: persist?.reset ? state.restoring : undefined,
       apply,
       loads: state.loads.splice(0),
@@ -385,19 +396,12 @@ export class Raft {
         if (!state.leadership && state.mayCampaign) startElection(state, true);
     }
   }
-
-  /** R21: heartbeats continue while the disk hangs, so the other servers would not notice. Transfers leadership. */
-  private diskStalled(): void {
-    const { state } = this;
-    if (!state.leadership || state.isSoleVoter) return;
-    state.facts.push({ kind: 'diskStalled', ticks: this.persistence.ticks });
-    startTransfer(state, undefined);
-  }
 }
 
 function isEmpty(ready: Ready): boolean {
   return (
     ready.persist === undefined &&
+    ready.committed === undefined &&
     ready.compact === undefined &&
     ready.facts.length +
       ready.messages.length +

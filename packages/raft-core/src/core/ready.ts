@@ -1,6 +1,6 @@
 import type { ReadContext } from './read-index';
 import type { Role } from './role';
-import type { Entry, HardState, LogIndex, Message, ServerId, SnapshotMeta, Term } from './message';
+import type { Entry, HardState, LogIndex, LogPosition, Message, ServerId, SnapshotMeta, Term } from './message';
 
 /**
  * What the shell must do next. `messages` may leave at once. `persist` goes to the disk, one batch at a time, and its
@@ -11,6 +11,8 @@ export interface Ready {
   readonly facts: readonly Fact[];
   readonly messages: readonly Message[];
   readonly persist?: Persist;
+  /** The log on this disk is now committed up to here. It is noted before `persist` and `apply`, and needs no sync (S9). */
+  readonly committed?: LogPosition;
   /** After `persist` (which resets the log to it) is durable: load this snapshot into the state machine. */
   readonly restore?: SnapshotMeta;
   readonly apply: readonly Entry[];
@@ -68,5 +70,7 @@ export type Fact =
    * A follower has committed entries that this leader never had: its log is from another cluster. It gets no entries.
    */
   | { readonly kind: 'followerIsForeign'; readonly id: ServerId; readonly commitIndex: LogIndex }
+  /** A follower answers heartbeats, but the entries that were sent to it have not arrived (R32). */
+  | { readonly kind: 'followerUnreached'; readonly id: ServerId }
   | { readonly kind: 'diskStalled'; readonly ticks: number }
   | { readonly kind: 'logRecovered'; readonly upTo: LogIndex };

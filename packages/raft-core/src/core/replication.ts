@@ -6,12 +6,15 @@ import { hasOpenRecovery } from './log-recovery';
 import type { Entry, ServerId } from './message';
 import type { Progress } from './progress';
 import { hasQuorum } from './quorum';
+import { isStalled } from './stall';
 import type { RaftState } from './state';
 
 /** From either on, appends are sent without waiting for answers. */
 const GATHERED = { entries: 256, bytes: 128 << 10 };
 /** A probe is repeated with every heartbeat, so a larger entry waits until the probe has been answered. */
 const PROBE_BYTES_MAX = 2 << 20;
+/** An entry gets the time of an ordinary append for each of these, before it counts as lost (R32). */
+const WEIGHT_BYTES = 1 << 20;
 
 /**
  * Sends every follower what it can receive now. Called once per turn, so that all proposals of the turn are sent
@@ -69,6 +72,7 @@ function send(state: RaftState, to: ServerId, follower: Progress, entries: reado
   const previous = { index, term: state.log.termAt(index)! };
   const { commitIndex } = state.log;
   state.send({ type: 'append', to, previous, entries, commitIndex, isNotice });
+  follower.weight = Math.max(follower.weight, Math.ceil((entries[0]?.data.byteLength ?? 0) / WEIGHT_BYTES));
   follower.sent(entries.length, Math.min(commitIndex, index + entries.length), state.nowMs);
 }
 
@@ -134,6 +138,7 @@ export function sendHeartbeat(state: RaftState, to: ServerId, quiesceTicks = 0):
     recovery: id !== undefined && upTo !== undefined ? { id, upTo } : undefined,
     quiesceTicks,
     answersReads: answersReads(state, follower),
+    isStalled: isStalled(state),
   });
 }
 

@@ -29,6 +29,8 @@ export class Leadership {
   transfer: Transfer | undefined;
   heartbeatElapsed = 0;
   quorumElapsed = 0;
+  /** Ticks for which entries have waited and none was committed (R32). */
+  stalledTicks = 0;
   /** Entries, rounds and requests of reads, counted at the last regular heartbeat (R25). */
   work = 0;
   /** Of entries proposed in this term and not yet applied (R17). */

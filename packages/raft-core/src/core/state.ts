@@ -46,6 +46,8 @@ export class RaftState {
   readonly readRequests = new ReadRequests(() => this.random.integer(2 ** 32 - 1) * 2 ** 20);
   /** The term whose leader has said that it answers them. */
   answeringTerm: Term | undefined;
+  /** The term whose leader has said with its last heartbeat that it commits nothing (R32). */
+  stalledTerm: Term | undefined;
   /** The last read index that a leader has sent. It is committed, but its entry may still be on its way. */
   answeredIndex: LogIndex = 0;
   /** Last known monotonic time. For leases, and to tell near followers. */

@@ -1,6 +1,7 @@
 import type { Configuration, LogIndex, LogPosition, ServerId, Term } from './message';
 import type { ProgressState } from './progress';
 import type { Role } from './role';
+import { isCommitting, isStuck } from './stall';
 import type { RaftState } from './state';
 
 export interface FollowerStatus {
@@ -8,6 +9,8 @@ export interface FollowerStatus {
   readonly nextIndex: LogIndex;
   readonly state: ProgressState;
   readonly silentTicks: number;
+  /** It has lacked entries for too long, and acknowledged none (R32). */
+  readonly isStuck: boolean;
 }
 
 /** The state of the core for operators, metrics and tests. */
@@ -25,6 +28,7 @@ export interface RaftStatus {
   readonly configuration: Configuration;
   readonly configurationIndex: LogIndex;
   readonly isEstablished: boolean;
+  readonly isCommitting: boolean;
   /** It does not vote before a leader has restored its log. */
   readonly isRecovering: boolean;
   readonly transferTarget: ServerId | undefined;
@@ -33,10 +37,10 @@ export interface RaftStatus {
 
 export function statusOf(state: RaftState): RaftStatus {
   const { log, leadership, history } = state;
-  const followers = [...(leadership?.progress ?? [])].map(
-    ([id, { matchIndex, nextIndex, state: progress, silentTicks }]) =>
-      [id, { matchIndex, nextIndex, state: progress, silentTicks }] as const,
-  );
+  const followers = [...(leadership?.progress ?? [])].map(([id, follower]) => {
+    const { matchIndex, nextIndex, state: progress, silentTicks } = follower;
+    return [id, { matchIndex, nextIndex, state: progress, silentTicks, isStuck: isStuck(state, follower) }] as const;
+  });
   return {
     id: state.id,
     role: state.role,
@@ -51,6 +55,7 @@ export function statusOf(state: RaftState): RaftStatus {
     configuration: history.latest.configuration,
     configurationIndex: history.latest.index,
     isEstablished: leadership?.isEstablished ?? false,
+    isCommitting: isCommitting(state),
     isRecovering: state.recovery !== undefined,
     transferTarget: leadership?.transfer?.target,
     followers: new Map(followers),

@@ -73,6 +73,8 @@ export class MaintainPeers implements Duty {
 
   private tick(): void {
     this.timer = this.collaborators.clock.setTimer(INTERVAL_MS, () => this.tick());
+    // A change that cannot be committed must not keep the health from before it.
+    if (this.working) this.health.observe(this.control.status(), this.members.servers());
     void this.work();
   }
 

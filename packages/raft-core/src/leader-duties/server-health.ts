@@ -46,14 +46,6 @@ export class ServerHealthRecord {
     return this.observed.get(id)?.health;
   }
 
-  get isKnown(): boolean {
-    return this.observed.size > 0;
-  }
-
-  get unhealthyCount(): number {
-    return [...this.observed.values()].filter(({ health }) => !health.healthy).length;
-  }
-
   /** Healthy for long enough to become a voter. */
   isStable(id: string): boolean {
     const observed = this.observed.get(id);
@@ -73,7 +65,7 @@ export class ServerHealthRecord {
     const isAlive = servers.some(({ id, status: is }) => id === peer.id && is === 'alive');
     // A new peer counts as recently active, so only its first acknowledgement shows that it is running.
     const hasCaughtUp = lastIndex > 0 && status.lastIndex - lastIndex <= maxTrailingLogs;
-    const healthy = isAlive && hasCaughtUp && lastContactMs <= lastContactThresholdMs;
+    const healthy = isAlive && hasCaughtUp && !peer.isStuck && lastContactMs <= lastContactThresholdMs;
     const before = this.observed.get(peer.id);
     const isSame = before?.health.healthy === healthy;
     const sinceMs = isSame ? before.sinceMs : this.clock.monotonicMs();

@@ -3,6 +3,9 @@ import type { RaftConfig } from '../core/config';
 import type { RaftNodeOptions } from './options';
 import { STALL_TICKS } from './ticker';
 
+/** A leader that commits nothing for this long is stalled (R32). A disk under load can need seconds for one write. */
+export const STALL_MS = 5_000;
+
 const MEBIBYTE = 1024 * 1024;
 
 /**
@@ -41,7 +44,7 @@ export function raftConfigOf(options: RaftNodeOptions): RaftConfig {
     applyBytesMax: 4 * MEBIBYTE,
     cacheBytesMax: logCacheBytesMax,
     promotionLagMax: 250,
-    diskStallTicks: 2 * electionTicks,
+    stallTicks: Math.max(Math.ceil(STALL_MS / options.tickMs), 2 * electionTicks),
     leaseMs: options.readLeases ? leaseMsOf(electionTicks, options.tickMs) : 0,
   };
 }

@@ -4,7 +4,7 @@
  *   inputs (proposals, messages, ticks, finished work)  ──▶  core  ──▶  Ready
  *     1. facts      are logged and reported
  *     2. messages   are sent: they depend on nothing that is not durable yet
- *     3. persist    begins, as ONE batch; messages that depend on it are sent once it is durable (R1)
+ *     3. persist    begins, as ONE batch with the commit index (S9); messages that depend on it are sent once it is durable (R1)
  *     4. apply      committed entries are applied to the state machine, proposals get their results
  *     5. advance    the core may return the next Ready
  *
@@ -13,7 +13,7 @@
  * everything that arrives meanwhile forms the next batch (group commit).
  */
 import { assert, messageOf, type Clock, type Logger } from '@tribune/platform';
-import type { Entry, LogIndex, Message, ServerId, SnapshotMeta } from '../core/message';
+import type { Entry, LogIndex, LogPosition, Message, ServerId, SnapshotMeta } from '../core/message';
 import type { Raft } from '../core/raft';
 import type { Fact, LogLoad, Persist, Ready } from '../core/ready';
 
@@ -27,6 +27,7 @@ export interface Workers {
   report(fact: Fact): void;
   send(message: Message): void;
   persist(batch: Persist, restore: SnapshotMeta | undefined): Promise<void>;
+  noteCommit(position: LogPosition): void;
   apply(entries: readonly Entry[]): void;
   load(load: LogLoad): Promise<void>;
   sendSnapshot(to: ServerId): Promise<void>;
@@ -139,6 +140,7 @@ export class DriveLoop {
     const { workers } = this;
     for (const fact of ready.facts) workers.report(fact);
     for (const message of ready.messages) workers.send(message);
+    if (ready.committed) workers.noteCommit(ready.committed);
     if (ready.persist) this.track(workers.persist(ready.persist, ready.restore));
     if (ready.apply.length > 0) workers.apply(ready.apply);
     for (const load of ready.loads) this.track(workers.load(load));

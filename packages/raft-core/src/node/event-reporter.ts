@@ -78,6 +78,10 @@ export class EventReporter {
             commitIndex: fact.commitIndex,
           },
         );
+      case 'followerUnreached':
+        return logger.warn('a server answers heartbeats but gets no entries: opening a new connection', {
+          id: fact.id,
+        });
       case 'diskStalled':
         return logger.error('disk write timed out: transferring leadership', { ticks: fact.ticks });
       case 'logRecovered':

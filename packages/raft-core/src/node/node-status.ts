@@ -8,6 +8,7 @@ export interface StatusContext {
   readonly failure: Error | undefined;
   readonly sinceLeaderMs: number;
   readonly lagMs: number;
+  readonly stalledMs: number;
   readonly tickMs: number;
   readonly disk: DiskSpace;
 }
@@ -33,6 +34,7 @@ export function nodeStatus(core: RaftStatus, context: StatusContext): NodeStatus
     peers: members.map((server) => peerStatus(server, core, context)),
     lastContactMs: context.sinceLeaderMs,
     lagMs: context.lagMs,
+    stalledMs: context.stalledMs,
     recovering: core.isRecovering,
     disk: context.disk,
     failure: context.failure,
@@ -43,11 +45,13 @@ function peerStatus(server: Server, core: RaftStatus, { tickMs }: StatusContext)
   const suffrage = isVoter(core.configuration, server.id) ? 'voter' : 'learner';
   const follower = core.followers.get(server.id);
   if (core.role !== 'leader') return { ...server, suffrage };
-  if (server.id === core.id) return { ...server, suffrage, matchIndex: core.stableIndex, lastContactMs: 0 };
+  if (server.id === core.id)
+    return { ...server, suffrage, matchIndex: core.stableIndex, lastContactMs: 0, isStuck: !core.isCommitting };
   return {
     ...server,
     suffrage,
     matchIndex: follower?.matchIndex,
     lastContactMs: (follower?.silentTicks ?? 0) * tickMs,
+    isStuck: follower?.isStuck,
   };
 }

@@ -38,6 +38,8 @@ export interface PeerStatus {
    */
   readonly matchIndex?: LogIndex;
   readonly lastContactMs?: number;
+  /** Only on the leader: the peer has acknowledged none of the waiting entries for too long, or the leader has committed none. */
+  readonly isStuck?: boolean;
 }
 
 /** Of the disk with the log. Bytes. */
@@ -79,6 +81,8 @@ export interface NodeStatus {
   readonly lastContactMs: number;
   /** How long this follower has known of a committed entry that it has not applied. */
   readonly lagMs: number;
+  /** How long this server has known no leader that commits. It counts a stalled leader from that leader's last commit. */
+  readonly stalledMs: number;
   /** The log has to be restored by a leader before this server votes. */
   readonly recovering: boolean;
   readonly disk: DiskSpace;

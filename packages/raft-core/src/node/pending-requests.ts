@@ -37,6 +37,7 @@ export class PendingRequests {
       case 'leadershipEstablished':
       case 'followerRegressed':
       case 'followerIsForeign':
+      case 'followerUnreached':
       case 'diskStalled':
       case 'logRecovered':
         return undefined;

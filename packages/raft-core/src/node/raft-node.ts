@@ -7,7 +7,6 @@ import {
   type Random,
   type Startable,
 } from '@tribune/platform';
-import type { PersistentState } from '../core/config';
 import { membersOf, type MembershipChange } from '../core/membership';
 import type { LogIndex, Message, Server, ServerId, SnapshotMeta } from '../core/message';
 import { Raft } from '../core/raft';
@@ -19,6 +18,7 @@ import type { PeerTransport, SnapshotHeader } from '../transport/peer-transport'
 import { EventReporter } from './event-reporter';
 import { Applier } from './applier';
 import { ApplyLag } from './apply-lag';
+import { CommitWatch } from './commit-watch';
 import { raftConfigOf } from './core-config';
 import { DriveLoop, type Workers } from './drive-loop';
 import { LogWork } from './log-work';
@@ -37,7 +37,8 @@ import type {
 import type { Answer, CountOutcomes } from './pending-proposals';
 import type { PeerGate } from './peer-gate';
 import { ProposalIntake } from './proposal-intake';
-import { recover, refuseInvalidTerm } from './recovery';
+import { recover, refuseInvalidTerm, type RecoveredState } from './recovery';
+import { Replay } from './replay';
 import { SnapshotWork } from './snapshot-work';
 import { Snapshots } from './snapshots';
 import { SpaceGuard } from './space-guard';
@@ -91,6 +92,8 @@ export class RaftNode implements Startable {
   private readonly commits: RecentLatency;
   private readonly persists: RecentLatency;
   private readonly lag = new ApplyLag();
+  private readonly commitWatch: CommitWatch;
+  private readonly replay = new Replay();
   private startedMs = Infinity;
   private leaderHeardMs = -Infinity;
 
@@ -104,10 +107,12 @@ export class RaftNode implements Startable {
     const logger = (this.logger = collaborators.logger.child('raft'));
     const metrics = (this.metrics = raftMetrics(collaborators.metrics));
     const reporter = (this.reporter = new EventReporter(logger, metrics));
+    this.commitWatch = new CommitWatch(clock);
     this.commits = new RecentLatency(metrics.commitSeconds, clock);
     this.persists = new RecentLatency(metrics.persistSeconds, clock);
     const termLog = (this.termLog = new TermLog(id, clock));
     reporter.on((event) => termLog.observe(event));
+    reporter.on((event) => event.kind === 'snapshotInstalled' && this.replay.applied(event.index));
     const applied = metrics.proposals.of({ outcome: 'applied' });
     const count: CountOutcomes = (outcome, count) =>
       void ((outcome === 'applied' ? applied : metrics.proposals.of({ outcome })).count += count);
@@ -151,15 +156,18 @@ export class RaftNode implements Startable {
     collectGauges(metrics, this.loop, this.spaceGuard);
   }
 
-  /** Opens and verifies the log, and answers its peers while it restores the newest snapshot. Throws if the data is unusable. */
+  /** Opens and verifies the log, and answers its peers while it restores the newest snapshot and applies the committed entries. Throws if the data is unusable. */
   async start(): Promise<void> {
     if (this.loop.isRunning) return;
     const { clock } = this.collaborators;
     await this.spaceGuard.start();
     const startedMs = clock.monotonicMs();
-    await this.join(await this.recover());
+    const state = await this.recover();
+    const replayed = this.replay.begin(state);
+    await this.join(state);
     try {
       await this.snapshotWork.restoreOwn();
+      await replayed;
     } catch (error) {
       await this.stop();
       throw error;
@@ -168,7 +176,7 @@ export class RaftNode implements Startable {
     this.metrics.recoverySeconds.set((this.startedMs - startedMs) / 1000);
   }
 
-  private async join(state: PersistentState): Promise<void> {
+  private async join(state: RecoveredState): Promise<void> {
     const { transport, random } = this.collaborators;
     const raft = new Raft(raftConfigOf(this.options), { ...state, isRestoring: true }, random);
     this.loop.begin(raft, this.workers());
@@ -181,6 +189,7 @@ export class RaftNode implements Startable {
     await transport.start();
     this.connectPeers();
     this.ticker.start();
+    this.loop.wake();
     this.commits.start();
     this.persists.start();
     this.metrics.roles.inc({ role: 'follower' });
@@ -262,6 +271,11 @@ export class RaftNode implements Startable {
     return this.loop.isRunning && this.loop.core.isEstablished;
   }
 
+  /** False if this server may have had a newer state before its start than its disk could give it again. */
+  get hasFormerState(): boolean {
+    return this.replay.isComplete;
+  }
+
   /** Cheaper than {@link status}. */
   get leaderId(): ServerId | undefined {
     return this.raft?.leaderId;
@@ -277,6 +291,7 @@ export class RaftNode implements Startable {
       failure: this.loop.failure,
       sinceLeaderMs: isLeader ? 0 : nowMs - this.leaderHeardMs,
       lagMs: isLeader ? 0 : this.lag.ms(core.appliedIndex, nowMs),
+      stalledMs: this.commitWatch.observe(this.loop.core),
       tickMs: this.options.tickMs,
       disk: { freeBytes, requiredBytes },
     });
@@ -333,7 +348,7 @@ export class RaftNode implements Startable {
     return this.loop.raft;
   }
 
-  private async recover(): Promise<PersistentState> {
+  private async recover(): Promise<RecoveredState> {
     try {
       const state = await recover(this.options.id, { ...this.collaborators, logger: this.logger });
       refuseInvalidTerm(state);
@@ -368,12 +383,14 @@ export class RaftNode implements Startable {
       report: (fact) => this.report(fact),
       send: (message) => transport.send(message),
       persist: (batch, meta) => log.persist(batch, meta),
+      noteCommit: (position) => logStore.noteCommit(position),
       apply: (entries) => applier.apply(entries),
       load: (load) => log.load(load),
       sendSnapshot: (to) => snapshotWork.send(to),
       compact: (upTo) => log.compact(upTo),
       applied: () => {
         intake.applied(loop.core.appliedIndex);
+        this.replay.applied(loop.core.appliedIndex);
         return snapshotWork.takeIfDue();
       },
       failed: (error) => this.failed(error),
@@ -410,6 +427,7 @@ export class RaftNode implements Startable {
     }
     this.raft?.patienceIs(this.collaborators.patience?.() ?? 1);
     this.input((raft) => raft.tick());
+    if (this.raft) this.commitWatch.observe(this.raft);
   }
 
   /** An input that can begin or end quiescence (R25). Without a leader every tick counts. */
@@ -433,6 +451,7 @@ export class RaftNode implements Startable {
     // The new leader handles the proposals that waited here.
     if (fact.kind === 'steppedDown') this.intake.end();
     if (fact.kind === 'configurationChanged') this.connectPeers();
+    if (fact.kind === 'followerUnreached') this.collaborators.transport.reconnect?.(fact.id);
   }
 
   private connectPeers(): void {
@@ -461,5 +480,6 @@ export class RaftNode implements Startable {
     void this.spaceGuard.stop();
     this.intake.end();
     this.waiting.abandon(reason);
+    this.replay.end();
   }
 }

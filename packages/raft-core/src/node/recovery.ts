@@ -1,6 +1,6 @@
 import type { Logger } from '@tribune/platform';
 import { emptyState, type PersistentState } from '../core/config';
-import { allowsElection, type LogPosition, type ServerId, type Term } from '../core/message';
+import { allowsElection, type LogIndex, type LogPosition, type ServerId, type Term } from '../core/message';
 import type { LogStore, RestoredLog } from '../storage/log-store';
 import type { SnapshotStore, StoredSnapshot } from '../storage/snapshot-store';
 import { StorageError } from '../storage/storage-error';
@@ -11,15 +11,29 @@ export interface RecoveryCollaborators {
   readonly logger: Logger;
 }
 
+export interface RecoveredState extends PersistentState {
+  /** False if the disk lacks entries that this server knew to be committed, or does not say which those were. */
+  readonly hasAllCommitted: boolean;
+}
+
 /** Opens and verifies the newest snapshot and the log that follows it. The caller loads the snapshot into its state machine. */
-export async function recover(id: ServerId, collaborators: RecoveryCollaborators): Promise<PersistentState> {
+export async function recover(id: ServerId, collaborators: RecoveryCollaborators): Promise<RecoveredState> {
   const { logStore, snapshotStore, logger } = collaborators;
   const snapshot = await snapshotStore.open();
   const log = await logStore.open();
   report(log, logger);
   const state = await join(log, snapshot, logStore);
   refuseUnrecoverableStart(id, state, log);
-  return state;
+  const commitIndex = commitIndexIn(state, log.committed);
+  const isOnlySnapshot = state.lastIndex === state.snapshot?.index && state.missingUpTo === undefined;
+  return { ...state, commitIndex, hasAllCommitted: commitIndex !== undefined || isOnlySnapshot };
+}
+
+/** An entry with the same index and term has the same log before it, so all of that is committed. */
+function commitIndexIn(state: PersistentState, committed: LogPosition | undefined): LogIndex | undefined {
+  if (!committed) return undefined;
+  const isThere = committed.index <= (state.snapshot?.index ?? 0) || termAt(state, committed.index) === committed.term;
+  return isThere ? committed.index : undefined;
 }
 
 /** If the log does not reach back to the snapshot or disagrees with it, it restarts after the snapshot. */
@@ -67,7 +81,7 @@ export function refuseInvalidTerm({ hardState: { term } }: PersistentState): voi
   );
 }
 
-function termAt(log: RestoredLog, index: number): Term | undefined {
+function termAt(log: Pick<RestoredLog, 'base' | 'lastIndex' | 'termStarts'>, index: number): Term | undefined {
   if (index === log.base.index) return log.base.term;
   if (index > log.lastIndex) return undefined;
   return log.termStarts.findLast((start) => start.index <= index)?.term;

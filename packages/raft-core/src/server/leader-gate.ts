@@ -4,7 +4,7 @@ type Node = Pick<RaftNode, 'isLeader' | 'isEstablished' | 'readIndex' | 'on'>;
 
 /**
  * Says when this server may decide as the leader. A server that was just elected must not: its tables can lack entries of earlier
- * terms, and after a restart they are those of its last snapshot.
+ * terms, and after a restart they are those with which it stopped.
  */
 export class LeaderGate {
   private isClosed = false;

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { LocalAccessControl } from '@tribune/acl';
+import type { LocalAccessControl, Requirement } from '@tribune/acl';
 import { fairnessOf } from '@tribune/client-limits';
 import type { Journal } from '@tribune/journal';
 import type { Member } from '@tribune/model';
@@ -9,6 +9,7 @@ import type { Readiness, Startable } from '@tribune/platform';
 import {
   authorityService,
   journalService,
+  LEADERLESS_MS,
   StateService,
   unary,
   unavailable,
@@ -44,7 +45,6 @@ import { RequestAccess } from './request-access';
 import { privateFolder } from '../storage/private-folder';
 import { rpcPort } from './rpc-port';
 import { serverAccess } from './server-access';
-import { StoredTokens } from './stored-tokens';
 import { serverAuthority } from './server-authority';
 import { ServerCore } from './server-core';
 import { ServerLimits } from './server-limits';
@@ -71,6 +71,8 @@ export interface RaftServer extends Startable, ServerStanding {
   readonly access: LocalAccessControl;
   /** False from a start with data until the server has caught up with a leader. Meanwhile `access` resolves no token. */
   readonly canCheckTokens: boolean;
+  /** It has known no leader for longer than an election takes. */
+  readonly isInOutage: boolean;
   /** True only if current tables have no tenancy, and the configuration is not about to enable it. */
   readonly isTenancyOff: boolean;
   /** The port of server RPC; 0 before `start`. */
@@ -97,7 +99,6 @@ class Server implements RaftServer {
   readonly state: StateApi;
   readonly journal: JournalApi;
   readonly authority: CertificateAuthority;
-  readonly allowsByStoredTokens: RaftServer['allowsByStoredTokens'];
   readonly access: LocalAccessControl;
   private readonly requestAccess: RequestAccess;
   private readonly replicated: ReplicatedState;
@@ -131,9 +132,16 @@ class Server implements RaftServer {
         valueBytesMax: options.valueBytesMax,
         intentionPolicy: options.intentionPolicy,
         isCurrent: () => this.canCheckTokens,
+        isWhole: () => this.isWhole,
+        followsLeader: () => this.follower?.isCurrent || (this.core?.followsLeader ?? false),
       },
     );
-    holdBack(this.replicated.machine.view, options.nodeName, () => this.canCheckTokens);
+    holdBack(
+      this.replicated.machine.view,
+      options.nodeName,
+      () => this.canCheckTokens,
+      () => this.isWhole,
+    );
     this.members = new LanMembers(
       options.datacenter,
       collaborators,
@@ -147,10 +155,12 @@ class Server implements RaftServer {
     });
     this.metrics = serverMetrics(collaborators.metrics);
     handleDivergence(this.replicated.audit, { collaborators, metrics: this.metrics, dataDir: () => this.dataDir });
-    const accessParts = { collaborators, view: this.view, canCheckTokens: () => this.canCheckTokens };
-    this.access = serverAccess(options, accessParts);
-    const stored = new StoredTokens(options, accessParts);
-    this.allowsByStoredTokens = (secret, requirement) => stored.permits(secret, requirement);
+    this.access = serverAccess(options, {
+      collaborators,
+      view: this.view,
+      canCheckTokens: () => this.canCheckTokens,
+      isInOutage: () => this.isInOutage,
+    });
     this.requestAccess = new RequestAccess(
       this.access,
       this.view,
@@ -205,6 +215,14 @@ class Server implements RaftServer {
     return core !== undefined && (core.hasCaughtUp || (core.node.isStarted && core.node.status().lastIndex === 0));
   }
 
+  get isInOutage(): boolean {
+    return this.core?.node.isStarted === true && !this.hasLeader && this.raftStatus().stalledMs >= LEADERLESS_MS;
+  }
+
+  private get isWhole(): boolean {
+    return this.core?.node.hasFormerState ?? false;
+  }
+
   get isTenancyOff(): boolean {
     return !this.options.enablesTenancy && this.core?.hasCaughtUp === true && !hasTenants(this.view.tables);
   }
@@ -223,6 +241,10 @@ class Server implements RaftServer {
 
   liveServers(): readonly Member[] {
     return this.members.liveServersBeside(this.options.id, this.clusterId);
+  }
+
+  allowsByStoredTokens(secret: string, requirement: Requirement): boolean {
+    return this.requestAccess.outageGrantOf(secret, requirement) !== undefined;
   }
 
   noteMissing(kinds: readonly string[]): void {

@@ -38,7 +38,7 @@ export class ReplicatedState implements RaftStateMachine {
     /** A snapshot or a restored backup replaced the state. */
     private readonly onReplaced: () => void = () => undefined,
     voters: () => readonly string[] = () => [],
-    feedOptions: Pick<FeedHubOptions, 'valueBytesMax' | 'intentionPolicy' | 'isCurrent'> = {},
+    feedOptions: Omit<FeedHubOptions, 'history' | 'heartbeatMs'> = {},
   ) {
     this.audit = new StateAudit(this.machine, clock, voters);
     this.feed = new FeedHub(feedSourceOf(this.machine), clock, { ...feedHubDefaults, history, ...feedOptions });

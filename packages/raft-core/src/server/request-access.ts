@@ -2,6 +2,8 @@ import {
   AccessError,
   GATEWAY_GRANT,
   enforce,
+  may,
+  toWrite,
   serverSecret,
   tokenDirectory,
   vetCommand,
@@ -114,11 +116,23 @@ export class RequestAccess {
     if (isSameSecret(token, this.gatewaySecret)) return new FeedVisibility(token, () => GATEWAY_GRANT);
     return new FeedVisibility(token, () => {
       try {
-        return this.control.resolve(token);
+        // Who may take a backup gets the state of a restarted server that finds no leader. So do its own front ends.
+        return this.outageGrantOf(token, toWrite.acl()) ?? this.control.resolve(token);
       } catch (error) {
         throw permissionDenied(sentenceOf(error));
       }
     });
+  }
+
+  /** Returns the token's grant if it meets the requirement, by tables that may be those of a restarted server without a leader. */
+  outageGrantOf(token: string, requirement: Requirement): Grant | undefined {
+    try {
+      const grant = this.control.resolveInOutage?.(token);
+      return grant && may(grant.authorizer, requirement) ? grant : undefined;
+    } catch (error) {
+      if (!(error instanceof RpcError)) sentenceOf(error);
+      return undefined;
+    }
   }
 }
 

@@ -1,9 +1,10 @@
-/** After a restart the tables are those of the last snapshot, which has a token that was deleted since. */
+/** After a restart, the tables can have a token that was deleted since. */
 import { policyEntry, serverSecret, tokenEntry, tokenWithSecret } from '@tribune/acl';
 import { KEY_RULES } from '@tribune/model';
 import { permissionDeniedReason } from '@tribune/protocol';
 import { encodeCommand } from '@tribune/state-store';
 import { eventually } from '@tribune/testkit';
+import { LevelLogStore } from '../storage/level-log-store';
 import { nodeCommand, sessionCommand } from '../testing/duty-world';
 import { FakePool } from '../testing/fake-membership';
 import { ORIGIN, setKey, TestServer, write } from '../testing/test-server';
@@ -46,11 +47,14 @@ async function stoppedCluster(names: string[]) {
     servers.every(({ running }) => running.raftStatus().snapshotIndex >= revision),
   );
   for (const { running } of servers) running.reload({ raft: { snapshotThreshold: 100_000 } });
+  // As after a power cut, the servers will not know that the last entries are committed.
+  const noteCommit = jest.spyOn(LevelLogStore.prototype, 'noteCommit').mockReturnValue();
   await commit({ type: 'entry-delete', kind: token(GONE).kind, name: token(GONE).name });
   await commit({ type: 'entry-set', ...token(KEPT) });
   const value = JSON.stringify({ Name: 'two', Keys: 'two/', NeedsApproval: true });
   await commit({ type: 'entry-set', kind: KEY_RULES, name: 'two', value });
   await Promise.all(servers.map((server) => server.stop()));
+  noteCommit.mockRestore();
 }
 
 test.each([[['one']], [['one', 'two', 'three']]])('no request to %j is judged by the old tables', async (names) => {

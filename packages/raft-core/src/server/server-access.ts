@@ -1,22 +1,22 @@
-import { NO_ACCESS_CONTROL, type LocalAccessControl } from '@tribune/acl';
+import { CATCHING_UP, NO_ACCESS_CONTROL, type LocalAccessControl } from '@tribune/acl';
 import { unavailable } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import type { RaftServerCollaborators, RaftServerOptions } from './options';
 import { TimedResolver, tokenMetrics } from './timed-resolver';
-
-const CATCHING_UP = 'No cluster leader: this server checks no token until it has caught up with a leader';
 
 export interface ServerAccessParts {
   readonly collaborators: RaftServerCollaborators;
   readonly view: View;
   /** While this is false, the tables may still contain revoked tokens. */
   readonly canCheckTokens: () => boolean;
+  /** Returns whether the server has waited in vain for a leader. */
+  readonly isInOutage: () => boolean;
 }
 
 /** Returns the access control that resolves tokens from a server's own tables. */
 export function serverAccess(
   { accessControl, datacenter, primaryDatacenter = datacenter }: RaftServerOptions,
-  { collaborators, view, canCheckTokens }: ServerAccessParts,
+  { collaborators, view, canCheckTokens, isInOutage }: ServerAccessParts,
 ): LocalAccessControl {
   const { findToken, metrics, clock } = collaborators;
   if (!accessControl) {
@@ -28,8 +28,8 @@ export function serverAccess(
     datacenter,
     isSecondary: primaryDatacenter !== datacenter,
     unknown: (secret: string) => void findToken?.(secret),
-    requireCurrent: (): void => {
-      if (!canCheckTokens()) throw unavailable(CATCHING_UP);
+    requireCurrent: (acceptsOutage: boolean): void => {
+      if (!canCheckTokens() && !(acceptsOutage && isInOutage())) throw unavailable(CATCHING_UP);
     },
   };
   return new TimedResolver(metrics, view, options, () => clock.wallMs());

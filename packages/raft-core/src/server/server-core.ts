@@ -39,6 +39,7 @@ import { recoverQuorum } from './recover-quorum';
 /** How long a stopping leader tries to transfer leadership. */
 const TRANSFER_MS = 1_500;
 const TRANSFER_RETRY_MS = 20;
+const LAG_MS_MAX = 1_000;
 
 /** Connects the parts of a server that need its address. */
 export class ServerCore {
@@ -114,10 +115,17 @@ export class ServerCore {
     return !isVoter && own !== undefined && this.duties.votes.mayStandBy(own);
   }
 
-  /** Whether the tables have been current at any time since the start. Until then they are those of an old snapshot. */
+  /** Whether the tables have been current at any time since the start. Until then they are those with which the server stopped. */
   get hasCaughtUp(): boolean {
     const { view } = this.parts.replicated.machine;
     return (this.wasCurrent ||= this.node.isEstablished || view.revision >= this.fence.firstRevision);
+  }
+
+  /** Whether this server has a leader that commits, and has applied all that it knows to be committed. */
+  get followsLeader(): boolean {
+    if (!this.node.isStarted || !this.hasCaughtUp) return false;
+    const { stalledMs, lagMs } = this.node.status();
+    return stalledMs === 0 && lagMs < LAG_MS_MAX;
   }
 
   /** A snapshot or backup replaced the state. */

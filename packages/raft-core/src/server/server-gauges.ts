@@ -1,6 +1,7 @@
 import type { Clock, Metrics } from '@tribune/platform';
 import { protectedServices } from '@tribune/state-store';
 import type { CertificateAuthority } from '@tribune/authority';
+import { STALL_MS } from '../node/core-config';
 import type { NodeStatus } from '../node/outcomes';
 import { storedLevel } from './cluster-level';
 import type { ReplicatedState } from './replicated-state';
@@ -19,6 +20,8 @@ export function serverGauges(metrics: Metrics, { replicated, authority, clock, c
   const status = (): NodeStatus | undefined => core()?.node.status();
   const voters = (): readonly string[] =>
     (status()?.peers ?? []).flatMap(({ id, suffrage }) => (suffrage === 'voter' ? [id] : []));
+  const isHealthy = (id: string): boolean => core()?.health.of(id)?.healthy === true;
+  const unhealthy = (): number => (status()?.peers ?? []).filter(({ id }) => !isHealthy(id)).length;
   const gauge = (name: string, help: string, read: () => number): void =>
     metrics.computed(`tribune_raft_core_${name}`, help, read);
   gauge('proposals_waiting', 'Commands without a result', () => core()?.proposer.depth ?? 0);
@@ -31,10 +34,8 @@ export function serverGauges(metrics: Metrics, { replicated, authority, clock, c
   gauge('standby', '1 on a read replica, and on a server of a redundancy zone that has no vote', () =>
     core()?.isStandby ? 1 : 0,
   );
-  gauge(
-    'unhealthy_servers',
-    'Servers that the leader considers unhealthy; 0 on the others',
-    () => core()?.health.unhealthyCount ?? 0,
+  gauge('unhealthy_servers', 'Servers that the leader considers unhealthy; 0 on the others', () =>
+    status()?.role === 'leader' ? unhealthy() : 0,
   );
   gauge(
     'protected_services',
@@ -61,21 +62,24 @@ export function serverGauges(metrics: Metrics, { replicated, authority, clock, c
     const timeMs = node && replicated.logTimes.timeMsOf(node.firstIndex);
     return node?.role === 'leader' && timeMs !== undefined ? Math.max(0, clock.wallMs() - timeMs) / 1000 : 0;
   });
-  const onLeader = (read: (leading: ServerCore) => number) => () => {
-    const leading = status()?.role === 'leader' ? core() : undefined;
-    return leading && leading.health.isKnown ? [[{}, read(leading)] as const] : [];
+  metrics.computed(
+    'tribune_raft_stalled_seconds',
+    'Time for which this server has known no leader that commits; 0 while it knows one',
+    () => (status()?.stalledMs ?? 0) / 1000,
+  );
+  /** A follower leaves the verdict to its leader for as long as that one commits. */
+  const verdict = (read: () => number) => () => {
+    const { role, stalledMs = 0 } = status() ?? {};
+    return stalledMs >= STALL_MS ? [[{}, 0] as const] : role === 'leader' ? [[{}, read()] as const] : [];
   };
   metrics.computed(
     'tribune_raft_core_healthy',
-    '1 if all servers are healthy; only the leader has it',
-    onLeader(({ health }) => (health.unhealthyCount === 0 ? 1 : 0)),
+    '1 on the leader if all servers are healthy; 0 on every server while no leader commits',
+    verdict(() => (unhealthy() === 0 ? 1 : 0)),
   );
   metrics.computed(
     'tribune_raft_core_failure_tolerance',
-    'Voters that can fail without loss of quorum; only the leader has it',
-    onLeader(({ health }) => {
-      const healthy = voters().filter((id) => health.of(id)?.healthy).length;
-      return Math.max(0, healthy - Math.floor(voters().length / 2) - 1);
-    }),
+    'Voters that can fail without loss of quorum, on the leader; 0 on every server while no leader commits',
+    verdict(() => Math.max(0, voters().filter(isHealthy).length - Math.floor(voters().length / 2) - 1)),
   );
 }

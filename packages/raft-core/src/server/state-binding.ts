@@ -21,6 +21,7 @@ import type {
 import { type StoredName, type Tenant } from '@tribune/tenancy';
 import type { ServerId } from '../core/message';
 import type { MembershipChange } from '../core/membership';
+import { STALL_MS } from '../node/core-config';
 import type { MembershipOutcome, NodeStatus, TransferOutcome, WriteLatency } from '../node/outcomes';
 import { mergedTerms, type TermRecord } from '../node/term-log';
 import { Write } from './admission/write';
@@ -126,7 +127,7 @@ export class StateBinding implements StateApi {
   }
 
   private statusNow(): LeaderStatus {
-    const { role, leaderId, leaderAddress, term, commitIndex, appliedIndex, lastContactMs, lagMs, peers } =
+    const { role, leaderId, leaderAddress, term, commitIndex, appliedIndex, lastContactMs, lagMs, stalledMs, peers } =
       this.parts.node.status();
     const known = leaderId === undefined ? undefined : (this.parts.addressOf(leaderId) ?? leaderAddress);
     return {
@@ -139,6 +140,7 @@ export class StateBinding implements StateApi {
       // Other servers compare it with the revisions in their journals.
       appliedIndex: this.parts.revisionOf(appliedIndex),
       lastContactMs: Math.min(Math.max(lastContactMs, lagMs), this.parts.followedContactMs()),
+      isStalled: Math.min(stalledMs, this.parts.followedContactMs()) >= STALL_MS || undefined,
       peers: peers.filter(({ suffrage }) => suffrage === 'voter').map(({ address }) => address),
     };
   }

@@ -18,6 +18,11 @@ export class TimedResolver extends TokenResolver {
     if (this.count++ % TIMED_EVERY !== 0) return super.resolve(secret, isUse);
     return this.seconds.duringCall(() => super.resolve(secret, isUse));
   }
+
+  override resolveInOutage(secret: string, isUse?: boolean): Grant {
+    this.count++;
+    return super.resolveInOutage(secret, isUse);
+  }
 }
 
 /** The rights of a token were known, or had to be found. */

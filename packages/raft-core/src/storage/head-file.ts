@@ -7,14 +7,18 @@
  * twice. Otherwise the page cache is enough, which survives kill -9 (after a power failure the file may be older, never
  * wrong).
  *
- * Two slots are written in turn, so that an incomplete write damages only one.
+ * Two slots are written in turn, so that an incomplete write damages only one. A third has the last committed entry, which
+ * changes after each batch, and so is newer than the heads (S9): index and term as doubles, and their checksum.
  */
 import { closeSync, existsSync, fdatasyncSync, openSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
+import { crc32 } from 'node:zlib';
+import type { LogPosition } from '../core/message';
 import { decodeHead, type LogHead } from './log-head';
 import { asDamage } from './storage-error';
 
 const SLOT_BYTES = 4096;
+const COMMIT = { at: 2 * SLOT_BYTES, checksumAt: 16, bytes: 20 };
 
 /** Reads a head file without keeping it open; undefined if it does not exist. */
 export function readHeadFile(path: string): LogHead | undefined {
@@ -54,6 +58,22 @@ export class HeadFile {
     this.slot.set(encodedHead, 4);
     writeSync(this.descriptor!, this.slot, 0, encodedHead.byteLength + 4, (sequence % 2) * SLOT_BYTES);
     if (sync) fdatasyncSync(this.descriptor!);
+  }
+
+  /** It is never synced. */
+  writeCommitted({ index, term }: LogPosition): void {
+    const { slot } = this;
+    slot.writeDoubleBE(index, 0);
+    slot.writeDoubleBE(term, 8);
+    slot.writeUInt32BE(crc32(slot.subarray(0, COMMIT.checksumAt)), COMMIT.checksumAt);
+    writeSync(this.descriptor!, slot, 0, COMMIT.bytes, COMMIT.at);
+  }
+
+  readCommitted(): LogPosition | undefined {
+    const bytes = Buffer.alloc(COMMIT.bytes);
+    readSync(this.descriptor!, bytes, 0, COMMIT.bytes, COMMIT.at);
+    if (crc32(bytes.subarray(0, COMMIT.checksumAt)) !== bytes.readUInt32BE(COMMIT.checksumAt)) return undefined;
+    return { index: bytes.readDoubleBE(0), term: bytes.readDoubleBE(8) };
   }
 
   close(): void {

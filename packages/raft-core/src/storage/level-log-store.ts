@@ -12,7 +12,7 @@ import { dirname, join } from 'node:path';
 import { assert } from '@tribune/platform';
 import { renameFile, syncDirectory } from '@tribune/platform/system';
 import { decodeConfiguration } from '../core/configuration-codec';
-import type { Configuration, Entry, LogIndex, ServerId } from '../core/message';
+import type { Configuration, Entry, LogIndex, LogPosition, ServerId } from '../core/message';
 import { entriesOf, type Run, RunWriter, runUpTo } from './entry-run';
 import { HeadFile, newerOf, readHeadFile } from './head-file';
 import { type LevelBatch, LevelDatabase } from './level-database';
@@ -32,6 +32,7 @@ const emptyHead: LogHead = {
   floor: 0,
   missingUpTo: 0,
   isSoleVoter: false,
+  committed: undefined,
 };
 
 export interface LevelLogStoreOptions {
@@ -53,6 +54,7 @@ export class LevelLogStore implements LogStore {
   private readonly headFile: HeadFile;
   private readonly runs = new RunWriter();
   private head = emptyHead;
+  private committed: LogPosition | undefined;
   private lastIndex: LogIndex = 0;
   private lastLink: Link = noLink;
   private writeFailure: StorageError | undefined;
@@ -76,16 +78,22 @@ export class LevelLogStore implements LogStore {
     const isNew = head === undefined;
     this.head = head ?? { ...emptyHead, serverId: this.options.serverId, missingUpTo: 1 };
     await this.checkOwner();
+    this.committed = this.lastCommitted();
     for (const folder of new Set([directory, dirname(directory), dirname(headFile)])) await syncDirectory(folder);
     const scan = await scanLog(this.head, isReadable ? this.database!.runs(this.head.base.index + 1) : nothing());
     const restored = await this.settle({ ...scan, damage: damage ?? scan.damage }, isReadable);
     // Earlier versions kept it there.
     if (this.options.headFile) await rm(this.formerHeadFile, { force: true });
-    return { ...restored, isNew };
+    return { ...restored, isNew, committed: this.committed };
   }
 
   append(batch: LogBatch): Promise<void> {
     return this.exclusively(() => this.appendNow(batch));
+  }
+
+  noteCommit(position: LogPosition): void {
+    this.committed = position;
+    this.headFile.writeCommitted(position);
   }
 
   async read(from: LogIndex, to: LogIndex, bytesMax: number): Promise<readonly Entry[]> {
@@ -203,11 +211,21 @@ export class LevelLogStore implements LogStore {
   }
 
   /** All writes. Head and changes become durable together. */
-  private async write(changes: LevelBatch, next: Omit<LogHead, 'sequence'>): Promise<void> {
+  private async write(changes: LevelBatch, next: Omit<LogHead, 'sequence' | 'committed'>): Promise<void> {
     // Named one by one: V8 is slow to spread an object and add to it.
     const { serverId, hardState, base, baseLink, floor, missingUpTo, isSoleVoter } = next;
     const sequence = this.head.sequence + 1;
-    const head = { serverId, sequence, hardState, base, baseLink, floor, missingUpTo, isSoleVoter };
+    const head = {
+      serverId,
+      sequence,
+      hardState,
+      base,
+      baseLink,
+      floor,
+      missingUpTo,
+      isSoleVoter,
+      committed: this.committed,
+    };
     const bytes = encodeHead(head);
     try {
       await changes.write(bytes);
@@ -316,6 +334,12 @@ export class LevelLogStore implements LogStore {
     const newest = newerOf(stored, copy);
     if (!newest && (await this.database!.hasEntries())) throw this.unusable(undefined);
     return newest;
+  }
+
+  /** A head without it was written by a program that has not kept the head file's note current either. */
+  private lastCommitted(): LogPosition | undefined {
+    const [{ committed }, noted] = [this.head, this.headFile.readCommitted()];
+    return committed && noted && noted.index > committed.index ? noted : committed;
   }
 
   private async checkOwner(): Promise<void> {

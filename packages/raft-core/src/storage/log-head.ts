@@ -27,11 +27,13 @@ export interface LogHead {
   readonly missingUpTo: LogIndex;
   /** The last configuration in the log names this server as the only voter: no other server could restore its log. */
   readonly isSoleVoter: boolean;
+  /** The last entry that was known to be committed when this head was written (S9). */
+  readonly committed: LogPosition | undefined;
 }
 
 /** Version byte, checksum, JSON: a small record that can be read in a hex dump. */
 export function encodeHead(head: LogHead): Buffer {
-  const { serverId, sequence, hardState, base, baseLink, floor, missingUpTo, isSoleVoter } = head;
+  const { serverId, sequence, hardState, base, baseLink, floor, missingUpTo, isSoleVoter, committed } = head;
   const json = Buffer.from(
     JSON.stringify({
       serverId,
@@ -43,6 +45,7 @@ export function encodeHead(head: LogHead): Buffer {
       floor,
       distrustedUpTo: missingUpTo,
       isSoleVoter,
+      committed,
     }),
   );
   const bytes = Buffer.allocUnsafe(5 + json.byteLength);
@@ -75,7 +78,8 @@ export function decodeHead(bytes: Buffer): LogHead {
     distrustedUpTo: number;
     /** Absent in heads of earlier versions. */
     isSoleVoter?: boolean;
+    committed?: LogPosition;
   };
-  const { term, vote, distrustedUpTo: missingUpTo, isSoleVoter = false, ...rest } = value;
-  return { ...rest, hardState: { term, votedFor: vote }, missingUpTo, isSoleVoter };
+  const { term, vote, distrustedUpTo: missingUpTo, isSoleVoter = false, committed, ...rest } = value;
+  return { ...rest, hardState: { term, votedFor: vote }, missingUpTo, isSoleVoter, committed };
 }

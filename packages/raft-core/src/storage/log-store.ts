@@ -28,6 +28,8 @@ export interface RestoredLog {
    * here and are missing or damaged (S3), or the log is new and this server may have had another one before.
    */
   readonly missingUpTo?: LogIndex;
+  /** The last entry that was noted as committed. The log may have lost it since. */
+  readonly committed?: LogPosition;
   /** There was neither a log nor a trace of an earlier one. */
   readonly isNew: boolean;
   /** This server was the only voter: no other server can restore its log. */
@@ -47,6 +49,11 @@ export interface LogStore {
   open(): Promise<RestoredLog>;
   /** Resolves when the batch is durable. Calls do not overlap. */
   append(batch: LogBatch): Promise<void>;
+  /**
+   * Remembers that this durable entry is committed, without waiting for the disk (S9). That outlasts the process at once, and a power
+   * cut once the next batch is durable.
+   */
+  noteCommit(position: LogPosition): void;
   /**
    * Verified entries from `from` to at most `to`, limited to `bytesMax` but at least one; none when `from` was
    * compacted.

@@ -54,6 +54,15 @@ export function logStoreCompliance(name: string, createHome: () => Promise<LogSt
       });
     });
 
+    it('remembers the last committed entry, also without a later batch', async () => {
+      await store.append({ entries: entries(1, 2) });
+      store.noteCommit({ index: 1, term: 1 });
+      await store.append({ entries: entries(3, 3) });
+      store.noteCommit({ index: 3, term: 1 });
+      expect((await reopen()).committed).toEqual({ index: 3, term: 1 });
+      expect((await reopen()).committed).toEqual({ index: 3, term: 1 });
+    });
+
     it('of a new server must be restored or bootstrapped first', async () => {
       await store.close();
       await home.destroy();

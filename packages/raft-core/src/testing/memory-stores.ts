@@ -12,6 +12,7 @@ export class MemoryDisk {
   hardState: HardState = { term: 0, votedFor: undefined };
   base: LogPosition = { index: 0, term: 0 };
   entries: readonly Entry[] = [];
+  committed: LogPosition | undefined;
   missingUpTo = 1;
   isNew = true;
   freeBytes = Infinity;
@@ -28,7 +29,7 @@ export class MemoryLogStore implements LogStore {
 
   async open(): Promise<RestoredLog> {
     this.isOpen = true;
-    const { hardState, base, entries, missingUpTo, isNew } = this.disk;
+    const { hardState, base, entries, committed, missingUpTo, isNew } = this.disk;
     this.disk.isNew = false;
     const termStarts: TermStart[] = [];
     for (const { term, index } of entries) if (termStarts.at(-1)?.term !== term) termStarts.push({ term, index });
@@ -42,6 +43,7 @@ export class MemoryLogStore implements LogStore {
       lastIndex,
       termStarts,
       configurations,
+      committed,
       missingUpTo: missingUpTo || undefined,
       hasTornTail: false,
       isNew,
@@ -62,6 +64,10 @@ export class MemoryLogStore implements LogStore {
     if (first) disk.entries = [...disk.entries.slice(0, first.index - disk.base.index - 1), ...batch.entries];
     disk.hardState = batch.hardState ?? disk.hardState;
     disk.missingUpTo = batch.missingUpTo ?? disk.missingUpTo;
+  }
+
+  noteCommit(position: LogPosition): void {
+    this.disk.committed = position;
   }
 
   async read(from: LogIndex, to: LogIndex, bytesMax: number): Promise<readonly Entry[]> {

@@ -74,7 +74,7 @@ type Peer = Readonly<Record<Lane, PeerLane>> & { readonly commitNotices: CommitN
 
 /**
  * Sends messages over gRPC: two streams to each peer, on separate connections, so that a heartbeat never waits behind
- * an append. Each side sends on the streams that it opened. {@link implementation} is registered as
+ * an append. If one cannot be opened, the other carries both, so a server that can win an election can also commit. Each side sends on the streams that it opened. {@link implementation} is registered as
  * `tribune.raft.v1.RaftTransport`.
  */
 export class GrpcPeerTransport implements PeerTransport {
@@ -115,7 +115,11 @@ export class GrpcPeerTransport implements PeerTransport {
     peer.outage.sent();
     if (message.type === 'heartbeat') peer.commitNotices.told(message.commitIndex);
     if (message.type === 'append') peer.commitNotices.offer(message);
-    else peer.control.send(message);
+    else peer.control.send(message, peer.bulk);
+  }
+
+  reconnect(id: ServerId): void {
+    this.peers.get(id)?.bulk.renew();
   }
 
   /** Peers that are not members lose their connections; new ones are connected when something is sent to them. */
@@ -177,7 +181,8 @@ export class GrpcPeerTransport implements PeerTransport {
     if (!isGenuine) this.reportRejected(from, stream);
     if (!this.isRunning || !isGenuine || stream.cancelled) return void stream.end();
     // After an interruption of the network the former stream may end much later. It is not the connection any more.
-    const key = `${from} ${String(stream.metadata.get('raft-lane')[0])}`;
+    const lane = String(stream.metadata.get('raft-lane')[0]);
+    const key = `${from} ${lane}`;
     this.inbound.get(key)?.end();
     this.inbound.set(key, stream);
     const metadata = new Metadata();
@@ -189,7 +194,8 @@ export class GrpcPeerTransport implements PeerTransport {
       if (this.inbound.get(key) !== stream) return;
       this.inbound.delete(key);
       stream.end();
-      if (this.isRunning) this.receiver?.peerClosed(from);
+      // A leader that replaces the stream of its entries has not failed.
+      if (this.isRunning && lane !== 'bulk') this.receiver?.peerClosed(from);
     };
     for (const event of ['end', 'error', 'cancelled', 'close']) stream.on(event, closed);
   }
@@ -255,8 +261,8 @@ export class GrpcPeerTransport implements PeerTransport {
     const [control, bulk] = [this.newLane(id, 'control'), this.newLane(id, 'bulk')];
     const commitNotices = new CommitNotices(this.collaborators.clock, (message) => {
       // Writers wait for their results and nobody for a notice, so the results are sent first.
-      if (message.isNotice) setImmediate(() => this.peers.get(id)?.bulk.send(message));
-      else bulk.send(message);
+      if (message.isNotice) setImmediate(() => this.peers.get(id)?.bulk.send(message, control));
+      else bulk.send(message, control);
     });
     const outage = new Outage({
       clock: this.collaborators.clock,

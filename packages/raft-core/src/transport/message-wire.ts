@@ -34,13 +34,21 @@ export function messageToWire(
     case 'appendRejected':
       return { from, to, term, cluster, appendRejected: message };
     case 'heartbeat': {
-      const { commitIndex, leaderCommitIndex, readToken, recovery, quiesceTicks: restTicks, answersReads } = message;
-      const heartbeat = { commitIndex, leaderCommitIndex, readToken, recovery, restTicks, answersReads };
+      const {
+        commitIndex,
+        leaderCommitIndex,
+        readToken,
+        recovery,
+        quiesceTicks: restTicks,
+        answersReads,
+        isStalled,
+      } = message;
+      const heartbeat = { commitIndex, leaderCommitIndex, readToken, recovery, restTicks, answersReads, isStalled };
       return { from, to, term, cluster, heartbeat };
     }
     case 'heartbeatResponse': {
-      const { readToken, recoveryId, canQuiesce } = message;
-      return { from, to, term, cluster, heartbeatResponse: { readToken, recoveryId, canRest: canQuiesce } };
+      const { readToken, recoveryId, canQuiesce, isWriting } = message;
+      return { from, to, term, cluster, heartbeatResponse: { readToken, recoveryId, canRest: canQuiesce, isWriting } };
     }
     case 'readRequest':
       return { from, to, term, cluster, readRequest: message };
@@ -113,7 +121,8 @@ export function messageFromWire(wire: Received<RaftProto['PeerMessage']>): Messa
       };
     }
     case 'heartbeat': {
-      const { commitIndex, leaderCommitIndex, readToken, recovery, restTicks, answersReads } = wire.heartbeat!;
+      const { commitIndex, leaderCommitIndex, readToken, recovery, restTicks, answersReads, isStalled } =
+        wire.heartbeat!;
       return {
         from,
         to,
@@ -125,6 +134,7 @@ export function messageFromWire(wire: Received<RaftProto['PeerMessage']>): Messa
         recovery: recovery ? { id: recovery.id, upTo: logIndex(recovery.upTo, 'recovery.upTo') } : undefined,
         quiesceTicks: restTicks,
         answersReads: answersReads || undefined,
+        isStalled: isStalled || undefined,
       };
     }
     case 'heartbeatResponse':
@@ -136,6 +146,7 @@ export function messageFromWire(wire: Received<RaftProto['PeerMessage']>): Messa
         readToken: integer(wire.heartbeatResponse!.readToken, 'readToken'),
         recoveryId: wire.heartbeatResponse!.recoveryId,
         canQuiesce: wire.heartbeatResponse!.canRest,
+        isWriting: wire.heartbeatResponse!.isWriting || undefined,
       };
     case 'readRequest':
       return { from, to, term, type: 'readRequest', token: integer(wire.readRequest!.token, 'token') };

@@ -47,9 +47,10 @@ export class PeerLane {
     private readonly onClosed: () => void,
   ) {}
 
-  /** False when the message was dropped. */
-  send(message: Message): boolean {
+  /** False when the message was dropped. While this stream is not up, the message takes `detour` if that one is. */
+  send(message: Message, detour?: PeerLane): boolean {
     const stream = this.stream ?? this.open();
+    if (!this.isUp && detour?.isUp) return detour.send(message);
     if (!stream || this.queued >= this.settings.queueMax) return false;
     this.queued++;
     stream.write(messageToWire(message, this.takesPacked ? 'packed' : 'messages', this.settings.cluster()), () => {

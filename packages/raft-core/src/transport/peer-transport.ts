@@ -49,6 +49,8 @@ export interface PeerTransport extends Startable {
    * are compared and not sent again, so `chunks` must support several iterations.
    */
   sendSnapshot(header: SnapshotHeader, chunks: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<void>;
+  /** The entries for this peer have not arrived, so later ones get a new connection. A transport without connections lacks it. */
+  reconnect?(id: ServerId): void;
   /** The members of the newest configuration: connections to others may be closed. */
   setPeers(ids: readonly ServerId[]): void;
 }

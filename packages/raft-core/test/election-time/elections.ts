@@ -78,5 +78,5 @@ const LIMITS = {
   applyBytesMax: 1e6,
   cacheBytesMax: 1e6,
   promotionLagMax: 100,
-  diskStallTicks: 1e6,
+  stallTicks: 1e6,
 };

@@ -60,6 +60,8 @@ export function printFact(fact: Fact): string {
       return `${fact.id} lost acknowledged entries (${fact.matchIndex})`;
     case 'followerIsForeign':
       return `${fact.id} has the log of another cluster (${fact.commitIndex})`;
+    case 'followerUnreached':
+      return `entries do not reach ${fact.id}`;
     case 'diskStalled':
       return 'disk write timed out';
     case 'logRecovered':

@@ -21,7 +21,7 @@ const CONFIG: Omit<RaftConfig, 'id'> = {
   applyBytesMax: 1e6,
   cacheBytesMax: 1e6,
   promotionLagMax: 3,
-  diskStallTicks: 8,
+  stallTicks: 30,
 };
 
 interface Server {
@@ -151,6 +151,16 @@ export class ScenarioWorld {
         this.cuts.add(`${other}->${id}`);
       }
     },
+    // Only the appends on this path are lost: starve 1->2
+    starve: (pairs) => pairs.forEach((pair) => this.cuts.add(`appends ${pair}`)),
+    // Ticks all servers so many times, and delivers the messages after each tick. Only facts are printed.
+    run: ([count]) => {
+      for (let tick = 0; tick < Number(count); tick++) {
+        this.each('all', 1, (raft) => raft.tick());
+        this.stabilize();
+      }
+      this.out = this.out.filter((line) => line.startsWith(' '));
+    },
     heal: () => this.cuts.clear(),
     crash: ([id]) => {
       const server = this.at(id!);
@@ -273,7 +283,8 @@ export class ScenarioWorld {
   }
 
   private deliver(message: Message, isDropped: boolean): void {
-    const isLost = isDropped || this.cuts.has(`${message.from}->${message.to}`);
+    const path = `${message.from}->${message.to}`;
+    const isLost = isDropped || this.cuts.has(path) || (message.type === 'append' && this.cuts.has(`appends ${path}`));
     const target = this.servers.get(message.to);
     this.print(`${printMessage(message)}${isLost ? '  lost' : ''}`);
     if (isLost || !target?.raft) return this.snapshotEnded(message, false);

@@ -37,10 +37,11 @@ export class LeaderWatch {
     return () => void this.listeners.delete(lost);
   }
 
-  /** Resolves with whether the view follows a leader, or does so within `patienceMs`. Concurrent callers share one fence. */
+  /** Resolves with whether the view follows a leader that commits, or does so within `patienceMs`. Concurrent callers share one fence. */
   hasLeader(patienceMs: number): Promise<boolean> {
     this.probe ??= this.isSuspect()
       .then((isSuspect) => !isSuspect || this.reachesLeader())
+      .then((hasLeader) => hasLeader && this.isCommitting())
       .finally(() => (this.probe = undefined));
     return this.within(patienceMs, this.probe);
   }
@@ -65,6 +66,15 @@ export class LeaderWatch {
       return this.view.isUnconfirmed ?? (await this.state.status()).lastContactMs > SILENT_MS;
     } catch {
       return true;
+    }
+  }
+
+  /** A leader can confirm reads although it commits nothing. */
+  private async isCommitting(): Promise<boolean> {
+    try {
+      return (await this.state.status()).isStalled !== true;
+    } catch {
+      return false;
     }
   }
 

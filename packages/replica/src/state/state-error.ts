@@ -20,6 +20,9 @@ export class StateError extends CodedError<StateErrorDetail> {}
 
 export const noLeader = (): StateError => new StateError({ code: 'NO_LEADER' }, 'no cluster leader');
 
+export const outcomeUnknown = (reason: string): StateError =>
+  new StateError({ code: 'OUTCOME_UNKNOWN' }, unknownOutcome(reason));
+
 export function proposalError(result: Exclude<ProposeResult, { kind: 'applied' }>): StateError {
   switch (result.kind) {
     case 'noLeader':
@@ -29,6 +32,6 @@ export function proposalError(result: Exclude<ProposeResult, { kind: 'applied' }
       if (result.invalid) return new StateError({ code: 'INVALID' }, result.reason);
       return new StateError({ code: result.retryable ? 'OVERLOADED' : 'REFUSED' }, result.reason);
     case 'unknown':
-      return new StateError({ code: 'OUTCOME_UNKNOWN' }, unknownOutcome(result.reason));
+      return outcomeUnknown(result.reason);
   }
 }

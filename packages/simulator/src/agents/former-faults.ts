@@ -68,7 +68,7 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
     edits: [
       ['protocol/dist/link/batcher.js', 'enforceDeadline() {', 'enforceDeadline() { return;'],
       ['replica/dist/state/leader-hold.js', 'const deadlineMs =', 'await first; const deadlineMs ='],
-      ['pipeline/dist/read-deadlines.js', 'begin(read, expire) {', 'begin(read, expire) { return;'],
+      ['pipeline/dist/deadlines.js', 'begin(request, expire) {', 'begin(request, expire) { return;'],
     ],
   },
   'leaderless-server': {
@@ -77,6 +77,10 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
       ['protocol/dist/client/state-feed.js', '!link.hasAlternative', 'true'],
       ['launcher/dist/xds/leaderless-drain.js', 'this.add(stream.call);', ''],
     ],
+  },
+  'stalled-leader': {
+    ...{ faults: ['stalled-leader'], seconds: 0, shows: /^steadyCommits/ },
+    edits: [['raft-core/dist/core/leader.js', 'if (!(0, stall_1.keepsCommitting)(state, diskTicks))', 'if (false)']],
   },
   'skipped-changes': {
     faults: ['pause'],

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type * as Model from '@tribune/model';
-import { OWN_CHECKOUT } from '../machine/process';
+import { OWN_CHECKOUT, type SimProcess } from '../machine/process';
 import type { Timeline } from '../machine/timeline';
 
 /** Each is the directory of a built checkout. */
@@ -42,6 +42,12 @@ export class Rollout {
   /** The defects of a release's components can no longer be fixed, so a run provokes them only where none of them runs. */
   isCurrent({ name }: { readonly name: string }): boolean {
     return !this.hasPrevious || this.upgraded.has(name);
+  }
+
+  /** Whether a program is of this release. A defect that is avoided by the release's number is tested again once the next one is out. */
+  runs(version: string, { launch: { checkout } }: SimProcess): boolean {
+    if (checkout !== this.builds.previous) return false;
+    return (require(join(checkout, 'package.json')) as { readonly version: string }).version === version;
   }
 
   nextCheckout(agent: string): string {

@@ -61,6 +61,10 @@ export class SimLogStore implements LogStore {
     return this.inner.append(kept);
   }
 
+  noteCommit(position: Parameters<LogStore['noteCommit']>[0]): void {
+    this.inner.noteCommit(position);
+  }
+
   read(from: number, to: number, bytesMax: number): Promise<readonly Entry[]> {
     return this.inner.read(from, to, bytesMax);
   }

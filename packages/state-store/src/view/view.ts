@@ -77,12 +77,15 @@ export interface DeferredFence {
 
 /**
  * Returns whether even a stale read for the clients of that node must wait for a leader. A server without any state would say that
- * nothing exists, and a restarted one would take another agent's clients back to its last snapshot.
+ * nothing exists, and a restarted one could take another agent's clients back in time.
  */
 export const needsLeaderFor = (view: View, node: string): boolean =>
   view.isOutdatedFor?.(node) === true || (view.revision === 0 && !view.isPartial);
 
-/** After a restart, a server has only its last snapshot. That is too old for the clients of other agents until it has caught up. */
-export function holdBack(view: View, ownNode: string, hasCaughtUp: () => boolean): void {
-  view.isOutdatedFor = (node) => node !== '' && node !== ownNode && !hasCaughtUp();
+/**
+ * After a restart, a server has the state with which it stopped. That is too old for the clients of other agents until it has caught
+ * up. It is too old for its own clients, too, unless `isWhole` says that its disk has kept all of it.
+ */
+export function holdBack(view: View, ownNode: string, hasCaughtUp: () => boolean, isWhole: () => boolean): void {
+  view.isOutdatedFor = (node) => !hasCaughtUp() && (!isWhole() || (node !== '' && node !== ownNode));
 }

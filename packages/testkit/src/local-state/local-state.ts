@@ -104,6 +104,9 @@ export class LocalState implements StateApi {
       leader: this.leads,
       voter: true,
       protocolVersion: '3',
+      health: this.leads
+        ? { healthy: true, lastContactMs: 0, lastIndex: this.view.revision, lastTerm: 1, stableSinceMs: 0 }
+        : undefined,
     };
     return { servers: [server], index: 1 };
   }

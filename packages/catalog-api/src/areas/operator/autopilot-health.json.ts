@@ -1,12 +1,12 @@
 import { failureTolerance } from '@tribune/model';
 import { formatGoDuration } from '@tribune/http-api';
-import type { LeaderStatus } from '@tribune/protocol';
 import type { ServerHealth } from './operator.service';
 
-export const isHealthy = (servers: readonly ServerHealth[]): boolean => servers.every((server) => server.isHealthy);
+export const isHealthy = (servers: readonly ServerHealth[]): boolean =>
+  servers.length > 0 && servers.every((server) => server.isHealthy);
 
 /** `/v1/operator/autopilot/health` */
-export const healthJson = (servers: readonly ServerHealth[], status: LeaderStatus): object => ({
+export const healthJson = (servers: readonly ServerHealth[]): object => ({
   Healthy: isHealthy(servers),
   FailureTolerance: Math.max(0, failureTolerance(servers.filter(({ server }) => server.voter))),
   Servers: servers.map((one) => ({
@@ -16,7 +16,7 @@ export const healthJson = (servers: readonly ServerHealth[], status: LeaderStatu
     SerfStatus: one.status,
     Version: one.version,
     Leader: one.server.leader,
-    ...progressJson(one, status),
+    ...progressJson(one),
     Healthy: one.isHealthy,
     Voter: one.server.voter,
     // In seconds here, in milliseconds in the state endpoint.
@@ -24,11 +24,11 @@ export const healthJson = (servers: readonly ServerHealth[], status: LeaderStatu
   })),
 });
 
-/** If the leader reports no health, this server's term and index are used. */
-export const progressJson = ({ server: { health } }: ServerHealth, { term, appliedIndex }: LeaderStatus): object => ({
-  LastContact: formatGoDuration(Math.round((health?.lastContactMs ?? 0) * 1e6)),
-  LastTerm: health?.lastTerm ?? term,
-  LastIndex: health?.lastIndex ?? appliedIndex,
+/** A negative time says that no leader has reported the server's last contact. */
+export const progressJson = ({ server: { health } }: ServerHealth): object => ({
+  LastContact: health ? formatGoDuration(Math.round(health.lastContactMs * 1e6)) : '-1ns',
+  LastTerm: health?.lastTerm ?? 0,
+  LastIndex: health?.lastIndex ?? 0,
 });
 
 export const stableSince = ({ server: { health } }: ServerHealth): string =>

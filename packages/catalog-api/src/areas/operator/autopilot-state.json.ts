@@ -8,14 +8,13 @@ import {
   voteRules,
   type RatedServer,
 } from '@tribune/model';
-import type { ForeignServerInfo, LeaderStatus } from '@tribune/protocol';
+import type { ForeignServerInfo } from '@tribune/protocol';
 import { isHealthy, progressJson, stableSince } from './autopilot-health.json';
 import type { ServerHealth } from './operator.service';
 
 export interface AutopilotView {
   readonly servers: readonly ServerHealth[];
   readonly foreignServers?: readonly ForeignServerInfo[] | undefined;
-  readonly status: LeaderStatus;
   readonly config: Autopilot;
   /** By node name. */
   readonly meta: ReadonlyMap<string, Readonly<Record<string, string>>>;
@@ -67,12 +66,7 @@ function rate(
   };
 }
 
-function serverJson(
-  one: ServerHealth,
-  rated: RatedServer,
-  all: readonly RatedServer[],
-  { status, meta }: AutopilotView,
-) {
+function serverJson(one: ServerHealth, rated: RatedServer, all: readonly RatedServer[], { meta }: AutopilotView) {
   const { id, node, address, leader, voter } = one.server;
   return {
     ID: id,
@@ -80,7 +74,7 @@ function serverJson(
     Address: address,
     NodeStatus: one.status,
     Version: one.version,
-    ...progressJson(one, status),
+    ...progressJson(one),
     Healthy: one.isHealthy,
     StableSince: stableSince(one),
     ...(rated.zone !== '' && { RedundancyZone: rated.zone }),

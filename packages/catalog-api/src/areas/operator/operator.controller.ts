@@ -32,7 +32,10 @@ export class OperatorController {
   async configuration(call: Call): Promise<Reply> {
     const { consistency } = readOptions(call, 0);
     await call.caller.require(toRead.operator());
-    const [{ servers }, { appliedIndex }] = await Promise.all([this.operator.configuration(), this.state.status()]);
+    const [{ servers, serverId }, { appliedIndex }] = await Promise.all([
+      this.operator.configuration(),
+      this.state.status(),
+    ]);
     // A server with an empty log knows no configuration, which does not mean that its cluster has no servers.
     if (servers.length === 0 && consistency !== 'stale') throw noClusterLeader();
     const rows = servers.map((server) => ({
@@ -42,7 +45,7 @@ export class OperatorController {
       Leader: server.leader,
       ProtocolVersion: server.protocolVersion,
       Voter: server.voter,
-      LastIndex: server.health?.lastIndex ?? appliedIndex,
+      LastIndex: server.health?.lastIndex ?? (server.id === serverId ? appliedIndex : 0),
     }));
     // Always 0 in Consul, and clients compare it.
     return json({ Servers: rows, Index: 0 });
@@ -102,19 +105,18 @@ export class OperatorController {
   async health(call: Call): Promise<Reply> {
     readOptions(call, 0);
     await call.caller.require(toRead.operator());
-    const [configuration, status] = await Promise.all([this.operator.configuration(), this.state.status()]);
-    const servers = await this.operator.health(configuration);
-    return json(healthJson(servers, status), [], isHealthy(servers) ? 200 : 429);
+    const servers = await this.operator.health(await this.operator.configuration());
+    return json(healthJson(servers), [], isHealthy(servers) ? 200 : 429);
   }
 
   @Serves('GET /v1/operator/autopilot/state')
   async autopilotState(call: Call): Promise<Reply> {
     readOptions(call, 0);
     await call.caller.require(toRead.operator());
-    const [configuration, status] = await Promise.all([this.operator.configuration(), this.state.status()]);
+    const configuration = await this.operator.configuration();
     const servers = await this.operator.health(configuration);
     const { foreignServers } = configuration;
-    return json(stateJson({ servers, foreignServers, status, ...(await this.operator.voteLabels()) }));
+    return json(stateJson({ servers, foreignServers, ...(await this.operator.voteLabels()) }));
   }
 }
 

@@ -70,7 +70,7 @@ export class OperatorService {
     return this.writes.ask({ type: 'setting', name: AUTOPILOT_SETTING, value, cas }, by);
   }
 
-  /** Health as the leader reports it. Without a leader, a server is healthy if it is alive in gossip. */
+  /** Health as the leader reports it. A server without such a report is not healthy. */
   async health({ servers }: RaftConfigurationInfo): Promise<readonly ServerHealth[]> {
     const members = await this.membership.members('lan');
     return servers.map((server) => {
@@ -78,7 +78,7 @@ export class OperatorService {
       const status = member?.status ?? 'none';
       return {
         ...{ server, status, version: versionOf(member), tribuneVersion: member?.tags[VERSION_TAG] },
-        isHealthy: server.health?.healthy ?? status === 'alive',
+        isHealthy: server.health?.healthy === true,
         isReadReplica: (member && serverOf(member)?.isReadReplica) ?? false,
       };
     });

@@ -17,6 +17,7 @@ import { callTenant, type CallTenant } from './call-tenant';
 export interface DecodedCall {
   readonly reach: KnownReach;
   readonly isRead: boolean;
+  readonly isWait?: boolean | undefined;
   readonly datacenter: string;
   readonly caller: Caller;
   readonly demand: Demand;
@@ -79,6 +80,10 @@ export class GrpcCall implements Operation {
   /** Only watches of other datacenters are shared, and their keys have what they watch as the variant. */
   get subject(): string {
     return this.datacenter;
+  }
+
+  get isWait(): boolean {
+    return this.decoded.isWait === true;
   }
 
   get demand(): Demand {

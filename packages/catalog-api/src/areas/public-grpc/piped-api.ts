@@ -1,4 +1,4 @@
-import type { AccessControl } from '@tribune/acl';
+import { forOutages, type AccessControl } from '@tribune/acl';
 import {
   Caller,
   Forward,
@@ -7,7 +7,7 @@ import {
   type Demand,
   type DirectQuery,
   type Pipeline,
-  type ReadDeadlines,
+  type Deadlines,
 } from '@tribune/pipeline';
 import { ApiError, type Sender } from '@tribune/protocol';
 import type { Tenancy, Tenant } from '@tribune/tenancy';
@@ -17,9 +17,10 @@ import type { Method, Methods } from './methods';
 
 export interface PipedApiParts {
   readonly pipeline: Pipeline;
-  readonly deadlines: ReadDeadlines;
+  readonly deadlines: Deadlines;
   readonly access: AccessControl;
   readonly tenancy: Tenancy;
+  readonly firstState: () => Promise<unknown> | undefined;
 }
 
 /** Who makes the calls. */
@@ -27,6 +28,8 @@ export interface Client {
   readonly token: () => string;
   readonly sender: Sender;
   readonly named: Partial<Tenant> | undefined;
+  /** The client answers DNS queries, which a restarted server also serves without a leader. */
+  readonly isGateway?: boolean | undefined;
 }
 
 /** The places at which the methods of an API can run. */
@@ -48,9 +51,11 @@ const ROW_MS = 0.005;
 
 /** Returns an API whose every call passes the pipeline, and then runs where that has decided. */
 export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, client: Client, parts: PipedApiParts): Api {
-  const { sender, named } = client;
+  const { sender, named, isGateway } = client;
+  const readers = isGateway ? forOutages(parts.access) : parts.access;
   const origin = { node: sender.node, address: sender.address, message: '' };
   const invoke = async (name: keyof Api, method: AnyMethod, args: readonly unknown[]): Promise<unknown> => {
+    if (isGateway && method.isWatch) await parts.firstState();
     const runAt = (api: Api): unknown => (api[name] as (...given: readonly unknown[]) => unknown)(...args);
     const demand = new CallDemand(name as string, method, args, sender);
     const atAgent = demand.bodyBytes <= (sources.agentBytesMax ?? -1) ? method.atAgent?.(...args) : undefined;
@@ -59,8 +64,9 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
       atAgent,
       reach: sender.isComponent ? { ...method.reach, limitedAs: 'none' } : method.reach,
       isRead: method.isRead,
+      isWait: method.isWait,
       datacenter: method.place?.(...args)?.datacenter ?? '',
-      caller: new Caller(client.token(), parts.access, origin),
+      caller: new Caller(client.token(), method.isRead ? readers : parts.access, origin),
       named,
       hasTenants: parts.tenancy.hasTenants,
       run: (own) => (method.isWait && !atAgent ? new Detached(runAt(sources.here(own))) : runAt(sources.here(own))),
@@ -76,10 +82,12 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
     if (call.hasTenants) await call.caller.findTenant();
     return withApiErrors(() => runAt(sources.datacenter!(call)));
   };
-  const piped = (name: keyof Api, method: AnyMethod): ((...args: unknown[]) => unknown) =>
-    method.isWatch
-      ? (...args) => openedLater(() => invoke(name, method, args) as Promise<AsyncIterable<unknown>>)
-      : (...args) => invoke(name, method, args);
+  const piped = (name: keyof Api, method: AnyMethod): ((...args: unknown[]) => unknown) => {
+    if (method.isWatch)
+      return (...args) => openedLater(() => invoke(name, method, args) as Promise<AsyncIterable<unknown>>);
+    if (method.isRead || method.isWait) return (...args) => invoke(name, method, args);
+    return (...args) => withApiErrors(() => parts.deadlines.limit(invoke(name, method, args), 'write'));
+  };
   const api: Partial<Record<keyof Api, unknown>> = {};
   for (const name in methods) api[name] = piped(name, methods[name] as AnyMethod);
   return api as Api;
@@ -114,7 +122,7 @@ function openedLater(open: () => Promise<AsyncIterable<unknown>>): AsyncIterable
 /** Sends a call through the pipeline, where a read that waits has a deadline. */
 function inTime(call: GrpcCall, { pipeline, deadlines }: PipedApiParts): unknown {
   const outcome = pipeline(call);
-  return call.isRead && !call.hasReadAtOnce && outcome instanceof Promise ? deadlines.limit(outcome) : outcome;
+  return call.isRead && !call.hasReadAtOnce && outcome instanceof Promise ? deadlines.limit(outcome, 'read') : outcome;
 }
 
 /** Hides a promise from the pipeline, which would count the whole wait as work in progress. */

@@ -9,7 +9,7 @@ import {
   type RemoteCatalogs,
 } from '@tribune/federation';
 import { tokenAbroad } from '@tribune/pipeline/forwarding';
-import { createPipeline, keyOf, ReadDeadlines } from '@tribune/pipeline';
+import { createPipeline, keyOf, Deadlines } from '@tribune/pipeline';
 import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
 import {
   COMMAND_BYTES_MAX,
@@ -49,6 +49,7 @@ import { PublicState } from './public-state';
 import { replicatedWatch } from './replicated-watches';
 import { PublicSessions } from './sessions';
 import type { CallTenant } from './call-tenant';
+import { firstStateOf } from './first-state';
 import type { GrpcCall } from './grpc-call';
 import { catalogInTenant, kvInTenant, leasesInTenant } from './tenant-calls';
 
@@ -86,7 +87,7 @@ export interface PublicApiCollaborators {
 export interface PublicApi extends PublicClient {
   /** The catalog for the DNS gateway of this process. */
   dnsCatalogFor(token: () => string): CatalogApi;
-  /** Resolves with whether this agent follows a leader, or does so within `patienceMs`. */
+  /** Resolves with whether this agent follows a leader that commits, or does so within `patienceMs`. */
   hasLeader(patienceMs: number): Promise<boolean>;
   reload(settings: PublicApiOptions): void;
 }
@@ -134,11 +135,12 @@ export function createPublicApi(settings: PublicApiOptions, collaborators: Publi
     reaches: () => !asksServers,
   });
   const { guards } = pipeline;
-  const deadlines = new ReadDeadlines(clock, options.leaderHoldMs);
+  const deadlines = new Deadlines(clock, options.leaderHoldMs);
   const { tenancy = tenancyOf(view) } = collaborators;
-  const parts = { pipeline, deadlines, access, tenancy };
+  const parts = { pipeline, deadlines, access, tenancy, firstState: firstStateOf(view, clock) };
   const own: Sender = { node: options.nodeName, address: '' };
-  const stateOf = (call: GrpcCall): PublicState => new PublicState({ leader, writes, watches, guards, pages }, call);
+  const stateOf = (call: GrpcCall): PublicState =>
+    new PublicState({ leader, writes, watches, guards, pages, deadlines }, call);
   const catalogSources = (
     token: () => string,
     sender?: Sender,
@@ -176,12 +178,20 @@ export function createPublicApi(settings: PublicApiOptions, collaborators: Publi
   };
   Object.assign(gauge, { collect });
   return {
-    catalogFor: (...client: Parameters<typeof clientOf>) =>
-      pipedApi(CATALOG_METHODS, catalogSources(...client), clientOf(...client), parts),
+    catalogFor(...given: Parameters<typeof clientOf>) {
+      const client = clientOf(...given);
+      return pipedApi(
+        CATALOG_METHODS,
+        catalogSources(...given),
+        { ...client, isGateway: client.sender.isComponent },
+        parts,
+      );
+    },
     dnsCatalogFor(token) {
       const replica: Sources<LocalCalls<CatalogApi>>['replica'] =
         permits && ((name, args) => replicatedWatch({ view, guards }, name, args));
-      return pipedApi(CATALOG_METHODS, Object.assign(catalogSources(token), { replica }), clientOf(token), parts);
+      const client = { ...clientOf(token), isGateway: true };
+      return pipedApi(CATALOG_METHODS, Object.assign(catalogSources(token), { replica }), client, parts);
     },
     kvFor(token, sender, named) {
       const limit = valueLimitFor(sender);

@@ -8,6 +8,7 @@ import {
   type DirectQuery,
   type GrantedRead,
   type Guards,
+  type Deadlines,
 } from '@tribune/pipeline';
 import {
   ApiError,
@@ -44,6 +45,7 @@ export interface PublicStateCollaborators {
   readonly watches: Watches;
   readonly guards: Guards;
   readonly pages: Pages;
+  readonly deadlines: Deadlines;
 }
 
 interface Followed<Item, Key> {
@@ -167,7 +169,11 @@ export class PublicState {
     if ('problem' in read) throw invalidArgument('message', read.problem);
     this.call.hasProposed = true;
     const by = { token: this.caller.token, origin: { ...this.caller.origin, ...read } };
-    return withApiErrors(() => this.collaborators.writes.commit(command, by));
+    const { writes, deadlines } = this.collaborators;
+    // A call that can wait for a lock has no deadline of its own.
+    return withApiErrors(() =>
+      this.call.isWait ? deadlines.limit(writes.commit(command, by), 'write') : writes.commit(command, by),
+    );
   }
 
   /** Ends when the token's permissions change. The client then resumes with a snapshot of what it may read. */

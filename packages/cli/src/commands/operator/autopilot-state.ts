@@ -96,7 +96,7 @@ function serverText(one: ServerState): string {
     'Node Type': one.NodeType,
     'Node Status': one.NodeStatus,
     Healthy: one.Healthy,
-    'Last Contact': one.LastContact,
+    'Last Contact': one.LastContact.startsWith('-') ? 'unknown' : one.LastContact,
     'Last Term': one.LastTerm,
     'Last Index': one.LastIndex,
     ...(one.RedundancyZone !== undefined && { 'Redundancy Zone': one.RedundancyZone }),

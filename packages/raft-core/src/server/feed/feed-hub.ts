@@ -35,6 +35,10 @@ export interface FeedHubOptions {
   readonly intentionPolicy?: IntentionPolicy | undefined;
   /** Returns false from a restart until the server has caught up with a leader. @default true */
   readonly isCurrent?: () => boolean;
+  /** Returns false if its disk has not kept the whole state with which the server stopped. @default true */
+  readonly isWhole?: () => boolean;
+  /** Returns whether the server has a leader now, and keeps up with it. @default true */
+  readonly followsLeader?: () => boolean;
 }
 
 export const feedHubDefaults: FeedHubOptions = { history: historyDefaults, heartbeatMs: 5_000 };
@@ -103,6 +107,14 @@ export class FeedHub {
 
   get isCurrent(): boolean {
     return this.options.isCurrent?.() ?? true;
+  }
+
+  get isWhole(): boolean {
+    return this.options.isWhole?.() ?? true;
+  }
+
+  get followsLeader(): boolean {
+    return this.options.followsLeader?.() ?? true;
   }
 
   get subscriberCount(): number {

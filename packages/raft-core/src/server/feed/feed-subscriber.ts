@@ -19,6 +19,8 @@ export interface SharedFeed {
   readonly revision: number;
   readonly lineage: string | undefined;
   readonly isCurrent: boolean;
+  readonly isWhole: boolean;
+  readonly followsLeader: boolean;
   readonly intentionPolicy?: IntentionPolicy | undefined;
   readonly hasTenants: boolean;
   readonly loweredValueLimit: number | undefined;
@@ -44,8 +46,8 @@ interface Snapshot {
 }
 
 /**
- * A subscriber can be ahead of this server, which then catches up. If it is still ahead after this many heartbeats, its
- * rows are from a cluster that was replaced, and it gets a snapshot. One that names that cluster gets it at once.
+ * A subscriber can be ahead of this server, which then catches up. If it is still ahead after this many heartbeats with a
+ * leader, its rows are from a cluster that was replaced, and it gets a snapshot. One that names that cluster gets it at once.
  */
 const HEARTBEATS_AHEAD_MAX = 3;
 /** Smaller snapshots are sent without yielding to the event loop. */
@@ -119,7 +121,7 @@ export class FeedSubscriber implements FeedStream {
   expectHeartbeat(): void {
     this.progressDue = true;
     this.expectReview();
-    this.heartbeatsAhead = this.isAhead() ? this.heartbeatsAhead + 1 : 0;
+    this.heartbeatsAhead = this.isAhead() && this.hub.followsLeader ? this.heartbeatsAhead + 1 : 0;
     if (this.heartbeatsAhead >= HEARTBEATS_AHEAD_MAX) this.restart();
   }
 
@@ -200,7 +202,7 @@ export class FeedSubscriber implements FeedStream {
     lacksTenants = false,
   }: FeedRequest & { kind: 'subscribe' }): AsyncGenerator<FeedEvent> {
     const key = topicKey(topic);
-    // A restarted server has only its last snapshot, which is older than a client agent's rows and stored answers.
+    // A restarted server has the state with which it stopped, which can be older than a client agent's rows and stored answers.
     if (key !== ALL && !this.hub.isCurrent) return this.fail();
     if (tokenId !== undefined && key === ALL) return yield { kind: 'refused', id };
     if (!this.hasFormerRows && this.isOfOtherCluster(resumes)) {
@@ -336,6 +338,7 @@ export class FeedSubscriber implements FeedStream {
       fenceId: this.fences?.reportAt(revision),
       valueBytesMax: this.hub.loweredValueLimit,
       isOutdated: this.hub.isCurrent ? undefined : true,
+      isIncomplete: this.hub.isCurrent || this.hub.isWhole ? undefined : true,
       sharedIndexes: this.subscriptions.has(ALL) ? undefined : this.hub.sharedIndexesAt(revision),
     };
     this.sentHistory = history;

@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import type { SimAgent } from '../agent';
 import type { Cluster } from '../cluster';
 import { BOUNDS } from '../discovery/model';
@@ -103,9 +102,7 @@ export class EditedFile {
     const { agent } = this;
     const judge = LATE_MISTAKES.get(mistake);
     if (!judge || !(agent instanceof DividedAgent) || agent.instancesOf(judge).length > 0) return false;
-    const owner = agent.component(agent.owner).process;
-    if (!this.cluster.rollout.isPrevious(owner)) return false;
-    return (require(join(owner.launch.checkout, 'package.json')) as { readonly version: string }).version === '0.6.0';
+    return this.cluster.rollout.runs('0.6.0', agent.component(agent.owner).process);
   }
 
   private settingsWith(address: string): object {

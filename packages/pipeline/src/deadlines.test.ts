@@ -1,9 +1,9 @@
 import { SimClock } from '@tribune/testkit';
-import { ReadDeadlines } from './read-deadlines';
+import { Deadlines } from './deadlines';
 
 test('reads expire in their order, unless they have ended, and keep their deadline when they begin again', async () => {
   const clock = new SimClock();
-  const deadlines = new ReadDeadlines(clock, 2_000);
+  const deadlines = new Deadlines(clock, 2_000);
   const expired: string[] = [];
   const [first, ended, last] = [{}, {}, {}];
   deadlines.begin(first, () => expired.push('replaced'));
