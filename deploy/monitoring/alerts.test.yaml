@@ -114,3 +114,24 @@ tests:
             exp_annotations:
               summary: t has paused replication from dc1, which has become another cluster
               description: Restore the source's backup. See "Losing the primary" in docs/guides/datacenters.md.
+
+  - name: leaders that commit nothing, and a lost quorum
+    interval: 10s
+    input_series:
+      - { series: 'tribune_raft_is_leader{job="t", instance="a"}', values: "1 1 0 1 0 0 1 0 1 0" }
+      - { series: 'tribune_raft_is_leader{job="t", instance="b"}', values: "0 0 1 0 0 1 0 0 0 1" }
+      - { series: 'tribune_raft_stalled_seconds{job="t", instance="a"}', values: "0+10x9" }
+      - { series: 'tribune_raft_stalled_seconds{job="t", instance="b"}', values: "0+10x9" }
+      - { series: 'tribune_raft_is_leader{job="lost", instance="a"}', values: "1 0x8" }
+      - { series: 'tribune_raft_stalled_seconds{job="lost", instance="a"}', values: "0+10x9" }
+      - { series: 'tribune_raft_is_leader{job="minority", instance="a"}', values: "1x9" }
+      - { series: 'tribune_raft_stalled_seconds{job="minority", instance="a"}', values: "0x9" }
+      - { series: 'tribune_raft_stalled_seconds{job="minority", instance="b"}', values: "0+10x9" }
+    alert_rule_test:
+      - alertname: TribuneCommitsStalled
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: t }
+            exp_annotations:
+              summary: t has a leader, but has committed nothing for 1m 0s
+              description: Writes fail. See "Writes time out" in docs/guides/troubleshoot.md.

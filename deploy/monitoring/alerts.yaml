@@ -21,6 +21,16 @@ groups:
           summary: "{{ $labels.job }} has no leader: writes and consistent reads fail"
           description: Check that a majority of the servers runs and that they reach each other on ports 8300 and 8301. See "Lost quorum" in docs/guides/troubleshoot.md.
 
+      # Leaders that give way to one another never satisfy the rule above. The second half leaves a lost quorum to that rule.
+      - alert: TribuneCommitsStalled
+        expr: >
+          min by (job) (tribune_raft_stalled_seconds) > 30
+          and max by (job) (max_over_time(tribune_raft_is_leader[30s])) == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.job }} has a leader, but has committed nothing for {{ $value | humanizeDuration }}"
+          description: Writes fail. See "Writes time out" in docs/guides/troubleshoot.md.
+
       - alert: TribuneServerUnhealthy
         expr: max by (job) (tribune_raft_core_unhealthy_servers) > 0
         for: 1m

@@ -1,5 +1,8 @@
 # A configuration for Prometheus that scrapes three servers with TLS and ACLs.
 # Put alerts.yaml, the cluster's ca.pem and a file with the token beside it.
+global:
+  evaluation_interval: 15s # The default of a minute would delay every alert.
+
 rule_files: [alerts.yaml]
 
 scrape_configs:

@@ -124,6 +124,13 @@ situation(
   },
 );
 
+situation('the disks of all servers hang', ['TribuneCommitsStalled'], async (cluster) => {
+  await cluster.web.start('writes', WRITES);
+  const hung = '-e trace=fdatasync -e inject=fdatasync:delay_exit=600s';
+  for (const server of cluster.servers)
+    await server.start('hung-disk', `exec strace -qf -o /dev/null ${hung} -p ${await server.property('MainPID')}`);
+});
+
 situation(
   'the network loses a server, the primary datacenter and gossip packets',
   [
