@@ -29,6 +29,8 @@ export class World {
   readonly events = new EventEmitter<{ crash: [agent: string] }>().setMaxListeners(0);
   /** The first broken promise, which ends the run. */
   finding: string | undefined;
+  /** Returns whether the cluster's settings call for this refusal of a write. */
+  mayRefuse: ((response: Response, request: Span) => boolean) | undefined;
   private readonly ending = new AbortController();
   private readonly nodes = new Map<string, NodeModel>();
   private readonly turns = new Map<unknown, number>();
@@ -135,6 +137,7 @@ export class World {
       const response = await this.send({ ...write, agent });
       this.timeline.log('world', `${line} at ${agent.name}: ${response.status}`);
       if (response.status === 200 || response.status === 404) return response;
+      if (this.mayRefuse?.(response, this.since(sentMs))) continue;
       const reader = { via: line, agent: agent.name, consistency: 'default' } as const;
       this.report(this.checker.checkFailure(reader, this.since(sentMs), `${response.status} ${response.text}`));
     }

@@ -5,13 +5,20 @@ import type { Worlds } from './worlds';
 
 const PAUSE_MS_MAX = 6_000;
 
-/** While the primary and the secondary have quorums that reach each other, no agent of the secondary refuses a valid token. */
+/**
+ * While the primary and the secondary have quorums that reach each other, no agent of the secondary refuses a valid token.
+ * A local token with only an identity needs no primary, whatever the `down_policy`.
+ */
 export async function useValidTokens(worlds: Worlds): Promise<void> {
   const { secondary, options } = worlds.federation;
   const world = worlds.of(secondary);
+  const identity = { Local: true, Policies: [], ServiceIdentities: [{ ServiceName: anchorOf(secondary) }] };
   const tokens = {
     global: TOKENS.application,
-    ...(options.replicatesTokens && { local: (await createToken(world, { Local: true })).secret }),
+    ...(options.replicatesTokens && {
+      local: (await createToken(world, { Local: true })).secret,
+      identity: (await createToken(world, identity)).secret,
+    }),
   };
   for (const [kind, token] of Object.entries(tokens))
     for (const agent of secondary.agents)
@@ -24,7 +31,8 @@ export async function useValidTokens(worlds: Worlds): Promise<void> {
           agent,
         });
         const isRefused = status === 403 || text.trim() === '[]';
-        if (isRefused && worlds.outages.isCalm(world.since(sentMs)))
+        const needed = kind === 'identity' ? world.disturbances : worlds.outages;
+        if (isRefused && needed.isCalm(world.since(sentMs), agent.name))
           world.report([`validTokens: ${agent.name} refuses a ${kind} token: ${status} ${text}`]);
       });
 }

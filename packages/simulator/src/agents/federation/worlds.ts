@@ -1,3 +1,4 @@
+import { isDownRefusal } from '../checkers/findings';
 import type { Cluster } from '../cluster';
 import { note } from '../discovery/incidents/incident';
 import { AnswerChecker, Disturbances, WAN_BOUNDS } from '../discovery/model';
@@ -44,6 +45,9 @@ export class Worlds {
       world.ended.addEventListener('abort', () => this.byCluster.forEach((one) => one.end()));
       this.byCluster.set(cluster, world);
     }
+    // The applications' token is a global one, which the guide tells such a secondary to refuse, and to say why.
+    this.of(federation.secondary).mayRefuse = (response, request) =>
+      isDownRefusal(response) && !this.outages.isCalm(request);
   }
 
   get primary(): World {
@@ -89,14 +93,9 @@ export class Worlds {
     return this.note('blanks', paths, act);
   }
 
-  /** Notes that the primary or the secondary is away. With `down_policy = deny`, the secondary then refuses its own clients, too. */
+  /** Notes that the primary or the secondary is away. */
   outage(act: () => Promise<unknown>): Promise<unknown> {
-    const { options, secondary } = this.federation;
-    const times = { afterMs: WAN_BOUNDS.recovery };
-    const isDenying = secondary.hasAcls && options.acl?.down_policy === 'deny';
-    return note(this.primary, this.outages.all, times, () =>
-      isDenying ? note(this.primary, this.of(secondary).disturbances.all, times, act) : act(),
-    );
+    return note(this.primary, this.outages.all, { afterMs: WAN_BOUNDS.recovery }, act);
   }
 
   private note(
