@@ -49,7 +49,7 @@ async function visibleEntries(
 ): Promise<{ readonly entries: readonly KvEntry[]; readonly hasHidden: boolean }> {
   const visible = rowsFor(read)(all);
   const unfiltered = rowsFor({ ...read, query: { ...read.query, access: PUBLIC } })(all);
-  const isWide = read.grant.hasTenants && spansNamespaces(prefix);
+  const isWide = spansNamespaces(prefix);
   const entries: KvEntry[] = [];
   let examined = 0;
   for (const { key } of isWide ? unfiltered.kv.rows() : startingWith(unfiltered, prefix)) {
