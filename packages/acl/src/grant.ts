@@ -70,7 +70,7 @@ export interface AccessControl {
 /** The error of a restarted server for all other requests with a token. */
 export const CATCHING_UP = 'No cluster leader: this server checks no token until it has caught up with a leader';
 
-/** Returns the access control for DNS and stale snapshots, which must outlast a power cut. */
+/** Returns the access control for DNS, stale snapshots and reloads, which must outlast a power cut. */
 export const forOutages = (access: AccessControl): AccessControl =>
   access.resolveInOutage
     ? {

@@ -164,7 +164,9 @@ export class Dispatcher {
     const { node, address } = senderOf(request);
     const reason = method === 'GET' ? NO_REASON : readMessage(query.get('message'));
     const origin = { node, address, message: 'problem' in reason ? '' : reason.message };
-    const isRescue = method === 'GET' && route.pattern === '/v1/snapshot' && query.has('stale');
+    const isRescue =
+      route.pattern === '/v1/agent/reload' ||
+      (method === 'GET' && route.pattern === '/v1/snapshot' && query.has('stale'));
     const caller = tokens.callerOf(headers, query, origin, isRescue);
     const layout = query.has('pretty') ? 'pretty' : dev ? 'indented' : 'compact';
     const exchange: Exchange = {

@@ -222,8 +222,6 @@ export const catalogApiDefaults: Omit<CatalogApiOptions, 'http' | 'nodeName' | '
 export interface AgentControl extends ControlApi {
   /** Readiness of the agent, for `/readyz`. Without it, the API is ready as soon as it is started. */
   readiness?(): Readiness;
-  /** Whether the tokens that this server has stored let the secret reload it. They can be out of date. @default false */
-  mayReload?(secret: string): Promise<boolean>;
   /** The state of this node's components. */
   components?(): Promise<readonly ComponentStatus[]>;
   /** Whether this is the one among the node's programs that runs its background jobs. @default true */

@@ -20,7 +20,7 @@ export class RequestTokens {
   /**
    * The parameter wins over the headers.
    *
-   * @param isRescue the request saves a server's own state, which must also work after a restart without a quorum
+   * @param isRescue the request saves a server's own state or reloads its certificates, which must also work after a restart without a quorum
    */
   callerOf(headers: IncomingHttpHeaders, query: Query, origin: Origin, isRescue = false): Caller {
     const given = query.size > 0 ? query.get('token') : '';

@@ -143,7 +143,6 @@ export class Agent {
     const { node } = this;
     return {
       reload: async () => [...(await node.reload()), ...((await this.composition.unattached?.reload()) ?? [])],
-      mayReload: (secret) => node.mayReload(secret),
       leave: () => node.leave(),
       setToken: async (name, secret) => {
         await node.setToken(name, secret);

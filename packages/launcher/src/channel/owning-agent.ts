@@ -41,7 +41,6 @@ export class OwningAgent {
     this.control = {
       components: () => theirs.components(),
       reload: () => theirs.reload(),
-      mayReload: (secret) => theirs.mayReload(secret),
       leave: () => theirs.leave(),
       setToken: (name, secret) => theirs.setToken(name, secret),
     };

@@ -33,7 +33,6 @@ export interface AgentCalls extends ControlApi {
   /** The process reports whether it has lost the catalog. */
   cutOff(isCutOff: boolean): void;
   components(): Promise<readonly ComponentStatus[]>;
-  mayReload(secret: string): Promise<boolean>;
   /** The same only for this agent, without pieces that other programs have started. */
   reloadHere(): Promise<readonly string[]>;
   setTokenHere: ControlApi['setToken'];

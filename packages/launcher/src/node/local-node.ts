@@ -1,10 +1,8 @@
-import { toWrite } from '@tribune/acl';
 import type { AuditSink, BootstrapReset } from '@tribune/catalog-api';
 import type { AgentConfig, PieceName } from '@tribune/config';
 import { LEVEL, levelOf, levelTags, type Member } from '@tribune/model';
 import { BUILD, DiskFiles, joinHostPort, type Readiness, type StateFiles } from '@tribune/platform';
 import type { AgentTokenName, ComponentStatus, ControlApi } from '@tribune/protocol';
-import { inPartition } from '@tribune/tenancy';
 import type { Component } from '../components/component';
 import type { AgentTokenStore } from '../composition/agent-token-store';
 import type { AgentPorts, Composition, PreparedReload } from '../composition/composition';
@@ -115,13 +113,6 @@ export class LocalNode implements NodeLink, ControlApi {
 
   reload(): Promise<readonly string[]> {
     return this.agent.reload();
-  }
-
-  /** A reload repairs certificates, so a server that cannot reach a leader judges its token by the tables that it has. */
-  async mayReload(secret: string): Promise<boolean> {
-    const { config } = this.agent;
-    const requirement = toWrite.agent(inPartition(config.partition, config.nodeName));
-    return this.agent.composition().server?.allowsByStoredTokens(secret, requirement) ?? false;
   }
 
   leave(): Promise<void> {

@@ -22,7 +22,6 @@ export function agentCalls(
   return {
     ...ofProcess,
     reload: () => control.reload(),
-    mayReload: (secret) => control.mayReload!(secret),
     leave: () => control.leave(),
     setToken: (name, secret) => control.setToken(name, secret),
     components: () => control.components!(),

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { LocalAccessControl, Requirement } from '@tribune/acl';
+import type { LocalAccessControl } from '@tribune/acl';
 import { fairnessOf } from '@tribune/client-limits';
 import type { Journal } from '@tribune/journal';
 import type { Member } from '@tribune/model';
@@ -241,10 +241,6 @@ class Server implements RaftServer {
 
   liveServers(): readonly Member[] {
     return this.members.liveServersBeside(this.options.id, this.clusterId);
-  }
-
-  allowsByStoredTokens(secret: string, requirement: Requirement): boolean {
-    return this.requestAccess.outageGrantOf(secret, requirement) !== undefined;
   }
 
   noteMissing(kinds: readonly string[]): void {

@@ -1,4 +1,3 @@
-import type { Requirement } from '@tribune/acl';
 import type { Member } from '@tribune/model';
 
 /** What a server and the owner of its node tell each other, if its components run apart. */
@@ -6,8 +5,6 @@ export interface ServerStanding {
   readonly hasLeader: boolean;
   /** The ID of the cluster whose log this server has. It is empty until the server knows it. */
   readonly clusterId: string;
-  /** Judges a token by this server's tables even before it has caught up, when they may still contain revoked ones. */
-  allowsByStoredTokens(secret: string, requirement: Requirement): boolean;
   /** The other servers of this cluster that gossip shows as alive. */
   liveServers(): readonly Member[];
   /** These components of this server are missing. Gossip may be among them, and then cannot say so. */

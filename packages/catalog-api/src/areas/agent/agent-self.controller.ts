@@ -3,7 +3,6 @@ import { toRead } from '@tribune/acl';
 import { BUILD, jsonLine, textLine, type Clock, type LogSource, type Metrics, type Telemetry } from '@tribune/platform';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import type { AgentApi } from '@tribune/protocol';
-import { StateError } from '@tribune/replica';
 import type { Call } from '../../http/call';
 import { bytes, empty, json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -17,9 +16,6 @@ import { hostFacts } from './host-facts';
 import { logLevelOf, logLines } from './log-stream';
 import { enableFlag, outcomeReply } from './agent-request';
 import { LocalAccess } from './local-access';
-
-const UNCHECKED_TOKEN =
-  'No cluster leader, and this server has not stored agent:write for this token. Use the token of acl.tokens.agent_recovery, or send SIGHUP';
 
 /** The agent process: configuration, version, host, metrics, log stream, reload and maintenance mode. */
 @Controller()
@@ -93,7 +89,7 @@ export class AgentSelfController {
 
   @Serves('PUT /v1/agent/reload')
   async reload(call: Call): Promise<Reply> {
-    await this.access.require(call.caller, 'write').catch((error: unknown) => this.requireStoredToken(call, error));
+    await this.access.require(call.caller, 'write');
     const problems = await this.control.reload();
     if (problems.length > 0) throw serverError(problems.join('\n'));
     return empty(200);
@@ -104,11 +100,5 @@ export class AgentSelfController {
     const enable = enableFlag(call);
     await this.access.requireNode(call.caller);
     return outcomeReply(await this.agent.nodeMaintenance(enable, call.query.get('reason'), call.caller));
-  }
-
-  /** A server that has restarted checks no token before it reaches a leader, and may need a new certificate for that. */
-  private async requireStoredToken({ caller }: Call, error: unknown): Promise<void> {
-    if (!(error instanceof StateError && error.code === 'NO_LEADER')) throw error;
-    if (!(await this.control.mayReload?.(caller.token).catch(() => false))) throw serverError(UNCHECKED_TOKEN);
   }
 }

@@ -166,10 +166,6 @@ export class AttachedNode extends LocalNode {
     return this.isReplica ? super.reload() : this.request({ reload: true });
   }
 
-  override async mayReload(secret: string): Promise<boolean> {
-    return !this.isReplica && (await this.request({ mayReload: secret }))[0] === 'true';
-  }
-
   override async leave(): Promise<void> {
     if (this.isReplica) throw needsNode();
     await this.request({ leave: true });

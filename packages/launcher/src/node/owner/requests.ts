@@ -19,7 +19,6 @@ export async function execute(
   else if (audit !== undefined) writeAudit(audit, node);
   else if (request.readReset) return [node.files.read(resetFile) ?? ''];
   else if (request.removeReset) await node.files.remove(resetFile);
-  else if (request.mayReload !== undefined) return [String(await node.mayReload(request.mayReload))];
   else if (request.reload) return node.reload();
   else if (request.leave) await node.leave();
   else if (token) await node.setToken(token, setToken!.secret);

@@ -571,7 +571,6 @@ test.each(['combined', 'all-apart'] as const)(
         servers: 2,
         clientAgents: 0,
         layout,
-        settings: { raft_snapshot_threshold: 1, raft_snapshot_interval: '5s' },
       },
       async (cluster) => {
         const [server] = cluster.servers;
@@ -583,7 +582,7 @@ test.each(['combined', 'all-apart'] as const)(
         await cluster.timeline.sleep(10_000);
         expect(await statusOf('PUT', '/agent/reload', TOKENS.operator)).toBe(200);
         for (const token of [TOKENS.application, 'unknown', ''])
-          expect(await statusOf('PUT', '/agent/reload', token)).toBeGreaterThanOrEqual(403);
+          expect(await statusOf('PUT', '/agent/reload', token)).toBe(403);
         expect(await statusOf('PUT', '/agent/maintenance?enable=true', TOKENS.operator)).toBe(500);
       },
     ),
