@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { inParallel } from '../../src/wire';
 import { chosenLayout, Cluster, MANAGEMENT } from '../matrix/fixture/cluster';
 import { GrpcConnections } from '../matrix/transports/grpc';
-import { measureAll, type Measurement } from './measurement';
+import { totalsOfAll, type Totals } from './measurement';
 
 const MIB = 1 << 20;
 /** By then, what agents keep for a shortened time has expired. */
@@ -33,13 +33,13 @@ afterAll(async () => {
 
 /** Returns the processes in which an amount has grown by more than `max` during a load. */
 async function excessOf(
-  amountOf: (one: Measurement) => number,
+  amountOf: (one: Totals) => number,
   max: number,
   load: () => Promise<unknown>,
 ): Promise<readonly string[]> {
-  const before = await measureAll(directory, 'before');
+  const before = await totalsOfAll(directory);
   await load();
-  const growths = [...(await measureAll(directory, 'after'))].map(
+  const growths = [...(await totalsOfAll(directory))].map(
     ([name, after]) => [name, amountOf(after) - amountOf(before.get(name)!)] as const,
   );
   expect(growths.length).toBeGreaterThanOrEqual(4);
@@ -47,7 +47,7 @@ async function excessOf(
   return growths.filter(([, growth]) => growth > max).map(([name, growth]) => `${name}: +${growth}`);
 }
 
-const heapOf = ({ heapBytes }: Measurement): number => heapBytes;
+const heapOf = ({ heapBytes }: Totals): number => heapBytes;
 
 /** Parsed, it takes about a quarter of a megabyte. */
 const policy = (Name: string, version: number): object => ({
@@ -99,12 +99,13 @@ test('tokens share a policy, and its edits leave nothing behind', async () => {
 test('the servers keep nothing of tokens that have expired', async () => {
   const { ID } = await cluster.manage('PUT /v1/acl/policy', policy('short-lived', 0));
   const live = async (): Promise<void> => {
-    await use(await createTokens(1_000, ID, { ExpirationTTL: `${SHORTEST_TTL_MS}ms` }), cluster.servers);
+    for (let round = 0; round < 10; round++)
+      await use(await createTokens(100, ID, { ExpirationTTL: `${SHORTEST_TTL_MS}ms` }), cluster.servers);
     await sleep(SHORTEST_TTL_MS);
     await cluster.until('the tokens are gone', `GET /v1/acl/tokens?policy=${ID}`, ({ length }) => length === 0);
     await sleep(QUIET_MS);
   };
-  expect(await excessOf(heapOf, 2 * MIB, live)).toEqual([]);
+  expect(await excessOf(heapOf, 5 * MIB, live)).toEqual([]);
 });
 
 test.each(['client', 'leader'] as const)('watchers that stop reading at the %s hold few messages', async (role) => {

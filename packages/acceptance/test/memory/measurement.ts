@@ -49,3 +49,17 @@ export async function measureAll(directory: string, label: string): Promise<Read
   }
   return measurements;
 }
+
+/** Without a snapshot, the heap includes compiled code. */
+export type Totals = Pick<Measurement, 'heapBytes' | 'nativeBytes'>;
+
+/** Measures the same processes much faster, but without telling what they hold. */
+export async function totalsOfAll(directory: string): Promise<ReadonlyMap<string, Totals>> {
+  const totalsOf = async (file: string): Promise<readonly [string, Totals]> => {
+    const probe = connect(join(directory, file));
+    probe.write('-');
+    return [basename(file, '.sock'), (await json(probe)) as Totals];
+  };
+  const sockets = readdirSync(directory).filter((name) => name.endsWith('.sock'));
+  return new Map(await Promise.all(sockets.map(totalsOf)));
+}

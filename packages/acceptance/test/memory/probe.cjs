@@ -36,11 +36,12 @@ function allocatedBytes() {
   return uordblks + hblkhd;
 }
 
-/** @param {string} snapshot the file for the heap snapshot */
+/** @param {string} snapshot the file for the heap snapshot, or `-` for none */
 async function measure(snapshot) {
   // Finalizers and another thread free the native parts of what was collected.
   for (let round = 0; round < 3; round++) await sleep(200, globalThis.gc());
   const outside = { nativeBytes: allocatedBytes(), descriptors: readdirSync('/proc/self/fd').length };
+  if (snapshot === '-') return { ...outside, heapBytes: process.memoryUsage().heapUsed };
   writeHeapSnapshot(snapshot);
   forgetObjectIds();
   return outside;
