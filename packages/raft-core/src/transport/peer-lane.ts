@@ -9,6 +9,9 @@ export type Lane = 'control' | 'bulk';
 /** Initial metadata of the receiver: the highest version of `Append.packed` that it can read. */
 export const PACKED_METADATA = 'raft-packed';
 
+/** A stream gets this long to come up before its messages take the other one, where a large append would hold up the heartbeats. */
+const OPENING_MS = 300;
+
 export interface LaneSettings {
   readonly metadata: Metadata;
   /** Messages that were written and not yet sent; above it new ones are dropped. */
@@ -38,6 +41,7 @@ export class PeerLane {
   private takesPacked = false;
   private queued = 0;
   private retryAtMs = 0;
+  private detourFromMs = Infinity;
 
   constructor(
     private readonly settings: LaneSettings,
@@ -47,10 +51,10 @@ export class PeerLane {
     private readonly onClosed: () => void,
   ) {}
 
-  /** False when the message was dropped. While this stream is not up, the message takes `detour` if that one is. */
+  /** False when the message was dropped. While this stream does not come up, the message takes `detour` if that one is up. */
   send(message: Message, detour?: PeerLane): boolean {
     const stream = this.stream ?? this.open();
-    if (!this.isUp && detour?.isUp) return detour.send(message);
+    if (!this.isUp && detour?.isUp && this.clock.monotonicMs() >= this.detourFromMs) return detour.send(message);
     if (!stream || this.queued >= this.settings.queueMax) return false;
     this.queued++;
     stream.write(messageToWire(message, this.takesPacked ? 'packed' : 'messages', this.settings.cluster()), () => {
@@ -83,6 +87,7 @@ export class PeerLane {
 
   private open(): Exchange | undefined {
     if (this.clock.monotonicMs() < this.retryAtMs) return undefined;
+    this.detourFromMs = Math.min(this.detourFromMs, this.clock.monotonicMs() + OPENING_MS);
     const connection = this.connect();
     if (!connection) return undefined;
     const stream = (connection.client as ExchangeClient).exchange(this.settings.metadata);
@@ -93,6 +98,7 @@ export class PeerLane {
     stream.on('metadata', (metadata) => {
       if (stream !== this.stream) return;
       this.isUp = true;
+      this.detourFromMs = Infinity;
       this.takesPacked = metadata.get(PACKED_METADATA)[0] === '1';
     });
     stream.on('data', () => undefined);
@@ -107,5 +113,6 @@ export class PeerLane {
     this.close();
     this.retryAtMs = this.clock.monotonicMs() + this.settings.retryMs;
     if (wasUp) this.onClosed();
+    else this.detourFromMs = 0;
   }
 }
