@@ -210,11 +210,14 @@ export class PublicState {
     options: WatchOptions & InTenant,
     signal: AbortSignal,
   ): AsyncGenerator<WatchEvent<Item, Key>> {
-    const { watches, guards, leader } = this.collaborators;
+    const { watches, guards, leader, deadlines } = this.collaborators;
     const { keys, requires } = followed;
     // A new watch of keys begins as a read does. Those of the catalog also serve DNS, and must open without a leader.
     const start = keys === undefined || options.fromRevision || options.isStale ? this.stale : LINEARIZABLE;
-    const guard = guards.of(await this.admit(requires, start), keys === undefined ? undefined : [keys]);
+    const admitted = this.admit(requires, start);
+    // The call has left the pipeline, and its deadline with it.
+    const granted = await (start === LOCAL ? admitted : withApiErrors(() => deadlines.limit(admitted, 'read')));
+    const guard = guards.of(granted, keys === undefined ? undefined : [keys]);
     const leave = watches.admit(guard.grant);
     const forget =
       keys === undefined
