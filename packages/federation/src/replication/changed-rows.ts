@@ -34,20 +34,24 @@ export abstract class ChangedRows<Name> {
     this.changed.set(key, name);
   }
 
-  /** Calls `take` for each changed row of a table. Of a very large deleted tree, it gets only the keys that begin with `prefix`. */
+  /**
+   * Calls `take` for each changed row of a table. Of a very large deleted tree, it gets only the keys that begin with `prefix`. With
+   * `takeAll`, a view whose whole state is replaced calls that instead, and need not compare all rows of the table.
+   */
   protected follow<T extends TableName>(
     view: Pick<View, 'follow'>,
     table: T,
     take: (row: RowOf<T>) => void,
-    prefix = '',
+    { prefix = '', takeAll }: { readonly prefix?: string; readonly takeAll?: () => void } = {},
   ): void {
-    const listener = (_revision: number, deltas: readonly Delta[]): void => {
+    const listener = (_revision: number, deltas: readonly Delta[], isReplaced = false): void => {
+      if (isReplaced) takeAll?.();
       for (const delta of deltas) {
         if (delta.table === table) take(delta.row as RowOf<T>);
         else if (table === 'kv') for (const row of cutBy(delta)?.keys(prefix) ?? []) take(row as RowOf<T>);
       }
       if (this.changed.size > 0) this.wake();
     };
-    this.unfollow.push(view.follow(listener, [table]));
+    this.unfollow.push(view.follow(listener, takeAll ? [] : [table]));
   }
 }

@@ -8,18 +8,28 @@ type KeyView = Pick<View, 'tables' | 'follow'>;
 
 /** The keys of a rule that have changed on one of both sides: their names behind the prefixes. */
 export class ChangedKeys extends ChangedRows<string> {
-  constructor(rule: ReplicationRule, source: KeyView, destination: KeyView) {
+  constructor(
+    private readonly rule: ReplicationRule,
+    source: KeyView,
+    destination: KeyView,
+  ) {
     super();
-    this.watch(source, rule.prefix, rule);
-    this.watch(destination, rule.destination, rule);
+    const sides = [
+      [source, rule.prefix],
+      [destination, rule.destination],
+    ] as const;
+    // A key that one side has lost is found on the other.
+    const takeAll = (): void => {
+      for (const [view, prefix] of sides) view.tables.kv.eachWithPrefix(inDefaultTenant(prefix), this.taker(prefix));
+    };
+    takeAll();
+    for (const [view, prefix] of sides) this.follow(view, 'kv', this.taker(prefix), { prefix, takeAll });
   }
 
-  private watch(view: KeyView, prefix: string, rule: ReplicationRule): void {
-    const take = ({ key }: KvEntry): void => {
-      const name = nameIn(key, prefix, rule);
+  private taker(prefix: string): (row: KvEntry) => void {
+    return ({ key }) => {
+      const name = nameIn(key, prefix, this.rule);
       if (name !== undefined) this.add(name, name);
     };
-    view.tables.kv.eachWithPrefix(inDefaultTenant(prefix), take);
-    this.follow(view, 'kv', take, prefix);
   }
 }
