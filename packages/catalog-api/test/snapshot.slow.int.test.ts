@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { gunzipSync } from 'node:zlib';
+import { decodeCommand } from '@tribune/state-store';
 import { startHarness, type Harness } from './harness/agent-harness';
 import { asking, indexOf, jsonOf, textOf, type Ask } from './harness/ask';
 
@@ -91,6 +92,20 @@ test('a damaged archive is refused and changes nothing: flipped bytes and trunca
   }
   expect(harness.state.machine.revision).toBe(revision);
   expect(textOf(await ask('GET /v1/kv/witness?raw'))).toBe('1');
+});
+
+test('a backup tells the leader what it needs beside the present data, and a refusal ends the restore', async () => {
+  await ask('PUT /v1/kv/kept', 'k'.repeat(5_000));
+  await ask('PUT /v1/kv/changed', 'c'.repeat(3_000));
+  const file = await save();
+  await ask('PUT /v1/kv/changed', 'other');
+  const propose = jest.spyOn(harness.state, 'propose');
+  propose.mockResolvedValue({ kind: 'refused', reason: 'it does not fit', retryable: false });
+  const answer = await ask('PUT /v1/snapshot', file);
+  expect([answer.status, textOf(answer)]).toEqual([500, 'failed to restore snapshot: it does not fit']);
+  expect(propose.mock.calls.map(([bytes]) => decodeCommand(bytes))).toMatchObject([
+    { type: 'restore-begin', needs: { bufferBytes: 3_000 } },
+  ]);
 });
 
 test('other files get the error text of Consul', async () => {

@@ -143,6 +143,7 @@ export {
   processMemory,
   ProcessMemory,
   processSources,
+  type MemoryAmount,
   type MemoryLimits,
   type MemorySources,
 } from './memory/process-memory';

@@ -57,12 +57,13 @@ export { failingInstances } from './staging/failing-instances';
 export { firstProblem, isFirst, type KeyReader } from './staging/first-clients';
 export { hasStaged, StagedTables } from './staging/staged-tables';
 export { usageOf, usageOfInstances, type Usage } from './queries/usage';
-export { decodeDeltas, encodeDeltas } from './encoding/delta-codec';
+export { decodeDeltas, encodeDeltas, viewDeltas } from './encoding/delta-codec';
 export { appliedResult, outcomeOf } from './encoding/applied-result';
 export { decodeOutcome, encodeOutcome } from './encoding/outcome-codec';
 export { EncodingError } from './encoding/packer';
 export { decodeStamp, stampCommand, stampLength, stampTimeMs } from './encoding/stamp';
 export { levelMarkOf } from './encoding/level-codec';
+export { LeastMemory } from './snapshot/least-memory';
 export { encodeChunks, joinChunks } from './snapshot/chunks';
 
 export type { Change } from './journal/change';

@@ -22,10 +22,15 @@ const MEASURE_MS = 100;
 /** After a garbage collection the process runs for this many times as long before the next one. */
 const COLLECTION_PAUSE_FACTOR = 20;
 
+export interface MemoryAmount {
+  readonly heapBytes: number;
+  readonly bufferBytes: number;
+}
+
 export interface MemorySources {
   nowMs(): number;
-  /** Memory in use, where 1 is full. Unused objects count until they are collected. */
-  used(): number;
+  /** Memory in use, where 1 is full, if `added` came on top of it. Unused objects count until they are collected. */
+  used(added?: MemoryAmount): number;
   collect(): void;
   /** The part of the full heap that so many bytes are. */
   shareOf?(bytes: number): number;
@@ -124,13 +129,13 @@ export function processSources({ reservedBytes = () => 0, others = () => [] }: M
   let fullBytes = fullBytesOf(own);
   return {
     nowMs: () => systemClock.monotonicMs(),
-    used() {
+    used(added = { heapBytes: 0, bufferBytes: 0 }) {
       const limits = [own, ...others()];
       const { heapUsed, arrayBuffers } = process.memoryUsage();
-      const heapBytes = heapUsed + reservedBytes();
+      const heapBytes = heapUsed + reservedBytes() + added.heapBytes;
       heapFullBytes = Math.min(...limits.map(heapFullBytesOf));
       fullBytes = Math.min(...limits.map(fullBytesOf));
-      return Math.max((heapBytes + arrayBuffers) / fullBytes, heapBytes / heapFullBytes);
+      return Math.max((heapBytes + arrayBuffers + added.bufferBytes) / fullBytes, heapBytes / heapFullBytes);
     },
     shareOf: (bytes) => bytes / heapFullBytes,
     largestShareOf: (bytes) => bytes / Math.min(heapFullBytes, fullBytes),

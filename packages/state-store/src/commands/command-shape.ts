@@ -187,7 +187,11 @@ const COMMANDS: { readonly [T in Command['type']]: Shape } = {
     report: optional(record({ server: text, format: index, index, tables: mapOf(text) })),
   }),
   'cluster-level': record({ level: index }),
-  'restore-begin': record({ id: text, index: optional(index) }),
+  'restore-begin': record({
+    id: text,
+    index: optional(index),
+    needs: optional(record({ heapBytes: index, bufferBytes: index })),
+  }),
   'restore-chunk': record({ id: text, sequence: index, rows: bytes, checksum: optional(index) }),
   'restore-commit': record({ id: text, chunks: index }),
   'restore-abort': record({ id: text }),

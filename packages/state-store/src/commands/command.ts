@@ -1,4 +1,5 @@
 import type { HealthCheck, LeaseKey, Node, ServiceInstance, Session, Unindexed } from '@tribune/model';
+import type { MemoryAmount } from '@tribune/platform';
 import type { StoredName } from '@tribune/tenancy';
 
 /**
@@ -249,6 +250,8 @@ export type RestoreCommand =
       readonly id: string;
       /** The revision of the backup. From `ENFORCED_LEVEL` on, revisions continue above it, so that rows keep their indexes. */
       readonly index?: number;
+      /** The least memory that the rows need beside the present ones. Only the leader's admission reads it. */
+      readonly needs?: MemoryAmount;
     }
   | {
       readonly type: 'restore-chunk';

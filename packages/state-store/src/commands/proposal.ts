@@ -1,6 +1,6 @@
 import { CodedError, messageOf } from '@tribune/platform';
 import { decodeCommand } from '../encoding/command-codec';
-import { decodeDeltas } from '../encoding/delta-codec';
+import { viewDeltas } from '../encoding/delta-codec';
 import { stampLength } from '../encoding/stamp';
 import type { Command } from './command';
 import { problemOf, isKnownCommand, ROWS } from './command-shape';
@@ -27,7 +27,7 @@ export function readProposal(bytes: Uint8Array): Proposal {
 }
 
 function rowsProblem(rows: Uint8Array): string | undefined {
-  for (const { table, row } of decodeDeltas(rows)) {
+  for (const { table, row } of viewDeltas(rows)) {
     const problem = ROWS[table](row, table);
     if (problem !== undefined) return problem;
   }

@@ -1,5 +1,5 @@
 import { EncodingError, joinVersioned, pack, packVersioned, viewEach } from './packer';
-import { ROW_CODECS, type Fields, type RowCodec } from './row-codec';
+import { ROW_CODECS, viewedKv, type Fields, type RowCodec } from './row-codec';
 import type { Delta, TableName } from '../view/delta';
 
 /** The position is the number of a table on the wire and on disk: append only. */
@@ -30,9 +30,20 @@ export function encodeDeltas(deltas: readonly Delta[]): Uint8Array {
 }
 
 export function decodeDeltas(bytes: Uint8Array): Delta[] {
-  const deltas: Delta[] = [];
-  viewEach(bytes, (value) => deltas.push(deltaFrom(value as Fields)));
-  return deltas;
+  return deltasIn(bytes, ROW_CODECS.kv.fromFields);
+}
+
+/** The same for rows that are only examined: the values of keys are not copied, and keep all of `bytes` in memory. */
+export function viewDeltas(bytes: Uint8Array): Delta[] {
+  return deltasIn(bytes, viewedKv);
+}
+
+type KeyDecoder = (fields: Fields) => unknown;
+
+const isOfKey = (fields: unknown): boolean => (fields as Fields)[0] === NUMBER_OF.kv;
+
+function deltasIn(bytes: Uint8Array, decodeKey: KeyDecoder): Delta[] {
+  return viewEach(bytes, (fields) => deltaFrom(fields as Fields, decodeKey), isOfKey);
 }
 
 /** One delta without the version byte, as part of a chunk. */
@@ -58,8 +69,8 @@ export function tableNumbered(number: unknown): TableName {
   );
 }
 
-function deltaFrom(fields: Fields): Delta {
+function deltaFrom(fields: Fields, decodeKey: KeyDecoder): Delta {
   const table = tableNumbered(fields[0]);
-  const row = (ROW_CODECS[table] as RowCodec<unknown>).fromFields(fields[2] as Fields);
+  const row = (table === 'kv' ? decodeKey : ROW_CODECS[table].fromFields)(fields[2] as Fields);
   return { table, op: fields[1] === 1 ? 'put' : 'delete', row } as Delta;
 }

@@ -42,16 +42,23 @@ export function viewVersioned(bytes: Uint8Array): unknown {
   return guarded(() => viewer.unpack(bytes.subarray(1)));
 }
 
-/** Calls `visit` for each value after the version byte. Binary values are views, as in {@link viewVersioned}. */
-export function viewEach(bytes: Uint8Array, visit: (value: unknown) => void): void {
+/**
+ * Returns what `read` makes of each value after the version byte. Binary values are views, as in {@link viewVersioned}. If `hasNoMap`
+ * holds for all values, their bytes are not searched for `__proto__`.
+ */
+export function viewEach<T>(
+  bytes: Uint8Array,
+  read: (value: unknown) => T,
+  hasNoMap: (value: unknown) => boolean = () => false,
+): T[] {
   checkVersion(bytes);
-  if (bytes.length === 1) return;
+  if (bytes.length === 1) return [];
   const messages = bytes.subarray(1);
-  guarded(() =>
-    mayHaveProtoKey(messages)
-      ? mapPacker.unpackMultiple(messages, (value: unknown) => void visit(objectsFrom(value)))
-      : viewer.unpackMultiple(messages, (value: unknown) => void visit(value)),
-  );
+  return guarded(() => {
+    const values: unknown[] = viewer.unpackMultiple(messages);
+    const isExact = values.every(hasNoMap) || !mayHaveProtoKey(messages);
+    return (isExact ? values : mapPacker.unpackMultiple(messages).map(objectsFrom)).map(read);
+  });
 }
 
 /** Also finds the text in values; then decoding is slower, with the same result. */

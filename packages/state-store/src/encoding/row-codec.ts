@@ -155,18 +155,23 @@ export const checkCodec = codec<HealthCheck>(
   }),
 );
 
+const kvFrom = (f: Raw, value: Uint8Array): KvEntry => ({
+  key: f[0],
+  value,
+  flags: sharedFlags(f[2]),
+  lockIndex: f[3],
+  session: f[4],
+  createIndex: f[5],
+  modifyIndex: f[6],
+});
+
 export const kvCodec = codec<KvEntry>(
   (r) => [r.key, r.value, r.flags, r.lockIndex, r.session, r.createIndex, r.modifyIndex],
-  (f) => ({
-    key: f[0],
-    value: ownedValue(f[1]),
-    flags: sharedFlags(f[2]),
-    lockIndex: f[3],
-    session: f[4],
-    createIndex: f[5],
-    modifyIndex: f[6],
-  }),
+  (f) => kvFrom(f, ownedValue(f[1])),
 );
+
+/** The value stays a part of the message, so the row must not be stored. */
+export const viewedKv = (f: Raw): KvEntry => (f[1] instanceof Uint8Array ? kvFrom(f, f[1]) : kvCodec.fromFields(f));
 
 const sessionCodec = codec<Session>(
   (r) => [

@@ -13,8 +13,7 @@ export function encodeChange(change: Change): Uint8Array {
 }
 
 export function decodeChange(bytes: Uint8Array): Change {
-  const changes: Change[] = [];
-  viewEach(bytes, (value) => changes.push(changeFrom(value as Fields)));
+  const changes = viewEach(bytes, (value) => changeFrom(value as Fields));
   if (changes.length === 1) return changes[0]!;
   throw new EncodingError({ code: 'STATE_ENCODING' }, 'bytes are not one change');
 }

@@ -1,5 +1,6 @@
 import type { KvEntry } from '@tribune/model';
 import { sameRow } from '../commands/same-row';
+import type { ReadTable } from '../tables/table';
 import type { Tables } from '../tables/tables';
 import type { Delta } from '../view/delta';
 
@@ -8,11 +9,15 @@ import type { Delta } from '../view/delta';
  * Returns whether this one is shared.
  */
 export function putShared(tables: Tables, delta: Delta, other: Tables): boolean {
-  const table = other.table(delta.table);
-  const known = table.size > 0 ? table.find(delta.row) : undefined;
-  const isShared = known !== undefined && isEqual(known, delta.row);
-  tables.table(delta.table).put(isShared ? known : withSharedTags(tables, delta));
-  return isShared;
+  const known = equalRowIn(other.table(delta.table), delta.row);
+  tables.table(delta.table).put(known ?? withSharedTags(tables, delta));
+  return known !== undefined;
+}
+
+/** Returns the stored row that a second state can use in place of this one. */
+export function equalRowIn<Row extends object>(table: ReadTable<Row>, row: Row): Row | undefined {
+  const known = table.size > 0 ? table.find(row) : undefined;
+  return known && isEqual(known, row) ? known : undefined;
 }
 
 function withSharedTags(tables: Tables, delta: Delta): Delta['row'] {

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { declareSize, sleep, type Clock } from '@tribune/platform';
+import { declareSize, sleep, type Clock, type MemoryAmount } from '@tribune/platform';
 import { serverError, type HttpError } from '@tribune/platform/http-error';
 import type { ProposeResult } from '@tribune/protocol';
 import {
@@ -37,6 +37,7 @@ interface Step {
 export class RestoreSession {
   private sequence = 0;
   private beginRevision = 0;
+  private mayBeInLog = false;
   private readonly waiting: Uint8Array[] = [];
 
   constructor(
@@ -46,9 +47,9 @@ export class RestoreSession {
     private readonly clock: Clock,
   ) {}
 
-  /** The revisions continue at `index`, unless they are past it. */
-  async begin(index = 0): Promise<void> {
-    this.beginRevision = revisionOf(await this.step({ type: 'restore-begin', id: this.id, index }));
+  /** The revisions continue at `index`, unless they are past it. The leader refuses if it lacks the memory that the backup `needs`. */
+  async begin(index = 0, needs?: MemoryAmount): Promise<void> {
+    this.beginRevision = revisionOf(await this.step({ type: 'restore-begin', id: this.id, index, needs }));
   }
 
   /** Sends the chunks in order, but maybe only with the next call, or with {@link flush}. */
@@ -88,6 +89,7 @@ export class RestoreSession {
 
   /** Best effort: an unfinished restore is dropped by the next one or by the leader. */
   async abort(): Promise<void> {
+    if (!this.mayBeInLog) return;
     await this.propose(encodeCommand({ type: 'restore-abort', id: this.id })).catch(() => undefined);
   }
 
@@ -96,6 +98,7 @@ export class RestoreSession {
     const deadlineMs = this.clock.monotonicMs() + WAIT_MAX_MS;
     for (let isRetried = false; ;) {
       const result = await this.propose(bytes);
+      this.mayBeInLog ||= result.kind === 'applied' || result.kind === 'unknown';
       if (result.kind === 'applied')
         return { revision: result.revision, outcome: decodeOutcome(result.outcome), isRetried };
       const isDenied = result.kind === 'refused' && result.denied === true;

@@ -12,12 +12,12 @@ import {
   type ArchiveMeta,
   type ArchiveTrust,
 } from '@tribune/consul-data';
-import { messageOf, type Clock, type Logger } from '@tribune/platform';
+import { messageOf, type Clock, type Logger, type MemoryAmount } from '@tribune/platform';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import { CLUSTER_ID, LEVEL_SETTING, SAVED_SNAPSHOT, TENANCY_LEVEL } from '@tribune/model';
 import type { RaftConfigurationInfo, StateApi } from '@tribune/protocol';
 import { Fence, Writes, type Requester } from '@tribune/replica';
-import { decodeDeltas, EncodingError, isTenancySwitch, type View } from '@tribune/state-store';
+import { EncodingError, isTenancySwitch, LeastMemory, viewDeltas, type View } from '@tribune/state-store';
 import { noClusterLeader } from '../../http/http-error';
 import { CLOCK, LOGGER, OPTIONS, STATE, VIEW } from '../../http/tokens';
 import { RestoreSession } from './restore-session';
@@ -40,6 +40,7 @@ interface Validated {
   readonly meta: ArchiveMeta;
   readonly hasTenants: boolean;
   readonly clusterId: string | undefined;
+  readonly needs: MemoryAmount;
 }
 
 /** Larger uploads get a 413. */
@@ -131,10 +132,12 @@ export class SnapshotService {
         inferred = rows.inferred;
       };
       const readRows = (await isConsulArchive(spool.read())) ? consulRows(spool, check) : ownRows(spool);
-      const { meta, hasTenants, clusterId } = await validate(readRows);
-      if (hasTenants) await this.requireTenancyLevel();
-      const revisionMin = (await this.isOwn(clusterId)) ? 0 : revisionBeyondAll(this.clock.wallMs());
-      await this.replace(readRows, meta, revisionMin, by);
+      // An outdated view would lack rows that the backup can share.
+      await this.fence.pass();
+      const backup = await validate(readRows, this.view);
+      if (backup.hasTenants) await this.requireTenancyLevel();
+      const revisionMin = (await this.isOwn(backup.clusterId)) ? 0 : revisionBeyondAll(this.clock.wallMs());
+      await this.replace(readRows, backup, revisionMin, by);
       if (inferred.length > 0)
         this.logger.warn('tenants were inferred from their objects, and have no ACL defaults', { inferred });
     } finally {
@@ -158,13 +161,18 @@ export class SnapshotService {
       );
   }
 
-  private async replace(readRows: ReadRows, meta: ArchiveMeta, revisionMin: number, by: Requester): Promise<void> {
+  private async replace(
+    readRows: ReadRows,
+    { meta, needs }: Validated,
+    revisionMin: number,
+    by: Requester,
+  ): Promise<void> {
     const { state, view, clock, logger } = this;
     const propose = (command: Uint8Array) => state.propose(command, by.token, by.origin);
     const session = new RestoreSession(randomUUID(), propose, view, clock);
     logger.warn('restoring snapshot', { snapshot: meta.ID, index: meta.Index });
     try {
-      await session.begin(Math.max(meta.Index, revisionMin));
+      await session.begin(Math.max(meta.Index, revisionMin), needs);
       await readRows((rows) => session.add(rows), 'verified');
       await session.flush();
     } catch (error) {
@@ -215,18 +223,20 @@ function refuseUnsupported(counts: ReadonlyMap<string, number>): void {
 }
 
 /** Reads the complete archive and decodes every row, without applying anything. */
-async function validate(readRows: ReadRows): Promise<Validated> {
+async function validate(readRows: ReadRows, view: View): Promise<Validated> {
+  const needs = new LeastMemory();
   let hasTenants = false;
   let clusterId: string | undefined;
   try {
     const meta = await readRows(async (rows) => {
-      const deltas = decodeDeltas(rows);
+      const deltas = viewDeltas(rows);
+      needs.add(deltas, view.tables);
       hasTenants ||= deltas.some(isTenancySwitch);
       clusterId ??= savedClusterId(deltas);
       // One piece of the file can have a hundred chunks of small rows.
       await new Promise(setImmediate);
     });
-    return { meta, hasTenants, clusterId };
+    return { meta, hasTenants, clusterId, needs };
   } catch (error) {
     if (error instanceof ArchiveError || error instanceof EncodingError) throw serverError(error.message);
     throw error;

@@ -324,3 +324,23 @@ describe("a client's share", () => {
     expect(await waiting).toMatchObject({ kind: 'refused', denied: true });
   });
 });
+
+test('a backup that cannot fit stays out of the log, and only a permitted one makes the leader measure its memory', async () => {
+  const hasRoomForBackup = jest.fn(({ bufferBytes }) => bufferBytes < 1_000);
+  const { admit, log } = leader({ memory: { hasRoomForBackup, enter: () => true, leave: () => undefined } });
+  const begin = (bufferBytes: number): Command => ({
+    type: 'restore-begin',
+    id: 'r',
+    needs: { heapBytes: 0, bufferBytes },
+  });
+  expect(await admit(begin(1_000), 'ann', 'client')).toMatchObject({ kind: 'refused', denied: true });
+  expect(hasRoomForBackup).not.toHaveBeenCalled();
+  expect(await admit(begin(1_000))).toMatchObject({
+    retryable: false,
+    reason: expect.stringContaining('does not fit'),
+  });
+  expect(log).toHaveLength(0);
+  void admit(begin(999));
+  void admit({ type: 'restore-begin', id: 'of an earlier release' });
+  expect(log).toHaveLength(2);
+});

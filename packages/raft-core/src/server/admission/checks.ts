@@ -20,6 +20,7 @@ import {
   type EntrySetCommand,
   type ReadTables,
   type RegisterCommand,
+  type RestoreCommand,
   type View,
 } from '@tribune/state-store';
 import { COMMAND_BYTES_MAX } from '@tribune/protocol';
@@ -50,7 +51,7 @@ export interface CheckParts {
   readonly order: WriteOrder;
   readonly keyRules: KeyRulesCheck;
   readonly tenants: TenantAdmission;
-  readonly memory: Pick<MemoryGuard, 'isFull' | 'isFullForRestore' | 'enter' | 'leave'>;
+  readonly memory: Pick<MemoryGuard, 'isFull' | 'isFullForRestore' | 'hasRoomForBackup' | 'enter' | 'leave'>;
   /** Admits an entry that the leader must store before it can admit a write. */
   readonly admitOwn: (entry: EntryCommand) => Promise<Verdict>;
   /** Whether this server has caught up with a leader since its start. */
@@ -73,6 +74,7 @@ export const CHECKS: readonly Check[] = [
   leader,
   share,
   access,
+  backupSize,
   loopback,
   tagCopies,
   newRule,
@@ -200,6 +202,13 @@ function share(write: Write, parts: CheckParts): Finding {
 
 function access(write: Write, parts: CheckParts): Finding {
   return write.source === 'leader' ? undefined : confirmed(parts.access.refusalOf(write), parts);
+}
+
+/** It follows `access`, because it can collect the garbage, which stops the server for a moment. */
+function backupSize(write: Write, parts: CheckParts): Finding {
+  if (write.kind !== 'restore-begin') return undefined;
+  const { needs } = write.command as Extract<RestoreCommand, { type: 'restore-begin' }>;
+  return needs && !parts.memory.hasRoomForBackup(needs) ? confirmed(RESTORE_TOO_LARGE, parts) : undefined;
 }
 
 function loopback(write: Write, parts: CheckParts): Finding {

@@ -25,6 +25,16 @@ test('is full when the data would not fit into another server', () => {
   expect([isFullBeside(), isFullBeside({ heapBytes: 1 << 20, totalBytes: 1 << 30 })]).toEqual([false, true]);
 });
 
+test('has no room for a backup that would fill the heap or the memory of another server', () => {
+  const guard = new MemoryGuard(harness().machine, () => [{ heapBytes: 2 ** 32, totalBytes: 2 ** 35 }]);
+  const needs = [
+    { heapBytes: 0, bufferBytes: 0 },
+    { heapBytes: 2 ** 32, bufferBytes: 0 },
+    { heapBytes: 0, bufferBytes: 2 ** 35 },
+  ];
+  expect(needs.map((amount) => guard.hasRoomForBackup(amount))).toEqual([true, false, false]);
+});
+
 test('limits the decoded size of the writes in progress', () => {
   const guard = new MemoryGuard(harness().machine, () => []);
   const command = policy('p', 'x'.repeat(1 << 20));
@@ -54,7 +64,7 @@ describe('a restore', () => {
       () => [],
       () => ({
         nowMs: () => (memory.nowMs += 200),
-        used: () => memory.used + memory.garbage,
+        used: (added) => memory.used + memory.garbage + (added?.bufferBytes ?? 0) / FULL_BYTES,
         largestShareOf: (bytes) => bytes / FULL_BYTES,
         collect: () => void ([memory.garbage, memory.collections] = [0, memory.collections + 1]),
       }),
@@ -81,6 +91,16 @@ describe('a restore', () => {
   test('of other data is refused before other writes are', () => {
     const { guard, send } = restoring(0.75);
     expect([send(chunksOf(withKeys(110)), 1), guard.isFull]).toEqual([false, false]);
+  });
+
+  test('is judged by its needs before it begins, without garbage and without the restore that it replaces', () => {
+    const { state, guard, memory } = restoring(0.75);
+    const fit = (): boolean[] =>
+      [400_000, 500_000].map((bufferBytes) => guard.hasRoomForBackup({ heapBytes: 0, bufferBytes }));
+    expect(fit()).toEqual([true, true]);
+    state.apply({ type: 'restore-abort', id: 'r' });
+    memory.garbage = 1;
+    expect(fit()).toEqual([true, false]);
   });
 
   test('of the present data needs no collection, and makes no room in a full server', () => {

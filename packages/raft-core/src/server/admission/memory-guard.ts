@@ -1,5 +1,5 @@
 import type { ServiceInstance } from '@tribune/model';
-import { ProcessMemory, processSources, withinHeap, type MemoryLimits } from '@tribune/platform';
+import { ProcessMemory, processSources, withinHeap, type MemoryAmount, type MemoryLimits } from '@tribune/platform';
 import { memoryOf, rowAfter, rowBefore, type Delta, type EntryRow, type StateMachine } from '@tribune/state-store';
 import { RestoreMemory } from './restore-memory';
 import type { Write } from './write';
@@ -54,6 +54,10 @@ export class MemoryGuard {
 
   get isFullForRestore(): boolean {
     return this.restore.exceeds(RESTORE_MAX);
+  }
+
+  hasRoomForBackup(needs: MemoryAmount): boolean {
+    return !this.restore.wouldExceed(RESTORE_MAX, needs);
   }
 
   /** Counts a write until it leaves. Returns false if too many large ones are in progress. */

@@ -1,4 +1,4 @@
-import type { MemorySources } from '@tribune/platform';
+import type { MemoryAmount, MemorySources } from '@tribune/platform';
 import type { StateMachine } from '@tribune/state-store';
 
 /** The journal and a Raft snapshot read a replaced state for far less time. Whatever keeps it longer counts as data. */
@@ -54,6 +54,13 @@ export class RestoreMemory {
     if (this.usedMax <= limit + MARGIN) return false;
     this.sources.collect();
     return (this.usedMax = this.sources.used()) > limit;
+  }
+
+  /** Whether a new restore that needs this much would exceed the limit. It would drop an unfinished one, whose size is not known. */
+  wouldExceed(limit: number, needs: MemoryAmount): boolean {
+    if (this.isBuilding || this.sources.used(needs) <= limit) return false;
+    this.sources.collect();
+    return this.sources.used(needs) > limit;
   }
 
   private release(): void {
