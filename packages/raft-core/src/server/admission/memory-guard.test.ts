@@ -96,7 +96,7 @@ describe('a restore', () => {
   test('is judged by its needs before it begins, without garbage and without the restore that it replaces', () => {
     const { state, guard, memory } = restoring(0.75);
     const fit = (): boolean[] =>
-      [400_000, 500_000].map((bufferBytes) => guard.hasRoomForBackup({ heapBytes: 0, bufferBytes }));
+      [490_000, 510_000].map((bufferBytes) => guard.hasRoomForBackup({ heapBytes: 0, bufferBytes }));
     expect(fit()).toEqual([true, true]);
     state.apply({ type: 'restore-abort', id: 'r' });
     memory.garbage = 1;

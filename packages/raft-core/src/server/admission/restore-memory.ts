@@ -56,11 +56,11 @@ export class RestoreMemory {
     return (this.usedMax = this.sources.used()) > limit;
   }
 
-  /** Whether a new restore that needs this much would exceed the limit. It would drop an unfinished one, whose size is not known. */
+  /** Whether {@link exceeds} would certainly stop a new restore that needs this much. It would drop an unfinished one, whose size is not known. */
   wouldExceed(limit: number, needs: MemoryAmount): boolean {
-    if (this.isBuilding || this.sources.used(needs) <= limit) return false;
+    if (this.isBuilding || this.sources.used(needs) <= limit + MARGIN) return false;
     this.sources.collect();
-    return this.sources.used(needs) > limit;
+    return this.sources.used(needs) > limit + MARGIN;
   }
 
   private release(): void {
