@@ -92,6 +92,11 @@ export class ServerLink {
     return this.connectionTo(this.state.bestOf(this.options.servers().filter((one) => one !== address)), lane);
   }
 
+  /** Returns whether new calls use this connection. Its address does not tell: a mesh gateway has one for all servers. */
+  isCurrent(connection: Connection): boolean {
+    return connection.address === this.address && this.usable.includes(connection);
+  }
+
   /** Keeps a connection open until {@link release}. Once it is closed, grpc-js completes its calls only until the next ping. */
   hold(connection: Connection): void {
     connection.holds++;

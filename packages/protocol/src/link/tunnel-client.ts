@@ -58,7 +58,7 @@ class ServerTunnel implements Tunnel {
   private opening: Promise<ExchangeClient | undefined> | undefined;
   private readonly exchanges = new Set<ExchangeClient>();
   private readonly older = new WithoutExchange();
-  private readonly addressOf = new WeakMap<Duplex, string>();
+  private readonly connectionOf = new WeakMap<Duplex, Connection>();
 
   constructor(
     private readonly options: TunnelOptions,
@@ -76,17 +76,17 @@ class ServerTunnel implements Tunnel {
 
   exchange(): ExchangeClient | undefined | Promise<ExchangeClient | undefined> {
     const { current } = this;
-    const { address } = this.link;
-    if (current?.takesRequests && current.connection.address === address) return current;
+    if (current?.takesRequests && this.link.isCurrent(current.connection)) return current;
     current?.retire();
-    if (this.older.includes(address)) return undefined;
+    if (this.older.includes(this.link.address)) return undefined;
     return (this.opening ??= this.find((connection) => this.openExchange(connection)).finally(
       () => (this.opening = undefined),
     ));
   }
 
   isOutdated(socket: Duplex): boolean {
-    return this.addressOf.get(socket) !== this.link.address;
+    const connection = this.connectionOf.get(socket);
+    return !connection || !this.link.isCurrent(connection);
   }
 
   close(): void {
@@ -112,7 +112,7 @@ class ServerTunnel implements Tunnel {
     return whenAccepted(call, link.clock, this.limitFor(connection), () => {
       const socket = new CallConnection(call, () => call.cancel(), false);
       link.hold((this.accepting = connection));
-      this.addressOf.set(socket, connection.address);
+      this.connectionOf.set(socket, connection);
       return socket.once('close', () => link.release(connection));
     });
   }
