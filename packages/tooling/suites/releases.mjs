@@ -39,6 +39,8 @@ export const RELEASES = [
   { commit: '8e7876b6929cd3be221eff4fabad38124d677f87' },
   { commit: 'adc5a3f5064ebdec9527df2bd0738bff9293debc', version: '0.5.1' },
   { commit: '7a2b1109b121287f859e955d150f709373553ec7', version: '0.6.0' },
+  // From here on, a server keeps its commit index in the head of its log.
+  { commit: '6f5f551436c2b35d32458df8e143d86281bf93e7', isUnreleased: true },
 ];
 
 /**

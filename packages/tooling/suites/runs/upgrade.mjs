@@ -33,7 +33,7 @@ export async function runUpgrades(args) {
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
   const names = values.files || (values.secondary ? FILES_OF_SECONDARY : '');
   const files = names.split(',').map((name) => `test/upgrade/${name}`);
-  const releases = values.secondary ? RELEASES.slice(-1) : RELEASES;
+  const releases = values.secondary ? RELEASES.filter(({ isUnreleased }) => !isUnreleased).slice(-1) : RELEASES;
   const commits = positionals.length > 0 ? positionals : releases.map(({ commit }) => commit);
   const waiting = commits.map((commit) => ({ commit, previous: checkout(commit) }));
   let status = 0;
