@@ -149,7 +149,7 @@ test('a renamed policy has its new name in tokens, and a deleted one is gone', a
 test('a blocking query returns when a token is created', async () => {
   const before = await as(root)('GET /v1/acl/tokens');
   const next = as(root)(`GET /v1/acl/tokens?index=${indexOf(before)}&wait=60s`);
-  const { AccessorID } = await createToken('');
+  const { AccessorID } = jsonOf<Token>(await as(root)('PUT /v1/acl/token', {}));
   expect(jsonOf<Token[]>(await next)).toContainEqual(expect.objectContaining({ AccessorID }));
 });
 

@@ -28,6 +28,10 @@ const withoutHelp = (text: string): string => text.replace(/\n+Usage: .*/s, '\n'
 const withoutFalseAdvice = (text: string): string =>
   text.replace(/(^Error writing config entry [^]*) — The target config entry .*/, '$1');
 
+/** An export also asks for a stream. Consul ignores that parameter, and its recorded answers must do. */
+const withStream = (argv: readonly string[], requests: string[]): string[] =>
+  argv[0] === 'kv' && argv[1] === 'export' ? requests.map((request) => `${request}&stream=`) : requests;
+
 const namesIn = (entry: string): unknown => JSON.parse(entry).Listeners[0].Services.map(({ Name }) => Name);
 
 describe.each(groups)('%s: as Consul does', (_, recordings) => {
@@ -45,7 +49,7 @@ describe.each(groups)('%s: as Consul does', (_, recordings) => {
       stderr: withoutHelp(withOwnName(withoutFalseAdvice(recording.stderr))),
     });
     // Some mistakes in the arguments are found earlier than by Consul, before any request.
-    if (code === 0 || agent.seen.length > 0) expect(agent.seen).toEqual(agent.expected);
+    if (code === 0 || agent.seen.length > 0) expect(agent.seen).toEqual(withStream(recording.argv, agent.expected));
     recording.exchanges.slice(0, agent.seen.length).forEach(({ url, body }, at) => {
       if (recording.argv[1] === 'expose' && url === '/v1/config')
         expect(namesIn(agent.bodyOf(at))).toEqual(namesIn(body!));
