@@ -41,9 +41,18 @@ export function* encodeChunks(deltas: Iterable<Delta>): Generator<Uint8Array> {
   if (parts.length > 0) yield joinVersioned(parts);
 }
 
-/** Returns one chunk with the rows of all of these. */
-export const joinChunks = (chunks: readonly Uint8Array[]): Uint8Array =>
-  chunks.length === 1 ? chunks[0]! : joinVersioned(chunks.map((chunk) => chunk.subarray(1)));
+/** Returns one chunk with the rows of all of these. Several are joined in `into`, which must be as long as all of them. */
+export function joinChunks(chunks: readonly Uint8Array[], into: Uint8Array): Uint8Array {
+  if (chunks.length === 1) return chunks[0]!;
+  let length = 0;
+  for (const chunk of chunks) {
+    // Only the first keeps its version byte.
+    const part = length === 0 ? chunk : chunk.subarray(1);
+    into.set(part, length);
+    length += part.length;
+  }
+  return into.subarray(0, length);
+}
 
 /** The complete state of a server: its level, the tables, and an unfinished restore. */
 export function* stateChunks(mark: LevelMark, tables: Tables, staging: Staging | undefined): Generator<Uint8Array> {

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { declareSize, sleep, type Clock, type MemoryAmount } from '@tribune/platform';
+import { declareSize, noteBuffer, sleep, type Clock, type MemoryAmount } from '@tribune/platform';
 import { serverError, type HttpError } from '@tribune/platform/http-error';
 import type { ProposeResult } from '@tribune/protocol';
 import {
@@ -39,6 +39,8 @@ export class RestoreSession {
   private beginRevision = 0;
   private mayBeInLog = false;
   private readonly waiting: Uint8Array[] = [];
+  /** Encoding a step copies its rows, so all steps use the same memory for them. */
+  private readonly joined = Buffer.allocUnsafeSlow(STEP_BYTES_MAX);
 
   constructor(
     private readonly id: string,
@@ -62,7 +64,7 @@ export class RestoreSession {
   async flush(): Promise<void> {
     if (this.waiting.length === 0) return;
     const { id, sequence } = this;
-    const rows = joinChunks(this.waiting.splice(0));
+    const rows = joinChunks(this.waiting.splice(0), this.joined);
     revisionOf(await this.step({ type: 'restore-chunk', id, sequence, rows, checksum: crc32(rows) }));
     this.sequence++;
   }
@@ -95,6 +97,7 @@ export class RestoreSession {
 
   private async step(command: RestoreCommand): Promise<Step> {
     const bytes = encodeCommand(command);
+    noteBuffer(bytes.length);
     const deadlineMs = this.clock.monotonicMs() + WAIT_MAX_MS;
     for (let isRetried = false; ;) {
       const result = await this.propose(bytes);
