@@ -32,6 +32,7 @@ import type { RequestTokens } from './request-tokens';
 import { Responder, type Exchange } from './responder';
 import type { Endpoint, Match, Router } from './router';
 import { acceptsStored } from './stored-copy';
+import { hasDeadline } from './has-deadline';
 import { needsConfirmation } from './tenancy';
 
 export interface DispatcherCollaborators {
@@ -310,13 +311,6 @@ export class Dispatcher {
     );
   }
 }
-
-/** A snapshot takes as long as its size requires. */
-const OF_SNAPSHOTS = /^\/v1\/(?:snapshot$|namespace-restore\/)/;
-
-/** The agent's own routes wait by their own rules, except that maintenance can need a write at the servers. */
-const hasDeadline = ({ reach, route }: Call): boolean =>
-  reach.answeredBy === 'agent' ? route.includes('/maintenance') : !OF_SNAPSHOTS.test(route);
 
 /** Only the metrics and the audit log see this reply. */
 const CLIENT_HAS_LEFT = empty(500);
