@@ -105,7 +105,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const tables = {
     isCurrent: () => view.hasCaughtUp && (view.revision > 0 || view.readiness().ready),
     // With ACLs, a restarted server sends its rows only once it has waited in vain for a leader.
-    isInOutage: () => view.revision > 0,
+    isInOutage: () => view.revision > 0 && view.isWhole,
   };
   const held = heldAccess(access, tables, config.keys.performance.rpc_hold_timeout, ports.clock);
   let isLoaded = false;

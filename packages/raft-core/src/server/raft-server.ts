@@ -71,7 +71,7 @@ export interface RaftServer extends Startable, ServerStanding {
   readonly access: LocalAccessControl;
   /** False from a start with data until the server has caught up with a leader. Meanwhile `access` resolves no token. */
   readonly canCheckTokens: boolean;
-  /** It has known no leader for longer than an election takes. */
+  /** It has the state with which it stopped, and has known no leader for longer than an election takes. */
   readonly isInOutage: boolean;
   /** True only if current tables have no tenancy, and the configuration is not about to enable it. */
   readonly isTenancyOff: boolean;
@@ -188,6 +188,7 @@ class Server implements RaftServer {
     this.service = this.stateService(parts);
     serverGauges(collaborators.metrics, {
       ...{ replicated: this.replicated, authority: this.authority, clock: collaborators.clock, core: () => this.core },
+      followedContactMs: parts.followedContactMs,
     });
     catalogMetrics(collaborators.metrics, this.view, this.members);
     namespaceMetrics(collaborators.metrics, this.view, () => this.options.hasNamespaceMetrics ?? true);
@@ -216,7 +217,8 @@ class Server implements RaftServer {
   }
 
   get isInOutage(): boolean {
-    return this.core?.node.isStarted === true && !this.hasLeader && this.raftStatus().stalledMs >= LEADERLESS_MS;
+    const isRestarted = this.core?.node.isStarted === true && this.isWhole;
+    return isRestarted && !this.hasLeader && this.raftStatus().stalledMs >= LEADERLESS_MS;
   }
 
   private get isWhole(): boolean {

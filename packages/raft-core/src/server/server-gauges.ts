@@ -13,11 +13,15 @@ export interface Gauged {
   readonly clock: Clock;
   /** Undefined until the server has started. */
   readonly core: () => ServerCore | undefined;
+  /** Returns the time since the last contact with a leader that runs Consul, or infinity if this server follows none. */
+  readonly followedContactMs: () => number;
 }
 
 /** The state of a server; read when somebody asks. */
-export function serverGauges(metrics: Metrics, { replicated, authority, clock, core }: Gauged): void {
+export function serverGauges(metrics: Metrics, gauged: Gauged): void {
+  const { replicated, authority, clock, core, followedContactMs } = gauged;
   const status = (): NodeStatus | undefined => core()?.node.status();
+  const stalledMs = (): number => Math.min(status()?.stalledMs ?? 0, followedContactMs());
   const voters = (): readonly string[] =>
     (status()?.peers ?? []).flatMap(({ id, suffrage }) => (suffrage === 'voter' ? [id] : []));
   const isHealthy = (id: string): boolean => core()?.health.of(id)?.healthy === true;
@@ -65,12 +69,12 @@ export function serverGauges(metrics: Metrics, { replicated, authority, clock, c
   metrics.computed(
     'tribune_raft_stalled_seconds',
     'Time for which this server has known no leader that commits; 0 while it knows one',
-    () => (status()?.stalledMs ?? 0) / 1000,
+    () => stalledMs() / 1000,
   );
   /** A follower leaves the verdict to its leader for as long as that one commits. */
   const verdict = (read: () => number) => () => {
-    const { role, stalledMs = 0 } = status() ?? {};
-    return stalledMs >= STALL_MS ? [[{}, 0] as const] : role === 'leader' ? [[{}, read()] as const] : [];
+    if (stalledMs() >= STALL_MS) return [[{}, 0] as const];
+    return status()?.role === 'leader' ? [[{}, read()] as const] : [];
   };
   metrics.computed(
     'tribune_raft_core_healthy',

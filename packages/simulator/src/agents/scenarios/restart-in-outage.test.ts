@@ -67,6 +67,20 @@ test.each(SHAPES)('after a power cut, a lone server answers DNS and saves a snap
   }),
 );
 
+test.each(['combined', 'apart'])('a lone server that lost its log does not accept a deleted token: %s', (layout) =>
+  withCluster({ seed: 1, clientAgents: 0, layout, hasAcls: true }, async (cluster) => {
+    const [server] = cluster.servers;
+    await changeAfterSnapshot(cluster);
+    for (const { machine } of cluster.servers) machine.losePower();
+    (layout === 'apart' ? server.component('raft-core') : server).machine.disk.remove(`${DATA_DIR}/raft/log`);
+    await cluster.timeline.sleep(1_000);
+    server.start();
+    await cluster.timeline.sleep(20_000);
+    for (const request of [{ path: '/snapshot?stale' }, { method: 'PUT', path: '/agent/reload' }])
+      expect((await cluster.clients.http(server, { ...request, token: DELETED })).status).toBe(500);
+  }),
+);
+
 test('a server that was killed has even its last write', () =>
   withCluster({ seed: 1, clientAgents: 0, layout: 'combined', hasAcls: false }, async (cluster) => {
     const [server] = cluster.servers;
