@@ -18,7 +18,7 @@ const JOB_SECONDS_MAX = 60;
 /** The estimated duration of a test file in seconds, where it is much longer than usual. */
 const SLOW_FILES = [
   [/^acceptance\/test\/matrix\/paths\./, 200],
-  [/^acceptance\/test\/matrix\/(leaks|large-values|limits)\./, 100],
+  [/^acceptance\/test\/matrix\/(changes|leaks|large-values|limits)\./, 100],
   [/^(acceptance\/test\/matrix\/sample|simulator\/src\/agents\/scenarios\/components)\./, 60],
   [
     /^(conformance\/test\/(consul|namespace)|simulator\/src\/agents\/(drills\/drills|round\/round|.*simulate-\w+))\./,
