@@ -19,6 +19,8 @@ export interface WritePath {
   readonly agent: Agent;
   /** What a stream holds ends with the stream. */
   readonly isUndoneAtOnce?: boolean;
+  /** It changes its objects, although the route whose permissions it shares does not. */
+  readonly leavesChange?: boolean;
   /** `turn` selects one of the ways to name the tenant. */
   send(subject: Subject, caller: Caller, turn: number): Promise<Response>;
 }
@@ -52,6 +54,7 @@ export function writePaths(
       operation: `${method} as ${route.name}`,
       agent,
       isUndoneAtOnce: method.endsWith('/Hold'),
+      leavesChange: method.endsWith('/Suspend'),
       send(subject, caller, turn) {
         const naming = wayOf(subject, caller, turn) === 'token' ? {} : subject.naming;
         return send(method, request(subject), { world, agent, caller, subject, naming });

@@ -59,6 +59,7 @@ class WriteComparison {
       // The management token and the team's take turns.
       const entitled = cells.filter(isEntitled).slice(0, isOnlyDenied ? 0 : 2);
       if (entitled.length > 0) await this.allow(path, entitled[turn % entitled.length]!, turn >> 1, before);
+      if (path.leavesChange) subject = undefined;
     }
   }
 
