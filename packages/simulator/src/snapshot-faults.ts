@@ -49,7 +49,8 @@ export async function install(seed: number, fault: SnapshotFault, at?: number): 
     return inject(world, fault, leader, newServer);
   };
   if (fault === 'repeated stream') network.faults = { ...network.faults, duplicate: 1 };
-  await newServer.start();
+  // It applies its committed entries first, which takes simulated time.
+  void newServer.start();
   for (let waited = 0; !hasFault && at !== undefined && waited < STREAM_MS_MAX; waited += STEP_MS)
     await clock.elapse(STEP_MS);
   await clock.elapse(2 * DOWN_MS);

@@ -66,10 +66,11 @@ test('a server that has lost its disk does not conclude that there are no namesp
     expect((await clients.http(follower, { path: '/kv/early', token: TOKENS.application })).status).toBe(200);
   }));
 
-/** Returns the text of each message of a gRPC watch of keys, and its final status. */
+/** Returns the text of each message of a gRPC watch of keys, and its final status. It resumes, so it needs no leader. */
 function watchKeys({ clients }: Cluster, agent: SimAgent, token: string) {
   const messages: string[] = [];
-  const call = { service: 'tribune.kv.v1.KV', method: 'Watch', token, request: { prefix: '' } } as const;
+  const request = { prefix: '', fromRevision: 1, history: 'of another cluster' };
+  const call = { service: 'tribune.kv.v1.KV', method: 'Watch', token, request } as const;
   const ended = clients.stream(agent, call, AbortSignal.any([]), (stream) =>
     stream.on('data', (message) => messages.push(JSON.stringify(message))),
   );

@@ -41,6 +41,10 @@ const burst = (...revisions: number[]) => ({
   ...{ via: 'watch', sentMs: 20, written: ['1', '2', '3'], snapshots: 1 },
   changes: revisions.map((revision) => ({ revision, value: `${revision}` })),
 });
+const stall = (toMs: number, isHealthy: boolean) => ({
+  ...{ name: 'a stall', fromMs: 0, toMs },
+  probes: [{ server: 'a', sentMs: toMs, writtenMs: Infinity, isHealthy }],
+});
 const held = (timers: number) => ({ agent: 'a', before: { timers: 50, sockets: 5 }, after: { timers, sockets: 5 } });
 const kept = (place: string, count: number) => ({
   ...held(50),
@@ -139,6 +143,8 @@ const BROKEN: [keyof typeof CHECKERS, string, (history: History) => unknown][] =
   ['validCertificates', 'an expired one', (h) => h.leaves.push({ agent: 'a', sentMs: 100_001, state: 'expired' })],
   ['completeRestores', 'a read of what was undone', (h) => restored(h).readings.push(reading(2, 201))],
   ['linearizableReads', 'a loss before the backup', (h) => restored(h, 111).readings.push(reading(1, 201))],
+  ['steadyCommits', 'a leader that commits nothing', (h) => h.stalls.push(stall(13_000, false))],
+  ['trueHealth', 'a stalled cluster that is called healthy', (h) => h.stalls.push(stall(8_000, true))],
   ['noLeaks', 'timers that pile up', (h) => h.resources.push(held(61))],
   ['noLeaks', 'entries that pile up', (h) => h.resources.push(kept('replica/dist/base-view.js:9', 65))],
   ['convergence', 'a failure after the recovery', (h) => h.readings.push(reading('failed', 100_001))],

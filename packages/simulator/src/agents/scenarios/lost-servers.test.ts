@@ -209,15 +209,20 @@ test('with stored answers off, cached responses still outlast the servers', () =
   ));
 
 test.each(['combined', 'apart'])(
-  'without ACLs, a %s server that returns alone does not take its agents back to its last snapshot',
+  'without ACLs, a %s server that returns alone does not take its agents back to an older state',
   (layout) =>
     withCluster({ seed: 1, layout, clientAgents: 1, hasAcls: false }, async (cluster) => {
       const db = await databaseIn(cluster, true);
       for (let round = 0; round < 100; round++) await cluster.json(db.server, 'PUT /kv/filler', `${round}`);
-      await cluster.timeline.sleep(65_000);
-      await db.place(NEW);
+      await cluster.timeline.sleep(50_000);
+      // This server misses the change.
+      db.server.process.kill();
+      await cluster.timeline.sleep(15_000);
+      const moved = { Node: 'ext', Address: NEW, Service: { Service: 'db' } };
+      await cluster.json(cluster.servers[1], 'PUT /catalog/register', moved);
+      await cluster.timeline.sleep(500);
       await db.expectFor(1_000, NEW);
-      for (const { process } of cluster.servers) process.kill();
+      for (const { process } of cluster.servers.slice(1)) process.kill();
       await cluster.timeline.sleep(1_000);
       db.server.start();
       await db.expectFor(30_000, NEW);
