@@ -76,13 +76,16 @@ describe('three servers', () => {
       await process.prints(/does not vote until a leader has restored its log/);
       await eventually(`${name} is running`, () => http.send('GET', '/v1/status/leader'));
     }
+    // A server that lacks committed entries holds a read until it gives up on a leader, so the reads overlap.
+    const answers: ReturnType<AgentProcess['http']['send']>[] = [];
     for (let i = 0; i < 20; i++) {
       for (const { http } of cluster.servers) {
         expect((await http.send('GET', '/v1/status/leader')).text.trim()).toBe('""');
-        const answer = await http.send('GET', '/v1/kv/rotten?raw&stale');
-        expect([`200 ${value}`, '404 ', '500 No cluster leader']).toContain(`${answer.status} ${answer.text}`);
+        answers.push(http.send('GET', '/v1/kv/rotten?raw&stale'));
       }
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
+    for (const { status, text } of await Promise.all(answers))
+      expect([`200 ${value}`, '500 No cluster leader']).toContain(`${status} ${text}`);
   });
 });
