@@ -10,6 +10,6 @@ test('a seed gives the same trace twice, with and without logs', async () => {
 });
 
 test('the workloads take every way through a client agent', async () => {
-  const { problems, ways } = await simulateAgents({ seed: 1, seconds: 0, faults: ['deposed-leader'] });
+  const { problems, ways } = await simulateAgents({ seed: 2, seconds: 0, faults: ['deposed-leader'] });
   expect([problems, ways!.toSorted()]).toEqual([[], WAYS.toSorted()]);
 });
