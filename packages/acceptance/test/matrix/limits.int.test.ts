@@ -1,5 +1,13 @@
 // Every read that lists keys or instances is sent beyond each limit of rows and bytes. It must return all of them, name its next page, or fail.
-import { Bulk, checkTransactions, checkWholeOrError, listingReads, type Kind, type Read } from './checks/beyond-limits';
+import {
+  Bulk,
+  checkHiddenKeys,
+  checkTransactions,
+  checkWholeOrError,
+  listingReads,
+  type Kind,
+  type Read,
+} from './checks/beyond-limits';
 import { isAllSelected, reporting } from './checks/report';
 import { World } from './fixture/world';
 import { HttpConnections } from './transports/http';
@@ -8,6 +16,9 @@ const world = new World();
 const http = new HttpConnections();
 const bulk = new Bulk(world);
 const FEW = 10;
+const TREE = [{ Verb: 'get-tree', Key: 'web/bulk' }];
+/** A transaction finds at most this many rows. */
+const ROWS_MAX = 65_536;
 let reads: Record<Kind, readonly Read[]>;
 
 jest.setTimeout(900_000);
@@ -35,7 +46,7 @@ test.each([
       [4_095, 1], // With one write, these are the most results of a writing transaction.
       [4_100, 1],
       [4_115, 300_000], // This exceeds the 3 MiB of a writing transaction, and the 4 MiB of a gRPC message.
-      [65_600, 1], // A read-only transaction has up to 65,536 results.
+      [ROWS_MAX + 64, 1],
     ],
   ],
   [
@@ -50,7 +61,8 @@ test.each([
     for (const [total, bytes] of steps) {
       await bulk.growTo(kind, total, bytes);
       await checkWholeOrError(world, reads[kind], (response) => bulk.isWhole(kind, response), report);
-      if (kind === 'key') await checkTransactions(world, [{ Verb: 'get-tree', Key: 'web/bulk' }], total, report);
+      if (kind === 'key') await checkTransactions(world, TREE, total, report);
+      if (kind === 'key' && total < ROWS_MAX) await checkHiddenKeys(world, TREE, report);
     }
   }),
 );

@@ -15,7 +15,7 @@ import {
 import { isSameSecret } from '@tribune/platform';
 import type { TokenDirectory } from '@tribune/client-limits';
 import { permissionDenied, RpcError, type ProposeResult } from '@tribune/protocol';
-import { encodeOutcome, type Outcome, type View } from '@tribune/state-store';
+import { encodeOutcome, type TxnResult, type View } from '@tribune/state-store';
 import type { Write } from './admission/write';
 import { WITHOUT_ACLS, type TokenSource } from './feed/client-tokens';
 import { FeedVisibility } from './feed/feed-visibility';
@@ -80,15 +80,14 @@ export class RequestAccess {
     }
   }
 
-  /** A transaction can read rows besides those that it writes. */
-  visible(token: string, outcome: Outcome): Outcome {
-    if (!this.control.isEnabled || outcome.kind !== 'txn' || !outcome.results?.length) return outcome;
+  /** Returns the results of a transaction that the token may read, or null if it was deleted while the transaction was written. */
+  visible(token: string, results: readonly TxnResult[]): readonly TxnResult[] | null {
+    if (!this.control.isEnabled || results.length === 0) return results;
     try {
-      return { ...outcome, results: visibleResults(this.control.resolve(token).authorizer, outcome.results) };
+      return visibleResults(this.control.resolve(token).authorizer, results);
     } catch (error) {
       sentenceOf(error);
-      // The token was deleted while the transaction was written.
-      return { ...outcome, results: null };
+      return null;
     }
   }
 

@@ -10,7 +10,7 @@ export type Outcome =
 
 export interface TxnOutcome {
   readonly kind: 'txn';
-  /** It is null if the transaction has succeeded, but its results are omitted, for example because they exceed {@link ResultLimits}. */
+  /** It is null if the transaction has succeeded, but its results are omitted, for example because they are too many. */
   readonly results: readonly TxnResult[] | null;
   readonly errors: readonly TxnError[];
 }

@@ -1,15 +1,16 @@
 import type { ReadTables, Tables } from '../tables/tables';
 import { Transaction } from '../transaction/transaction';
 import type { TxnOperation } from './command';
-import type { ResultLimits } from './outcome';
-import { applyTxn, kvResultBytes, readTxn, WRITE_RESULTS } from './txn';
+import type { ResultLimits, TxnOutcome } from './outcome';
+import { applyTxn, kvResultBytes, limitedResults, readTxn, WRITE_RESULTS } from './txn';
 
-/** Whether a transaction that reads values would succeed on these tables with more results than a write can return. */
-export function wouldOmitResults(tables: ReadTables, operations: readonly TxnOperation[]): boolean {
+/** Returns the outcome that a transaction would have on these tables, or undefined if its results are certain to be within the limits of a write. */
+export function forecastTxn(tables: ReadTables, operations: readonly TxnOperation[]): TxnOutcome | undefined {
   const reads = operations.flatMap(asValueRead);
-  if (reads.length === 0 || readTxn(tables, reads, roomFor(reads.length, operations)).results) return false;
+  if (reads.length === 0 || limitedResults(readTxn(tables, reads).results, roomFor(reads.length, operations)))
+    return undefined;
   // Only a trial on a copy shows how its own writes change what it reads.
-  return applyTxn(new Transaction((tables as Tables).clone(), 0), operations).results === null;
+  return applyTxn(new Transaction((tables as Tables).clone(), 0), operations);
 }
 
 /** A key that is missing now may be written by an earlier operation. */

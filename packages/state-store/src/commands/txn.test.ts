@@ -2,8 +2,8 @@ import { aCheck, aNode, aService } from '../testing/builders';
 import { harness } from '../testing/harness';
 import { decodeOutcome, encodeOutcome } from '../encoding/outcome-codec';
 import type { KvOperation, KvTxnRead, TxnOperation } from './command';
-import { isReadOnlyTxn, readTxn, WRITE_RESULTS } from './txn';
-import { wouldOmitResults } from './txn-forecast';
+import { isReadOnlyTxn, limitedResults, readTxn, WRITE_RESULTS } from './txn';
+import { forecastTxn } from './txn-forecast';
 
 const value = Buffer.from('x');
 const S1 = '11111111-1111-1111-1111-111111111111';
@@ -170,7 +170,7 @@ describe('a transaction', () => {
 test('a write with too many results is applied, and says that its results are omitted', () => {
   const h = harness();
   for (let i = 0; i < 5_000; i++) h.set(`t/${i}`, 'v');
-  const outcome = h.txn(set('a'), kv({ verb: 'get-tree', key: 't/' }), kv({ verb: 'get-tree', key: 't/1' }));
+  const outcome = h.txn(set('a'), ...Array.from({ length: 14 }, () => kv({ verb: 'get-tree', key: 't/' })));
   expect(outcome).toEqual({ kind: 'txn', results: null, errors: [] });
   expect(decodeOutcome(encodeOutcome(outcome))).toEqual(outcome);
   expect(h.tables.kv.get('a')).toBeDefined();
@@ -192,8 +192,9 @@ describe('the forecast of omitted results', () => {
   ])('agrees with a transaction with %s, and changes nothing', (_, operations, isOmitted) => {
     const h = harness();
     for (let i = 0; i < 4_095; i++) h.set(`t/${i}`, 'v');
-    expect([wouldOmitResults(h.tables, operations), h.tables.kv.size]).toEqual([isOmitted, 4_095]);
-    expect(h.txn(...operations)).toMatchObject({ results: isOmitted ? null : expect.any(Array) });
+    const isTooLarge = (outcome) => outcome !== undefined && limitedResults(outcome.results, WRITE_RESULTS) === null;
+    expect([isTooLarge(forecastTxn(h.tables, operations)), h.tables.kv.size]).toEqual([isOmitted, 4_095]);
+    expect(isTooLarge(h.txn(...operations))).toBe(isOmitted);
   });
 });
 

@@ -8,28 +8,27 @@ import { destroySession } from './session';
 import { runCheckOperation, runNodeOperation, runServiceOperation } from './txn-catalog';
 import { runKvOperation } from './txn-kv';
 
-/** The outcome of a write is sent from the leader in one message, and is created on the event loop of consensus. */
+/** A transaction runs in one turn, so it collects at most this many rows, including those that its token may not read. */
+export const TXN_ROWS_MAX = 65_536;
+
+/** The leader sends the results of a write that its token may read in one message. */
 export const WRITE_RESULTS: ResultLimits = { rowsMax: 4_096, bytesMax: 3 << 20 };
 
 /**
  * All operations in order, or none. Operations after a failed one still run, so that the answer can contain every
  * error. Then everything is rolled back.
  */
-export function applyTxn(
-  txn: Transaction,
-  operations: readonly TxnOperation[],
-  limits: ResultLimits = WRITE_RESULTS,
-): TxnOutcome {
+export function applyTxn(txn: Transaction, operations: readonly TxnOperation[]): TxnOutcome {
   const delayed = lockDelayErrors(txn, operations);
   if (delayed.length > 0) return { kind: 'txn', results: [], errors: delayed };
-  const results = new ResultList(limits);
+  const results: TxnResult[] = [];
   const errors: TxnError[] = [];
   operations.forEach((operation, opIndex) => {
-    const effect = runOperation(txn, operation, results.rowsLeft);
+    const effect = runOperation(txn, operation, TXN_ROWS_MAX - results.length);
     if ('what' in effect) errors.push({ opIndex, what: effect.what });
-    else results.add(effect.results);
+    else for (const result of effect.results) results.push(result);
   });
-  if (errors.length === 0) return { kind: 'txn', results: results.isOversized ? null : results.rows, errors };
+  if (errors.length === 0) return { kind: 'txn', results: results.length > TXN_ROWS_MAX ? null : results, errors };
   txn.rollback();
   return { kind: 'txn', results: [], errors };
 }
@@ -37,26 +36,14 @@ export function applyTxn(
 export const kvResultBytes = ({ key, value }: { readonly key: string; readonly value?: Uint8Array }): number =>
   Buffer.byteLength(key) + (value?.length ?? 0);
 
-class ResultList {
-  readonly rows: TxnResult[] = [];
-  isOversized = false;
-  private bytes = 0;
-
-  constructor(private readonly limits: ResultLimits) {}
-
-  get rowsLeft(): number {
-    return this.isOversized ? 0 : this.limits.rowsMax - this.rows.length;
-  }
-
-  add(results: readonly TxnResult[]): void {
-    if (results.length > this.rowsLeft) this.isOversized = true;
-    if (this.isOversized) return;
-    for (const result of results) {
-      this.rows.push(result);
-      if (result.kind === 'kv') this.bytes += kvResultBytes(result.entry);
-    }
-    this.isOversized = this.bytes > this.limits.bytesMax;
-  }
+/** Returns the results, or null if they exceed the limits. */
+export function limitedResults(
+  results: readonly TxnResult[] | null,
+  { rowsMax, bytesMax }: ResultLimits,
+): readonly TxnResult[] | null {
+  if (!results || results.length > rowsMax) return null;
+  const bytes = results.reduce((sum, one) => sum + (one.kind === 'kv' ? kvResultBytes(one.entry) : 0), 0);
+  return bytes > bytesMax ? null : results;
 }
 
 /** Lock delays are checked before anything else, as in Consul. */
@@ -101,7 +88,7 @@ export function isReadOnlyTxn(operations: readonly TxnOperation[]): boolean {
 }
 
 /** Answers a read-only transaction from these tables. */
-export function readTxn(tables: ReadTables, operations: readonly TxnOperation[], limits: ResultLimits): TxnOutcome {
+export function readTxn(tables: ReadTables, operations: readonly TxnOperation[]): TxnOutcome {
   assert(isReadOnlyTxn(operations), 'the transaction is read-only');
-  return applyTxn(new Transaction(tables as Tables, 0), operations, limits);
+  return applyTxn(new Transaction(tables as Tables, 0), operations);
 }

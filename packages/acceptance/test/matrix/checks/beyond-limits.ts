@@ -139,3 +139,14 @@ export async function checkTransactions(
         report.add(name, `a write is ${isApplied ? '' : 'not '}applied, against its response`, agent.role, write);
     }
 }
+
+/** Keys that a token may not read must not decide its response, which would tell their size. */
+export async function checkHiddenKeys(world: World, reads: readonly KeyOperation[], report: Report): Promise<void> {
+  for (const [name, transact] of Object.entries(TRANSACTIONS))
+    for (const writes of [[], [{ Verb: 'set', Key: 'other/written' }]]) {
+      const sending = { ...sendingAt(world, world.cluster.leader), caller: world.prefixTeam };
+      const response = await transact([...writes, ...reads], sending);
+      if (response.status !== 200 || response.body.includes('bulk-key-'))
+        report.add(name, 'hidden keys decide the response', world.prefixTeam.name, response);
+    }
+}

@@ -1,4 +1,4 @@
-import { toList, toRead, visibleResults } from '@tribune/acl';
+import { toList, toRead } from '@tribune/acl';
 import { VERSIONS, VERSIONS_MAX } from '@tribune/http-api';
 import type { KvEntry } from '@tribune/model';
 import {
@@ -40,7 +40,7 @@ import { actionOf } from '../journal/action';
 import type { Reader } from '../history/row-journal';
 import { entryAfter, type RowVersion } from '../history/row-version';
 import type { KeyHistory } from '../kv/history/key-history';
-import { appliedWithoutResults, deniedRead, READ_ROWS_MAX, READ_TOO_LARGE, resultsOfWrite } from '../txn/txn-results';
+import { appliedWithoutResults, deniedRead, READ_TOO_LARGE, resultsOfRead, resultsOfWrite } from '../txn/txn-results';
 import { withApiErrors } from './api-errors';
 import type { List, RowKind } from './pages';
 import type { PublicState } from './public-state';
@@ -49,7 +49,7 @@ import { ENTRIES, KEYS } from './row-kinds';
 const under = (prefix: StoredName): readonly Topic[] => [{ kind: 'kvPrefix', prefix }];
 const UINT64_MAX = 2n ** 64n - 1n;
 /** A response is one message, which is encoded in one step. */
-const READ_RESULTS = { rowsMax: READ_ROWS_MAX, bytesMax: 32 << 20 };
+const READ_BYTES_MAX = 32 << 20;
 const NO_BYTES = new Uint8Array(0);
 
 /** `kv.v1`: reads from the view, writes as commands, watches with a shared log of changes. */
@@ -152,8 +152,8 @@ export class PublicKv implements KvApi {
 
   private async readTxn(operations: readonly TxnOperation[], topics: readonly Topic[]): Promise<KvTxnOutcome> {
     const { revision, value } = await this.collaborators.state.readAll(topics, (tables, grant) => {
-      const { results, errors } = deniedRead(grant, operations, tables) ?? readTxn(tables, operations, READ_RESULTS);
-      return { results: results && visibleResults(grant.authorizer, results), errors };
+      const outcome = deniedRead(grant, operations, tables) ?? readTxn(tables, operations);
+      return { ...outcome, results: resultsOfRead(outcome, grant, READ_BYTES_MAX) };
     });
     if (!value.results) throw new ApiError({ code: 'FAILED_PRECONDITION' }, READ_TOO_LARGE);
     return value.errors.length > 0

@@ -1,13 +1,17 @@
 import { transactionErrors, visibleResults, type Grant } from '@tribune/acl';
 import type { Caller } from '@tribune/pipeline';
 import { messageOf } from '@tribune/platform';
-import type { ReadTables, TxnOperation, TxnOutcome, TxnResult } from '@tribune/state-store';
+import {
+  limitedResults,
+  TXN_ROWS_MAX,
+  type ReadTables,
+  type TxnOperation,
+  type TxnOutcome,
+  type TxnResult,
+} from '@tribune/state-store';
 
 /** The outcome of a transaction with all its results. Only this can become a response. */
 export type WholeOutcome = TxnOutcome & { readonly results: readonly TxnResult[] };
-
-/** Maximum rows in the result of a read-only transaction. */
-export const READ_ROWS_MAX = 65_536;
 
 export const READ_TOO_LARGE = 'The result of the transaction is too large. Read fewer keys at a time.';
 
@@ -22,6 +26,10 @@ export function deniedRead(
   const errors = transactionErrors(grant, operations, tables);
   return errors.length > 0 ? { kind: 'txn', results: [], errors } : undefined;
 }
+
+/** Returns the results of a read that the token may see, or null if those are too large. */
+export const resultsOfRead = ({ results }: TxnOutcome, grant: Grant, bytesMax: number): TxnOutcome['results'] =>
+  limitedResults(results && visibleResults(grant.authorizer, results), { rowsMax: TXN_ROWS_MAX, bytesMax });
 
 /** The text of every failure after a transaction's commit. Its status must not be one that says that nothing has happened. */
 export const appliedWithoutResults = (cause: unknown): string =>

@@ -1,5 +1,4 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { visibleResults } from '@tribune/acl';
 import { answeredHere, LINEARIZABLE, LOCAL, type Caller, type GrantedRead } from '@tribune/pipeline';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
@@ -7,6 +6,7 @@ import { Writes, type Permits } from '@tribune/replica';
 import {
   frozenTables,
   readTxn,
+  TXN_ROWS_MAX,
   type Outcome,
   type ReadTables,
   type TxnError,
@@ -21,8 +21,8 @@ import { PERMITS } from '../../http/tokens';
 import {
   appliedWithoutResults,
   deniedRead,
-  READ_ROWS_MAX,
   READ_TOO_LARGE,
+  resultsOfRead,
   resultsOfWrite,
   type WholeOutcome,
 } from './txn-results';
@@ -42,8 +42,8 @@ export class TxnService {
       const hasTrees = operations.some((each) => each.kind === 'kv' && each.operation.verb === 'get-tree');
       const outcome = hasTrees
         ? await this.readTrees(frozenTables(tables), operations, run)
-        : readWhole(tables, operations, run);
-      return { ...outcome, results: visibleResults(grant.authorizer, outcome.results) };
+        : readTxn(tables, operations);
+      return { ...outcome, results: whole(resultsOfRead(outcome, grant, run.resources.limits.replyBytesMax)) };
     };
     const query = { topics: topicsOf(operations), crossesTenants: true, access: PUBLIC, evaluate };
     return answeredHere(call.read(query, isStale ? LOCAL : LINEARIZABLE));
@@ -58,10 +58,10 @@ export class TxnService {
     const results: TxnResult[] = [];
     const errors: TxnError[] = [];
     await run.each(operations, (operation, opIndex) => {
-      const one = readWhole(tables, [operation], run);
+      const one = readTxn(tables, [operation]);
       for (const { what } of one.errors) errors.push({ opIndex, what });
-      for (const result of one.results) results.push(result);
-      if (results.length > READ_ROWS_MAX) throw new HttpError(413, READ_TOO_LARGE);
+      for (const result of whole(one.results)) results.push(result);
+      if (results.length > TXN_ROWS_MAX) throw new HttpError(413, READ_TOO_LARGE);
     });
     return { kind: 'txn', results: errors.length > 0 ? [] : results, errors };
   }
@@ -83,11 +83,9 @@ export class TxnService {
   }
 }
 
-function readWhole(tables: ReadTables, operations: readonly TxnOperation[], run: QueryRun): WholeOutcome {
-  const limits = { rowsMax: READ_ROWS_MAX, bytesMax: run.resources.limits.replyBytesMax };
-  const { results, errors } = readTxn(tables, operations, limits);
+function whole(results: TxnOutcome['results']): readonly TxnResult[] {
   if (!results) throw new HttpError(413, READ_TOO_LARGE);
-  return { kind: 'txn', results, errors };
+  return results;
 }
 
 /** Topics that the operations read. */

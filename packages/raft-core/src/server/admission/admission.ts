@@ -6,6 +6,7 @@ import type { RaftNode } from '../../node/raft-node';
 import type { Stamps } from '../stamps';
 import { CHECKS, type CheckParts } from './checks';
 import { sealedBatch } from './directory-records';
+import { returnedOutcome } from './txn-results';
 import { Write, type Finding, type Verdict } from './write';
 import { WriteOrder } from './write-order';
 
@@ -84,11 +85,11 @@ export class Admission {
     answer(verdict, waitedMs);
   }
 
-  private verdictOf(outcome: ProposeOutcome, { by }: Write): Verdict {
+  private verdictOf(outcome: ProposeOutcome, write: Write): Verdict {
     const { access, isHandingOver, revisionOf } = this.parts;
     switch (outcome.kind) {
       case 'applied':
-        return appliedResult(revisionOf(outcome.index), access.visible(by.token ?? '', outcome.result as Outcome));
+        return appliedResult(revisionOf(outcome.index), returnedOutcome(outcome.result as Outcome, write, access));
       case 'notLeader':
         return 'forward';
       case 'refused':

@@ -233,7 +233,7 @@ function keyRules(write: Write, parts: CheckParts): Finding {
 }
 
 function results(write: Write, parts: CheckParts): Finding {
-  return confirmed(largeResultsRefusal(write, parts.view.tables), parts);
+  return confirmed(largeResultsRefusal(write, parts.view.tables, parts.access), parts);
 }
 
 /** It follows `order`, because a restore can bring back a state without seals. */
