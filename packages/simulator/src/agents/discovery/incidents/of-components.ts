@@ -22,6 +22,11 @@ const VITAL: readonly ComponentName[] = ['gossip', 'raft-core', 'health-runner']
 /** A new owner crashes this often, because the other programs attach in another order each time. */
 const OWNER_CRASHES = 3;
 
+/** A new front end does not know what its predecessor has answered. While the front ends run, no answer may go back. */
+function forgetAnswers(world: World, server: DividedAgent, name: ComponentName): void {
+  if (name === 'catalog-api' || name === 'dns-gateway') world.checker.forget(server.name);
+}
+
 /** The server has an application meanwhile, for which no disturbance of its agent is an excuse. */
 const withResident =
   (incident: ComponentIncident, name: ComponentName): Incident =>
@@ -46,13 +51,13 @@ const replaced: ComponentIncident = async (world, server, name) => {
   await disturbServers(world, BOUNDS.resync, async () => {
     server.component(name).process.kill();
     await world.pause(1_000, BOUNDS.componentGrace - 5_000);
-    world.checker.forget(server.name);
+    forgetAnswers(world, server, name);
     server.move(name);
     for (let crash = 0; name === server.owner && crash < OWNER_CRASHES; crash++) {
       await world.pause(3_000, 5_000);
       server.component(name).process.kill();
       await world.pause(1_000, 2_000);
-      world.checker.forget(server.name);
+      forgetAnswers(world, server, name);
       server.replace(name);
     }
   });
@@ -76,7 +81,7 @@ const absent: ComponentIncident = async (world, server, name, failNode) => {
     await failNode();
     await disturbServers(world, resync, async () => {
       state.add({ values: ['alive'], fromMs: world.nowMs, doneMs: world.nowMs, withinMs: 0 });
-      world.checker.forget(server.name);
+      forgetAnswers(world, server, name);
       server.replace(name);
     });
   });
