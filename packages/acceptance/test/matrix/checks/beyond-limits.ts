@@ -102,11 +102,12 @@ export interface KeyOperation {
 type Transact = (operations: readonly KeyOperation[], sending: Sending) => Promise<Response>;
 
 const TRANSACTIONS: Readonly<Record<string, Transact>> = {
-  HTTP: (operations, { world, agent }) =>
+  HTTP: (operations, { world, agent, caller }) =>
     world.cluster.send(
       'PUT /v1/txn',
       operations.map((KV) => ({ KV })),
       agent,
+      caller.token,
     ),
   gRPC(operations, sending) {
     const ops = operations.map(({ Verb, Key }) => ({ verb: Verb.toUpperCase().replace('-', '_'), key: Key }));
