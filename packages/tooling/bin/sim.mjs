@@ -7,6 +7,7 @@
 // `npm run sim -- round`: planned runs of agents, discovery and federation, which cover every pair of their dimensions.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { SIMULATOR_FLAGS } from '../simulator-flags.mjs';
 import { root, setUp } from './setup.mjs';
 
 setUp();
@@ -24,5 +25,7 @@ const directory = {
 if (['discovery', 'federation', 'years'].includes(first)) rest.push(`--${first}`);
 const hasOwnMain = directory !== undefined;
 const script = join(root, 'packages/simulator/dist', hasOwnMain ? `${directory}/main.js` : 'main.js');
-const argv = ['--max-old-space-size=12000', script, ...(hasOwnMain ? rest : process.argv.slice(2))];
+// The runs of a round inherit its flags.
+const flags = ['--max-old-space-size=12000', ...(first === 'round' ? SIMULATOR_FLAGS : [])];
+const argv = [...flags, script, ...(hasOwnMain ? rest : process.argv.slice(2))];
 process.exit(spawnSync(process.execPath, argv, { stdio: 'inherit' }).status ?? 1);

@@ -2,8 +2,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, openSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { IS_WINDOWS, root } from '../install/checkout.mjs';
+import { SIMULATOR_FLAGS } from '../simulator-flags.mjs';
 import { durationsOf } from '../test-groups.mjs';
 import { replayCommands } from './replay.mjs';
 
@@ -11,8 +12,8 @@ import { replayCommands } from './replay.mjs';
 
 /** Tests that take longer hang. */
 const RUN_MS = 60 * 60_000;
-/** Tests with clusters wait for much of their time: they get longer than others before they count as hanging. */
-const CLUSTER = ['--testTimeout=600000'];
+/** Tests with clusters get longer before they count as hanging. The longest takes three minutes of a core, which it shares with up to three others. */
+const CLUSTER = ['--testTimeout=1800000'];
 
 /** The log file of each running process. */
 const running = new Map();
@@ -35,9 +36,9 @@ export function killJobs() {
 }
 
 /** Resolves with the exit status, or with the signal that has ended Jest. */
-async function runJest(args, log) {
+async function runJest(nodeFlags, args, log) {
   const output = openSync(log, 'w');
-  const jest = spawn(process.execPath, [join(root, 'node_modules/jest/bin/jest.js'), ...args], {
+  const jest = spawn(process.execPath, [...nodeFlags, join(root, 'node_modules/jest/bin/jest.js'), ...args], {
     cwd: root,
     stdio: ['ignore', output, output],
     detached: !IS_WINDOWS,
@@ -73,7 +74,8 @@ export async function runJob({ task, name, paths }) {
   if (task.name === 'test:cluster') options.push(...CLUSTER);
   // The files are named by path, so no word of a path is a pattern.
   const files = ['--testMatch', '**/*.test.ts', '--runTestsByPath', ...paths];
-  const status = await runJest(['--projects', task.directory, ...options, ...files], log);
+  const nodeFlags = basename(task.directory) === 'simulator' && task.tier === 'full' ? SIMULATOR_FLAGS : [];
+  const status = await runJest(nodeFlags, ['--projects', task.directory, ...options, ...files], log);
   const full = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : undefined;
   // A file that cannot be loaded counts as a failure, and so does a process that has crashed.
   const failed = full ? full.numFailedTests + full.numRuntimeErrorTestSuites || Number(status !== 0) : 1;

@@ -21,7 +21,6 @@ const TREE = [{ Verb: 'get-tree', Key: 'web/bulk' }];
 const ROWS_MAX = 65_536;
 let reads: Record<Kind, readonly Read[]>;
 
-jest.setTimeout(900_000);
 beforeAll(async () => {
   await world.start();
   for (const kind of ['key', 'instance'] as const) await bulk.growTo(kind, FEW);

@@ -31,8 +31,6 @@ const OPTIONS = {
 } as const;
 /** A run hangs if it takes this long, even on a busy machine. */
 const RUN_MS_MAX = 1_800_000;
-/** Every core has a run, so none is free for the threads of V8. */
-const V8_FLAGS = ['--single-threaded-gc', '--no-turbofan', '--min-semi-space-size=32', '--initial-old-space-size=1000'];
 
 async function main(): Promise<void> {
   const { values } = parseArgs({ options: OPTIONS });
@@ -65,7 +63,6 @@ async function perform(run: PlannedRun, journal: string, builds: readonly string
   const search = run.search === 'agents' ? [] : [`--${run.search}`];
   const args = [
     ...process.execArgv,
-    ...V8_FLAGS,
     join(__dirname, '../main.js'),
     ...search,
     ...optionsOf(run),
