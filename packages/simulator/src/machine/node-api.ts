@@ -18,7 +18,18 @@ import { tlsOf } from './tls';
 import { UdpSocket } from './udp';
 
 /** These modules of Node only compute. */
-const UNCHANGED = new Set(['assert', 'buffer', 'events', 'path', 'stream', 'stream/promises', 'url', 'util', 'vm']);
+const UNCHANGED = new Set([
+  'assert',
+  'buffer',
+  'events',
+  'path',
+  'stream',
+  'stream/consumers',
+  'stream/promises',
+  'url',
+  'util',
+  'vm',
+]);
 export const isUnchanged = (name: string): boolean => UNCHANGED.has(name);
 
 const MEMORY_BYTES = 8 * 2 ** 30;
