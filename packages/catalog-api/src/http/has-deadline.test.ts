@@ -8,7 +8,7 @@ test.each([
   ['PUT /v1/agent/leave', 'agent', false],
   ['GET /v1/snapshot', 'servers', false],
   ['PUT /v1/snapshot', 'servers', false],
-  ['PUT /v1/snapshot/stored', 'servers', false],
+  ['PUT /v1/snapshot/stored', 'servers', true],
   ['PUT /v1/namespace-restore/', 'servers', false],
   ['PUT /v1/internal/replication/kv', 'servers', false],
 ])('%s, answered by the %s, has a deadline: %s', (line, answeredBy, expected) => {
