@@ -1,5 +1,7 @@
+import { once } from 'node:events';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { createServer } from 'node:http';
+import { dirname, join } from 'node:path';
 import { CONSUL_VERSION } from '@tribune/platform';
 import { CliAgent } from './cli-agent';
 
@@ -21,6 +23,16 @@ test('save, inspect and restore', async () => {
   await agent.run('kv', 'put', 'a', 'new');
   expect(await agent.run('snapshot', 'restore', file)).toEqual({ code: 0, stdout: 'Restored snapshot\n', stderr: '' });
   expect((await agent.run('kv', 'get', 'a')).stdout).toBe('saved\n');
+});
+
+test('save verifies the snapshot of a Consul server, too', async () => {
+  const archive = readFileSync(join(__dirname, '../../catalog-api/test/vectors/consul.archive'));
+  const consul = createServer((_, response) => response.end(archive));
+  await once(consul.listen(0, '127.0.0.1'), 'listening');
+  const file = agent.path('consul.snap');
+  const saved = await agent.run('snapshot', 'save', `-http-addr=127.0.0.1:${consul.address().port}`, file);
+  consul.close();
+  expect([saved.stderr, saved.code, readFileSync(file).equals(archive)]).toEqual(['', 0, true]);
 });
 
 test('inspect counts rows by type and by key prefix', async () => {

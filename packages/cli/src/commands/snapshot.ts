@@ -109,11 +109,13 @@ export async function saveVerified(
 ): Promise<SnapshotSummary> {
   const context = 'Error verifying snapshot';
   if (recipients.length === 0) {
-    const { readArchive } = require('@tribune/consul-data') as typeof import('@tribune/consul-data');
+    const { isConsulArchive, readArchive, readConsulArchive } =
+      require('@tribune/consul-data') as typeof import('@tribune/consul-data');
     await withProgress(terminal, SAVING, (advance) => download(client, path, { ...how, advance }));
     const { size: total } = await stat(path);
+    const read = (await isConsulArchive(createReadStream(path))) ? readConsulArchive : readArchive;
     return withProgress(terminal, { title: 'Verifying', unit: 'bytes', total }, (advance) =>
-      withContext(context, () => readArchive(counted(createReadStream(path, LARGE_READS), advance))),
+      withContext(context, () => read(counted(createReadStream(path, LARGE_READS), advance), () => undefined)),
     );
   }
   return withProgress(terminal, SAVING, async (advance) => {
