@@ -8,6 +8,8 @@ import { equalRowIn } from './shared-row';
 const [MEMBER_BYTES, OBJECT_BYTES] = [8, 24];
 /** A key has its row and the head of its name, and a value that is not empty has an object of its own. */
 const [KEY_ROW_BYTES, VALUE_OBJECT_BYTES] = [96, 88];
+/** The heads of a row's strings and its keys in the indexes take at least this much. */
+const INDEXED_BYTES: Partial<Record<Delta['table'], number>> = { nodes: 56, services: 104, checks: 224 };
 
 /** Adds up the memory that the rows of a backup need beside the present ones. It never says too much, so it can justify a refusal. */
 export class LeastMemory implements MemoryAmount {
@@ -26,6 +28,7 @@ export class LeastMemory implements MemoryAmount {
       this.heapBytes += KEY_ROW_BYTES + row.key.length + (row.value.length > 0 ? VALUE_OBJECT_BYTES : 0);
       this.bufferBytes += row.value.length;
     } else {
+      this.heapBytes += INDEXED_BYTES[table] ?? 0;
       // A check shares the tags of its instance.
       this.heapBytes += leastBytesOf(table === 'checks' ? { ...row, serviceTags: null } : row);
     }

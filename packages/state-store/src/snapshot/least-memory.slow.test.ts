@@ -1,0 +1,42 @@
+import { collectGarbage } from '@tribune/platform';
+import { viewDeltas } from '../encoding/delta-codec';
+import { aCheck, aNode, aService } from '../testing/builders';
+import { harness } from '../testing/harness';
+import { LeastMemory } from './least-memory';
+
+const ROWS = 10_000;
+
+async function usedBytes() {
+  for (let round = 0; round < 3; round++) await new Promise(setImmediate).then(collectGarbage);
+  return process.memoryUsage().heapUsed;
+}
+
+function backupOf(registration) {
+  const state = harness();
+  for (let at = 0; at < ROWS; at++)
+    state.apply({
+      type: 'register',
+      skipNodeUpdate: false,
+      node: aNode({ node: 'n' }),
+      checks: [],
+      ...registration(at),
+    });
+  return Array.from(state.machine.snapshot().chunks(), (chunk) => Buffer.from(chunk));
+}
+
+test.each([
+  ['nodes', (at) => ({ node: aNode({ node: `n${at}` }) })],
+  ['instances', (at) => ({ service: aService({ id: `s${at}` }) })],
+  ['checks', (at) => ({ checks: [aCheck({ node: 'n', checkId: `c${at}` })] })],
+])('the estimate for %s is more than half of their real size, and never above it', async (_, registration) => {
+  const [chunks, needs, empty] = [backupOf(registration), new LeastMemory(), harness()];
+  for (const chunk of chunks) needs.add(viewDeltas(chunk), empty.machine.view.tables);
+  const before = await usedBytes();
+  empty.apply({ type: 'restore-begin', id: 'r' });
+  chunks.forEach((rows, sequence) => empty.apply({ type: 'restore-chunk', id: 'r', sequence, rows }));
+  const share = needs.heapBytes / ((await usedBytes()) - before);
+  expect([empty.machine.restoring?.chunks, share > 0.5 && share < 1 ? 'within' : share]).toEqual([
+    chunks.length,
+    'within',
+  ]);
+});
