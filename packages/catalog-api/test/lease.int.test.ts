@@ -41,7 +41,7 @@ test('an instance without an agent needs only the permission for its service', a
   expect(await instances()).toMatchObject([
     { Node: { Node: 'leased', Meta: { 'synthetic-node': 'true' } }, Service: { ID: leased.ID, Tags: ['v1'] } },
   ]);
-  expect(jsonOf(await renew('', leased))).toEqual(leased);
+  expect(jsonOf(await renew('', leased))).toEqual({ ...leased, ModifyIndex: expect.any(Number) });
   const [row] = jsonOf<object[]>(await as('web', 'GET /v1/lease/list'));
   expect(row).toMatchObject({ ID: leased.ID, Service: 'web', Address: '10.0.0.7', Port: 80, TTL: '2m0s' });
   expect(JSON.stringify(row)).not.toContain(leased.Lease);
@@ -69,7 +69,7 @@ test('a new process takes an instance over, and the old one learns it', async ()
   const update = { Name: 'web', ID: 'web-1', Port: 82, Address: '10.0.0.7' };
   expect((await as('web', 'PUT /v1/lease/register', { ...update, Lease: old.Lease })).status).toBe(409);
   expect((await as('web', `PUT /v1/lease/release/web-1?lease=${old.Lease}`)).status).toBe(409);
-  expect(jsonOf(await as('web', 'PUT /v1/lease/register', { ...update, Lease: next.Lease }))).toEqual(next);
+  expect(jsonOf(await as('web', 'PUT /v1/lease/register', { ...update, Lease: next.Lease }))).toMatchObject(next);
   expect(await instances()).toMatchObject([{ Service: { Port: 82 } }]);
 });
 

@@ -267,6 +267,23 @@ describe.each(SERVERS)('services of %s', (name, chosen) => {
     });
 
   if (name !== 'Consul')
+    test.each([
+      ['a suspension', (one) => one.suspend('no database'), ({ status }) => status === 'critical'],
+      ['an update', (one) => one.update({ port: 2 }), ({ port }) => port === 2],
+    ])('%s that a restore in place has undone is repeated', async (_, change, isChanged) => {
+      const { services } = server.tribune;
+      const snapshot = `${server.address}/v1/snapshot`;
+      renewSooner(600_000);
+      const undone = await services.register({ name: 'undone', port: 1, lease: { ttlMs: 600_000 } });
+      const backup = await (await fetch(snapshot)).arrayBuffer();
+      await change(undone);
+      await fetch(snapshot, { method: 'PUT', body: backup });
+      const instances = await firstOf(services.watch('undone', { passing: false }), (all) => all.some(isChanged));
+      expect(instances).toHaveLength(1);
+      await undone.release();
+    });
+
+  if (name !== 'Consul')
     test('late copies of its own requests undo neither a change nor the registration of a successor', async () => {
       const late: (() => Promise<unknown>)[] = [];
       const delaying = server.clientWith(({ leases }) => {

@@ -110,6 +110,8 @@ export interface LeasedInstance {
   readonly Node: string;
   /** A renewal has this while the instance is in maintenance */
   readonly MaintenanceReason?: string;
+  /** A renewal has this. If it falls, a restore has undone changes */
+  readonly ModifyIndex?: number;
 }
 
 /** Where requests go. */

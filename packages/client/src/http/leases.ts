@@ -29,8 +29,14 @@ export const leaseCalls = (requests: Requests): LeaseCalls => ({
 });
 
 function leaseFrom(answer: Answer): LeasedInstance {
-  const { ID: id, Lease: lease, Address: address, MaintenanceReason: maintenanceReason } = answer.json<LeaseResponse>();
-  return { id, lease, address, maintenanceReason };
+  const {
+    ID: id,
+    Lease: lease,
+    Address: address,
+    MaintenanceReason: maintenanceReason,
+    ModifyIndex: modifyIndex,
+  } = answer.json<LeaseResponse>();
+  return { id, lease, address, maintenanceReason, modifyIndex };
 }
 
 /** Consul does not have the route. Tribune responds with 404 only if the lease has ended during the request. */

@@ -60,6 +60,8 @@ export class Lease implements Registrar {
       this.isDisplaced = true;
       throw new TribuneError('NOT_FOUND', `The lease of ${held.id} was replaced by another one of this process`);
     }
+    if (this.held.lease === held.lease && (this.held.modifyIndex ?? Infinity) < (held.modifyIndex ?? 0))
+      throw new TribuneError('NOT_FOUND', `A restore has undone changes of ${held.id}`);
   }
 
   suspend(reason: string | undefined): Promise<unknown> {

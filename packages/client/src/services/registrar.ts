@@ -2,7 +2,7 @@ import type { ServiceDefinition } from './definition';
 
 /** Keeps an instance in the catalog: by a lease, or at an agent. */
 export interface Registrar {
-  /** An outage can end with the restore of a backup from before a change. An agent keeps its own registrations. */
+  /** The restore of a backup can undo a change, and renewals report the maintenance. An agent keeps its own registrations. */
   readonly canGoBack: boolean;
   /** The reason of the instance's maintenance at the last renewal, if it had one and the servers report it. */
   readonly maintenanceReason?: string | undefined;

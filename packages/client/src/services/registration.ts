@@ -81,8 +81,13 @@ export class Registration {
 
   /** Keeps requests away, for example while a database does not answer. */
   async suspend(reason: string): Promise<void> {
+    const before = this.suspension.reason;
     this.suspension.set(reason);
-    await this.change('suspension', () => this.registrar.suspend(reason));
+    await this.change('suspension', () => this.registrar.suspend(reason)).catch((error: unknown) => {
+      // Otherwise each renewal would repeat it.
+      if (isRefused(error) && this.suspension.reason === reason) this.suspension.set(before);
+      throw error;
+    });
   }
 
   /** Ends `suspend`. */
@@ -154,7 +159,7 @@ export class Registration {
     const { registrar, suspension, outdated } = this;
     try {
       await registrar.renew(signal);
-      if (suspension.hasEnded(registrar.maintenanceReason)) outdated.add('suspension');
+      if (registrar.canGoBack && suspension.differsFrom(registrar.maintenanceReason)) outdated.add('suspension');
     } catch (error) {
       const isMissing = (error as TribuneError).code === 'NOT_FOUND';
       if (isMissing || (registrar.canGoBack && this.hasChanged)) outdated.add('definition');

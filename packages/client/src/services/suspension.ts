@@ -19,8 +19,8 @@ export class Suspension {
     if (this.used.size > REASONS_MAX) this.used.delete(this.used.values().next().value!);
   }
 
-  /** Whether the servers' maintenance is a suspension that has ended. Any other reason is an operator's, whose maintenance stays. */
-  hasEnded(maintenance: string | undefined): boolean {
-    return this.present === undefined && maintenance !== undefined && this.used.has(maintenance);
+  /** Whether the servers lack the present suspension, or have one that has ended. Any other reason is an operator's, whose maintenance stays. */
+  differsFrom(maintenance: string | undefined): boolean {
+    return maintenance !== this.present && (maintenance === undefined || this.used.has(maintenance));
   }
 }

@@ -77,6 +77,8 @@ export interface LeasedInstance extends LeaseKey {
   readonly address: string;
   /** A renewal has this while the instance is in maintenance. */
   readonly maintenanceReason?: string | undefined;
+  /** A renewal has the revision of the instance's last change. */
+  readonly modifyIndex?: number | undefined;
 }
 
 export interface LeaseRegistration extends ServiceDefinition {

@@ -12,7 +12,10 @@ const leasedInstanceSchema = schema.titled(
       Address: schema.string,
       Node: schema.string,
     },
-    { MaintenanceReason: schema.described('A renewal has this while the instance is in maintenance', schema.string) },
+    {
+      MaintenanceReason: schema.described('A renewal has this while the instance is in maintenance', schema.string),
+      ModifyIndex: schema.described('A renewal has this. If it falls, a restore has undone changes', schema.integer),
+    },
   ),
 );
 

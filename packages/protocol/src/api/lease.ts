@@ -8,6 +8,8 @@ export interface LeasedInstance extends Local<LeaseKey> {
   readonly revision?: number | undefined;
   /** A renewal has this while the instance is in maintenance. It can be empty. */
   readonly maintenanceReason?: string | undefined;
+  /** A renewal has the revision of the instance's last change. */
+  readonly modifyIndex?: number | undefined;
 }
 
 /**

@@ -85,8 +85,9 @@ export function instanceToWire({
   address,
   revision,
   maintenanceReason,
+  modifyIndex,
 }: LeasedInstance): Sent<LeaseProto['Instance']> {
-  return { id: instance, lease, ttlMs, address, revision, maintenanceReason };
+  return { id: instance, lease, ttlMs, address, revision, maintenanceReason, modifyIndex };
 }
 
 export function instanceFromWire({
@@ -98,6 +99,7 @@ export function instanceFromWire({
   ...wire
 }: Received<LeaseProto['Instance']>): LeasedInstance {
   const revision = safeFromWire(wire.revision ?? '0', 'revision');
+  const modifyIndex = safeFromWire(wire.modifyIndex ?? '0', 'modify_index');
   return {
     instance: id,
     lease,
@@ -105,5 +107,6 @@ export function instanceFromWire({
     address,
     ...(revision > 0 && { revision }),
     ...(maintenanceReason !== undefined && { maintenanceReason }),
+    ...(modifyIndex > 0 && { modifyIndex }),
   };
 }

@@ -6,13 +6,21 @@ import { tenantJson } from '../../http/tenant-json';
 
 const duration = (ms: number): string => formatGoDuration(ms * 1e6);
 
-export const leasedInstanceJson = ({ instance, lease, ttlMs, address, maintenanceReason }: LeasedInstance): object => ({
+export const leasedInstanceJson = ({
+  instance,
+  lease,
+  ttlMs,
+  address,
+  maintenanceReason,
+  modifyIndex,
+}: LeasedInstance): object => ({
   ID: localName(instance),
   Lease: lease,
   TTL: duration(ttlMs),
   Address: address,
   Node: LEASED_NODE,
   ...(maintenanceReason !== undefined && { MaintenanceReason: maintenanceReason }),
+  ...(modifyIndex !== undefined && { ModifyIndex: modifyIndex }),
 });
 
 /** Without the lease, which only its holder needs. */

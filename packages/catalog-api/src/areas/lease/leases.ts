@@ -49,9 +49,9 @@ export class Leases {
     if (renewal === 'replaced') throw replaced(key.instance);
     const row = renewal === 'renewed' ? await this.find(key) : undefined;
     if (!row) throw unknown(key.instance);
-    const { ttlMs } = row.lease!;
-    const leased = { instance: row.id, lease: key.lease, ttlMs, address: await this.follow(row, by) };
-    // A restore can bring back a suspension that the process has ended, and it has no other way to notice that.
+    const [{ ttlMs }, { modifyIndex }] = [row.lease!, row];
+    const leased = { instance: row.id, lease: key.lease, ttlMs, address: await this.follow(row, by), modifyIndex };
+    // A restore can undo what the process has changed, and it has no other way to notice that.
     const { maintenance, reason = '' } = overrideOf(this.view.tables, row.node, row.id) ?? {};
     return maintenance ? { ...leased, maintenanceReason: reason } : leased;
   }

@@ -592,7 +592,11 @@ export const DEFINITIONS: object = {
                   },
                 },
                 Instance: {
-                  oneofs: { _revision: { oneof: ['revision'] }, _maintenanceReason: { oneof: ['maintenanceReason'] } },
+                  oneofs: {
+                    _revision: { oneof: ['revision'] },
+                    _maintenanceReason: { oneof: ['maintenanceReason'] },
+                    _modifyIndex: { oneof: ['modifyIndex'] },
+                  },
                   fields: {
                     id: { type: 'string', id: 1 },
                     lease: { type: 'string', id: 2 },
@@ -603,6 +607,12 @@ export const DEFINITIONS: object = {
                       type: 'string',
                       id: 6,
                       protoName: 'maintenance_reason',
+                      options: { proto3_optional: true },
+                    },
+                    modifyIndex: {
+                      type: 'uint64',
+                      id: 7,
+                      protoName: 'modify_index',
                       options: { proto3_optional: true },
                     },
                   },

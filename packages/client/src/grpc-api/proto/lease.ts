@@ -114,6 +114,8 @@ export interface Instance {
   readonly revision?: string;
   /** A renewal has this while the instance is in maintenance. It is the reason, which can be empty. */
   readonly maintenanceReason?: string;
+  /** A renewal has the revision of the instance's last change. If it falls, a restore has undone changes. */
+  readonly modifyIndex?: string;
 }
 
 export interface ReleaseRequest {
