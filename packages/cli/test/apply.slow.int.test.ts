@@ -196,7 +196,7 @@ test.each<[string, Contents]>([
     { 'config/a.json': http('a'), 'config/b.json': http('A') },
   ],
   ['roles/a.json: invalid JSON: line 2', { 'roles/a.json': '{\n"Name" "a"}' }],
-  ['roles/a.json: the file is in UTF-16', { 'roles/a.json': Buffer.from('{}', 'utf16le') }],
+  ['roles/a.json: line 1, column 1: the text is not UTF-8', { 'roles/a.json': Buffer.from('\uFEFF{}', 'utf16le') }],
   ['unknown field "Polices"', { 'roles/a.json': { Name: 'a', Polices: [] } }],
   ['policies/a.hcl: ', { 'policies/a.hcl': 'key "a" { policy = "sudo" }' }],
   ['queries/a.json: Must provide a Service name', { 'queries/a.json': { Name: 'a' } }],

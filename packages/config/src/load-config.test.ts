@@ -153,7 +153,7 @@ describe('loading the configuration', () => {
   test('each file of a folder that cannot be read is named', () => {
     const [first, second] = [file('1.hcl', ''), file('2.json', '')];
     for (const path of [first, second]) writeFileSync(path, '\uFEFF{}', 'utf16le');
-    const reason = 'the file is in UTF-16; save it as UTF-8';
+    const reason = 'line 1, column 1: the text is not UTF-8; save the file as UTF-8';
     expect(problemsOf('-config-dir', folder)).toEqual([`${first}: ${reason}`, `${second}: ${reason}`]);
   });
 
@@ -196,17 +196,15 @@ describe('loading the configuration', () => {
       writeFileSync(join(folder, name), text, 'latin1');
       return join(folder, name);
     };
-    const wrong = 'line 1, column 26: not UTF-8; save the file in this encoding';
+    const wrong = 'line 1, column 26: the text is not UTF-8; save the file as UTF-8';
     const hcl = latin1('a.hcl', 'node_meta { owner = "Zo\xeb" }');
     expect(problemsOf('-data-dir=/d', '-config-file', hcl)).toEqual([`${hcl}: ${wrong.replace('26', '24')}`]);
     const json = latin1('a.json', '{"node_meta":{"owner":"Zo\xeb"}}');
-    expect(load('-data-dir=/d', '-config-file', json).warnings).toEqual([`${json}: ${wrong}`]);
+    expect(problemsOf('-data-dir=/d', '-config-file', json)).toEqual([`${json}: ${wrong}`]);
     expect(load('-data-dir=/d', '-config-file', latin1('b.hcl', '# Zo\xeb\n')).warnings).toEqual([]);
     const wide = file('c.json', '');
     writeFileSync(wide, '\uFEFF{}', 'utf16le');
-    expect(problemsOf('-data-dir=/d', '-config-file', wide)).toEqual([
-      `${wide}: the file is in UTF-16; save it as UTF-8`,
-    ]);
+    expect(problemsOf('-data-dir=/d', '-config-file', wide)).toEqual([`${wide}: ${wrong.replace('26', '1')}`]);
   });
 
   test('a switch takes no value after a space, and -flag=false turns it off', () => {

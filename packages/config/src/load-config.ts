@@ -100,13 +100,12 @@ function formatOf({ format }: Flags, problems: Problem[]): SourceFormat | undefi
   return undefined;
 }
 
-function readLayer(source: Source, { problems, unread, warnings }: Findings): Layer {
+function readLayer(source: Source, { problems, unread }: Findings): Layer {
   const reading = readSource(source);
   if ('problem' in reading) {
     unread.push({ key: '', source: source.name, message: reading.problem });
     return { source, given: {} };
   }
-  if (reading.warning !== undefined) warnings.push(`${source.name}: ${reading.warning}`);
   const { given, problems: findings } = decode(reading.tree, agentFields);
   problems.push(...findings.map((finding) => ({ ...finding, source: source.name })));
   return { source, given: withPresentAclKeys(given) };

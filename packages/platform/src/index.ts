@@ -104,7 +104,6 @@ export { TransportSecurity, type IssuedCertificate, type Security } from './tls/
 export { BUILD, CONSUL_VERSION, TRIBUNE_VERSION } from './version/version';
 export { HclError, placeOf, type Place } from './hcl/hcl-error';
 export { hclItems, jsonItems, type HclItem, type HclNode } from './hcl/syntax';
-export { fileText, REPLACEMENT, type FileText } from './hcl/file-text';
 export { parseHcl } from './hcl/parse-hcl';
 export { plainTree, type PlainObject, type PlainValue } from './hcl/plain-tree';
 export {

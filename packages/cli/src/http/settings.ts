@@ -3,6 +3,7 @@ import { expectedServer } from '@tribune/platform/http';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ConnectionOptions } from 'node:tls';
+import { exactText } from '@tribune/platform/file-text';
 import { parseBool } from '../flags/flag';
 import { type AgentAddress, parseAddress } from './address';
 
@@ -93,7 +94,7 @@ export const tokenFile = (flags: Readonly<Record<string, unknown>>, env: Environ
 
 function readTokenFile(file: string): string {
   try {
-    return readFileSync(file, 'utf8').trim();
+    return exactText(readFileSync(file)).trim();
   } catch (error) {
     throw new Error(`Error loading token file ${file} : ${fileErrorText('open', file, error)}`);
   }

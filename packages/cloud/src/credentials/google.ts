@@ -1,11 +1,11 @@
 /** The one chain of Google Cloud credentials: Application Default Credentials. */
 import { sign } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { systemClock } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
+import { readTextFile } from '@tribune/platform/file-text';
 import { askMetadata, jsonOf, TemporarySecrets, type Environment, type Temporary } from '@tribune/platform/remote';
 import { accessTokenIn, requestToken } from './access-token';
 
@@ -28,7 +28,7 @@ export async function googleProject(env: Environment, file?: string): Promise<st
     return await metadata(env, 'project/project-id');
   } catch (error) {
     const path = pathOf(env, file);
-    const project = env['GOOGLE_CLOUD_PROJECT'] || (path && (await read(path))['project_id']);
+    const project = env['GOOGLE_CLOUD_PROJECT'] || (path && read(path)['project_id']);
     if (project) return project;
     throw new Error(`the project is unknown: give project_name= (metadata server: ${messageOf(error)})`);
   }
@@ -40,7 +40,7 @@ function pathOf(env: Environment, file: string | undefined): string | undefined 
   return file || env['GOOGLE_APPLICATION_CREDENTIALS'] || (existsSync(usual) ? usual : undefined);
 }
 
-const read = async (path: string): Promise<CredentialsFile> => jsonOf(await readFile(path, 'utf8'), path);
+const read = (path: string): CredentialsFile => jsonOf(readTextFile(path), path);
 
 const metadata = (env: Environment, path: string): Promise<string> =>
   askMetadata({
@@ -59,7 +59,7 @@ async function ofMachine(env: Environment): Promise<Temporary<string>> {
 }
 
 async function ofFile(path: string, scope: string): Promise<Temporary<string>> {
-  const file = await read(path);
+  const file = read(path);
   const { type, token_uri, client_id = '', client_secret = '', refresh_token = '' } = file;
   const url = new URL(token_uri || TOKEN_URL);
   if (type === 'authorized_user')

@@ -5,6 +5,7 @@ import { isIPv6 } from 'node:net';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
+import { commentedText, readTextFile } from '@tribune/platform/file-text';
 import { jsonOf, TemporarySecrets, type Environment, type RemoteRequest } from '@tribune/platform/remote';
 import { parseDocument } from 'yaml';
 import { bearer } from '../api';
@@ -73,7 +74,7 @@ async function ofKubeconfig(path: string, env: Environment): Promise<KubernetesA
 }
 
 function currentContext(path: string): { readonly cluster: Section; readonly user: Section } {
-  const document = parseDocument(readFileSync(path, 'utf8'));
+  const document = parseDocument(readTextFile(path, commentedText));
   // The parser's own message quotes the line, which can hold a secret.
   const [error] = document.errors;
   if (error) throw new Error(`${path}:${error.linePos?.[0].line ?? 1}: invalid YAML (${error.code})`);

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
-import { fileErrorText, fileText } from '@tribune/platform';
+import { fileErrorText } from '@tribune/platform';
+import { hclText } from '@tribune/platform/file-text';
 import type { Problem } from '../schema/problem';
 import type { Source, SourceFormat } from './read-source';
 
@@ -48,5 +49,5 @@ function problemOf(path: string, thrown: unknown): Problem {
 function open(file: string, forced: SourceFormat | undefined): Source {
   const format = forced ?? FORMATS[extname(file).toLowerCase()];
   if (format === undefined) throw new Error('the extension must be .hcl or .json, or give -config-format');
-  return { name: file, format, isFile: true, ...fileText(readFileSync(file)) };
+  return { name: file, format, isFile: true, text: hclText(readFileSync(file)) };
 }

@@ -1,13 +1,4 @@
-import {
-  HclError,
-  jsonItems,
-  messageOf,
-  parseHcl,
-  placeOf,
-  plainTree,
-  REPLACEMENT,
-  type PlainObject,
-} from '@tribune/platform';
+import { HclError, jsonItems, messageOf, parseHcl, placeOf, plainTree, type PlainObject } from '@tribune/platform';
 import { isObject } from '../schema/kinds';
 
 export type SourceFormat = 'hcl' | 'json';
@@ -19,17 +10,9 @@ export interface Source {
   readonly text: string;
   /** As opposed to a text from the command line. */
   readonly isFile?: boolean;
-  /** Where the text cannot be read, and why. */
-  readonly flaw?: string;
 }
 
-export type SourceReading =
-  | {
-      readonly tree: PlainObject;
-      /** A value is not what somebody has written. Consul's agents start with such a file if it is JSON. */
-      readonly warning?: string;
-    }
-  | { readonly problem: string };
+export type SourceReading = { readonly tree: PlainObject } | { readonly problem: string };
 
 /** Keys under which a block is one element of a list, whatever object they stand in. */
 const LIST_KEYS: ReadonlySet<string> = new Set([
@@ -48,14 +31,7 @@ const LIST_KEYS: ReadonlySet<string> = new Set([
 export const isJson = (text: string, format: SourceFormat): boolean => format === 'json' || /^\s*\{/.test(text);
 
 /** Parses the source; a syntax error is a problem. */
-export function readSource({ format, text, flaw }: Source): SourceReading {
-  const reading = parse(text, format);
-  // In a comment it does not matter.
-  if (flaw === undefined || 'problem' in reading || !JSON.stringify(reading.tree).includes(REPLACEMENT)) return reading;
-  return format === 'json' ? { ...reading, warning: flaw } : { problem: flaw };
-}
-
-function parse(text: string, format: SourceFormat): SourceReading {
+export function readSource({ format, text }: Source): SourceReading {
   if (format === 'json') return readJson(text);
   // JSON in HCL may have commas before a closing bracket.
   if (isJson(text, format)) return readJson(withoutTrailingCommas(text));

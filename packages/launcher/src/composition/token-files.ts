@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fileErrorText, type Clock, type Logger, type Startable, type Timer } from '@tribune/platform';
+import { exactText } from '@tribune/platform/file-text';
 import { AGENT_TOKENS, type AgentTokenName } from '@tribune/protocol';
 import type { AgentTokenStore } from './agent-token-store';
 
@@ -50,7 +51,7 @@ export class TokenFiles implements Startable {
 
 function secretIn(path: string): { readonly secret: string } | { readonly problem: string } {
   try {
-    const secret = readFileSync(path, 'utf8').trim();
+    const secret = exactText(readFileSync(path)).trim();
     // Anything else could not be sent in a header.
     return /^[!-~]+$/.test(secret) ? { secret } : { problem: `${path} must contain one token` };
   } catch (error) {

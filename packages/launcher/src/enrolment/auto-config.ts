@@ -9,6 +9,7 @@ import {
   makeFolder,
   replacePrivateFile,
 } from '@tribune/platform';
+import { exactText } from '@tribune/platform/file-text';
 import { discoverAddresses } from '../host/discovery';
 import { CertificateRequests, expiryMs, type RequestCollaborators } from './certificate-requests';
 
@@ -59,7 +60,7 @@ export async function receiveConfig(
 export function introToken({ autoConfig: { introToken: given, introTokenFile } }: AgentConfig): string {
   if (given !== '') return given;
   try {
-    return readFileSync(introTokenFile, 'utf8').trim();
+    return exactText(readFileSync(introTokenFile)).trim();
   } catch (error) {
     throw new Error(`auto_config.intro_token_file: ${fileErrorText('open', introTokenFile, error)}`);
   }

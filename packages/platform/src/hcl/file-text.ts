@@ -1,29 +1,48 @@
+/** Turns the bytes of a user's file into text. A byte that is not UTF-8 is an error, unless it stands in a comment. */
 import { isUtf8 } from 'node:buffer';
-import { placeOf } from './hcl-error';
+import { readFileSync } from 'node:fs';
+import { fileErrorText } from '../errors/file-error';
+import { HclError, placeOf } from './hcl-error';
+import { tokensOf } from './tokens';
 
-/** What a text file says. */
-export interface FileText {
-  readonly text: string;
-  /** Given if some of it is not UTF-8: the text has `REPLACEMENT` there. */
-  readonly flaw?: string;
+/** The decoder puts this in the place of such a byte. */
+const REPLACEMENT = '\uFFFD';
+const HASH_COMMENT = /(?<=^|\s)#.*/gm;
+
+/** For formats without comments. */
+export const exactText = (bytes: Uint8Array): string => textOf(bytes, (text) => text.indexOf(REPLACEMENT));
+
+/** For formats whose comments begin with `#`. */
+export const commentedText = (bytes: Uint8Array): string =>
+  textOf(bytes, (text) => text.replace(HASH_COMMENT, (comment) => ' '.repeat(comment.length)).indexOf(REPLACEMENT));
+
+/** For HCL, and for JSON in its place. */
+export const hclText = (bytes: Uint8Array): string => textOf(bytes, garbledTokenIn);
+
+/** Its errors name the file. */
+export function readTextFile(path: string, decode: (bytes: Uint8Array) => string = exactText): string {
+  try {
+    return decode(readFileSync(path));
+  } catch (cause) {
+    throw new Error(fileErrorText('open', path, cause), { cause });
+  }
 }
 
-/** For texts of which every part counts. Throws if some of it is not UTF-8. */
-export function exactText(bytes: Buffer): string {
-  const { text, flaw } = fileText(bytes);
-  if (flaw !== undefined) throw new Error(flaw);
-  return text;
+/** @param garbledIn returns the offset of the first replacement outside the comments, or -1 */
+function textOf(bytes: Uint8Array, garbledIn: (text: string) => number): string {
+  const text = new TextDecoder().decode(bytes);
+  const at = isUtf8(bytes) ? -1 : garbledIn(text);
+  if (at < 0) return text;
+  const { line, column } = placeOf(text, at);
+  throw new Error(`line ${line}, column ${column}: the text is not UTF-8; save the file as UTF-8`);
 }
 
-export const REPLACEMENT = '\uFFFD';
-
-/** Throws for a file in UTF-16, as Windows writes it, of which nothing could be read. */
-export function fileText(bytes: Buffer): FileText {
-  const [first, second] = bytes;
-  const isUtf16 = (first === 0xff && second === 0xfe) || (first === 0xfe && second === 0xff) || bytes.indexOf(0) === 1;
-  if (isUtf16) throw new Error('the file is in UTF-16; save it as UTF-8');
-  const text = bytes.toString('utf8').replace(/^\uFEFF/, '');
-  if (isUtf8(bytes)) return { text };
-  const { line, column } = placeOf(text, text.indexOf(REPLACEMENT));
-  return { text, flaw: `line ${line}, column ${column}: not UTF-8; save the file in this encoding` };
+function garbledTokenIn(text: string): number {
+  try {
+    const token = tokensOf(text).find((one) => one.text.includes(REPLACEMENT));
+    return token ? text.indexOf(REPLACEMENT, token.at) : -1;
+  } catch (error) {
+    if (error instanceof HclError) return text.indexOf(REPLACEMENT);
+    throw error;
+  }
 }

@@ -5,10 +5,6 @@ test('a value has a character for each byte in UTF-8, and is read back', () => {
   for (const text of ['', 'plain', 'Zoë', 'Łódź', '名前', '🙂']) expect(headerText(headerValue(text))).toBe(text);
 });
 
-test('a value in Latin-1 is read as well', () => {
-  expect(headerText('Zo\xeb')).toBe('Zoë');
-});
-
 test('a line end does not begin another header', () => {
   expect(headerValue('a\r\nX-Admin: yes\n')).toBe('a X-Admin: yes');
   expect(validHeaders(['X-A', 'a\nb', 'no name', 'x', 'X-É', 'x', '', 'x', 'X-B', 'Łódź'])).toEqual([

@@ -15,12 +15,9 @@ export function headerValue(text: string): string {
   return PLAIN.test(text) ? text : Buffer.from(onOneLine(text)).toString('latin1');
 }
 
-/** The text of a header that was received. Other programs may have sent it in Latin-1. */
+/** The text of a header that was received. */
 export function headerText(value: string): string {
-  if (PLAIN.test(value)) return value;
-  const bytes = Buffer.from(value, 'latin1');
-  const text = bytes.toString('utf8');
-  return text.includes('\ufffd') ? value : text;
+  return PLAIN.test(value) ? value : Buffer.from(value, 'latin1').toString();
 }
 
 /** Headers that can be sent, without those whose name no header can have. Names and values alternate. */

@@ -63,12 +63,12 @@ function reasonIn(text: string): string {
 }
 
 export const textOf = async (response: IncomingMessage): Promise<string> =>
-  (await readLimited(response, RESPONSE_BYTES_MAX)).toString('utf8');
+  new TextDecoder().decode(await readLimited(response, RESPONSE_BYTES_MAX));
 
 /** Parses a JSON object. The error does not quote the text, which can hold secrets. */
 export function jsonOf<T>(text: string, source: string): T {
   try {
-    const value: unknown = JSON.parse(text.replace(/^\uFEFF/, ''));
+    const value: unknown = JSON.parse(text);
     if (typeof value === 'object' && value !== null) return value as T;
   } catch {
     // The error below names the source.

@@ -1,6 +1,7 @@
 import { readFile, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { CodedError, messageOf } from '@tribune/platform';
+import { exactText } from '@tribune/platform/file-text';
 import { syncDirectory } from '@tribune/platform/system';
 import type { Configuration, LogIndex, Server } from '../core/message';
 import { replaceFile } from '../storage/durable-file';
@@ -30,12 +31,12 @@ export class PeersFile {
   /** Undefined when there is no file. Throws when it is invalid. */
   static async read(directory: string): Promise<PeersFile | undefined> {
     const path = join(directory, PEERS_FILE);
-    const text = await readFile(path, 'utf8').catch((error: NodeJS.ErrnoException) => {
+    const bytes = await readFile(path).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ENOENT') return undefined;
       throw error;
     });
-    if (text === undefined) return undefined;
-    const given = jsonOf(text);
+    if (bytes === undefined) return undefined;
+    const given = jsonOf(bytes);
     const { peers, endsAt } = isBegun(given) ? given : { peers: given, endsAt: undefined };
     return new PeersFile(path, peers, configurationOf(peers), endsAt);
   }
@@ -53,9 +54,9 @@ export class PeersFile {
 
 const problem = (what: string, cause?: unknown): RecoveryError => new RecoveryError(`${PEERS_FILE}: ${what}`, cause);
 
-function jsonOf(text: string): unknown {
+function jsonOf(bytes: Uint8Array): unknown {
   try {
-    return JSON.parse(text);
+    return JSON.parse(exactText(bytes));
   } catch (error) {
     throw problem(`is not JSON: ${messageOf(error)}`, error);
   }

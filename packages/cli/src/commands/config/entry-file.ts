@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream';
-import { fileText } from '@tribune/platform/file-text';
+import { hclText } from '@tribune/platform/file-text';
 import { withContext } from '../../errors/command-error';
 import type { JsonObject } from '../../json/exact-json';
 import { readPath } from '../../terminal/read-argument';
@@ -21,7 +21,7 @@ export async function readEntryFile(path: string, stdin: Readable): Promise<Entr
 export function parseEntry(bytes: Buffer): EntryInFile {
   const { readSource } = require('@tribune/config') as typeof import('@tribune/config');
   const { entryRequest, kindNamed } = require('@tribune/config-entry') as typeof import('@tribune/config-entry');
-  const reading = readSource({ name: '', format: 'hcl', ...fileText(bytes) });
+  const reading = readSource({ name: '', format: 'hcl', text: hclText(bytes) });
   if ('problem' in reading) throw new Error(`Failed to decode config entry input: ${reading.problem}`);
   const { tree } = reading;
   const name = tree['Kind'] ?? tree['kind'];

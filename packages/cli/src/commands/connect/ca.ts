@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { fileErrorText } from '@tribune/platform/file-error';
+import { exactText } from '@tribune/platform/file-text';
 import { CommandError, withContext } from '../../errors/command-error';
 import { text, toggle } from '../../flags/flag';
 import { parseJson, printJson, type JsonObject } from '../../json/exact-json';
@@ -49,10 +50,10 @@ export const caSetConfig = command({
 });
 
 async function configurationIn(path: string): Promise<JsonObject> {
-  const content = await readFile(path, 'utf8').catch((error: Error) => {
+  const content = await readFile(path).catch((error: Error) => {
     throw new CommandError(`Error reading config file: ${fileErrorText('open', path, error)}`);
   });
-  const given = await withContext('Error parsing config file', async () => parseJson(content));
+  const given = await withContext('Error parsing config file', async () => parseJson(exactText(content)));
   if (typeof given !== 'object' || given === null || Array.isArray(given))
     throw new CommandError('Error parsing config file: it must be a JSON object');
   return given as JsonObject;

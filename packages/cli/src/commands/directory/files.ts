@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync, type Dirent } from 'no
 import { join } from 'node:path';
 import { messageOf } from '@tribune/platform/coded-error';
 import { fileErrorText } from '@tribune/platform/file-error';
-import { exactText } from '@tribune/platform/file-text';
+import { commentedText } from '@tribune/platform/file-text';
 import { CommandError } from '../../errors/command-error';
 import { oneLine } from '../../output/printable';
 import { IGNORE_FILE, IgnoredFiles } from './ignored-files';
@@ -45,7 +45,7 @@ export class Files {
     private readonly kept: ReadonlySet<string> = new Set(),
   ) {
     const hasRules = existsSync(join(root, IGNORE_FILE));
-    this.ignored = new IgnoredFiles(hasRules ? this.read(IGNORE_FILE, exactText) : '');
+    this.ignored = new IgnoredFiles(hasRules ? this.read(IGNORE_FILE, commentedText) : '');
   }
 
   /** Leaves out the entries that are ignored. */

@@ -1,5 +1,5 @@
 /** Reads the file that names a directory. Its path cannot do that, because each checkout has another one. */
-import { fileText } from '@tribune/platform/file-text';
+import { hclText } from '@tribune/platform/file-text';
 import { tenancyNamed, type Tenancy } from '../../tenancy/tenancy';
 import { directories } from './directories';
 import { Files, InvalidDirectory } from './files';
@@ -28,7 +28,7 @@ export function readIdentity(root: string): DirectoryIdentity {
 
 function parse(bytes: Buffer): DirectoryIdentity {
   const { readSource } = require('@tribune/config') as typeof import('@tribune/config');
-  const source = readSource({ name: '', format: 'hcl', ...fileText(bytes) });
+  const source = readSource({ name: '', format: 'hcl', text: hclText(bytes) });
   if ('problem' in source) throw new Error(source.problem);
   const { secrets = [], ...texts } = source.tree;
   for (const [key, value] of Object.entries(texts)) {

@@ -1,6 +1,6 @@
 /** Reads the objects of a directory from files in the formats of Consul's commands and API. */
 import type { Directory } from '@tribune/catalog-api';
-import { exactText } from '@tribune/platform/file-text';
+import { exactText, hclText } from '@tribune/platform/file-text';
 import { nearest } from '@tribune/platform/nearest';
 import { JsonSyntaxError, parseJson, printJson, type JsonObject } from '../../json/exact-json';
 import { tenancyNamed } from '../../tenancy/tenancy';
@@ -146,7 +146,7 @@ function policyFiles(files: Files, paths: readonly string[]): readonly Declared[
 
 /** Line ends depend on the machine that has checked the file out, and mean nothing in rules. */
 function policyPart(bytes: Buffer, file: string): JsonObject {
-  const rules = { Rules: exactText(bytes).replaceAll('\r\n', '\n') };
+  const rules = { Rules: hclText(bytes).replaceAll('\r\n', '\n') };
   if (file.endsWith('.hcl')) return rules;
   const object = jsonObjectIn(bytes);
   return hasMember(object, /^(name|description|rules|datacenters)$/i) || hasMember(object, /^(Namespace|Partition)$/)

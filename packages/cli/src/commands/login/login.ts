@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { fileErrorText } from '@tribune/platform/file-error';
+import { exactText } from '@tribune/platform/file-text';
 import { CommandError, withContext } from '../../errors/command-error';
 import { pairs, text } from '../../flags/flag';
 import { tenancyFlags } from '../../flags/http-flags';
@@ -97,9 +98,11 @@ async function bearerLogin(
 }
 
 async function readBearerToken(path: string): Promise<string> {
-  const text = await readFile(path, 'utf8').catch((error: unknown) => {
-    throw new CommandError(fileErrorText('open', path, error));
-  });
+  const text = await readFile(path)
+    .then(exactText)
+    .catch((error: unknown) => {
+      throw new CommandError(fileErrorText('open', path, error));
+    });
   if (text.trim() === '') throw new CommandError(`No bearer token found in ${path}`);
   return text.trim();
 }

@@ -1,6 +1,6 @@
 /** Reads the public keys (recipients) and private keys (identities) of the `age` format. No message repeats a private key. */
 import { readFileSync } from 'node:fs';
-import { fileText } from '@tribune/platform/file-text';
+import { commentedText } from '@tribune/platform/file-text';
 import { fileErrorText } from '@tribune/platform/file-error';
 import { CommandError } from '../../errors/command-error';
 import { age } from './age';
@@ -63,7 +63,7 @@ function textOf(path: string): string {
   if (/^\s*AGE-SECRET-KEY-1/i.test(path))
     throw new CommandError('Error reading key file: this is a private key, and not the name of a file');
   try {
-    return fileText(readFileSync(path)).text;
+    return commentedText(readFileSync(path));
   } catch (error) {
     throw new CommandError(`Error reading key file: ${fileErrorText('open', path, error)}`);
   }

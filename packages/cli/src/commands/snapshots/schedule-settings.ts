@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { parseGoDuration } from '@tribune/http-api/duration';
 import { messageOf } from '@tribune/platform/coded-error';
 import { fileErrorText } from '@tribune/platform/file-error';
+import { hclText } from '@tribune/platform/file-text';
 import { CommandError } from '../../errors/command-error';
 import type { FlagValues } from '../../flags/flag';
 import { recipientsOf } from './age-keys';
@@ -164,7 +165,7 @@ function jsonFilesIn(folder: string): readonly string[] {
 
 function textIn(path: string): string {
   try {
-    return readFileSync(path, 'utf8').replace(/^\uFEFF/, '');
+    return hclText(readFileSync(path));
   } catch (error) {
     throw new CommandError(fileErrorText('open', path, error));
   }

@@ -1,6 +1,6 @@
-import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { foregroundClock, sleep } from '@tribune/platform';
+import { readTextFile } from '@tribune/platform/file-text';
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';
 import { HttpFailure } from '../../http/failure';
 import { HttpClient } from '../../http/http-client';
@@ -98,7 +98,7 @@ async function connected(
   const clientWith = (flags: typeof api, isAnonymous = false): HttpClient =>
     new HttpClient(readSettings(flags, terminal.env, isAnonymous, log));
   if (login.method === '') return { client: clientWith(api), logout: async () => undefined };
-  const BearerToken = login.file === '' ? login.token : (await readFile(login.file, 'utf8')).trim();
+  const BearerToken = login.file === '' ? login.token : readTextFile(login.file).trim();
   if (BearerToken === '')
     throw new CommandError('-login-auth-method needs -login-bearer-token or -login-bearer-token-file');
   const body = printJson({

@@ -1,6 +1,6 @@
 import type { Readable } from 'node:stream';
 import { MapReading, type Type } from '@tribune/http-api/type';
-import { fileText } from '@tribune/platform/file-text';
+import { hclText } from '@tribune/platform/file-text';
 import { withContext } from '../../errors/command-error';
 import type { JsonObject } from '../../json/exact-json';
 import { readPath } from '../../terminal/read-argument';
@@ -15,7 +15,7 @@ export async function readDefinition<T>(type: Type<T>, path: string, stdin: Read
 
 function parse<T>(type: Type<T>, bytes: Buffer): Definition {
   const { readSource } = require('@tribune/config') as typeof import('@tribune/config');
-  const source = readSource({ name: '', format: 'hcl', ...fileText(bytes) });
+  const source = readSource({ name: '', format: 'hcl', text: hclText(bytes) });
   if ('problem' in source) throw new Error(source.problem);
   const reading = new MapReading();
   const value = type.read(source.tree, reading);

@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream';
-import { exactText } from '@tribune/platform/file-text';
+import { hclText } from '@tribune/platform/file-text';
 import { CommandError, usageError, withContext } from '../../../errors/command-error';
 import { optionalText, text, texts, toggle } from '../../../flags/flag';
 import { tenancyFlags } from '../../../flags/http-flags';
@@ -98,8 +98,7 @@ export const policyUpdate = command({
   },
 });
 
-/** A character that is not UTF-8 would make them rules for another name. */
-const readRules = async (given: string, stdin: Readable): Promise<string> => exactText(await readValue(given, stdin));
+const readRules = async (given: string, stdin: Readable): Promise<string> => hclText(await readValue(given, stdin));
 
 const read = (client: HttpClient, id: string): Promise<Policy> =>
   withContext(`Error reading policy "${id}"`, () => client.ask('GET /v1/acl/policy/{id}', { id }));
