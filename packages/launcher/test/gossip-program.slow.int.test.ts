@@ -41,7 +41,7 @@ describe('gossip as a separate process', () => {
     const wrong = new GossipProcess([`--name=${'a'.repeat(256)}`, '--encrypt=c2hvcnQ=', '--wan-port=99999']);
     const profile = new GossipProcess(['--name=a', '--profile=fast', '--tags=x']);
     expect((await unknown.ended).code).toBe(1);
-    expect(unknown.errors).toBe(`${warning('gossip')}unknown argument --colour=red\n`);
+    expect(unknown.errors).toBe(`${warning('gossip')}flag provided but not defined: -colour\n`);
     expect((await wrong.ended).code).toBe(1);
     expect(wrong.errors.trim().split('\n')).toEqual([
       warning('gossip').trim(),
@@ -62,6 +62,6 @@ test.each(['gossip', 'raft-core', 'health-runner', 'catalog-api', 'dns-gateway']
     const main = joinPath(__dirname, '../..', name, 'dist/main.js');
     const { status, stderr } = spawnSync(process.execPath, [main, '--colour=red'], { encoding: 'utf8', env: {} });
     expect(status).toBe(1);
-    expect(stderr).toContain(`${warning(name)}unknown argument --colour=red\n`);
+    expect(stderr).toContain(`${warning(name)}flag provided but not defined: -colour\n`);
   },
 );

@@ -71,9 +71,8 @@ function dns() {
 
 function msgpack() {
   const { MsgpackWriter, unpackAt } = from('platform/message-pack/index');
-  const { MsgpackReader } = from('gossip/transport/codec/msgpack-reader');
   return {
-    parse: (input) => [unpackAt(input, 0), new MsgpackReader(input, 0).read()],
+    parse: (input) => unpackAt(input, 0),
     seeds: () => [
       new MsgpackWriter()
         .map(2)
@@ -196,7 +195,7 @@ exports.TARGETS = {
   filter: { load: filter, covers: ['catalog-api/dist/http/queries/filter'] },
   template: { load: template, covers: ['platform/dist/text'] },
   dns: { load: dns, covers: ['dns-gateway/dist/wire'] },
-  msgpack: { load: msgpack, covers: ['platform/dist/message-pack', 'gossip/dist/transport/codec'] },
+  msgpack: { load: msgpack, covers: ['platform/dist/message-pack'] },
   gossip: { load: gossip, covers: ['gossip/dist/transport/codec', 'gossip/dist/serf'] },
   x509: { load: x509, covers: ['platform/dist/x509'] },
   'consul-snapshot': {

@@ -1,4 +1,5 @@
 import { messageOf } from '@tribune/platform/coded-error';
+import { flagWordsOf } from '@tribune/platform/go-flags';
 import { FlagError, type Flag, type FlagTable, type FlagValues } from './flag';
 
 export interface ParsedFlags<F> {
@@ -6,34 +7,18 @@ export interface ParsedFlags<F> {
   readonly args: readonly string[];
 }
 
-/**
- * Reads a command line as Go's `flag` package does: one dash or two, `-name value` or `-name=value`, switches alone,
- * up to the first argument that is no flag or up to `--`.
- */
+/** As Go does, it reads flags up to the first argument. */
 export function parseFlags<F extends FlagTable>(table: F, argv: readonly string[]): ParsedFlags<F> {
   const values: Record<string, unknown> = {};
   for (const [name, flag] of Object.entries(table)) values[name] = flag.initial;
-  let at = 0;
-  while (at < argv.length) {
-    const word = argv[at]!;
-    if (!word.startsWith('-') || word === '-') break;
-    at++;
-    if (word === '--') break;
-    const { name, inline } = split(word);
-    const flag = Object.hasOwn(table, name) ? (table[name] as Flag<unknown>) : undefined;
-    if (!flag) throw new FlagError(`flag provided but not defined: -${name}`);
-    const given = inline ?? (flag.isSwitch ? 'true' : argv[at++]);
-    if (given === undefined) throw new FlagError(`flag needs an argument: -${name}`);
-    values[name] = read(name, flag, values[name], given);
+  const flagOf = (name: string) => (Object.hasOwn(table, name) ? (table[name] as Flag<unknown>) : undefined);
+  const kindOf = (name: string) => flagOf(name) && (flagOf(name)!.isSwitch ? 'switch' : 'value');
+  for (const word of flagWordsOf(argv, kindOf)) {
+    if ('problem' in word) throw new FlagError(word.problem);
+    if ('argumentAt' in word) return { values: values as FlagValues<F>, args: argv.slice(word.argumentAt) };
+    values[word.name] = read(word.name, flagOf(word.name)!, values[word.name], word.value);
   }
-  return { values: values as FlagValues<F>, args: argv.slice(at) };
-}
-
-function split(word: string): { readonly name: string; readonly inline?: string } {
-  const body = word.replace(/^--?/, '');
-  if (body === '' || body.startsWith('-') || body.startsWith('=')) throw new FlagError(`bad flag syntax: ${word}`);
-  const at = body.indexOf('=');
-  return at < 0 ? { name: body } : { name: body.slice(0, at), inline: body.slice(at + 1) };
+  return { values: values as FlagValues<F>, args: [] };
 }
 
 function read(name: string, flag: Flag<unknown>, before: unknown, given: string): unknown {

@@ -1,3 +1,4 @@
+import { flagWordsOf, type KindOfFlag } from '@tribune/platform/go-flags';
 import { agentFields, leavesOf, type GivenAgent, type PathedLeaf } from '../schema/agent-fields';
 import { combine } from '../schema/combine';
 import type { Problem } from '../schema/problem';
@@ -30,7 +31,9 @@ export function parseFlags(argv: readonly string[]): Flags {
   );
   const isSwitch = (name: string): boolean => name === 'dev' || byName.get(name)?.leaf.expects === 'true or false';
   const isKnown = (name: string): boolean => byName.has(name) || SPECIAL.includes(name as SpecialFlag);
-  const { occurrences, problems } = split(argv, isKnown, isSwitch);
+  const { occurrences, problems } = split(argv, (name) =>
+    isSwitch(name) ? 'switch' : isKnown(name) ? 'value' : undefined,
+  );
   const all = (name: SpecialFlag): string[] => occurrences.filter((one) => one.name === name).map((one) => one.text);
   const isOn = (name: SpecialFlag): boolean => all(name).at(-1) === 'true';
   const { lists, values } = readLeaves(occurrences, byName, problems);
@@ -45,20 +48,14 @@ export function parseFlags(argv: readonly string[]): Flags {
   };
 }
 
-function split(argv: readonly string[], isKnown: (name: string) => boolean, isSwitch: (name: string) => boolean) {
+function split(argv: readonly string[], kindOf: KindOfFlag) {
   const occurrences: Occurrence[] = [];
   const problems: Problem[] = [];
   const extra: string[] = [];
-  const fail = (source: string, message: string): void => void problems.push({ key: '', source, message });
-  for (let i = 0; i < argv.length; i++) {
-    const match = /^--?([^=-][^=]*)(?:=(.*))?$/s.exec(argv[i]!);
-    const name = match?.[1] ?? '';
-    if (!match) extra.push(argv[i]!);
-    else if (!isKnown(name)) fail('error parsing flags', `flag provided but not defined: -${name}`);
-    else if (match[2] !== undefined) occurrences.push({ name, text: match[2] });
-    else if (isSwitch(name)) occurrences.push({ name, text: 'true' });
-    else if (argv[i + 1] === undefined) fail('error parsing flags', `flag needs an argument: -${name}`);
-    else occurrences.push({ name, text: argv[++i]! });
+  for (const word of flagWordsOf(argv, kindOf)) {
+    if ('problem' in word) problems.push({ key: '', source: 'error parsing flags', message: word.problem });
+    else if ('argumentAt' in word) extra.push(argv[word.argumentAt]!);
+    else occurrences.push({ name: word.name, text: word.value });
   }
   if (extra.length > 0)
     problems.unshift({ key: '', source: '', message: `Unexpected extra arguments: [${extra.join(' ')}]` });

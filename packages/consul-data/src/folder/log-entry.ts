@@ -1,8 +1,8 @@
 import { unpackFirst } from '../archive/unpack';
 import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
+import { VarintReader } from '@tribune/platform/varints';
 import { ConsulFolderError } from './consul-folder-error';
 import type { RequestPart } from '../state/request-parts';
-import { VarintReader } from './varint-reader';
 
 /** An entry of the Raft log as it is on disk. */
 export interface LogEntry {
@@ -47,7 +47,7 @@ export function entryFromMembers(members: PackedMap): LogEntry {
 
 /** In `wal`: the members one after another. */
 export function entryFromWal(frame: Buffer): LogEntry {
-  const reader = new VarintReader(frame);
+  const reader = new VarintReader(frame, damaged);
   return {
     index: reader.number(),
     term: reader.number(),
@@ -156,7 +156,7 @@ const PARTS_MAX = 10_000;
 /** `ChunkInfo` of go-raftchunking, a protobuf message. */
 function partOf(extensions: Buffer): Pick<RequestPart, 'operation' | 'at' | 'count'> {
   const fields = new Map<bigint, bigint>();
-  for (const reader = new VarintReader(extensions); !reader.isAtEnd;) {
+  for (const reader = new VarintReader(extensions, damaged); !reader.isAtEnd;) {
     const tag = reader.uint64();
     if ((tag & 7n) === 0n) fields.set(tag >> 3n, reader.uint64());
     else reader.slice();

@@ -1,8 +1,8 @@
 import { ownedBuffer } from '@tribune/platform';
-import { MsgpackWriter } from '@tribune/platform/msgpack';
+import { MsgpackWriter, type PackedValue } from '@tribune/platform/msgpack';
 import { addressBytes, addressText } from '../transport/codec/address';
 import { Fields, UINT16_MAX, UINT32_MAX, UINT8_MAX } from '../transport/codec/fields';
-import { MsgpackReader, type Value } from '../transport/codec/msgpack-reader';
+import { ValueReader } from '../transport/codec/value-reader';
 import { malformed, overLimit } from '../transport/codec/wire-error';
 import type {
   EventMessage,
@@ -154,7 +154,7 @@ function decodeQuery(fields: Fields): QueryMessage {
 }
 
 /** A query with an unknown kind of filter is still broadcast, but not answered. */
-function decodeFilters(list: readonly Value[]): QueryFilter[] | undefined {
+function decodeFilters(list: readonly PackedValue[]): QueryFilter[] | undefined {
   try {
     return list.map(decodeFilter);
   } catch {
@@ -162,18 +162,18 @@ function decodeFilters(list: readonly Value[]): QueryFilter[] | undefined {
   }
 }
 
-function decodeFilter(value: Value): QueryFilter {
+function decodeFilter(value: PackedValue): QueryFilter {
   if (!Buffer.isBuffer(value)) throw malformed('a query filter is not bytes');
   if (value[0] === FILTER_TAG) {
     const fields = Fields.parse(value, 1);
     return { kind: 'tag', tag: fields.text('Tag'), expression: fields.text('Expr') };
   }
   if (value[0] !== FILTER_NODES) throw malformed(`query filter type ${value[0]} is not supported`);
-  const nodes = new MsgpackReader(value, 1).read();
+  const nodes = new ValueReader(value, 1).read();
   return { kind: 'nodes', nodes: texts(nodes) };
 }
 
-function texts(value: Value): string[] {
+function texts(value: PackedValue): string[] {
   if (value === null) return [];
   if (!Array.isArray(value) || !value.every(Buffer.isBuffer)) throw malformed('expected a list of texts');
   return value.map((text) => text.toString('utf8'));
@@ -191,7 +191,7 @@ function decodeResponse(fields: Fields): QueryResponse {
 }
 
 function decodeRelay(bytes: Buffer): Relay {
-  const reader = new MsgpackReader(bytes, 1);
+  const reader = new ValueReader(bytes, 1);
   const header = Fields.of(reader.read());
   const address = new Fields(header.entries('DestAddr'));
   const to = { host: addressText(address.bytes('IP')), port: address.unsigned('Port', UINT16_MAX) };
@@ -230,7 +230,7 @@ function decodeSlot(fields: Fields): SerfState['events'][number] {
   return { ltime: ltime(fields), events: fields.list('Events').map((event) => decodeEvent(Fields.of(event))) };
 }
 
-function decodeTimes(entries: ReadonlyMap<string, Value>): Map<string, number> {
+function decodeTimes(entries: ReadonlyMap<string, PackedValue>): Map<string, number> {
   const times = new Map<string, number>();
   for (const [name, time] of entries) {
     if (typeof time !== 'number' || time < 0 || time > LTIME_MAX)

@@ -1,7 +1,7 @@
 import { MsgpackWriter } from '@tribune/platform/msgpack';
 import { Fields } from '../transport/codec/fields';
 import { META_BYTES_MAX } from '../transport/codec/message-types';
-import { MsgpackReader } from '../transport/codec/msgpack-reader';
+import { ValueReader } from '../transport/codec/value-reader';
 import { malformed } from '../transport/codec/wire-error';
 
 /** Precedes MessagePack tags; metadata without it is the role of agents before serf protocol 3. */
@@ -34,7 +34,7 @@ export function decodeTags(meta: Uint8Array): Tags {
 }
 
 function readTags(bytes: Buffer): Tags {
-  const value = new MsgpackReader(bytes, 1).read();
+  const value = new ValueReader(bytes, 1).read();
   if (!(value instanceof Map)) throw malformed('tags are not a map');
   const fields = new Fields(value);
   return Object.fromEntries([...value.keys()].map((name) => [name, fields.text(name)]));

@@ -20,9 +20,9 @@ describe('options of a service', () => {
   it('are refused with every problem at once', () => {
     const problems = catchProblems(() => readOptions(SPECS, ['--nope', 'x', '--grpc-address'], {}));
     expect(problems).toEqual([
-      'unknown argument --nope',
+      'flag provided but not defined: -nope',
       'unknown argument x',
-      '--grpc-address needs a value',
+      'flag needs an argument: -grpc-address',
       '--node (or TRIBUNE_NODE) is required: name of the node',
     ]);
   });

@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { CodedError } from '../errors/coded-error';
 import { fileErrorText } from '../errors/file-error';
+import { exactText } from '../hcl/file-text';
 import { V8_TUNING_VARIABLE } from '../memory/v8-flags';
 import { CLOUD_METADATA_VARIABLE } from '../remote/metadata-variable';
+import { flagWordsOf } from '../text/go-flags';
 
 /** One option of a standalone service: `--grpc-address` on the command line, `TRIBUNE_GRPC_ADDRESS` in the environment. */
 export interface OptionSpec {
@@ -28,18 +30,14 @@ export function readOptions<K extends string>(
 ): Record<K, string> {
   const problems: string[] = [];
   const values = new Map<string, string>();
-  for (let i = 0; i < argv.length; i++) {
-    const match = /^--?([a-z][a-z0-9-]*)(?:=(.*))?$/s.exec(argv[i]!);
-    if (!match || !(match[1]! in specs)) {
-      problems.push(`unknown argument ${argv[i]}`);
-    } else {
-      const value = match[2] ?? argv[++i];
-      const name = match[1]! as K;
-      if (specs[name].isSecret)
-        problems.push(`--${name} is a secret: set ${environmentName(name)} or ${environmentName(name)}_FILE`);
-      else if (value === undefined) problems.push(`--${name} needs a value`);
-      else values.set(name, value);
-    }
+  for (const word of flagWordsOf(argv, (name) => (Object.hasOwn(specs, name) ? 'value' : undefined))) {
+    if ('problem' in word) problems.push(word.problem);
+    else if ('argumentAt' in word) problems.push(`unknown argument ${argv[word.argumentAt]}`);
+    else if (!specs[word.name as K].isSecret) values.set(word.name, word.value);
+    else
+      problems.push(
+        `--${word.name} is a secret: set ${environmentName(word.name)} or ${environmentName(word.name)}_FILE`,
+      );
   }
   const secrets = (Object.keys(specs) as K[]).filter((name) => specs[name].isSecret);
   const files = secrets.map((name) => `${name}-file`);
@@ -63,7 +61,7 @@ export function readOptions<K extends string>(
 
 function readSecret(path: string, name: string, problems: string[]): string {
   try {
-    return readFileSync(path, 'utf8').trim();
+    return exactText(readFileSync(path)).trim();
   } catch (error) {
     problems.push(fileErrorText(`${name}_FILE`, path, error));
     return '';

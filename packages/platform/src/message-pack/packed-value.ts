@@ -19,8 +19,8 @@ export interface Unpacked {
 }
 
 /** The value at `start`; a number when it is incomplete: how many bytes from there on are needed to go on. */
-export function unpackAt(bytes: Buffer, start: number): Unpacked | number {
-  const unpacker = new Unpacker(bytes, start);
+export function unpackAt(bytes: Buffer, start: number, membersMax = MEMBERS_MAX): Unpacked | number {
+  const unpacker = new Unpacker(bytes, membersMax, start);
   try {
     return { value: unpacker.value(0), end: unpacker.at };
   } catch (error) {
@@ -50,6 +50,7 @@ class Unpacker {
 
   constructor(
     private readonly bytes: Buffer,
+    private readonly membersMax: number,
     public at: number,
     private readonly start = at,
   ) {}
@@ -139,7 +140,7 @@ class Unpacker {
 
   private count(members: number): void {
     this.members += members;
-    if (this.members > MEMBERS_MAX) throw new MsgpackError(`a value has more than ${MEMBERS_MAX} members`);
+    if (this.members > this.membersMax) throw new MsgpackError(`a value has more than ${this.membersMax} members`);
   }
 
   /** Moves behind the next `count` bytes and returns where they start. */

@@ -6,7 +6,7 @@
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { LevelReader } from './level-reader';
+import { VarintReader } from '@tribune/platform/varints';
 
 const BLOCK_BYTES = 32 * 1024;
 const HEADER_BYTES = 7;
@@ -55,14 +55,14 @@ function* editsIn(manifest: Buffer): Iterable<Buffer> {
 
 /** A table that moves to another level is removed first, and then added. */
 function apply(edit: Buffer, tables: Set<number>): void {
-  const reader = new LevelReader(edit);
+  const reader = new VarintReader(edit);
   while (!reader.isAtEnd) {
-    const tag = reader.varint();
+    const tag = reader.number();
     const field = FIELDS[tag];
     if (!field) throw new RangeError(`the manifest has the unknown tag ${tag}`);
     const [numbers, texts] = field;
-    const [, table] = Array.from({ length: numbers }, () => reader.varint());
-    for (let text = 0; text < texts; text++) reader.skip(reader.varint());
+    const [, table] = Array.from({ length: numbers }, () => reader.number());
+    for (let text = 0; text < texts; text++) reader.slice();
     if (tag === REMOVED_TABLE) tables.delete(table!);
     if (tag === ADDED_TABLE) tables.add(table!);
   }

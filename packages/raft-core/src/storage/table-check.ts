@@ -9,8 +9,8 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32c } from '@tribune/platform/crc32c';
+import { VarintReader } from '@tribune/platform/varints';
 import { tablesInUse } from './level-manifest';
-import { LevelReader } from './level-reader';
 import { asDamage } from './storage-error';
 
 const FOOTER_BYTES = 48;
@@ -41,7 +41,7 @@ export async function findDamagedTable(directory: string): Promise<string | unde
 function isSound(table: Buffer): boolean {
   if (table.byteLength < FOOTER_BYTES || !table.subarray(-MAGIC.byteLength).equals(MAGIC)) return false;
   try {
-    const footer = new LevelReader(table.subarray(-FOOTER_BYTES));
+    const footer = new VarintReader(table.subarray(-FOOTER_BYTES));
     const meta = validBlock(table, handleIn(footer));
     const index = validBlock(table, handleIn(footer));
     if (!index || !meta) return false;
@@ -65,14 +65,14 @@ function validBlock(table: Buffer, { offset, size }: BlockHandle): Buffer | unde
 /** The values of an index block: one handle per data block. */
 function* handlesIn(index: Buffer): Iterable<BlockHandle> {
   const restarts = index.readUInt32LE(index.byteLength - 4);
-  const reader = new LevelReader(index.subarray(0, index.byteLength - 4 * (restarts + 1)));
+  const reader = new VarintReader(index.subarray(0, index.byteLength - 4 * (restarts + 1)));
   while (!reader.isAtEnd) {
-    reader.varint();
-    const keyBytes = reader.varint();
-    reader.varint();
-    reader.skip(keyBytes);
+    reader.number();
+    const keyBytes = reader.number();
+    reader.number();
+    reader.slice(keyBytes);
     yield handleIn(reader);
   }
 }
 
-const handleIn = (reader: LevelReader): BlockHandle => ({ offset: reader.varint(), size: reader.varint() });
+const handleIn = (reader: VarintReader): BlockHandle => ({ offset: reader.number(), size: reader.number() });

@@ -1,20 +1,21 @@
-import { MsgpackReader, type Value } from './msgpack-reader';
+import type { PackedValue } from '@tribune/platform/msgpack';
+import { ValueReader } from './value-reader';
 import { malformed } from './wire-error';
 
 const NOTHING = Buffer.alloc(0);
 
 /** A decoded struct. As in Go, an absent or nil field has the zero value; a field of another type is an error. */
 export class Fields {
-  constructor(private readonly map: ReadonlyMap<string, Value>) {}
+  constructor(private readonly map: ReadonlyMap<string, PackedValue>) {}
 
-  static of(value: Value): Fields {
+  static of(value: PackedValue): Fields {
     if (!(value instanceof Map)) throw malformed('expected a MessagePack map');
     return new Fields(value);
   }
 
   /** The struct at `offset`; bytes after it are ignored. */
   static parse(bytes: Buffer, offset = 0): Fields {
-    return Fields.of(new MsgpackReader(bytes, offset).read());
+    return Fields.of(new ValueReader(bytes, offset).read());
   }
 
   bytes(name: string): Buffer {
@@ -49,14 +50,14 @@ export class Fields {
     return value;
   }
 
-  list(name: string): readonly Value[] {
+  list(name: string): readonly PackedValue[] {
     const value = this.map.get(name) ?? [];
     if (!Array.isArray(value)) throw wrongType(name, 'a list');
     return value;
   }
 
-  entries(name: string): ReadonlyMap<string, Value> {
-    const value = this.map.get(name) ?? new Map<string, Value>();
+  entries(name: string): ReadonlyMap<string, PackedValue> {
+    const value = this.map.get(name) ?? new Map<string, PackedValue>();
     if (!(value instanceof Map)) throw wrongType(name, 'a map');
     return value;
   }

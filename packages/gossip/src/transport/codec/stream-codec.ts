@@ -7,8 +7,7 @@ import { Fields, UINT32_MAX } from './fields';
 import { compressSteps, decompressSteps } from './lzw';
 import { decodeEndpoint, decodeMeta, nodeName } from './message-codec';
 import { DECOMPRESSED_BYTES_MAX, MessageType, STATE_NAMES, STREAM_BYTES_MAX, STREAM_NODES_MAX } from './message-types';
-import { ValueScanner } from './msgpack-head';
-import { MsgpackReader } from './msgpack-reader';
+import { valueAt, ValueReader } from './value-reader';
 import { compressedBytes } from './packet-codec';
 import { decrypt, encrypt, ENCRYPTION_OVERHEAD_BYTES } from './encryption';
 import { malformed, overLimit } from './wire-error';
@@ -92,7 +91,7 @@ function* compressed(body: Buffer): Generator<void, Buffer> {
  * Decodes an exchange in turns: each `next` reads up to {@link STATES_PER_TURN} members; the last returns the result.
  */
 export function* decodeExchange(body: Buffer, defaultPort: number): Generator<void, StateExchange> {
-  const reader = new MsgpackReader(body, 1);
+  const reader = new ValueReader(body, 1);
   const header = exchangeHeader(Fields.of(reader.read()));
   const states: PushedState[] = [];
   for (let i = 0; i < header.nodes; i++) {
@@ -125,7 +124,7 @@ function exchangeHeader(fields: Fields): { nodes: number; userStateBytes: number
 
 /** `[8]{UserMsgLen}bytes` */
 export function decodeUserStream(body: Buffer): Buffer {
-  const reader = new MsgpackReader(body, 1);
+  const reader = new ValueReader(body, 1);
   const length = Fields.of(reader.read()).unsigned('UserMsgLen', UINT32_MAX);
   if (length > STREAM_BYTES_MAX) throw overLimit('user message in bytes', STREAM_BYTES_MAX);
   if (reader.offset + length > body.length) throw malformed('user message is truncated');
@@ -138,12 +137,14 @@ export const encodeStreamError = (reason: string): Buffer =>
 
 export const decodeStreamError = (body: Buffer): string => Fields.parse(body, 1).text('Error');
 
+/** An incomplete value is read again when more has arrived, so it must be cheap. Real ones have fewer than 20 members. */
+const FRAMED_MEMBERS_MAX = 256;
+
 /**
  * Detects when a stream message is complete. Plain streams have no length prefix and the connection stays open, so the
  * structure itself must be parsed.
  */
 export class StreamFraming {
-  private scanner: ValueScanner | undefined;
   private valuesLeft = 1;
   private tailBytes = 0;
   private hasHeader = false;
@@ -156,11 +157,9 @@ export class StreamFraming {
     if (type === MessageType.encrypt) return this.encrypted(bytes);
     if (!STREAM_TYPES.has(type)) throw malformed(`message type ${type} is not allowed on a stream`);
     while (this.valuesLeft > 0) {
-      this.scanner ??= new ValueScanner(this.at);
-      const end = this.scanner.scan(bytes);
-      if (end === undefined) return undefined;
-      this.scanner = undefined;
-      this.at = end;
+      const read = valueAt(bytes, this.at, FRAMED_MEMBERS_MAX);
+      if (!read) return undefined;
+      this.at = read.end;
       this.valuesLeft -= 1;
       if (!this.hasHeader) this.readHeader(type, bytes);
     }
