@@ -7,6 +7,8 @@ const PARTS = {
   re2: /^re2js$/,
   jose: /^jose$/,
   age: /^age-encryption$/,
+  ipaddr: /^ipaddr\.js$/,
+  socks: /^socks$/,
   cloud: /^@tribune\/cloud$/,
   asn1: /^asn1js$/,
   xml: /^@xmldom\/xmldom$/,

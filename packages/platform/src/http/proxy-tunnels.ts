@@ -4,7 +4,6 @@ import { connect, type ConnectionOptions } from 'node:tls';
 import { timeoutSignal } from '../clock/clock';
 import { joinHostPort } from '../errors/dial-error';
 import { openRequest, type Asked } from './send-request';
-import { dialSocks } from './socks';
 import { addressOf, isSocks, proxyHeaders } from './through-proxy';
 
 type Connected = (error: Error | null, connection: Duplex) => void;
@@ -27,10 +26,9 @@ export class ProxyTunnels extends Agent {
 
   override createConnection(options: ConnectionOptions, connected?: Connected): undefined {
     const { host = '', port = 0 } = options;
-    const limit = timeoutSignal(TUNNEL_MS);
     const opened = isSocks(this.proxy)
-      ? dialSocks(this.proxy, { host, port: Number(port) }, limit)
-      : openTunnel(this.proxy, joinHostPort(host, Number(port)), limit);
+      ? dialSocks(this.proxy, { host, port: Number(port) })
+      : openTunnel(this.proxy, joinHostPort(host, Number(port)), timeoutSignal(TUNNEL_MS));
     opened.then(
       (socket) => connected!(null, this.isTls ? connect({ ...options, socket }) : socket),
       // Without a connection, as Node's own agent.
@@ -39,7 +37,20 @@ export class ProxyTunnels extends Agent {
   }
 }
 
-/** By an HTTP proxy (RFC 9110, 9.3.6). */
+/** The proxy also looks up the name. */
+async function dialSocks(proxy: URL, destination: { readonly host: string; readonly port: number }): Promise<Duplex> {
+  const { SocksClient } = require('socks') as typeof import('socks');
+  const [userId, password] = [decodeURIComponent(proxy.username), decodeURIComponent(proxy.password)];
+  const address = { host: proxy.hostname.replace(/^\[|\]$/g, ''), port: Number(proxy.port) || 1080 };
+  const options = { proxy: { ...address, type: 5, userId, password }, destination, timeout: TUNNEL_MS } as const;
+  const { socket } = await SocksClient.createConnection({ ...options, command: 'connect' }).catch((error: Error) => {
+    // The library's error carries the password.
+    throw new Error(`the SOCKS proxy does not connect to ${destination.host}: ${error.message}`);
+  });
+  return socket;
+}
+
+/** By an HTTP proxy (RFC 9110, 9.3.6). As in Go, its refusal is an error, and never the response of the target. */
 function openTunnel(proxy: URL, target: string, signal: AbortSignal): Promise<Duplex> {
   return new Promise((resolve, reject) => {
     const asked = { ...addressOf(proxy), headers: { host: target, ...proxyHeaders(proxy) } };

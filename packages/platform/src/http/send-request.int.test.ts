@@ -95,8 +95,8 @@ test('a SOCKS proxy connects to any host, with a password', async () => {
   const through = (host: string, password: string) =>
     ask(throughProxy({ host, port: 443 }, { HTTP_PROXY: `socks5://me:${password}@127.0.0.1:${proxy}` }));
   expect(await through('web', 'wo')).toBe('it is web:443');
-  await expect(through('none', 'wo')).rejects.toThrow('the proxy does not connect to none: host unreachable');
-  await expect(through('web', 'no')).rejects.toThrow('the SOCKS proxy does not accept the password');
+  await expect(through('none', 'wo')).rejects.toThrow(/does not connect to none: .*HostUnreachable/);
+  await expect(through('web', 'no')).rejects.toThrow('Authentication failed');
 });
 
 test('TLS goes through a tunnel of the proxy to the server, whose certificate is verified for an IP address, too', async () => {

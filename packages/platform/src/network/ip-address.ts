@@ -1,4 +1,4 @@
-import { isIPv4, isIPv6 } from 'node:net';
+import { addressBytes, addressText } from './address-bytes';
 
 const ALL_ONES = { 4: (1n << 32n) - 1n, 6: (1n << 128n) - 1n } as const;
 
@@ -13,12 +13,12 @@ export class IpAddress {
   /** `10.0.0.1`, `10.0.0.0/8` and the same in IPv6; undefined for anything else. */
   static parse(text: string): IpAddress | undefined {
     const [address = '', length, ...rest] = text.split('/');
-    const family = isIPv4(address) ? 4 : isIPv6(address) ? 6 : undefined;
-    if (family === undefined || rest.length > 0) return undefined;
-    const bits = family === 4 ? 32 : 128;
+    const bytes = addressBytes(address);
+    if (!bytes || rest.length > 0) return undefined;
+    const bits = 8 * bytes.length;
     if (length !== undefined && !(/^\d+$/.test(length) && Number(length) <= bits)) return undefined;
-    const value = family === 4 ? valueOfV4(address) : valueOfV6(address);
-    return new IpAddress(family, value, length === undefined ? bits : Number(length));
+    const value = BigInt(`0x${Buffer.from(bytes).toString('hex')}`);
+    return new IpAddress(bits === 32 ? 4 : 6, value, length === undefined ? bits : Number(length));
   }
 
   get bits(): number {
@@ -58,22 +58,10 @@ export class IpAddress {
   /** Without the prefix length. */
   get address(): string {
     const hex = this.value.toString(16).padStart(this.bits / 4, '0');
-    if (this.family === 4) return [0, 2, 4, 6].map((at) => Number.parseInt(hex.slice(at, at + 2), 16)).join('.');
-    return new URL(`http://[${hex.match(/.{4}/g)!.join(':')}]`).hostname.slice(1, -1);
+    return addressText(Buffer.from(hex, 'hex'))!;
   }
 
   toString(): string {
     return this.prefixLength === this.bits ? this.address : `${this.address}/${this.prefixLength}`;
   }
-}
-
-const valueOfV4 = (text: string): bigint => text.split('.').reduce((value, part) => value * 256n + BigInt(part), 0n);
-
-/** `URL` brings every spelling into one with groups and at most one `::`. */
-function valueOfV6(text: string): bigint {
-  const [head = '', tail] = new URL(`http://[${text.replace(/%.*/, '')}]`).hostname.slice(1, -1).split('::');
-  const groups = (part: string): string[] => (part === '' ? [] : part.split(':'));
-  const after = groups(tail ?? '');
-  const zeros = Array<string>(8 - groups(head).length - after.length).fill('0');
-  return [...groups(head), ...zeros, ...after].reduce((value, group) => value * 65536n + BigInt(`0x${group}`), 0n);
 }

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { isIP } from 'node:net';
-import { addressBytes } from './address-bytes';
+import { addressBytes } from '../network/address-bytes';
 import type { CertificateContent } from './content';
 import { bits, implicit, integer, octets, oid, sequence, tagged, yes, type Der } from './der';
 
@@ -79,7 +79,7 @@ export type RequestedNames = Pick<CertificateContent, 'dnsNames' | 'ipAddresses'
 
 const namesOf = ({ dnsNames = [], ipAddresses = [], uris = [] }: RequestedNames): readonly Der[] => [
   ...dnsNames.map((name) => implicit(2, Buffer.from(name))),
-  ...ipAddresses.filter((address) => isIP(address)).map((address) => implicit(7, addressBytes(address))),
+  ...ipAddresses.filter((address) => isIP(address)).map((address) => implicit(7, addressBytes(address)!)),
   ...uris.map((uri) => implicit(6, Buffer.from(uri))),
 ];
 

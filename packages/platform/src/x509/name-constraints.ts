@@ -1,4 +1,4 @@
-import { addressBytes } from './address-bytes';
+import { addressBytes } from '../network/address-bytes';
 import { bytesOf, childrenOf, contentOf, parse, tagOf, textOf, type Element } from './ber';
 import { NAME_CONSTRAINTS } from './extensions';
 import { extensionOf, subjectNameOf } from './issue';
@@ -75,7 +75,7 @@ const uriName = (host: string, matches: typeof isHost): Name => ({
 
 /** A constraint is a network's address, followed by its mask. */
 function addressName(address: string): Name {
-  const bytes = addressBytes(address);
+  const bytes = addressBytes(address)!;
   const isInRange = (range: Uint8Array): boolean =>
     range.length === 2 * bytes.length &&
     bytes.every((byte, at) => ((byte ^ range[at]!) & range[bytes.length + at]!) === 0);

@@ -18,7 +18,7 @@ test('names that openssl has written are read', () => {
     publicKey: expect.stringMatching(/^-----BEGIN PUBLIC KEY-----/),
     uris: ['spiffe://a.consul/ns/default/dc/dc1/svc/web'],
     dnsNames: ['a.example'],
-    ipAddresses: ['10.0.0.1', 'fd00:0:0:0:0:0:0:1'],
+    ipAddresses: ['10.0.0.1', 'fd00::1'],
     emailAddresses: ['a@b.c'],
   });
 });

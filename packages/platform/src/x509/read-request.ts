@@ -1,5 +1,5 @@
 import { createPublicKey } from 'node:crypto';
-import { addressText } from './address-bytes';
+import { addressText } from '../network/address-bytes';
 import { bytesOf, childrenOf, contentOf, isOid, octetsOf, parse, tagOf, type Element } from './ber';
 import { REQUESTED_EXTENSIONS, SUBJECT_ALT_NAME } from './extensions';
 
@@ -35,7 +35,7 @@ export function readRequest(pem: string): RequestedCertificate {
     uris: texts(URI),
     dnsNames: texts(DNS),
     emailAddresses: texts(EMAIL),
-    ipAddresses: names.filter((name) => tagOf(name) === IP).map((name) => addressText(contentOf(name))),
+    ipAddresses: names.filter((name) => tagOf(name) === IP).map((name) => addressText(contentOf(name)) ?? ''),
   };
 }
 

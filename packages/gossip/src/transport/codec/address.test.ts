@@ -16,6 +16,7 @@ describe('addresses', () => {
   it.each([
     ['::ffff:10.0.0.1', '10.0.0.1'],
     ['2001:0DB8:0000::0001', '2001:db8::1'],
+    ['::10.0.0.1', '::a00:1'],
     ['fe80::1%eth0', 'fe80::1'],
     ['64:ff9b::192.0.2.1', '64:ff9b::c000:201'],
   ])('%s is compared as %s', (text, canonical) => expect(canonicalAddress(text)).toBe(canonical));
