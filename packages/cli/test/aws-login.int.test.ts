@@ -17,7 +17,7 @@ const ROLE = `<Role><Path>/shop/</Path><Arn>${ARN}</Arn><RoleName>web</RoleName>
   <Tags><member><Key>team</Key><Value>green</Value></member></Tags></Role>`;
 
 /** As Amazon does it: from the headers that were signed, as they have arrived. */
-function hasSignature({ headers, url }: IncomingMessage, body: string): boolean {
+async function hasSignature({ headers, url }: IncomingMessage, body: string): Promise<boolean> {
   const [, region, service, names] =
     /Credential=[^/]+\/\d+\/([^/]+)\/([^/]+)\/.*SignedHeaders=([^,]+)/.exec(headers.authorization!) ?? [];
   const given = Object.fromEntries(names!.split(';').map((name) => [name, String(headers[name])]));
@@ -25,7 +25,7 @@ function hasSignature({ headers, url }: IncomingMessage, body: string): boolean 
   const { host, 'x-amz-date': _, 'x-amz-security-token': _token, 'x-amz-content-sha256': _hash, ...more } = given;
   const request = { method: 'POST', host: host!, path: url!, query: {}, headers: more, bodyHash: hashOf(body) };
   const scope = { region: region!, service: service! };
-  return signedHeaders(request, CREDENTIALS, scope, new Date(time))['authorization'] === headers.authorization;
+  return (await signedHeaders(request, CREDENTIALS, scope, new Date(time)))['authorization'] === headers.authorization;
 }
 
 let agent: CliAgent;
@@ -35,7 +35,7 @@ beforeAll(async () => {
   agent = await CliAgent.start(ACCESS, SECRET);
   amazon = createServer(async (request, response) => {
     const body = (await readLimited(request, 10_000)).toString();
-    const isSigned = hasSignature(request, body);
+    const isSigned = await hasSignature(request, body);
     answered.push(new URLSearchParams(body).get('Action')!);
     response.writeHead(isSigned ? 200 : 403, { 'content-type': 'text/xml' });
     response.end(isSigned ? (body.includes('GetRole') ? ROLE : CALLER) : '<Message>SignatureDoesNotMatch</Message>');

@@ -6,6 +6,8 @@ import { build } from 'esbuild';
 const PARTS = {
   re2: /^re2js$/,
   jose: /^jose$/,
+  oidc: /^openid-client$/,
+  aws: /^@(aws-sdk|smithy)\//,
   age: /^age-encryption$/,
   ipaddr: /^ipaddr\.js$/,
   socks: /^socks$/,
@@ -22,10 +24,10 @@ export const partFile = (name) => `part-${name}.js`;
 /** `plugin` leaves these modules out of a file; `buildParts` then makes theirs. */
 export function parts() {
   const modules = new Map();
-  const plugin = {
+  const pluginFor = (chosen) => ({
     name: 'parts',
     setup(context) {
-      for (const [name, filter] of Object.entries(PARTS))
+      for (const [name, filter] of Object.entries(chosen))
         context.onResolve({ filter }, ({ path, resolveDir, kind, pluginData }) => {
           if (pluginData) return undefined;
           return context.resolve(path, { resolveDir, kind, pluginData: true }).then(({ path: file }) => {
@@ -39,13 +41,15 @@ export function parts() {
         contents: `module.exports = require('./${partFile(name)}')['${path}']();`,
       }));
     },
-  };
+  });
   const buildPart = (options, folder, name, files) => {
     const lines = Array.from(files, ([path, file]) => `exports['${path}'] = () => require(${JSON.stringify(file)});`);
     const stdin = { contents: lines.join('\n'), resolveDir: folder };
-    return build({ ...options, stdin, outfile: join(folder, partFile(name)) });
+    // The providers of auto-join share AWS's libraries with the services.
+    const plugins = [...(options.plugins ?? []), ...(name === 'cloud' ? [pluginFor({ aws: PARTS.aws })] : [])];
+    return build({ ...options, plugins, stdin, outfile: join(folder, partFile(name)) });
   };
   const buildParts = (options, folder) =>
     Promise.all(Array.from(modules, ([name, files]) => buildPart(options, folder, name, files)));
-  return { plugin, buildParts };
+  return { plugin: pluginFor(PARTS), buildParts };
 }

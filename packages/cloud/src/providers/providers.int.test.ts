@@ -32,6 +32,7 @@ describe('aws', () => {
     AWS_ENDPOINT_URL: mock.url,
     AWS_EC2_METADATA_SERVICE_ENDPOINT: mock.url,
   });
+  beforeAll(() => void (process.env.AWS_EC2_METADATA_SERVICE_ENDPOINT = mock.url));
   const QUERY = 'provider=aws tag_key=role tag_value="a server"';
   const KEYS = 'region=eu-west-1 access_key_id=own secret_access_key=x';
   const instance = (n) => `<item><privateIpAddress>10.0.0.${n}</privateIpAddress><ipAddress>192.0.2.${n}</ipAddress>
@@ -113,7 +114,8 @@ describe('aws', () => {
     };
     mock.respond = ({ path, headers, body }) => {
       if (path === '/v4/task') return { TaskARN: 'arn:aws:ecs:sa-east-1:1:task/a' };
-      if (path === '/v2/credentials/1') return { AccessKeyId: 'task', SecretAccessKey: 'x', Token: 't' };
+      if (path === '/v2/credentials/1')
+        return { AccessKeyId: 'task', SecretAccessKey: 'x', Token: 't', Expiration: '2000-01-01T00:00:00Z' };
       return actions[String(headers['x-amz-target']).split('.')[1]](JSON.parse(body.toString()));
     };
     const container = {

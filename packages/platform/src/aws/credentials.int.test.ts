@@ -69,4 +69,4 @@ test('credentials are renewed shortly before they expire, and used on while that
 });
 
 test('profiles that name one another as their source are refused', () =>
-  expect(keyOf('ring')).rejects.toThrow('has role_arn, but no source_profile or credential_source with credentials'));
+  expect(keyOf('ring')).rejects.toThrow('Detected a cycle'));

@@ -6,7 +6,7 @@ export { iamEndpoint, isAwsHost, preferredEndpoint, regionalEndpoint } from './p
 export { configuredRegion, endpointFrom, environmentOf, findCredentials, type AwsSettings } from './credentials';
 export { machineRegion } from './machine';
 export { askAws } from './request';
-export type { AwsRole } from './roles';
+export type { AwsRole } from './providers';
 export { askSigned, FORM, type AwsCall } from './signed-request';
 export {
   EMPTY_HASH,

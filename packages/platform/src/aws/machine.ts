@@ -1,44 +1,14 @@
 /** What AWS tells the instance or container that this process runs in. */
-import { readFile } from 'node:fs/promises';
-import { askMetadata } from '../remote/metadata';
+import { askMetadata, requireMetadata } from '../remote/metadata';
 import { jsonOf, type Environment } from '../remote/request';
-import type { Temporary } from '../remote/temporary-secrets';
-import type { AwsCredentials } from './signature';
 
 const CONTAINER_SERVICE = 'http://169.254.170.2';
 const INSTANCE_SERVICE = { IPv4: 'http://169.254.169.254', IPv6: 'http://[fd00:ec2::254]' };
 
-/** Reads the JSON in which metadata services and `credential_process` give credentials. */
-export function credentialsIn(text: string, source: string): Temporary<AwsCredentials> {
-  const given = jsonOf<Readonly<Record<string, string | undefined>>>(text, `the output of ${source}`);
-  const { AccessKeyId: accessKeyId, SecretAccessKey: secretAccessKey, Token, SessionToken, Expiration = '' } = given;
-  if (!accessKeyId || !secretAccessKey) throw new Error(`the output of ${source} has no credentials`);
-  return {
-    value: { accessKeyId, secretAccessKey, sessionToken: Token ?? SessionToken ?? '' },
-    expiresMs: Date.parse(Expiration),
-  };
-}
-
-export const isInContainer = (env: Environment): boolean =>
-  Boolean(env['AWS_CONTAINER_CREDENTIALS_RELATIVE_URI'] || env['AWS_CONTAINER_CREDENTIALS_FULL_URI']);
-
-/** Returns the credentials of an ECS task's role, or of an EKS pod's identity. */
-export async function containerCredentials(env: Environment): Promise<Temporary<AwsCredentials>> {
-  const file = env['AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE'];
-  const authorization = file ? (await readFile(file, 'utf8')).trim() : env['AWS_CONTAINER_AUTHORIZATION_TOKEN'];
-  const headers: Readonly<Record<string, string>> = authorization ? { authorization } : {};
-  const path = env['AWS_CONTAINER_CREDENTIALS_RELATIVE_URI'] ?? '';
-  const override = env[path ? 'AWS_CONTAINER_CREDENTIALS_ENDPOINT' : 'AWS_CONTAINER_CREDENTIALS_FULL_URI'];
-  const text = await askMetadata({ usual: CONTAINER_SERVICE, override, path, headers });
-  return credentialsIn(text, "the container's credential service");
-}
-
-/** Returns the credentials of an EC2 instance's role. */
-export async function instanceCredentials(env: Environment): Promise<Temporary<AwsCredentials>> {
-  const ask = await instanceSession(env);
-  const roles = '/latest/meta-data/iam/security-credentials/';
-  const [role = ''] = (await ask(roles)).split('\n');
-  return credentialsIn(await ask(roles + encodeURIComponent(role.trim())), "the instance's metadata service");
+/** Throws if the instance's metadata service may not be asked. */
+export function requireInstance(env: Environment): void {
+  if (env['AWS_EC2_METADATA_DISABLED']?.toLowerCase() === 'true') throw new Error('AWS_EC2_METADATA_DISABLED is true');
+  requireMetadata(env['AWS_EC2_METADATA_SERVICE_ENDPOINT']);
 }
 
 /** Returns the region of the ECS task or EC2 instance. */
@@ -59,7 +29,7 @@ const lacksSessions = ({ status, isSilent }: { readonly status?: number; readonl
 
 /** Opens a session of IMDSv2, and returns what sends requests within it. As AWS's SDKs do, it falls back to IMDSv1. */
 async function instanceSession(env: Environment): Promise<(path: string) => Promise<string>> {
-  if (env['AWS_EC2_METADATA_DISABLED']?.toLowerCase() === 'true') throw new Error('AWS_EC2_METADATA_DISABLED is true');
+  requireInstance(env);
   const isV6 = env['AWS_EC2_METADATA_SERVICE_ENDPOINT_MODE']?.toLowerCase() === 'ipv6';
   const service = {
     usual: INSTANCE_SERVICE[isV6 ? 'IPv6' : 'IPv4'],

@@ -6,22 +6,24 @@ import type { Environment } from '../remote/request';
 /** The settings of one profile in AWS's shared `config` and `credentials` files. */
 export interface AwsProfile {
   readonly name: string;
+  readonly files: { readonly configFilepath: string; readonly filepath: string };
   readonly settings: ReadonlyMap<string, string>;
 }
 
-/** Reads a profile, by default the one that `AWS_PROFILE` selects. A setting in `credentials` overrides the same one in `config`. */
-export function readProfile(
-  env: Environment,
-  name = env['AWS_PROFILE'] || env['AWS_DEFAULT_PROFILE'] || 'default',
-): AwsProfile {
-  const config = textOf(env['AWS_CONFIG_FILE'] || join(homedir(), '.aws/config'));
-  const credentials = textOf(env['AWS_SHARED_CREDENTIALS_FILE'] || join(homedir(), '.aws/credentials'));
+/** Reads the profile that `AWS_PROFILE` selects. A setting in `credentials` overrides the same one in `config`. */
+export function readProfile(env: Environment): AwsProfile {
+  const name = env['AWS_PROFILE'] || env['AWS_DEFAULT_PROFILE'] || 'default';
+  const files = {
+    configFilepath: env['AWS_CONFIG_FILE'] || join(homedir(), '.aws/config'),
+    filepath: env['AWS_SHARED_CREDENTIALS_FILE'] || join(homedir(), '.aws/credentials'),
+  };
+  const [config, credentials] = [textOf(files.configFilepath), textOf(files.filepath)];
   const settings = [
     ...(name === 'default' ? section(config, name) : []),
     ...section(config, `profile ${name}`),
     ...section(credentials, name),
   ];
-  return { name, settings: new Map(settings) };
+  return { name, files, settings: new Map(settings) };
 }
 
 /** Both files are optional. */

@@ -1,4 +1,5 @@
-import { createHash, createHmac } from 'node:crypto';
+import { createHash } from 'node:crypto';
+import { sdk } from './sdk';
 
 export interface AwsCredentials {
   readonly accessKeyId: string;
@@ -23,8 +24,6 @@ export interface UnsignedRequest {
 export const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 export const EMPTY_HASH = hashOf('');
 
-const hmac = (key: string | Buffer, text: string): Buffer => createHmac('sha256', key).update(text).digest();
-
 /** As RFC 3986 wants it. */
 export const encodedText = (text: string): string =>
   encodeURIComponent(text).replace(/[!'()*]/g, (one) => `%${one.charCodeAt(0).toString(16).toUpperCase()}`);
@@ -43,31 +42,15 @@ export interface SignatureScope {
 }
 
 /** The headers of a request, with its signature (AWS Signature Version 4). */
-export function signedHeaders(
+export async function signedHeaders(
   { method, host, path, query, headers, bodyHash }: UnsignedRequest,
-  { accessKeyId, secretAccessKey, sessionToken }: AwsCredentials,
-  { region, service }: SignatureScope,
-  now: Date,
-): Readonly<Record<string, string>> {
-  const time = now.toISOString().replace(/[-:]|\.\d+/g, '');
-  const day = time.slice(0, 8);
-  const all: Readonly<Record<string, string>> = {
-    ...headers,
-    host,
-    'x-amz-content-sha256': bodyHash,
-    'x-amz-date': time,
-    ...(sessionToken !== '' && { 'x-amz-security-token': sessionToken }),
-  };
-  const names = Object.keys(all).sort();
-  const lines = names.map((name) => `${name}:${all[name]!.trim()}\n`).join('');
-  const signed = names.join(';');
-  const request = [method, path, encodedQuery(query), lines, signed, bodyHash].join('\n');
-  const scope = `${day}/${region}/${service}/aws4_request`;
-  const text = ['AWS4-HMAC-SHA256', time, scope, hashOf(request)].join('\n');
-  const key = [region, service, 'aws4_request'].reduce<Buffer>(hmac, hmac(`AWS4${secretAccessKey}`, day));
-  const signature = hmac(key, text).toString('hex');
-  return {
-    ...all,
-    authorization: `AWS4-HMAC-SHA256 Credential=${accessKeyId}/${scope}, SignedHeaders=${signed}, Signature=${signature}`,
-  };
+  credentials: AwsCredentials,
+  scope: SignatureScope,
+  signingDate: Date,
+): Promise<Readonly<Record<string, string>>> {
+  const sha256 = sdk.serde().Hash.bind(null, 'sha256');
+  const signer = new (sdk.signature().SignatureV4)({ ...scope, credentials, sha256, uriEscapePath: false });
+  const all = { ...headers, host, 'x-amz-content-sha256': bodyHash };
+  const request = { method, protocol: 'https:', hostname: host, path, query, headers: all };
+  return (await signer.sign(request, { signingDate })).headers;
 }

@@ -20,11 +20,11 @@ export function askSigned(
   scope: SignatureScope,
 ): Promise<IncomingMessage> {
   const unsigned = { method: 'POST', host: url.host, path: url.pathname, query: {}, headers, bodyHash: hashOf(body) };
-  return withRetries(() =>
+  return withRetries(async () =>
     askAws({
       method: 'POST',
       url,
-      headers: signedHeaders(unsigned, credentials, scope, new Date(systemClock.wallMs())),
+      headers: await signedHeaders(unsigned, credentials, scope, new Date(systemClock.wallMs())),
       body,
     }),
   );

@@ -47,7 +47,7 @@ export async function awsBearerToken(flags: AwsFlags, env: Environment): Promise
   const own: Headers = serverId === '' ? {} : { 'x-consul-iam-serverid': serverId };
   const details = flags['aws-include-entity'] ? await detailsRequest(sts, signer, own, flags['aws-iam-endpoint']) : {};
   const body = formOf({ Action: 'GetCallerIdentity', Version: '2011-06-15' });
-  const headers = signed(sts, body, { ...own, ...details }, signer);
+  const headers = await signed(sts, body, { ...own, ...details }, signer);
   const base64 = (part: string): string => Buffer.from(part).toString('base64');
   return JSON.stringify({
     iam_http_request_method: 'POST',
@@ -61,7 +61,12 @@ export async function awsBearerToken(flags: AwsFlags, env: Environment): Promise
 async function detailsRequest(sts: URL, signer: Signer, own: Headers, endpoint: string): Promise<Headers> {
   const query = formOf({ Action: 'GetCallerIdentity', Version: '2011-06-15' });
   const length = { 'content-length': String(query.length) };
-  const asked = { method: 'POST', url: sts, headers: { ...signed(sts, query, {}, signer), ...length }, body: query };
+  const asked = {
+    method: 'POST',
+    url: sts,
+    headers: { ...(await signed(sts, query, {}, signer)), ...length },
+    body: query,
+  };
   const answer = (await readLimited(await askAws(asked), ANSWER_MAX)).toString();
   const [, kind, name] =
     /:(user|assumed-role|role)\/(?:.*\/)?([^/]+)$/.exec(
@@ -77,7 +82,7 @@ async function detailsRequest(sts: URL, signer: Signer, own: Headers, endpoint: 
   return {
     [`${DETAILS}-method`]: 'POST',
     [`${DETAILS}-url`]: iam.href,
-    [`${DETAILS}-headers`]: headersJson(signed(iam, body, own, { ...signer, scope })),
+    [`${DETAILS}-headers`]: headersJson(await signed(iam, body, own, { ...signer, scope })),
     [`${DETAILS}-body`]: body,
   };
 }
@@ -87,7 +92,7 @@ const roleArn = (arn: string): string => arn.replace(/(:assumed-role\/[^/]+)\/[^
 
 const formOf = (members: Readonly<Record<string, string>>): string => new URLSearchParams(members).toString();
 
-const signed = (url: URL, body: string, more: Headers, { credentials, scope, now }: Signer): Headers => {
+const signed = (url: URL, body: string, more: Headers, { credentials, scope, now }: Signer): Promise<Headers> => {
   const headers = { ...more, 'content-type': 'application/x-www-form-urlencoded; charset=utf-8' };
   const request = { method: 'POST', host: url.host, path: url.pathname, query: {}, headers, bodyHash: hashOf(body) };
   return signedHeaders(request, credentials, scope, now);

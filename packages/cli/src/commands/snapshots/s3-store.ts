@@ -116,7 +116,7 @@ export class S3Store implements SnapshotStore {
     const headers = { ...given, ...(md5 && { 'content-md5': md5 }) };
     const unsigned = { method, host: url.host, path: url.pathname, query, headers, bodyHash };
     const credentials = await findCredentials(settings, this.env);
-    const signed = signedHeaders(unsigned, credentials, { region: settings.region, service: 's3' }, new Date());
+    const signed = await signedHeaders(unsigned, credentials, { region: settings.region, service: 's3' }, new Date());
     if (body === undefined) return askAws({ method, url, headers: signed });
     const length = { 'content-length': String((await stat(body)).size) };
     const content = createReadStream(body);
