@@ -40,7 +40,9 @@ describe.each([
       '/token': async (form, header) => {
         const place = header === inHeader ? 'header' : form.get('client_secret') === 's &' ? 'form' : 'none';
         seen.push(place);
-        return place === taken ? { id_token: await idToken() } : { error: 'invalid_client' };
+        return place === taken
+          ? { id_token: await idToken(), access_token: 'a', token_type: 'Bearer' }
+          : { error: 'invalid_client' };
       },
     };
     provider = createServer(async (request, response) => {
