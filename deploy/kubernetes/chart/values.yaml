@@ -16,7 +16,7 @@ podSecurityContext: {}
 # By default, the containers have no capabilities, and a read-only root file system.
 securityContext: {}
 serviceAccount:
-  # An existing account, or `default` if empty. Client pods with the hand-over `secret` have their own.
+  # An existing account, or `default` if empty.
   name: ""
   # Mounts the account's token, as Vault's `kubernetes` login needs it on the servers.
   automount: false
@@ -90,11 +90,8 @@ client:
   # How a node's registrations and sessions get to its next pod in an upgrade:
   #   node    directly from the old pod, which runs beside the new one for some seconds
   #   none    not at all, so applications must register again
-  #   secret  through a Secret in which every client pod can read and write the data of all nodes, as in chart 0.3.0
   # If empty, it is `node` for new client agents, and an upgrade keeps what the existing ones do.
   handover: ""
-  # The earlier form of `handover`, which overrides it: true is `none`, and false is `secret`.
-  ephemeral:
   config: {}
   tolerations: []
   resources:

@@ -249,7 +249,7 @@ data:
     const { NodeHandover } = require('./node-handover.js');
     const { relayDns, relayTo } = require('./relay.js');
   
-    const { HANDOVER, POD_NAMESPACE, DAEMON_SET, NODE_NAME, TRIBUNE_ADMIN_SOCKET } = process.env;
+    const { POD_NAMESPACE, DAEMON_SET, NODE_NAME, TRIBUNE_ADMIN_SOCKET } = process.env;
     const DATA = '/tribune/data';
     const CONFIG = '/tribune/config';
     const OWN_SETTINGS = fs.readFileSync(`${CONFIG}/agent.json`);
@@ -269,7 +269,6 @@ data:
     const logFailure = ({ message }) => log(`failed: ${message}`);
     const service = { host: `${DAEMON_SET}-handover`, port: PORT };
     const onNode = new NodeHandover({ service, node: NODE_NAME, directory: DATA });
-    const inSecret = HANDOVER === 'secret' && require('./secret-handover.js').secretHandover('/tribune/api', DATA, process.env);
   
     /** It is defined while the agent should run. */
     let agent;
@@ -296,8 +295,6 @@ data:
   
     async function onAgentExit(status) {
       await giveWayUnlessReady();
-      // An agent that fails, as with a wrong setting, may get a new pod before it runs again.
-      if (status !== 0 && inSecret) await inSecret.send().catch(logFailure);
       process.exit(status);
     }
   
@@ -320,9 +317,8 @@ data:
     /** The successor must reach a server before the rollout continues, unless this agent cannot reach one either. */
     async function stopForSuccessor() {
       const isCutOff = (await readiness()) === 503;
-      const status = await stopAgent('SIGQUIT');
+      await stopAgent('SIGQUIT');
       if (!isCutOff) fs.rmSync(CONNECTED, { force: true });
-      return status;
     }
   
     const offer = () => onNode.offer((send) => (handedOver = handOver(send)));
@@ -382,11 +378,7 @@ data:
       await giveWayUnlessReady();
       onNode.offer(undefined);
       if (await handedOver) return sleep(DRAIN_MS, 0);
-      if (!agent) return 0;
-      if (!inSecret || !(await inSecret.isReplaced().catch(logFailure))) return stopAgent('SIGTERM');
-      const status = await stopForSuccessor();
-      await inSecret.send().catch(logFailure);
-      return status;
+      return agent ? stopAgent('SIGTERM') : 0;
     }
   
     /**
@@ -404,16 +396,11 @@ data:
   
     async function receive() {
       // A container that restarts in its pod still has its data.
-      const isNew = !fs.existsSync(NODE_ID);
-      if (inSecret) {
-        log(`warning: every client pod can read the tokens and keys of other nodes in the Secret ${DAEMON_SET}-handover`);
-        await inSecret.receive(isNew);
-      } else if (isNew) {
-        validate();
-        predecessor = await onNode.receive();
-        setTimeout(giveWayUnlessReady, TRIAL_MS);
-        log(predecessor ? 'received the data of the previous pod' : 'this node has no previous pod');
-      }
+      if (fs.existsSync(NODE_ID)) return;
+      validate();
+      predecessor = await onNode.receive();
+      setTimeout(giveWayUnlessReady, TRIAL_MS);
+      log(predecessor ? 'received the data of the previous pod' : 'this node has no previous pod');
     }
   
     /** With the same ID, the cluster accepts the agent at once even if no data has arrived. */
@@ -554,16 +541,11 @@ spec:
             - name: POD_IP
               valueFrom:
                 fieldRef: { fieldPath: status.podIP }
-            - name: TEMPLATE_GENERATION
-              valueFrom:
-                fieldRef: { fieldPath: "metadata.labels['pod-template-generation']" }
             - name: POD_NAMESPACE
               valueFrom:
                 fieldRef: { fieldPath: metadata.namespace }
             - name: DAEMON_SET
               value: tribune-client
-            - name: HANDOVER
-              value: node
           image: tribune/agent:0.6.0
           imagePullPolicy: IfNotPresent
           securityContext:

@@ -2,14 +2,13 @@
 import { randomBytes } from 'node:crypto';
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer as createHttpServer } from 'node:http';
-import { createServer as createHttpsServer } from 'node:https';
 import { type AddressInfo, connect, createServer, type Server } from 'node:net';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { json, text } from 'node:stream/consumers';
-import { TestAuthority } from '@tribune/platform/testing';
 import { freePort, onLinux } from '@tribune/testkit';
 
 interface Handover {
@@ -27,23 +26,15 @@ const { relayDns, relayTo } = require(`${FILES}/relay.js`) as {
   relayDns(port: number, successor: object, signal: AbortSignal): [Socket, Server];
   relayTo(successor: object): Server;
 };
-const { secretHandover } = require(`${FILES}/secret-handover.js`) as {
-  secretHandover(
-    credentials: string,
-    directory: string,
-    environment: object,
-  ): { send(): Promise<void>; receive(isNew: boolean): Promise<void> };
-};
 
-let ca: TestAuthority;
+const folder = mkdtempSync(join(tmpdir(), 'tribune-handover-'));
 const servers: Server[] = [];
-beforeAll(async () => void (ca = await TestAuthority.create()));
 afterAll(() => {
   for (const server of servers) server.close();
-  ca.remove();
+  rmSync(folder, { recursive: true });
 });
 
-const newDirectory = (): string => mkdtempSync(join(ca.folder, 'data-'));
+const newDirectory = (): string => mkdtempSync(join(folder, 'data-'));
 
 async function portOf(server: Server): Promise<number> {
   servers.push(server);
@@ -147,35 +138,4 @@ test.each([
 ])('a rollback %s', (_case, change, running, verdict) => {
   const installed = { replicas: 3, tlsStage: 2, hasClients: true };
   expect(objectionTo({ ...installed, ...change }, installed, running) ?? 'allowed').toContain(verdict);
-});
-
-test('a Secret that is nearly full still takes the registrations, and loses its abandoned entries', async () => {
-  let data: object = { abandoned: Buffer.alloc(8).toString('base64') };
-  const { certFile, keyFile } = await ca.settings('localhost');
-  const api = createHttpsServer({ cert: readFileSync(certFile), key: readFileSync(keyFile) }, (request, response) => {
-    void json(request)
-      .catch(() => ({}))
-      .then((patch) => {
-        const fits = JSON.stringify(patch).length < 1_000;
-        const merged = Object.entries({ ...data, ...(patch as { data?: object }).data });
-        if (fits) data = Object.fromEntries(merged.filter(([, entry]) => entry !== null));
-        response.writeHead(fits ? 200 : 422).end(JSON.stringify({ data }));
-      });
-  });
-  copyFileSync(ca.caFile, join(ca.folder, 'ca.crt'));
-  writeFileSync(join(ca.folder, 'token'), 'of-the-pod');
-  const environment = {
-    KUBERNETES_SERVICE_HOST: '127.0.0.1',
-    KUBERNETES_SERVICE_PORT: await portOf(api),
-    NODE_NAME: 'node1',
-  };
-  const [old, next] = [newDirectory(), newDirectory()];
-  writeFileSync(join(old, 'services'), 'web');
-  writeFileSync(join(old, 'stored-answers'), randomBytes(2_000));
-  const log = jest.spyOn(console, 'error').mockReturnValue();
-  await secretHandover(ca.folder, old, environment)
-    .send()
-    .finally(() => log.mockRestore());
-  await secretHandover(ca.folder, next, environment).receive(true);
-  expect([readdirSync(next), data]).toEqual([['services'], {}]);
 });

@@ -17,12 +17,7 @@ const CHART = join(KUBERNETES, 'chart');
 const RENDERED = [
   { file: 'base/server.yaml', template: 'server.yaml', values: [] },
   { file: 'base/dns.yaml', template: 'dns.yaml', values: [] },
-  { file: 'client/client.yaml', template: 'client.yaml', values: ['client.enabled=true', 'client.ephemeral=true'] },
-  {
-    file: 'client-handover/client.yaml',
-    template: 'client.yaml',
-    values: ['client.enabled=true', 'client.ephemeral=false'],
-  },
+  { file: 'client/client.yaml', template: 'client.yaml', values: ['client.enabled=true', 'client.handover=none'] },
   { file: 'client-node-handover/client.yaml', template: 'client.yaml', values: ['client.enabled=true'] },
   { file: 'coredns.yaml', template: 'coredns.yaml', values: ['dns.coredns=true', 'dns.clusterIP=10.96.0.53'] },
 ];
@@ -30,7 +25,7 @@ const OVERLAYS = ['base', 'overlays/development', 'overlays/production'];
 /** Values that enable all options of the chart. */
 const ALL_VALUES = [
   'client.enabled=true',
-  'client.ephemeral=true',
+  'client.handover=none',
   'client.tolerations[0].operator=Exists',
   'configSecret=gossip',
   'dns.coredns=true',
@@ -149,7 +144,6 @@ function checkKubernetes(folder) {
   validate('chart with all options', renderChart(helm, 'other', set(ALL_VALUES)), folder);
   validate('chart with separate components', renderChart(helm, 'other', set(COMPONENT_VALUES)), folder);
   for (const overlay of OVERLAYS) validate(overlay, run(kustomize, ['build', join(KUBERNETES, overlay)]), folder);
-  validate('client-handover', readFileSync(join(KUBERNETES, 'client-handover/client.yaml'), 'utf8'), folder);
   validate('coredns', readFileSync(join(KUBERNETES, 'coredns.yaml'), 'utf8'), folder);
 }
 

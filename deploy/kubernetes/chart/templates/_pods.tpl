@@ -33,7 +33,7 @@ securityContext:
 {{/* The account is always named: if the field is left out, Kubernetes keeps the previous account, which may be deleted. */}}
 {{- define "tribune.pod" -}}
 {{- $settings := include "tribune.podSettings" . | fromYaml -}}
-serviceAccountName: {{ .account | default $settings.serviceAccount.name | default "default" }}
+serviceAccountName: {{ $settings.serviceAccount.name | default "default" }}
 automountServiceAccountToken: {{ $settings.serviceAccount.automount | default false }}
 # Variables such as TRIBUNE_PORT, which Kubernetes would derive from the services, are not options of the agent.
 enableServiceLinks: false

@@ -8,21 +8,15 @@
 {{- if .Release.IsUpgrade }}{{ lookup "apps/v1" "DaemonSet" .Release.Namespace (print .Release.Name "-client") | toYaml }}{{ end }}
 {{- end }}
 
-{{/* node, secret or none. Without a choice, running client agents keep theirs. */}}
+{{/* node or none. Without a choice, running client agents that have no hand-over get none. A stored value `secret` becomes `node`. */}}
 {{- define "tribune.handover" -}}
 {{- $pod := dig "spec" "template" "spec" dict (include "tribune.runningClients" . | fromYaml) }}
-{{- $usesSecret := contains (quote "/tribune/api") (toJson $pod) }}
-{{- $offersOnNode := contains "run-client.js" (toJson $pod) }}
 {{- with .Values.client.handover }}
-  {{- if not (has . (list "node" "secret" "none")) }}{{ fail (printf "client.handover is %v, but must be node, secret or none" .) }}{{ end }}
-  {{- if and (eq . "node") $usesSecret (not $offersOnNode) }}
-    {{- fail "The running client pods can hand their data over only through the Secret. Upgrade without client.handover first, and then set it." }}
-  {{- end }}
-  {{- . }}
+  {{- if not (has . (list "node" "secret" "none")) }}{{ fail (printf "client.handover is %v, but must be node or none" .) }}{{ end }}
+  {{- ternary "none" "node" (eq . "none") }}
 {{- else }}
-  {{- if .Values.client.ephemeral }}none
-  {{- else if or $usesSecret (not (kindIs "invalid" .Values.client.ephemeral)) }}secret
-  {{- else if and $pod (not $offersOnNode) }}none
+  {{- if .Values.client.ephemeral }}{{ fail "client.ephemeral was removed. Set client.handover=none instead." }}{{ end }}
+  {{- if and $pod (not (contains "run-client.js" (toJson $pod))) }}none
   {{- else }}node
   {{- end }}
 {{- end }}
@@ -106,8 +100,6 @@
   {{- $isMarked := eq (dig "metadata" "annotations" "tribune/leave" "" $pod) "true" }}
   {{- if or (gt (len $surplus) 1) (not $isMarked) }}
     {{- fail (printf "Lowering server.replicas from %d to %d could end the quorum. Remove one server at a time, beginning with:\n  kubectl -n %s annotate pod %s-%d tribune/leave=true\n  helm upgrade --reuse-values --wait --set server.replicas=%d ..." $count $wanted $namespace $servers.metadata.name (sub $count 1) (sub $count 1)) }}
-  {{- else if not (contains "tribune/leave" (toJson $pod.spec)) }}
-    {{- fail "The running servers come from an earlier chart, and would not leave. Upgrade without lowering server.replicas first." }}
   {{- else if or (lt (int $servers.status.readyReplicas) $wanted) (gt (int $servers.status.replicas) $count) }}
     {{- fail "Lower server.replicas when the remaining servers are ready, and the pod that was removed last is gone." }}
   {{- end }}

@@ -7,14 +7,8 @@
 {{- $isApart := (.Values.components).enabled }}
 {{- if $isApart }}{{ $config = merge $config (pick (include "tribune.componentDefaults" . | fromYaml) "acl") }}{{ end }}
 {{- $config = mergeOverwrite $config (deepCopy .Values.client.config) }}
-{{- $handover := include "tribune.handover" . }}
-{{- $keepsData := ne $handover "none" }}
-{{- $usesSecret := eq $handover "secret" }}
-{{- $pod := dict "root" . "role" .Values.client "account" (ternary $name "" $usesSecret) }}
-{{- if and $usesSecret (.Values.client.serviceAccount).name }}
-{{- fail "client.serviceAccount.name needs client.handover=node or none: the hand-over through the Secret has its own account." }}
-{{- end }}
-{{- $scripts := .Files.Glob (printf "files/{run-client,node-handover,relay%s}.js" (ternary ",secret-handover" "" $usesSecret)) }}
+{{- $keepsData := eq (include "tribune.handover" .) "node" }}
+{{- $pod := dict "root" . "role" .Values.client }}
 {{- if $keepsData }}
 apiVersion: v1
 kind: ConfigMap
@@ -23,10 +17,8 @@ metadata:
   labels:
     {{- include "tribune.selector" . | nindent 4 }}
 data:
-  {{- $scripts.AsConfig | nindent 2 }}
+  {{- (.Files.Glob "files/{run-client,node-handover,relay}.js").AsConfig | nindent 2 }}
 ---
-{{- end }}
-{{- if eq $handover "node" }}
 # A client pod and its successor find each other here. It never leads to another node.
 apiVersion: v1
 kind: Service
@@ -42,34 +34,6 @@ spec:
     app.kubernetes.io/component: client
   ports:
     - { name: handover, port: 8309, targetPort: handover }
----
-{{- else if $usesSecret }}
-# WARNING: every client pod can read and write what the others leave here: their tokens, keys and registrations.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: {{ $name }}-handover
----
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: {{ $name }}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata:
-  name: {{ $name }}
-rules:
-  - { apiGroups: [apps], resources: [daemonsets], resourceNames: [{{ $name }}], verbs: [get] }
-  - { apiGroups: [""], resources: [secrets], resourceNames: [{{ $name }}-handover], verbs: [get, patch] }
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata:
-  name: {{ $name }}
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }} }
-subjects:
-  - { kind: ServiceAccount, name: {{ $name }} }
 ---
 {{- end }}
 apiVersion: v1
@@ -105,7 +69,7 @@ metadata:
   labels:
     {{- include "tribune.selector" . | nindent 4 }}
 spec:
-  {{- if eq $handover "node" }}
+  {{- if $keepsData }}
   # The new pod starts beside the old one, and takes its data.
   updateStrategy:
     type: RollingUpdate
@@ -144,21 +108,13 @@ spec:
               valueFrom:
                 fieldRef: { fieldPath: status.podIP }
             {{- if $keepsData }}
-            - name: TEMPLATE_GENERATION
-              valueFrom:
-                fieldRef: { fieldPath: "metadata.labels['pod-template-generation']" }
             - name: POD_NAMESPACE
               valueFrom:
                 fieldRef: { fieldPath: metadata.namespace }
             - name: DAEMON_SET
               value: {{ $name }}
-            - name: HANDOVER
-              value: {{ $handover }}
             {{- end }}
           {{- include "tribune.agentContainer" $pod | nindent 10 }}
-          {{- if $usesSecret }}
-            - { name: api, mountPath: /tribune/api, readOnly: true }
-          {{- end }}
           {{- if $keepsData }}
             - { name: handover, mountPath: /tribune/handover, readOnly: true }
           {{- end }}
@@ -195,13 +151,6 @@ spec:
         {{- if include "tribune.hasTls" . }}
         - name: tls
           secret: { secretName: {{ if $isApart }}{{ include "tribune.secretName" . }}{{ else }}{{ .Values.tls.secret }}{{ end }}, items: [{ key: ca.crt, path: ca.crt }] }
-        {{- end }}
-        {{- if $usesSecret }}
-        - name: api
-          projected:
-            sources:
-              - serviceAccountToken: { path: token }
-              - configMap: { name: kube-root-ca.crt }
         {{- end }}
         - name: data
           emptyDir: {}
