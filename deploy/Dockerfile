@@ -54,27 +54,26 @@ LABEL org.opencontainers.image.licenses="Apache-2.0" \
 
 FROM base AS gossip
 LABEL org.opencontainers.image.title="tribune/gossip"
-ENV TRIBUNE_GRPC_ADDRESS=0.0.0.0:8311 TRIBUNE_ADMIN_ADDRESS=0.0.0.0:8312
+ENV TRIBUNE_ADMIN_ADDRESS=0.0.0.0:8312
 EXPOSE 8301 8301/udp 8311 8312
 ENTRYPOINT ["init.sh", "/usr/lib/tribune/gossip.js"]
 
 FROM base AS raft-core
 LABEL org.opencontainers.image.title="tribune/raft-core"
-ENV TRIBUNE_RPC_ADDRESS=0.0.0.0:8300 TRIBUNE_ADMIN_ADDRESS=0.0.0.0:8310 TRIBUNE_DATA_DIR=/tribune/data
+ENV TRIBUNE_ADMIN_ADDRESS=0.0.0.0:8310
 VOLUME /tribune/data
 EXPOSE 8300 8310
 ENTRYPOINT ["init.sh", "/usr/lib/tribune/raft-core.js"]
 
 FROM base AS health-runner
 LABEL org.opencontainers.image.title="tribune/health-runner"
-ENV TRIBUNE_GRPC_ADDRESS=0.0.0.0:8321 TRIBUNE_ADMIN_ADDRESS=0.0.0.0:8322 TRIBUNE_DATA_DIR=/tribune/data
-VOLUME /tribune/data
+ENV TRIBUNE_ADMIN_ADDRESS=0.0.0.0:8322
 EXPOSE 8321 8322
 ENTRYPOINT ["init.sh", "/usr/lib/tribune/health-runner.js"]
 
 FROM base AS catalog-api
 LABEL org.opencontainers.image.title="tribune/catalog-api"
-ENV TRIBUNE_HTTP_ADDRESS=0.0.0.0:8500 TRIBUNE_GRPC_ADDRESS=0.0.0.0:8502 TRIBUNE_ADMIN_ADDRESS=0.0.0.0:8503
+ENV TRIBUNE_ADMIN_ADDRESS=0.0.0.0:8503
 EXPOSE 8500 8502 8503
 ENTRYPOINT ["init.sh", "/usr/lib/tribune/catalog-api.js"]
 

@@ -17,10 +17,7 @@ x-components:
       - server-secrets:/tribune/secrets:ro
   - &raft-core { <<: *component, image: tribune/raft-core, tmpfs: [/tmp] }
   - &gossip { <<: *component, image: tribune/gossip }
-  - &health-runner
-    <<: *component
-    image: tribune/health-runner
-    tmpfs: ["/tribune/data:ro"] # This replaces the volume that the image declares.
+  - &health-runner { <<: *component, image: tribune/health-runner }
   - &catalog-api
     <<: *component
     image: tribune/catalog-api

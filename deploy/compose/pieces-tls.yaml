@@ -3,13 +3,13 @@
 #   curl --cacert deploy/compose/certificates/consul-agent-ca.pem https://localhost:8501/v1/status/leader
 
 x-server: &server
-  command: -config-dir=/tribune/config -config-file=/tribune/with-tls/server.hcl
+  command: -config-dir=/tribune/config -config-dir=/tribune/secrets -config-file=/tribune/with-tls/server.hcl
   volumes: &tls
     - ./pieces-tls:/tribune/with-tls:ro
     - ./certificates:/tribune/tls:ro
 
 x-dns-gateway: &dns-gateway
-  command: -config-dir=/tribune/config -config-file=/tribune/with-tls/client.hcl
+  command: -config-dir=/tribune/config -config-dir=/tribune/secrets -config-file=/tribune/with-tls/client.hcl
   volumes: *tls
 
 services:

@@ -11,9 +11,11 @@ name: tribune-pieces
 x-piece: &piece
   read_only: true
   restart: unless-stopped
-  command: -config-dir=/tribune/config
+  command: -config-dir=/tribune/config -config-dir=/tribune/secrets
+  depends_on: { secrets: { condition: service_completed_successfully } }
   volumes:
     - &configuration ./pieces:/tribune/config:ro
+    - &secrets secrets:/tribune/secrets:ro
 
 x-dns-gateway: &dns-gateway
   <<: *piece
@@ -24,10 +26,22 @@ x-dns-gateway: &dns-gateway
     TRIBUNE_CATALOG_ADDRESS: catalog-api:8502
 
 services:
+  # It generates the token with which the pieces attach to raft-core, once.
+  secrets:
+    image: tribune/raft-core
+    user: root # A new volume belongs to root.
+    network_mode: none
+    healthcheck: { disable: true }
+    tmpfs: [/tribune/data]
+    volumes: ["secrets:/secrets"]
+    entrypoint:
+      - sh
+      - -ec
+      - '[ -s /secrets/token.hcl ] || echo "pieces { token = \"$$(tribune keygen)\" }" > /secrets/token.hcl'
+
   gossip:
     <<: *piece
     image: tribune/gossip
-    volumes: [*configuration, "gossip:/tribune/data"]
     networks:
       default:
         ipv4_address: 172.30.85.2
@@ -35,12 +49,11 @@ services:
   raft-core:
     <<: *piece
     image: tribune/raft-core
-    volumes: [*configuration, "raft-core:/tribune/data"]
+    volumes: [*configuration, *secrets, "raft-core:/tribune/data"]
 
   health-runner:
     <<: *piece
     image: tribune/health-runner
-    volumes: [*configuration, "health-runner:/tribune/data"]
 
   catalog-api:
     <<: *piece
@@ -74,6 +87,5 @@ networks:
           ip_range: 172.30.85.128/25 # Of the addresses that are not fixed.
 
 volumes:
-  gossip:
   raft-core:
-  health-runner:
+  secrets:

@@ -1,5 +1,6 @@
 # A server whose pieces are programs of their own on one machine. All read this file:
-#   tribune agent -pieces=gossip -config-dir=deploy/processes
+#   echo "pieces { token = \"$(tribune keygen)\" }" > token.hcl
+#   tribune agent -pieces=gossip -config-dir=deploy/processes -config-file=token.hcl
 # and so on with raft-core, health-runner, catalog-api and dns-gateway, in any order.
 server           = true
 bootstrap_expect = 1
@@ -13,12 +14,5 @@ ports {
   serf_wan = -1
 }
 
-# Where each serves the others. These are the defaults; pieces on other machines
-# have addresses that all can reach.
-pieces {
-  gossip        { address = "127.0.0.1:8311" }
-  raft-core     { address = "127.0.0.1:8309" }
-  health-runner { address = "127.0.0.1:8321" }
-  catalog-api   { address = "127.0.0.1:8504" }
-  dns-gateway   { address = "127.0.0.1:8602" }
-}
+# The others attach to raft-core, which keeps their files.
+pieces { owner = "127.0.0.1:8309" }

@@ -3,7 +3,6 @@ export const LAYERS = {
   'catalog-api': [['areas'], ['http'], ['watch']],
   launcher: [
     ['agent'],
-    ['legacy'],
     ['processes'],
     ['pieces'],
     ['node'],

@@ -14,14 +14,5 @@ ports {
   serf_wan = -1
 }
 
-# Containers find each other by the names of their services.
-pieces {
-  gossip        { address = "gossip:8311" }
-  raft-core     { address = "raft-core:8309" }
-  health-runner { address = "health-runner:8321" }
-  catalog-api   { address = "catalog-api:8504" }
-  dns-gateway {
-    address         = "dns-gateway-1:8602"
-    other_addresses = ["dns-gateway-2:8602"]
-  }
-}
+# The others attach to raft-core, which keeps their files.
+pieces { owner = "raft-core:8309" }

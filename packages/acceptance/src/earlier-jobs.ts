@@ -3,7 +3,7 @@ import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { TRIBUNE, type AgentProcess } from '@tribune/testkit';
-import { hasDirectories, PREVIOUS, reservesRecords } from './previous-release';
+import { PREVIOUS } from './previous-release';
 
 const TOKEN = '33333333-3333-4333-8333-333333333333';
 
@@ -20,16 +20,14 @@ export class EarlierJobs {
     await http.put('/v1/acl/policy', { Name: 'keys', Rules: 'key_prefix "" { policy = "write" }' });
     await http.put('/v1/acl/token', { SecretID: TOKEN, Policies: [{ Name: 'keys' }] });
     await http.put('/v1/kv/web/size', '0');
-    if (!hasDirectories) return;
     mkdirSync(this.path(`git/kv/${this.folder}`), { recursive: true });
     writeFileSync(this.path('git/tribune.hcl'), 'name = "shop"');
     await this.replaceFile();
     await this.editExport(PREVIOUS);
   }
 
-  /** Every release can run this job. Its prune shows that the record is in force. */
+  /** Its prune shows that the record is in force. */
   async replaceFile(): Promise<void> {
-    if (!hasDirectories) return;
     rmSync(this.path(`git/kv/${this.key}`), { force: true });
     this.runs++;
     writeFileSync(this.path(`git/kv/${this.key}`), 'blue');
@@ -42,24 +40,18 @@ export class EarlierJobs {
       writeFileSync(this.path('keys.json'), backup);
       await this.run(program, 'kv', 'delete', '-recurse', '');
       await this.run(program, 'kv', 'import', '@keys.json');
-      const skipsRecords = program === PREVIOUS && reservesRecords;
-      const expected = (JSON.parse(backup) as { key: string }[]).filter(
-        ({ key }) => !skipsRecords || !key.startsWith('tribune/apply/'),
-      );
-      expect(JSON.parse(await this.run(program, 'kv', 'export'))).toEqual(expected);
-      if (skipsRecords) await this.prune();
+      expect(JSON.parse(await this.run(program, 'kv', 'export'))).toEqual(JSON.parse(backup));
       await this.replaceFile();
     }
   }
 
   /** Renames a folder, repeats an export and apply, and brings a deleted key back from an export. */
   async runPipelines(): Promise<void> {
-    if (!hasDirectories) return;
     const renamed = `shop/v${this.runs}`;
     renameSync(this.path(`git/kv/${this.folder}`), this.path(`git/kv/${renamed}`));
     this.folder = renamed;
     await this.prune();
-    for (const program of [TRIBUNE, reservesRecords ? TRIBUNE : PREVIOUS]) await this.editExport(program);
+    for (const program of [TRIBUNE, PREVIOUS]) await this.editExport(program);
     await this.export(PREVIOUS, 'backup', 'shop/');
     await this.run(PREVIOUS, 'kv', 'delete', this.key);
     await this.run(PREVIOUS, 'apply', 'backup');

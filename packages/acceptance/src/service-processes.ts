@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,7 +19,8 @@ export type ServiceName = (typeof SERVICES)[number];
 /** Of deploy/processes/agent.hcl, and the defaults of the agent. */
 const PORTS = { server: 8300, serf_lan: 8301, http: 8500, grpc: 8502, dns: 8600 };
 const PIECES = { gossip: 8311, 'raft-core': 8309, 'health-runner': 8321, 'catalog-api': 8504, 'dns-gateway': 8602 };
-const SECOND_GATEWAY = { dns: 8601, piece: 8603 };
+const SECOND_DNS = 8601;
+const TOKEN = randomUUID();
 /** For /readyz and /metrics: one more for each piece. */
 const ADMIN = 10_000;
 
@@ -45,12 +47,7 @@ export class ServiceProcesses {
 
   static async create(): Promise<ServiceProcesses> {
     const pieces = Object.values(PIECES);
-    const named = [
-      ...Object.values(PORTS),
-      ...Object.values(SECOND_GATEWAY),
-      ...pieces,
-      ...pieces.map((port) => ADMIN + port),
-    ];
+    const named = [...Object.values(PORTS), SECOND_DNS, ...pieces, ...pieces.map((port) => ADMIN + port)];
     const free = await freePorts(named.length);
     return new ServiceProcesses(
       mkdtempSync(join(tmpdir(), 'tribune-processes-')),
@@ -65,15 +62,12 @@ export class ServiceProcesses {
   }
 
   start(service: ServiceName, launch: ServiceLaunch = {}): void {
-    // Earlier releases would send their own traffic to the proxy.
-    const proxy = (launch.program ?? TRIBUNE) === TRIBUNE ? this.proxy : {};
-    const environment = { ...proxy, TRIBUNE_ADMIN_ADDRESS: `127.0.0.1:${this.adminPort(service)}` };
+    const environment = { ...this.proxy, TRIBUNE_ADMIN_ADDRESS: `127.0.0.1:${this.adminPort(service)}` };
     this.children.set(service, new Child(service, this.argvOf(service, launch), environment));
   }
 
   startSecondGateway(): Child {
-    const { dns, piece } = SECOND_GATEWAY;
-    const own = `ports { dns = ${this.port(dns)} } pieces { dns-gateway { address = "127.0.0.1:${this.port(piece)}" } }`;
+    const own = `ports { dns = ${this.port(SECOND_DNS)} }`;
     const child = new Child('second-gateway', [...this.argvOf('dns-gateway'), '-hcl', own], this.proxy);
     this.children.set('second-gateway', child);
     return child;
@@ -106,18 +100,13 @@ export class ServiceProcesses {
     const directory = volume ? join(this.folder, volume, service) : this.folder;
     mkdirSync(directory, { recursive: true });
     const ports = Object.entries(PORTS).map(([name, port]) => `${name} = ${this.port(port)}`);
-    const pieces = Object.entries(PIECES).map(([name, port]) => `${name} { address = "127.0.0.1:${this.port(port)}" }`);
-    const second = `pieces { dns-gateway { other_addresses = ["127.0.0.1:${this.port(SECOND_GATEWAY.piece)}"] } }`;
-    return [
-      ...[program, 'agent', `-pieces=${service}`, `-config-dir=${join(ROOT, 'deploy/processes')}`],
-      ...[
-        '-hcl',
-        `data_dir = ${JSON.stringify(volume === null ? '' : directory)} ${hcl}`,
-        '-hcl',
-        `ports { ${ports.join(' ')} }`,
-      ],
-      ...['-hcl', `pieces { ${pieces.join(' ')} }`, '-hcl', second],
+    const settings = [
+      `data_dir = ${JSON.stringify(volume === null ? '' : directory)} ports { ${ports.join(' ')} }`,
+      `pieces { owner = "127.0.0.1:${this.port(PIECES['raft-core'])}" token = "${TOKEN}" }`,
+      hcl,
     ];
+    const files = `-config-dir=${join(ROOT, 'deploy/processes')}`;
+    return [program, 'agent', `-pieces=${service}`, files, ...settings.flatMap((text) => ['-hcl', text])];
   }
 
   private adminPort(service: ServiceName): number {

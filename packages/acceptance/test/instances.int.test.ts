@@ -181,66 +181,6 @@ describe('an agent with several instances of its front ends', () => {
   });
 });
 
-/** The first of three servers has fixed addresses, and the workers of its front ends belong to a separate program. */
-describe.each([
-  ["the other servers' pieces.token", 'shared-secret'],
-  ['a pieces.token of their own', 'own-secret'],
-])('instances whose raft-core is down, and that have %s', (_, token) => {
-  const headers = { 'X-Consul-Token': TOKENS.operator };
-  let cluster: ProcessCluster;
-  let owner: Child;
-
-  beforeAll(async () => {
-    const names = ['gossip', 'raft-core', 'health-runner', 'catalog-api', 'dns-gateway'];
-    const ports = await freePorts(names.length);
-    const placeOf = (at: number) => ({ address: `127.0.0.1:${ports[at]}`, ...(at > 2 && { instances: 2 }) });
-    const apart = { token, ...Object.fromEntries(names.map((name, at) => [name, placeOf(at)])) };
-    cluster = await ProcessCluster.create({
-      ...{ clientAgents: 0, layout: 'combined', hasTenants: false },
-      settingsOf: ({ index }) => ({ pieces: index === 0 ? apart : { token: 'shared-secret' } }),
-    });
-    const file = `-config-file=${join(cluster.servers[0]!.folder, 'agent.json')}`;
-    owner = new Child('owner', [TRIBUNE, 'agent', file, '-pieces=gossip,raft-core,health-runner'], {}, []);
-    cluster.servers[0]!.start('-pieces=catalog-api,dns-gateway');
-    await cluster.start();
-    const { http } = cluster.servers[0]!;
-    await eventually('the front ends are attached, and their owner knows the other servers', async () => {
-      const components = await http.json<{ Version: string }[]>('/v1/operator/components?node=s0', headers);
-      const members = await http.json<{ Tags: { cluster?: string } }[]>('/v1/agent/members', headers);
-      return (
-        components.filter(({ Version }) => Version).length === names.length &&
-        members.filter(({ Tags }) => Tags.cluster).length === cluster.servers.length
-      );
-    });
-    // A reload returns when the front ends have the owner's current state.
-    await http.put('/v1/agent/reload', undefined, headers);
-  });
-  afterAll(() => Promise.all([owner.stop('SIGKILL'), cluster.dispose()]));
-
-  test('give no outdated answers beside a healthy quorum', async () => {
-    const [front, other] = cluster.servers as [AgentProcess, AgentProcess];
-    const moveTo = (Address: string) =>
-      eventually('a write', () =>
-        other.http.put('/v1/catalog/register', { Node: 'db', Address, Service: { Service: 'db' } }, headers),
-      );
-    const overHttp = async () =>
-      (await front.http.json<{ Address: string }[]>('/v1/catalog/service/db?stale', headers))[0]?.Address;
-    const overDns = async () =>
-      (await freshResolver(`127.0.0.1:${front.ports.dns}`, 2_000).resolve4('db.service.consul'))[0];
-    // Several requests at once reach both workers.
-    const allAnswer = (expected: string) =>
-      eventually(`all answers are ${expected}`, async () => {
-        const asks = [overHttp, overDns].flatMap((ask) => [ask, ask, ask, ask]);
-        return (await Promise.all(asks.map((ask) => ask().catch(() => 'errors')))).every((one) => one === expected);
-      });
-    await moveTo('192.0.2.1');
-    await allAnswer('192.0.2.1');
-    await owner.stop('SIGKILL');
-    await moveTo('192.0.2.2');
-    await allAnswer(token === 'shared-secret' ? '192.0.2.2' : 'errors');
-  });
-});
-
 /** Sends a request, and returns the first bytes of the response, or nothing if the connection ends first. */
 function responseOn(socket: Socket): Promise<string> {
   socket.write('GET /v1/status/leader HTTP/1.1\r\nHost: localhost\r\n\r\n');

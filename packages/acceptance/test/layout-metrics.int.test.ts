@@ -11,7 +11,6 @@ const ALERTS = readFileSync(join(__dirname, '../../../deploy/monitoring/alerts.y
     metrics: /expr:([^]*?)\n +(for|labels):/.exec(rule)[1].match(/\btribune_\w+/g),
   }));
 const SERVER = { server: true, bootstrap_expect: 1, node_id: '6b6dd1a4-5a4e-4c0f-9a3e-2f0f6c1d7b10' };
-const PIECES = ['gossip', 'raft-core', 'health-runner', 'catalog-api', 'dns-gateway'];
 
 let agent;
 let programs = [];
@@ -68,8 +67,8 @@ test('several instances have the metrics of all alerts, and share a rate limit',
 });
 
 test('pieces in separate programs have the metrics of all alerts at the HTTP port, each once', async () => {
-  const ports = await freePorts(PIECES.length);
-  const pieces = Object.fromEntries(PIECES.map((name, at) => [name, { address: `127.0.0.1:${ports[at]}` }]));
+  const [port] = await freePorts(1);
+  const pieces = { owner: `127.0.0.1:${port}`, token: 'of the pieces' };
   agent = await AgentProcess.create('pieces', { ...SERVER, pieces });
   const file = `-config-file=${join(agent.folder, 'agent.json')}`;
   programs = ['gossip', 'raft-core,health-runner'].map(

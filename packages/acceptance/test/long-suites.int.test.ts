@@ -87,13 +87,11 @@ test('a profile continues after an interruption, and repeats only what has not p
   expect(run()).toBe('a');
 });
 
-test('the release profile upgrades from each release, and its subjects exist', () => {
-  const [samples, releases] = JSON.parse(
-    evaluate(`import { releaseProfile } from './release-profile.mjs'; import { RELEASES } from './releases.mjs';
-      console.log(JSON.stringify([Object.values(releaseProfile(1)), RELEASES]));`),
+test('the subjects of the release profile exist', () => {
+  const samples = JSON.parse(
+    evaluate(`import { releaseProfile } from './release-profile.mjs';
+      console.log(JSON.stringify(Object.values(releaseProfile(1))));`),
   );
-  const args = samples.flatMap((sample) => sample.args);
-  expect(releases.filter(({ commit, isUnreleased }) => !isUnreleased && !args.includes(commit))).toEqual([]);
   expect(samples.flatMap(({ subject }) => subject).filter((path) => !existsSync(join(ROOT, 'packages', path)))).toEqual(
     [],
   );

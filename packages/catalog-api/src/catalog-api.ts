@@ -8,7 +8,6 @@ import {
   CopyReview,
   Datacenters,
   PeerAcceptor,
-  Peers,
   PeerStreams,
   PrimaryDatacenter,
   SingleTasks,
@@ -38,8 +37,6 @@ export interface CatalogApi extends Startable {
   readonly securePort: number;
   /** Somebody has used a token that this datacenter does not know: the primary one may. Never rejects. */
   findToken(secret: string): Promise<void> | undefined;
-  /** Serves a connection of a server of a peered cluster. */
-  acceptPeer(connection: Duplex): void;
   /** What peered clusters ask for by Consul's protocol. */
   readonly peerCalls: PeerCalls;
   /** Serves a connection on which another agent passes requests on. */
@@ -70,7 +67,6 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
   let context: INestApplicationContext | undefined;
   let server: HttpServer | undefined;
   let relayed: HttpServer | undefined;
-  let guests: HttpServer | undefined;
   return {
     get port() {
       return server?.port ?? 0;
@@ -90,10 +86,6 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
       exchangeSecret: (...given) => acceptorOf(context).exchangeSecret(...given),
       stream: (call) => acceptorOf(context).stream(call),
     },
-    acceptPeer(connection) {
-      if (!guests) throw unavailable('the HTTP API of this server has not started');
-      guests.adopt(connection);
-    },
     accept(connection) {
       if (!relayed?.adopt(connection)) throw unavailable('the HTTP API of this server is not running');
     },
@@ -107,12 +99,10 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
         abortOnError: false,
       });
       if (!collaborators.tenancy) await context.get(TenancySwitch).start();
-      ({ server, relayed, guests } = listenersOf(context, options, collaborators, budget));
+      ({ server, relayed } = listenersOf(context, options, collaborators, budget));
       if (!collaborators.telemetry) await context.get<Telemetry>(TELEMETRY).start();
       await context.get(Parking).start();
       if (!collaborators.datacenters) await context.get(Datacenters).start();
-      // Only servers talk to other clusters.
-      if (!collaborators.servers) await context.get(Peers).start();
       await server.start();
       // Another process of this agent does its own work.
       if (options.isReplica || (options.copy && options.copy.index > 0)) return;
@@ -135,10 +125,9 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
         context?.get(EventWait).releaseAll();
         context?.get(EventStreams).endAll();
       };
-      await Promise.all([server?.stop(unpark), relayed?.stop(unpark), guests?.stop(unpark)]);
+      await Promise.all([server?.stop(unpark), relayed?.stop(unpark)]);
       if (!collaborators.datacenters) await context?.get(Datacenters).stop();
       context?.get(PeerStreams, { strict: false }).close();
-      await context?.get(Peers).stop();
       await context?.get(Parking).stop();
       await context?.get<QueryResources>(QUERY_RESOURCES).filters.stop();
       if (!collaborators.watches) context?.get(Watches).close();
@@ -147,7 +136,6 @@ export function createCatalogApi(settings: CatalogApiSettings, given: CatalogApi
       await context?.close();
       server = undefined;
       relayed = undefined;
-      guests = undefined;
       context = undefined;
     },
   };

@@ -1,7 +1,7 @@
 import type { Agent } from 'node:http';
 import type { AccessControl } from '@tribune/acl';
 import type { ClientLimits } from '@tribune/client-limits';
-import type { Datacenters, Peers, RemoteCatalogs } from '@tribune/federation';
+import type { Datacenters, RemoteCatalogs } from '@tribune/federation';
 import type {
   Clock,
   Logger,
@@ -60,8 +60,6 @@ export interface CatalogApiCollaborators {
   readonly dnsRules?: () => DnsRules | undefined;
   /** Connections to other datacenters, which are started and stopped elsewhere. @default their own */
   readonly datacenters?: Datacenters;
-  /** Connections to peered clusters; the HTTP API starts and stops them. @default new ones */
-  readonly peers?: Peers;
   /** What is watched on this agent, shared with the public gRPC API. @default their own */
   readonly watches?: Watches;
   /** The catalogs of other datacenters, for an agent that does not know their servers. @default from `datacenters` */

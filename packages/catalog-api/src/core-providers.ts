@@ -1,7 +1,7 @@
 import type { Agent } from 'node:http';
 import type { Provider } from '@nestjs/common';
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
-import { Datacenters, PeerReads, Peers, PrimaryDatacenter, RemoteWrites } from '@tribune/federation';
+import { Datacenters, PeerReads, PrimaryDatacenter, RemoteWrites } from '@tribune/federation';
 import { messageOf, Telemetry, type Clock, type Logger } from '@tribune/platform';
 import { EntryWrites, Fence, LeaderHold, LeaderWatch, TenancySwitch, Writes } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
@@ -73,7 +73,6 @@ function collaboratorProviders(options: CatalogApiOptions, collaborators: Catalo
     ...accessProviders(collaborators),
     { provide: TenancySwitch, useValue: collaborators.tenancy ?? new TenancySwitch(collaborators) },
     { provide: Watches, useValue: collaborators.watches ?? new Watches(collaborators) },
-    { provide: Peers, useValue: collaborators.peers ?? new Peers(collaborators.view, collaborators) },
   ];
 }
 
@@ -102,7 +101,7 @@ function datacentersOf(options: CatalogApiOptions, collaborators: CatalogApiColl
 }
 
 const SHARED_PROVIDERS: Provider[] = [
-  constructed(PeerReads, VIEW, Peers, REMOTE_CATALOGS),
+  constructed(PeerReads, VIEW, REMOTE_CATALOGS),
   constructed(PrimaryDatacenter, OPTIONS, RemoteWrites, REPLICATION_TOKEN),
   constructed(LeaderHold, CLOCK, RANDOM, OPTIONS),
   constructed(Fence, STATE, VIEW, LeaderHold),

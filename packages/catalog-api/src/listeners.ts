@@ -7,7 +7,6 @@ import { Datacenters, PrimaryDatacenter, TokenLookup } from '@tribune/federation
 import { clientAddress, relayedSender } from '@tribune/pipeline/forwarding';
 import { createPipeline, Deadlines, type PipelineSettings } from '@tribune/pipeline';
 import { TenancySwitch, type RequestBudget } from '@tribune/replica';
-import { PeerTokens } from './areas/peering/peer-tokens';
 import { pageSettings } from './areas/web-ui/page-settings';
 import { Site } from './areas/web-ui/site';
 import type { CatalogApiCollaborators } from './collaborators';
@@ -23,14 +22,12 @@ import { RequestTokens } from './http/request-tokens';
 import { routerOf } from './http/route-table';
 import type { Router } from './http/router';
 
-/** The three kinds of callers of the HTTP API. Each has its own settings for the same pipeline. */
+/** The two kinds of callers of the HTTP API. Each has its own settings for the same pipeline. */
 export interface Listeners {
   /** For clients of this agent. */
   readonly server: HttpServer;
   /** For other agents. */
   readonly relayed: HttpServer;
-  /** For peered clusters. */
-  readonly guests: HttpServer;
 }
 
 interface Shared {
@@ -73,7 +70,6 @@ export function listenersOf(
   return {
     server,
     relayed: new HttpServer([], forAgents(shared, open), cap, logger, limits),
-    guests: new HttpServer([], forPeers(shared, open), cap, logger, limits),
   };
 }
 
@@ -162,17 +158,5 @@ function forAgents({ router, tokens, agentFor, ...shared }: Shared, options: Cat
     forwarder: new Forwarder(options, { agentFor }),
     senderOf: relayedSender,
     isForAgents: true,
-  });
-}
-
-function forPeers({ router, pipeline, dispatcher }: Shared, options: CatalogApiOptions): Dispatcher {
-  const routes = router.only(({ isForPeers }) => isForPeers);
-  return new Dispatcher(routes, options, {
-    ...dispatcher,
-    tokens: new PeerTokens(pipeline.view),
-    pipeline: createPipeline(pipeline),
-    forwarder: new Forwarder(options, { agentFor: () => undefined }),
-    // A peered cluster knows nothing about the agents here.
-    senderOf: () => ({ node: options.nodeName, address: 'peer' }),
   });
 }

@@ -1,17 +1,13 @@
+import { PEERING } from '@tribune/model';
+import { inDefaultTenant } from '@tribune/tenancy';
 import { eventually } from '@tribune/testkit';
-import { systemClock } from '@tribune/platform';
 import { jsonOf } from './harness/ask';
 import { Cluster } from './harness/peered-cluster';
 
 let east: Cluster;
 let west: Cluster;
-/** The clusters ask each other every ten seconds whether both know the protocol. These do it at once. */
-let heartbeats: readonly (() => void)[];
 beforeEach(async () => {
-  const timers = jest.spyOn(systemClock, 'setTimer');
   [east, west] = [await Cluster.start('dc1'), await Cluster.start('dc2')];
-  heartbeats = timers.mock.calls.filter(([delayMs]) => delayMs === 10_000).map(([, beat]) => beat);
-  timers.mockRestore();
 });
 afterEach(async () => {
   await west.stop();
@@ -37,7 +33,7 @@ async function connect(): Promise<void> {
   expect((await west.ask('POST /v1/peering/establish', { PeerName: 'east', PeeringToken })).status).toBe(200);
 }
 
-test('peers of earlier versions change to the stream without losing a service, and it outlasts cuts', async () => {
+test('the stream outlasts cuts', async () => {
   await east.ask('PUT /v1/config', {
     ...{ Kind: 'exported-services', Name: 'default' },
     Services: [{ Name: 'web', Consumers: [{ Peer: 'west' }] }],
@@ -47,16 +43,7 @@ test('peers of earlier versions change to the stream without losing a service, a
   await west.ask('POST /v1/peering/token', { PeerName: 'another' });
   await west.ask('DELETE /v1/peering/another');
   await connect();
-  expect(await nodes()).toEqual(['n1']);
-  const isStored = (): boolean => west.harness.state.view.tables.entries.ofKinds('peer-instances/').length > 0;
-  expect(isStored()).toBe(false);
-  west.useStreams();
-  expect(await nodes()).toEqual(['n1']);
-  east.useStreams();
-  const seen = new Set<string>();
-  for (const beat of heartbeats) beat();
-  await eventually('the stream', async () => seen.add((await nodes()).join()) && isStored());
-  expect([...seen]).toEqual(['n1']);
+  await eventually('the first instance', async () => (await nodes()).length === 1);
 
   // Changes arrive by themselves, also those from the time of a cut.
   await register('n2');
@@ -78,10 +65,35 @@ test('peers of earlier versions change to the stream without losing a service, a
 });
 
 test('a new peering has no instances, and no error, while its first stream is not open', async () => {
-  east.useStreams();
-  west.useStreams();
   jest.spyOn(east.harness.api.peerCalls, 'stream').mockRejectedValue(new Error('not yet'));
   await connect();
   expect(await west.ask('GET /v1/health/service/web?peer=east')).toMatchObject({ status: 200 });
   expect(await nodes()).toEqual([]);
+});
+
+test('a stored peering without a stream is failing, and works again with a new token', async () => {
+  const contact = { addresses: ['127.0.0.1:1'], authorities: [], serverName: '' };
+  for (const [cluster, Name] of [
+    [east, 'west'],
+    [west, 'east'],
+  ] as const) {
+    const row = {
+      ID: Name,
+      Name,
+      Meta: null,
+      State: 'ACTIVE',
+      Remote: { Partition: '', Datacenter: '' },
+      contact,
+      secret: 's',
+    };
+    cluster.harness.state.apply({
+      type: 'entry-set',
+      kind: PEERING,
+      name: inDefaultTenant(Name),
+      value: JSON.stringify(row),
+    });
+    expect(await stateAt(cluster, Name)).toBe('FAILING');
+  }
+  await connect();
+  await eventually('the stream', async () => (await stateAt(west, 'east')) === 'ACTIVE');
 });

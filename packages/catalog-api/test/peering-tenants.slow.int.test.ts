@@ -10,7 +10,6 @@ const get = async (cluster: Cluster, path: string) => jsonOf<object[]>(await clu
 
 async function start(partition: string): Promise<Cluster> {
   const cluster = await Cluster.start('dc1');
-  cluster.useStreams();
   const namespaces = ['a', 'b'].map((one) => ({ kind: NAMESPACE, name: namespaceEntryName(tenant(partition, one)) }));
   for (const entry of [TENANCY, { kind: PARTITION, name: partition }, ...namespaces])
     cluster.harness.state.apply({ type: 'entry-set', ...entry, value: '{}' });

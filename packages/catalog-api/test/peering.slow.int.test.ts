@@ -19,6 +19,9 @@ const register = (name: string): object => ({
   Service: { Service: name, Port: 80 },
 });
 
+const imported = async (name: string): Promise<unknown[]> =>
+  jsonOf(await west.ask(`GET /v1/health/service/${name}?peer=east`));
+
 beforeEach(async () => {
   [east, west] = [await Cluster.start('dc1'), await Cluster.start('dc1')];
   for (const name of ['web', 'secret']) await east.ask('PUT /v1/catalog/register', register(name));
@@ -26,6 +29,8 @@ beforeEach(async () => {
   await east.ask('PUT /v1/config', { Kind: 'exported-services', Name: 'default', Services });
   await startMesh();
   await connect();
+  for (const name of ['web', 'web-sidecar-proxy'])
+    await eventually(`the import of ${name}`, async () => (await imported(name)).length > 0);
 });
 
 /** Of `web` in one cluster, and of a service that calls it in the other. */
@@ -86,6 +91,7 @@ test('a blocking query waits for a change in the other cluster', async () => {
 
 test('the web UI sees what a peer exports and what is exported to it', async () => {
   await east.ask('PUT /v1/catalog/register', { ...register('web'), Node: 'another' });
+  await eventually('the second instance', async () => (await imported('web')).length === 2);
   expect(jsonOf(await west.ask('GET /v1/internal/ui/services?peer=east'))).toMatchObject([
     { Name: 'web', PeerName: 'east', InstanceCount: 2 },
     { Name: 'web-sidecar-proxy' },
@@ -130,40 +136,21 @@ test('a token of the cluster itself, and a used one, are refused', async () => {
   expect((await east.ask('POST /v1/peering/establish', { PeerName: 'second', PeeringToken })).status).toBe(500);
 });
 
-test('a peer follows changes of servers and certificates', async () => {
-  west.serverName = 'renamed';
-  // Establishing a peering asks all peers for news.
-  const { PeeringToken } = jsonOf<{ PeeringToken: string }>(
-    await west.ask('POST /v1/peering/token', { PeerName: 'another' }),
-  );
-  expect((await east.ask('POST /v1/peering/establish', { PeerName: 'third', PeeringToken })).status).toBe(200);
-  const isKnown = async (): Promise<boolean> =>
-    jsonOf<{ PeerServerName: string }>(await east.ask('GET /v1/peering/west')).PeerServerName === 'renamed';
-  await eventually('the new name', isKnown);
-});
-
 test('a deleted peering ends on both sides', async () => {
   await eventually('the gateway', async () => isDeepStrictEqual(gatewaysOfPeer(), GATEWAYS));
   expect((await east.ask('DELETE /v1/peering/west')).status).toBe(200);
+  await eventually('the end', async () => (await imported('web')).length === 0);
   expect(jsonOf<Peering>(await west.ask('GET /v1/peering/east')).State).toBe('TERMINATED');
   expect(jsonOf(await west.ask('GET /v1/health/service/web?peer=east'))).toEqual([]);
   expect(gatewaysOfPeer()).toEqual([]);
 });
-
-/** A new peering does it; otherwise it happens every ten seconds. */
-async function askAllPeers(name: string): Promise<void> {
-  const { PeeringToken } = jsonOf<{ PeeringToken: string }>(
-    await west.ask('POST /v1/peering/token', { PeerName: name }),
-  );
-  expect((await east.ask('POST /v1/peering/establish', { PeerName: name, PeeringToken })).status).toBe(200);
-}
 
 test('while a peer cannot be reached, its last answers stay valid', async () => {
   const path = 'GET /v1/health/service/web?peer=east';
   const before = jsonOf(await west.ask(path));
   await east.cut();
   expect(jsonOf(await west.ask(path))).toEqual(before);
-  expect(textOf(await west.ask('GET /v1/health/service/db?peer=east'))).toContain('peer "east" cannot be reached');
+  expect(await imported('db')).toEqual([]);
 
   // The history tells when a peer was failing.
   const told = async (wanted: string): Promise<boolean> => {
@@ -172,10 +159,8 @@ test('while a peer cannot be reached, its last answers stay valid', async () => 
     );
     return Events[0]!.Action === wanted;
   };
-  await askAllPeers('one');
   await eventually('the failure', () => told('active → failing'));
   await east.reopen();
-  await askAllPeers('two');
   await eventually('the recovery', () => told('failing → active'));
 });
 

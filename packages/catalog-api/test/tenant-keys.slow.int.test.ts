@@ -191,11 +191,4 @@ describe('with namespaces', () => {
     expect((await get('events?kind=kv&ns=b')).Events).toHaveLength(1);
     expect(await status(`GET /v1/kv/?recurse&revision=${revision}&ns=b`)).toBe(404);
   });
-
-  test('a snapshot with tenants is not restored while a server does not know them', async () => {
-    const { body } = await ask('GET /v1/snapshot');
-    harness.state.apply({ type: 'setting', name: LEVEL_SETTING, value: '4' });
-    const refusal = await ask('PUT /v1/snapshot', body);
-    expect([refusal.status, textOf(refusal)]).toEqual([400, expect.stringContaining('upgrade them first')]);
-  });
 });

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
-import { AgentProcess, eventually, freePort, ROOT, TRIBUNE } from '@tribune/testkit';
+import { AgentProcess, eventually, ROOT, TRIBUNE } from '@tribune/testkit';
 import { run } from '../src/run';
 import type { Outcome } from './cli-agent';
 import { FakeTerminal } from './fake-terminal';
@@ -67,11 +67,8 @@ describe('in a running cluster', () => {
     server = await AgentProcess.create('server', { ...common, bootstrap: true, acl });
     await server.start().accepts('root');
     await tokenWith('dns', rules('read', 'node', 'service', 'query'), DNS_TOKEN);
-    // As in the Helm chart, nothing listens at its address of raft-core.
-    const ports = { 'catalog-api': server.ports.grpc, 'raft-core': await freePort(), 'dns-gateway': await freePort() };
-    const pieces = Object.fromEntries(
-      Object.entries(ports).map(([name, port]) => [name, { address: `127.0.0.1:${port}` }]),
-    );
+    // This is the configuration of the Helm chart.
+    const pieces = { 'catalog-api': { address: `127.0.0.1:${server.ports.grpc}` } };
     const dns_config = { only_passing: true, a_record_limit: 2, service_ttl: { '*': '5s' } };
     gateway = await AgentProcess.create('gateway', {
       ...common,

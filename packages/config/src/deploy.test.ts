@@ -8,6 +8,7 @@ import { testMachine } from './testing';
 const deploy = join(__dirname, '../../../deploy');
 const machine = testMachine('eth0 10.0.0.11/24');
 const load = (...argv: string[]) => loadConfig(parseFlags(argv), machine);
+const TOKEN = ['-hcl', 'pieces { token = "t" }'];
 
 test('the example server is one of three', () => {
   expect(load('-config-dir', join(deploy, 'server'))).toMatchObject({
@@ -61,11 +62,10 @@ test('with the examples for TLS, clients get certificates from the servers', () 
 });
 
 test.each(['processes', 'compose/pieces'])('all pieces of %s have the same configuration', (folder) => {
-  const config = load('-config-dir', join(deploy, folder), '-pieces=dns-gateway');
+  const config = load('-config-dir', join(deploy, folder), '-pieces=dns-gateway', ...TOKEN);
   expect(config).toMatchObject({ mode: 'server', bootstrap: true, pieces: { here: ['dns-gateway'] } });
   // Pieces on other machines cannot reach what is on loopback.
-  const isOnOne = folder === 'processes';
-  for (const address of Object.values(config.pieces.addresses)) expect(address.startsWith('127.')).toBe(isOnOne);
+  expect(config.keys.pieces.owner.startsWith('127.')).toBe(folder === 'processes');
 });
 
 test.each(['server', 'client'])('with TLS, the pieces have a certificate of a %s', (kind) => {
@@ -75,7 +75,7 @@ test.each(['server', 'client'])('with TLS, the pieces have a certificate of a %s
     '-config-file',
     join(deploy, `compose/pieces-tls/${kind}.hcl`),
   ];
-  expect(load(...files)).toMatchObject({
+  expect(load(...files, ...TOKEN)).toMatchObject({
     tls: { internalRpc: { verifyIncoming: true, verifyServerHostname: true } },
     https: kind === 'server' ? [{ port: 8501 }] : [],
   });

@@ -11,7 +11,6 @@ export { SharedWatches } from './datacenters/shared-watches';
 export { roundTrip } from './datacenters/distances';
 export { GatewayDialer } from './datacenters/gateway-dialer';
 export { GatewayRoutes } from './datacenters/gateway-routes';
-export { Peers, type Exports } from './peering/peers';
 export { mayReadImported, ofPeer, PeerReads } from './peering/peer-reads';
 export { PeerAcceptor } from './peering/stream/acceptor';
 export { PeerDialer } from './peering/stream/dialer';
@@ -24,14 +23,11 @@ export { PeerStreams } from './peering/stream/peer-streams';
 export { PeeringRows } from './peering/stream/peering-rows';
 export { serverAddresses } from './peering/stream/server-addresses';
 export { trustDomainIn } from './peering/stream/trust-domain';
-export { grantForPeer, peeringWithSecret } from './peering/peer-access';
-export { PEER_SECRET } from './peering/peer-secret';
 export {
   peeringNamed,
   peeringOf,
   shownPeering,
   stateIn,
-  usesStreams,
   type PeerContact,
   type Peering,
   type PeerStatus,

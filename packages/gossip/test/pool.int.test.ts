@@ -254,14 +254,6 @@ describe('a pool of agents over real sockets', () => {
     expect(statSync(join(folder, 'serf/local.snapshot')).ino).toBe(before);
   });
 
-  it('joins in the background until a member answers', async () => {
-    const a = await startAgent('a');
-    const b = await startAgent('b', {
-      lan: { port: 0, profile: 'lan', overrides: FAST, retryJoin: ['127.0.0.1:1', addressOf(a)], retryIntervalMs: 50 },
-    });
-    await membersAre(b, { a: 'alive', b: 'alive' });
-  });
-
   it('puts servers of several datacenters into one WAN pool', async () => {
     const wan = { port: 0, profile: 'wan', overrides: FAST } as const;
     const tags = { role: 'consul' };

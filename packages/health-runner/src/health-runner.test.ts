@@ -503,22 +503,6 @@ test('a reload keeps the status of unchanged checks, and removes deleted checks 
   expect(agent.catalogChecks()).toEqual(['a passing ok', 'api passing ok']);
 });
 
-test('an agent that waits for its definitions does not change the catalog before they arrive', async () => {
-  agent = new RunnerFixture({ awaitDefinitions: true });
-  const row = { ...NODE, taggedAddresses: null, meta: null };
-  const web = service({ name: 'web' });
-  agent.state.apply({ type: 'register', node: row, skipNodeUpdate: false, service: web.service, checks: [] });
-  const before = agent.revision;
-  await agent.start();
-  expect(await agent.runner.syncNow()).toMatchObject({ ok: false, reason: 'definitions have not arrived yet' });
-  await agent.clock.elapse(300_000);
-  expect(agent.revision).toBe(before);
-  await agent.runner.reload([web], [], {});
-  await agent.runner.syncNow();
-  expect(agent.catalogServices()).toEqual(['web']);
-  expect(agent.state.view.tables.services.get('n1', 'web')!.createIndex).toBe(before);
-});
-
 test('the version increases with each change and ends waiting requests', async () => {
   agent = await new RunnerFixture().start();
   const signal = new AbortController().signal;

@@ -3,7 +3,6 @@ import { maintenanceCheck, type CheckDefinition, type HealthCheck, type ServiceD
 import type {
   AgentApi,
   AgentOutcome,
-  AgentTokenSecrets,
   AskedBy,
   LocalNode,
   CheckSelector,
@@ -73,18 +72,15 @@ export class HealthRunner implements AgentApi, Startable {
   private readonly syncTokens: SyncTokens;
   private readonly syncer: Syncer;
   private readonly syncWait: SyncWait;
-  private hasDefinitions = false;
   /** Those of the last reload, including the skipped ones. Before it, the settings have them. */
   private reloaded: FileDefinitions | undefined;
   /** `discard_check_output`; can change at run time. */
   discardsOutput: boolean;
   private localNode: LocalNode;
-  private secrets: Partial<AgentTokenSecrets>;
   private started: Promise<void> | undefined;
 
   constructor(options: HealthRunnerOptions, collaborators: HealthRunnerCollaborators) {
     this.settings = settingsOf(options);
-    this.secrets = this.settings.tokens;
     this.localNode = this.settings.node;
     this.discardsOutput = this.settings.discardCheckOutput;
     const { clock, random, view, state } = collaborators;
@@ -105,7 +101,7 @@ export class HealthRunner implements AgentApi, Startable {
     );
     this.leasedChecks = this.createLeasedChecks(collaborators);
     this.externalChecks = this.createExternalChecks(collaborators);
-    this.syncTokens = new SyncTokens(collaborators.tokens ?? { secretOf: (name) => this.secrets[name] ?? '' });
+    this.syncTokens = new SyncTokens(collaborators.tokens ?? { secretOf: () => '' });
     this.overrides = new ServerOverrides({ node: () => this.storedName, local, state, view, clock, logger });
     this.recoveries = new Recoveries({ node: () => this.storedName, local, view, clock, logger });
     const { adopt } = this.overrides;
@@ -222,7 +218,7 @@ export class HealthRunner implements AgentApi, Startable {
     this.exposingProxies.start();
     this.leasedChecks?.start();
     this.externalChecks?.start();
-    if (!this.settings.awaitDefinitions || this.hasDefinitions) this.syncer.start();
+    this.syncer.start();
   }
 
   async stop(): Promise<void> {
@@ -340,7 +336,6 @@ export class HealthRunner implements AgentApi, Startable {
 
   /** Returns what prevents a reload. */
   mistakesIn(definitions: FileDefinitions): readonly string[] {
-    if (this.settings.awaitDefinitions && !this.hasDefinitions) return [];
     return mistakesAmong(refusalsOf(definitions, this.local.services(), this.settings), this.reloaded ?? this.settings);
   }
 
@@ -385,22 +380,11 @@ export class HealthRunner implements AgentApi, Startable {
       if (fromFile && !defined.checks.has(id)) await this.registrar.deregisterCheck(id);
     }
     this.localNode = { ...this.localNode, meta: nodeMetaOf(nodeMeta) };
-    this.hasDefinitions = true;
-    if (this.started) {
-      this.syncer.start();
-      void this.syncer.syncNow();
-    }
+    if (this.started) void this.syncer.syncNow();
     return problems.length === 0 ? { ok: true } : failed(problems.join('\n'));
   }
 
-  /** What was refused before may be allowed now. */
-  useTokens(secrets: AgentTokenSecrets): Promise<AgentOutcome> {
-    this.secrets = secrets;
-    return this.syncNow();
-  }
-
   async syncNow(): Promise<AgentOutcome> {
-    if (this.settings.awaitDefinitions && !this.hasDefinitions) return failed('definitions have not arrived yet');
     this.aliases.reread();
     return this.syncer.syncNow();
   }

@@ -10,7 +10,7 @@ import {
   type StateFiles,
 } from '@tribune/platform';
 import type { CheckDefinition, ServiceDefinition } from '@tribune/model';
-import type { AgentTokens, AgentTokenSecrets, LocalNode, StateApi } from '@tribune/protocol';
+import type { AgentTokens, LocalNode, StateApi } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import { DEFAULT_NAME, type Tenancy } from '@tribune/tenancy';
 import { SYSTEM } from '@tribune/platform/system';
@@ -25,11 +25,6 @@ export interface HealthRunnerOptions {
   /** From configuration files. */
   readonly services?: readonly ServiceDefinition[];
   readonly checks?: readonly CheckDefinition[];
-  /**
-   * Another process reads the files and sends definitions through {@link AgentApi.reload}. The catalog is not changed
-   * before the first reload, as services would be removed that are still to be defined. @default false
-   */
-  readonly awaitDefinitions?: boolean;
   /**
    * Scripts from the API and from files: every client of the API can then run programs on this machine. @default false
    */
@@ -54,8 +49,6 @@ export interface HealthRunnerOptions {
   readonly sidecarPorts?: PortRange;
   /** Where proxies pass on the checks of their service, inclusive. @default 21500 to 21755 */
   readonly exposePorts?: PortRange;
-  /** The agent's access tokens, unless a collaborator has them. @default none */
-  readonly tokens?: Partial<AgentTokenSecrets>;
   /** On a server: whether it runs its share of the checks of instances without an agent. @default it has no share */
   readonly leasedChecks?: { readonly isEnabled: boolean };
   /** The agent was restarting for this many milliseconds, in which no TTL could be renewed. @default 0 */
@@ -85,7 +78,7 @@ export interface HealthRunnerCollaborators {
   readonly metrics: Metrics;
   /** The files below `dataDir`. @default those on the local disk */
   readonly files?: StateFiles;
-  /** For writes to the catalog. @default those of the options */
+  /** For writes to the catalog. @default none */
   readonly tokens?: AgentTokens;
   /** Whether the view has only the rows that the agent's token may read. @default never */
   readonly isViewPartial?: () => boolean;
@@ -105,7 +98,6 @@ const DEFAULTS: Omit<HealthRunnerSettings, 'node' | 'dataDir'> = {
   partition: DEFAULT_NAME,
   services: [],
   checks: [],
-  awaitDefinitions: false,
   enableScriptChecks: false,
   enableLocalScriptChecks: false,
   checkUpdateIntervalNs: 300e9,
@@ -117,7 +109,6 @@ const DEFAULTS: Omit<HealthRunnerSettings, 'node' | 'dataDir'> = {
   probesMax: 512,
   sidecarPorts: { min: 21_000, max: 21_255 },
   exposePorts: { min: 21_500, max: 21_755 },
-  tokens: {},
   checkNetworks: DEFAULT_ADDRESS_RULES,
   restartMs: 0,
   dockerHost: SYSTEM.dockerHost,

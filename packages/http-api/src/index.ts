@@ -99,7 +99,7 @@ export {
 } from './requests/operator';
 export { namespaceRecord, partitionRecord, quotaRecord, type GivenNamespace } from './records/tenancy';
 export { overrideRequest, type OverrideRequest } from './requests/override';
-export { tokenRequest, establishRequest, introduction } from './requests/peering';
+export { tokenRequest, establishRequest } from './requests/peering';
 export { serviceQuery, preparedQuery, type PreparedQuery, type ServiceQuery } from './requests/query';
 export { fingerprintsRequest, keyRuleRequest } from './requests/replication';
 export { newSession, sessionRecord, sessionRequest, type SessionRequest } from './records/session';

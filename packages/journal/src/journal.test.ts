@@ -28,7 +28,6 @@ class World {
 
   purges: readonly Purge[] = [];
   isShared = false;
-  mayCompress = true;
 
   constructor(
     public options: Partial<JournalOptions>,
@@ -53,7 +52,6 @@ class World {
         others: () => this.others,
         purges: () => this.purges,
         isShared: () => this.isShared,
-        mayCompress: () => this.mayCompress,
       },
     );
     await this.journal.start();
@@ -261,8 +259,8 @@ describe('large values', () => {
     return { stored, counted: decodeState((await database.get(STATE_KEY))!).bytes };
   }
 
-  test.each([true, false])('come back as they were written (compression: %s)', async (mayCompress) => {
-    const world = Object.assign(await World.start(), { mayCompress });
+  test('come back as they were written', async () => {
+    const world = await World.start();
     const edits = (value: string): string[] => [
       ...[value, edited(value, 0, 0), value, edited(value, 50_000, 3), edited(value, 50_000, 9_000)],
       ...[value, value + value, value, `${value}end`],
@@ -285,15 +283,12 @@ describe('large values', () => {
   });
 
   test('take little room, but count with their whole size', async () => {
-    const [plain, packed] = [Object.assign(await World.start(), { mayCompress: false }), await World.start()];
-    for (const world of [plain, packed]) {
-      for (const value of [text, edited(text, 9, 0)]) world.set('text', value);
-      for (const value of [noise, edited(noise, 60_000, 0)]) world.set('noise', value);
-    }
-    const [before, after] = [await sizesIn(plain), await sizesIn(packed)];
-    expect(before.stored).toBeGreaterThan(3 * (text.length + noise.length));
-    expect(after.stored).toBeLessThan(1.7 * noise.length);
-    expect(Math.abs(after.counted - before.counted)).toBeLessThan(100);
+    const world = await World.start();
+    for (const value of [text, edited(text, 9, 0)]) world.set('text', value);
+    for (const value of [noise, edited(noise, 60_000, 0)]) world.set('noise', value);
+    const { stored, counted } = await sizesIn(world);
+    expect(stored).toBeLessThan(1.7 * noise.length);
+    expect(counted).toBeGreaterThan(3 * (text.length + noise.length));
   });
 
   test('no longer count once they are removed as old versions', async () => {

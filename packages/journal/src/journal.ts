@@ -36,8 +36,6 @@ export interface JournalCollaborators {
   readonly tenantHistory?: HistoryOf;
   /** Whether several tenants exist, which then share the journal's size. @default no */
   readonly isShared?: () => boolean;
-  /** Whether large values may be compressed, which older releases cannot read. @default no */
-  readonly mayCompress?: () => boolean;
   /** What resolves the tokens of readers. */
   readonly access: LocalAccessControl;
   readonly clock: Clock;
@@ -146,7 +144,7 @@ export class Journal implements JournalApi, Startable {
 
   private async open(isDamaged: boolean): Promise<Parts> {
     const { clock, logger, open, others = () => [], serverToken: token = () => '' } = this.collaborators;
-    const { isShared = () => false, mayCompress = () => false } = this.collaborators;
+    const { isShared = () => false } = this.collaborators;
     const metrics = journalMetrics(this.collaborators.metrics);
     const store = new Store(await open(isDamaged));
     await store.open();
@@ -162,7 +160,7 @@ export class Journal implements JournalApi, Startable {
     const purges = (): readonly Purge[] => [...exclusions, ...(this.collaborators.purges?.() ?? [])];
     return {
       store,
-      recorder: new Recorder(store, { clock, logger, metrics, isExcluded, isCounted, count, mayCompress }),
+      recorder: new Recorder(store, { clock, logger, metrics, isExcluded, isCounted, count }),
       reader: new Reader(store, clock, purges, this.collaborators.tenantHistory ?? (() => ({ start: 0 }))),
       retention: new Retention(store, new Purger(store, purges, logger), this.options, {
         clock,
@@ -170,7 +168,7 @@ export class Journal implements JournalApi, Startable {
         metrics,
         isShared,
       }),
-      filler: new GapFiller(store, { clock, logger, others, token, mayCompress }),
+      filler: new GapFiller(store, { clock, logger, others, token }),
     };
   }
 }

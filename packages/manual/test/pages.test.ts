@@ -22,11 +22,6 @@ test.each(['get-started', 'concepts', 'guides', 'reference', 'maintainers'])(
   },
 );
 
-test('the paths that the alert rules and examples of released packages name still lead somewhere', () => {
-  for (const path of ['SECURITY.md', 'consul-agents.md', 'datacenters.md', 'mesh.md', 'operations.md'])
-    expect(read(path)).toMatch(/\]\(guides\//);
-});
-
 test("the pages use the field's terms, which readers search for", () => {
   const paraphrases =
     /\b(processor time|folders?|by itself|by themselves|the way back|there and back|letter case|first token)\b/gi;

@@ -6,8 +6,8 @@ import { ROOT, skipUnless } from '@tribune/testkit';
 import { PUBLIC_PROTOS } from '../src/grpc-page';
 
 const BUF = join(__dirname, '../node_modules/@bufbuild/buf/bin/buf');
-const LAST_RELEASE = `import { RELEASES } from './packages/tooling/suites/releases.mjs';
-  process.stdout.write(RELEASES.findLast(({ isUnreleased }) => !isUnreleased).commit);`;
+const LAST_RELEASE = `import { PREVIOUS_RELEASE } from './packages/tooling/suites/releases.mjs';
+  process.stdout.write(PREVIOUS_RELEASE.commit);`;
 
 const options = { cwd: ROOT, encoding: 'utf8' } as const;
 const commit = execFileSync(process.execPath, ['--input-type=module', '--eval', LAST_RELEASE], options);

@@ -6,7 +6,7 @@ import { unscoped } from '@tribune/tenancy';
  */
 export const CLUSTER_ID = { kind: 'cluster-id', name: unscoped('cluster-id') } as const;
 
-/** The gossip tag with a server's cluster ID. Servers up to 0.3.0 lack it, and so do those that have not learned their ID yet. */
+/** The gossip tag with a server's cluster ID. Servers lack it until they have learned their ID. */
 export const CLUSTER_TAG = 'cluster';
 
 /** The file in which an agent keeps the ID of its cluster. */

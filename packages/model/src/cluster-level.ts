@@ -1,6 +1,6 @@
 /**
  * The level of a server says which stored features it knows. Servers announce theirs in gossip. The leader stores the lowest one
- * as the cluster level, which only rises, and admits nothing to the log that needs a higher one.
+ * as the cluster level, which only rises. Stored data can have any of these levels:
  *
  *   1  nodes, services, checks, keys and sessions
  *   2  entries, overrides, leases, stamps, and more fields of registrations
@@ -12,40 +12,36 @@
  *   7  removals that end when their instance recovers; commands above 1.5 MiB, for large values
  *   8  removals that keep what operators have set
  *
- * A release that stores something new adds a line here, and names its level as `since` in `entry-kinds.ts`.
+ * A release that stores something new adds a line here, and writes it only once the cluster has that level.
  */
-import { releasedLevelOf, RELEASED_TAGS } from './released-levels';
+import { ANY_CASE } from './config-entry';
+import { PEER_STREAMS } from './peering';
 
 /** The level of this build. */
 export const LEVEL = 8;
-/** From this level on, a server refuses the data of a cluster whose level is above its own. */
+
+// The state machine replays a log with the rules of the level that the cluster had when it was written.
+/** From this level on, the level is a command of its own, and a restore keeps the indexes of its backup. */
 export const ENFORCED_LEVEL = 6;
-/** Servers below this level stop at a batch in the log. */
-export const BATCH_LEVEL = 6;
-/** Servers below this level cannot read a log or a journal with compressed values, which matters for a rollback. */
-export const COMPRESSION_LEVEL = 6;
-/** Servers below this level make every removal last, so all of them do until the cluster has reached it. */
+/** Below this level, every removal lasts. */
 export const RECOVERY_LEVEL = 7;
 /** Below this level, a removal through Consul's routes also ends what operators have set. */
 export const KEPT_OVERRIDES_LEVEL = 8;
-/** Servers below this level cannot receive the largest commands, and would fall behind for good. */
-export const LARGE_VALUES_LEVEL = 7;
-/** Servers below this level stop at an entry or a stamp in the log. */
-export const ENTRIES_LEVEL = 2;
 
 /** The setting that holds the cluster level. */
 export const LEVEL_SETTING = 'cluster-level';
+/** Every state of level 3 or higher has these entries. */
+export const LEVEL_MARKS = [ANY_CASE, PEER_STREAMS] as const;
 const LEVEL_TAG = 'level';
 
 /** The gossip tags with which a server announces its level. A server that announces less than it knows holds the cluster there. */
 export const levelTags = (levelMax: number): Readonly<Record<string, string>> => ({
   [LEVEL_TAG]: String(Math.min(LEVEL, levelMax)),
-  ...RELEASED_TAGS,
 });
 export const LEVEL_TAGS = levelTags(LEVEL);
 
-/** The level that a server announces. */
+/** The level that a server announces, or 0 if it announces none. */
 export function levelOf(tags: Readonly<Record<string, string>>): number {
   const level = tags[LEVEL_TAG] ?? '';
-  return /^[1-9]\d{0,5}$/.test(level) ? Number(level) : releasedLevelOf(tags);
+  return /^[1-9]\d{0,5}$/.test(level) ? Number(level) : 0;
 }

@@ -12,9 +12,8 @@ import { DELETED_PEERING, PEER_EXPORTS, PEER_INSTANCES, PEER_MESH, PEER_STREAMS,
 import { PREPARED_QUERY } from './prepared-query';
 import { PROXY_REJECTION } from './proxy-rejection';
 import { RECORD_SEAL, SEALS_REQUIRED } from './record-seal';
-import { KEY_RULES_OBEYED } from './released-levels';
 import { CHANGE_TIMES, COPIED_KEYS, REPLICATION_STATUS, SYNCED_KEYS } from './replication';
-import { NAMESPACE, PARTITION, TENANCY, TENANCY_LEVEL } from './tenancy';
+import { NAMESPACE, PARTITION, TENANCY } from './tenancy';
 import { CHOSEN_ADDRESSES, PEER_ADDRESS, VIRTUAL_ADDRESS, VIRTUAL_ADDRESS_POOL } from './virtual-address';
 
 /** The resources `service`, `intention` and `key` are named by the entry. */
@@ -34,10 +33,6 @@ export interface EntryKind {
   readonly history?: JournalKind;
   /** The rate limit that counts its writes. The limits themselves are `exempt`, so that one that is too low can be changed. */
   readonly limitedAs?: RequestCategory | 'exempt';
-  /** The cluster level from which it can be stored. */
-  readonly since: number;
-  /** Fields, at any depth, that servers below a later level cannot read. */
-  readonly laterFields?: readonly { readonly since: number; readonly names: readonly string[] }[];
 }
 
 const config = (write: EntryKind['write'], read: EntryKind['read'], more?: Partial<EntryKind>): EntryKind => ({
@@ -46,42 +41,37 @@ const config = (write: EntryKind['write'], read: EntryKind['read'], more?: Parti
   read,
   history: 'config',
   limitedAs: 'ConfigEntry',
-  since: 2,
   ...more,
 });
-const fields = (since: number, ...names: string[]): Partial<EntryKind> => ({ laterFields: [{ since, names }] });
-
-const OUTLIER_FIELDS = ['Consecutive5xx', 'ConsecutiveGatewayFailure', 'EnforcingConsecutiveGatewayFailure'];
 
 const CONFIG_KINDS: Readonly<Record<string, EntryKind>> = {
-  'service-defaults': config('service', 'service', fields(3, ...OUTLIER_FIELDS, 'DryRun')),
+  'service-defaults': config('service', 'service'),
   'proxy-defaults': config('mesh', 'public'),
   'service-router': config('routing', 'service'),
   'service-splitter': config('routing', 'service'),
   'service-resolver': config('routing', 'service'),
-  'ingress-gateway': config('mesh', 'service', fields(3, ...OUTLIER_FIELDS)),
+  'ingress-gateway': config('mesh', 'service'),
   'terminating-gateway': config('mesh', 'service'),
   'service-intentions': config('intention', 'intention', { history: 'intention', limitedAs: 'Intention' }),
-  mesh: config('mesh', 'public', fields(3, 'ECDHCurves')),
+  mesh: config('mesh', 'public'),
   'exported-services': config('mesh', 'mesh'),
   'sameness-group': config('mesh', 'public'),
-  'api-gateway': config('mesh', 'service', fields(3, 'Defaults', 'Enabled', 'SDS', 'PassiveHealthCheck', 'Providers')),
+  'api-gateway': config('mesh', 'service'),
   'bound-api-gateway': config('controller', 'service'),
-  'http-route': config('mesh', 'mesh', fields(3, 'Limits', 'TLS', 'Invert', 'Providers')),
-  'tcp-route': config('mesh', 'mesh', fields(3, 'Limits', 'TLS')),
+  'http-route': config('mesh', 'mesh'),
+  'tcp-route': config('mesh', 'mesh'),
   'file-system-certificate': config('mesh', 'mesh'),
   'inline-certificate': config('mesh', 'mesh'),
-  'rate-limit': config('operator', 'operator', { limitedAs: 'exempt', since: 3 }),
-  'control-plane-request-limit': config('operator', 'operator', { limitedAs: 'exempt', since: 3 }),
+  'rate-limit': config('operator', 'operator', { limitedAs: 'exempt' }),
+  'control-plane-request-limit': config('operator', 'operator', { limitedAs: 'exempt' }),
   'jwt-provider': config('mesh', 'mesh'),
-  [KEY_RULES]: config('operator', 'operator', { since: 3 }),
+  [KEY_RULES]: config('operator', 'operator'),
 };
 
 const internal = (writtenBy: EntryKind['writtenBy'], more?: Partial<EntryKind>): EntryKind => ({
   writtenBy,
   write: 'nobody',
   read: 'nobody',
-  since: 2,
   ...more,
 });
 const ACL = internal('clients', { write: 'acl', history: 'acl', limitedAs: 'ACL' });
@@ -90,7 +80,6 @@ const TENANT = internal('clients', {
   read: 'operator',
   history: 'operator',
   limitedAs: 'Tenancy',
-  since: TENANCY_LEVEL,
 });
 
 /** A name that ends with a slash stands for all kinds that begin with it. */
@@ -99,17 +88,17 @@ const OTHER_KINDS: Readonly<Record<string, EntryKind>> = {
   [ACL_KINDS.policy]: ACL,
   [ACL_KINDS.role]: ACL,
   [ACL_KINDS.bindingRule]: ACL,
-  [ACL_KINDS.authMethod]: { ...ACL, ...fields(3, 'OIDCLogoutURL', 'OIDCPostLogoutRedirectURIs') },
+  [ACL_KINDS.authMethod]: ACL,
   [TOKEN_USES]: internal('clients'),
 
   [TENANCY.kind]: { ...TENANT, read: 'public' },
   [NAMESPACE]: TENANT,
   [PARTITION]: TENANT,
 
-  [KEY_PROPOSAL]: internal('clients', { write: 'key', read: 'key', history: 'kv', since: 3 }),
-  [STAGED_KEY]: internal('clients', { write: 'key', read: 'key', history: 'kv', since: 3 }),
-  [WITHDRAWN_PROPOSAL]: internal('clients', { write: 'key', read: 'key', since: 4 }),
-  [HISTORY_PURGE]: internal('clients', { write: 'operator', read: 'operator', history: 'operator', since: 4 }),
+  [KEY_PROPOSAL]: internal('clients', { write: 'key', read: 'key', history: 'kv' }),
+  [STAGED_KEY]: internal('clients', { write: 'key', read: 'key', history: 'kv' }),
+  [WITHDRAWN_PROPOSAL]: internal('clients', { write: 'key', read: 'key' }),
+  [HISTORY_PURGE]: internal('clients', { write: 'operator', read: 'operator', history: 'operator' }),
   [PREPARED_QUERY]: internal('clients', { write: 'query', history: 'query', limitedAs: 'PreparedQuery' }),
   [OVERRIDE_KINDS]: internal('leader'),
   'protection/': internal('leader'),
@@ -134,14 +123,14 @@ const OTHER_KINDS: Readonly<Record<string, EntryKind>> = {
   [CHANGE_TIMES.kind]: internal('servers', { read: 'public' }),
   [COPIED_KEYS.kind]: internal('servers', { read: 'public' }),
 
-  // Older servers store and ignore these, so an import of keys also works while the level is held.
   [RECORD_SEAL]: internal('leader'),
   [SEALS_REQUIRED.kind]: internal('leader'),
 
   [CLUSTER_ID.kind]: internal('leader'),
-  [ANY_CASE.kind]: internal('leader', { since: 3 }),
-  [PEER_STREAMS.kind]: internal('leader', { since: 3 }),
-  [KEY_RULES_OBEYED.kind]: internal('leader', { since: 3 }),
+  [ANY_CASE.kind]: internal('leader'),
+  [PEER_STREAMS.kind]: internal('leader'),
+  // Stored data can have this mark of level 3, which nothing reads.
+  'obeyed-entries': internal('leader'),
 };
 
 const KINDS: ReadonlyMap<string, EntryKind> = new Map(Object.entries({ ...CONFIG_KINDS, ...OTHER_KINDS }));
@@ -157,23 +146,3 @@ export const BATCH_KINDS: readonly string[] = [...CONFIG_ENTRY_KINDS, ACL_KINDS.
 /** Undefined for a kind without a row. No entry of such a kind is admitted to the log. */
 export const entryKind = (kind: string): EntryKind | undefined =>
   KINDS.get(kind) ?? KINDS.get(kind.slice(0, kind.indexOf('/') + 1));
-
-/** Whether servers of this level can read an entry. Its value is read only if `level` could be too low for one of its fields. */
-export function isKnownAt(level: number, { since, laterFields = [] }: EntryKind, value: () => string): boolean {
-  if (since > level) return false;
-  const unknown = laterFields.flatMap((later) => (later.since > level ? later.names : []));
-  return unknown.length === 0 || !hasField(value(), unknown);
-}
-
-function hasField(json: string, names: readonly string[]): boolean {
-  let isFound = false;
-  try {
-    JSON.parse(json, (name, value: unknown) => {
-      isFound ||= names.includes(name);
-      return value;
-    });
-  } catch {
-    // A value that is not JSON has no fields.
-  }
-  return isFound;
-}

@@ -22,9 +22,8 @@ export const FEATURE_GATES: readonly FeatureGate[] = [
   },
 ];
 
-/** The setting with the chosen gates. It exists when all servers know what it means. */
+/** The setting with the chosen gates. */
 export const FEATURE_GATE_SETTING = 'feature-gates';
-export const FEATURE_GATES_LEVEL = 3;
 
 /** What was chosen for a gate, and by whom: the configuration of the first server, or an operator. */
 export interface GateChoice {

@@ -148,22 +148,19 @@ export {
 export { ANY_CASE, KEY_RULES } from './config-entry';
 export { HISTORY_PURGE } from './history-purge';
 export { ACL_KINDS, TOKEN_USES } from './acl-kinds';
-export { BATCH_KINDS, CONFIG_ENTRY_KINDS, ENTRY_KINDS, entryKind, isKnownAt, type EntryKind } from './entry-kinds';
+export { BATCH_KINDS, CONFIG_ENTRY_KINDS, ENTRY_KINDS, entryKind, type EntryKind } from './entry-kinds';
 export {
-  BATCH_LEVEL,
-  COMPRESSION_LEVEL,
   ENFORCED_LEVEL,
-  ENTRIES_LEVEL,
-  LARGE_VALUES_LEVEL,
   KEPT_OVERRIDES_LEVEL,
   LEVEL,
   RECOVERY_LEVEL,
+  LEVEL_MARKS,
   LEVEL_SETTING,
   LEVEL_TAGS,
   levelOf,
   levelTags,
 } from './cluster-level';
-export { LEVEL_MARKS, RELEASED_LEVEL, type LevelMark } from './released-levels';
+export { memberRefusal, OLDEST_PEER, poolRefusal, versionRefusal } from './oldest-peer';
 export {
   AUTHORITY_PROVIDERS,
   type AuthorityProvider,
@@ -188,7 +185,6 @@ export {
 } from './identity';
 export {
   FEATURE_GATE_SETTING,
-  FEATURE_GATES_LEVEL,
   FEATURE_GATES,
   gateChoices,
   gateChoicesProblem,
@@ -264,7 +260,6 @@ export {
   leasedCheckKind,
   leasedDefinitionFrom,
   leasedDefinitionJson,
-  needsLevel6,
 } from './definitions/leased-check';
 export { type DecodedDefinition, type DefinitionProblem } from './definitions/definition-problem';
 export { exactJson, parseExactJson } from './definitions/exact-json';
@@ -289,7 +284,6 @@ export {
   PARTITION,
   hasTenants,
   TENANCY,
-  TENANCY_LEVEL,
   type Namespace,
   type Partition,
   type Quota,
@@ -335,7 +329,6 @@ export {
   API_TAG,
   apiAddressOf,
   apiHostOf,
-  ATTACH_LEVEL,
   BOOTSTRAP_RESET_FILE,
   checksStoppedBy,
   COMPONENT_GRACE_MS,

@@ -7,9 +7,6 @@ type Tags = Member['tags'];
 /** A component that is replaced within this time changes nothing in the catalog. */
 export const COMPONENT_GRACE_MS = 30_000;
 
-/** Every build whose components can attach knows this cluster level. */
-export const ATTACH_LEVEL = 8;
-
 /** A node whose components run apart names the one that owns its state. That is `gossip` if both are in one process. */
 export const OWNER_TAG = 'owner';
 /** This lists the components that have been away for longer than the grace period, separated by commas. */

@@ -8,8 +8,6 @@ export const hasTenants = ({
 }: {
   readonly entries: { get(kind: string, name: StoredName): unknown };
 }): boolean => entries.get(TENANCY.kind, TENANCY.name) !== undefined;
-/** The cluster level from which the switch can be turned on. */
-export const TENANCY_LEVEL = 5;
 
 /** The value of an entry of this kind is a {@link Namespace}. A namespace `default` exists also without an entry. */
 export const NAMESPACE = 'namespace';

@@ -159,7 +159,6 @@ export { increaseOf, keyOf, type Series } from './telemetry/series';
 export { Telemetry, TELEMETRY_DEFAULTS, type TelemetryOptions } from './telemetry/telemetry';
 export { eventLoopLag } from './metrics/event-loop-lag';
 export { AdminServer } from './admin/admin-server';
-export { optionsJsonSpec, withOptionsJson } from './environment/options-json';
 export { OptionsError, readOptions, type OptionSpec } from './environment/options';
 export { isSameSecret } from './tls/same-secret';
 export { asSize, declareSize, Size, SIZE_CHOOSER, type SizeChooser, type SizeDeclaration } from './limits/size';

@@ -217,7 +217,6 @@ export {
 } from './client/key-limits';
 export { connectState, type StateClient } from './client/state-client';
 export { statsOfServer } from './client/server-stats';
-export { RequiredServices } from './client/required-services';
 export { connectMembership, type MembershipClient } from './client/membership-client';
 export { AgentService } from './grpc/agent-service';
 export { connectAgent, type AgentClient } from './client/agent-client';
@@ -264,7 +263,7 @@ export {
 export { enrolmentService } from './grpc/enrolment-service';
 export { connectEnrolment } from './client/enrolment-client';
 export { type CertificateRequest, type EnrolmentApi, type EnrolmentCertificate } from './api/enrolment';
-export { type ControlApi, PieceControl, ProgramMetrics } from './api/control';
+export { type ControlApi, ProgramMetrics } from './api/control';
 export {
   AGENT_TOKENS,
   ownTokenOf,

@@ -5,7 +5,6 @@
 export { createRaftServer, type RaftServer } from './server/raft-server';
 export { validateServerOptions, type RaftServerOptions } from './server/options';
 export { autopilotDefaults, autopilotFromJson } from './leader-duties/autopilot-settings';
-export { serverId } from './storage/server-id';
 export { wasSoleVoter } from './storage/head-file';
 export { RaftNode } from './node/raft-node';
 export type { ReadIndexOutcome } from './node/outcomes';
@@ -19,6 +18,5 @@ export { refuseStranger, type Predecessor, type PredecessorState } from './serve
 export { SchemaThread } from './server/key-rules/schema-thread';
 export { readSnapshotFile } from './storage/file-snapshot-store';
 export { planRecovery, recoverDataDir } from './server/recover-offline';
-export { storedAddress } from './server/stored-address';
 export type { TagStore } from './server/own-tags';
 export type { ServerStanding } from './server/server-standing';

@@ -39,16 +39,14 @@ describe('large entries', () => {
     return bytes;
   }
 
-  it('are compressed only once that is allowed, and are read, cut and compacted like others', async () => {
-    let isAllowed = false;
-    const log = new LevelLogStore({ directory, serverId: 'a', mayCompress: () => isAllowed });
+  it('are compressed, and are read, cut and compacted like others', async () => {
+    const log = new LevelLogStore({ directory, serverId: 'a' });
     await log.open();
     await log.append({ entries: [large(1), large(2)] });
-    isAllowed = true;
     await log.append({ entries: [large(3), entry({ index: 4 }), large(5), large(6)] });
     await log.append({ entries: [large(6, 2)] });
     await log.close();
-    expect(Math.floor((await storedBytes()) / 100_000)).toBe(2);
+    expect(Math.floor((await storedBytes()) / 100_000)).toBe(0);
 
     const reopened = new LevelLogStore({ directory, serverId: 'a' });
     expect(await reopened.open()).toMatchObject({ lastIndex: 6, damage: undefined });

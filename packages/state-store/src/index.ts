@@ -3,7 +3,6 @@
  * @packageDocumentation
  */
 export { StateMachine, type Applied } from './state-machine';
-export { forEarlierServers } from './commands/earlier-servers';
 export { forecast } from './commands/forecast';
 export {
   adds,

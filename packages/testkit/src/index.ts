@@ -12,7 +12,6 @@ export { eventually, PermanentError, WAIT_MAX_MS, type WaitOptions } from './eve
 export { AgentProcess, freePorts, type AgentPorts, type Program } from './agents/agent-process';
 export { binaryOf, Child, residentMiB, ROOT, TRIBUNE, TRIBUNE_APART, type Ending } from './agents/child';
 export { freshResolver } from './agents/dns-resolver';
-export { GossipProcess, type GossipPorts } from './agents/gossip-process';
 export { HttpClient, textOf, type Answer } from './agents/http-client';
 export { proxyVariables, type ProxyVariables } from './agents/refusing-proxy';
 export { TestAgent } from './agents/test-agent';

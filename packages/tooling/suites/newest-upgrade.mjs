@@ -1,18 +1,18 @@
-// CI upgrades from the newest release. `npm run test:upgrade` adds all others, and the tests that run for minutes.
+// CI upgrades from the previous release. `npm run test:upgrade` adds the tests that run for minutes.
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../bin/installation.mjs';
 import { runJob } from '../test-runner/jest-process.mjs';
 import { totalOf } from '../test-runner/run-tests.mjs';
 import { checkout } from './release-checkout.mjs';
-import { RELEASES } from './releases.mjs';
+import { PREVIOUS_RELEASE } from './releases.mjs';
 import { gitCommit } from './requirements.mjs';
 
-const FILES = ['stored-data', 'rollback', 'power-failure'];
+const FILES = ['components', 'rollback', 'power-failure'];
 
 /** @returns {Promise<import('../test-runner/jest-process.mjs').Summary>} */
 export async function testNewestUpgrade() {
-  const { commit } = RELEASES.findLast(({ isUnreleased }) => !isUnreleased);
+  const { commit } = PREVIOUS_RELEASE;
   const missing = gitCommit(commit)();
   if (missing) return { ...totalOf([]), skipped: FILES.length, needs: [missing] };
   console.log(`Upgrading from ${commit}...`);
@@ -26,6 +26,6 @@ export async function testNewestUpgrade() {
   mkdirSync(join(directory, 'dist/tests/groups'), { recursive: true });
   const paths = FILES.map((name) => join(directory, `test/upgrade/${name}.int.test.ts`));
   const summary = await runJob({ task: { name: 'test:cluster', directory }, name: 'upgrade', paths });
-  if (summary.failed > 0) console.error(`Replay: npm run test:upgrade -- ${commit}`);
+  if (summary.failed > 0) console.error(`Replay: npm run test:upgrade -- --files ${FILES.join()}`);
   return summary;
 }

@@ -1,5 +1,4 @@
 // These samples of the long suites must pass before a release. Together they may take two hours on two cores.
-import { RELEASES } from './releases.mjs';
 import { isInstalled, requirement } from './requirements.mjs';
 import { SUITES } from './suites.mjs';
 
@@ -18,10 +17,6 @@ const MESH = ['mesh', 'xds', 'config-entry'];
 const CONSUL = ['consul-rpc', 'consul-data'];
 
 const vault = requirement('vault or micromamba', () => ['vault', 'micromamba'].some(isInstalled));
-const numbered = RELEASES.filter(({ version }) => version).map(({ commit }) => commit);
-const unnumbered = RELEASES.filter(({ version, isUnreleased }) => !version && !isUnreleased).map(
-  ({ commit }) => commit,
-);
 
 /** @type {(suite: string, args: readonly string[], ...subject: (string | string[])[]) => Sample} */
 const sample = (suite, args, ...subject) => ({ ...SUITES[suite], args, subject: subject.flat() });
@@ -53,17 +48,11 @@ const PROCESSES = {
   migration: sample('migration', ['check, cutover, verify', 'a secondary datacenter'], CONSUL, tests('migration')),
   differences: sample('differences', ['paths', 'errors'], REQUESTS, 'conformance/generated'),
   'nomad-vault': { ...sample('nomad-vault', [], 'health-runner', 'acceptance/nomad-vault'), env: { PARTS: 'nomad' } },
-  upgrade: sample(
-    'upgrade',
-    ['--files', 'previous-release,rollback,stored-data', ...numbered],
-    STORED_DATA,
-    tests('upgrade'),
-  ),
+  upgrade: sample('upgrade', [], STORED_DATA, AGENT, tests('upgrade')),
   'upgrade-secondary': {
     ...sample('upgrade', ['--secondary'], DATACENTERS, CONSUL, tests('upgrade')),
     needs: SUITES.migration.needs,
   },
-  'stored-data': sample('upgrade', ['--files', 'stored-data', ...unnumbered], STORED_DATA, tests('upgrade')),
 };
 
 /** @type {(firstSeed: number) => Record<string, Sample>} */

@@ -6,7 +6,7 @@ import { root } from '../bin/installation.mjs';
 import { engine } from '../containers/engine.mjs';
 import { runAcceptance, runNode } from './acceptance.mjs';
 import { checkout } from './release-checkout.mjs';
-import { VERSIONS } from './releases.mjs';
+import { PREVIOUS_RELEASE } from './releases.mjs';
 import {
   browser,
   containerEngine,
@@ -115,7 +115,7 @@ export const SUITES = {
       make('images') ||
       runAcceptance(
         'containers',
-        { TRIBUNE_ENGINE: engine(), TRIBUNE_RELEASED_COMPONENTS: checkout(VERSIONS['0.5.0']) },
+        { TRIBUNE_ENGINE: engine(), TRIBUNE_RELEASED_COMPONENTS: checkout(PREVIOUS_RELEASE.commit) },
         args,
       ),
     needs: [

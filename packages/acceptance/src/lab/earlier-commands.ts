@@ -8,7 +8,7 @@ export async function expectEarlierCommands(shell: Shell, command: string, versi
   const output = await shell.run(`earlier() { ${command} "$@"; }
     cd "$(mktemp -d)"
     earlier version; earlier members; earlier operator raft list-peers; earlier catalog services
-    ${version === '0.2.0' ? '' : APPLY}
+    ${APPLY}
     earlier kv put zone/color green
     earlier kv export > keys.json; earlier kv delete -recurse zone/; earlier kv import @keys.json
     earlier acl policy create -name earlier -rules 'key "a" { policy = "read" }'; earlier acl policy delete -name earlier

@@ -26,7 +26,7 @@ const SERVERS = [1, 2, 3];
 const GRACE_MS = 30_000;
 const SLOWLY = { pauseMs: 1000 };
 const EXAMPLE = 'tribune-test/go-gateway';
-/** This built checkout has the first release with the Compose file. */
+/** This built checkout has the previous release. */
 const RELEASED = process.env.TRIBUNE_RELEASED_COMPONENTS!;
 const blocks = new ManualBlocks();
 const checkout = mkdtempSync(join(tmpdir(), 'tribune-components-'));

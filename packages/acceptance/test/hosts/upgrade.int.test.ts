@@ -1,8 +1,8 @@
-// Each artifact is upgraded from each release and rolled back, by the guide, with an edited configuration file and without a terminal.
+// Each artifact is upgraded from the previous release and rolled back, by the guide, with an edited configuration file and without a terminal.
 import { expectEarlierCommands } from '../../src/lab/earlier-commands';
 import { unexpected } from '../../src/lab/hosts/application';
 import { ARTIFACTS, bootWithReleases, download, EARLIER_RELEASES, installation } from '../../src/lab/hosts/artifacts';
-import { delayFailures, startInProductionShape } from '../../src/lab/hosts/production-shape';
+import { startInProductionShape } from '../../src/lab/hosts/production-shape';
 import { ManualBlocks } from '../../src/manual-blocks';
 
 const blocks = new ManualBlocks();
@@ -19,28 +19,22 @@ const buildOf = async (host) => (await host.request('GET', '/agent/version')).SH
 const besidesRefusals = (failures) =>
   failures.filter((one) => !/Connection(Refused|Reset)|RemoteDisconnected/.test(one));
 
-// Each host of a cluster has another artifact, and the roles change from one release to the next. The tests run in this order.
+// Each host of a cluster has another artifact. The tests run in this order.
 describe.each(EARLIER_RELEASES)('%s', (release) => {
-  const isFirst = release === '0.2.0';
-  // The npm package of 0.2.0 cannot start an agent, so nobody upgrades from it.
-  const names = Object.keys(ARTIFACTS).filter((name) => !(isFirst && name === 'the npm package'));
-  const members = ROLES.map((role, place) => {
-    const name = names[(place + 2 * EARLIER_RELEASES.indexOf(release)) % names.length];
-    const cannotNotify = /RPM|executable/.test(name) && ['0.2.0', '0.3.0'].includes(release);
-    return { name, role, place, cannotNotify, isServer: role === 'a server' };
-  });
+  const names = Object.keys(ARTIFACTS);
+  const members = ROLES.map((role, place) => ({
+    name: names[place % names.length],
+    role,
+    place,
+    isServer: role === 'a server',
+  }));
   const applications = new Map();
   let cluster, formerBuild;
 
   beforeAll(async () => {
     cluster = await bootWithReleases();
     cluster.hosts.push(await cluster.lab.add('web-2', '10.0.0.22'));
-    for (const { name, place, cannotNotify } of members)
-      await cluster.hosts[place].run(
-        installation(ARTIFACTS[name], release) + (cannotNotify ? step('Type=simple') : ''),
-      );
-    // 0.2.0 cannot announce a restart, and on shared cores an agent needs more than two seconds to start.
-    if (isFirst) await delayFailures(cluster);
+    for (const { name, place } of members) await cluster.hosts[place].run(installation(ARTIFACTS[name], release));
     await startInProductionShape(cluster);
     await cluster.onAll('sha256sum /etc/tribune.d/tribune.hcl > edited');
     for (const client of cluster.clients) applications.set(client, await cluster.applicationOn(client));
@@ -63,15 +57,9 @@ describe.each(EARLIER_RELEASES)('%s', (release) => {
   }
 
   test.each(members)('$name is upgraded on $role', async (member) => {
-    const { place, isServer, cannotNotify } = member;
-    const isLeader = cluster.hosts[place] === (await cluster.followersFirst()).at(-1);
-    const failures = await replace(member, 'current', [
-      isFirst && isLeader && blocks.inline('upgrade', 'tribune operator raft transfer-leader'),
-      isServer && step('max_cluster_level'),
-      cannotNotify && step('rm /etc/systemd'),
-    ]);
-    if (isServer) expect(unexpected(failures)).toEqual([]);
-    else expect(isFirst || cannotNotify ? besidesRefusals(failures) : failures).toEqual([]);
+    const { place, isServer } = member;
+    const failures = await replace(member, 'current', [isServer && step('max_cluster_level')]);
+    expect(isServer ? unexpected(failures) : failures).toEqual([]);
     expect(await cluster.hosts[place].property('Type')).toBe('notify');
     if (member.name in ADD_LINKS) await cluster.hosts[place].run(ADD_LINKS[member.name]);
   });
@@ -82,11 +70,8 @@ describe.each(EARLIER_RELEASES)('%s', (release) => {
   });
 
   test.each(members.toReversed())('$name is rolled back on $role', async (member) => {
-    const { isServer, cannotNotify } = member;
-    const failures = await replace(member, release, [
-      isServer ? step('rm /etc/tribune.d') : isFirst && step('RestartKillSignal'),
-      cannotNotify && step('Type=simple'),
-    ]);
+    const { isServer } = member;
+    const failures = await replace(member, release, [isServer && step('rm /etc/tribune.d')]);
     expect(isServer ? unexpected(failures) : besidesRefusals(failures)).toEqual([]);
     if (member.name in ADD_LINKS)
       expect(await cluster.hosts[member.place].run('consul version')).toContain(`Tribune v${release}`);

@@ -1,6 +1,7 @@
+import { spawnSync } from 'node:child_process';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { eventually, freshResolver, HttpClient, TRIBUNE } from '@tribune/testkit';
-import { hasInterimRules, PREVIOUS, PREVIOUS_LEVEL } from '../../src/previous-release';
+import { PREVIOUS } from '../../src/previous-release';
 import { SERVICES, ServiceProcesses } from '../../src/service-processes';
 
 const ROOT_TOKEN = randomUUID();
@@ -9,12 +10,9 @@ const newKey = () => randomBytes(32).toString('base64');
 const SETTINGS = `encrypt = "${newKey()}" pieces { token = "${randomUUID()}" }
   acl { enabled = true default_policy = "deny" enable_token_persistence = true
     tokens { initial_management = "${ROOT_TOKEN}" agent = "${ROOT_TOKEN}" } }`;
-const HELD = `${SETTINGS} max_cluster_level = ${PREVIOUS_LEVEL}`;
+const FIXED_PORTS = [8311, 8309, 8321, 8504, 8602];
 
-/** The level can be held from 0.3.0 on. */
-const since030 = PREVIOUS_LEVEL >= 6 && !hasInterimRules ? describe : describe.skip;
-
-since030('a server whose components run apart, each with its own volume', () => {
+describe('a server of the previous release whose components run apart', () => {
   let processes;
   let http;
   let services;
@@ -28,7 +26,6 @@ since030('a server whose components run apart, each with its own volume', () => 
   };
   // The neighbours of a replaced component reconnect within a moment, and each of these requests can be repeated.
   const insist = (line, body) => eventually(line, () => send(line, body));
-  const announcedLevel = async () => Number((await insist('GET /agent/members'))[0].Tags.level);
 
   async function replace(names, launch) {
     for (const name of names) await processes.kill(name);
@@ -61,8 +58,6 @@ since030('a server whose components run apart, each with its own volume', () => 
     processes = await ServiceProcesses.create();
     http = new HttpClient(processes.port(8500));
     [services, keys] = [[], []];
-    await replace(SERVICES, { program: PREVIOUS, volume: 'first', hcl: HELD });
-    await exercise();
   });
 
   afterEach(async () => {
@@ -70,42 +65,49 @@ since030('a server whose components run apart, each with its own volume', () => 
     await processes.dispose();
   });
 
+  const withOwner = (program, name) => ({ program, volume: name === 'raft-core' ? 'own' : null, hcl: SETTINGS });
+
+  async function replaceInTurn(order, program) {
+    for (const name of order) {
+      await replace([name], withOwner(program, name));
+      await exercise();
+    }
+  }
+
   // Between them, the two orders put each component before and after each other one.
   test.each([[SERVICES], [SERVICES.toReversed()]])('is upgraded and rolled back in the order %j', async (order) => {
-    for (const program of [TRIBUNE, PREVIOUS])
-      for (const name of order) {
-        await replace([name], { program, volume: 'first', hcl: HELD });
-        await exercise();
-      }
+    for (const name of SERVICES) processes.start(name, withOwner(PREVIOUS, name));
+    for (const name of SERVICES) await processes.ready(name);
+    await exercise();
+    for (const program of [TRIBUNE, PREVIOUS]) await replaceInTurn(order, program);
   });
 
-  test('announces the level of its raft-core, not that of its gossip', async () => {
-    await replace(['gossip'], { volume: 'first', hcl: SETTINGS });
-    expect(await announcedLevel()).toBe(PREVIOUS_LEVEL);
-    await replace(['raft-core'], { volume: 'first', hcl: SETTINGS });
-    await eventually('the new level', async () => {
-      const level = /^tribune_raft_core_cluster_level (\d+)/m.exec(
-        (await http.send('GET', '/metrics', undefined, HEADERS)).text,
-      );
-      return Number(level?.[1]) >= 8 && (await announcedLevel()) === Number(level[1]);
+  test('moves its volumes to the owner before the upgrade, as the guide says', async () => {
+    const addresses = SERVICES.map(
+      (name, at) => `${name} { address = "127.0.0.1:${processes.port(FIXED_PORTS[at])}" }`,
+    );
+    const fixed = `pieces { owner = "" ${addresses.join(' ')} }`;
+    await replace(SERVICES, {
+      program: PREVIOUS,
+      volume: 'own',
+      hcl: SETTINGS.replace('pieces {', fixed.slice(0, -1)),
     });
-  });
-
-  test('moves the volumes to the owner and back, as the guide says', async () => {
-    const stateless = SERVICES.filter((name) => name !== 'raft-core');
-    await replace(SERVICES, { volume: 'first', hcl: HELD });
+    await exercise();
+    const check = [TRIBUNE, 'upgrade', 'check', `-http-addr=127.0.0.1:${processes.port(8500)}`, `-token=${ROOT_TOKEN}`];
+    const { status, stdout } = spawnSync(process.execPath, [
+      ...check,
+      `-hcl=server = true ${fixed}`,
+      '-data-dir=d',
+      '-bind=127.0.0.1',
+    ]);
+    expect([status, String(stdout)]).toEqual([2, expect.stringMatching(/pieces\.owner: replaces the fixed addresses/)]);
     await eventually('no component needs its volume', async () =>
       (await send('GET /operator/components')).every(({ State, NeedsVolume }) => State === 'ready' && !NeedsVolume),
     );
-    await replace(stateless, { volume: null, hcl: HELD });
+    for (const name of SERVICES) await processes.kill(name);
+    for (const name of SERVICES) processes.start(name, withOwner(PREVIOUS, name));
+    for (const name of SERVICES) await processes.ready(name);
     await exercise();
-    const hcl = HELD.replace('pieces {', `pieces { owner = "127.0.0.1:${processes.port(8309)}"`);
-    for (const name of SERVICES) await replace([name], { volume: name === 'raft-core' ? 'first' : null, hcl });
-    await exercise();
-    for (const program of [TRIBUNE, PREVIOUS]) {
-      await replace(stateless, { program, volume: 'second', hcl: HELD });
-      await replace(['raft-core'], { program, volume: 'first', hcl: HELD });
-      await exercise();
-    }
+    await replaceInTurn(SERVICES, TRIBUNE);
   });
 });

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { seededRandom, type Random } from '@tribune/platform';
-import { AgentProcess, binaryOf, eventually, ROOT, skipUnless, TRIBUNE } from '@tribune/testkit';
+import { AgentProcess, binaryOf, eventually, ROOT, TRIBUNE } from '@tribune/testkit';
 import {
   MANAGEMENT_TOKEN,
   objectsFrom,
@@ -13,29 +13,11 @@ import {
   type Request,
 } from '../../src/differential/generated';
 import { differences, observe, send, type Observations } from '../../src/differential/observations';
-import { hasInterimRules, hasQuotas, PREVIOUS } from '../../src/previous-release';
+import { PREVIOUS } from '../../src/previous-release';
 
 /** `TRIBUNE_NEXT`: the checkout to which the previous release is upgraded. */
 const NEXT = binaryOf(process.env.TRIBUNE_NEXT ?? ROOT);
 const SEEDS = (process.env.TRIBUNE_UPGRADE_SEEDS ?? '1,2,3,4').split(',').map(Number);
-
-/** The default namespace's usage grows by the name and the value of the setting that level 7 stores. */
-function isSettingOfLevel(line: string): boolean {
-  const [, before, after] = /^GET \/v1\/namespace-usage.*body\.0\.Usage\.Bytes: (\d+) => (\d+)/.exec(line) ?? [];
-  return [1, 2, 3].includes(Number(after) - Number(before) - 'level-6-index'.length);
-}
-
-/** The only accepted differences, each provided that `tribune upgrade check` has reported it under this name. */
-const CORRECTIONS: readonly (readonly [name: string, difference: Pick<RegExp, 'test'>])[] = [
-  ['ipv6', /^IPv6: false => true/],
-  ['matches', /^GET .*filter=.*matches/],
-  ['weights', /^SRV .*weight: 1 => 0/],
-  ['responses', /^GET \/v1\/(health|catalog)\/connect\/.*tag=/],
-  ['responses', /^GET \/v1\/namespace-usage.*body\.[01]\.Usage\.Bytes/],
-  ['client-limits', /^PUT \/v1\/(kv\/|txn).* => 413/],
-  ['level', { test: isSettingOfLevel }],
-  ['locks', /^PUT \/v1\/session\/create.*400 => 200/],
-];
 
 /** The default namespace's usage includes coordinates and uses of tokens, so it is read before the agents' timers write them. */
 function usageFirst(reads: readonly Request[]): readonly Request[] {
@@ -116,8 +98,8 @@ async function observeWith(program: string, requests: readonly Request[]): Promi
   return seen;
 }
 
-skipUnless(hasQuotas && !hasInterimRules, 'a release with quotas').test.each(SEEDS)(
-  'an upgrade changes only what its check has reported (seed %i)',
+test.each(SEEDS)(
+  'an upgrade that its check calls ready changes no response (seed %i)',
   async (seed) => {
     const random = seededRandom(seed);
     const agent = await createAgents(seed, random);
@@ -125,23 +107,13 @@ skipUnless(hasQuotas && !hasInterimRules, 'a release with quotas').test.each(SEE
     await fill(agent, random);
     const reads = readsFrom(random, await agent.http.json<Description>('/v1/openapi.json'));
     const requests = [...usageFirst(reads), ...writesFrom(random, 'new', 4)];
-    const report = checkUpgrade(agent);
+    expect(checkUpgrade(agent)).toContain('Ready to upgrade');
     await stopAll();
     for (const { dataFolder } of agents) cpSync(dataFolder, `${dataFolder}.saved`, { recursive: true });
 
     const before = await observeWith(PREVIOUS, requests);
-    const found = differences(before, await observeWith(NEXT, requests));
-    const isReported = (line: string): boolean =>
-      CORRECTIONS.some(([name, difference]) => difference.test(line) && report.includes(`[${name}]`));
-    expect(found.filter((line) => !isReported(line))).toEqual([]);
+    expect(differences(before, await observeWith(NEXT, requests))).toEqual([]);
     expect(reads.length).toBeGreaterThan(100);
-
-    const { output } = agent.process;
-    expect(/WARN.*keeps its former address/.test(output)).toBe(before['member address'] === '127.0.0.2');
-    if (found.some((line) => line.startsWith('IPv6'))) expect(output).toMatch(/WARN.*accepts IPv6 clients.*http:/);
-    if (!report.includes('[matches]')) return;
-    for (const finding of [/subset canary of web/, /proxy of edge .*mesh:read/, /proxy of web .*service:read on db/])
-      expect(report).toMatch(finding);
   },
   600_000,
 );

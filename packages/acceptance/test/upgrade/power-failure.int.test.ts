@@ -1,8 +1,7 @@
 import { type AgentProcess, eventually, type ProcessCluster, TRIBUNE, UNSECURED } from '@tribune/testkit';
-import { hasNewCommands, usesNewCommands } from '../../src/previous-release';
 import { disposeWithPrimary, startPrevious } from '../../src/upgraded-cluster';
 
-/** Gossip on the upgraded servers does not know the third one when they start: it must be treated as an earlier version. */
+/** Gossip on the upgraded servers does not know the third one when they start. */
 describe('a power failure after two of three servers were upgraded', () => {
   let cluster: ProcessCluster;
 
@@ -20,7 +19,6 @@ describe('a power failure after two of three servers were upgraded', () => {
     await Promise.all(cluster.servers.map((server) => server.kill()));
     for (const server of [a, b]) server.start();
     await cluster.ready();
-    expect(await usesNewCommands(a.http)).toBe(hasNewCommands);
     expect(await a.http.put('/v1/kv/between', 'x')).toBe('true');
 
     await previous.start().ready();
@@ -31,16 +29,9 @@ describe('a power failure after two of three servers were upgraded', () => {
 
     await previous.process.stop('SIGTERM');
     await previous.run(TRIBUNE).start().ready();
-    await eventually('new commands', () => usesNewCommands(a.http));
-    await eventually('the leader has stored that the upgrade is complete', async () =>
-      cluster.servers.some(({ process }) =>
-        process.output.includes('all servers support the commands of this version'),
-      ),
-    );
-    // From now on a missing server does not matter.
     await Promise.all(cluster.servers.map((server) => server.kill()));
     for (const server of [a, b]) server.start();
     await cluster.ready();
-    expect(await usesNewCommands(a.http)).toBe(true);
+    expect((await a.http.read('/v1/kv/between?raw')).text).toBe('x');
   });
 });

@@ -1,5 +1,4 @@
 import { type AgentProcess, eventually, type ProcessCluster, TRIBUNE, UNSECURED } from '@tribune/testkit';
-import { hasNewCommands, isFirstRelease, usesNewCommands } from '../../src/previous-release';
 import { disposeWithPrimary, startPrevious } from '../../src/upgraded-cluster';
 import { SteadyReader } from '../../src/workload/steady-reader';
 import { SteadyWriter } from '../../src/workload/steady-writer';
@@ -12,7 +11,6 @@ const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 
 interface Instance {
   readonly ServiceTags: readonly string[];
-  readonly ServiceSocketPath?: string;
 }
 
 /** The steps of docs/guides/upgrade.md, with real processes of both versions. */
@@ -24,9 +22,7 @@ describe('three servers and a client agent of the previous release', () => {
   let session: string;
   /** Servers that are stopped for their upgrade. */
   const away = new Set<AgentProcess>();
-  const upgraded = new Set<AgentProcess>();
-  /** Service → its socket path, a field that the first release does not have. */
-  const registered = new Map<string, string>();
+  const registered = new Set<string>();
 
   beforeAll(async () => {
     cluster = await startPrevious({ ...UNSECURED, clientAgents: 1 });
@@ -57,7 +53,6 @@ describe('three servers and a client agent of the previous release', () => {
       return (await server.http.send('GET', '/v1/operator/autopilot/health')).status === 200;
     });
     away.delete(server);
-    upgraded.add(server);
   }
 
   /** Registers a service on each server. */
@@ -66,10 +61,9 @@ describe('three servers and a client agent of the previous release', () => {
       const { name, http } = server;
       const service = `${stage}-${name}`;
       const definition = { Name: service, Tags: [stage], Check: { TTL: '60m', Status: 'passing' } };
-      const socketPath = upgraded.has(server) || !isFirstRelease ? '/run/app' : '';
-      await http.put('/v1/agent/service/register', { ...definition, ...(socketPath && { SocketPath: socketPath }) });
+      await http.put('/v1/agent/service/register', definition);
       await eventually(`${service} is in the catalog`, async () => (await instances(http, service)).length === 1);
-      registered.set(service, socketPath);
+      registered.add(service);
     }
   }
 
@@ -118,7 +112,6 @@ describe('three servers and a client agent of the previous release', () => {
     expectNoneStopped();
 
     await upgrade(third);
-    expect(await usesNewCommands(third.http)).toBe(hasNewCommands);
     await register('two');
     await sleep(TWO_AUDITS_MS);
     expectNoneStopped();
@@ -127,7 +120,6 @@ describe('three servers and a client agent of the previous release', () => {
     await register('three');
     await sleep(TWO_AUDITS_MS);
     expectNoneStopped();
-    await eventually('commands of the new version', () => usesNewCommands(last.http));
   }, 1_800_000);
 
   it('has lost no acknowledged write, session, lock or service', async () => {
@@ -149,17 +141,8 @@ describe('three servers and a client agent of the previous release', () => {
       expect(flags!.Flags).toBe(Number(2n ** 64n - 1n));
       expect(await http.json('/v1/kv/lock')).toMatchObject([{ Session: session }]);
       expect(await http.json(`/v1/session/info/${session}`)).toMatchObject([{ Name: 'before' }]);
-      for (const service of registered.keys()) expect(await instances(http, service)).toHaveLength(1);
+      for (const service of registered) expect(await instances(http, service)).toHaveLength(1);
       expect(await http.json('/v1/health/service/on-client?passing')).toHaveLength(1);
-    }
-  });
-
-  it('adds the new fields of services by the next synchronization', async () => {
-    const [{ http }] = cluster.servers as [AgentProcess];
-    for (const [service, socketPath] of registered) {
-      await eventually(`${service} is complete`, async () => {
-        return (await instances(http, service))[0]?.ServiceSocketPath === socketPath;
-      });
     }
   });
 

@@ -144,7 +144,7 @@ describe("commands of a namespace's administrator", () => {
   test.each([
     ['an own token', set(token(5, [], team))],
     ['an own policy', set(policy(id(5), '', own))],
-    ['a description', set(namespace(team, { Description: 'ours', Quota: { Keys: 5 } }))],
+    ['a description', set(namespace(team, { Description: 'ours', Quota: { Keys: 5, Version: 1 } }))],
     ['a tree of keys', { type: 'kv', operation: { verb: 'delete-tree', key: qualify(team, '') } }],
     ['a session', { type: 'session-create', session: { id: 's', node: 'n1', tenant: team } }],
     ['a redirect', resolver({ Service: 'db' })],

@@ -33,7 +33,7 @@ export function initialEntries(config: InitialConfig, tables: ReadTables): reado
     .filter(({ kind, name }) => !tables.entries.get(kind, name))
     .map(creation);
   if (isSecondary || tables.settings.get(BOOTSTRAP_SETTING)) return missing;
-  // The record outlasts the tokens, and is all that servers up to 0.5.0 look at.
+  // The record outlasts the tokens.
   const isBootstrapped = managementSecret !== '' || bootstrapIndex(tables) > 0;
   return isBootstrapped ? [...missing, bootstrapCommand(managementAccessor, 0)] : missing;
 }

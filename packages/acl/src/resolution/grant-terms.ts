@@ -28,7 +28,6 @@ export function encodeTerms({ accessor, expiresMs, tenant, policies, options }: 
   return JSON.stringify({
     accessor,
     expiresMs: expiresMs === Infinity ? undefined : expiresMs,
-    // Earlier versions take a tenant as the sign that the switch is on.
     tenant: hasTenants ? tenant : undefined,
     [isPlain ? 'policies' : 'tenantPolicies']: policies,
     options: { defaultPolicy, enableKeyListPolicy, servicesConfigureEnvoy, hasTenants: hasTenants || undefined },

@@ -49,7 +49,7 @@ async function startBehind(
   first: LossyRelay,
   profile: ProfileName,
 ): Promise<PoolMember> {
-  const join = relay === first ? [] : [`--retry-join=127.0.0.1:${first.port}`, '--retry-interval-ms=500'];
+  const join = relay === first ? [] : [`--join=127.0.0.1:${first.port}`];
   const agent = await PoolMember.start(name, [`--profile=${profile}`, `--advertise-port=${relay.port}`, ...join]);
   relay.relayTo(agent.ports.lanPort);
   return agent;

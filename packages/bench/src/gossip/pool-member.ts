@@ -1,10 +1,17 @@
 import { join } from 'node:path';
 import { connectMembership, type MembershipClient } from '@tribune/protocol';
-import { type GossipPorts, GossipProcess, residentMiB } from '@tribune/testkit';
+import { Child, residentMiB } from '@tribune/testkit';
 import { cpuSeconds } from '../measure';
 
-const MAIN = require.resolve('@tribune/gossip/main');
+const MAIN = join(__dirname, 'gossip-agent.js');
+const PORTS = /^\{.*\}$/m;
 const HEAP_PROBE = ['--expose-gc', '--require', join(__dirname, 'heap-probe.js')];
+
+interface GossipPorts {
+  readonly lanPort: number;
+  readonly grpcPort: number;
+  readonly adminPort: number;
+}
 
 /** A gossip process in a pool, and what can be measured of it. */
 export class PoolMember {
@@ -12,12 +19,13 @@ export class PoolMember {
     readonly name: string,
     readonly ports: GossipPorts,
     readonly membership: MembershipClient,
-    private readonly child: GossipProcess,
+    private readonly child: Child,
   ) {}
 
   static async start(name: string, args: readonly string[]): Promise<PoolMember> {
-    const child = new GossipProcess([`--name=${name}`, ...args], [...HEAP_PROBE, MAIN], { hasChannel: true });
-    const ports = await child.ready();
+    const child = new Child(name, [...HEAP_PROBE, MAIN, `--name=${name}`, ...args], {}, [], { hasChannel: true });
+    await child.prints(PORTS);
+    const ports = JSON.parse(PORTS.exec(child.output)![0]) as GossipPorts;
     const membership = connectMembership({ security: 'plain', address: `127.0.0.1:${ports.grpcPort}` });
     return new PoolMember(name, ports, membership, child);
   }

@@ -10,7 +10,7 @@ export async function startProcessPool(count: number, args: readonly string[]): 
   const pool = [first];
   while (pool.length < count) {
     const names = Array.from({ length: Math.min(STARTS_AT_ONCE, count - pool.length) }, (_, i) => pool.length + i);
-    const join = [`--retry-join=${first.address}`, '--retry-interval-ms=500'];
+    const join = [`--join=${first.address}`];
     pool.push(...(await Promise.all(names.map((i) => PoolMember.start(`n${i}`, [...join, ...args])))));
   }
   await Promise.all(pool.map((agent) => seesAlive(agent, count)));

@@ -98,7 +98,7 @@ async function crashOnEachSide(ours: PoolMember[], stock: Stranger[], args: read
   // The only consul agent cannot be asked after it was killed: one after the other.
   await noticed(`kill -9 of a Tribune agent`, victim, [...ours, ...stock, theirs]);
   await noticed(`kill -9 of a stock agent`, theirs, [...ours, ...stock]);
-  const rejoin = [`--retry-join=${ours[0]!.address}`, `--lan-port=${victim.ports.lanPort}`];
+  const rejoin = [`--join=${ours[0]!.address}`, `--lan-port=${victim.ports.lanPort}`];
   ours.push(await PoolMember.start(victim.name, [...args, ...rejoin]));
   stock.push(await theirs.again());
   const startedAt = performance.now();

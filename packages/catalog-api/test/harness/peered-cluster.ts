@@ -1,6 +1,5 @@
 import { silentLogger } from '@tribune/platform';
-import { PEER_STREAMS } from '@tribune/model';
-import { GrpcServer, PEER_STREAM_SERVICE, peerStreamService, tunnelService } from '@tribune/protocol';
+import { GrpcServer, PEER_STREAM_SERVICE, peerStreamService } from '@tribune/protocol';
 import { startHarness, type Harness } from './agent-harness';
 import { asking, type Ask } from './ask';
 
@@ -9,8 +8,6 @@ const SERVER_ID = '00000000-0000-0000-0000-000000000001';
 
 /** A cluster with a gRPC listener that others can reach. */
 export class Cluster {
-  /** In its certificates, if it had any. */
-  serverName = '';
   private readonly port: number;
 
   private constructor(
@@ -26,16 +23,10 @@ export class Cluster {
     const peering = {
       isEnabled: true,
       grpcPort: grpc.port,
-      identity: async () => ({ authorities: [], serverName: cluster.serverName }),
+      identity: async () => ({ authorities: [], serverName: '' }),
     };
     const harness = await startHarness({ datacenter, peering, nodeId: SERVER_ID });
-    const cluster = new Cluster(harness, grpc, asking(harness));
-    return cluster;
-  }
-
-  /** As the leader does once all servers know Consul's protocol. */
-  useStreams(): void {
-    this.harness.state.apply({ type: 'entry-set', ...PEER_STREAMS, value: '{}' });
+    return new Cluster(harness, grpc, asking(harness));
   }
 
   /** Others cannot reach it any more. */
@@ -54,10 +45,7 @@ export class Cluster {
 }
 
 async function listen(port: number, harness: () => Harness): Promise<GrpcServer> {
-  const accept = (connection: Parameters<Harness['api']['acceptPeer']>[0]): void =>
-    harness().api.acceptPeer(connection);
   const grpc = new GrpcServer({ address: `127.0.0.1:${port}`, security: 'plain' }, silentLogger);
-  grpc.add('tribune.tunnel.v1.Tunnel', tunnelService(accept));
   await grpc
     .add(
       PEER_STREAM_SERVICE,

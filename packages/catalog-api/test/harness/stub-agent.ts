@@ -24,7 +24,5 @@ export class StubAgent implements AgentApi {
   updateTtl = async (): Promise<AgentOutcome> => REFUSED;
   nodeMaintenance = async (): Promise<AgentOutcome> => REFUSED;
   serviceMaintenance = async (): Promise<AgentOutcome> => REFUSED;
-  reload = async (): Promise<AgentOutcome> => REFUSED;
-  useTokens = async (): Promise<AgentOutcome> => REFUSED;
   syncNow = async (): Promise<AgentOutcome> => REFUSED;
 }

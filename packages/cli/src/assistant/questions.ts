@@ -1,6 +1,5 @@
 import { AI_ROLES, JOURNAL_KINDS } from '@tribune/http-api';
 import { z } from 'zod';
-import { HttpFailure } from '../http/failure';
 import { listed } from './reply';
 import { withSameFailuresJoined } from './same-failures';
 import { name, tool } from './tool';
@@ -89,12 +88,7 @@ const search = tool({
     'Searches for a string in names of services, nodes and keys, in tags, addresses, metadata and check outputs. Values of keys are not searched.',
   input: { text: z.string().min(1).max(128).describe('One line, case-insensitive') },
   async run({ text }, client) {
-    const searchIn = (areas: string) => client.ask('GET /v1/search', { q: text, in: areas, limit: RESULTS_MAX });
-    const page = await searchIn(`${NAMES},outputs`).catch((error: unknown) => {
-      // Servers of earlier versions cannot search outputs.
-      if (error instanceof HttpFailure && error.status === 400) return searchIn(NAMES);
-      throw error;
-    });
+    const page = await client.ask('GET /v1/search', { q: text, in: `${NAMES},outputs`, limit: RESULTS_MAX });
     const remarks = [
       ...(page.Cursor === '' ? [] : ['There are more: ask for a longer text.']),
       ...(page.ResultsFilteredByACLs ? [HIDDEN] : []),

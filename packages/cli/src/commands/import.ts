@@ -1,8 +1,6 @@
 import { Readable } from 'node:stream';
-import { ENFORCED_LEVEL, levelOf } from '@tribune/model';
 import { CommandError, withContext } from '../errors/command-error';
 import { toggle } from '../flags/flag';
-import type { HttpClient } from '../http/http-client';
 import { command } from './command';
 import { fileOf } from './snapshot';
 import { checkReadable } from './snapshots/snapshot-file';
@@ -44,7 +42,6 @@ export const importConsul = command({
           'Use -partial to import everything else',
       );
     }
-    const isLowered = index > (await lastIndex(client())) && !(await keepsIndexes(client()));
     await withContext('Error importing the state of Consul', () =>
       client().tell('PUT /v1/snapshot', flags.partial ? { partial: true } : {}, {
         body: Readable.from(archive(), { objectMode: false }),
@@ -55,7 +52,6 @@ export const importConsul = command({
     if (unverified.size > 0) terminal.print(`${UNVERIFIED}: ${listOfCounts(unverified)}`);
     if (hasTenants) terminal.print('Namespaces and admin partitions are now enabled');
     if (inferred.length > 0) terminal.print(`${INFERRED}: ${inferred.join(', ')}`);
-    if (isLowered) terminal.print(LOWERED);
     return 0;
   },
 });
@@ -64,26 +60,5 @@ const UNVERIFIED =
   "Consul's log does not say which writes it rejected, and its newest snapshot is older than these. They were\n" +
   "replayed by Consul's rules, but could not be verified";
 
-/** The status of a member that has left. */
-const LEFT = 3;
-
 const INFERRED =
   'These tenants were inferred from the objects in them. Set their descriptions, metadata and ACL defaults again';
-
-const LOWERED =
-  'The log of this cluster is shorter than that of Consul, so CreateIndex and ModifyIndex of all newer objects were\n' +
-  'lowered. Clients that stored one for a check-and-set must read it again';
-
-async function keepsIndexes(client: HttpClient): Promise<boolean> {
-  const members = await withContext('Error asking for the servers', () => client.ask('GET /v1/agent/members'));
-  const servers = members.filter(({ Tags, Status }) => Tags?.['role'] === 'consul' && Status !== LEFT);
-  return servers.every(({ Tags }) => levelOf(Tags ?? {}) >= ENFORCED_LEVEL);
-}
-
-/** The length of the servers' log. */
-async function lastIndex(client: HttpClient): Promise<number> {
-  const { Servers } = await withContext('Error asking for the servers', () =>
-    client.ask('GET /v1/operator/raft/configuration'),
-  );
-  return Math.max(...Servers.map(({ LastIndex }) => LastIndex));
-}

@@ -41,9 +41,6 @@ export class TestServer {
       TRIBUNE_TLS_CERT_FILE: this.pathOf('client.pem'),
       TRIBUNE_TLS_KEY_FILE: this.pathOf('client-key.pem'),
       TRIBUNE_TLS_SERVER_NAME: this.nameOf('server'),
-      // Tribune's own gateway uses TLS only with these.
-      TRIBUNE_TLS_VERIFY_OUTGOING: 'true',
-      TRIBUNE_TLS_VERIFY_SERVER_HOSTNAME: 'true',
     };
   }
 

@@ -78,10 +78,7 @@ export async function waited(
 }
 
 const askOnce = (connection: Connection, given: Omit<Attempt, 'metadata'>): Promise<unknown> =>
-  connection.agents.ask(
-    async (client) => attempt(client, { ...given, metadata: await connection.metadataFor(client, given.signal) }),
-    given.signal,
-  );
+  connection.agents.ask((client) => attempt(client, { ...given, metadata: connection.metadataFor() }), given.signal);
 
 export async function attempt(
   client: Client,

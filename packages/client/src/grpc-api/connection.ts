@@ -1,13 +1,11 @@
-import { type Client, Metadata } from '@grpc/grpc-js';
+import { Metadata } from '@grpc/grpc-js';
 import { fromJSON, type ServiceDefinition } from '@grpc/proto-loader';
 import { tokenFrom, type Current } from '../credentials';
 import { variable } from '../environment';
-import { TribuneError } from '../errors';
 import { transportSettings } from '../settings';
 import type { TransportSettings } from '../transport/transport';
 import { Agents } from './agents';
-import { attempt, type Method } from './call';
-import type { ListDatacentersResponse } from './proto/catalog';
+import { type Method } from './call';
 import { DEFINITIONS } from './proto/definitions';
 import { addressesOf, endpointOf, type GrpcApiOptions } from './settings';
 
@@ -33,7 +31,6 @@ export class Connection {
   private readonly tenant: Tenant;
   private readonly timeoutMs: number | undefined;
   private readonly definitions = fromJSON(DEFINITIONS as Parameters<typeof fromJSON>[0], DECODING);
-  private readonly withTenants = new WeakSet<Client>();
 
   /** @param leavesSilence even the only agent is left when it falls silent, because its name may lead to another one */
   constructor(options: GrpcApiOptions, leavesSilence = false) {
@@ -57,24 +54,11 @@ export class Connection {
     return this.timeoutMs ?? (signal ? Infinity : DEADLINE_MS);
   }
 
-  /** An earlier agent would ignore the tenant and use `default`, so each agent must first confirm that it has tenants. */
-  async metadataFor(client: Client, signal: AbortSignal | undefined, named: Tenant = {}): Promise<Metadata> {
+  metadataFor(named: Tenant = {}): Metadata {
     const tenant = [named.namespace || this.tenant.namespace, named.partition || this.tenant.partition] as const;
     const values = { 'x-consul-token': this.token(), 'x-consul-namespace': tenant[0], 'x-consul-partition': tenant[1] };
     const metadata = new Metadata();
     for (const [name, value] of Object.entries(values)) if (value) metadata.set(name, value);
-    if (this.withTenants.has(client) || tenant.every((name) => !name || name === 'default')) return metadata;
-    const method = this.methodsOf('catalog').ListDatacenters!;
-    const response = await attempt(client, {
-      method,
-      request: {},
-      metadata,
-      signal,
-      limitMs: this.limitMsFor(undefined),
-    });
-    if (!(response as ListDatacentersResponse).hasTenants)
-      throw new TribuneError('UNSUPPORTED', 'Namespaces and admin partitions are not enabled at this agent');
-    this.withTenants.add(client);
     return metadata;
   }
 }

@@ -74,7 +74,7 @@ class Hold {
   private async *holdAt(client: Client): AsyncGenerator<boolean> {
     const { path, requestSerialize, responseDeserialize } = this.method;
     const { signal } = this.attempts;
-    const metadata = await this.connection.metadataFor(client, signal);
+    const metadata = this.connection.metadataFor();
     const call = (this.call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, metadata));
     let isRepeated = this.instance !== undefined && !this.confirm;
     call.write(this.firstRequest());

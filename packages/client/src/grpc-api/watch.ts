@@ -60,7 +60,7 @@ export function eventsOf(
 ): (signal: AbortSignal) => AsyncIterable<readonly Message[]> {
   let position: { readonly fromRevision: string; readonly history: string } | undefined;
   async function* readAt(client: Client, signal: AbortSignal): AsyncGenerator<readonly Message[]> {
-    const metadata = await connection.metadataFor(client, signal, tenant);
+    const metadata = connection.metadataFor(tenant);
     const wanted = { ...request, ...position };
     const call = client.makeServerStreamRequest(path, requestSerialize, responseDeserialize, wanted, metadata);
     for await (const event of wholeEvents(messagesOf(call, signal), trim)) {

@@ -38,7 +38,9 @@ export function buildTls(given: DecodedAgent, report: Report): AgentConfig['tls'
   const { defaults, internal_rpc: rpc, https, grpc } = stanza;
   const settingsOf = (name: string, protocol: Protocol): TlsSettings => ({
     ...commonSettings(name, protocol, defaults, report),
-    serverName: serverNameOf(given.datacenter.toLowerCase(), given.domain.replace(/\.$/, '')),
+    serverName:
+      given.pieces['catalog-api'].server_name ||
+      serverNameOf(given.datacenter.toLowerCase(), given.domain.replace(/\.$/, '')),
   });
   const verifyServerHostname = rpc.verify_server_hostname ?? defaults.verify_server_hostname ?? false;
   const internalRpc = settingsOf('internal_rpc', rpc);

@@ -16,7 +16,7 @@ export const networkTopics: readonly Topic[] = [
       advertise_addr:
         "The address at which other agents reach this one, for example behind NAT. The default is `bind_addr`, or the machine's private address.",
       advertise_addr_ipv4:
-        "The node's IPv4 address on a dual-stack network, published as the tagged address `lan_ipv4`. It replaces `advertise_addr` only if the agent cannot choose an address itself, or if its `data_dir` shows that an [earlier version](../guides/upgrade.md#what-they-leave-behind) has used it so.",
+        "The node's IPv4 address on a dual-stack network, published as the tagged address `lan_ipv4`. It replaces `advertise_addr` only if the agent cannot choose an address itself.",
       advertise_addr_ipv6: 'The same for IPv6, as `lan_ipv6`.',
       advertise_addr_wan: 'The address at which other datacenters reach this node. The default is `advertise_addr`.',
       advertise_addr_wan_ipv4: 'The same for IPv4 on a dual-stack network, as `wan_ipv4`.',

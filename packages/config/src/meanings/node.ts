@@ -37,13 +37,15 @@ export const nodeTopics: readonly Topic[] = [
       'pieces.dns-gateway.token':
         'Another secret, with which only a DNS gateway can attach. Give gateways this one instead.',
       'pieces.gossip.address':
-        'Where a separately started `gossip` serves the other components. With `pieces.owner`, it reports its address, and needs no setting.',
-      'pieces.raft-core.address': 'The same for `raft-core`.',
-      'pieces.health-runner.address': 'The same for `health-runner`.',
-      'pieces.catalog-api.address': 'The same for `catalog-api`.',
-      'pieces.dns-gateway.address': 'The same for `dns-gateway`.',
-      'pieces.dns-gateway.other_addresses':
-        'Without `pieces.owner`: the addresses of further DNS gateways that do not attach, which then get reloads and new tokens, too.',
+        'Where a separately started `gossip` serves the other components. It reports that to the owner. The default is port 8311, or a free loopback port if the owner is on loopback or a Unix socket.',
+      'pieces.health-runner.address': 'The same for `health-runner`, by default port 8321.',
+      'pieces.catalog-api.address':
+        'The same for `catalog-api`, by default port 8504. For a `dns-gateway` [without an owner](../guides/components.md#gateways-without-a-node), it is the address of the public gRPC API.',
+      'pieces.catalog-api.server_name':
+        'The name that such a gateway expects in the certificate of that API, by default `server.DATACENTER.DOMAIN`.',
+      'pieces.dns-gateway.address': 'The same for `dns-gateway`, by default port 8602.',
+      'pieces.raft-core.address': 'It has no effect, because `raft-core` listens at `pieces.owner`.',
+      'pieces.dns-gateway.other_addresses': 'It is refused, because every gateway attaches to `pieces.owner`.',
       'pieces.catalog-api.instances':
         'The number of worker processes for HTTP and gRPC. `auto` starts one per two CPU cores, as far as the [memory](limits.md#memory) allows.',
       'pieces.dns-gateway.instances': 'The same for DNS.',

@@ -1,6 +1,6 @@
 import { splitHostPort, usesTls } from '@tribune/platform';
 import type { AgentConfig } from '../agent-config';
-import { isRepeated, REPEATED_PIECES } from '../schema/pieces';
+import { PIECES, REPEATED_PIECES, type PieceName } from '../schema/pieces';
 import type { Report } from '../build/addresses';
 import { isLocal, layoutOf } from './layout';
 
@@ -9,19 +9,50 @@ const NEEDS_ONE_PROCESS = 'needs gossip, raft-core and catalog-api in one proces
 
 /** Checks the settings of a node whose components run apart. */
 export function checkLayout(config: AgentConfig, report: Report): void {
-  const { here, role, hasFixedAddresses } = layoutOf(config.keys);
+  const { role, owners } = layoutOf(config.keys);
   const { token, gatewayToken } = config.pieces;
   if (config.mode === 'client' && config.keys.pieces.run.includes('raft-core'))
     report('pieces.run', "raft-core requires 'server = true'");
   if (config.gatewayFederation && config.keys.layout === 'processes')
     report('connect.enable_mesh_gateway_wan_federation', "requires 'layout = inline'");
-  if (role === 'whole') return;
+  if (config.keys.pieces['dns-gateway'].other_addresses.length > 0)
+    report(
+      'pieces.dns-gateway.other_addresses',
+      'was removed: every gateway attaches to pieces.owner, so delete this key',
+    );
+  if (role !== 'gateway' && config.keys.pieces['catalog-api'].server_name !== '')
+    report('pieces.catalog-api.server_name', 'is only for a DNS gateway without pieces.owner');
+  if (role !== 'whole') checkSingleProcess(config, report);
+  if (owners.length === 0) return checkWithoutOwner(config, report);
   if (gatewayToken !== '' && gatewayToken === token)
     report('pieces.dns-gateway.token', 'must differ from pieces.token, which grants all permissions');
-  if (!hasFixedAddresses) return checkAttachment(config, report);
-  const usesState = here.some((name) => name !== 'gossip' && name !== 'dns-gateway');
-  if (usesState && config.mode === 'server' && config.accessControl.isEnabled && token === '')
-    report('pieces.token', `is required with acl.enabled: ${RANDOM} a server`);
+  checkAttachment(config, report);
+}
+
+function checkWithoutOwner({ keys }: AgentConfig, report: Report): void {
+  const { role } = layoutOf(keys);
+  const isFixed = (name: PieceName): boolean =>
+    keys.pieces[name].address !== '' && (role !== 'gateway' || name !== 'catalog-api');
+  const owner = keys.server ? 'raft-core' : 'the one component with a data_dir';
+  const remedy = `set it to the address of ${owner}, and pieces.token to a long random string`;
+  if (PIECES.some(isFixed))
+    report(
+      'pieces.owner',
+      `replaces the fixed addresses of the components: ${remedy}. If they have volumes, first move those to the owner, as the upgrade guide shows`,
+    );
+  else if (role === 'component') report('pieces.owner', `is required for a component that runs separately: ${remedy}`);
+}
+
+/** A separate program starts no others. */
+function checkSingleProcess({ keys }: AgentConfig, report: Report): void {
+  if (keys.layout === 'processes')
+    report('layout', 'must be "inline" for separate programs: start each component separately');
+  for (const name of REPEATED_PIECES)
+    if (keys.pieces[name].instances !== 1)
+      report(
+        `pieces.${name}.instances`,
+        `cannot be used for separate programs: start further ones with -pieces=${name}`,
+      );
 }
 
 function checkAttachment(config: AgentConfig, report: Report): void {
@@ -39,30 +70,14 @@ function checkAttachment(config: AgentConfig, report: Report): void {
     report(key, 'must be an address that the other components can connect to');
   if (mode === 'client' && usesTls(tls.internalRpc) && !isLocal(owners[0]!))
     report(key, 'must be on loopback or a Unix socket on a client agent with TLS: let its containers share a network');
-  if (keys.layout === 'processes') report('layout', `must be "inline" with ${key}: start each component separately`);
-  for (const name of REPEATED_PIECES)
-    if (keys.pieces[name].instances !== 1)
-      report(`pieces.${name}.instances`, `cannot be used with ${key}: start further programs with -pieces=${name}`);
   if (lacksGatewayFederation(config)) report('connect.enable_mesh_gateway_wan_federation', NEEDS_ONE_PROCESS);
 }
 
 /** Names the settings that have no effect because of where the components run. */
-export function layoutWarnings(config: AgentConfig): readonly string[] {
-  const { here, role, hasFixedAddresses } = layoutOf(config.keys);
-  const { token, 'dns-gateway': gateways } = config.keys.pieces;
-  if (role === 'whole') return [];
-  const warnings: string[] = [];
-  if (!hasFixedAddresses && gateways.other_addresses.length > 0)
-    warnings.push('pieces.dns-gateway.other_addresses has no effect: the gateways attach to pieces.owner');
-  if (config.keys.layout === 'processes' && here.length > 1 && !here.every(isRepeated))
-    warnings.push('with pieces.run, layout = "processes" applies only to catalog-api and dns-gateway');
-  if (lacksGatewayFederation(config))
-    warnings.push(`connect.enable_mesh_gateway_wan_federation has no effect: it ${NEEDS_ONE_PROCESS}`);
-  if (role === 'owner' && config.accessControl.isEnabled && token === '')
-    warnings.push('without pieces.token, no component can attach to this one, and each needs a data_dir of its own');
-  if (role === 'replica' && config.watches.length + config.services.length + config.checks.length > 0)
-    warnings.push('watches, services and checks have no effect with pieces.servers: a replica belongs to no node');
-  return warnings;
+export function layoutWarnings({ pieces, watches, services, checks }: AgentConfig): readonly string[] {
+  return pieces.node.isReplica && watches.length + services.length + checks.length > 0
+    ? ['watches, services and checks have no effect with pieces.servers: a replica belongs to no node']
+    : [];
 }
 
 const lacksGatewayFederation = ({ gatewayFederation, pieces: { here } }: AgentConfig): boolean =>

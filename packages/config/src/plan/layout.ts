@@ -2,40 +2,46 @@ import { isIP } from 'node:net';
 import { joinHostPort, splitHostPort } from '@tribune/platform';
 import { isConnectEnabled } from '../build/certificate-authority';
 import type { DecodedAgent } from '../schema/agent-fields';
-import { defaultAddressOf, isRepeated, PIECE_PORTS, PIECES, type PieceName } from '../schema/pieces';
+import { isRepeated, PIECE_PORTS, PIECES, type PieceName } from '../schema/pieces';
 
 /** How the files place a program. Only this directory asks. */
 export interface Layout {
   /** The pieces of this program, including those of its worker processes. */
   readonly here: readonly PieceName[];
   readonly all: readonly PieceName[];
-  /** Nothing attaches to a `whole` program. A `component` attaches to its node's `owner`, and a `replica` to that of any server. */
-  readonly role: 'whole' | 'owner' | 'component' | 'replica';
+  /**
+   * Nothing attaches to a `whole` program. A `component` attaches to its node's `owner`, and a `replica` to that of any server. A
+   * `gateway` knows only the public API.
+   */
+  readonly role: 'whole' | 'owner' | 'component' | 'replica' | 'gateway';
   readonly owners: readonly string[];
   readonly ownerPiece: PieceName | undefined;
-  /** Without `pieces.owner` and `pieces.servers`, the pieces find each other at `addresses`. */
-  readonly hasFixedAddresses: boolean;
   readonly addresses: Readonly<Record<PieceName, string>>;
 }
 
+/** No piece of a whole agent is called at an address, and its server RPC is on its own machine. */
+const NO_ADDRESS = '127.0.0.1:0';
+
 export function layoutOf(given: DecodedAgent): Layout {
-  const { run, owner, servers } = given.pieces;
+  const { run, owner, servers, 'catalog-api': api } = given.pieces;
   const all = PIECES.filter((name) => given.server || name !== 'raft-core');
   const here = run.length === 0 ? all : all.filter((name) => run.includes(name));
-  const hasFixedAddresses = owner === '' && servers.length === 0;
-  const ownerPiece = ownerPieceOf(given, here, hasFixedAddresses);
-  const isWhole = hasFixedAddresses && here.length === all.length;
-  const role = isWhole ? 'whole' : roleOf(given, here, ownerPiece);
-  const named = hasFixedAddresses ? [given.pieces[ownerPiece!].address] : servers.length > 0 ? servers : [owner];
-  const owners = named.map(targetOf);
+  const owners = (servers.length > 0 ? servers : owner === '' ? [] : [owner]).map(targetOf);
+  if (owners.length === 0) {
+    const isGateway = here.join() === 'dns-gateway' && api.address !== '';
+    const role = isGateway ? 'gateway' : here.length === all.length ? 'whole' : 'component';
+    const addresses = byPiece((name) => (isGateway && name === 'catalog-api' ? targetOf(api.address) : NO_ADDRESS));
+    return { here, all, role, owners, ownerPiece: undefined, addresses };
+  }
+  const ownerPiece = given.server ? 'raft-core' : given.data_dir === '' ? undefined : here[0];
   const addresses = byPiece((name) => {
     const { address } = given.pieces[name];
     if (name === ownerPiece) return owners[0]!;
-    if (hasFixedAddresses || address !== defaultAddressOf(name)) return targetOf(address);
+    if (address !== '') return targetOf(address);
     // The component reports where it listens, so any number of them can share a machine with their owner.
     return isLocal(owners[0]!) ? '127.0.0.1:0' : joinHostPort('0.0.0.0', PIECE_PORTS[name]);
   });
-  return { here, all, role, owners, ownerPiece, hasFixedAddresses, addresses };
+  return { here, all, role: roleOf(given, here, ownerPiece), owners, ownerPiece, addresses };
 }
 
 export const byPiece = <T>(valueOf: (name: PieceName) => T): Record<PieceName, T> =>
@@ -47,13 +53,6 @@ export const keepsState = (given: DecodedAgent): boolean => ['whole', 'owner'].i
 /** Whether this server can issue the certificate of its own gRPC port, which its peers connect to. */
 export const canServePeers = (given: DecodedAgent): boolean =>
   given.server && given.layout === 'inline' && isConnectEnabled(given);
-
-function ownerPieceOf(given: DecodedAgent, here: readonly PieceName[], isFixed: boolean): PieceName | undefined {
-  if (given.server) return 'raft-core';
-  // With fixed addresses, all components of a client agent may have a `data_dir`.
-  if (isFixed) return 'gossip';
-  return given.data_dir === '' ? undefined : here[0];
-}
 
 function roleOf(
   { pieces }: DecodedAgent,

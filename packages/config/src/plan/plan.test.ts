@@ -28,10 +28,10 @@ test('an agent has all pieces in its own process, and a client agent no consensu
 });
 
 test('a process runs the pieces that its flags name, and finds the others with the common files', () => {
-  const files = 'server = true pieces { raft-core { address = "raft-core:8309" } }';
+  const files = 'server = true pieces { owner = "raft-core:8309" token = "t" }';
   const pieces = load(files, '-pieces=dns-gateway,catalog-api');
   expect(pieces.here).toEqual(['catalog-api', 'dns-gateway']);
-  expect(pieces.addresses).toMatchObject({ 'raft-core': 'raft-core:8309', gossip: '127.0.0.1:8311' });
+  expect(pieces.addresses).toMatchObject({ 'raft-core': 'raft-core:8309', 'catalog-api': '0.0.0.0:8504' });
 });
 
 onPosix('workers').test('pieces run several times where it is asked for', () => {
@@ -53,11 +53,10 @@ test.each([
     /pieces.gossip.address: expected host:port or unix:\/\/\/path, got "8311"/,
   ],
   ['pieces { catalog-api { instances = 0 } }', /pieces.catalog-api.instances: expected 1 to 64 or "auto", got 0/],
-  ['pieces { run = ["raft-core"] }', /pieces.run: raft-core requires 'server = true'/],
-  [
-    'server = true acl { enabled = true } pieces { run = ["catalog-api"] }',
-    /pieces.token: is required with acl.enabled/,
-  ],
+  ['pieces { run = ["raft-core"] owner = "a:1" token = "t" }', /pieces.run: raft-core requires 'server = true'/],
+  ['server = true pieces { run = ["catalog-api"] }', /pieces.owner: is required for a component that runs separately/],
+  ['server = true pieces { gossip { address = "a:8311" } }', /pieces.owner: replaces the fixed addresses/],
+  ['pieces { dns-gateway { other_addresses = ["a:8602"] } }', /other_addresses: was removed: .* pieces.owner/],
   ['server = true pieces { owner = "a:8309" }', /pieces.token: is required with pieces.owner/],
   ['server = true pieces { owner = "a" token = "t" }', /pieces.owner: expected host:port/],
   ['server = true pieces { owner = "0.0.0.0:8309" token = "t" }', /pieces.owner: must be an address that/],
@@ -70,8 +69,13 @@ test.each([
   expect(problemsOf(hcl)).toEqual([expect.stringMatching(problem)]);
 });
 
-test('DNS alone needs no token for the state', () => {
-  expect(problemsOf('server = true acl { enabled = true }', '-pieces=dns-gateway')).toEqual([]);
+test('a gateway that knows only the public API needs no token of the pieces', () => {
+  expect(
+    problemsOf(
+      'server = true acl { enabled = true } pieces { catalog-api { address = "a:8502" } }',
+      '-pieces=dns-gateway',
+    ),
+  ).toEqual([]);
 });
 
 test.each([
@@ -91,57 +95,33 @@ describe('every way to run components apart becomes a plan', () => {
   const family = { processes: { 'catalog-api': 2 }, family: { directory: '/s', token: 'random' } };
 
   onPosix('workers').test('an agent and its workers find each other at the sockets of their family', () => {
-    const common = { token: 'random', addresses: { gossip: 'unix:/s/gossip.sock' }, routes: { gossip: 'direct' } };
+    const common = { token: 'random', addresses: { gossip: 'unix:/s/gossip.sock' } };
     expect(planWith('', family)).toMatchObject({
       ...common,
       here: ['gossip', 'raft-core', 'health-runner', 'dns-gateway'],
     });
     const worker = planWith('', { ...family, worker: { piece: 'catalog-api', count: 2, index: 1 } });
     expect(worker).toMatchObject({ ...common, here: ['catalog-api'], state: { copy: 'all' }, metricsOf: [] });
-    expect([worker.processes, worker.fixed, worker.worker.firstAt]).toEqual([{}, undefined, 'unix:/s/proxies.sock']);
-  });
-
-  onPosix('workers').test('the worker of a separate program calls its neighbours where that program does', () => {
-    const worker = { piece: 'catalog-api', count: 2, index: 1 };
-    const { routes } = planWith('pieces { run = ["catalog-api"] }', { ...family, worker });
-    expect(routes['raft-core']).toBe('inherited');
+    expect([worker.processes, worker.node.attaches, worker.worker.firstAt]).toEqual([{}, true, 'unix:/s/proxies.sock']);
   });
 
   test.each([
-    ['run = ["raft-core"] owner = "a:1"', { node: { isOwner: true, leaves: true }, routes: { gossip: 'reported' } }],
+    ['run = ["raft-core"] owner = "a:1"', { node: { isOwner: true, leaves: true } }],
     ['run = ["gossip"] owner = "a:1"', { node: { attaches: true, relaysRpc: true, leaves: false } }],
-    [
-      'run = ["health-runner"] owner = "a:1"',
-      { node: { inherits: ['id', 'name', 'address'] }, listeners: { 'health-runner': { guarded: 'all' } } },
-    ],
+    ['run = ["health-runner"] owner = "a:1"', { node: { inherits: ['identity', 'address'] } }],
     [
       'run = ["catalog-api"] servers = ["a:1", "b:1"]',
-      { node: { isReplica: true, owners: ['a:1', 'b:1'] }, routes: { 'health-runner': 'none' }, metricsOf: [] },
+      { node: { isReplica: true, owners: ['a:1', 'b:1'] }, metricsOf: [] },
     ],
     [
-      'run = ["dns-gateway"]',
-      { node: { inherits: ['id'] }, routes: { gossip: 'fixed', 'catalog-api': 'preferred' }, state: { copy: 'none' } },
+      'run = ["dns-gateway"] catalog-api { address = "a:1" }',
+      {
+        node: { isPublicGateway: true, attaches: false },
+        addresses: { 'catalog-api': 'a:1' },
+        state: { copy: 'none' },
+      },
     ],
   ])('pieces { %s }', (pieces, expected) => {
-    const plan = planWith(`pieces { token = "t" ${pieces} }`);
-    expect(plan).toMatchObject(expected);
-    expect(plan.fixed === undefined).toBe(/owner|servers/.test(pieces));
-  });
-
-  test('a program with flags has only the neighbours that they name', () => {
-    const flags = {
-      piece: 'raft-core',
-      options: {},
-      neighbours: { gossip: 'g:1', 'catalog-api': '' },
-      hasLocalTls: true,
-    };
-    const plan = planWith('', { flags });
-    expect(plan).toMatchObject({
-      all: ['gossip', 'raft-core'],
-      addresses: { gossip: 'g:1' },
-      tls: 'all',
-      proxiesAt: '',
-    });
-    expect([plan.listeners, plan.fixed.pieces, plan.node.attaches]).toEqual([{}, ['gossip'], false]);
+    expect(planWith(`pieces { token = "t" ${pieces} }`)).toMatchObject(expected);
   });
 });

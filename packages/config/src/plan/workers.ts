@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { memoryLimitBytes } from '@tribune/platform/memory-limit';
 import type { DecodedAgent } from '../schema/agent-fields';
-import { isRepeated, REPEATED_PIECES, type PieceName } from '../schema/pieces';
+import { REPEATED_PIECES, type PieceName } from '../schema/pieces';
 import { layoutOf } from './layout';
 import type { Plan } from './plan';
 
@@ -11,9 +11,8 @@ const WORKER_BYTES = 128 << 20;
 /** Returns how many worker processes each piece gets on this machine. */
 export function processesOf(given: DecodedAgent): Plan['processes'] {
   const { layout, pieces } = given;
-  // The pieces with a share of the node's files stay in the process that attaches.
-  const { role, here: all } = layoutOf(given);
-  const here = role === 'whole' ? all : all.filter(isRepeated);
+  const { role, here } = layoutOf(given);
+  if (role !== 'whole') return {};
   const counts = new Map<PieceName, number | 'auto'>(layout === 'processes' ? here.map((name) => [name, 1]) : []);
   for (const name of REPEATED_PIECES)
     if (here.includes(name) && pieces[name].instances !== 1) counts.set(name, pieces[name].instances);

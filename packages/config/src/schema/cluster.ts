@@ -1,4 +1,4 @@
-import { LEVEL, RELEASED_LEVEL } from '@tribune/model';
+import { LEVEL, OLDEST_PEER } from '@tribune/model';
 import { bool, duration, int, objects, opaque, optionalBool, secret, size, text, texts } from './kinds';
 import { group, ignored, inert, reloadable, retired } from './field';
 
@@ -24,7 +24,9 @@ export const clusterFields = {
   leave_on_terminate: optionalBool(),
   skip_leave_on_interrupt: optionalBool(),
   server_rejoin_age_max: duration('168h', '6h'),
-  max_cluster_level: reloadable(int(LEVEL, { min: RELEASED_LEVEL })),
+  max_cluster_level: reloadable(
+    int(LEVEL, { min: OLDEST_PEER.level, remedy: 'remove it, and reload the server before you upgrade it' }),
+  ),
   reconnect_timeout: duration('72h'),
   reconnect_timeout_wan: duration('72h'),
 

@@ -10,6 +10,8 @@ export interface LeafOptions {
 interface Range {
   readonly min?: number;
   readonly max?: number;
+  /** What to do about a number below `min`. */
+  readonly remedy?: string;
 }
 
 const problem = <T>(text: string): Reading<T> => ({ problem: text });
@@ -89,8 +91,8 @@ export const positive = (fallback: number): Leaf<number> => {
   return { ...leaf, read };
 };
 
-function inRange(number: number, { min = -Infinity, max = Infinity }: Range): Reading<number> {
-  if (number < min) return problem(`must be at least ${min}, got ${number}`);
+function inRange(number: number, { min = -Infinity, max = Infinity, remedy }: Range): Reading<number> {
+  if (number < min) return problem(`must be at least ${min}, got ${number}${remedy ? `: ${remedy}` : ''}`);
   return number > max ? problem(`must be at most ${max}, got ${number}`) : value(number);
 }
 

@@ -20,8 +20,6 @@ export const PIECE_PORTS: Readonly<Record<PieceName, number>> = {
   'dns-gateway': 8602,
 };
 
-export const defaultAddressOf = (name: PieceName): string => `127.0.0.1:${PIECE_PORTS[name]}`;
-
 /** Which pieces run in a process, and where it finds the others. Not in Consul. */
 export const piecesFields = {
   pieces: group({
@@ -29,15 +27,15 @@ export const piecesFields = {
       flag: 'pieces',
       help: `Runs only these components of the agent, which attach to the others as the configuration says: ${PIECES.join(', ')}. Defaults to all.`,
     }),
-    owner: text('', {}, (given) => (given === '' ? undefined : addressProblem(given))),
+    owner: address(),
     servers: texts({}, addressProblem),
     token: secret(),
-    gossip: group({ address: address('gossip') }),
-    'raft-core': group({ address: address('raft-core') }),
-    'health-runner': group({ address: address('health-runner') }),
-    'catalog-api': group({ address: address('catalog-api'), instances: instances() }),
+    gossip: group({ address: address() }),
+    'raft-core': group({ address: address() }),
+    'health-runner': group({ address: address() }),
+    'catalog-api': group({ address: address(), server_name: text(''), instances: instances() }),
     'dns-gateway': group({
-      address: address('dns-gateway'),
+      address: address(),
       token: secret(),
       other_addresses: texts({}, addressProblem),
       instances: instances(),
@@ -52,8 +50,8 @@ function chosen(options: LeafOptions): Leaf<readonly string[]> {
   return { ...leaf, merge: 'replace', readText: leaf.read };
 }
 
-function address(name: PieceName): Leaf<string> {
-  return text(defaultAddressOf(name), {}, addressProblem);
+function address(): Leaf<string> {
+  return text('', {}, (given) => (given === '' ? undefined : addressProblem(given)));
 }
 
 function addressProblem(given: string): string | undefined {

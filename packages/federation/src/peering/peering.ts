@@ -1,5 +1,5 @@
 import type { peeringRecord, ValueOf } from '@tribune/http-api';
-import { PEER_STREAMS, PEERING } from '@tribune/model';
+import { PEERING } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import { exportedName } from './stream/exported-name';
@@ -17,12 +17,9 @@ export interface Peering {
   readonly contact?: PeerContact;
   /** It has stopped to answer one of the servers here. For the history: each server answers what it sees itself. */
   readonly isFailing?: boolean | undefined;
-  /**
-   * That of a peering token which was not used yet. Without a {@link stream}, both clusters prove with it who they are once there is a
-   * contact. '' for none.
-   */
+  /** That of a peering token which was not used yet; '' for none. */
   readonly secret: string;
-  /** How the two clusters speak Consul's protocol; none with an earlier version of Tribune. */
+  /** None before the token is used. An active peering without it was stored before 0.2.0, and needs a new token. */
   readonly stream?: PeeringStream | undefined;
 }
 
@@ -65,10 +62,6 @@ export const peeringWithId = ({ entries }: ReadTables, id: string): Peering | un
     .ofKind(PEERING)
     .map(peeringOf)
     .find(({ ID }) => ID === id);
-
-/** Whether this cluster uses Consul's protocol: all of its servers know it. */
-export const usesStreams = ({ entries }: ReadTables): boolean =>
-  entries.get(PEER_STREAMS.kind, PEER_STREAMS.name) !== undefined;
 
 /** What is known of the connection to a peer. */
 export interface PeerStatus {

@@ -16,10 +16,6 @@ export interface PoolOptions {
   readonly profile: ProfileName;
   /** Overrides of single settings of the profile. */
   readonly overrides?: Partial<Profile>;
-  /** Joined in the background until another member is known. */
-  readonly retryJoin?: readonly string[];
-  /** ms between attempts of `retryJoin`; default 30 s. */
-  readonly retryIntervalMs?: number;
   /** ms until a failed member is removed; default: that of `serf`. */
   readonly reconnectTimeoutMs?: number;
   /** Members must have an address in one of these networks; default: all are allowed. */

@@ -1,3 +1,4 @@
+import { memberRefusal } from '@tribune/model';
 import type { Logger } from '@tribune/platform';
 import type { Fact } from '../core/ready';
 import type { GossipMetrics } from '../metrics';
@@ -59,4 +60,6 @@ export function logMemberChange(
 ): void {
   metrics.memberEvents.inc({ pool, event: kind });
   logger.info(`serf: ${EVENTS[kind]}: ${member.name} ${member.address}`);
+  const reason = kind === 'join' ? memberRefusal(member) : undefined;
+  if (reason !== undefined) logger.error('member refused', { reason });
 }

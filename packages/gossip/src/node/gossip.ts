@@ -42,7 +42,6 @@ import { passOn } from './pass-on';
 import { admissionTo, poolNodeOptions } from './pool-plan-options';
 import { PoolNode } from './pool-node';
 import { QueryInbox } from './query-inbox';
-import { retryJoin } from './join';
 import { SegmentIndex } from './segment-index';
 import { segmentPool, ServerFlood, sharedPortPool, wanPool } from './server-flood';
 import {
@@ -74,7 +73,6 @@ export interface GossipCollaborators {
   readonly far?: FarMembers | undefined;
 }
 
-const RETRY_INTERVAL_MS = 30_000;
 const LEVELS_INTERVAL_MS = 5_000;
 /** The serf event by which Consul's agents learn of a new leader. */
 const NEW_LEADER = 'consul:new-leader';
@@ -131,7 +129,6 @@ export class Gossip implements MembershipApi, Startable {
     this.isStarted = true;
     for (const keys of this.keys.values()) await keys?.create();
     for (const { node } of this.pools) await node.start();
-    for (const pool of this.pools) this.retryJoin(pool);
     for (const flood of this.floods) flood.compare();
     this.recordLevels();
   }
@@ -386,17 +383,6 @@ export class Gossip implements MembershipApi, Startable {
     if (isGuest) return;
     void this.pool(pool, segment)?.stop();
     this.collaborators.nameLost?.(pool);
-  }
-
-  private retryJoin({ label, options, node }: JoinedPool): void {
-    const { retryJoin: addresses = [], retryIntervalMs = RETRY_INTERVAL_MS } = options;
-    if (addresses.length === 0) return;
-    const { signal } = this.stopping;
-    void retryJoin({ addresses, intervalMs: retryIntervalMs, signal }, (all) => node.join(all), {
-      clock: this.collaborators.clock,
-      logger: this.logger.child(label),
-      isAlone: () => !node.hasOthersAlive(),
-    });
   }
 
   private recordLevels(): void {

@@ -1,31 +1,5 @@
-import { type Clock, type Logger, messageOf, sleep } from '@tribune/platform';
+import type { Logger } from '@tribune/platform';
 import type { Snapshot } from './snapshot-replay';
-
-export interface RetryJoinOptions {
-  readonly addresses: readonly string[];
-  readonly intervalMs: number;
-  readonly signal: AbortSignal;
-}
-
-/**
- * Tries to join until another member is known. Only this agent may have answered, since it can be in its own list: then it
- * tries again as long as other addresses fail. Otherwise agents that start at the same moment, before their names can be
- * resolved, would never find each other.
- */
-export async function retryJoin(
-  { addresses, intervalMs, signal }: RetryJoinOptions,
-  join: (addresses: readonly string[]) => Promise<{ readonly joined: number; readonly errors: readonly string[] }>,
-  { clock, logger, isAlone }: { readonly clock: Clock; readonly logger: Logger; readonly isAlone: () => boolean },
-): Promise<void> {
-  for (let attempt = 1; !signal.aborted; attempt++) {
-    const outcome = await join(addresses).catch((error: unknown) => ({ joined: 0, errors: [messageOf(error)] }));
-    const isComplete = outcome.errors.length === 0 || !isAlone();
-    if (outcome.joined > 0 && isComplete) return logger.info('joined', { joined: outcome.joined, attempt });
-    if (signal.aborted) return;
-    logger.warn('join failed, will try again', { attempt, retryInMs: intervalMs, errors: outcome.errors });
-    await sleep(clock, intervalMs, signal);
-  }
-}
 
 /** Members of the snapshot that are contacted although another one has answered. */
 const FURTHER_MAX = 16;

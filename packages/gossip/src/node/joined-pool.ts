@@ -52,6 +52,6 @@ export const planPartitionPool = ({ name, lan }: GossipOptions, tags: Tags, part
   label: 'lan_partitions',
   name,
   tags,
-  options: { ...lan, retryJoin: [] },
+  options: lan,
   snapshotFile: `serf/partition_${partition}.snapshot`,
 });

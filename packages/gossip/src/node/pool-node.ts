@@ -122,10 +122,6 @@ export class PoolNode implements Startable {
     return this.swim?.table.all().filter(({ state }) => state === 'alive' || state === 'suspect').length ?? 0;
   }
 
-  hasOthersAlive(): boolean {
-    return this.serf.hasOthersAlive();
-  }
-
   /** A connection of a far member. */
   readonly accept: PoolTransport['accept'] = (...connection) => this.transport.accept(...connection);
 

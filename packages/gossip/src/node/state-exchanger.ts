@@ -1,15 +1,19 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { CodedError, dialErrorText, joinHostPort, lookupErrorText, messageOf, type Logger } from '@tribune/platform';
+import { poolRefusal } from '@tribune/model';
 import type { Endpoint, PushedState, StateExchange } from '../core/messages';
 import type { PushPullOrder } from '../core/ready';
 import type { Swim } from '../core/swim';
 import type { GossipMetrics } from '../metrics';
 import type { Serf } from '../serf/serf';
+import { decodeTags } from '../serf/tags-codec';
 import { STATES_PER_TURN } from '../transport/codec/stream-codec';
 import type { PoolTransport } from '../transport/pool-transport';
 import { resolveJoinAddress } from './addresses';
 
 class MergeRefused extends CodedError<{ code: 'GOSSIP_MERGE_REFUSED'; reason: string }> {}
+
+const refusal = (reason: string): Error => new MergeRefused({ code: 'GOSSIP_MERGE_REFUSED', reason }, reason);
 
 interface Collaborators {
   readonly transport: PoolTransport;
@@ -51,6 +55,11 @@ export class StateExchanger {
 
   /** The state of this member before the merge; the merge itself continues after the answer. */
   answer(remote: StateExchange): StateExchange {
+    const reason = remote.join ? this.outdatedIn(remote) : undefined;
+    if (reason !== undefined) {
+      this.collaborators.logger.warn('member refused', { reason });
+      throw refusal(reason);
+    }
     const local = this.local(remote.join);
     void this.merge(remote, false).catch((error: unknown) => {
       this.collaborators.logger.warn('state of a peer refused', { reason: messageOf(error) });
@@ -82,11 +91,19 @@ export class StateExchanger {
     try {
       const remote = await transport.exchange(to, this.local(join));
       await this.merge({ ...remote, join }, join);
+      // The other side has merged this member already, so both now know each other, and neither side uses the other.
+      const reason = join ? this.outdatedIn(remote) : undefined;
+      if (reason !== undefined) throw refusal(reason);
       metrics.exchanges.inc({ pool, outcome: 'ok' });
     } catch (error) {
       metrics.exchanges.inc({ pool, outcome: 'failed' });
       throw error;
     }
+  }
+
+  private outdatedIn({ states }: StateExchange): string | undefined {
+    const others = states.filter(({ name, state }) => state === 'alive' && name !== this.options.name);
+    return poolRefusal(others.map(({ name, meta }) => ({ name, tags: decodeTags(meta) })));
   }
 
   private local(join: boolean): StateExchange {
@@ -99,7 +116,7 @@ export class StateExchanger {
     const { serf, pump, now } = this.collaborators;
     const swim = this.collaborators.swim();
     const reason = swim.incompatibility(remote.states) ?? (remote.join ? this.firstRefusal(remote.states) : undefined);
-    if (reason !== undefined) throw new MergeRefused({ code: 'GOSSIP_MERGE_REFUSED', reason }, reason);
+    if (reason !== undefined) throw refusal(reason);
     for (const [turn, states] of STATES_PER_TURN.batches(remote.states).entries()) {
       if (turn > 0) await nextTurn();
       swim.merge(states, now());

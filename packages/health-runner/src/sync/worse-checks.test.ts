@@ -3,7 +3,7 @@ import { RunnerFixture } from '../testing/runner-fixture';
 import { hiddenWorseChecks } from './worse-checks';
 
 test('a service whose token was deleted still turns critical, and does not come back by itself', async () => {
-  const agent = await new RunnerFixture({ tokens: { agent: 'of-the-agent' } }).start();
+  const agent = await new RunnerFixture({}, { secretOf: (name) => (name === 'agent' ? 'of-the-agent' : '') }).start();
   await agent.register({ name: 'web', token: 'of-web', check: { ttl: '10s' } });
   await agent.runner.updateTtl('service:web', 'passing', 'fine');
   await agent.clock.elapse(0);

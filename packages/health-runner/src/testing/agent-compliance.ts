@@ -84,11 +84,9 @@ export function agentApiCompliance(binding: string, current: () => AgentUnderTes
       expect(checks).toEqual(['c warning', '_node_maintenance critical']);
       await api.deregisterCheck(inDefaultTenant('c'));
       await api.deregisterService(inDefaultTenant('web'));
-      await api.reload([service({ name: 'file' })], [check({ name: 'f', ttlNs: 1e9 })], { rack: 'r' });
-      expect((await api.services()).map(({ service: { id }, fromFile }) => [id, fromFile])).toEqual([['file', true]]);
+      await api.registerService(service({ name: 'db' }), { replaceExistingChecks: false });
       expect(await api.syncNow()).toEqual({ ok: true });
-      expect(catalogServices()).toEqual(['file']);
-      expect((await api.node()).meta).toMatchObject({ rack: 'r' });
+      expect(catalogServices()).toEqual(['db']);
     });
 
     test('a change ends waiting requests, and an aborted one ends at once', async () => {

@@ -1,3 +1,4 @@
+import type { AgentTokens } from '@tribune/protocol';
 import { Metrics, seededRandom } from '@tribune/platform';
 import {
   EMPTY_CHECK_DEFINITION,
@@ -27,7 +28,7 @@ export class RunnerFixture {
   readonly logger = new RecordingLogger();
   readonly runner: HealthRunner;
 
-  constructor(options: Partial<HealthRunnerOptions> = {}) {
+  constructor(options: Partial<HealthRunnerOptions> = {}, tokens?: AgentTokens) {
     this.runner = createHealthRunner(
       { node: NODE, syncWaitMs: 0, ...options },
       {
@@ -37,6 +38,7 @@ export class RunnerFixture {
         random: seededRandom(1),
         logger: this.logger,
         metrics: new Metrics(),
+        tokens,
       },
     );
   }

@@ -37,8 +37,6 @@ export interface Reach {
   readonly hasSamenessGroups?: boolean;
   /** A request may name the tenant `default` while tenancy is off, because Consul's community edition allows that here. */
   readonly acceptsDefaultTenant?: boolean;
-  /** Whether the servers of peered clusters may ask this. */
-  readonly isForPeers?: boolean;
   /** Whether the answer has addresses, which clients of other datacenters need in another form (`translate_wan_addrs`). */
   readonly hasAddresses?: boolean;
   /** Whether `discovery_max_stale` holds. */

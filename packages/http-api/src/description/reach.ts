@@ -26,7 +26,6 @@ export function reachOf(method: Method, operation: Operation): KnownReach {
     hasPeers: operation.hasPeers ?? false,
     acceptsDefaultTenant: operation.acceptsDefaultTenant ?? false,
     hasSamenessGroups: operation.hasSamenessGroups ?? false,
-    isForPeers: operation.isForPeers ?? false,
     hasAddresses: operation.hasAddresses ?? false,
     isDiscovery: operation.isDiscovery ?? false,
     hasWatchers: operation.hasWatchers ?? false,

@@ -50,7 +50,6 @@ export const catalog = operations(COMMON, {
   },
   'GET /v1/catalog/service/{service}': {
     hasPeers: true,
-    isForPeers: true,
     hasAddresses: true,
     summary: 'The instances of a service',
     needs: ['node:read', 'service:read'],

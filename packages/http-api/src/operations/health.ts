@@ -80,7 +80,6 @@ const COMMON = { limitedAs: 'Health', isDiscovery: true } as const;
 
 export const health = operations(COMMON, {
   'GET /v1/health/service/{service}': {
-    isForPeers: true,
     ...INSTANCES,
     summary: 'The instances of a service, with their checks',
     needs: ['node:read', 'service:read'],
@@ -112,7 +111,6 @@ export const health = operations(COMMON, {
     answer: text,
   },
   'GET /v1/health/connect/{service}': {
-    isForPeers: true,
     summary: 'The instances through which a service is reached in the mesh, with their checks, whatever their tags',
     needs: ['node:read', 'service:read'],
     ...INSTANCES,

@@ -342,7 +342,6 @@ const others = operations(COMMON, {
           Addresses: described('Where it listens, by the name of the component or port', map(string)),
           Owner: described("It keeps the node's state", boolean),
           Replica: described('It belongs to no node, and uses this one now', boolean),
-          NeedsVolume: described('Its own volume may hold state that the owner lacks', boolean),
         }),
       ),
     ),

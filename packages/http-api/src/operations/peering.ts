@@ -2,7 +2,7 @@ import { schema } from '../description/json-schema';
 import { json, operations } from '../description/operation';
 import { parameter, READ } from '../description/parameters';
 import { peeringRecord } from '../records/peering';
-import { establishRequest, introduction, tokenRequest } from '../requests/peering';
+import { establishRequest, tokenRequest } from '../requests/peering';
 
 const done = json(schema.object({}));
 
@@ -32,29 +32,6 @@ export const peering = operations(COMMON, {
     summary: 'Establishes a peering with the cluster that has created the token',
     needs: ['peering:write'],
     body: json(establishRequest.schema()),
-    answer: done,
-  },
-  'GET /v1/internal/peering/exports': {
-    limitedAs: 'Internal',
-    answeredBy: 'datacenter',
-    tenancy: 'namespace',
-    isForPeers: true,
-    summary: 'For servers of peered clusters: the services that are exported to them',
-    answer: json(schema.object({ Services: schema.list(schema.string) })),
-  },
-  'POST /v1/internal/peering/introduce': {
-    answeredBy: 'datacenter',
-    tenancy: 'namespace',
-    isForPeers: true,
-    summary: 'For servers of peered clusters: the other side of `establish`',
-    body: json(introduction.schema()),
-    answer: done,
-  },
-  'POST /v1/internal/peering/terminate': {
-    answeredBy: 'datacenter',
-    tenancy: 'namespace',
-    isForPeers: true,
-    summary: 'For servers of peered clusters: the other side of a deletion',
     answer: done,
   },
 });

@@ -64,7 +64,6 @@ export const ui = operations(COMMON, {
   'GET /v1/internal/ui/services': {
     hasAnyNamespace: true,
     hasPeers: true,
-    isForPeers: true,
     summary: 'Summaries of all services',
     needs: ['node:read', 'service:read'],
     query: [...READ, 'filter', parameter('health', 'Adds how many instances are in each state, and why', flag)],

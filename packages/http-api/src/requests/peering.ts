@@ -15,13 +15,3 @@ export const establishRequest = record('PeeringEstablishRequest', {
   Partition: text,
   Meta,
 });
-
-export const introduction = record('PeeringIntroduction', {
-  Datacenter: text,
-  Secret: text,
-  Contact: record('PeerContact', {
-    addresses: list(text),
-    authorities: list(text),
-    serverName: text,
-  }),
-});

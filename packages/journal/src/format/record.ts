@@ -20,15 +20,11 @@ export interface StoredChange {
   readonly change: Change;
 }
 
-/**
- * Returns the number of bytes that compression has saved.
- *
- * @param mayCompress is asked only for large values
- */
-export function writeRecord(writer: ByteWriter, stored: StoredChange, mayCompress: () => boolean): number {
+/** Returns the number of bytes that compression has saved. */
+export function writeRecord(writer: ByteWriter, stored: StoredChange): number {
   const { change } = stored;
   const isLarge = change.table === 'kv' && change.row.value.length >= COMPRESSED_BYTES_MIN;
-  if (isLarge && mayCompress()) return writeLargeKey(writer, stored, change);
+  if (isLarge) return writeLargeKey(writer, stored, change);
   writePlain(writer, stored);
   return 0;
 }

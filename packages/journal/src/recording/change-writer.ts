@@ -29,9 +29,6 @@ export class ChangeWriter {
   /** Size of the records. */
   private bytes = 0;
 
-  /** @param mayCompress tells whether large values may be compressed, which older releases cannot read */
-  constructor(private readonly mayCompress: () => boolean) {}
-
   /** Number of changes. */
   get length(): number {
     return this.block.count;
@@ -46,7 +43,7 @@ export class ChangeWriter {
     const entity = entityOf(change);
     const key = recordKey(entity, place);
     this.record.clear();
-    const savedBytes = writeRecord(this.record, { timeMs, stamp, change }, this.mayCompress);
+    const savedBytes = writeRecord(this.record, { timeMs, stamp, change });
     batch.put(key, this.record.bytes);
     const size = key.length + this.record.length + savedBytes;
     const isKey = change.table === 'kv';

@@ -26,7 +26,6 @@ export interface GapFillerCollaborators {
   readonly others: () => readonly OtherServer[];
   /** A token that may read everything. */
   readonly token: () => string;
-  readonly mayCompress: () => boolean;
 }
 
 const INTERVAL_MS = 5_000;
@@ -143,7 +142,7 @@ export class GapFiller {
   private async write(entries: readonly JournalEntry[], rest: Missing, untilMs: number): Promise<void> {
     for (let at = 0; at < entries.length;) {
       await this.store.write((batch, state) => {
-        const writer = new ChangeWriter(this.collaborators.mayCompress);
+        const writer = new ChangeWriter();
         const gap = state.gaps.find(({ to }) => to === rest.to);
         if (!gap) throw new Error('further changes were missed');
         let { sinceMs } = gap;

@@ -15,7 +15,6 @@ export interface RecorderCollaborators {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: JournalMetrics;
-  readonly mayCompress: () => boolean;
   /** Whether a key has no history. */
   readonly isExcluded: (key: string) => boolean;
   /** Whether the versions of what a command has changed are counted afterwards. */
@@ -71,7 +70,7 @@ export class Recorder {
     private readonly collaborators: RecorderCollaborators,
   ) {
     this.last = store.state.through;
-    this.writer = new ChangeWriter(collaborators.mayCompress);
+    this.writer = new ChangeWriter();
   }
 
   add(changes: AppliedChanges): void {
@@ -181,7 +180,7 @@ export class Recorder {
   /** The changes of a failed batch are lost here. Another server has them. */
   private abandon(revision: number): void {
     this.open = undefined;
-    this.writer = new ChangeWriter(this.collaborators.mayCompress);
+    this.writer = new ChangeWriter();
     this.counted = new Map();
     const { through } = this.store.state;
     if (revision > through) this.store.lose({ from: through + 1, to: revision });

@@ -1,5 +1,5 @@
 import { messageOf, sleep, type Clock, type Logger, type Random, type Timer } from '@tribune/platform';
-import { isOfConsul, serverOf, type Member } from '@tribune/model';
+import { isOfConsul, memberRefusal, serverOf, type Member } from '@tribune/model';
 import {
   followMembership,
   LinkState,
@@ -32,7 +32,8 @@ export class ServerList {
   /** When each live server has joined, on the monotonic clock. */
   private joinedMs = new Map<string, number>();
   private readonly agents = new Set<string>();
-  private readonly consulServers = new Set<string>();
+  /** The live servers that this agent cannot use, each with the reason. */
+  private readonly unusable = new Map<string, string>();
   private readonly listeners = new Set<() => void>();
   private readonly stopping = new AbortController();
 
@@ -107,20 +108,21 @@ export class ServerList {
     const { clock, logger } = this.collaborators;
     const { signal } = this.stopping;
     await sleep(clock, UNKNOWN_MS, signal);
-    if (!signal.aborted && this.addresses().length === 0)
-      logger.warn(this.consulServers.size > 0 ? ONLY_CONSUL : NONE_KNOWN);
+    if (!signal.aborted && this.addresses().length === 0) logger.warn(this.obstacle ?? NONE_KNOWN);
     this.hasWaited = true;
   }
 
-  private get hasOnlyConsul(): boolean {
-    return this.consulServers.size > 0 && this.addresses().length === 0;
+  /** Why the agent has no server although it knows some. */
+  private get obstacle(): string | undefined {
+    return this.addresses().length === 0 ? this.unusable.values().next().value : undefined;
   }
 
   private take(event: MembershipEvent): void {
     if (event.kind === 'userEvent' || event.pool !== 'lan') return;
-    const wasConsul = this.hasOnlyConsul;
+    const before = this.obstacle;
     this.tellingListeners(() => this.update(event));
-    if (this.hasWaited && this.hasOnlyConsul && !wasConsul) this.collaborators.logger.warn(ONLY_CONSUL);
+    const { obstacle } = this;
+    if (this.hasWaited && obstacle && !before) this.collaborators.logger.warn(obstacle);
   }
 
   private update(event: Exclude<MembershipEvent, { readonly kind: 'userEvent' }>): void {
@@ -128,7 +130,7 @@ export class ServerList {
       this.hasMembers = true;
       this.joinedMs.clear();
       this.agents.clear();
-      this.consulServers.clear();
+      this.unusable.clear();
       const names = new Set(event.members.map(({ name }) => name));
       for (const name of this.cluster.names()) if (!names.has(name)) this.cluster.delete(name);
       for (const member of event.members) this.put(member);
@@ -144,20 +146,21 @@ export class ServerList {
     const { name, status, tags } = member;
     if (status === 'alive') this.agents.add(name);
     else this.agents.delete(name);
-    const server = isOfConsul(member) ? undefined : serverOf(member);
+    const reason = isOfConsul(member) ? ONLY_CONSUL : serverOf(member) && memberRefusal(member);
+    const server = reason === undefined ? serverOf(member) : undefined;
     const isOurs = server !== undefined && server.datacenter === this.datacenter && status !== 'left';
     if (!isOurs) {
       const wasServer = this.remove(name);
-      if (isOfConsul(member) && status === 'alive') this.consulServers.add(name);
+      if (reason !== undefined && status === 'alive') this.unusable.set(name, reason);
       return wasServer;
     }
-    this.consulServers.delete(name);
+    this.unusable.delete(name);
     this.cluster.put({ ...server, name, isAlive: status === 'alive', hasAccessControl: tags.acls === '1' });
     return true;
   }
 
   private remove(name: string): boolean {
-    this.consulServers.delete(name);
+    this.unusable.delete(name);
     return this.cluster.delete(name);
   }
 

@@ -63,7 +63,6 @@ describe('a development agent', () => {
       vsn_min: '2',
       vsn_max: '3',
       raft_vsn: '3',
-      ft_case: '1',
       acls: '0',
       segment: '',
     });

@@ -7,33 +7,33 @@ import {
   processMetrics,
   sleep,
   Telemetry,
-  type IssuedCertificate,
   type Logger,
   type Readiness,
 } from '@tribune/platform';
 import type { AgentControl } from '@tribune/catalog-api';
-import { ownTokenOf, type AgentTokenName, type PieceControl } from '@tribune/protocol';
+import { ownTokenOf, type AgentTokenName, type ControlApi } from '@tribune/protocol';
 import { AgentTokenStore } from '../composition/agent-token-store';
 import { ConditionalComponent } from '../components/conditional-component';
 import { InlineComponent } from '../components/component';
 import type { Component } from '../components/component';
 import { certificateMetric } from '../telemetry/certificate-metric';
 import { MetricsPush } from '../telemetry/metrics-push';
-import type { OwningAgent } from '../channel/owning-agent';
 import { RemoteExec } from '../remote-exec/remote-exec';
 import type * as SnapshotModule from '../snapshots/snapshot-process';
 import { Supervisor } from '../supervisor/supervisor';
 import { WatchRunner } from '../watches/watch-runner';
 import type {
+  AgentHooks,
   AgentPorts,
   Composition,
   CompositionInput,
   Listening,
+  PieceProcesses,
   PreparedReload,
   ReloadStep,
 } from '../composition/composition';
 import type { AgentIdentity } from '../options/identity';
-import type { ReceivedConfig } from '../enrolment/auto-config';
+import type { ReceivedConfig } from '../options/received-config';
 import { issuedCertificate } from '../enrolment/issued-certificate';
 import { ExpiryWarnings } from './expiry-warnings';
 import { joinPool, rejoinPool } from './join';
@@ -44,26 +44,17 @@ import { nodeOf } from './node-role';
 import { AgentSecurity } from '../composition/security';
 import { TokenFiles } from '../composition/token-files';
 
-export interface AgentHooks {
-  /** With `auto_config`: what the servers gave this agent before it started. */
-  readonly received?: ReceivedConfig;
-  /** With `auto_config`: the agent had to enrol again, and `readConfig` must use the new settings. */
-  readonly onReceived?: (received: ReceivedConfig) => void;
-  /** Reads the configuration again; throws ConfigError when it is wrong. */
-  readonly readConfig: () => AgentConfig;
-  /** The agent has joined the LAN pool. Never called when there is nothing to join. */
-  readonly onJoined: () => void;
-  /** The agent cannot continue and must be stopped. */
-  readonly onFatal: (reason: Error) => void;
-  /** The agent has left the cluster because of an HTTP request, and must be stopped. */
-  readonly onLeft: () => void;
-  /** The agent that has started this process for some of its pieces. @default this process is the agent */
-  readonly owner?: OwningAgent;
+/** The other programs that a process knows from its start. */
+export interface AgentLinks extends Pick<CompositionInput, 'head' | 'family'> {
   /** The link to the owner of the node's state, if that is another program. */
   readonly attachment?: Attachment | undefined;
-  /** Where the log goes. @default standard output */
-  readonly log?: NodeJS.WritableStream;
 }
+
+/** What the process that runs an agent does with it. */
+export type RunningAgent = Pick<
+  Agent,
+  'start' | 'stop' | 'readiness' | 'reload' | 'leave' | 'announceRestart' | 'metricsText' | 'processes' | 'inForce'
+>;
 
 /** How long a leaving server waits for the others to drop it from the Raft group. */
 const REMOVAL_WAIT_MS = 5_000;
@@ -87,10 +78,10 @@ export class Agent {
     private readonly config: AgentConfig,
     identity: AgentIdentity,
     private readonly ports: AgentPorts,
-    private readonly hooks: AgentHooks,
+    private readonly hooks: AgentHooks & AgentLinks,
     compose: (input: CompositionInput) => Composition,
   ) {
-    const { owner, log, attachment } = hooks;
+    const { head, family, log, attachment } = hooks;
     this.dataPath = identity.dataPath;
     const readiness = (): Readiness => this.readiness();
     this.security = attachment?.security ?? new AgentSecurity(config, ports.logger.child('tls'), ports.clock);
@@ -102,24 +93,25 @@ export class Agent {
     this.node = nodeOf(
       { ...this.ownControl(), config, identity, ports, security, tokens, composition, readiness, prepareReload },
       attachment,
-      owner,
     );
-    const control: AgentControl = { ...(owner?.control ?? this.control()), readiness };
+    const control: AgentControl = { ...this.control(), readiness };
     certificateMetric(ports.metrics, this.security);
-    if (config.telemetry.hasHostMetrics && !owner) hostMetrics(ports.metrics, identity.dataPath);
+    if (config.telemetry.hasHostMetrics && !head) hostMetrics(ports.metrics, identity.dataPath);
     const telemetry = [ports, telemetryOptionsOf(config)] as const;
-    this.telemetry = owner ? owner.telemetry(...telemetry) : new Telemetry(...telemetry);
+    this.telemetry = head ? head.telemetry(...telemetry) : new Telemetry(...telemetry);
+    family?.shareTelemetry(this.telemetry);
     this.composition = compose({
-      ...{ config, identity, control, owner, log },
+      ...{ config, identity, control, head, family, log },
       ports: { ...ports, telemetry: this.telemetry },
       security: this.security,
       tokens: this.tokens,
       node: this.node,
-      ownControl: owner?.ownControl ?? this.ownControl(),
       onFatal: hooks.onFatal,
     });
-    const logger = owner ? { ...ports.logger, info: ports.logger.debug } : ports.logger;
-    this.reloader = new Reloader(config, identity, this.reloadSteps(), logger, owner !== undefined);
+    // In a family, only the owner reports the course of a reload.
+    const { debug } = ports.logger;
+    const logger = head && attachment ? { ...ports.logger, info: debug, warn: debug } : ports.logger;
+    this.reloader = new Reloader(config, identity, this.reloadSteps(), logger);
     this.tokens.follow((name) => this.useToken(name));
     this.watches = new WatchRunner(config.watches, {
       ...ports,
@@ -129,7 +121,7 @@ export class Agent {
     this.supervisor = new Supervisor(
       [
         new InlineComponent('token-files', () => tokenFiles),
-        ...(config.autoEncrypt.tls && !owner && this.node.requestsCertificate ? [this.certificate()] : []),
+        ...(config.autoEncrypt.tls && !attachment ? [this.certificate()] : []),
         ...this.composition.components,
         ...this.node.steps(),
         ...this.extras(),
@@ -142,12 +134,9 @@ export class Agent {
   private control(): AgentControl {
     const { node } = this;
     return {
-      reload: async () => [...(await node.reload()), ...((await this.composition.unattached?.reload()) ?? [])],
+      reload: () => node.reload(),
       leave: () => node.leave(),
-      setToken: async (name, secret) => {
-        await node.setToken(name, secret);
-        await this.composition.unattached?.setToken(name, secret);
-      },
+      setToken: (name, secret) => node.setToken(name, secret),
       components: async () => node.components(),
       isFirstApi: () => node.isFirstApi,
       bootstrapReset: node.bootstrapReset,
@@ -155,35 +144,31 @@ export class Agent {
   }
 
   /** The same for the pieces of this process. */
-  private ownControl(): PieceControl {
-    const program = this.config.pieces.here.join();
+  private ownControl(): ControlApi {
     return {
-      metrics: async (names) => ({ program, readings: await this.ports.metrics.read(names) }),
       reload: () => this.reloadHere(),
       leave: () => this.leaveAndStop(),
-      setToken: async (name, secret) => this.setToken(name, secret),
+      setToken: async (name, secret) => this.tokens.set(name, secret),
     };
   }
 
-  /** What the agent does besides its pieces. A process that an agent has started leaves it to that one. */
+  /** What the agent does besides its pieces. */
   private extras(): readonly Component[] {
     const { config, hooks, ports, telemetry, node } = this;
-    const measured = [
-      new InlineComponent('process-metrics', () => processMetrics(ports.metrics)),
-      new InlineComponent('telemetry', () => telemetry),
-    ];
-    if (hooks.owner) return measured;
     const push = (): MetricsPush =>
       new MetricsPush(config.metricsPush, { ...ports, telemetry, logger: ports.logger.child('metrics') });
     const job = (name: string, create: () => Component, isWanted = (): boolean => node.isFirstApi): Component =>
       new ConditionalComponent(name, create, isWanted, (changed) => node.follow(changed));
-    // The program with the API has the metrics of the other pieces, too.
-    const pushes = (): boolean => node.isFirstApi || config.pieces.node.isReplica;
+    // The head of a family, or else the program with the API, has the metrics of the other pieces, too.
+    const pushes = (): boolean => !hooks.head && (node.isFirstApi || config.pieces.node.isReplica);
     return [
       job('watches', () => new InlineComponent('watches', () => this.watches)),
-      ...measured,
+      new InlineComponent('process-metrics', () => processMetrics(ports.metrics)),
+      new InlineComponent('telemetry', () => telemetry),
       job('metrics-push', () => new InlineComponent('metrics-push', push), pushes),
-      new InlineComponent('expiry-warnings', () => new ExpiryWarnings(ports.clock, this.security)),
+      ...(hooks.head && hooks.attachment
+        ? []
+        : [new InlineComponent('expiry-warnings', () => new ExpiryWarnings(ports.clock, this.security))]),
       ...(config.keys.disable_remote_exec ? [] : [job('remote-exec', () => this.remoteExec())]),
       ...(config.snapshotAgent === undefined
         ? []
@@ -248,8 +233,7 @@ export class Agent {
   /** Starts the components in order. Joining continues in the background. */
   async start(): Promise<void> {
     await this.supervisor.start();
-    const joins = this.config.pieces.here.includes('gossip') && !this.hooks.owner;
-    if (this.stopping.signal.aborted || !joins) return;
+    if (this.stopping.signal.aborted || !this.config.pieces.here.includes('gossip')) return;
     for (const { key, message } of discoveryFindings(this.config)) this.ports.logger.warn(`${key}: ${message}`);
     void this.join('lan', this.config.joinLan);
     const { serfWan, joinWan, gatewayFederation } = this.config;
@@ -257,8 +241,8 @@ export class Agent {
     if (serfWan) void this.join('wan', { ...joinWan, addresses });
   }
 
-  get processes(): Composition['processes'] {
-    return this.composition.processes;
+  get processes(): PieceProcesses | undefined {
+    return this.hooks.family;
   }
 
   listening(): Listening {
@@ -279,9 +263,8 @@ export class Agent {
     return this.hooks.attachment ? this.reloadHere() : this.node.reload();
   }
 
-  /** Prepares the reload of this process, and of those that it has started. */
-  prepareReload(read = this.hooks.readConfig): Promise<PreparedReload> {
-    return this.reloader.prepare(read);
+  private prepareReload(): Promise<PreparedReload> {
+    return this.reloader.prepare(this.hooks.readConfig);
   }
 
   get inForce(): AgentConfig {
@@ -299,27 +282,17 @@ export class Agent {
       (next) => () => this.tokens.reload(next.accessControl.tokens),
       ...this.composition.reloadSteps,
       (next) => () => this.watches.replace(next.watches),
-      (next) => () => this.hooks.owner ?? this.node.holdLevel(next.keys.max_cluster_level),
+      (next) => () => this.node.holdLevel(next.keys.max_cluster_level),
       (next) => () => this.telemetry.reload(telemetryOptionsOf(next)),
+      (next) => () => this.hooks.onReloaded?.(next),
     ];
-  }
-
-  /** Changes one of the agent's own access tokens in this process. */
-  setToken(name: AgentTokenName, secret: string): void {
-    this.tokens.set(name, secret);
-  }
-
-  /** A certificate that servers have issued to this agent. */
-  useIssued(issued: IssuedCertificate): void {
-    this.security.useIssued(issued);
   }
 
   /** What was refused before may be allowed now. */
   private useToken(name: AgentTokenName): void {
     const { logger } = this.ports;
     logger.info("Updated agent's ACL token", { token: name });
-    const { here, processes } = this.config.pieces;
-    const hasServices = here.includes('health-runner') && !processes['health-runner'];
+    const hasServices = this.config.pieces.here.includes('health-runner');
     if (!hasServices || !['agent', 'default', 'config_file_service_registration'].includes(name)) return;
     this.composition.agent
       .syncNow()
@@ -352,6 +325,7 @@ export class Agent {
     this.stopping.abort();
     await this.supervisor.stop();
     this.composition.close();
+    this.hooks.family?.close();
   }
 
   private async join(pool: 'lan' | 'wan', plan: AgentConfig['joinLan']): Promise<void> {
@@ -365,7 +339,7 @@ export class Agent {
     const collaborators = { membership: this.composition.membership, clock, random, logger, own, joined };
     const failure = await joinPool(pool, plan, collaborators, this.stopping.signal);
     if (failure === undefined) await rejoinPool(pool, plan, collaborators, this.stopping.signal);
-    else this.hooks.onFatal(new Error(failure));
+    else (this.hooks.onJoinFailed ?? this.hooks.onFatal)(new Error(failure));
   }
 
   private async leaveOnce(): Promise<void> {

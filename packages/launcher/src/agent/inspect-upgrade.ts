@@ -1,6 +1,4 @@
 import { ConfigError, loadConfig, parseFlags, problemLine, type AgentConfig } from '@tribune/config';
-import { formerAddresses, type FormerAddress } from '../host/former-address';
-import { dualStackListeners } from '../host/last-start';
 import { validationProblems } from './validation-problems';
 
 /** What `tribune upgrade check` needs to know about the configuration of one agent. */
@@ -10,8 +8,6 @@ export interface UpgradeInspection {
   /** The agent would start with these, but `tribune validate` refuses them. */
   readonly refusals: readonly string[];
   readonly config?: AgentConfig;
-  readonly addresses: readonly FormerAddress[];
-  readonly dualStack: readonly string[];
 }
 
 /** @param words files and directories, and flags of the agent in the form `-name=value` */
@@ -20,15 +16,9 @@ export function inspectUpgrade(words: readonly string[]): UpgradeInspection {
     const flags = parseFlags(words.filter((word) => word.startsWith('-')));
     const config = loadConfig({ ...flags, paths: [...words.filter((word) => !word.startsWith('-')), ...flags.paths] });
     const refusals = validationProblems(config).map(({ key, message }) => `${key}: ${message}`);
-    return {
-      problems: [],
-      refusals,
-      config,
-      addresses: formerAddresses(config),
-      dualStack: dualStackListeners(config),
-    };
+    return { problems: [], refusals, config };
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
-    return { problems: error.detail.problems.map(problemLine), refusals: [], addresses: [], dualStack: [] };
+    return { problems: error.detail.problems.map(problemLine), refusals: [] };
   }
 }

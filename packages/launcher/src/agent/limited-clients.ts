@@ -22,7 +22,7 @@ export function withLimitedClients(
 ): Composition {
   const { ports } = input;
   const clientLimits = new ClientLimits({ ...ports, logger: ports.logger.child('rate-limit') });
-  input.owner?.shareLimits(clientLimits);
+  (input.head ?? input.family)?.shareLimits(clientLimits);
   const queryLimit = queryLimitOf(input, clientLimits, hasApi);
   const composition = compose({ ...input, ports: { ...ports, clientLimits, queryLimit } });
   if (hasApi) return composition;

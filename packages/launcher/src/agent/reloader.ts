@@ -1,6 +1,6 @@
 import { takenOver, type AgentConfig } from '@tribune/config';
 import { messageOf, type Logger } from '@tribune/platform';
-import type { Commit, PreparedReload, ReloadStep } from '../composition/composition';
+import type { AgentHooks, Commit, PreparedReload, ReloadStep } from '../composition/composition';
 import { standInRefusals } from '../composition/stand-in';
 import type { AgentIdentity } from '../options/identity';
 import { keysForRestart } from './reload';
@@ -9,23 +9,19 @@ import { keysForRestart } from './reload';
 export class Reloader {
   private committing: Promise<readonly string[]> = Promise.resolve([]);
 
-  /**
-   * @param inForce the configuration of the start, and later that of the last reload
-   * @param isWorker a worker gets what is in force from its agent, including tokens that no file has
-   */
+  /** @param inForce the configuration of the start, and later that of the last reload */
   constructor(
     public inForce: AgentConfig,
     private readonly identity: AgentIdentity,
     private readonly steps: readonly ReloadStep[],
     private readonly logger: Pick<Logger, 'info' | 'warn' | 'error'>,
-    private readonly isWorker: boolean,
   ) {}
 
-  async prepare(read: () => AgentConfig): Promise<PreparedReload> {
+  async prepare(read: AgentHooks['readConfig']): Promise<PreparedReload> {
     this.logger.info('reloading configuration');
     try {
-      const files = read();
-      const config = this.isWorker ? files : takenOver(this.inForce, files);
+      const files = await read();
+      const config = takenOver(this.inForce, files);
       const commits = await Promise.all(this.steps.map(async (step) => step(config)));
       const commit = (): Promise<readonly string[]> => this.commit(config, commits, keysForRestart(config, files));
       const change = { former: this.inForce, next: config };

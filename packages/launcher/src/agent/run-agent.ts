@@ -2,8 +2,7 @@ import { loadConfig, parseFlags, type AgentConfig, type Flags } from '@tribune/c
 import { every, foregroundClock, systemClock, systemRandom } from '@tribune/platform';
 import { withPeeringPort } from '../host/peering-port';
 import { reportFailedStart } from './failed-start';
-import type { ReceivedConfig } from '../enrolment/auto-config';
-import { withFormerAddresses } from '../host/former-address';
+import type { ReceivedConfig } from '../options/received-config';
 import { openLog } from '../host/log-output';
 import { protectConfiguration } from '../host/private-paths';
 import { awaitServers, SystemdSockets, systemdWatchdog } from '../host/systemd';
@@ -25,18 +24,13 @@ export async function runAgent(argv: readonly string[], startedUp: StartedUp = (
   try {
     const exposures = protectConfiguration(given);
     const first = loadConfig(given);
-    const { flags, warnings } = await withFormerAddresses(withPeeringPort(given, first), first);
+    const flags = withPeeringPort(given, first);
     const config = flags === given ? first : loadConfig(flags);
     const received = config.autoConfig.isEnabled ? await fromServers(config) : undefined;
     const complete = received ? loadConfig(flags, undefined, received.settings) : config;
     let former: FormerRun | undefined;
     for (let onStart = startedUp; ;) {
-      const run = new Run(
-        flags,
-        { ...complete, warnings: [...complete.warnings, ...warnings, ...exposures] },
-        received,
-        former,
-      );
+      const run = new Run(flags, { ...complete, warnings: [...complete.warnings, ...exposures] }, received, former);
       const code = await run.untilStopped(sockets, onStart);
       if (run.hasStarted) onStart = () => undefined;
       former = run.asFormer;

@@ -1,8 +1,9 @@
-import type { AgentConfig } from '@tribune/config';
+import { isDeepStrictEqual } from 'node:util';
 import {
   boundSockets,
   createLogger,
   endProcess,
+  every,
   inheritedSockets,
   messageOf,
   Metrics,
@@ -12,19 +13,22 @@ import {
   type LogLevel,
   type LogRecord,
   type LogSource,
+  type Readiness,
 } from '@tribune/platform';
 import { Agent } from './agent';
 import { composeAgent } from './compose-agent';
 import { keepHeapSmall } from '../host/heap-size';
-import { OwningAgent } from '../channel/owning-agent';
-import type { AgentCalls, Neighbours, PieceCalls, WorkerAssignment } from '../channel/process-calls';
+import { FamilyHead } from '../channel/family-head';
+import type { Assignment, HeadCalls, PieceCalls } from '../channel/process-calls';
 import { ProcessChannel } from '../channel/process-channel';
 import { CountedConnections } from '../channel/shared-connections';
+import { Attachment } from '../node/component/attachment';
 
 /** Shorter than the time after which the agent ends this process. */
 const STOP_TIMEOUT_MS = 2_500;
+const READINESS_MS = 250;
 
-/** Runs some pieces of the agent that has started this process, until that one stops it or ends. */
+/** Runs one piece of the agent that has started this program, until that one stops it or ends. */
 export async function runPiece(): Promise<void> {
   useHostResolver();
   const startedUp = keepHeapSmall();
@@ -37,18 +41,17 @@ export async function runPiece(): Promise<void> {
 }
 
 class PieceRun {
-  private readonly channel = new ProcessChannel<AgentCalls>(
+  private readonly channel = new ProcessChannel<HeadCalls>(
     (message, done) => process.send!(message, undefined, {}, done),
     this.calls(),
   );
   private readonly metrics = new Metrics();
   /** The first reports arrive before the order does. */
   private readonly otherConnections = new CountedConnections();
+  private readonly head = new FamilyHead(this.channel, this.otherConnections);
   private agent: Agent | undefined;
-  private config: AgentConfig | undefined;
-  private owner: OwningAgent | undefined;
-  /** A change can arrive together with the order, before there is an agent to take it. */
-  private neighbours: Neighbours | undefined;
+  private attachment: Attachment | undefined;
+  private reported: Readiness | undefined;
   private logger: LogSource | undefined;
   /** Ends what others follow. */
   private readonly forwarding = new Map<string, () => void>();
@@ -62,19 +65,17 @@ class PieceRun {
   async start(): Promise<boolean> {
     const { theirs } = this.channel;
     try {
-      const order = await theirs.order();
-      for (const fd of order.sockets) inheritedSockets.add(fd);
-      const { log } = order.config;
+      const first = await theirs.order();
+      for (const fd of first.sockets) inheritedSockets.add(fd);
+      const { log, pieces } = first.config;
       const logger = createLogger({ level: log.level, format: log.json ? 'json' : 'text', module: 'agent' });
-      this.config = order.config;
       this.logger = logger;
-      this.agent = this.agentFor(order, logger);
-      if (order.issued) this.agent.useIssued(order.issued);
+      this.agent = this.agentFor(pieces.node.attaches ? await this.attach(first, logger) : first, logger);
       await this.agent.start();
-      // What has changed since the order.
-      if (this.config !== order.config) await this.agent.reload();
+      this.reportReadiness();
+      every(systemClock, READINESS_MS, () => this.reportReadiness());
       this.channel.tell('started');
-      logger.info(`${order.config.pieces.here.join(', ')} is ready`);
+      logger.info(`${pieces.here.join(', ')} is ready`);
       return true;
     } catch (error) {
       await theirs.failed(messageOf(error)).catch(() => undefined);
@@ -87,39 +88,65 @@ class PieceRun {
     this.isStopping = true;
     systemClock.setTimer(STOP_TIMEOUT_MS, () => process.exit(1));
     await this.agent?.stop();
+    await this.attachment?.stop();
     // The pipe to the agent would keep this process alive.
     if (process.connected) process.disconnect();
     endProcess(0);
   }
 
-  private agentFor({ config, identity, neighbours }: WorkerAssignment, logger: LogSource): Agent {
-    const { metrics } = this;
-    this.owner = new OwningAgent(
-      this.channel,
-      config.audit.length > 0,
-      this.otherConnections,
-      this.neighbours ?? neighbours,
-    );
-    const { theirs } = this.channel;
+  /** Returns the assignment with the configuration that is in force now, so that no reload is missed. */
+  private async attach({ config }: Assignment, logger: LogSource): Promise<Assignment> {
+    const attachment = (this.attachment = new Attachment(
+      config,
+      { clock: systemClock, random: systemRandom, logger: { ...logger, info: logger.debug } },
+      {
+        onOutdated: (reason) => this.fail(new Error(reason)),
+        onFatal: (reason) => this.fail(reason),
+        // The head stops its programs in order.
+        onLeft: () => undefined,
+      },
+    ));
+    await attachment.start();
+    attachment.reloadId = attachment.state.node.last!.reloadId;
+    const order = await this.channel.theirs.order();
+    if (!isDeepStrictEqual(order.config.tls, config.tls)) attachment.security.reload(order.config);
+    logger.setLevel(order.config.log.level);
+    return order;
+  }
+
+  private agentFor({ config, identity, received }: Assignment, logger: LogSource): Agent {
+    const { metrics, channel, head, attachment } = this;
     const agent = new Agent(
       config,
       identity,
       { clock: systemClock, random: systemRandom, logger, metrics },
       {
-        owner: this.owner,
-        readConfig: () => this.config!,
-        onJoined: () => undefined,
-        onLeft: () => undefined,
-        onFatal: (reason) => {
-          logger.error('this component cannot continue', { reason: messageOf(reason) });
-          // At once: acknowledged writes are durable, and nothing may be sent after a failed write.
-          process.exit(1);
-        },
+        head,
+        attachment,
+        received,
+        readConfig: () => channel.theirs.readConfig(),
+        onReloaded: async (next) => (attachment ? undefined : channel.theirs.reloaded(next)),
+        onReceived: (next) => channel.tell('received', next),
+        onJoined: () => channel.tell('joined'),
+        onLeft: () => channel.tell('left'),
+        onJoinFailed: ({ message }) => channel.tell('gaveUp', message),
+        onFatal: (reason) => this.fail(reason),
       },
       composeAgent,
     );
-    metrics.widen((names) => theirs.readings(names));
+    metrics.widen((names) => channel.theirs.readings(names));
     return agent;
+  }
+
+  /** Ends at once: acknowledged writes are durable, and nothing may be sent after a failed write. */
+  private fail(reason: Error): void {
+    this.logger?.error('this component cannot continue', { reason: messageOf(reason) });
+    process.exit(1);
+  }
+
+  private reportReadiness(): void {
+    const readiness = this.agent!.readiness();
+    if (!isDeepStrictEqual(readiness, this.reported)) this.channel.tell('readiness', (this.reported = readiness));
   }
 
   private forwardLog(key: string, level: LogLevel | undefined): void {
@@ -131,22 +158,14 @@ class PieceRun {
 
   private calls(): PieceCalls {
     return {
-      checkReload: async (config) => (await this.agent?.prepareReload(() => config))?.problems ?? [],
-      reload: async (config) => {
-        this.config = config;
-        return (await this.agent?.reload()) ?? [];
-      },
-      setToken: (...token) => this.agent?.setToken(...token),
-      useIssued: (issued) => this.agent?.useIssued(issued),
-      useNeighbours: (neighbours) => {
-        this.neighbours = neighbours;
-        this.owner?.useNeighbours(neighbours);
-      },
+      reload: () => this.agent?.reload(),
+      leave: () => this.agent?.leave(),
+      announceRestart: () => this.agent?.announceRestart(),
       respond: () => undefined,
       sockets: boundSockets,
       readings: (names) => this.metrics.readOwn(names),
-      logged: (...line) => this.owner?.logged(...line),
-      spent: (spent) => this.owner?.spentElsewhere(spent),
+      logged: (...line) => this.head.logged(...line),
+      spent: (spent) => this.head.spentElsewhere(spent),
       forwardLog: (key, level) => this.forwardLog(key, level),
       connections: (...counts) => this.otherConnections.take(...counts),
     };

@@ -18,26 +18,23 @@ import {
   type Timer,
 } from '@tribune/platform';
 import { SYSTEM } from '@tribune/platform/system';
-import { Agent } from './agent';
+import type { RunningAgent } from './agent';
+import { agentOf } from './agent-of';
 import { watchedFiles } from './auto-reload';
 import { banner } from './banner';
-import { composeAgent } from './compose-agent';
 import { reportFailedStart } from './failed-start';
 import { TenancyOffError } from '../composition/tenancy-off';
 import { clientSockets } from '../host/client-sockets';
 import { ConfigWatcher } from '../host/config-watcher';
-import { openDataFolder, withoutDataFolder } from '../host/data-folder';
-import type { ReceivedConfig } from '../enrolment/auto-config';
+import { openDataFolder } from '../host/data-folder';
+import type { ReceivedConfig } from '../options/received-config';
 import { hostWarnings, ownerWarnings } from '../host/host-warnings';
 import type { HeapOptions } from '../host/heap-size';
-import { hasRunIn } from '../host/former-address';
-import { recordStart } from '../host/last-start';
 import { LastSeen } from '../host/last-seen';
 import { logDestination, logTo } from '../host/log-output';
 import { protectDataFolder } from '../host/private-paths';
 import { markRestart, takeRestartMark } from '../host/restart-mark';
 import { awaitServers, notifyStarted, notifySystemd, SystemdSockets, systemdWatchdog } from '../host/systemd';
-import type * as StandaloneModule from '../legacy/standalone';
 import type * as AttachmentModule from '../node/component/attachment';
 import { followSignals } from './signals';
 
@@ -113,10 +110,8 @@ export class Run {
   private async attach(): Promise<boolean> {
     const { logger } = this;
     const { Attachment } = require('../node/component/attachment') as typeof AttachmentModule;
-    const { standaloneOf } = require('../legacy/standalone') as typeof StandaloneModule;
     const attachment = (this.attachment = new Attachment(
       this.config,
-      standaloneOf(this.config, logger),
       { clock: systemClock, random: systemRandom, logger },
       {
         onOutdated: (reason) => this.startAgain(reason),
@@ -165,9 +160,7 @@ export class Run {
   private async runComponents(sockets: SystemdSockets, startedUp: StartedUp, startTimeoutMs?: number): Promise<number> {
     const { logger, attachment } = this;
     const config = attachment?.completed(this.config) ?? this.config;
-    const hasRunBefore = hasRunIn(config.keys.data_dir);
-    const folder = attachment?.isStateless ? withoutDataFolder(config) : openDataFolder(config, systemRandom);
-    // Components in processes of their own can share the data directory.
+    const folder = openDataFolder(config, systemRandom);
     const markPath = config.pieces.here.includes('health-runner') ? folder.path : '';
     const restartMs = takeRestartMark(markPath, systemClock.wallMs()) ?? attachment?.replacementMs;
     const identity = { nodeId: folder.nodeId, dataPath: folder.path, restartMs };
@@ -193,13 +186,7 @@ export class Run {
     if (isLasting && SYSTEM.storageWarning) logger.warn(SYSTEM.storageWarning);
     // Other agents should turn to another server at once, not wait for this one.
     sockets.keep(clientSockets(config, config.pieces.here));
-    const agent = new Agent(
-      config,
-      identity,
-      { clock: systemClock, random: systemRandom, logger, metrics },
-      hooks,
-      composeAgent,
-    );
+    const agent = agentOf(config, identity, { clock: systemClock, random: systemRandom, logger, metrics }, hooks);
     const admin = this.adminServers(agent, metrics);
     if (config.keys.auto_reload_config) this.watcher = this.configWatcher(agent);
     const watchdog = systemdWatchdog(process.env, systemClock, logger, agent.processes?.respond);
@@ -227,7 +214,6 @@ export class Run {
       if (await Promise.race([start.then(() => true), this.ended.then(() => false)])) {
         this.hasStarted = true;
         sockets.closeUnused(logger);
-        if (!attachment?.isStateless) recordStart(config, hasRunBefore, logger);
         startedUp({ mayPause: !config.pieces.here.includes('raft-core') });
         notifyStarted(process.env, logger);
         logger.info('Consul agent running!');
@@ -263,9 +249,9 @@ export class Run {
     return this.attachment?.completed(this.latest) ?? this.latest;
   }
 
-  private configWatcher(agent: Agent): ConfigWatcher {
+  private configWatcher(agent: RunningAgent): ConfigWatcher {
     return new ConfigWatcher(
-      { ...watchedFiles(this.flags, () => this.latest ?? this.config), changed: () => void agent.reload() },
+      { ...watchedFiles(this.flags, () => this.latest ?? agent.inForce), changed: () => void agent.reload() },
       { clock: systemClock, logger: this.logger },
     );
   }
@@ -278,7 +264,7 @@ export class Run {
   }
 
   /** As Consul: a client leaves, a server only stops; `leave_on_terminate` and `skip_leave_on_interrupt` change that. */
-  private onSignal(signal: 'SIGINT' | 'SIGTERM', agent: Agent): void {
+  private onSignal(signal: 'SIGINT' | 'SIGTERM', agent: RunningAgent): void {
     const { pieces, skipLeaveOnInterrupt, leaveOnTerminate } = this.config;
     const leaves = pieces.node.leaves && (signal === 'SIGINT' ? !skipLeaveOnInterrupt : leaveOnTerminate);
     this.logger.info('caught signal', { signal, leaves });
@@ -296,7 +282,7 @@ export class Run {
   }
 
   /** Stops without leaving. Whoever has sent the signal starts the next agent. */
-  private async restart(agent: Agent, sockets: SystemdSockets, dataPath: string): Promise<void> {
+  private async restart(agent: RunningAgent, sockets: SystemdSockets, dataPath: string): Promise<void> {
     this.logger.info('caught signal, stopping for a restart', { signal: 'SIGQUIT' });
     this.isSignalled = true;
     this.serverWithoutTenancy = undefined;

@@ -1,24 +1,16 @@
 import type { Spent } from '@tribune/client-limits';
-import type { AgentConfig, PieceName } from '@tribune/config';
-import type { BoundSocket, Interval, IssuedCertificate, LogLevel, LogRecord, MetricReading } from '@tribune/platform';
-import type { AgentTokenName, ComponentStatus, ControlApi, ProgramMetrics } from '@tribune/protocol';
+import type { AgentConfig } from '@tribune/config';
+import type { BoundSocket, Interval, LogLevel, LogRecord, MetricReading, Readiness } from '@tribune/platform';
+import type { ReceivedConfig } from '../options/received-config';
 import type { AgentIdentity } from '../options/identity';
 
-/** What a process is to run: some pieces of its agent, with the configuration that is in force. */
-export interface WorkerAssignment {
+/** What a program of a family is to run. */
+export interface Assignment {
   readonly config: AgentConfig;
   readonly identity: AgentIdentity;
-  readonly neighbours: Neighbours;
-  /** That of the agent, if servers issue it. */
-  readonly issued: IssuedCertificate | undefined;
+  readonly received: ReceivedConfig | undefined;
   /** The descriptors of the open sockets that the process has got. */
   readonly sockets: readonly number[];
-}
-
-/** Where an agent now calls the pieces of other programs, and which of these addresses are the RPC ports of other servers. */
-export interface Neighbours {
-  readonly addresses: Partial<Readonly<Record<PieceName, readonly string[]>>>;
-  readonly otherServers: readonly string[];
 }
 
 /** Listeners whose connections are counted for each client address. */
@@ -26,29 +18,29 @@ export type ConnectionKind = 'http' | 'grpc';
 /** Open connections by client address; 0: none any more. */
 export type ConnectionCounts = readonly (readonly [address: string, count: number])[];
 
-/** What an agent does for the processes that it has started. */
-export interface AgentCalls extends ControlApi {
-  order(): WorkerAssignment;
+/** What the head of a family does for its programs. Reloads and tokens reach them through their attachment to the owner. */
+export interface HeadCalls {
+  /** Returns the program's part of the configuration that is in force. */
+  order(): Assignment;
+  /** Returns what the files say. Only the owner has them read again, so all programs prepare the same reload. */
+  readConfig(): AgentConfig | Promise<AgentConfig>;
   started(): void;
-  /** The process reports whether it has lost the catalog. */
-  cutOff(isCutOff: boolean): void;
-  components(): Promise<readonly ComponentStatus[]>;
-  /** The same only for this agent, without pieces that other programs have started. */
-  reloadHere(): Promise<readonly string[]>;
-  setTokenHere: ControlApi['setToken'];
-  /** The pieces could not start, or cannot go on. */
+  /** The piece could not start. */
   failed(reason: string): void;
-  /** For the listeners of all processes. */
-  useIssued(issued: IssuedCertificate): void;
+  readiness(readiness: Readiness): void;
+
+  /** These events concern the whole agent. */
+  reloaded(config: AgentConfig): void;
+  received(received: ReceivedConfig): void;
+  joined(): void;
+  left(): void;
+  gaveUp(reason: string): void;
+
   /** Metrics of all processes. */
   readings(names?: readonly string[]): Promise<readonly MetricReading[]>;
-  /** The same for the piece that serves the API in another program. */
-  metricsHere(names?: readonly string[]): Promise<ProgramMetrics>;
   /** The same under Consul's names. */
   interval(): Promise<Interval>;
   telemetry(): Promise<string>;
-  /** A line for the audit log. */
-  audit(line: string): void;
   connections(kind: ConnectionKind, counts: ConnectionCounts): void;
   /** This process has accepted requests that count for rate limits. */
   spent(spent: readonly Spent[]): void;
@@ -61,14 +53,12 @@ export interface AgentCalls extends ControlApi {
   logged(key: string, record: LogRecord): void;
 }
 
-/** What these processes do for their agent. */
+/** What a program does for the head of its family. */
 export interface PieceCalls {
-  /** Returns the problems that would prevent a reload, and changes nothing. */
-  checkReload(config: AgentConfig): Promise<readonly string[]>;
-  reload(config: AgentConfig): Promise<readonly string[]>;
-  setToken(name: AgentTokenName, secret: string): void;
-  useIssued(issued: IssuedCertificate): void;
-  useNeighbours(neighbours: Neighbours): void;
+  /** The head passes its signals on with these three. */
+  reload(): Promise<readonly string[]> | undefined;
+  leave(): Promise<void> | undefined;
+  announceRestart(): Promise<void> | undefined;
   /** Returns unless the event loop hangs. */
   respond(): void;
   sockets(): readonly BoundSocket[];

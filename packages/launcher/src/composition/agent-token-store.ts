@@ -51,18 +51,12 @@ export class AgentTokenStore implements AgentTokens {
     return this.changed;
   }
 
-  /** Takes over the tokens of the node's owner. With `isSaved`, they are also persisted here, for a rollback of this component. */
-  useOwners(set: Changed, configured: Changed, isSaved: boolean): void {
+  /** Takes over the tokens of the node's owner. */
+  useOwners(set: Changed, configured: Changed): void {
     const before = this.secrets();
-    const isNew = AGENT_TOKENS.some((name) => name in set && set[name] !== this.changed[name]);
     this.owners = { set, configured };
     this.changed = { ...this.changed, ...set };
     this.tellChanges(before);
-    try {
-      if (isNew && isSaved && this.path !== undefined) this.save(this.path);
-    } catch (error) {
-      this.logger.warn('only the owner has persisted the tokens', { reason: messageOf(error) });
-    }
   }
 
   /** Throws if the token cannot be kept; it is in use nevertheless. */

@@ -9,11 +9,9 @@ import type { BoundSocket, Clock, LogSource, Metrics, Random, SocketName, Teleme
 import type {
   AgentApi,
   AuthorityApi,
-  ControlApi,
   JournalApi,
   MembershipApi,
   OperatorResult,
-  PieceControl,
   PublicClient,
   RelayOptions,
   StateApi,
@@ -22,7 +20,8 @@ import type {
 import type { ServerStanding } from '@tribune/raft-core';
 import type { Permits, StoredAnswers, TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
-import type { OwningAgent } from '../channel/owning-agent';
+import type { FamilyHead } from '../channel/family-head';
+import type { ReceivedConfig } from '../options/received-config';
 import type { Step } from '../supervisor/supervisor';
 import type { AgentTokenStore } from './agent-token-store';
 import type { AgentIdentity } from '../options/identity';
@@ -43,6 +42,28 @@ interface SharedLimits {
   readonly queryLimit?: QueryLimit;
 }
 
+/** What an agent needs from the process that runs it. */
+export interface AgentHooks {
+  /** With `auto_config`: what the servers gave this agent before it started. */
+  readonly received?: ReceivedConfig | undefined;
+  /** With `auto_config`: the agent had to enrol again, and `readConfig` must use the new settings. */
+  readonly onReceived?: (received: ReceivedConfig) => void;
+  /** Reads the configuration again; throws ConfigError when it is wrong. */
+  readonly readConfig: () => AgentConfig | Promise<AgentConfig>;
+  /** A reload has been committed in this process. */
+  readonly onReloaded?: (config: AgentConfig) => unknown;
+  /** The agent has joined the LAN pool. Never called when there is nothing to join. */
+  readonly onJoined: () => void;
+  /** It has used up its attempts to join. @default onFatal */
+  readonly onJoinFailed?: (reason: Error) => void;
+  /** The agent cannot continue and must be stopped. */
+  readonly onFatal: (reason: Error) => void;
+  /** The agent has left the cluster because of an HTTP request, and must be stopped. */
+  readonly onLeft: () => void;
+  /** Where the log goes. @default standard output */
+  readonly log?: NodeJS.WritableStream;
+}
+
 export interface CompositionInput {
   readonly config: AgentConfig;
   readonly identity: AgentIdentity;
@@ -53,10 +74,10 @@ export interface CompositionInput {
   readonly node: NodeLink;
   /** The server's storage has failed: the process must end. */
   readonly onFatal: (error: Error) => void;
-  /** The same operations for this process alone, for pieces that run elsewhere. */
-  readonly ownControl: PieceControl;
-  /** The agent that has started this process for some of its pieces. @default this process is the agent */
-  readonly owner?: OwningAgent;
+  /** The agent that has started this program for one of its pieces. @default this process is the agent */
+  readonly head?: FamilyHead | undefined;
+  /** The programs that this process starts for some of its pieces. */
+  readonly family?: PieceProcesses | undefined;
   /** Where the log goes. @default standard output */
   readonly log?: NodeJS.WritableStream;
 }
@@ -90,10 +111,6 @@ export interface Composition {
   /** With access control: a token with all permissions. */
   secret(): string;
   readonly reloadSteps: readonly ReloadStep[];
-  /** Absent unless this process has started others for its pieces. */
-  readonly processes?: PieceProcesses;
-  /** Tells the pieces in other programs that have not attached. It exists only with fixed addresses. */
-  readonly unattached?: Omit<ControlApi, 'leave'> | undefined;
   /** This exists if `raft-core` runs in this process. */
   readonly server?: ServerStanding | undefined;
   /** Where the pieces of this program serve the others, by their names. */
@@ -150,11 +167,15 @@ export interface Listening {
   readonly serfLan: number;
   readonly serfWan: number | undefined;
   readonly serverRpc: number;
-  /** Where the first piece of this process serves the others. */
-  readonly pieces: number;
 }
 
 export interface PieceProcesses {
+  /** Returns the programs that run a piece; none if it runs in this process. */
+  of(name: PieceName): Step;
+  shareTelemetry(telemetry: Telemetry): void;
+  /** From now on, these limits share their budgets with the programs. */
+  shareLimits(limits: ClientLimits): void;
+  close(): void;
   /** Resolves when the event loop of each has had a turn. */
   readonly respond: () => Promise<void>;
   /** Accepts no further connection for them, and resolves when they have those that were on their way. */

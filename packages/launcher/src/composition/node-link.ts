@@ -4,6 +4,7 @@ import type { Member } from '@tribune/model';
 import type { StateFiles } from '@tribune/platform';
 import type { ComponentStatus, GrpcServer } from '@tribune/protocol';
 import type { TagStore } from '@tribune/raft-core';
+import type { Component } from '../components/component';
 
 /** What a component gets from its node. The node's owner provides it, in this process or through the stream of `node.v1`. */
 export interface NodeLink {
@@ -37,6 +38,8 @@ export interface NodeLink {
 export interface Ownership {
   /** `raft-core` changes the node's tags here, so that they outlast `gossip`. */
   readonly tags: TagStore;
+  /** It keeps the attached programs informed. */
+  readonly component: Component;
   /** Lets components attach at this listener. Returns what ends their streams. */
   serve(grpc: GrpcServer): () => void;
   /** Lets other servers ask for the state of the components at this listener. */

@@ -47,7 +47,6 @@ export async function agentSettings(
         default_policy: acl.defaultPolicy,
         down_policy: acl.downPolicy,
         enable_key_list_policy: acl.enableKeyListPolicy,
-        // Agents of earlier versions do not know it.
         ...(acl.servicesConfigureEnvoy && { enable_service_envoy_overrides: true }),
         tokens: { agent: await newAgentToken(config.datacenter, partition, node, collaborators) },
       },

@@ -1,24 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseHostPort, type AgentConfig } from '@tribune/config';
-import {
-  fileErrorText,
-  joinHostPort,
-  type IssuedCertificate,
-  type Logger,
-  makeFolder,
-  replacePrivateFile,
-} from '@tribune/platform';
+import { fileErrorText, joinHostPort, type Logger, makeFolder, replacePrivateFile } from '@tribune/platform';
 import { exactText } from '@tribune/platform/file-text';
 import { discoverAddresses } from '../host/discovery';
+import type { ReceivedConfig } from '../options/received-config';
 import { CertificateRequests, expiryMs, type RequestCollaborators } from './certificate-requests';
-
-/** What the servers gave this agent. Secret. */
-export interface ReceivedConfig {
-  /** JSON object with keys of configuration files. */
-  readonly settings: string;
-  readonly issued: IssuedCertificate;
-}
 
 /** Consul's file. */
 const FILE = 'auto-config.json';

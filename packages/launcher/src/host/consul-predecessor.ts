@@ -48,8 +48,7 @@ export function consulDirOf(dataPath: string): string | undefined {
 export function followsConsul(config: AgentConfig, dataPath: string): boolean {
   const { follow_consul: isWanted } = config.keys;
   const raft = join(dataPath, 'raft');
-  const { options, all } = config.pieces;
-  if (!continuesConsul(config) || options['raft-core'] || !all.includes('catalog-api')) return false;
+  if (!continuesConsul(config)) return false;
   if (existsSync(followerDirOf(dataPath))) return true;
   if (isWanted === false || existsSync(`${raft}.taking-over`)) return false;
   return hasState(raft) || (isWanted === true && !hasOwnLog(raft));

@@ -1,6 +1,6 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { AgentConfig, PieceName } from '@tribune/config';
+import type { AgentConfig } from '@tribune/config';
 import { CodedError, fileErrorText, makeFolder, type Random } from '@tribune/platform';
 import { continuesConsul, refuseConsulState } from './consul-predecessor';
 import { nodeIdOfHost } from './host-id';
@@ -18,12 +18,10 @@ export interface DataFolder {
 
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
-/** What these keep must survive a restart. */
-const LASTING: readonly PieceName[] = ['gossip', 'raft-core', 'health-runner'];
-
 export function openDataFolder(config: AgentConfig, random: Random): DataFolder {
-  if (!config.pieces.here.some((name) => LASTING.includes(name)) && !config.pieces.node.isOwner)
-    return folderOfOthers(config);
+  const { attaches, isPublicGateway } = config.pieces.node;
+  // The owner keeps all state of its components.
+  if (attaches || isPublicGateway) return { path: '', nodeId: config.nodeId, release: () => undefined };
   const isTemporary = config.keys.data_dir === '';
   const path = isTemporary ? makeTemporaryFolder() : config.keys.data_dir;
   if (config.mode === 'server' && !continuesConsul(config)) refuseConsulState(path);
@@ -35,25 +33,6 @@ export function openDataFolder(config: AgentConfig, random: Random): DataFolder 
     if (cause instanceof DataFolderError) throw cause;
     throw new DataFolderError({ code: 'DATA_FOLDER_UNUSABLE' }, reasonOf(path, cause), { cause });
   }
-}
-
-/** A component whose owner keeps all of its state has no directory. */
-export const withoutDataFolder = ({ nodeId }: AgentConfig): DataFolder => ({
-  path: '',
-  nodeId,
-  release: () => undefined,
-});
-
-/** Pieces that keep nothing only need to know the node's id: from the configuration, or from the folder of the others if they have it. */
-function folderOfOthers({ keys, nodeId: given, pieces }: AgentConfig): DataFolder {
-  const path = keys.data_dir;
-  const nodeId = given || (path === '' ? '' : readIfThere(join(path, 'node-id')));
-  if (nodeId === '' && pieces.here.includes('catalog-api'))
-    throw new DataFolderError(
-      { code: 'DATA_FOLDER_UNUSABLE' },
-      'node_id is not known: give all components the same one, or the same data_dir',
-    );
-  return { path, nodeId, release: () => undefined };
 }
 
 function reasonOf(path: string, cause: unknown): string {

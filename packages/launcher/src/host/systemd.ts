@@ -13,7 +13,6 @@ import {
   type Startable,
   type Timer,
 } from '@tribune/platform';
-import { isRolledBack } from './installed-build';
 import { UnixDatagram } from './unix-datagram';
 
 /** This names the sockets that the agent has left with systemd, as opposed to those of a socket unit. */
@@ -150,8 +149,6 @@ export class SystemdSockets {
   /** Leaves the sockets to systemd, which passes them to the next agent. `copy` gets those that only other processes have. */
   async store(copy: CopySockets, logger: Logger): Promise<void> {
     if (this.names.length === 0) return;
-    // Earlier releases may not take the sockets, and would then find their ports in use at every start.
-    if (await isRolledBack()) return logger.info('an older build is installed, so systemd does not hold the sockets');
     const sockets = [...boundSockets()];
     const missing = (): SocketName[] =>
       this.names.filter((name) => !sockets.some((one) => portOf(one) === portOf(name)));

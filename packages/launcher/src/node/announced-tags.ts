@@ -17,7 +17,7 @@ import type { MembershipApi } from '@tribune/protocol';
 export type Tags = Member['tags'];
 
 /** Only an owner that accepts attachments announces these. */
-export const LAYOUT_TAGS = [OWNER_TAG, MISSING_TAG, API_TAG, COMPONENTS_TAG];
+const LAYOUT_TAGS = [OWNER_TAG, MISSING_TAG, API_TAG, COMPONENTS_TAG];
 
 export const without = (tags: Tags, names: readonly string[]): Tags =>
   Object.fromEntries(Object.entries(tags).filter(([name]) => !names.includes(name)));

@@ -1,11 +1,11 @@
-import type { PieceName, Plan } from '@tribune/config';
+import type { PieceName } from '@tribune/config';
 import { joinHostPort, splitHostPort, type Metrics } from '@tribune/platform';
 import { unreported, type ComponentStatus } from '@tribune/protocol';
 
 type Addresses = ComponentStatus['addresses'];
 
 /** What is known about one program, which runs one or more components. */
-export interface ProgramStatus extends Partial<Pick<ComponentStatus, 'isOwner' | 'isReplica' | 'needsVolume'>> {
+export interface ProgramStatus extends Partial<Pick<ComponentStatus, 'isOwner' | 'isReplica'>> {
   readonly kinds: readonly string[];
   readonly version: string;
   readonly level: number;
@@ -41,25 +41,12 @@ export function reachedAt(host: string, addresses: Addresses): Addresses {
 /** Returns where to call a component: at the node's ready instances, else at other servers, else at those that are not ready. */
 export function routesTo(
   name: PieceName,
-  { routes, addresses }: Plan,
   components: readonly ComponentStatus[],
   fallbackApis: readonly string[],
 ): readonly string[] {
-  if (routes[name] === 'fixed') return [addresses[name]];
-  const fixed = routes[name] === 'preferred' ? [addresses[name]] : [];
-  const own = components.filter(({ kind }) => kind === name);
-  const first = own.length === 0 || own.some(({ state }) => state === 'ready') ? fixed : [];
   const those = (wanted: string): readonly string[] =>
     components.flatMap((one) => (one.state === wanted && !one.isReplica && one.addresses[name]) || []);
-  return [
-    ...new Set([
-      ...first,
-      ...those('ready'),
-      ...(name === 'catalog-api' ? fallbackApis : []),
-      ...fixed,
-      ...those('not-ready'),
-    ]),
-  ];
+  return [...new Set([...those('ready'), ...(name === 'catalog-api' ? fallbackApis : []), ...those('not-ready')])];
 }
 
 export function componentMetric(metrics: Metrics, components: () => readonly ComponentStatus[]): void {

@@ -41,7 +41,8 @@ export class LocalNode implements NodeLink, ControlApi {
   }
 
   get isFirstApi(): boolean {
-    return this.agent.config.pieces.here.includes('catalog-api');
+    const { here, processes } = this.agent.config.pieces;
+    return here.includes('catalog-api') || 'catalog-api' in processes;
   }
 
   get bootstrapReset(): BootstrapReset | undefined {
@@ -51,11 +52,6 @@ export class LocalNode implements NodeLink, ControlApi {
   /** Whether this process runs `snapshot_agent`. */
   get savesSnapshots(): boolean {
     return this.isFirstApi;
-  }
-
-  /** Whether this process asks the servers for the node's certificate. */
-  get requestsCertificate(): boolean {
-    return true;
   }
 
   /** These start after the components of this process, and stop before them. */
@@ -74,10 +70,6 @@ export class LocalNode implements NodeLink, ControlApi {
   }
 
   audit(): AuditSink | undefined {
-    return this.auditFiles();
-  }
-
-  protected auditFiles(): AuditSink | undefined {
     return (this.sink ??= auditFiles(this.agent.config.audit, this.agent.ports.logger));
   }
 
@@ -86,7 +78,7 @@ export class LocalNode implements NodeLink, ControlApi {
   }
 
   addressesOf(name: PieceName): readonly string[] {
-    return this.agent.config.pieces.addresses[name].split(',');
+    return [this.agent.config.pieces.addresses[name]];
   }
 
   isOtherServer(_address: string): boolean {

@@ -24,8 +24,6 @@ const SHARES = new Map<string, Share>([
 
 /** This directory of a `data_dir` says which copy of the files is the current one. */
 export const MARKS_DIRECTORY = 'components';
-/** The owner draws the content of this file at each start, so that a component can tell whether it shares the owner's directory. */
-export const DIRECTORY_ID_FILE = `${MARKS_DIRECTORY}/directory-id`;
 
 /** This many files are read or written in one step. */
 const STEP = declareSize({ name: 'launcher.filesPerStep', default: 32, min: 1 });

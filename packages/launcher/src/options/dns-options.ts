@@ -24,8 +24,6 @@ export function dnsOptionsOf(config: AgentConfig): DnsGatewayOptions {
 
 /** What explanations of answers need to know; undefined without a DNS server. */
 export function dnsRulesOf(config: AgentConfig): CatalogApiSettings['dnsRules'] {
-  const given = config.pieces.options['catalog-api'];
-  if (given) return given.dnsRules;
   if (config.dns.length === 0) return undefined;
   const { onlyPassing, aRecordLimit, udpAnswerLimit, locality } = dnsSettingsOf(config);
   return { onlyPassing, aRecordLimit, udpAnswerLimit, locality: locality ?? undefined };

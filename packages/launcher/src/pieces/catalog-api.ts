@@ -7,7 +7,7 @@ import {
   type CatalogApi,
   type CatalogApiSettings,
 } from '@tribune/catalog-api';
-import { Datacenters, Peers, type GatewayRoutes } from '@tribune/federation';
+import { Datacenters, type GatewayRoutes } from '@tribune/federation';
 import type { Startable } from '@tribune/platform';
 import {
   FOR_SERVERS,
@@ -54,27 +54,24 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
     ? datacentersOf(input, membership, clients.gateways, data.tenancy)
     : undefined;
   const remote = clients.remote ?? datacenters;
-  const peers = once(() => new Peers(data.view, ports));
   // From the start: a server that comes back replays its log, and clients resume from the changes in it.
   const watches = new Watches({ ...ports, ...data });
   const findToken = (secret: string): Promise<void> | undefined => http.server?.findToken(secret);
   const api = once(() =>
-    ownPublicApi({ ...input, config: http.current }, { state, membership, remote, peers, watches, findToken }),
+    ownPublicApi({ ...input, config: http.current }, { state, membership, remote, watches, findToken }),
   );
-  const audit = once(() => input.owner?.audit ?? input.node.audit());
-  const http = new HttpPart(input, needs, { datacenters, peers, watches, audit });
+  const audit = once(() => input.node.audit());
+  const http = new HttpPart(input, needs, { datacenters, watches, audit });
   const streams = { count: 0 };
   ports.metrics.computed('tribune_launcher_proxies', 'Connected Envoy proxies', () => streams.count);
   let listeners: PublicGrpc | undefined;
   const accept = (connection: Duplex): void => http.running.accept(connection);
   const serveAgents = (grpc: GrpcServer): void => {
-    // A `raft-core` that does not configure proxies passes them on to this piece.
-    const discovery = config.pieces.proxiesAt === undefined ? undefined : clients.discovery;
     grpc.add(
       'tribune.tunnel.v1.Tunnel',
       tunnelService(accept, (exchange) => http.running.serve(exchange)),
     );
-    servePublicGrpc(grpc, api(), { nodeName: config.nodeName, callers: 'agents', discovery, tenancy: data.tenancy });
+    servePublicGrpc(grpc, api(), { nodeName: config.nodeName, callers: 'agents', tenancy: data.tenancy });
   };
   const grpc = new InlineComponent(
     'public-grpc',
@@ -126,7 +123,6 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
 
 interface HttpNeeds {
   readonly datacenters: Datacenters | undefined;
-  readonly peers: () => Peers;
   readonly watches: Watches;
   readonly audit: () => AuditSink | undefined;
 }
@@ -147,19 +143,18 @@ class HttpPart {
   }
 
   start(): Startable {
-    const { config, ports, security, control, tokens, owner } = this.input;
+    const { config, ports, security, control, tokens, head } = this.input;
     const { state, membership, agent } = this.needs;
-    const { audit, peers, ...parts } = this.parts;
+    const { audit, ...parts } = this.parts;
     const collaborators = {
       ...{ ...ports, ...state.clients, ...parts, membership, agent, control },
       ...{
-        peers: peers(),
         audit: audit(),
-        logSource: owner?.logOf(ports.logger) ?? ports.logger,
+        logSource: head?.logOf(ports.logger) ?? ports.logger,
         serverSecurity: security.internalRpc,
       },
-      otherConnections: owner?.connections('http'),
-      takeServerRequest: owner && config.pieces.worker.count > 1 ? () => owner.takeServerRequest() : undefined,
+      otherConnections: head?.connections('http'),
+      takeServerRequest: head && config.pieces.worker.count > 1 ? () => head.takeServerRequest() : undefined,
       userToken: () => tokens.secretOf('default'),
       agentToken: () => ownTokenOf(tokens),
       replicationToken: () => tokens.secretOf('replication'),
@@ -183,7 +178,7 @@ class HttpPart {
 
   private options(): CatalogApiSettings {
     const { config, ports, security } = this.input;
-    const options = config.pieces.options['catalog-api'] ?? httpOptionsOf(this.current, this.input.identity);
+    const options = httpOptionsOf(this.current, this.input.identity);
     const identity = peeringIdentity(config, security.peering ?? security.grpc, ports.clock);
     return { ...options, peering: { ...options.peering, identity } };
   }

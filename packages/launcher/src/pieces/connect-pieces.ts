@@ -21,10 +21,8 @@ const elsewhere = (): typeof ElsewhereModule => require('./elsewhere') as typeof
  * Makes the pieces that run in this process, finds the others at their addresses, and gives each what it needs. Only what this process
  * needs is loaded, and all of it now: an agent that loads modules after it has joined does not answer probes meanwhile, and others suspect
  * it.
- *
- * @param processesOf what runs a piece in other processes that this one starts
  */
-export function connectPieces(input: CompositionInput, processesOf: (name: PieceName) => Step = () => []): Composition {
+export function connectPieces(input: CompositionInput): Composition {
   const plan = input.config.pieces;
   const isHere = (name: PieceName): boolean => plan.here.includes(name);
   const federation =
@@ -76,7 +74,9 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
       ...pieces.flatMap(([name, piece]): readonly Step[] => [
         ...piece.components,
         listeners.get(name)?.component ?? [],
-        processesOf(name),
+        // The front ends that this process starts must find their owner at work.
+        (name === 'health-runner' && input.node.ownership?.component) || [],
+        input.family?.of(name) ?? [],
       ]),
     ],
     membership,
@@ -93,7 +93,6 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
     listening: () => ({
       ...{ ...catalog.listening(), dns: dns.port(), serverRpc: state.port?.() ?? 0 },
       ...{ serfLan: gossip.port('lan') ?? 0, serfWan: gossip.port('wan') },
-      pieces: listeners.get(plan.here[0]!)?.port() ?? 0,
     }),
     close() {
       for (const [, piece] of pieces.toReversed()) piece.close?.();
@@ -103,6 +102,7 @@ export function connectPieces(input: CompositionInput, processesOf: (name: Piece
 
 /** For the pieces that run in other processes, if there are any. */
 function listenerOf(input: CompositionInput, name: PieceName, piece: Piece): ListenerModule.PieceListener | undefined {
-  if (!input.config.pieces.listeners[name]) return undefined;
+  const { here, node } = input.config.pieces;
+  if (!here.includes(name) || node.isReplica || !(node.isOwner || node.attaches)) return undefined;
   return (require('./piece-listener') as typeof ListenerModule).pieceListener(input, name, piece);
 }

@@ -32,7 +32,6 @@ export function dnsGatewayPiece(
   { config, ports, tokens }: CompositionInput,
   { api, catalogFor, tenancy, stored }: DnsNeeds,
 ): DnsPiece {
-  const given = config.pieces.options['dns-gateway'];
   let current = config;
   const { charge } = fairnessOf(ports);
   // Queries by gRPC reach a process of its own from the one that has the API.
@@ -46,7 +45,7 @@ export function dnsGatewayPiece(
   const component = new InlineComponent(
     'dns-gateway',
     () =>
-      (gateway = createDnsGateway(given ?? dnsOptionsOf(current), {
+      (gateway = createDnsGateway(dnsOptionsOf(current), {
         ...ports,
         tenancy: tenancy && stored ? withFormerTenants(tenancy, stored) : (probed ?? tenancy),
         countQueries: (sender, token, requests) =>
@@ -75,7 +74,7 @@ export function dnsGatewayPiece(
     },
   };
   // Queries also come by gRPC.
-  const isUsed = given !== undefined || config.dns.length + config.grpc.length + config.grpcTls.length > 0;
+  const isUsed = config.dns.length + config.grpc.length + config.grpcTls.length > 0;
   return {
     components: isUsed ? [...probing, component] : [],
     dns,

@@ -1,9 +1,7 @@
 import { CATCHING_UP, NO_ACCESS_CONTROL, serverSecret, TokenResolver, withRecoveryToken } from '@tribune/acl';
-import type * as FederationModule from '@tribune/federation';
 import {
   addRelay,
   connectAgent,
-  connectAnsweringServers,
   connectAuthority,
   connectCatalog,
   connectDns,
@@ -34,7 +32,7 @@ import { InlineComponent } from '../components/component';
 import { trustIssued } from '../enrolment/trust-issued';
 import { settingsAt, withPiecesToken } from '../composition/piece-channel';
 import { channelTo, heldDuringReplacement, waitingFor } from './piece-routes';
-import { proxiesAt, xdsElsewhere } from './xds-elsewhere';
+import { xdsElsewhere } from './xds-elsewhere';
 import { withRecentStatus } from './recent-status';
 import type { CatalogPiece, DnsPiece, GossipPiece, HealthPiece, StatePiece } from './piece';
 
@@ -82,7 +80,6 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const state = withRecentStatus({ ...client, stats }, ports.clock);
   const journal = connectJournal(toServer);
   const authority = connectAuthority(toServer);
-  const answering = here.includes('catalog-api') && copy !== 'all' ? connectAnsweringServers(toServer) : undefined;
   const topics = copy === 'all' ? 'all' : 'on-demand';
   const feed = { feed: (signal: AbortSignal) => state.feed(signal, token) };
   const isRead = here.includes('catalog-api') || here.includes('health-runner');
@@ -112,7 +109,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   void view.whenReady().then(() => (isLoaded = true));
   const data = { state, journal, authority, view, access };
   const uses = new TokenUseReport({ access, view, state, clock: ports.clock, node: config.nodeName });
-  const xds = xdsElsewhere(proxiesAt(input));
+  const xds = xdsElsewhere(channelTo(input, 'raft-core'));
   let untrust = (): void => undefined;
   const component = new InlineComponent(
     'replica',
@@ -135,7 +132,6 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
     data,
     clients: {
       ...{ ...data, discovery: xds.relay },
-      ...(answering && otherDatacenters(answering, datacenter)),
       access: access.isEnabled ? withRecoveryToken(held, tokens, config.nodeName) : access,
     },
     transferLeadership: () => state.transferLeadership(undefined, token),
@@ -143,15 +139,9 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
     hasBeenRead: () => isLoaded,
     secret: () => serverSecret(view.tables) ?? token,
     close() {
-      for (const client of [link, state, answering, xds]) client?.close();
+      for (const client of [link, state, xds]) client.close();
     },
   };
-}
-
-/** Servers ask them. Few processes need this module. */
-function otherDatacenters({ agent, publicApi }: ReturnType<typeof connectAnsweringServers>, datacenter: string) {
-  const { throughServers } = require('@tribune/federation') as typeof FederationModule;
-  return { gateway: agent, remote: throughServers(publicApi.catalogFor, datacenter) };
 }
 
 export function healthRunnerElsewhere(input: CompositionInput): HealthPiece {
@@ -164,10 +154,7 @@ export function healthRunnerElsewhere(input: CompositionInput): HealthPiece {
     );
   return {
     components: [],
-    agent:
-      input.config.pieces.routes['health-runner'] === 'none'
-        ? refusing()
-        : heldDuringReplacement(input, 'health-runner', agent),
+    agent: input.config.pieces.node.isReplica ? refusing() : heldDuringReplacement(input, 'health-runner', agent),
     close: () => agent.close(),
   };
 }

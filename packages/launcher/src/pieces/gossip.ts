@@ -26,7 +26,6 @@ export function gossipPiece(
   { config, identity, ports, onFatal, node }: CompositionInput,
   far?: FarMembers,
 ): GossipPiece {
-  const given = config.pieces.options.gossip;
   const options = (): GossipOptions => {
     const configured = gossipOptionsOf(config, identity, node.directory);
     return { ...configured, tags: node.tagsOf(configured.tags) };
@@ -40,8 +39,8 @@ export function gossipPiece(
   const proxy = new ComponentProxy<MembershipApi>('gossip');
   const component = new InlineComponent('gossip', (failed) =>
     proxy.set(
-      (gossip = createGossip(given ?? options(), {
-        ...{ ...ports, logger: given ? ports.logger : ports.logger.child(config.mode) },
+      (gossip = createGossip(options(), {
+        ...{ ...ports, logger: ports.logger.child(config.mode) },
         far,
         files: node.files,
         tenancyOff(server, hasJoined) {
@@ -53,10 +52,7 @@ export function gossipPiece(
         nameClaimed: () => node.nameClaimed?.(),
         nameLost(pool) {
           const message = `another agent of the ${pool} pool has the name ${config.nodeName}`;
-          const error = new NameLostError({ code: 'NODE_NAME_LOST', pool }, message);
-          // Whoever has given the options restarts the process.
-          if (!given) failed(error);
-          else if (pool === 'lan') onFatal(error);
+          failed(new NameLostError({ code: 'NODE_NAME_LOST', pool }, message));
         },
       })),
     ),

@@ -19,14 +19,13 @@ export function healthRunnerPiece(input: CompositionInput, data: DataPlane): Hea
   const { internalRpc } = security;
   const agentTls =
     config.keys.enable_agent_tls_for_checks && internalRpc !== 'plain' ? () => internalRpc.clientOptions() : undefined;
-  const given = config.pieces.options['health-runner'];
   const proxy = new ComponentProxy<AgentApi>('health-runner');
   /** What is in force; a component that is restarted begins with it. */
   let current = config;
   let runner: HealthRunner | undefined;
   const component = new InlineComponent('health-runner', () => {
-    runner = createHealthRunner(given ?? healthOptionsOf(current, { ...identity, dataPath: node.directory }), {
-      ...{ ...ports, ...data, agentTls, ...(given ? { logger: ports.logger.child('agent') } : { tokens }) },
+    runner = createHealthRunner(healthOptionsOf(current, { ...identity, dataPath: node.directory }), {
+      ...{ ...ports, ...data, agentTls, tokens },
       files: node.files,
       state: fenced(data.state, node),
       viewOfToken: tokenViews(input, data),

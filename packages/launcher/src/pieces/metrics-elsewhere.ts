@@ -11,7 +11,7 @@ export function metricsElsewhere(input: CompositionInput, pieces: readonly Piece
   return new InlineComponent('metrics-elsewhere', () => {
     const controls = pieces.map((piece) => ({ piece, control: connectControl(channelTo(input, piece)) }));
     const read = async (names?: readonly string[]): Promise<readonly (readonly MetricReading[])[]> => {
-      // A piece that is down, or of an earlier version, is left out.
+      // A piece that is down is left out.
       const asked = controls.map(({ piece, control }) =>
         control.metrics(names).catch((error: unknown) => {
           logger.debug('cannot read the metrics of a component', { piece, error: messageOf(error) });

@@ -1,5 +1,5 @@
 import { createPublicApi, type PublicApi, type Watches } from '@tribune/catalog-api';
-import type { Peers, RemoteCatalogs } from '@tribune/federation';
+import type { RemoteCatalogs } from '@tribune/federation';
 import type { MembershipApi } from '@tribune/protocol';
 import type { CompositionInput } from '../composition/composition';
 import { publicApiOptionsOf } from '../options/public-api-options';
@@ -9,7 +9,6 @@ export interface PublicApiNeeds {
   readonly state: StatePiece;
   readonly membership: MembershipApi;
   readonly remote: RemoteCatalogs | undefined;
-  readonly peers: () => Peers;
   readonly watches: Watches;
   /** Asks the primary datacenter for a token that is unknown here. */
   readonly findToken: (secret: string) => Promise<void> | undefined;
@@ -18,7 +17,7 @@ export interface PublicApiNeeds {
 /** The public gRPC services: from the state that this process has, or from the servers. */
 export function ownPublicApi(
   { config, ports }: CompositionInput,
-  { state: { data, clients }, peers, findToken, ...needs }: PublicApiNeeds,
+  { state: { data, clients }, findToken, ...needs }: PublicApiNeeds,
 ): PublicApi {
   const { datacenter, primaryDatacenter, mode } = config;
   return createPublicApi(publicApiOptionsOf(config), {
@@ -26,7 +25,6 @@ export function ownPublicApi(
     ...data,
     ...needs,
     access: data.access ?? clients.access,
-    peers: peers(),
     servers: clients.publicApi,
     permits: clients.permits,
     findToken: mode === 'server' && primaryDatacenter !== datacenter ? findToken : undefined,

@@ -8,7 +8,7 @@ import { settingsAt } from '../composition/piece-channel';
 /** Returns the settings of a client whose calls go to a current instance of a component in another process. */
 export function channelTo(input: CompositionInput, name: PieceName): ChannelSettings {
   const { config, node, ports } = input;
-  if (config.pieces.routes[name] === 'direct') return settingsAt(input, name, config.pieces.addresses[name]);
+  if (config.pieces.node.isPublicGateway) return settingsAt(input, name, config.pieces.addresses[name]);
   const settingsOf = (address: string): ChannelSettings => settingsAt(input, name, address);
   const channel = new RoutedChannel({ name, addresses: () => node.addressesOf(name), settingsOf }, ports.clock);
   node.follow(() => channel.refresh());
@@ -34,7 +34,7 @@ export function waitingFor<T extends object>(
 /** Lets the requests of clients wait for a component that is being replaced, as they wait for a leader. */
 export function heldDuringReplacement<T extends object>(input: CompositionInput, name: PieceName, api: T): T {
   const { config, node, ports } = input;
-  if (config.pieces.routes[name] !== 'reported' || !config.pieces.here.includes('catalog-api')) return api;
+  if (!config.pieces.here.includes('catalog-api')) return api;
   const isDecided = (): boolean =>
     node.addressesOf(name).length > 0 ||
     node.components().some(({ kind, state }) => kind === name && state === 'missing');

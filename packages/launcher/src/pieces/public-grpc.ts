@@ -16,7 +16,6 @@ import {
   PEER_STREAM_SERVICE,
   peerStreamService,
   PUBLIC_SERVICES,
-  tunnelService,
   type GrpcServer,
 } from '@tribune/protocol';
 import type { CompositionInput } from '../composition/composition';
@@ -38,13 +37,12 @@ const NEEDS_LEADER: ReadonlySet<string> = new Set(['', ...PUBLIC_SERVICES]);
 
 /** The public gRPC API at all its addresses. */
 export function publicGrpc(
-  { config, ports, security, owner, control }: CompositionInput,
+  { config, ports, security, head, control }: CompositionInput,
   needs: PublicGrpcNeeds,
 ): PublicGrpc {
   const { state, membership, dns, api, audit, running, connectionsMax, streams } = needs;
   const { access = NO_ACCESS_CONTROL, discovery } = state.clients;
   const { nodeName, partition } = config;
-  const { all, options, tls } = config.pieces;
   const logger = ports.logger.child('grpc');
   const members = new MembershipService({ api: membership, logger });
   const canServe = async (service: string, patienceMs: number): Promise<boolean> =>
@@ -60,28 +58,24 @@ export function publicGrpc(
       tenancy: state.data.tenancy,
     });
     if (config.mode === 'server') {
-      const isForPeers = true;
-      const tunnel = tunnelService((connection) => running().acceptPeer(connection));
-      one.add('tribune.tunnel.v1.Tunnel', tunnel, { isForPeers });
       one.add(
         PEER_STREAM_SERVICE,
         peerStreamService(() => running().peerCalls),
-        { isForPeers },
+        { isForPeers: true },
       );
     }
-    if (all.includes('dns-gateway'))
-      one.add(
-        DNS_SERVICE,
-        dnsService(dns, (token) => access.knows?.(token)),
-      );
+    one.add(
+      DNS_SERVICE,
+      dnsService(dns, (token) => access.knows?.(token)),
+    );
     // This API can change the cluster and read its encryption keys, and knows no tokens.
-    if (isOfThisMachine(address) && !config.accessControl.isEnabled && !options['catalog-api'])
+    if (isOfThisMachine(address) && !config.accessControl.isEnabled)
       one.add('tribune.membership.v1.Membership', members.implementation());
   };
   const addresses = [
     ...config.grpc.map((address) => ({
       address,
-      security: tls === 'all' ? security.internalRpc : ('plain' as const),
+      security: 'plain' as const,
     })),
     ...config.grpcTls.map((address) => ({ address, security: security.grpc })),
   ];
@@ -93,7 +87,7 @@ export function publicGrpc(
       connectionsPerClientMax: connectionsMax,
       valueBytesMax: sizeLimitsOf(config.keys.limits).kvMaxValueSize,
       isStarting: state.clients.isStarting,
-      otherConnections: owner?.connections('grpc'),
+      otherConnections: head?.connections('grpc'),
     },
     serve,
     () => members.close(),

@@ -20,7 +20,7 @@ import { trustIssued } from '../enrolment/trust-issued';
 import { LeaderlessDrain } from '../xds/leaderless-drain';
 import { OwnXds } from '../xds/own-xds';
 import type { CatalogPiece, GossipPiece, StatePiece } from './piece';
-import { proxiesAt, xdsElsewhere, type Xds } from './xds-elsewhere';
+import type { Xds } from './xds-elsewhere';
 
 export interface RaftCoreNeeds {
   readonly gossip: GossipPiece;
@@ -34,7 +34,7 @@ export interface RaftCoreNeeds {
  * tables, so there is one copy of the data.
  */
 export function raftCorePiece(input: CompositionInput, { gossip, federation, catalog }: RaftCoreNeeds): StatePiece {
-  const { config, identity, ports, security, tokens, owner, onFatal, node } = input;
+  const { config, identity, ports, security, tokens, onFatal, node } = input;
   const { membership } = gossip;
   const enrolment = enrolmentOf(config, () => ({
     ...{ ...ports, security: security.internalRpc },
@@ -43,18 +43,15 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
     whenCurrent: (token) => server.whenCurrent(token),
     isTenancyOff: () => server.isTenancyOff,
   }));
-  const { all, options } = config.pieces;
-  const given = options['raft-core'];
   let consul: ConsulAgents | undefined;
   let follower: ConsulFollower | undefined;
-  const server = createRaftServer(given ?? raftOptionsOf(config, identity), {
-    ...{ ...ports, logger: given ? ports.logger : ports.logger.child('server') },
+  const server = createRaftServer(raftOptionsOf(config, identity), {
+    ...{ ...ports, logger: ports.logger.child('server') },
     membership,
     tags: node.ownership?.tags,
     isRelay: node.ownership?.isRelay,
     security: security.internalRpc,
     addServices(grpc) {
-      if (!all.includes('catalog-api')) return;
       node.ownership?.serveStatus(grpc);
       relayProxies(grpc);
       catalog().serveAgents(grpc);
@@ -64,19 +61,17 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
       federation?.serve(grpc, gossip.accept);
     },
     findToken: (secret) => catalog().findToken(secret),
-    ...(continuesConsul(config) && !given && { predecessor: predecessorOf(input, (one) => (follower = one)) }),
+    ...(continuesConsul(config) && { predecessor: predecessorOf(input, (one) => (follower = one)) }),
     onFatal,
   });
   const { state, journal, authority, view, access } = server;
   const data = { state, journal, authority, view, access };
-  const xds: Xds = given
-    ? xdsElsewhere(proxiesAt(input))
-    : new OwnXds(input, {
-        state: () => ownRpcAddress(config, server.rpcPort),
-        secret: () => serverSecret(server.view.tables) ?? '',
-        canCheckTokens: () => server.canCheckTokens,
-        data,
-      });
+  const xds: Xds = new OwnXds(input, {
+    state: () => ownRpcAddress(config, server.rpcPort),
+    secret: () => serverSecret(server.view.tables) ?? '',
+    canCheckTokens: () => server.canCheckTokens,
+    data,
+  });
   const drain = new LeaderlessDrain({ ...ports, status: () => state.status(), logger: ports.logger.child('xds') });
   const discovery = xds.relay && drain.covering(xds.relay);
   const tables = {
@@ -100,7 +95,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
   const certificate = new InlineComponent('server-certificate', () =>
     serverCertificate(config, {
       ...{ ...ports, logger: ports.logger.child('tls'), view, authority },
-      use: (issued) => (owner ?? security).useIssued(issued),
+      use: (issued) => security.useIssued(issued),
     }),
   );
   return {

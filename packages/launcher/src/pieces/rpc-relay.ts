@@ -41,7 +41,7 @@ export class RpcRelay implements Startable {
       ));
       for (const one of this.listeners) one.on('error', (error) => this.logger.error('the relay failed', { error }));
     } catch (error) {
-      // In a released layout, another program may already forward this port.
+      // Another program may already forward this port.
       this.logger.warn('server RPC is not relayed to raft-core', { reason: listenErrorText(error) });
     }
   }

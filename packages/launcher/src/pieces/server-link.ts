@@ -36,7 +36,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
     membership,
     savedClusters: input.node.savedClusters(),
     // The agent's other processes make the same choice, and only read the file.
-    saveClusters: input.owner ? undefined : (ids) => saveClusters(identity.dataPath, ids),
+    saveClusters: config.pieces.node.attaches ? undefined : (ids) => saveClusters(identity.dataPath, ids),
     found: () => view.retry(),
     estranged: (address) => link.abandon(address),
   });
@@ -60,7 +60,6 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const clientTokens = {
     defaultPolicy: isEnabled ? defaultPolicy : NO_ACLS,
     offlineMs: isEnabled && downPolicy === 'deny' ? tokenTtlMs : Infinity,
-    serversHaveAcls: () => servers.hasAccessControl,
   };
   // Servers that leave are forgotten, but the replica keeps the rows that they have sent.
   let hasMetAcls = false;
@@ -82,7 +81,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
       await view.start();
       // Clients may wait at the sockets already, and would be told that there is no server.
       if (identity.restartMs !== undefined) await servers.whenSettled(REJOIN_MS);
-      else if (input.owner) await servers.whenSettled(0);
+      else if (input.head) await servers.whenSettled(0);
     },
     async stop() {
       await view.stop();
@@ -94,7 +93,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const xds = clientXds(input, proxies.relay, view);
   const access = agentAccess(input, { servers: answering.agent, linkState: link.state, state, view });
   const answers = { servers: answering.agent, publicApi: answering.publicApi, access, ways: link.ways };
-  const isGateway = [...config.pieces.here, ...Object.keys(config.pieces.processes)].join() === 'dns-gateway';
+  const isGateway = config.pieces.here.join() === 'dns-gateway';
   const serverCount = (): number => servers.addresses().length;
   const own = withClientStats(state, isEnabled, serverCount);
   const forUsers = failWithoutServers(

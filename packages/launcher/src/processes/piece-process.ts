@@ -6,9 +6,8 @@ import type { PieceName } from '@tribune/config';
 import type { Clock, Readiness } from '@tribune/platform';
 import { endChild, exitError, withoutDebugger } from '../components/child-process';
 import type { Component } from '../components/component';
-import type { AgentCalls, PieceCalls } from '../channel/process-calls';
+import type { HeadCalls, PieceCalls } from '../channel/process-calls';
 import { ProcessChannel, type ArgumentsOf, type Remote } from '../channel/process-channel';
-import { childEnvironment } from '../host/child-environment';
 import { forkWorker, type WorkerOptions } from './cluster-worker';
 
 export interface PieceProcessOptions {
@@ -16,7 +15,7 @@ export interface PieceProcessOptions {
   /** How many processes serve the same ports, and which of them this is. */
   readonly worker: { readonly count: number; readonly index: number };
   /** What the process can ask of this agent. */
-  readonly calls: Omit<AgentCalls, 'started' | 'failed'>;
+  readonly calls: Omit<HeadCalls, 'started' | 'failed' | 'readiness'>;
   /** Gets its log. @default standard output, directly */
   readonly log?: NodeJS.WritableStream;
   /** Returns the descriptors of the open sockets that it gets at its start. @default none */
@@ -32,15 +31,14 @@ const PROGRAM = existsSync(BUNDLED) ? BUNDLED : join(__dirname, '../../dist/agen
 /** After SIGTERM; then SIGKILL. */
 const STOP_TIMEOUT_MS = 2_800;
 
-/** A piece of the agent in a process of its own. */
+/** A program that runs one piece, as the agent that has started it sees it. */
 export class PieceProcess implements Component {
   readonly name: string;
   readonly piece: PieceName;
   readonly worker: PieceProcessOptions['worker'];
   /** The descriptors that the sockets from this process have in the current one. */
   sockets: readonly number[] = [];
-  /** It has reported that it has lost the catalog. */
-  isCutOff = false;
+  private reported: Readiness = { ready: true };
   private child: ChildProcess | undefined;
   private channel: ProcessChannel<PieceCalls> | undefined;
 
@@ -83,8 +81,9 @@ export class PieceProcess implements Component {
       const calls = {
         ...this.options.calls,
         started: () => resolve(undefined),
+        readiness: (readiness: Readiness) => void (this.reported = readiness),
         failed: (why: string) => void (reason = new Error(withoutName(why, this.piece))),
-      } satisfies AgentCalls;
+      } satisfies HeadCalls;
       const channel = new ProcessChannel<PieceCalls>((message, done) => child.send?.(message, done), calls);
       child.on('message', (message: object) => void channel.take(message));
       this.channel = channel;
@@ -114,9 +113,7 @@ export class PieceProcess implements Component {
   }
 
   readiness(): Readiness {
-    if (this.isCutOff && this.piece === 'catalog-api')
-      return { ready: false, reason: 'no server can be reached; answers may be stale' };
-    return this.child ? { ready: true } : { ready: false, reason: `${this.name} is not running` };
+    return this.child ? this.reported : { ready: false, reason: `${this.name} is not running` };
   }
 
   private spawn(): ChildProcess {
@@ -124,7 +121,7 @@ export class PieceProcess implements Component {
     const stdio: WorkerOptions['stdio'] = ['ignore', log ? 'pipe' : 'inherit', 'inherit', 'ipc'];
     this.sockets = (this.options.sockets?.() ?? []).map((fd) => stdio.push(fd) - 1);
     // Plain JSON would lose what is infinite or undefined in the configuration.
-    const options = { serialization: 'advanced' as const, stdio, execArgv: nodeOptions(), env: childEnvironment() };
+    const options = { serialization: 'advanced' as const, stdio, execArgv: nodeOptions(), env: process.env };
     // `detached`: Ctrl-C in a terminal then signals the agent only, which stops the pieces in order.
     const child =
       worker.count > 1 ? forkWorker(PROGRAM, [piece], options) : fork(PROGRAM, [piece], { ...options, detached: true });

@@ -5,9 +5,9 @@ import { NO_ACCESS_CONTROL, TokenResolver } from '@tribune/acl';
 import { createCatalogApi, createPublicApi, publicApiDefaults } from '@tribune/catalog-api';
 import type { AgentConfig } from '@tribune/config';
 import { createDnsGateway } from '@tribune/dns-gateway';
-import { Datacenters, noRemoteCatalogs, Peers } from '@tribune/federation';
+import { Datacenters, noRemoteCatalogs } from '@tribune/federation';
 import { inSequence, Metrics, silentLogger, systemClock, systemRandom, type LogSource } from '@tribune/platform';
-import { unavailable, type MembershipApi } from '@tribune/protocol';
+import { type MembershipApi } from '@tribune/protocol';
 import { TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import { localSocket } from '@tribune/platform/system';
@@ -52,12 +52,6 @@ export async function withRehearsalServer<Result>(
   }
 }
 
-class UnreachablePeers extends Peers {
-  override ask(): Promise<never> {
-    return Promise.reject(unavailable('a rehearsal dials no peer'));
-  }
-}
-
 function compose(config: AgentConfig, socketPath: string, { view, managementToken, dnsToken }: RehearsalOptions) {
   const { datacenter, primaryDatacenter, nodeName, accessControl } = config;
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: new Metrics() };
@@ -70,7 +64,6 @@ function compose(config: AgentConfig, socketPath: string, { view, managementToke
     tenancy: new TenancySwitch({ ...ports, view, state }),
     membership: absent<MembershipApi>('gossip', { members: async () => [] }),
     journal: absent<never>('history'),
-    peers: new UnreachablePeers(view, ports),
     remote: noRemoteCatalogs(datacenter),
   };
   const dnsOptions = dnsOptionsOf(config);

@@ -1,7 +1,7 @@
 import type { JsonObject } from '../catalog';
 import { checkDefinitionFromJson } from './check-definition-json';
 import { bodyPattern, statusTest } from './check-expectations';
-import { leasedDefinitionFrom, leasedDefinitionJson, needsLevel6 } from './leased-check';
+import { leasedDefinitionFrom, leasedDefinitionJson } from './leased-check';
 
 const HTTP = { Name: 'c', HTTP: 'http://web/', Interval: '1s' };
 const read = (fields: JsonObject, source: 'http' | 'file' = 'http') =>
@@ -59,11 +59,10 @@ test('a definition without the fields is stored as in earlier versions, whose la
   expect(JSON.stringify(read({}).definition)).not.toMatch(/expected|startPeriod/);
 });
 
-test("a leased instance's check keeps the fields, which need cluster level 6", () => {
+test("a leased instance's check keeps the fields", () => {
   const { definition } = read({ ExpectedStatus: 401, ExpectedBody: 'up', StartPeriod: '1m' });
   const json = leasedDefinitionJson(definition);
   expect(leasedDefinitionFrom(json, 'c')).toMatchObject({
     ...{ expectedStatus: '401', expectedBody: 'up', startPeriodNs: 60e9 },
   });
-  expect([json, leasedDefinitionJson(read({}).definition)].map(needsLevel6)).toEqual([true, false]);
 });

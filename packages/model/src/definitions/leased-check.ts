@@ -54,12 +54,6 @@ export function leasedAddressRules(networks: AddressRules, isOwn: (address: stri
 type Field = readonly [name: string, value: (check: CheckDefinition) => JsonValue];
 const duration = (ns: number): string => (ns === 0 ? '' : formatGoDuration(ns));
 
-const SINCE_LEVEL_6: readonly Field[] = [
-  ['ExpectedStatus', ({ expectedStatus = '' }) => expectedStatus],
-  ['ExpectedBody', ({ expectedBody = '' }) => expectedBody],
-  ['StartPeriod', ({ startPeriodNs = 0 }) => duration(startPeriodNs)],
-];
-
 /** As Consul's catalog has the definition of a check, with the thresholds besides. */
 const FIELDS: readonly Field[] = [
   ['Interval', ({ intervalNs }) => duration(intervalNs)],
@@ -81,11 +75,10 @@ const FIELDS: readonly Field[] = [
   ['FailuresBeforeWarning', ({ failuresBeforeWarning }) => failuresBeforeWarning],
   ['FailuresBeforeCritical', ({ failuresBeforeCritical }) => failuresBeforeCritical],
   ['OutputMaxSize', ({ outputMaxSize }) => outputMaxSize],
-  ...SINCE_LEVEL_6,
+  ['ExpectedStatus', ({ expectedStatus = '' }) => expectedStatus],
+  ['ExpectedBody', ({ expectedBody = '' }) => expectedBody],
+  ['StartPeriod', ({ startPeriodNs = 0 }) => duration(startPeriodNs)],
 ];
-
-/** Whether servers below cluster level 6 would not run a leased instance's check with this definition. */
-export const needsLevel6 = (json: JsonObject): boolean => SINCE_LEVEL_6.some(([name]) => name in json);
 
 /** Only what is set. */
 export const leasedDefinitionJson = (check: CheckDefinition): JsonObject =>

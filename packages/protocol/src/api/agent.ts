@@ -7,7 +7,6 @@ import type {
   ServiceInstance,
 } from '@tribune/model';
 import type { StoredName } from '@tribune/tenancy';
-import type { AgentTokenSecrets } from './agent-tokens';
 import type { Origin } from './origin';
 
 export type AgentOutcome =
@@ -60,14 +59,6 @@ export interface AgentApi {
   updateTtl(checkId: string, status: string, output: string): Promise<AgentOutcome>;
   nodeMaintenance(enable: boolean, reason: string, by?: AskedBy): Promise<AgentOutcome>;
   serviceMaintenance(serviceId: StoredName, enable: boolean, reason: string, by?: AskedBy): Promise<AgentOutcome>;
-  /** Replaces the definitions that came from configuration files (reload). */
-  reload(
-    services: readonly ServiceDefinition[],
-    checks: readonly CheckDefinition[],
-    nodeMeta: Readonly<Record<string, string>>,
-  ): Promise<AgentOutcome>;
-  /** The agent's own access tokens have changed. Syncs everything with them. */
-  useTokens(secrets: AgentTokenSecrets): Promise<AgentOutcome>;
   /** Syncs everything now; resolves when the catalog has it or the attempt failed. */
   syncNow(): Promise<AgentOutcome>;
 }

@@ -23,7 +23,7 @@ export interface IssuedLeaf {
 /** The authority of another datacenter asks for its certificate. */
 export interface IntermediateRequest {
   readonly datacenter: string;
-  /** PEM. A signing request for the key may follow, which Vault and AWS need. Earlier versions ignore it here, but reject a new field. */
+  /** PEM. A signing request for the key may follow, which Vault and AWS need. */
   readonly publicKey: string;
 }
 

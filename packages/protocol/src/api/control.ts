@@ -1,7 +1,7 @@
 import type { MetricReading } from '@tribune/platform';
 import type { AgentTokenName } from './agent-tokens';
 
-/** `control.v1`: operations on the whole agent. In-process object or {@link connectControl}. */
+/** Operations on the whole agent. */
 export interface ControlApi {
   /** Reloads the configuration. Returns the problems that prevented it, or none. */
   reload(): Promise<readonly string[]>;
@@ -11,14 +11,12 @@ export interface ControlApi {
   setToken(name: AgentTokenName, secret: string): Promise<void>;
 }
 
-/** The metrics of a program, with those of the processes that it has started. */
+/** The metrics of a program that runs some pieces of an agent. */
 export interface ProgramMetrics {
   /** It is the same for all pieces of one program, whose metrics count once. */
   readonly program: string;
   readonly readings: readonly MetricReading[];
 }
 
-/** What a program that runs some pieces of an agent offers to the others. */
-export interface PieceControl extends ControlApi {
-  metrics(names?: readonly string[]): Promise<ProgramMetrics>;
-}
+/** `control.v1`: reads these metrics, or all without names. */
+export type ReadMetrics = (names?: readonly string[]) => Promise<ProgramMetrics>;

@@ -22,9 +22,9 @@ export const SILENCE_MS_MAX = 5_000;
 /** Why an owner refuses a component. */
 export type AttachRefusal = 'denied' | 'standby' | 'superseded';
 
-/** Why a stream has ended. An owner of an earlier version is `unsupported`. */
+/** Why a stream has ended. */
 export interface Detachment {
-  readonly cause: AttachRefusal | 'unsupported' | 'lost';
+  readonly cause: AttachRefusal | 'lost';
   readonly reason: string;
 }
 
@@ -59,5 +59,4 @@ export const unreported = (kind: string, state: string, reason: string): Compone
   addresses: {},
   isOwner: false,
   isReplica: false,
-  needsVolume: false,
 });

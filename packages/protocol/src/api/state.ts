@@ -86,10 +86,8 @@ export type FeedRequest =
       readonly tokenId?: number;
       /** The rows are for a client agent's cache, which takes no large topic, and which obeys `countedIds`. */
       readonly forCache?: boolean;
-      /** The subscriber is of a version without tenants, so it gets only the rows of the default tenant. */
-      readonly lacksTenants?: boolean;
     }
-  /** Follows the token of a client. Older servers end the stream, so it may be sent only after a `defaultPolicy`. */
+  /** Follows the token of a client. It may be sent only after a `defaultPolicy`. */
   | ({ readonly kind: 'token'; readonly id: number; readonly secret: string } & Sender)
   /** Asks for `refused` unless the token with this hash has the terms with that one. It has the same precondition as `token`. */
   | { readonly kind: 'review'; readonly id: number; readonly secretHash: string; readonly termsHash: string }
@@ -100,7 +98,7 @@ export type FeedRequest =
    * others get it with their deltas, on request, and every few seconds.
    */
   | { readonly kind: 'await'; readonly revision: number }
-  /** Asks for a read fence that a later `progress` reports. Older servers end the stream, so it may be sent only after a `fenceId`. */
+  /** Asks for a read fence that a later `progress` reports. It may be sent only after a `fenceId`. */
   | { readonly kind: 'fence'; readonly id: number };
 
 /**
@@ -135,17 +133,17 @@ export type FeedEvent =
   | {
       readonly kind: 'progress';
       readonly revision: number;
-      /** The server's {@link LeaderStatus.lastContactMs}. Older servers do not send it. */
+      /** The server's {@link LeaderStatus.lastContactMs}. */
       readonly lastContactMs?: number;
       /** Identifies the cluster, its last restore and the permissions of the stream. It is sent when it changes. */
       readonly history?: string;
       /** Is in the first progress of a server that follows the tokens of clients. */
       readonly defaultPolicy?: string;
-      /** It is in the first progress, unless the server is older or has no service mesh. */
+      /** It is in the first progress, unless the server has no service mesh. */
       readonly intentionPolicy?: IntentionPolicy;
       /** `revision` includes everything that was committed before this `fence` request arrived. The first progress has 0. */
       readonly fenceId?: number;
-      /** The indexes of whole tables at `revision`, so that a partial view reports the server's. Older servers send none. */
+      /** The indexes of whole tables at `revision`, so that a partial view reports the server's. */
       readonly sharedIndexes?: readonly number[];
       /** The server's `kv_max_value_size`, if that is below the default. */
       readonly valueBytesMax?: number;
@@ -153,7 +151,7 @@ export type FeedEvent =
       readonly countedIds?: readonly number[];
       /** The reads of these subscriptions no longer count. */
       readonly uncountedIds?: readonly number[];
-      /** The server has restarted, and has not caught up with a leader yet. Servers up to 0.5.1 never say so. */
+      /** The server has restarted, and has not caught up with a leader yet. */
       readonly isOutdated?: true;
       /** Its rows can also be older than those with which it stopped. */
       readonly isIncomplete?: true;
@@ -219,7 +217,7 @@ export interface RaftConfigurationInfo {
   readonly cluster?: string | undefined;
   /** @default none */
   readonly foreignServers?: readonly ForeignServerInfo[];
-  /** The ID of the server that has answered. Servers up to 0.5.1 do not send it. */
+  /** The ID of the server that has answered. */
   readonly serverId?: string | undefined;
 }
 

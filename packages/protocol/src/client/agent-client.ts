@@ -47,15 +47,6 @@ export function connectAgent(settings: ChannelSettings): AgentClient {
       outcome(ask('nodeMaintenance', { serviceId: undefined, enable, reason, token, origin })),
     serviceMaintenance: (serviceId, enable, reason, { token, origin } = {}) =>
       outcome(ask('serviceMaintenance', { serviceId, enable, reason, token, origin })),
-    reload: (services, checks, nodeMeta) =>
-      outcome(
-        ask('reload', {
-          services: services.map(wire.serviceDefinitionToWire),
-          checks: checks.map(wire.checkDefinitionToWire),
-          nodeMeta,
-        }),
-      ),
-    useTokens: (secrets) => outcome(ask('useTokens', { secrets })),
     syncNow: () => outcome(ask('syncNow', {}, SYNC_TIMEOUT_MS)),
     close: () => client.close(),
   };

@@ -1,6 +1,5 @@
 import { DEFAULT_TENANT, inDefaultTenant, qualify, type StoredName } from '@tribune/tenancy';
 import type { CatalogApi, LocalCalls } from '../api/catalog';
-import { onlyNode } from '../api/only-node';
 import type { ApiCaller } from '../grpc/api-unary';
 import * as wire from '../grpc/catalog-wire';
 import { openClient } from '../grpc/channel';
@@ -48,9 +47,7 @@ function callsOf(stub: Stub, caller: ApiCaller<CatalogProto['Catalog']>): LocalC
     async listNodes(query = {}) {
       const request = wire.nodesQueryToWire(query);
       const response = await caller.read('listNodes', request);
-      const list = listFromWire(request, response, response.nodes.map(wire.listedNodeFromWire));
-      // A server of an earlier version ignores the name, and returns all nodes.
-      return query.node === undefined ? list : onlyNode(list, query.node);
+      return listFromWire(request, response, response.nodes.map(wire.listedNodeFromWire));
     },
     async instances(query) {
       const request = wire.instancesQueryToWire(query);
@@ -78,25 +75,26 @@ function callsOf(stub: Stub, caller: ApiCaller<CatalogProto['Catalog']>): LocalC
       const open = () => caller.limited(stub.watch(request, caller.metadata()));
       const fromWire = (event: Received<CatalogProto['WatchEvent']>) =>
         withRemovals(partFromWire(event, 'instances', wire.instanceFromWire), instanceKeyFromWire);
-      return caller.watch(() => readWatch(open, fromWire, signal, options.relay));
+      return readWatch(open, fromWire, signal, options.relay);
     },
     watchServices({ datacenter = '', ...options }, signal) {
       const open = () =>
         caller.limited(stub.watchServices({ datacenter, ...watchOptionsToWire(options) }, caller.metadata()));
-      return caller.watch(() =>
-        readWatch(open, (event) => withRemovals(listPartFromWire(event, sentName), sentName), signal, options.relay),
+      return readWatch(
+        open,
+        (event) => withRemovals(listPartFromWire(event, sentName), sentName),
+        signal,
+        options.relay,
       );
     },
     watchNodes({ node = '', datacenter = '', ...options }, signal) {
       const open = () =>
         caller.limited(stub.watchNodes({ node, datacenter, ...watchOptionsToWire(options) }, caller.metadata()));
-      return caller.watch(() =>
-        readWatch(
-          open,
-          (event) => withRemovals(listPartFromWire(event, wire.listedNodeFromWire), sentName),
-          signal,
-          options.relay,
-        ),
+      return readWatch(
+        open,
+        (event) => withRemovals(listPartFromWire(event, wire.listedNodeFromWire), sentName),
+        signal,
+        options.relay,
       );
     },
   };

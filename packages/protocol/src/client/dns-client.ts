@@ -15,13 +15,7 @@ export function connectDns(settings: ChannelSettings): DnsApi & { close(): void 
       const protocol = transport === 'tcp' ? 'PROTOCOL_TCP' : 'PROTOCOL_UDP';
       // Only the address that this process has seen: anybody could say for whom they ask.
       const client = sender && { node: '', address: sender.address, hasKnownToken: sender.hasKnownToken };
-      const caller = new ApiCaller<DnsProto['DNSService']>(
-        stub,
-        TIMEOUT_MS,
-        () => token,
-        client,
-        sender?.tenant && { named: sender.tenant },
-      );
+      const caller = new ApiCaller<DnsProto['DNSService']>(stub, TIMEOUT_MS, () => token, client, sender?.tenant);
       return (await caller.read('query', { msg, protocol })).msg;
     },
     close: () => stub.close(),

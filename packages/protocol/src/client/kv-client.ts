@@ -62,9 +62,7 @@ export function connectKv(settings: ApiClientSettings): LocalCalls<KvApi> & { cl
     watch(prefix, options, signal) {
       const request = { prefix, exact: options.exact, ...watchOptionsToWire(options) };
       const open = () => caller.limited(stub.watch(request, caller.metadata()));
-      return caller.watch(() =>
-        readWatch(open, (event) => partFromWire(event, 'entries', wire.entryFromWire), signal, options.relay),
-      );
+      return readWatch(open, (event) => partFromWire(event, 'entries', wire.entryFromWire), signal, options.relay);
     },
     close: () => stub.close(),
   };

@@ -9,7 +9,7 @@ import * as wire from '../grpc/state-wire';
 import { Batcher, type Link } from '../link/batcher';
 import { LeaderRoute } from '../link/leader-route';
 import { isUnreachable } from '../link/method';
-import { fences, RENEWALS, statuses } from '../link/methods';
+import { FENCES, RENEWALS, STATUSES } from '../link/methods';
 import { QuorumRoute } from '../link/quorum-route';
 import { noServers, SingleCalls, unlessUnreachable } from '../link/single-calls';
 import { WriteQueue } from '../link/write-queue';
@@ -51,8 +51,8 @@ function clientOf(link: Link, closeLink: () => void): StateClient {
   const queues = {
     writes: new WriteQueue(link),
     renewals: new Batcher(RENEWALS, link),
-    fences: new Batcher(fences(caller), link),
-    statuses: new Batcher(statuses(caller), link),
+    fences: new Batcher(FENCES, link),
+    statuses: new Batcher(STATUSES, link),
   };
   const quorum = link.route && new QuorumRoute(link, link.route, () => queues.statuses.share());
   const operator = async (answer: Promise<Received<StateProto['OperatorResponse']>>): Promise<OperatorResult> => {

@@ -2,7 +2,6 @@ import { status, type ServerUnaryCall } from '@grpc/grpc-js';
 import { messageOf, sleep, type Clock } from '@tribune/platform';
 import { decodedName } from '@tribune/tenancy';
 import type { AgentApi, AgentOutcome } from '../api/agent';
-import type { AgentTokenSecrets } from '../api/agent-tokens';
 import * as wire from './agent-wire';
 import type { AgentProto, Implementation } from './messages';
 import { RpcError, unary } from './server';
@@ -45,14 +44,6 @@ export class AgentService {
       serviceMaintenance: outcome(({ serviceId, enable, reason, token, origin }) =>
         api.serviceMaintenance(decodedName(serviceId), enable, reason, { token, origin: origin ?? undefined }),
       ),
-      reload: outcome((request) =>
-        api.reload(
-          request.services.map(wire.serviceDefinitionFromWire),
-          request.checks.map(wire.checkDefinitionFromWire),
-          request.nodeMeta,
-        ),
-      ),
-      useTokens: outcome(({ secrets }) => api.useTokens(secrets as AgentTokenSecrets)),
       syncNow: outcome(() => api.syncNow()),
     };
   }

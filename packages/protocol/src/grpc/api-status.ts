@@ -58,7 +58,7 @@ export function apiErrorFromStatus(thrown: unknown, isWrite: boolean): Error {
       return fail({
         code: isWrite && !isFromServer(metadata) && !NEVER_SENT.test(message) ? 'UNKNOWN' : 'UNAVAILABLE',
       });
-    // A server of an earlier version has executed nothing, and another one may know the method.
+    // A server that lacks the method has executed nothing, and another one may know the method.
     case status.UNIMPLEMENTED:
       return fail({ code: 'UNAVAILABLE' });
     default:

@@ -30,13 +30,6 @@ export function apiUnary<Request, Response>(
   };
 }
 
-/** The tenant that calls name in their metadata. */
-export interface CalledTenant {
-  readonly named: Partial<Tenant>;
-  /** Rejects if the other side would ignore the tenant. */
-  readonly confirm?: () => Promise<void>;
-}
-
 /** Calls a unary method of `Service`; rejects with {@link ApiError}. */
 export class ApiCaller<Service> {
   readonly read: Ask<Service> = (method, request) => this.call(method, request, false);
@@ -49,22 +42,12 @@ export class ApiCaller<Service> {
     private readonly timeoutMs: number,
     private readonly token: () => string = () => '',
     private readonly sender?: Sender,
-    private readonly tenant?: CalledTenant,
+    private readonly tenant?: Partial<Tenant>,
   ) {}
 
   /** Of a call with the present token. */
   metadata(): Metadata {
-    return withTenant(withSender(withToken(new Metadata(), this.token()), this.sender), this.tenant?.named);
-  }
-
-  /** Opens a stream as soon as the other side is known to understand the tenant. */
-  watch<Event>(open: () => AsyncIterable<Event>): AsyncIterable<Event> {
-    const confirm = this.tenant?.confirm;
-    if (!confirm) return open();
-    return (async function* () {
-      await confirm();
-      yield* open();
-    })();
+    return withTenant(withSender(withToken(new Metadata(), this.token()), this.sender), this.tenant);
   }
 
   /** A stream has no deadline, so it would wait for as long as TCP tries to connect. This one fails like a call. */
@@ -83,7 +66,6 @@ export class ApiCaller<Service> {
     isWrite: boolean,
     timeoutMs = this.timeoutMs,
   ): Promise<Response> {
-    if (this.tenant?.confirm) await this.tenant.confirm();
     try {
       const { client, sender } = this;
       return await callUnary<unknown, Response>(client, method, request, timeoutMs, this.metadata(), sender?.call);

@@ -66,7 +66,7 @@ test.each([
 test.each(['0', '4294967295', '4294967296', '9007199254740991', '9007199254740993', '18446744073709551615'])(
   'in the bundle, the integer %s stays exact',
   (revision) => {
-    const { response } = generated.methodsOf('tribune.state.v1.State').find(({ name }) => name === 'ReadFence')!;
+    const { response } = generated.methodsOf('tribune.state.v1.State').find(({ name }) => name === 'ReadFences')!;
     const bytes = response.encode(response.fromObject({ revision })).finish();
     expect(response.toObject(response.decode(bytes), OPTIONS)).toMatchObject({ revision });
   },

@@ -30,7 +30,7 @@ export function unavailable(reason: string): RpcError {
 /** Without a reason, each abort would create an exception with a stack trace. */
 const FEED_ENDED = new Error('the feed has ended');
 
-type Service = Omit<Implementation<StateProto['State']>, 'stateHashes' | 'readKeys'>;
+type Service = Omit<Implementation<StateProto['State']>, 'stateHashes'>;
 type FeedCall = Parameters<Service['feed']>[0];
 type QuestionCall = Parameters<Service['readFences' | 'statuses' | 'confirmTerms' | 'renewSessions']>[0];
 type AnyCall = { metadata: Pick<Metadata, 'get'> };
@@ -65,7 +65,6 @@ export class StateService {
       propose: (call) =>
         this.serve(call, (api) => this.propose(call, forWrites && !isForwarded(call) ? forWrites() : api)),
       feed: (call) => this.serve(call, (api) => void this.feed(call, api)),
-      readFence: unary(async (_, call) => wire.fenceToWire(await this.apiFor(call).readFence())),
       readFences: (call) => this.serve(call, () => this.readFences(call)),
       followLeader: (call) => this.followLeader(call),
       status: unary(async (_, call) => wire.statusToWire(await this.apiFor(call).status())),

@@ -85,9 +85,6 @@ describe('state.v1 on the wire', () => {
     }
     for (const flag of ['first', 'last'] as const)
       expect(() => wire.feedEventFromWire({ snapshot: { ...snapshot, [flag]: !snapshot[flag] } })).toThrow('checksum');
-    // A server of an earlier version.
-    const { checksum: _checksum, ...plain } = snapshot;
-    expect(wire.feedEventFromWire({ snapshot: plain })).toEqual(event);
   });
 
   it('keeps a status, also of a server that never heard from a leader', () => {
@@ -109,7 +106,7 @@ describe('state.v1 on the wire', () => {
     { kind: 'confirmed', revision: 7, isWithoutTenants: true },
     { kind: 'noLeader' },
   ])('keeps a fence $kind', (fence) => {
-    expect(wire.fenceFromWire(roundTrip('ReadFence', 'response', wire.fenceToWire(fence)))).toEqual(fence);
+    expect(wire.fenceFromWire(roundTrip('ReadFences', 'response', wire.fenceToWire(fence)))).toEqual(fence);
   });
 
   it.each<OperatorResult>([

@@ -113,9 +113,9 @@ export function feedRequestToWire(request: FeedRequest): Sent<StateProto['FeedRe
   if (request.kind === 'review')
     return { followToken: { ...request, secret: request.secretHash, node: '', address: '' } };
   if (request.kind === 'fence') return { deferFence: { id: request.id } };
-  const { id, topic, fromRevision, history = '', tokenId = 0, forCache = false, lacksTenants } = request;
+  const { id, topic, fromRevision, history = '', tokenId = 0, forCache = false } = request;
   return {
-    subscribe: { id, topic: topicToWire(topic), fromRevision, history, tokenId, forCache, knowsTenants: !lacksTenants },
+    subscribe: { id, topic: topicToWire(topic), fromRevision, history, tokenId, forCache, knowsTenants: true },
   };
 }
 
@@ -132,7 +132,7 @@ export function feedRequestFromWire(wire: Received<StateProto['FeedRequest']>): 
       : { kind: 'token', id, secret, node, address };
   }
   if (!wire.subscribe) throw invalid('request', 'is of an unknown kind');
-  const { id, topic, fromRevision, history, tokenId, forCache, knowsTenants } = wire.subscribe;
+  const { id, topic, fromRevision, history, tokenId, forCache } = wire.subscribe;
   const from = indexFromWire(String(fromRevision), 'subscribe.from_revision');
   return {
     kind: 'subscribe',
@@ -142,7 +142,6 @@ export function feedRequestFromWire(wire: Received<StateProto['FeedRequest']>): 
     ...(history && { history }),
     ...(tokenId && { tokenId }),
     ...(forCache && { forCache }),
-    ...(!knowsTenants && { lacksTenants: true }),
   };
 }
 
@@ -222,8 +221,7 @@ export function feedEventFromWire(wire: Received<StateProto['FeedEvent']>): Feed
   if (wire.refused) return { kind: 'refused', id: wire.refused.id };
   if (!wire.snapshot) throw invalid('event', 'is of an unknown kind');
   const { id, rows, first, last, checksum } = wire.snapshot;
-  if (checksum !== undefined && checksum !== snapshotChecksum(wire.snapshot))
-    throw invalid('snapshot.rows', 'have a wrong checksum');
+  if (checksum !== snapshotChecksum(wire.snapshot)) throw invalid('snapshot.rows', 'have a wrong checksum');
   const revision = indexFromWire(String(wire.snapshot.revision), 'snapshot.revision');
   return { kind: 'snapshot', id, rows, first, last, revision };
 }

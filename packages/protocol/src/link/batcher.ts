@@ -4,7 +4,7 @@ import { patienceAmong, type Connection } from './connection';
 import type { ServerLink } from './server-link';
 import { BatchStream } from './batch-stream';
 import type { LeaderRoute } from './leader-route';
-import { isUnimplemented, isUnreachable, type Method, type Pending } from './method';
+import { isUnreachable, type Method, type Pending } from './method';
 import { backoffMs } from './retry-rule';
 import type { Ways } from './ways';
 
@@ -35,8 +35,6 @@ export class Batcher<Item, Result> {
   private queue: Pending<Item, Result>[] | undefined = [];
   private stream: BatchStream<Item, Result> | undefined;
   private shared: Promise<Result> | undefined;
-  /** A server that lacks the method is asked once. */
-  private readonly refusals = new WeakMap<Connection, unknown>();
   private readonly route: LeaderRoute | undefined;
   private failures = 0;
   private pause: Timer | undefined;
@@ -109,7 +107,6 @@ export class Batcher<Item, Result> {
     const server = choice.get();
     if (this.stream?.server !== server) this.retire(GRACE_MS);
     if (!server) return this.retryLater();
-    if (this.refusals.has(server)) return this.refuse(queue, this.refusals.get(server));
     const stream = (this.stream ??= this.open(choice, server));
     while (queue.length > 0 && stream.hasRoom) {
       this.shared = undefined;
@@ -159,10 +156,7 @@ export class Batcher<Item, Result> {
     if (isCurrent) this.stream = undefined;
     if (!error || (!unknown && lost.length === 0)) return;
     this.schedule();
-    if (!unknown && !isUnreachable(error)) {
-      if (isUnimplemented(error)) this.refusals.set(stream.server, error);
-      return this.refuse(lost, error);
-    }
+    if (!unknown && !isUnreachable(error)) return this.refuse(lost, error);
     for (const pending of lost)
       if (unknown) this.settle(pending, unknown(reasonOf(error)));
       else this.requeue(pending);

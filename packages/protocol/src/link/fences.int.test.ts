@@ -11,7 +11,7 @@ const ends: (() => unknown)[] = [];
 afterEach(() => Promise.all(ends.splice(0).map((end) => end())));
 
 /** @param isEarlier without the stream */
-async function serve(readFence: StateApi['readFence'], isEarlier = false, feed?: StateApi['feed']) {
+async function serve(readFence: StateApi['readFence'], feed?: StateApi['feed']) {
   const api = () => ({ readFence, feed }) as StateApi;
   const service = new StateService({ api, leaderOnly: api, logger: silentLogger });
   const { readFences, ...others } = service.implementation();
@@ -22,7 +22,7 @@ async function serve(readFence: StateApi['readFence'], isEarlier = false, feed?:
     readFences(call);
   };
   const grpc = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
-  await grpc.add('tribune.state.v1.State', isEarlier ? others : { ...others, readFences: counted }).start();
+  await grpc.add('tribune.state.v1.State', { ...others, readFences: counted }).start();
   ends.push(() => grpc.stop());
   return { address: `127.0.0.1:${grpc.port}`, streams, service };
 }
@@ -74,18 +74,13 @@ it("has the server advance the agent's feed to each new fence", async () => {
       next: () => new Promise<never>((end) => signal.addEventListener('abort', () => end({ done: true } as never))),
     }),
   });
-  const { client } = connect(await serve(() => confirmed(revisions.shift()!), false, feed));
+  const { client } = connect(await serve(() => confirmed(revisions.shift()!), feed));
   const stream = client.feed(new AbortController().signal);
   stream.send({ kind: 'await', revision: 0 });
   await eventually(() => awaited.length === 1);
   while (revisions.length > 0) await client.readFence();
   expect(awaited).toEqual([0, 5, 8].map((revision) => ({ kind: 'await', revision })));
   stream.close();
-});
-
-it('asks a server of an earlier version with calls', async () => {
-  const { client } = connect(await serve(() => confirmed(7), true));
-  expect([await client.readFence(), await client.readFence()]).toEqual([confirmed(7), confirmed(7)]);
 });
 
 it('gives a refusal to those who asked, and asks again for later ones', async () => {

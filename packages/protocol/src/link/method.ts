@@ -25,7 +25,7 @@ export interface Method<Item, Result, Response = unknown> {
    * accepted the stream, and then do not wait for each other. The other methods have one batch in flight.
    */
   readonly unknown?: (reason: string) => Result;
-  /** Returns the result of an item whose stream the server has refused, for example because its version lacks the method. */
+  /** Returns the result of an item whose stream the server has refused. */
   refused?(item: Item, error: unknown): Result | Promise<Result>;
   /** Only methods that the leader executes have this. It returns whether the agent's own server should get the item instead. */
   isNotExecuted?(result: Result): boolean;
@@ -40,9 +40,6 @@ export interface Pending<Item, Result> {
   /** This is undefined unless the item is in flight. */
   sentMs: number | undefined;
 }
-
-export const isUnimplemented = (thrown: unknown): boolean =>
-  (thrown as Partial<ServiceError>).code === status.UNIMPLEMENTED;
 
 /** Returns whether the error is not a server's response, so that another server can be tried. */
 export function isUnreachable(thrown: unknown): boolean {

@@ -12,8 +12,7 @@ import type { Received, StateProto } from '../grpc/messages';
 import { RETRY_ELSEWHERE } from '../grpc/rate-limit';
 import * as wire from '../grpc/state-wire';
 import type { Method } from './method';
-import { orCall } from './older-servers/single-call';
-import { RESPONSE_MS, type SingleCalls } from './single-calls';
+import { refusalOf, RESPONSE_MS } from './single-calls';
 
 type StateMethod<Item, Result, Response extends keyof StateProto> = Method<
   Item,
@@ -64,23 +63,23 @@ const REPEATABLE = {
 const inOrder = <Result>(sent: ReadonlyMap<number, unknown>, resultAt: (place: number) => Result): [number, Result][] =>
   [...sent.keys()].map((id, place) => [id, resultAt(place)]);
 
-export const fences = (calls: SingleCalls): StateMethod<void, FenceResult, 'ReadFenceResponse'> => ({
+export const FENCES: StateMethod<void, FenceResult, 'ReadFenceResponse'> = {
   ...REPEATABLE,
   open: ({ stub, metadata }) => stub.readFences(metadata),
   encode: () => ({}),
   decode: (response, sent) => inOrder(sent, () => wire.fenceFromWire(response)),
   unreachable: { kind: 'noLeader' },
-  refused: orCall(() => calls.readFence()),
-});
+  refused: (_, error) => Promise.reject(refusalOf(error)),
+};
 
-export const statuses = (calls: SingleCalls): StateMethod<void, LeaderStatus | undefined, 'StatusResponse'> => ({
+export const STATUSES: StateMethod<void, LeaderStatus | undefined, 'StatusResponse'> = {
   ...REPEATABLE,
   open: ({ stub, metadata }) => stub.statuses(metadata),
   encode: () => ({}),
   decode: (response, sent) => inOrder(sent, () => wire.statusFromWire(response)),
   unreachable: undefined,
-  refused: orCall(() => calls.ask('status', {}, 'repeatable').then(wire.statusFromWire)),
-});
+  refused: (_, error) => Promise.reject(refusalOf(error)),
+};
 
 const renewalsToWire = (requests: readonly RenewalRequest[]): object => ({
   renewals: requests.map(({ id, token, tenant }) => ({ id, token, ...tenant })),

@@ -9,7 +9,7 @@ export interface ListedServer extends Pick<ServerTags, 'id' | 'rpcAddress' | 'cl
   readonly hasAccessControl: boolean;
 }
 
-/** This stands for the servers that announce no cluster ID: those of a cluster that is being founded, and of versions up to 0.3.0. */
+/** This stands for the servers that announce no cluster ID: those of a cluster that is being founded. */
 const UNNAMED = '';
 
 /** The agent remembers this many clusters, which includes its first one. */

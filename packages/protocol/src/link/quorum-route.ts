@@ -12,7 +12,7 @@ const AGENTS_MAX = 200;
 const READ_WEIGHT = 0.2;
 /** After this time, a request goes through the agent's own server instead. */
 const RESPONSE_MS = 250;
-/** A quorum is formed at most this often. Older servers refuse each attempt. */
+/** A quorum is formed at most this often. */
 const FORM_MS = 10_000;
 /** Under a steady flow of writes the agent's server is mostly behind, and its own fence is faster. */
 const BEHIND = { shareMax: 0.3, weight: 0.1, pauseMs: 1_000 };

@@ -1,9 +1,7 @@
-import type { FenceResult } from '../api/state';
 import { callUnary } from '../grpc/channel';
 import type { Ask, StateProto } from '../grpc/messages';
 import { permissionDenied, permissionDeniedReason, withToken } from '../grpc/permission';
 import { unavailable } from '../grpc/state-service';
-import { fenceFromWire } from '../grpc/state-wire';
 import { isUnreachable } from './method';
 import type { ServerLink } from './server-link';
 
@@ -28,11 +26,6 @@ export class SingleCalls {
       .catch((error: unknown) =>
         Promise.reject(mode !== 'once' && isUnreachable(error) ? noServers() : refusalOf(error)),
       );
-
-  async readFence(): Promise<FenceResult> {
-    const response = await this.ask('readFence', {}, 'repeatable').catch(unlessUnreachable);
-    return response ? fenceFromWire(response) : { kind: 'noLeader' };
-  }
 }
 
 export const noServers = (): Error => unavailable('no server can be reached');

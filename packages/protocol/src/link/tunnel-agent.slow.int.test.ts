@@ -15,7 +15,7 @@ afterEach(async () => {
   for (const clean of cleanups.splice(0).reverse()) await clean();
 });
 
-/** A server without `hasExchange` is like one of 0.4.0. */
+/** Without `hasExchange`, short requests use tunnels like long ones. */
 async function serve(handle, hasExchange = false) {
   const http = createServer(handle);
   const [connections, exchanges] = [[], []];
@@ -30,11 +30,12 @@ async function serve(handle, hasExchange = false) {
   const grpc = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
   await grpc.add('tribune.tunnel.v1.Tunnel', tunnelService(accept, hasExchange ? take : undefined)).start();
   cleanups.push(() => grpc.stop());
-  return { address: `127.0.0.1:${grpc.port}`, connections, exchanges, http };
+  return { address: `127.0.0.1:${grpc.port}`, connections, exchanges, http, hasExchange };
 }
 
 function clientOf(servers, { idleMs = 60_000 } = {}) {
   const tunnel = connectTunnel({ ...ports, acceptMs: 60_000, servers: () => servers.map(({ address }) => address) });
+  if (!servers[0].hasExchange) tunnel.exchange = undefined;
   const pool = new TunnelAgent(tunnel, idleMs);
   cleanups.push(() => (pool.destroy(), tunnel.close()));
   const start = (path, body) => {
@@ -79,7 +80,7 @@ const READERS = {
 
 describe.each([
   ['as messages', true],
-  ['through the tunnels of an older server', false],
+  ['through tunnels', false],
 ])('requests %s', (_, hasExchange) => {
   test('responses of every form follow each other on one connection', async () => {
     const server = await serve(inForm, hasExchange);

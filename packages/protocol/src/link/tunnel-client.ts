@@ -8,7 +8,6 @@ import type { TunnelProto } from '../grpc/messages';
 import { unavailable } from '../grpc/state-service';
 import type { Connection } from './connection';
 import { ExchangeClient, type ExchangeCall } from './exchange/exchange-client';
-import { WithoutExchange } from './older-servers/without-exchange';
 import { linkOf, type LinkSource, type ServerLink } from './server-link';
 
 type TunnelStub = InstanceType<TunnelProto['Tunnel']>;
@@ -27,8 +26,8 @@ export interface TunnelOptions extends LinkSource {
 export interface Tunnel {
   /** Opens a connection that carries HTTP. */
   open(): Promise<Duplex>;
-  /** Returns the stream for short requests, or undefined if the server has none. @default it has none */
-  exchange?(): ExchangeClient | undefined | Promise<ExchangeClient | undefined>;
+  /** Returns the stream for short requests. @default there is none */
+  exchange?(): ExchangeClient | Promise<ExchangeClient>;
   /** Returns whether new connections go to another server than this one. @default never */
   isOutdated?(connection: Duplex): boolean;
   readonly link?: ServerLink | undefined;
@@ -55,9 +54,8 @@ class ServerTunnel implements Tunnel {
   private accepting: Connection | undefined;
   private search: Promise<Duplex> | undefined;
   private current: ExchangeClient | undefined;
-  private opening: Promise<ExchangeClient | undefined> | undefined;
+  private opening: Promise<ExchangeClient> | undefined;
   private readonly exchanges = new Set<ExchangeClient>();
-  private readonly older = new WithoutExchange();
   private readonly connectionOf = new WeakMap<Duplex, Connection>();
 
   constructor(
@@ -74,11 +72,10 @@ class ServerTunnel implements Tunnel {
     return (this.search = opened.finally(() => (this.search = undefined)));
   }
 
-  exchange(): ExchangeClient | undefined | Promise<ExchangeClient | undefined> {
+  exchange(): ExchangeClient | Promise<ExchangeClient> {
     const { current } = this;
     if (current?.takesRequests && this.link.isCurrent(current.connection)) return current;
     current?.retire();
-    if (this.older.includes(this.link.address)) return undefined;
     return (this.opening ??= this.find((connection) => this.openExchange(connection)).finally(
       () => (this.opening = undefined),
     ));
@@ -117,14 +114,14 @@ class ServerTunnel implements Tunnel {
     });
   }
 
-  private openExchange(connection: Connection): Promise<ExchangeClient | undefined> {
+  private openExchange(connection: Connection): Promise<ExchangeClient> {
     const call = connection.stubOf<TunnelStub>(SERVICE).exchange(connection.metadata) as ExchangeCall;
     return whenAccepted(call, this.link.clock, this.limitFor(connection), () => {
       const exchange = (this.current = new ExchangeClient(call, connection, this.link));
       this.exchanges.add(exchange);
       call.once('status', () => this.exchanges.delete(exchange));
       return exchange;
-    }).catch((error: unknown) => this.older.note(connection.address, error));
+    });
   }
 
   private limitFor({ patienceMs }: Connection): number {

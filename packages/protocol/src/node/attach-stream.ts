@@ -1,5 +1,6 @@
 import type { Duplex } from 'node:stream';
 import { Metadata, status, type ServiceError } from '@grpc/grpc-js';
+import { versionRefusal } from '@tribune/model';
 import type {
   AttachingCaller,
   ComponentMessage,
@@ -20,7 +21,6 @@ const STATUSES: Readonly<Record<Detachment['cause'], status>> = {
   denied: status.PERMISSION_DENIED,
   standby: status.ALREADY_EXISTS,
   superseded: status.ABORTED,
-  unsupported: status.UNIMPLEMENTED,
   lost: status.UNAVAILABLE,
 };
 const CLOSED: Detachment = { cause: 'lost', reason: 'the stream was closed' };
@@ -70,6 +70,8 @@ export function attachTo(
 }
 
 function detachmentOf(error: ServiceError): Detachment {
+  if (error.code === status.UNIMPLEMENTED)
+    return { cause: 'denied', reason: `pieces.owner leads to no owner, or ${versionRefusal('that', '')}` };
   const causes = Object.keys(STATUSES) as Detachment['cause'][];
   const cause = causes.find((one) => STATUSES[one] === error.code) ?? 'lost';
   return { cause, reason: unreachableReason(error) ?? error.details };

@@ -2,10 +2,10 @@ import { seededRandom } from '@tribune/platform';
 import type { Detachment, NodeState } from '../api/node';
 import { AttachmentState } from './attachment-state';
 
-const CAUSES: readonly Detachment['cause'][] = ['lost', 'denied', 'unsupported', 'standby', 'superseded'];
+const CAUSES: readonly Detachment['cause'][] = ['lost', 'denied', 'standby', 'superseded'];
 const stateAt = (revision: number): NodeState => ({ revision }) as NodeState;
 
-/** Makes the calls of an attachment: each attempt may get a welcome and states, ends, and may leave the program alone. */
+/** Makes the calls of an attachment: each attempt may get a welcome and states, and ends. */
 function walk(seed: number, isSingle: boolean, transitions: Set<string>): void {
   const random = seededRandom(seed);
   const state = new AttachmentState(isSingle);
@@ -24,7 +24,6 @@ function walk(seed: number, isSingle: boolean, transitions: Set<string>): void {
     if (random.next() < 0.05) step(() => state.outdate());
     const cause = CAUSES[random.integer(CAUSES.length)];
     step(() => state.ended({ cause, reason: '' }));
-    if (cause !== 'standby' && random.next() < 0.3) step(() => state.runAlone());
   }
 }
 
@@ -32,14 +31,10 @@ test.each([true, false])('random attempts keep the invariants, and take the arro
   const transitions = new Set<string>();
   for (let seed = 1; seed <= 60; seed++) walk(seed, isSingle, transitions);
   expect([...transitions].sort()).toEqual([
-    'alone to attached',
-    'alone to outdated',
     'attached to detached',
     'attached to outdated',
-    'detached to alone',
     'detached to attached',
     'detached to outdated',
-    'waiting to alone',
     'waiting to attached',
     'waiting to outdated',
   ]);

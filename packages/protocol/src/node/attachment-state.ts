@@ -3,13 +3,10 @@
  *
  *               welcome                 the stream ends
  *    waiting ────────────▶ attached ◀────────────────────▶ detached
- *       │                     ▲             welcome           │
- *       │                     │ welcome                       │
- *       └──────────────────▶ alone ◀──────────────────────────┘
- *          fixed addresses, and the owner cannot admit it
+ *                                       welcome
  *
- * The components start when the program leaves `waiting`. One that is `alone` works as it did before 0.5.0, with its own
- * configuration and volume. Every phase can end in `outdated`: the components stop, and a new attachment begins in `waiting`.
+ * The components start when the program leaves `waiting`. Every phase can end in `outdated`: the components stop, and a new
+ * attachment begins in `waiting`.
  *
  * Invariants: the state is current exactly while the program is attached; the revisions of one stream rise; a program whose
  * components run is never a standby; `outdated` is final.
@@ -17,7 +14,7 @@
 import { assert, Followed } from '@tribune/platform';
 import type { Detachment, NodeState } from '../api/node';
 
-export type AttachmentPhase = 'waiting' | 'attached' | 'detached' | 'alone' | 'outdated';
+export type AttachmentPhase = 'waiting' | 'attached' | 'detached' | 'outdated';
 
 export class AttachmentState {
   readonly node = new Followed<NodeState>();
@@ -30,7 +27,7 @@ export class AttachmentState {
 
   /** Whether the components can start, and act for the node. */
   get mayAct(): boolean {
-    return this.phase === 'attached' || this.phase === 'alone';
+    return this.phase === 'attached';
   }
 
   welcomed(state: NodeState): void {
@@ -51,12 +48,6 @@ export class AttachmentState {
     if (cause === 'superseded' || (isTaken && this.phase !== 'waiting')) return this.outdate();
     this.isStandby ||= isTaken;
     if (this.phase === 'attached') this.enter('detached');
-  }
-
-  runAlone(): void {
-    assert(this.phase !== 'attached', 'an attached program is not alone');
-    this.isStandby = false;
-    this.enter('alone');
   }
 
   outdate(): void {

@@ -6,5 +6,4 @@ export { requiringToken, sendingToken } from './component-token';
 export { connectNodeHttp } from './node-http';
 export { componentsAt, serveNodeStatus } from './node-status';
 export { OwnerStream } from './owner-stream';
-export { releasedLevelAt } from './released-level';
 export { RoutedChannel } from './routed-channel';

@@ -87,6 +87,11 @@ export class OwnerStream {
     this.stream.end({ cause: 'lost', reason });
   }
 
+  /** This component will not work with this owner. */
+  refuse(reason: string): void {
+    this.stream.end({ cause: 'denied', reason });
+  }
+
   private currentReport(): ComponentReport {
     const { report, clock } = this.collaborators;
     return { ...report(), sentMs: clock.monotonicMs(), revision: this.applied };

@@ -85,7 +85,7 @@ export class AuditCollector {
         await sleep(this.clock, RETRY_MS);
       }
     } catch {
-      // It is unreachable or of an earlier version; the next round asks again.
+      // It is unreachable; the next round asks again.
     } finally {
       client.close();
     }

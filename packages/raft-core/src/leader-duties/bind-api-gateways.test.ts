@@ -16,11 +16,9 @@ const ROUTE = entry('tcp-route', 'db', {
 
 let world: DutyWorld;
 let duty: BindApiGateways;
-let allApplyEntries: boolean;
 beforeEach(() => {
   world = new DutyWorld();
-  allApplyEntries = true;
-  duty = new BindApiGateways(world.collaborators, () => allApplyEntries);
+  duty = new BindApiGateways(world.collaborators);
 });
 afterEach(() => duty.end());
 
@@ -75,12 +73,4 @@ it('tries again after a failed write, and writes nothing after its term', async 
   world.apply(ROUTE);
   await world.settle(5_000);
   expect(routesOfGateway()).toBeNull();
-});
-
-it('writes nothing while a server of an earlier version, which would stop at the command, applies the log', async () => {
-  allApplyEntries = false;
-  world.apply(GATEWAY);
-  duty.begin();
-  await world.settle(5_000);
-  expect(world.proposed).toEqual([]);
 });

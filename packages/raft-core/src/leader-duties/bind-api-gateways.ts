@@ -2,7 +2,6 @@ import type * as ConfigEntryModule from '@tribune/config-entry';
 import { eventLoopTurns, sleep, SLICE_MS } from '@tribune/platform';
 import { frozenTables, type EntryRow } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
-import type { DutyCollaborators } from './duty';
 import { RetriedDuty } from './retried-duty';
 
 /** Without any of these there is nothing to do. */
@@ -17,13 +16,6 @@ const GATHER_MS = 20;
 export class BindApiGateways extends RetriedDuty {
   readonly name = 'bind-api-gateways';
   private stopWaiting: () => void = () => undefined;
-
-  constructor(
-    duty: DutyCollaborators,
-    private readonly allApplyEntries: () => boolean,
-  ) {
-    super(duty);
-  }
 
   override end(): void {
     super.end();
@@ -85,7 +77,6 @@ export class BindApiGateways extends RetriedDuty {
     { kind, name, value }: { readonly kind: string; readonly name: StoredName; readonly value: string | undefined },
   ): Promise<string | undefined> {
     if (value === row?.value) return undefined;
-    if (!this.allApplyEntries()) return 'not all servers are known to be of this version';
     const where = { kind, name, cas: row?.modifyIndex ?? 0 };
     const result = await this.duty.propose(
       value === undefined ? { type: 'entry-delete', ...where } : { type: 'entry-set', ...where, value },

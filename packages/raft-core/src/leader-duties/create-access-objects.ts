@@ -12,8 +12,6 @@ export class CreateAccessObjects extends RetriedDuty {
     private readonly managementSecret: string,
     private readonly collaborators: DutyCollaborators & {
       readonly random: Random;
-      /** False while a server of an earlier version, which would stop at an `entry-set` command, may apply the log. */
-      readonly allApplyEntries: () => boolean;
       /** Its tokens come from the primary datacenter. */
       readonly isSecondary: boolean;
     },
@@ -22,14 +20,13 @@ export class CreateAccessObjects extends RetriedDuty {
   }
 
   protected async attempt(isOver: () => boolean): Promise<string | undefined> {
-    const { view, clock, random, propose, allApplyEntries, isSecondary } = this.collaborators;
+    const { view, clock, random, propose, isSecondary } = this.collaborators;
     const { managementSecret } = this;
     const config = { managementSecret, managementAccessor: random.uuid(), nowMs: clock.wallMs(), isSecondary };
     const missing = [
       ...(serverSecret(view.tables) === undefined ? [serverTokenCommand(random.uuid())] : []),
       ...initialEntries(config, view.tables),
     ];
-    if (missing.length > 0 && !allApplyEntries()) return 'not all servers are known to be of this version';
     if (isOver()) return undefined;
     // They enter the log together, so that no bootstrap comes between the servers' secret and the initial management token.
     const results = await Promise.all(missing.map((command) => propose(command, 'first start with access control')));

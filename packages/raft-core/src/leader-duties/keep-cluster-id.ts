@@ -15,7 +15,6 @@ export class KeepClusterId extends RetriedDuty {
     private readonly identity: Pick<ClusterIdentity, 'id' | 'adopt'>,
     private readonly random: Random,
     duty: DutyCollaborators,
-    private readonly allApplyEntries: () => boolean,
   ) {
     super(duty);
   }
@@ -25,7 +24,6 @@ export class KeepClusterId extends RetriedDuty {
     const stored = storedClusterId(view.tables);
     const id = this.identity.id ?? stored ?? this.random.uuid();
     if (id !== stored) {
-      if (!this.allApplyEntries()) return 'not all servers are known to be of this version';
       const value = JSON.stringify(id);
       const result = await propose({ type: 'entry-set', ...CLUSTER_ID, value }, 'the ID of this cluster');
       if (result.kind !== 'applied') return result.reason;

@@ -9,7 +9,6 @@ export class KeepVirtualNetwork extends RetriedDuty {
   constructor(
     private readonly network: string,
     duty: DutyCollaborators,
-    private readonly allApplyEntries: () => boolean,
   ) {
     super(duty);
   }
@@ -20,7 +19,6 @@ export class KeepVirtualNetwork extends RetriedDuty {
     const value = JSON.stringify(this.network);
     const current = view.tables.entries.get(kind, name)?.value ?? JSON.stringify(DEFAULT_VIRTUAL_NETWORK);
     if (current === value) return undefined;
-    if (!this.allApplyEntries()) return 'not all servers are known to be of this version';
     const result = await propose({ type: 'entry-set', kind, name, value }, 'from the configuration of the leader');
     return result.kind === 'applied' ? undefined : result.reason;
   }

@@ -18,7 +18,6 @@ const initial = initialConfiguration({});
 describe('the certificate authority', () => {
   let world: DutyWorld;
   let duty: MaintainCertificateAuthority;
-  let allApplyEntries: boolean;
   let logger: RecordingLogger;
   const roots = (): readonly CertificateRoot[] =>
     world.machine.view.tables.entries.ofKind(CERTIFICATE_ROOT).map(({ value }) => JSON.parse(value));
@@ -35,27 +34,15 @@ describe('the certificate authority', () => {
 
   beforeEach(async () => {
     world = new DutyWorld();
-    allApplyEntries = true;
     logger = new RecordingLogger();
     duty = new MaintainCertificateAuthority(
       { configuration: initial },
-      { ...world.collaborators, logger, random: systemRandom, allApplyEntries: () => allApplyEntries },
+      { ...world.collaborators, logger, random: systemRandom },
     );
   });
   afterEach(() => {
     duty.end();
     expect(world.clock.pending).toBe(0);
-  });
-
-  it('writes nothing while a server of an earlier version, which would stop at the command, applies the log', async () => {
-    allApplyEntries = false;
-    duty.begin();
-    await world.settle(5_000);
-    expect(world.proposed).toEqual([]);
-    allApplyEntries = true;
-    await world.settle(1_000);
-    await ready(0);
-    expect(roots()).toHaveLength(1);
   });
 
   it('is replaced by one that those who know only the old root trust, and who knows both accepts all', async () => {

@@ -59,8 +59,6 @@ export class MaintainCertificateAuthority extends RetriedDuty {
     private readonly options: MaintainAuthorityOptions,
     private readonly collaborators: DutyCollaborators & {
       readonly random: Random;
-      /** False while a server of an earlier version, which would stop at an `entry-set` command, may apply the log. */
-      readonly allApplyEntries: () => boolean;
     },
   ) {
     super(collaborators);
@@ -107,7 +105,6 @@ export class MaintainCertificateAuthority extends RetriedDuty {
     this.vaultToken.follow(configuration);
     const present = signingAuthority(this.duty.view);
     if (present && !this.needsSuccessor(present, configuration)) return this.showRoots(present, configuration, isOver);
-    if (!this.collaborators.allApplyEntries()) return 'not all servers are known to be of this version';
     // A failed change is undone, possibly while its CA is being created.
     return this.replace(
       present,

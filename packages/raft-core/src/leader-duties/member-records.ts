@@ -3,6 +3,7 @@ import {
   checksStoppedBy,
   CONSUL_SERVICE_NAME,
   EXTERNAL_CHECKS_TAG,
+  memberRefusal,
   MISSING_TAG,
   NO_LEASED_CHECKS_TAG,
   SERF_HEALTH_CHECK_ID,
@@ -67,11 +68,12 @@ export function serfHealthRecord(node: StoredName, alive: boolean): CheckRecord 
   };
 }
 
-/** Returns that check for a live member. It is critical if the node's other checks no longer run, so that none of them stays passing. */
-export function liveHealthRecord({ name, tags }: NodeMember): CheckRecord {
-  const missing = checksStoppedBy(tags);
-  const record = serfHealthRecord(name, missing === undefined);
-  return missing === undefined ? record : { ...record, output: `The component ${missing} of this agent is missing` };
+/** Returns that check for a live member. It is critical if the node's other checks cannot be relied on, so that none of them stays passing. */
+export function liveHealthRecord(member: NodeMember): CheckRecord {
+  const missing = checksStoppedBy(member.tags);
+  const output = missing === undefined ? memberRefusal(member) : `The component ${missing} of this agent is missing`;
+  const record = serfHealthRecord(member.name, output === undefined);
+  return output === undefined ? record : { ...record, output };
 }
 
 /** The service `consul` of each server, with Consul's metadata. */

@@ -1,4 +1,3 @@
-import { LEVEL_SETTING } from '@tribune/model';
 import { kvList } from '@tribune/state-store';
 import { DutyWorld } from '../testing/duty-world';
 import { ReapTombstones } from './reap-tombstones';
@@ -29,17 +28,13 @@ describe('tombstones', () => {
     expect(left()).toEqual([]);
   });
 
-  it.each([
-    [5, false],
-    [6, true],
-  ])('at level %i leave the index of their prefix as it is: %s', async (level, isKept) => {
-    world.apply({ type: 'setting', name: LEVEL_SETTING, value: String(level) });
+  it('leave the index of their prefix as it is', async () => {
     world.apply({ type: 'kv', operation: { verb: 'set', key: 'a/kept', value: Buffer.from('x'), flags: 0n } });
     remove('a/gone');
     const index = (): number => kvList(world.machine.view.tables, 'a/').index;
     const before = index();
     await world.settle(16 * MINUTE);
-    expect([left(), index() === before]).toEqual([[], isKept]);
+    expect([left(), index() === before]).toEqual([[], true]);
   });
 
   it('of later deletions stay for their own fifteen minutes', async () => {
@@ -60,7 +55,9 @@ describe('tombstones', () => {
         world.apply({ type: 'txn', operations: Array.from({ length: 256 }, operationOf) });
       }
     let most = 0;
-    world.machine.view.follow((_revision, deltas) => (most = Math.max(most, deltas.length)));
+    world.machine.view.follow(
+      (_revision, deltas) => (most = Math.max(most, deltas.filter(({ op }) => op === 'delete').length)),
+    );
     await world.settle(16 * MINUTE);
     expect([left(), most <= 32_768]).toEqual([[], true]);
   });

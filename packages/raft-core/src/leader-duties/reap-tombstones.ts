@@ -1,6 +1,4 @@
-import { ENFORCED_LEVEL } from '@tribune/model';
 import { declareSize, type Timer } from '@tribune/platform';
-import { storedLevel } from '../server/cluster-level';
 import type { Duty, DutyCollaborators } from './duty';
 
 /** Consul's `TombstoneTTL` and `TombstoneTTLGranularity`. */
@@ -56,9 +54,8 @@ export class ReapTombstones implements Duty {
     const old = this.notes.filter(({ atMs }) => atMs <= untilMs);
     const last = old.at(-1)?.revision;
     if (last === undefined) return;
-    const keepsIndexes = storedLevel(view.tables) >= ENFORCED_LEVEL;
     for (const throughIndex of stepsThrough(last, view.tables.tombstones.rows())) {
-      const result = await propose({ type: 'tombstone-reap', throughIndex, ...(keepsIndexes && { keepsIndexes }) });
+      const result = await propose({ type: 'tombstone-reap', throughIndex, keepsIndexes: true });
       if (result.kind !== 'applied')
         return logger.warn('tombstones could not be reaped, retrying', { reason: result.reason });
     }

@@ -16,7 +16,6 @@ export class SeedEntries extends RetriedDuty {
   constructor(
     private readonly configured: () => readonly SeedEntry[],
     duty: DutyCollaborators,
-    private readonly allApplyEntries: () => boolean,
   ) {
     super(duty);
   }
@@ -24,7 +23,6 @@ export class SeedEntries extends RetriedDuty {
   protected async attempt(isOver: () => boolean): Promise<string | undefined> {
     const { view, propose } = this.duty;
     const missing = this.configured().filter(({ kind, name }) => !view.tables.entries.get(kind, name));
-    if (missing.length > 0 && !this.allApplyEntries()) return 'not all servers are known to be of this version';
     for (const entry of missing) {
       if (isOver()) return undefined;
       const result = await propose({ type: 'entry-set', ...entry, cas: 0 }, FROM_CONFIGURATION);

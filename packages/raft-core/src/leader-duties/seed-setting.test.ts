@@ -1,15 +1,10 @@
 import { DutyWorld } from '../testing/duty-world';
 import { SeedSetting } from './seed-setting';
 
-test('a setting is stored once every server knows it, and never replaces the stored one', async () => {
+test('a setting is stored once, and never replaces the stored one', async () => {
   const world = new DutyWorld();
-  let allKnowIt = false;
-  const seed = (value: string): void =>
-    new SeedSetting({ name: 'x', value }, world.collaborators, () => allKnowIt).begin();
+  const seed = (value: string): void => new SeedSetting({ name: 'x', value }, world.collaborators).begin();
   seed('1');
-  await world.settle(5_000);
-  expect(world.proposed).toEqual([]);
-  allKnowIt = true;
   await world.settle(1_000);
   seed('2');
   await world.settle(1_000);

@@ -9,8 +9,6 @@ export class SeedSetting extends RetriedDuty {
   constructor(
     private readonly configured: Pick<SettingCommand, 'name' | 'value'>,
     duty: DutyCollaborators,
-    /** Whether all servers know the setting. */
-    private readonly allKnowIt = (): boolean => true,
   ) {
     super(duty);
     this.name = `seed-${configured.name}`;
@@ -19,7 +17,6 @@ export class SeedSetting extends RetriedDuty {
   protected async attempt(): Promise<string | undefined> {
     const { view, propose } = this.duty;
     if (setting(view.tables, this.configured.name).value) return undefined;
-    if (!this.allKnowIt()) return 'not all servers are known to be of this version';
     const result = await propose({ type: 'setting', ...this.configured, cas: 0 }, FROM_CONFIGURATION);
     return result.kind === 'applied' ? undefined : result.reason;
   }

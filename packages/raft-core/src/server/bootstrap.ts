@@ -25,7 +25,6 @@ const BOOTSTRAP_TERM = 1;
 
 /** The state of another server before there is a leader. */
 export interface BootstrapState {
-  /** Servers up to 0.5.1 do not name themselves. */
   readonly serverId?: string | undefined;
   readonly term: number;
   /** Its configuration; empty if it has none. */

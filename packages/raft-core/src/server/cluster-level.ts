@@ -1,11 +1,15 @@
-import { COMPRESSION_LEVEL, LEVEL_MARKS, LEVEL_SETTING, RELEASED_LEVEL, type LevelMark } from '@tribune/model';
-import type { ReadTables, View } from '@tribune/state-store';
+import { LEVEL_SETTING, OLDEST_PEER } from '@tribune/model';
+import { Changes } from '@tribune/platform';
+import type { ReadTables, StateMachine } from '@tribune/state-store';
 import type { LanMembers } from './lan-members';
 
 /** Answers "do all servers know this?" with one number. The levels are listed in `model/src/cluster-level.ts`. */
 export class ClusterLevel {
+  /** The leader notifies this when it has raised the level, and when it stops leading. */
+  readonly attempts = new Changes();
+
   constructor(
-    private readonly view: View,
+    private readonly machine: Pick<StateMachine, 'enforcedLevel' | 'view'>,
     private readonly members: Pick<LanMembers, 'lowestLevel' | 'serverById'>,
     /** The ids of the servers in the Raft configuration. */
     private readonly peers: () => readonly string[],
@@ -17,27 +21,24 @@ export class ClusterLevel {
    */
   get current(): number {
     const { members } = this;
-    const stored = storedLevel(this.view.tables);
-    if (stored >= members.lowestLevel) return members.lowestLevel;
-    return this.peers().every((id) => members.serverById(id)) ? members.lowestLevel : stored;
+    const known = Math.max(this.reached, OLDEST_PEER.level);
+    if (known >= members.lowestLevel) return members.lowestLevel;
+    return this.peers().every((id) => members.serverById(id)) ? members.lowestLevel : known;
   }
 
-  /** Whether newer tables would give the same level. */
-  get isCertain(): boolean {
-    return this.current === this.members.lowestLevel;
+  /** The level of the state. A restored backup can name a lower one than the cluster has enforced, or a higher one. */
+  get reached(): number {
+    return Math.min(storedLevel(this.machine.view.tables), this.machine.enforcedLevel);
+  }
+
+  /** While the state is below the level of the oldest peer, this resolves when it is worth asking again. */
+  raising(): Promise<void> | undefined {
+    if (this.reached >= OLDEST_PEER.level) return undefined;
+    return new Promise((resolve) => {
+      const unfollow = this.attempts.follow(() => resolve(unfollow()));
+    });
   }
 }
 
-/** The level that all servers once had. */
-export function storedLevel(tables: ReadTables): number {
-  const setting = tables.settings.get(LEVEL_SETTING);
-  if (setting) return Number(setting.value);
-  const missing = LEVEL_MARKS.find((mark) => !hasMark(tables, mark));
-  return missing ? missing.level - 1 : RELEASED_LEVEL;
-}
-
-/** Whether no server can be rolled back to a release that does not read compressed values. */
-export const mayCompress = ({ tables }: View): boolean => storedLevel(tables) >= COMPRESSION_LEVEL;
-
-export const hasMark = ({ entries, settings }: ReadTables, { kind, name }: LevelMark): boolean =>
-  (kind === undefined ? settings.get(name) : entries.get(kind, name)) !== undefined;
+/** The level that all servers once had, or 0 if the state has none as a number. */
+export const storedLevel = ({ settings }: ReadTables): number => Number(settings.get(LEVEL_SETTING)?.value ?? 0);

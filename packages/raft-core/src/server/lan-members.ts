@@ -4,9 +4,11 @@ import {
   hasSeparateGossip,
   isOfConsul,
   LEVEL,
+  memberRefusal,
   MISSING_TAG,
   missingComponents,
   nodeOfMember,
+  OLDEST_PEER,
   RESTART_TAG,
   serverOf,
   servingTags,
@@ -27,6 +29,8 @@ export interface GossipServer extends ServerTags {
   readonly name: StoredName;
   /** A server without its `raft-core` has failed, even if its `gossip` is alive. */
   readonly status: MemberStatus;
+  /** It runs, but is older than the oldest peer of this release. */
+  readonly isRefused?: boolean;
 }
 
 /** Whether a server is known to have the log of this cluster or none (`own`), or that of another cluster. */
@@ -93,9 +97,13 @@ export class LanMembers implements Startable {
     return this.byName.get(name);
   }
 
-  /** The servers, without those of other clusters. */
+  /** The servers, without those of other clusters and those that are refused. */
   servers(): readonly GossipServer[] {
-    return this.allServers().filter(({ id }) => this.standingOf(id) !== 'foreign');
+    return this.allServers().filter(({ id, isRefused }) => !isRefused && this.standingOf(id) !== 'foreign');
+  }
+
+  isRefused(id: string): boolean {
+    return this.serverById(id)?.isRefused === true;
   }
 
   allServers(): readonly GossipServer[] {
@@ -153,7 +161,8 @@ export class LanMembers implements Startable {
     const tags = isOfConsul(member) ? undefined : serverOf({ ...member, tags: servingTags(member.tags) });
     if (!tags || tags.id === '' || tags.datacenter !== this.datacenter) return undefined;
     const isDead = member.status === 'alive' && missingComponents(member.tags).includes('raft-core');
-    return { ...tags, name: member.name, status: isDead ? 'failed' : member.status };
+    const isRefused = member.status === 'alive' && memberRefusal(member) !== undefined;
+    return { ...tags, name: member.name, status: isDead ? 'failed' : member.status, ...(isRefused && { isRefused }) };
   }
 
   /** If several use the id (a copied data directory), the one at `knownAddress`, the address in the configuration. */
@@ -214,7 +223,7 @@ export class LanMembers implements Startable {
 
   private compareLevels(): void {
     const servers = this.servers().filter(({ status }) => status !== 'left');
-    this.lowest = Math.min(LEVEL, ...servers.map(({ level }) => level));
+    this.lowest = Math.max(OLDEST_PEER.level, Math.min(LEVEL, ...servers.map(({ level }) => level)));
   }
 
   private notify(change: MemberChange): void {

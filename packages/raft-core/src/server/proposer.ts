@@ -64,19 +64,16 @@ export class Proposer {
     // Consensus may be in the middle of a turn, which has ended after this wait.
     const verdict = await first;
     const mayWait = write.source === 'process' || write.source === 'client';
-    const result = mayWait ? await this.followLeader(write, verdict) : undefined;
+    const result = typeof verdict !== 'string' ? verdict : mayWait ? await this.followLeader(write) : undefined;
     return this.counted(result ?? NO_LEADER, write, waitedMs + this.clock.monotonicMs() - startedMs);
   }
 
-  private followLeader(write: Write, first: Verdict): Promise<ProposeResult | undefined> {
-    let verdict = first;
+  private followLeader(write: Write): Promise<ProposeResult | undefined> {
     const admitAgain = async (): Promise<ProposeResult | undefined> => {
-      verdict = await new Promise<Verdict>((resolve) => this.admission.admit(write, resolve));
-      return typeof verdict === 'string' ? undefined : verdict;
+      const verdict = await new Promise<Verdict>((resolve) => this.admission.admit(write, resolve));
+      return verdict === 'forward' ? undefined : verdict;
     };
     const forward = async (leader: StateApi): Promise<ProposeResult | undefined> => {
-      const result = verdict === 'later' ? await admitAgain() : undefined;
-      if (verdict !== 'forward') return result;
       const answer = await leader.propose(write.bytes, write.by.token ?? '', write.by.origin);
       return answer.kind === 'noLeader' ? undefined : answer;
     };

@@ -267,7 +267,7 @@ class Server implements RaftServer {
 
   serve(grpc: GrpcServer): void {
     const { audit } = this.replicated;
-    const state: Omit<Implementation<StateProto['State']>, 'readKeys'> = {
+    const state: Implementation<StateProto['State']> = {
       ...this.service.implementation(),
       stateHashes: unary(({ index }) => hashesAnswer(audit.hashesAt(Number(index)))),
     };

@@ -22,7 +22,7 @@ const BEHIND_MS = 250;
 export class ReadFence {
   /** The revision of the first fence that was confirmed. It includes every write from before the start of this server. */
   firstRevision = Infinity;
-  /** For the time without a leader, and for leaders of earlier versions. */
+  /** For the time without a leader. */
   private readonly routed = new Coalesced(() => this.route());
   private readonly confirmed: Count;
   private last: { readonly key: Promise<ReadIndexOutcome> | number; readonly fence: Promise<FenceResult> } | undefined;

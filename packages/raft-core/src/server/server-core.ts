@@ -17,7 +17,7 @@ import { Admission } from './admission/admission';
 import { FairShare } from './admission/fair-share';
 import { MemoryGuard } from './admission/memory-guard';
 import { TenantAdmission } from './admission/tenancy/tenant-admission';
-import { ClusterLevel, mayCompress } from './cluster-level';
+import { ClusterLevel } from './cluster-level';
 import { LeaderGate } from './leader-gate';
 import { ExpectBootstrap } from './bootstrap';
 import { ForeignServers } from './identity/foreign-servers';
@@ -68,7 +68,10 @@ export class ServerCore {
       clock,
       logger: logger.child('raft'),
     });
-    const node = (this.node = raftNode(parts, new MessageGate(parts.identity, this.foreign)));
+    const node = (this.node = raftNode(
+      parts,
+      new MessageGate(parts.identity, this.foreign, (id) => members.isRefused(id)),
+    ));
     this.keyRules = new KeyRulesCheck(replicated.machine.view, parts.access);
     const addressOf = (id: string): string | undefined => members.serverById(id)?.rpcAddress;
     const agentCount = (): number => replicated.machine.view.tables.nodes.size;
@@ -81,7 +84,7 @@ export class ServerCore {
     ));
     this.gate = new LeaderGate(node);
     const peers = (): readonly string[] => (node.isStarted ? node.status().peers.map(({ id }) => id) : []);
-    const level = new ClusterLevel(replicated.machine.view, members, peers);
+    const level = new ClusterLevel(replicated.machine, members, peers);
     this.proposer = new Proposer(this.admissionAt(level), router, clock, metrics);
     this.fence = new ReadFence(node, replicated.machine, router, clock, metrics);
     const control = {
@@ -215,7 +218,6 @@ export class ServerCore {
         members.servers().flatMap(({ status, memory }) => (status !== 'left' && memory ? [memory] : [])),
       ),
       isOnOneMachine: isLoopback(splitHostPort(options.advertiseAddress)?.host ?? options.advertiseAddress),
-      hasCaughtUp: () => this.hasCaughtUp,
       isHandingOver: () => this.isStopping || this.router.isTransferring,
     });
   }
@@ -254,13 +256,12 @@ interface StoreParts {
   readonly collaborators: Pick<RaftServerCollaborators, 'logger'>;
 }
 
-export function storesOf({ options, dataDir, collaborators: { logger } }: StoreParts, compresses?: () => boolean) {
+export function storesOf({ options, dataDir, collaborators: { logger } }: StoreParts) {
   return {
     logStore: new LevelLogStore({
       directory: join(dataDir, 'log'),
       serverId: options.id,
       headFile: headFileIn(options.identityDir ?? dataDir),
-      mayCompress: compresses,
     }),
     snapshotStore: new FileSnapshotStore(join(dataDir, 'snapshots'), logger.child('snapshot')),
   };
@@ -277,7 +278,7 @@ function raftNode(parts: ServerParts, gate: MessageGate): RaftNode {
   return new RaftNode(
     { ...options.raft, id: options.id, address, multiplier: options.raftMultiplier ?? 1 },
     {
-      ...storesOf(parts, () => mayCompress(parts.replicated.machine.view)),
+      ...storesOf(parts),
       ballast: keepsReserve ? new BallastFile(join(parts.dataDir, 'ballast'), BALLAST_BYTES) : undefined,
       transport,
       gate,

@@ -1,13 +1,10 @@
 import {
   AUTHORITY_CONFIGURATION,
   DEFAULT_VIRTUAL_NETWORK,
-  ENTRIES_LEVEL,
   FEATURE_GATE_SETTING,
-  FEATURE_GATES_LEVEL,
   LINKED_ADDRESSES,
   PEER_ADDRESSES,
   TENANCY,
-  TENANCY_LEVEL,
   VIRTUAL_ADDRESS_POOL,
 } from '@tribune/model';
 import { decodeOutcome, encodeCommand, type Command } from '@tribune/state-store';
@@ -93,7 +90,6 @@ export function serverDuties(
   const votes = new ServerVotes(health, settings, duty.view);
   const forceLeave = (name: string): Promise<unknown> => collaborators.membership.forceLeave('lan', name, false);
   const { autopilot, featureGates, certificateAuthority, primaryDatacenter = datacenter } = options;
-  const allApplyEntries = (): boolean => level.current >= ENTRIES_LEVEL;
   const isSecondary = primaryDatacenter !== datacenter;
   const configuration = certificateAuthority && initialConfiguration(certificateAuthority);
   const ownEntries = [
@@ -102,32 +98,18 @@ export function serverDuties(
     { ...PEER_ADDRESSES, value: '{}' },
     ...(configuration ? [{ ...AUTHORITY_CONFIGURATION, value: JSON.stringify(configuration) }] : []),
   ];
-  const seeds = new SeedEntries(
-    () => [...ownEntries, ...(isSecondary ? [] : (inForce().seedEntries ?? []))],
-    duty,
-    allApplyEntries,
-  );
+  const seeds = new SeedEntries(() => [...ownEntries, ...(isSecondary ? [] : (inForce().seedEntries ?? []))], duty);
   const duties = [
-    new RaiseLevel(level, replicated.machine, duty),
-    new KeepClusterId(identity, collaborators.random, duty, allApplyEntries),
-    ...(options.enablesTenancy && !isSecondary
-      ? [
-          new SeedEntries(
-            () => [{ ...TENANCY, value: '{}' }],
-            duty,
-            () => level.current >= TENANCY_LEVEL,
-          ),
-        ]
-      : []),
-    new KeepVirtualNetwork(options.virtualNetwork ?? DEFAULT_VIRTUAL_NETWORK, duty, allApplyEntries),
-    // With the pool, services get virtual addresses: from the moment when every server knows how to assign them.
+    new RaiseLevel(level, duty),
+    new KeepClusterId(identity, collaborators.random, duty),
+    ...(options.enablesTenancy && !isSecondary ? [new SeedEntries(() => [{ ...TENANCY, value: '{}' }], duty)] : []),
+    new KeepVirtualNetwork(options.virtualNetwork ?? DEFAULT_VIRTUAL_NETWORK, duty),
     seeds,
     ...(access.isEnabled
       ? [
           new CreateAccessObjects(options.accessControl?.initialManagementToken ?? '', {
             ...{ ...duty, isSecondary },
             random: collaborators.random,
-            allApplyEntries,
           }),
           new ExpireTokens(duty, isSecondary),
           new ReleaseRuledLocks(approvals, duty),
@@ -135,22 +117,16 @@ export function serverDuties(
       : []),
     ...(autopilot ? [new SeedSetting({ name: AUTOPILOT_SETTING, value: autopilotJson(autopilot) }, duty)] : []),
     ...(featureGates
-      ? [
-          new SeedSetting(
-            { name: FEATURE_GATE_SETTING, value: JSON.stringify(featureGates) },
-            duty,
-            () => level.current >= FEATURE_GATES_LEVEL,
-          ),
-        ]
+      ? [new SeedSetting({ name: FEATURE_GATE_SETTING, value: JSON.stringify(featureGates) }, duty)]
       : []),
     // The authority of a secondary datacenter, and the status of gateways and routes, come from the primary one.
     ...(configuration && !isSecondary
       ? [
           new MaintainCertificateAuthority(
             { clusterId: certificateAuthority?.clusterId, configuration },
-            { ...duty, random: collaborators.random, allApplyEntries },
+            { ...duty, random: collaborators.random },
           ),
-          new BindApiGateways(duty, allApplyEntries),
+          new BindApiGateways(duty),
         ]
       : []),
     new WhileCurrent(

@@ -5,7 +5,6 @@ import { HISTORY_PURGE } from '@tribune/model';
 import { sleep, type Clock } from '@tribune/platform';
 import { connectJournal, connectState, unavailable } from '@tribune/protocol';
 import { hasOtherTenants, tenantHistory, type View } from '@tribune/state-store';
-import { mayCompress } from './cluster-level';
 import type { RaftServerCollaborators, RaftServerOptions } from './options';
 
 /** Then the client asks another server. */
@@ -33,7 +32,6 @@ export function serverJournal({ options, collaborators, access, view, dataDir, o
       view.tables.entries.ofKind(HISTORY_PURGE).map((row) => ({ prefix: row.name, throughRevision: row.modifyIndex })),
     tenantHistory: (tenant) => tenantHistory(view.tables, tenant),
     isShared: () => hasOtherTenants(view.tables.entries),
-    mayCompress: () => mayCompress(view),
     serverToken: () => serverSecret(view.tables) ?? '',
   });
 }

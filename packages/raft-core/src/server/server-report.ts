@@ -3,7 +3,7 @@ import type { BootstrapState } from './bootstrap';
 import type { ClusterView } from './identity/kinship';
 import type { RaftServerCollaborators } from './options';
 
-/** What another server says about itself. Every released version answers, but only later ones than 0.3.0 name their cluster. */
+/** What another server says about itself. */
 export type ServerReport = BootstrapState & Omit<ClusterView, 'id'>;
 
 export async function reportOf(

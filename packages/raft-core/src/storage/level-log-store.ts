@@ -45,8 +45,6 @@ export interface LevelLogStoreOptions {
    * older copy. @default `head` in `directory`
    */
   readonly headFile?: string;
-  /** Whether large entries may be compressed, which older releases cannot read. @default no */
-  readonly mayCompress?: () => boolean;
 }
 
 export class LevelLogStore implements LogStore {
@@ -168,7 +166,7 @@ export class LevelLogStore implements LogStore {
     const before = entries[0] ? entries[0].index - 1 : (reset?.index ?? this.lastIndex);
     const isAtEnd = !reset && before === this.lastIndex;
     const previous = isAtEnd ? this.lastLink : await (reset ? this.removeAll(changes) : this.cutAfter(before, changes));
-    const stored = this.options.mayCompress?.() ? entries.map(compressedEntry) : entries;
+    const stored = entries.map(compressedEntry);
     const link = this.runs.write(stored, previous, (run) => changes.put(run));
     const last = entries.at(-1)?.index ?? before;
     await this.write(changes, {

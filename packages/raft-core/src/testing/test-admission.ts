@@ -1,5 +1,4 @@
 import { TokenResolver } from '@tribune/acl';
-import { LEVEL } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
 import { encodeCommand, type Command, type View } from '@tribune/state-store';
 import type { RaftNode } from '../node/raft-node';
@@ -25,7 +24,7 @@ export interface TestAdmissionParts extends Partial<Omit<AdmissionParts, 'node' 
 const ORIGIN = { node: 'client', address: '192.0.2.1', message: '' };
 const RULES = { defaultPolicy: 'deny', enableKeyListPolicy: false, datacenter: 'dc1' } as const;
 
-/** The production admission of one server whose access control denies by default, without limits and without older servers. */
+/** The production admission of one server whose access control denies by default, without limits. */
 export function testAdmission({ clock, schemas, ...parts }: TestAdmissionParts): Admit {
   const { node, view } = parts;
   const access = new RequestAccess(new TokenResolver(view, RULES, () => clock.wallMs()), view);
@@ -33,7 +32,7 @@ export function testAdmission({ clock, schemas, ...parts }: TestAdmissionParts):
     access,
     limits: { refusalOfWrite: () => undefined },
     revisionOf: (logIndex) => logIndex,
-    level: { current: LEVEL, isCertain: true },
+    level: { raising: () => undefined },
     leader: new LeaderGate(node),
     keyRules: new KeyRulesCheck(view, access, schemas),
     tenants: new TenantAdmission({
@@ -51,7 +50,6 @@ export function testAdmission({ clock, schemas, ...parts }: TestAdmissionParts):
       leave: () => undefined,
     },
     shares: { findingOn: () => undefined, leave: () => undefined },
-    hasCaughtUp: () => true,
     isHandingOver: () => false,
     ...parts,
   });

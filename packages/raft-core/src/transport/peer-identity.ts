@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { Metadata, status, type Client, type ServiceError } from '@grpc/grpc-js';
+import { Metadata, type Client } from '@grpc/grpc-js';
 import { foregroundClock, type Timer } from '@tribune/platform';
 import { callUnary, type Ask, type RaftProto } from '@tribune/protocol';
 import type { ServerId } from '../core/message';
@@ -79,9 +79,8 @@ export class PeerIdentity {
       const { confirmed } = await ask('confirmPeer', { from: this.id, nonce });
       if (confirmed) this.confirmed.set(from, nonce);
       return confirmed;
-    } catch (error) {
-      // The named server is of an earlier version, which has no nonces.
-      return (error as ServiceError).code === status.UNIMPLEMENTED;
+    } catch {
+      return false;
     } finally {
       client.close();
     }

@@ -8,7 +8,7 @@ import { noLeader, type StateError } from './state-error';
 const CHECK_MS = 2_000;
 /** A server that has not heard from its leader for this long is suspect. */
 const SILENT_MS = 2_000;
-/** The pause after a fence that succeeded. Older servers never confirm a view, so their clients ask at this interval. */
+/** The pause after a fence that succeeded. */
 const PAUSE_MS = 5_000;
 /** A fence gets this much longer than requests wait for a leader. */
 const MARGIN_MS = 1_000;

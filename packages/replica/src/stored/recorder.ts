@@ -218,7 +218,7 @@ export class AnswerRecorder {
     if (this.options.isUnchecked()) return 'the servers have ACLs, and this agent lacks acl.enabled';
     if (replica.shows(topic)) return isVacant(replica.view.tables, topic) ? 'it has no instances' : undefined;
     return permits.hasAcls
-      ? 'the DNS token may not read all of its instances, their nodes and their proxies, or a server up to 0.5.0 has a rate limit'
+      ? 'the DNS token may not read all of its instances, their nodes and their proxies'
       : 'the cache has no room for it';
   }
 

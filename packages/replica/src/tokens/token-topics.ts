@@ -15,8 +15,6 @@ export interface TokenOptions {
   readonly defaultPolicy: string;
   /** Without a server, permits stay valid for this long. */
   readonly offlineMs: number;
-  /** Returns whether gossip knows a server with ACLs. @default false */
-  readonly serversHaveAcls?: () => boolean;
 }
 
 export interface TokenFeed {
@@ -58,7 +56,7 @@ const COUNTED_KEEP_MS = 660_000;
 /** A refusal is not questioned for this long. */
 const REFUSED_MS = 30_000;
 const REBUILT_REFUSED_MS = 1_000;
-/** Without ACLs, a server up to 0.5.0 can send a topic of any size, so the agent rarely asks again for one that did not fit. */
+/** A topic that did not fit is expensive to send, so the agent rarely asks for it again. */
 const OVERSIZED_MS = 600_000;
 /** While the cache is this small, it takes the topic of every stale read, whose client will also ask during an outage. */
 const FEW_LEASES = 128;
@@ -96,8 +94,6 @@ export class TokenTopics implements Permits {
   /** The end of each refusal, on the monotonic clock. */
   private readonly refused = new BoundedMap<string, number>({ sizeMax: LEASES_MAX });
   private server: 'unknown' | 'serves' | 'declines' = 'unknown';
-  /** Without ACLs, a server up to 0.4.0 follows no token. */
-  private followsTokens = false;
   private readonly admission = new Admission();
   private readonly sizes: TopicSizes;
   private lastId = BEFORE_TOKEN_IDS;
@@ -225,10 +221,7 @@ export class TokenTopics implements Permits {
     (expiresMs === Infinity || this.feed.clock.wallMs() <= expiresMs);
 
   private meet({ defaultPolicy }: FeedEvent & { kind: 'progress' }): void {
-    // Without ACLs, a server up to 0.4.0 names no policy.
-    const policy = defaultPolicy ?? (this.options.serversHaveAcls?.() ? undefined : NO_ACLS);
-    this.server = policy === this.options.defaultPolicy ? 'serves' : 'declines';
-    this.followsTokens = defaultPolicy !== undefined;
+    this.server = defaultPolicy === this.options.defaultPolicy ? 'serves' : 'declines';
     this.areUnrestricted = this.areServed && !this.hasAcls;
     for (const lease of this.leases.values()) {
       lease.isCounted = false;
@@ -324,17 +317,14 @@ export class TokenTopics implements Permits {
     return (this.lastId = idAfter(this.lastId, this.leases));
   }
 
-  /**
-   * Without ACLs, the agent names a token only for keys, because a server of 0.5.0 checks the size of a topic only then. For other topics
-   * it names none, because that server would withhold them under a rate limit.
-   */
+  /** Without ACLs, the agent names a token only for keys, where it decides on canary values. */
   private send(lease: Lease): void {
-    const { feed, hasAcls, followsTokens } = this;
+    const { feed, hasAcls } = this;
     if (lease instanceof TopicLease) {
-      const tokenId = hasAcls || (followsTokens && lease.topic.kind === 'kvPrefix') ? lease.token.id : undefined;
+      const tokenId = hasAcls || lease.topic.kind === 'kvPrefix' ? lease.token.id : undefined;
       return feed.send({ ...feed.subscription(lease.id, lease.topic), forCache: true, tokenId });
     }
-    if (followsTokens) feed.send({ kind: 'token', id: lease.id, secret: lease.secret, ...lease.place });
+    feed.send({ kind: 'token', id: lease.id, secret: lease.secret, ...lease.place });
     if (!hasAcls) this.grant(lease, NO_ACLS);
   }
 

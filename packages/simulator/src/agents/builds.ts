@@ -3,7 +3,7 @@ import { OWN_CHECKOUT } from '../machine/process';
 import type { Builds } from './rollout';
 
 interface Tooling {
-  readonly RELEASES: readonly { readonly commit: string; readonly isUnreleased?: true }[];
+  readonly PREVIOUS_RELEASE: { readonly commit: string };
   checkout(commit: string): string;
 }
 
@@ -14,7 +14,7 @@ const directoryOf = (build: string): string =>
 
 /** Builds the checkouts of a run. Each is given as a commit or a directory, and the previous one defaults to the newest release. */
 export function buildsOf({ current, previous }: Builds, isUpgrade: boolean): Builds {
-  const newest = (): string => tooling('releases.mjs').RELEASES.findLast(({ isUnreleased }) => !isUnreleased)!.commit;
+  const newest = (): string => tooling('releases.mjs').PREVIOUS_RELEASE.commit;
   return {
     current: current && directoryOf(current),
     previous: isUpgrade ? directoryOf(previous ?? newest()) : undefined,

@@ -36,6 +36,5 @@ export function hasFirstQuota(tables: Tables, tenant: Tenant): boolean {
 /** Returns a namespace's quota in the form that keeps its meaning when the namespace is written again. */
 export function keptQuota(tables: Tables, tenant: Tenant): Quota | undefined {
   const quota = namespaceOf(tables, tenant)?.Quota;
-  // A leader of 0.2.0 would take a version for a change of the quota, which only operators may make.
-  return hasFirstQuota(tables, tenant) && secondVersionSince(tables) < Infinity ? { ...quota, Version: 1 } : quota;
+  return hasFirstQuota(tables, tenant) ? { ...quota, Version: 1 } : quota;
 }

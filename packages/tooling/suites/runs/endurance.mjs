@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { root } from '../../bin/installation.mjs';
 import { runAcceptance, runNode } from '../acceptance.mjs';
 import { makePackages, packagesOf } from '../release-checkout.mjs';
-import { VERSIONS } from '../releases.mjs';
+import { PREVIOUS_RELEASE } from '../releases.mjs';
 
 /** @param {readonly string[]} args */
 async function readOptions(args) {
@@ -19,7 +19,7 @@ async function readOptions(args) {
 /** @type {import('../acceptance.mjs').Run} */
 export async function runEndurance(args) {
   const options = await readOptions(args);
-  const from = resolve(options.from ?? packagesOf(Object.values(VERSIONS).at(-1)));
+  const from = resolve(options.from ?? packagesOf(PREVIOUS_RELEASE.commit));
   const to = resolve(options.to ?? makePackages(root));
   if (options.hosts) return runNode(['packages/bench/bin/endurance.mjs', ...args, '--from', from, '--to', to]);
   return runAcceptance('endurance', {

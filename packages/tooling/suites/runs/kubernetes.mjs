@@ -5,7 +5,7 @@ import { envoyBinary } from '../../bin/envoy.mjs';
 import { root } from '../../bin/installation.mjs';
 import { optionsIn, runAcceptance, wordsIn } from '../acceptance.mjs';
 import { checkout } from '../release-checkout.mjs';
-import { VERSIONS } from '../releases.mjs';
+import { PREVIOUS_RELEASE } from '../releases.mjs';
 
 /** @type {(args: readonly string[]) => string[]} */
 function selectedFiles(args) {
@@ -20,8 +20,8 @@ export const selectsHashicorpChart = (args) => selectedFiles(args).some((file) =
 /** @type {import('../acceptance.mjs').Run} */
 export function runKubernetes(args) {
   const files = selectedFiles(args);
-  const releases = files.some((file) => file.startsWith('upgrade')) ? Object.entries(VERSIONS) : [];
-  const checkouts = Object.fromEntries(releases.map(([version, commit]) => [version, checkout(commit)]));
+  const { version, commit } = PREVIOUS_RELEASE;
+  const checkouts = files.some((file) => file.startsWith('upgrade')) ? { [version]: checkout(commit) } : {};
   const variables = {
     TRIBUNE_KUBERNETES: JSON.stringify(checkouts),
     ...(selectsHashicorpChart(args) && { TRIBUNE_ENVOY: envoyBinary() }),

@@ -64,7 +64,7 @@ export class Application {
   }
 }
 
-/** A write that is in flight when its server stops has an unknown outcome. 0.2.0 and Consul have other words for that. */
+/** A write that is in flight when its server stops has an unknown outcome. Consul has other words for that. */
 const UNKNOWN_OUTCOME =
   / write: .*(may or may not|UNAVAILABLE: (read ECONNRESET|Connection dropped)|leadership (lost|transfer))/;
 

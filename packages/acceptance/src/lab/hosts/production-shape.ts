@@ -87,11 +87,6 @@ async function createTokens({ first, hosts, web }: HostCluster): Promise<void> {
     });
 }
 
-/** Makes gossip wait ten times longer before a node fails. */
-export async function delayFailures({ hosts }: HostCluster): Promise<void> {
-  for (const host of hosts) await host.write('/etc/tribune.d/gossip.json', { gossip_lan: { suspicion_mult: 40 } });
-}
-
 /** Starts the installed program with TLS, gossip encryption, default-deny ACLs and restricted tokens. */
 export async function startInProductionShape(cluster: HostCluster, program: Program = 'tribune'): Promise<void> {
   const { first, servers, clients, web } = cluster;

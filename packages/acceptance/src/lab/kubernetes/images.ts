@@ -87,10 +87,7 @@ export async function agentImage(checkout = ROOT): Promise<Image> {
     'packages/tooling/bundle/code-cache.cjs',
     '.dockerignore',
   ];
-  // The entry point of 0.2.0 would refuse the variable that keeps the agent away from metadata services.
   const script = `mkdir context; tar -C '${checkout}' --exclude dist/packages -c ${paths.join(' ')} | tar -xC context
-    entry=context/deploy/docker/docker-entrypoint.sh
-    grep -q CLOUD_METADATA $entry || sed -i 's/^VARIABLES="/&CLOUD_METADATA /' $entry
     base=$(buildah pull --quiet 'docker-archive:${await baseArchive()}')
     build --file context/deploy/Dockerfile --target agent --build-arg NODE_IMAGE=$base --build-arg TOOLS= context`;
   const version = versionOf(checkout);

@@ -87,7 +87,6 @@ const SAMPLES: Partial<Record<OperationName, readonly Sample[]>> = {
   'GET /v1/operator/utilization': [{ status: 404 }],
   'GET /v1/internal/federation-state/{datacenter}': [{ parts: { datacenter: 'dc1' } }],
   'GET /v1/internal/federation-states/mesh-gateways': [{ needs: INSTANCE }],
-  'GET /v1/internal/peering/exports': [{ status: 403 }],
   'GET /v1/internal/ui/service-topology/{service}': queries('kind='),
   'GET /v1/internal/ui/gateway-services-nodes/{gateway}': [{ parts: { gateway: '$-in' } }],
   'GET /v1/internal/ui/gateway-intentions/{gateway}': [{ parts: { gateway: '$-in' } }],

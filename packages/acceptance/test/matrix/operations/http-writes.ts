@@ -176,8 +176,6 @@ const mesh: Samples = {
     body: ({ name, ids }) => ({ PeerName: `${name}-other`, PeeringToken: ids.peeringToken }),
     whyOnlyDenied: 'It needs a second cluster.',
   },
-  'POST /v1/internal/peering/introduce': { body: constant({}), status: 403 },
-  'POST /v1/internal/peering/terminate': {},
 };
 
 const token = { given: ['token'], shownBy: ({ accessor }: Subject) => `acl/token/${accessor}` } as const;

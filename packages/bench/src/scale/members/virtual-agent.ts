@@ -73,10 +73,15 @@ export class VirtualAgent implements Member {
       {
         node: localNodeOf(plan, member),
         services: Array.from({ length: plan.instancesPerAgent }, (_, place) => this.definition(place)),
-        tokens: { agent: secretOf(node) },
         syncWaitMs: 0,
       },
-      { ...ports, state, view: this.view, isViewPartial: () => true },
+      {
+        ...ports,
+        state,
+        view: this.view,
+        isViewPartial: () => true,
+        tokens: { secretOf: (name) => (name === 'agent' ? secretOf(node) : '') },
+      },
     );
   }
 

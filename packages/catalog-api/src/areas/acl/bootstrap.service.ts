@@ -74,16 +74,15 @@ export class BootstrapService {
     return this.read((tables) => tokenJson(tables, tables.entries.get(entry.kind, entry.name)!, true, hasTenants));
   }
 
-  /** Whoever had a management token could read this secret from a snapshot. A leader up to 0.5.0 refuses to replace it. */
+  /** Whoever had a management token could read this secret from a snapshot. If this fails, the new token is still returned. */
   private async replaceServerSecret(by: Requester): Promise<void> {
     try {
       const index = await this.read(({ settings }) => settings.get(SERVER_TOKEN_SETTING)?.modifyIndex);
       await this.writes.ask(serverTokenCommand(this.random.uuid(), index), by);
     } catch (error) {
-      this.logger.warn(
-        "the servers' own token was not replaced; reset the bootstrap again once all servers are upgraded",
-        { reason: messageOf(error) },
-      );
+      this.logger.warn("the servers' own token was not replaced; reset the bootstrap again", {
+        reason: messageOf(error),
+      });
     }
   }
 

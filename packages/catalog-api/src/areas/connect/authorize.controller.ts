@@ -70,7 +70,7 @@ export class AuthorizeController {
       family: 'plain',
       cacheable: true,
       alwaysCached: true,
-      // An older server does not announce its policy, which can differ from this agent's.
+      // Until a server has announced its policy, this agent does not know whether its own is the same.
       needsServerSettings: (tables) =>
         !this.meshDefault.announced && !this.decide(new StoredEntries(tables), connection).intention,
       variant: JSON.stringify([source, destination, byDefault.variant]),

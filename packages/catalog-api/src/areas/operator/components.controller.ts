@@ -101,7 +101,6 @@ function announcedBy({ tags, status }: Member): readonly ComponentStatus[] {
       ...unreported(kind, state, reason),
       version,
       isOwner: kind === tags[OWNER_TAG],
-      needsVolume: state === 'running' && version === '',
     };
   });
 }
@@ -120,5 +119,4 @@ const rowsOf = (node: string, components: readonly ComponentStatus[]): readonly 
     Addresses: one.addresses,
     Owner: one.isOwner,
     Replica: one.isReplica,
-    NeedsVolume: one.needsVolume,
   }));

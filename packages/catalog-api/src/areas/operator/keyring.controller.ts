@@ -98,7 +98,7 @@ export class KeyringController {
     throw serverError(`${errors} occurred:\n${problems.map((problem) => `\t* ${problem}\n`).join('')}\n`);
   }
 
-  /** Servers of earlier versions also answer for the WAN pool, which has been asked here. */
+  /** Consul's servers also answer for the WAN pool, which has been asked here. */
   private async poolsOf(datacenter: string, call: Call, body: Buffer): Promise<Pools> {
     const url = `/v1/operator/keyring?forwarded&relay-factor=${relayFactorOf(call.query)}`;
     try {

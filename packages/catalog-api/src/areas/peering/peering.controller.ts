@@ -1,20 +1,9 @@
 import { Controller, Inject } from '@nestjs/common';
-import { AccessError, may, serverSecret, toRead, toWrite } from '@tribune/acl';
+import { may, toRead, toWrite } from '@tribune/acl';
 import { entriesIndex, ENTRY_TOPICS, ENTRY_WATCHES } from '@tribune/config-entry/stored-entries';
-import {
-  namedExports,
-  peeringWithSecret,
-  PEER_SECRET,
-  peeringNamed,
-  peeringOf,
-  shownPeering,
-  Peers,
-  PeerStreams,
-  usesStreams,
-  type Exports,
-} from '@tribune/federation';
-import { establishRequest, introduction, peeringRecord, tokenRequest, type Type } from '@tribune/http-api';
-import { chain, type Caller } from '@tribune/pipeline';
+import { namedExports, peeringNamed, peeringOf, shownPeering, PeerStreams, type PeerStatus } from '@tribune/federation';
+import { establishRequest, peeringRecord, tokenRequest, type Type } from '@tribune/http-api';
+import { chain } from '@tribune/pipeline';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
 import { partitionOfName, PEERING } from '@tribune/model';
 import {
@@ -34,16 +23,15 @@ import { empty, json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
-import { QueryRun, type QueryResources } from '../../http/queries/query-run';
-import { OPTIONS, QUERY_RESOURCES } from '../../http/tokens';
+import type { QueryRun } from '../../http/queries/query-run';
+import { OPTIONS } from '../../http/tokens';
 import { ServiceSummary, summaryJson } from '../ui/service-summary';
-import { EarlierPeerings } from './earlier-peerings';
-import { exportWatches, PeerExports, wildcardServices } from './peer-exports';
-import { PeeringContact } from './peering-contact';
+import { exportsTo, exportWatches, wildcardServices } from './peer-exports';
 import { PeeringService } from './peering.service';
 
 const TOPICS = [{ kind: 'entries', of: PEERING }] as const;
 const EXPORT_TOPICS = [...TOPICS, ...ENTRY_TOPICS, { kind: 'catalog' }] as const;
+const NO_STREAM: PeerStatus = { isFailing: true, imported: [], heardMs: 0 };
 const PARTITIONS = 'Partitions are a Consul Enterprise feature';
 
 /** Clusters that exchange services with this one. */
@@ -51,13 +39,9 @@ const PARTITIONS = 'Partitions are a Consul Enterprise feature';
 export class PeeringController {
   constructor(
     private readonly peerings: PeeringService,
-    private readonly earlier: EarlierPeerings,
-    private readonly contact: PeeringContact,
     private readonly streams: PeerStreams,
-    private readonly peers: Peers,
     private readonly reads: Reads,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
-    @Inject(QUERY_RESOURCES) private readonly resources: QueryResources,
   ) {}
 
   @Serves('GET /v1/peerings')
@@ -135,42 +119,6 @@ export class PeeringController {
     return json({});
   }
 
-  /** For the other cluster: the services that are exported to it. */
-  @Serves('GET /v1/internal/peering/exports')
-  async exports(call: Call): Promise<Reply> {
-    const run = QueryRun.of(this.resources, call);
-    const { tables, peering } = await this.earlier.read((current) => ({
-      tables: frozenTables(current),
-      peering: peeringWithSecret(current, secretOf(call)),
-    }));
-    if (!peering) throw new AccessError({ code: 'UNKNOWN_TOKEN' }, 'this cluster is not peered with yours');
-    const exported = await PeerExports.of(peering.Name, tables, run);
-    const exports: Exports = {
-      Services: exported.plainServices,
-      Contact: await this.contact.own(),
-      Mesh: await exported.mesh(this.options.datacenter, run),
-      PeerID: usesStreams(tables) ? peering.ID : undefined,
-    };
-    return json(exports);
-  }
-
-  /** For the other cluster, which has used our token. */
-  @Serves('POST /v1/internal/peering/introduce')
-  async introduce(call: Call): Promise<Reply> {
-    const { Datacenter, Secret, Contact } = await this.given(call, introduction);
-    const { addresses, authorities, serverName } = Contact;
-    const contact = { addresses: addresses ?? [], authorities: authorities ?? [], serverName };
-    await this.earlier.introduced(await this.server(call), secretOf(call), { Datacenter, Secret, Contact: contact });
-    return json({});
-  }
-
-  /** For the other cluster, which has deleted the peering. */
-  @Serves('POST /v1/internal/peering/terminate')
-  async terminate(call: Call): Promise<Reply> {
-    await this.earlier.terminated(secretOf(call));
-    return json({});
-  }
-
   @Serves('GET /v1/internal/ui/exported-services')
   exportedServices(call: Call): Answering | Promise<Answering> {
     const peer = call.query.get('peer');
@@ -178,7 +126,7 @@ export class PeeringController {
       if (peer === '') throw serverError('must provide PeerName');
       const peering = peeringNamed(tables, call.qualifyNode(peer));
       const exported = async (run: QueryRun): Promise<readonly StoredName[]> =>
-        peering ? (await PeerExports.of(peering.Name, frozenTables(tables), run)).services : [];
+        peering ? exportsTo(peering.Name, frozenTables(tables), run) : [];
       return {
         index: Math.max(entriesIndex(tables), latestEntryIndex(tables, [PEERING]), maxIndex(tables, 'services')),
         watch: [...ENTRY_WATCHES, `entries/${PEERING}`, 'services'],
@@ -206,7 +154,7 @@ export class PeeringController {
   private toJson(tables: ReadTables, row: EntryRow, services: readonly StoredName[], hasTenants: boolean): object {
     const peering = peeringOf(row);
     const { Name, stream } = peering;
-    const status = stream ? this.streams.status(peering) : this.peers.status(Name);
+    const status = stream ? this.streams.status(peering) : NO_STREAM;
     return peeringRecord.print(shownPeering(row, status, namedExports(tables, Name, services), hasTenants), hasTenants);
   }
 
@@ -217,7 +165,7 @@ export class PeeringController {
   ): Answering | Promise<Answering> {
     this.requireEnabled();
     // Answers are cached until a row changes, but show how the connections are, too.
-    const variant = `${this.peers.revision}/${this.streams.revision}`;
+    const variant = String(this.streams.revision);
     return this.reads.serve(call, {
       topics: TOPICS,
       access: needs(toRead.peering(call.qualifyNode(''))),
@@ -236,16 +184,9 @@ export class PeeringController {
     this.requireEnabled();
     return decodeBytes(call, await call.body(this.options.limits.bodyBytesMax), type, true, 'Body decoding failed: ');
   }
-
-  /** Another cluster has no permissions here; its secret is checked instead. */
-  private async server({ caller }: Call): Promise<Caller> {
-    return caller.as((await this.earlier.read(serverSecret)) ?? '');
-  }
 }
 
 function storedName(call: Call, peer: string, partition: string): StoredName {
   if (!call.hasTenants && !['', 'default'].includes(partition.toLowerCase())) throw serverError(PARTITIONS);
   return call.qualifyNode(peer, call.tenantWith({ partition }));
 }
-
-const secretOf = (call: Call): string => call.header(PEER_SECRET) ?? '';

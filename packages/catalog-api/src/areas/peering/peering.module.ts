@@ -5,7 +5,6 @@ import { Fence, Writes } from '@tribune/replica';
 import { constructed } from '../../http/constructed';
 import type { CatalogApiOptions } from '../../http/options';
 import { CLOCK, LOGGER, OPTIONS, RANDOM, VIEW } from '../../http/tokens';
-import { EarlierPeerings } from './earlier-peerings';
 import { gatewaysToPeers, PeeringContact } from './peering-contact';
 import { PeeringController } from './peering.controller';
 import { PeeringService } from './peering.service';
@@ -13,7 +12,6 @@ import { PeeringService } from './peering.service';
 export const peeringArea: ModuleMetadata = {
   controllers: [PeeringController],
   providers: [
-    EarlierPeerings,
     PeeringContact,
     PeeringService,
     constructed(ServerWrites, Writes, VIEW, OPTIONS),

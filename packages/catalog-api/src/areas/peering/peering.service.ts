@@ -9,10 +9,8 @@ import {
   exchangeSecret,
   peeringNamed,
   PeeringRows,
-  Peers,
   statusOf,
   trustDomainIn,
-  usesStreams,
   type PeerContact,
   type Peering,
   type PeeringToken,
@@ -22,12 +20,11 @@ import { messageOf, type Clock, type Random } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import { metadataProblem, partitionOfName, PEER_MESH, PEERING, type PeerMesh } from '@tribune/model';
 import { RpcStatus } from '@tribune/protocol';
-import { EntryWrites } from '@tribune/replica';
+import { EntryWrites, Fence } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';
-import { isQualified, localName, type StoredName } from '@tribune/tenancy';
+import { localName, type StoredName } from '@tribune/tenancy';
 import type { CatalogApiOptions } from '../../http/options';
 import { CLOCK, OPTIONS, RANDOM } from '../../http/tokens';
-import { EarlierPeerings, type Introduction } from './earlier-peerings';
 import { gatewaysToPeers, PeeringContact } from './peering-contact';
 
 type Meta = Readonly<Record<string, string>> | null;
@@ -41,10 +38,9 @@ const RULE =
 export class PeeringService {
   constructor(
     private readonly writes: EntryWrites,
-    private readonly earlier: EarlierPeerings,
+    private readonly fence: Fence,
     private readonly rows: PeeringRows,
     private readonly contact: PeeringContact,
-    private readonly peers: Peers,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(RANDOM) private readonly random: Random,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
@@ -87,41 +83,25 @@ export class PeeringService {
     const token = decoded(text);
     checkMeta(meta);
     await caller.require(toWrite.peering(name));
-    await this.earlier.read((tables) => checkPeer(tables, name, token));
-    const contact = contactOf(token);
-    const isDone = await this.establishStream(caller, name, token, contact, meta);
-    if (isDone) return;
-    if (isQualified(name))
-      throw serverError(
-        'failed to establish peering: only the default partition can peer with a cluster of an earlier version',
-      );
-    await this.introduce(caller, name, token, contact, meta);
+    await this.read((tables) => checkPeer(tables, name, token));
+    await this.connect(caller, name, token, meta);
   }
 
   /** Also on the other side, if it answers. */
   async delete(caller: Caller, name: StoredName): Promise<void> {
     await caller.require(toWrite.peering(name));
-    const peering = await this.earlier.read((tables) => peeringNamed(tables, name));
+    const peering = await this.read((tables) => peeringNamed(tables, name));
     if (!peering) return;
-    const { contact, State, stream } = peering;
-    if (State === 'ACTIVE' && stream) await this.rows.rememberDeleted(peering);
-    else if (State === 'ACTIVE' && contact)
-      await this.peers.ask(peering, { method: 'POST', path: '/v1/internal/peering/terminate' }).catch(() => undefined);
+    if (peering.State === 'ACTIVE' && peering.stream) await this.rows.rememberDeleted(peering);
     await this.writes.write(PEERING, () => ({ name: peering.Name }), caller);
     await this.rows.forget(peering.Name);
     if (!peering.isFailing) await this.rows.farewell(peering, this.clock);
   }
 
-  /** False if the other cluster has an earlier version of Tribune, or a server here. */
-  private async establishStream(
-    caller: Caller,
-    name: StoredName,
-    { PeerID, EstablishmentSecret, Remote }: PeeringToken,
-    contact: PeerContact,
-    Meta: Meta,
-  ): Promise<boolean> {
+  private async connect(caller: Caller, name: StoredName, token: PeeringToken, Meta: Meta): Promise<void> {
+    const { PeerID, EstablishmentSecret, Remote } = token;
+    const contact = contactOf(token);
     const { tables } = this.rows.view;
-    if (!usesStreams(tables)) return false;
     const gateways = gatewaysToPeers(tables, this.options.datacenter);
     if (gateways.length > 0 && contact.serverName === '')
       throw serverError(
@@ -136,7 +116,6 @@ export class PeeringService {
       secret = await exchangeSecret({ ...contact, addresses }, [PeerID, EstablishmentSecret], this.clock);
     } catch (error) {
       if (gateways.length > 0 && !peeringNamed(tables, name)) await this.rows.forget(name);
-      if (statusOf(error) === RpcStatus.UNIMPLEMENTED) return false;
       if (statusOf(error) === RpcStatus.PERMISSION_DENIED)
         throw serverError('a new peering token must be generated: this one was used, or is not the latest');
       const known = { authorities: contact.authorities, nowMs: this.clock.wallMs() };
@@ -149,38 +128,10 @@ export class PeeringService {
       // One that is open stays so. The next one begins with the new secret.
       stream: { server: before?.State === 'ACTIVE' ? before.stream?.server : undefined, peerId: PeerID, secret },
     }));
-    return true;
   }
 
-  private async introduce(
-    caller: Caller,
-    name: StoredName,
-    token: PeeringToken,
-    contact: PeerContact,
-    meta: Meta,
-  ): Promise<void> {
-    const secret = randomBytes(32).toString('hex');
-    const introduction: Introduction = {
-      Datacenter: this.options.datacenter,
-      Contact: await this.contact.own(),
-      Secret: secret,
-    };
-    const asked = { Name: name, contact, secret: token.EstablishmentSecret };
-    const body = JSON.stringify(introduction);
-    const answer = await this.peers.ask(asked, { method: 'POST', path: '/v1/internal/peering/introduce', body });
-    if (answer.status !== 200) throw serverError(`failed to establish peering: ${answer.body}`);
-    const Remote = { Partition: token.Remote.Partition, Datacenter: token.Remote.Datacenter };
-    const ID = this.random.uuid();
-    await this.write(caller, name, (before) => ({
-      ID: before?.ID ?? ID,
-      Name: name,
-      Meta: meta,
-      State: 'ACTIVE',
-      Remote,
-      contact,
-      secret,
-    }));
-    void this.peers.refresh();
+  private async read<T>(query: (tables: ReadTables) => T): Promise<T> {
+    return (await this.fence.read([{ kind: 'entries', of: PEERING }], false, query)).value;
   }
 
   private write(

@@ -1,13 +1,6 @@
 import { NO_ACCESS_CONTROL, type AccessControl } from '@tribune/acl';
 import { fairnessOf, type ClientLimits } from '@tribune/client-limits';
-import {
-  noRemoteCatalogs,
-  otherDatacenter,
-  PeerReads,
-  Peers,
-  SharedWatches,
-  type RemoteCatalogs,
-} from '@tribune/federation';
+import { noRemoteCatalogs, otherDatacenter, PeerReads, SharedWatches, type RemoteCatalogs } from '@tribune/federation';
 import { tokenAbroad } from '@tribune/pipeline/forwarding';
 import { createPipeline, keyOf, Deadlines } from '@tribune/pipeline';
 import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
@@ -65,8 +58,6 @@ export interface PublicApiCollaborators {
   readonly tenancy?: Tenancy;
   /** @default no other datacenters */
   readonly remote?: RemoteCatalogs;
-  /** Connections to peered clusters. @default new ones */
-  readonly peers?: Peers;
   /** @default no access control */
   readonly access?: AccessControl;
   /** Shared with the HTTP API, which closes them. @default new ones */
@@ -108,8 +99,7 @@ export function createPublicApi(settings: PublicApiOptions, collaborators: Publi
   const resources = createQueryResources(catalogApiDefaults.limits);
   const remoteWatches = new SharedWatches();
   const entryWrites = new EntryWrites(writes, fence, access);
-  const { peers: links = new Peers(view, { clock, random, logger }) } = collaborators;
-  const peers = new PeerReads(view, links, remote);
+  const peers = new PeerReads(view, remote);
   const queries = new PreparedQueryService(
     new TopicReads(fence, view, permits ?? null),
     entryWrites,
@@ -227,7 +217,6 @@ export function createPublicApi(settings: PublicApiOptions, collaborators: Publi
     reload: (next) => void Object.assign(options, next),
     close() {
       if (!collaborators.watches) watches.close();
-      if (!collaborators.peers) void links.stop();
     },
   };
 }

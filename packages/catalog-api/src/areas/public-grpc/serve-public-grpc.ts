@@ -76,6 +76,6 @@ function senderFor(given: CallSender, { nodeName, callers }: PublicGrpcOptions):
   const vouched = vouchedSender(given, nodeName, callers);
   const sender = given.call ? { ...vouched, call: given.call } : vouched;
   if (callers === 'applications') return sender;
-  // An older agent does not send its limit.
+  // An agent may leave out its limit.
   return given.relayed ? { valueBytesMax: KV_VALUE_BYTES_MAX, ...sender } : { ...sender, isComponent: true };
 }

@@ -161,7 +161,6 @@ export class SessionService {
     }
   }
 
-  /** An older leader ignores the tenant, so the callers check it again. */
   private async renewAtLeader(id: string, { caller, tenant }: SessionCall): Promise<SessionRenewal> {
     const renewal = await renewAndRead(this.state, id, caller.token, tenant);
     if (renewal.outcome === 'noLeader') throw noClusterLeader();

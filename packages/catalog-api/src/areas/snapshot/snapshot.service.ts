@@ -14,10 +14,10 @@ import {
 } from '@tribune/consul-data';
 import { messageOf, type Clock, type Logger, type MemoryAmount } from '@tribune/platform';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
-import { CLUSTER_ID, LEVEL_SETTING, SAVED_SNAPSHOT, TENANCY_LEVEL } from '@tribune/model';
+import { CLUSTER_ID, SAVED_SNAPSHOT } from '@tribune/model';
 import type { RaftConfigurationInfo, StateApi } from '@tribune/protocol';
 import { Fence, Writes, type Requester } from '@tribune/replica';
-import { EncodingError, isTenancySwitch, LeastMemory, viewDeltas, type View } from '@tribune/state-store';
+import { EncodingError, LeastMemory, viewDeltas, type View } from '@tribune/state-store';
 import { noClusterLeader } from '../../http/http-error';
 import { CLOCK, LOGGER, OPTIONS, STATE, VIEW } from '../../http/tokens';
 import { RestoreSession } from './restore-session';
@@ -38,7 +38,6 @@ type ReadRows = (use: (rows: Uint8Array) => void | Promise<void>, trust?: Archiv
 
 interface Validated {
   readonly meta: ArchiveMeta;
-  readonly hasTenants: boolean;
   readonly clusterId: string | undefined;
   readonly needs: MemoryAmount;
 }
@@ -135,7 +134,6 @@ export class SnapshotService {
       // An outdated view would lack rows that the backup can share.
       await this.fence.pass();
       const backup = await validate(readRows, this.view);
-      if (backup.hasTenants) await this.requireTenancyLevel();
       const revisionMin = (await this.isOwn(backup.clusterId)) ? 0 : revisionBeyondAll(this.clock.wallMs());
       await this.replace(readRows, backup, revisionMin, by);
       if (inferred.length > 0)
@@ -150,15 +148,6 @@ export class SnapshotService {
     const { kind, name } = CLUSTER_ID;
     const own = await this.fence.read([{ kind: 'entries', of: kind }], false, ({ entries }) => entries.get(kind, name));
     return clusterId !== undefined && clusterId === own.value?.value;
-  }
-
-  /** An earlier server would take the objects of all tenants for those of one. */
-  private async requireTenancyLevel(): Promise<void> {
-    const level = await this.fence.read([{ kind: 'settings' }], false, ({ settings }) => settings.get(LEVEL_SETTING));
-    if (Number(level.value?.value ?? 0) < TENANCY_LEVEL)
-      throw badRequest(
-        'the snapshot has namespaces or partitions, which not all servers support yet: upgrade them first',
-      );
   }
 
   private async replace(
@@ -225,18 +214,16 @@ function refuseUnsupported(counts: ReadonlyMap<string, number>): void {
 /** Reads the complete archive and decodes every row, without applying anything. */
 async function validate(readRows: ReadRows, view: View): Promise<Validated> {
   const needs = new LeastMemory();
-  let hasTenants = false;
   let clusterId: string | undefined;
   try {
     const meta = await readRows(async (rows) => {
       const deltas = viewDeltas(rows);
       needs.add(deltas, view.tables);
-      hasTenants ||= deltas.some(isTenancySwitch);
       clusterId ??= savedClusterId(deltas);
       // One piece of the file can have a hundred chunks of small rows.
       await new Promise(setImmediate);
     });
-    return { meta, hasTenants, clusterId, needs };
+    return { meta, clusterId, needs };
   } catch (error) {
     if (error instanceof ArchiveError || error instanceof EncodingError) throw serverError(error.message);
     throw error;

@@ -1,5 +1,4 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { PeerReads } from '@tribune/federation';
 import { asksForPeer } from '@tribune/http-api';
 import { FRESH, keyOf, NO_PATH, Waiting, type DirectQuery, type ReadOptions } from '@tribune/pipeline';
 import { BoundedMap, type Random } from '@tribune/platform';
@@ -45,17 +44,13 @@ export class Reads {
     parking: Parking,
     @Inject(QUERY_RESOURCES) resources: QueryResources,
     @Inject(RANDOM) random: Random,
-    private readonly peers?: PeerReads,
   ) {
     this.parts = { options, parking, resources, random, disconnectedMs: () => view.disconnectedMs };
   }
 
   /** Serves a read whose response is cached, and which can block. */
   serve(call: Call, given: ReadSpec): Answering | Promise<Answering> {
-    const isOfPeer = asksForPeer(call.reach, call.query);
-    const imported = isOfPeer ? this.peers?.answer(call) : undefined;
-    if (imported) return imported;
-    const spec = isOfPeer ? specOfPeer(call, given) : given;
+    const spec = asksForPeer(call.reach, call.query) ? specOfPeer(call, given) : given;
     const requested = readOptions(call, this.options.discoveryMaxStaleMs);
     return withIndexInErrors(call, spec.family, () => {
       const options = requested.cached || spec.alwaysCached ? this.asCached(call, spec, requested) : requested;

@@ -32,7 +32,7 @@ export const apply = command({
     Output.of(flags.format, terminal, async (output) => {
       const root = directoryOf(args);
       const reviewed = flags.plan === undefined ? undefined : await planId(flags.plan, terminal);
-      const { plan, parameters, body } = await planAtServers(root, flags, client(), terminal);
+      const { plan, parameters, body } = await planAtServers(root, flags, client());
       // A closed pipe must not end the command between the plan and the write.
       terminal.outliveReaders();
       output.report(planMembers(plan), () => planText(plan, terminal));

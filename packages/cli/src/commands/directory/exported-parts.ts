@@ -64,7 +64,7 @@ export const EXPORTS: Readonly<Record<string, Export>> = {
 
 const WITHOUT_ACLS = { accepts: [401] } as const;
 
-/** Consul and earlier releases lack some kinds. */
+/** Consul lacks some kinds. */
 async function entriesOf(client: HttpClient, kind: string): Promise<readonly object[]> {
   try {
     return (await client.ask('GET /v1/config/{kind}', { kind })) as readonly object[];

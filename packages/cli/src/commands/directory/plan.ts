@@ -41,9 +41,7 @@ export const plan = command({
       const isOffline = flags.offline || base !== undefined;
       if (isOffline && (out !== undefined || flags.undo !== undefined))
         throw new CommandError('-out and -undo need a cluster');
-      const made = isOffline
-        ? await planOffline(root, base, prune)
-        : (await planAtServers(root, flags, client(), terminal)).plan;
+      const made = isOffline ? await planOffline(root, base, prune) : (await planAtServers(root, flags, client())).plan;
       if (isOffline && base === undefined) {
         output.report({ Problems: [], Objects: made.Changes.length, Ignored: made.Ignored }, () =>
           [...ignoredParagraphs(made), `The directory is valid: ${counted(made.Changes.length, 'object')}.`].join(

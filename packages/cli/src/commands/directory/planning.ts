@@ -9,10 +9,9 @@ import { tenancyFlags } from '../../flags/http-flags';
 import { HttpFailure } from '../../http/failure';
 import type { HttpClient } from '../../http/http-client';
 import { tenantParameters, type Tenancy } from '../../tenancy/tenancy';
-import type { Terminal } from '../../terminal/terminal';
 import { directories } from './directories';
 import { InvalidDirectory } from './files';
-import { IDENTITY_FILE, readIdentity, type DirectoryIdentity } from './identity';
+import { IDENTITY_FILE, readIdentity } from './identity';
 import type { ShownPlan } from './plan-text';
 import { DirectoryContents } from './read-directory';
 import { schemaProblems } from './schemas';
@@ -44,11 +43,9 @@ export async function planAtServers(
   root: string,
   { prune, undo }: FlagValues<typeof planningFlags>,
   client: HttpClient,
-  terminal: Terminal,
 ): Promise<Planned> {
   if (undo === '') throw new CommandError('-undo needs a revision, or "last"');
-  const identity = readIdentity(root);
-  const { name, id, tenancy, secrets } = identity;
+  const { name, id, tenancy, secrets } = readIdentity(root);
   refuseOtherTenant(tenancy, client.tenancy);
   const parameters = {
     name,
@@ -60,8 +57,7 @@ export async function planAtServers(
   };
   const ask = (body?: string): Promise<PlanJson> =>
     requested('Error planning', () => client.ask('POST /v1/plan/{name}', parameters, { body }));
-  const { plan: given, contents } = undo === undefined ? await planFiles(root, ask) : { plan: await ask() };
-  const plan = Object.hasOwn(given, 'Conflicts') ? given : fromEarlierServer(given, identity, terminal);
+  const { plan, contents } = undo === undefined ? await planFiles(root, ask) : { plan: await ask() };
   if (contents) await refuseInvalid(plan, contents);
   else if (plan.Problems.length > 0)
     throw new CommandError(
@@ -70,10 +66,8 @@ export async function planAtServers(
   return { plan: shown(plan, contents), parameters, body: contents?.body };
 }
 
-/** The plans of servers up to 0.4.0 lack `Unconfirmed`. */
 const shown = (plan: PlanJson, contents: DirectoryContents | undefined): ShownPlan => ({
   ...plan,
-  Unconfirmed: plan.Unconfirmed ?? [],
   Ignored: contents?.backups ?? [],
 });
 
@@ -90,17 +84,6 @@ async function planFiles(
   if (kept.size === 0) return { plan, contents };
   const whole = new DirectoryContents(root, kept);
   return { plan: await ask(whole.body), contents: whole };
-}
-
-/** A server of version 0.3.0 ignores `id` and `secret`, and its plans lack some members. */
-function fromEarlierServer(plan: PlanJson, { id, secrets }: DirectoryIdentity, terminal: Terminal): PlanJson {
-  const { isMarked, masked } = directories();
-  if (id !== undefined) terminal.printError('The servers cannot check the id of a directory yet: upgrade them.');
-  const Changes = plan.Changes.map((given) => {
-    const change = { ...given, IsMasked: false, IsUnrecorded: false, Effects: [] };
-    return isMarked(secrets, change.Kind, change.Name) ? masked(change) : change;
-  });
-  return { ...plan, Changes, HandedOver: [], Conflicts: [], Undoes: 0 };
 }
 
 function refuseOtherTenant(own: Tenancy, asked: Tenancy): void {
@@ -136,7 +119,7 @@ async function refuseInvalid(plan: PlanJson, contents: DirectoryContents): Promi
   if (problems.length > 0) throw new InvalidDirectory(contents.root, problems);
 }
 
-/** Earlier releases, and Consul, do not have the routes. */
+/** Consul does not have the routes. */
 export async function requested<T>(context: string, request: () => Promise<T>): Promise<T> {
   try {
     return await request();

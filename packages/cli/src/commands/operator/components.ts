@@ -31,17 +31,7 @@ export const components = command({
   },
 });
 
-function rowOf({
-  Node,
-  Component,
-  State,
-  Version,
-  Addresses,
-  Reason,
-  Owner,
-  Replica,
-  NeedsVolume,
-}: Component): string[] {
-  const notes = [Owner && 'owner', Replica && 'replica', NeedsVolume && 'needs its volume', Reason].filter(Boolean);
+function rowOf({ Node, Component, State, Version, Addresses, Reason, Owner, Replica }: Component): string[] {
+  const notes = [Owner && 'owner', Replica && 'replica', Reason].filter(Boolean);
   return [Node, Component, State, Version || '-', Addresses[Component] ?? '-', notes.join('; ')];
 }

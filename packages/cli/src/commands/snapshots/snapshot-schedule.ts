@@ -38,7 +38,7 @@ export async function saveSnapshot(
     await saveVerified(client, path, { pending: true, signal, recipients: settings.recipients });
     const { size } = await stat(path);
     await store.keep(path, name);
-    // Earlier servers lack this call, and have recorded the download.
+    // Consul lacks this call.
     await client.tell('PUT /v1/snapshot/stored', { size }).catch(() => undefined);
   });
   const warn = (what: string) => (error: unknown) => log(`[WARN] ${what}: ${messageOf(error)}`);

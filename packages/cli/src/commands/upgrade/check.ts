@@ -3,7 +3,7 @@ import { linesOf } from '../../output/printable';
 import { command } from '../command';
 import { stateOfCluster } from '../migrate/datacenter-state';
 import { section } from '../migrate/section';
-import { changesFor, type Change, type Inspected } from './changes';
+import { CHANGES, type Change, type Inspected } from './changes';
 import { inspectRunning } from './running';
 
 const HAS_CHANGES = 2;
@@ -31,9 +31,7 @@ export const upgradeCheck = command({
       local: args.length > 0 ? (require('@tribune/launcher') as typeof LauncherModule).inspectUpgrade(args) : undefined,
     };
     const lines = (part: keyof Pick<Change, 'find' | 'note'>): readonly string[] =>
-      changesFor(inspected).flatMap((change) =>
-        shortened(change[part]?.(inspected) ?? []).map((line) => `[${change.name}] ${line}`),
-      );
+      CHANGES.flatMap((change) => shortened(change[part]?.(inspected) ?? []).map((line) => `[${change.name}] ${line}`));
     const found = lines('find');
     const verdict = found.length === 0 ? 'Ready to upgrade' : 'Review these changes before you upgrade';
     terminal.print(linesOf([...section('Changes', found), ...section('Notes', lines('note')), verdict]));

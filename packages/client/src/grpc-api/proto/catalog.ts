@@ -191,10 +191,7 @@ export interface ListNodesRequest {
   readonly pageSize: number;
   /** The `next_page_token` of the previous page. */
   readonly pageToken: string;
-  /**
-   * Selects only the node of this name, in any letter case; the page fields are then ignored. Empty: all nodes. An agent up to
-   * version 0.5.1 ignores this field, so compare the names in the response if you may reach one.
-   */
+  /** Selects only the node of this name, in any letter case; the page fields are then ignored. Empty: all nodes. */
   readonly node: string;
 }
 
@@ -307,7 +304,7 @@ export interface ListDatacentersRequest {}
 
 export interface ListDatacentersResponse {
   readonly datacenters: readonly string[];
-  /** True if the call has named a tenant. Earlier versions ignore that metadata, and would answer every call from `default`. */
+  /** True if the call has named a tenant. */
   readonly hasTenants: boolean;
 }
 

@@ -69,7 +69,7 @@ export class Calls<Service extends ServiceName> {
     // An agent that does not answer leaves time for the others.
     const limitMs = settings.timeoutMs / agents.count;
     const call = async (client: Client): Promise<unknown> => {
-      const metadata = await connection.metadataFor(client, signal, tenant);
+      const metadata = connection.metadataFor(tenant);
       return attempt(client, { method, request, metadata, signal, limitMs });
     };
     try {

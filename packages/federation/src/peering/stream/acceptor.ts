@@ -1,10 +1,8 @@
 import type { Random } from '@tribune/platform';
 import { RpcError, RpcStatus, type PeerCall, type PeerCalls } from '@tribune/protocol';
-import { peeringWithId, usesStreams, type Peering } from '../peering';
+import { peeringWithId, type Peering } from '../peering';
 import { IncomingMessages } from './incoming-messages';
 import { deletedPeering, isSameSecret, type PeerStreams } from './peer-streams';
-
-const NOT_YET = 'not all servers of this cluster know this protocol yet';
 
 /** What clusters that use our peering tokens ask for. Each server answers. */
 export class PeerAcceptor implements PeerCalls {
@@ -14,7 +12,7 @@ export class PeerAcceptor implements PeerCalls {
   ) {}
 
   async exchangeSecret(peerId: string, secret: string): Promise<string> {
-    await this.checkReadiness();
+    await this.streams.rows.current();
     const nextSecret = this.random.uuid();
     let isValid = false;
     // Somebody else could use it at the same time.
@@ -29,7 +27,7 @@ export class PeerAcceptor implements PeerCalls {
 
   async stream(call: PeerCall): Promise<void> {
     const messages = new IncomingMessages(call);
-    await this.checkReadiness();
+    await this.streams.rows.current();
     const open = (await messages.next())?.open;
     if (!open) throw new RpcError(RpcStatus.INVALID_ARGUMENT, 'the first message of a stream must be: open');
     const { PeerID: id, StreamSecretID: secret, Remote } = open;
@@ -56,7 +54,7 @@ export class PeerAcceptor implements PeerCalls {
       const { stream } = before;
       isValid = isSameSecret(stream?.secret, secret);
       if (isValid) return undefined;
-      // Until now, both clusters have used the protocol of an earlier version, with this secret.
+      // A row from before 0.2.0 has the secret that the peer's row names as that of the stream.
       const isEarlier = !stream && before.State === 'ACTIVE' && isSameSecret(before.secret, secret);
       isValid = isEarlier || isSameSecret(stream?.nextSecret, secret);
       if (!isValid) return undefined;
@@ -66,10 +64,5 @@ export class PeerAcceptor implements PeerCalls {
     await this.streams.rows.change(id, edit, 'the peer is connected');
     if (!isValid) throw new RpcError(RpcStatus.PERMISSION_DENIED, 'invalid peering stream secret');
     return peeringWithId(view.tables, id)!;
-  }
-
-  private async checkReadiness(): Promise<void> {
-    await this.streams.rows.current();
-    if (!usesStreams(this.streams.rows.view.tables)) throw new RpcError(RpcStatus.UNIMPLEMENTED, NOT_YET);
   }
 }

@@ -3,7 +3,7 @@ import { DELETED_PEERING, PEERING } from '@tribune/model';
 import { RpcStatus, type PeerConnection } from '@tribune/protocol';
 import { displayName, inDefaultTenant } from '@tribune/tenancy';
 import type { SingleTask } from '../../replication/single-tasks';
-import { peeringOf, peeringWithId, usesStreams, type Peering } from '../peering';
+import { peeringOf, peeringWithId, type Peering } from '../peering';
 import { adviceFor } from './advice';
 import { authoritiesOf, connectTo, statusOf } from './dialing';
 import { IncomingMessages } from './incoming-messages';
@@ -55,7 +55,6 @@ export class PeerDialer implements SingleTask {
 
   private dialed(): readonly Peering[] {
     const { view, deleted } = this.streams.rows;
-    if (!usesStreams(view.tables)) return [];
     const all = view.tables.entries.ofKind(PEERING).map(peeringOf);
     const active = all.filter(({ State }) => State === 'ACTIVE');
     return [...active, ...deleted].filter(({ stream }) => stream?.peerId !== undefined);
@@ -96,7 +95,6 @@ export class PeerDialer implements SingleTask {
       const nowMs = clock.monotonicMs();
       failures = nowMs - startMs > PAUSE_MS_MAX ? 1 : failures + 1;
       if (failures === 1) lostMs = nowMs;
-      if (code === RpcStatus.UNIMPLEMENTED && (await this.returnToEarlier(peering))) return;
       if (failures > FAREWELLS_MAX && !peeringWithId(view.tables, id)) return this.streams.rows.forgetDeleted(peering);
       const known = { authorities: authoritiesOf(peering, view.tables), nowMs: clock.wallMs() };
       const advice = adviceFor(error, known);
@@ -152,17 +150,5 @@ export class PeerDialer implements SingleTask {
       // Consul sees the end of a stream only with that of its connection.
       connection?.close();
     }
-  }
-
-  /** The peer was changed back to a version without this protocol. */
-  private async returnToEarlier({ ID, Name, secret }: Peering): Promise<boolean> {
-    if (secret === '') return false;
-    await this.streams.rows.change(
-      ID,
-      (before) => ({ ...before, stream: undefined }),
-      'the peer has an earlier version',
-    );
-    await this.streams.rows.forget(Name);
-    return true;
   }
 }

@@ -96,7 +96,7 @@ export class CopyTrust {
     return statusNamed(this.view.tables, FROM_PRIMARY) ?? nothingFrom('');
   }
 
-  /** A server of 0.4.0 replicates without confirmations, but every version reports its status. One that hangs reports no failure. */
+  /** A server that hangs reports no failure. */
   private get isReplicationBroken(): boolean {
     const { replicationStatus: status, refusedSinceMs = 0 } = this;
     return hasFailed(status) || !this.hasReplicatedRecently || !hasSucceededSince(status, refusedSinceMs);

@@ -38,7 +38,7 @@ const ISOLATION_MS = 10_000;
 /** The node as a program sees it that has attached to the owner. It applies each state that the owner sends. */
 export class AttachedNode extends LocalNode {
   override readonly files: StateFiles;
-  protected readonly state: Followed<NodeState>;
+  private readonly state: Followed<NodeState>;
   private readonly fallbacks: Fallbacks;
   private readonly isolation: Isolation;
   private readonly tagSync: TagSync;
@@ -48,7 +48,7 @@ export class AttachedNode extends LocalNode {
   private applying = Promise.resolve();
   private prepared: (PreparedReload & { readonly id: string }) | undefined;
   private errors: readonly string[] = [];
-  protected levelMax: number;
+  private levelMax: number;
   /** These count only the time in which this process has run. */
   private detachedMs = 0;
   private uselessMs = 0;
@@ -56,7 +56,7 @@ export class AttachedNode extends LocalNode {
 
   constructor(
     agent: LocalAgent,
-    protected readonly attachment: Attachment,
+    private readonly attachment: Attachment,
   ) {
     super(agent);
     const { config, ports } = agent;
@@ -89,11 +89,7 @@ export class AttachedNode extends LocalNode {
   }
 
   override get savesSnapshots(): boolean {
-    return this.isFirstApi && this.keepsOwnState;
-  }
-
-  override get requestsCertificate(): boolean {
-    return this.keepsOwnState;
+    return false;
   }
 
   override get bootstrapReset(): BootstrapReset {
@@ -181,11 +177,7 @@ export class AttachedNode extends LocalNode {
     return this.isDetached ? this.components().filter(({ isOwner }) => isOwner) : [];
   }
 
-  protected get keepsOwnState(): boolean {
-    return this.attachment.volume !== undefined;
-  }
-
-  protected get isHolder(): boolean {
+  private get isHolder(): boolean {
     return !this.isDetached && this.attachment.stream!.isConfirmed;
   }
 
@@ -215,7 +207,7 @@ export class AttachedNode extends LocalNode {
         ...new Set([this.attachment.address, ...pieces.node.owners, ...(this.isDetached ? fallbackServers : [])]),
       ];
     const known = this.isDetached ? components.map((one) => ({ ...one, state: 'not-ready' })) : components;
-    return routesTo(name, pieces, known, fallbackApis.length > 0 ? fallbackApis : fallbackServers);
+    return routesTo(name, known, fallbackApis.length > 0 ? fallbackApis : fallbackServers);
   }
 
   override isOtherServer(address: string): boolean {
@@ -298,10 +290,9 @@ export class AttachedNode extends LocalNode {
   }
 
   private use({ setTokens, configuredTokens, certificate }: NodeState): void {
-    const { tokens, security, config } = this.agent;
-    const hasOwn = config.mode === 'client' && this.requestsCertificate;
-    tokens.useOwners(setTokens, configuredTokens, this.attachment.volume?.isShared === false);
-    if (certificate && !hasOwn && !isDeepStrictEqual(certificate, security.issued)) security.useIssued(certificate);
+    const { tokens, security } = this.agent;
+    tokens.useOwners(setTokens, configuredTokens);
+    if (certificate && !isDeepStrictEqual(certificate, security.issued)) security.useIssued(certificate);
   }
 
   private outdatedSetting(): string | undefined {

@@ -1,5 +1,5 @@
 import type { AgentConfig } from '@tribune/config';
-import { COMPONENT_GRACE_MS, LEVEL } from '@tribune/model';
+import { COMPONENT_GRACE_MS, LEVEL, versionRefusal } from '@tribune/model';
 import { Changes, BUILD, sleep, until, type Readiness } from '@tribune/platform';
 import type { ChannelSettings, ComponentReport, Detachment, OwnerWelcome } from '@tribune/protocol';
 import { AttachmentState, OwnerStream } from '@tribune/protocol/node';
@@ -7,7 +7,7 @@ import type { AgentPorts } from '../../composition/composition';
 import { securityAt } from '../../composition/piece-channel';
 import { AgentSecurity } from '../../composition/security';
 import { hasFiles } from '../shares';
-import { FileCopy, type Volume } from './file-copy';
+import { FileCopy } from './file-copy';
 
 /** What the components of this process tell their owner. */
 export interface Reporter {
@@ -24,17 +24,7 @@ export interface AttachmentHooks {
   readonly onFatal: (error: Error) => void;
 }
 
-/** What a program can do without its owner, because it comes from a layout of an earlier release. */
-export interface Standalone {
-  readonly volume: Volume | undefined;
-  /** Whether the program counts as ready while it waits for an owner that is away. */
-  readonly isReadyFirst: boolean;
-  /** The level of its `raft-core`, which `gossip` must not exceed while it runs alone. */
-  readonly ownerLevel: number;
-  mayRunAlone(detachment: Detachment, attachment: Attachment): Promise<boolean>;
-}
-
-const RETRY_MS = { detached: 250, refused: 1_000, alone: 3_000 };
+const RETRY_MS = { lost: 250, refused: 1_000 };
 /** At a stop, the last changes have this long to reach the owner. */
 const STOP_MS = 1_000;
 const STARTING: Reporter = {
@@ -45,7 +35,6 @@ const STARTING: Reporter = {
 /** Keeps a program attached to the owner of its node. It begins before the program's components, which need the node's state. */
 export class Attachment {
   readonly security: AgentSecurity;
-  readonly volume: Volume | undefined;
   readonly files: FileCopy;
   readonly changes = new Changes();
   readonly state: AttachmentState;
@@ -57,23 +46,19 @@ export class Attachment {
   private readonly stopping = new AbortController();
   private attempts: number;
   private absentSinceMs = -Infinity;
-  private isOwnerAway = false;
   private reason = '';
 
   constructor(
     private readonly config: AgentConfig,
-    readonly standalone: Standalone,
     private readonly ports: Omit<AgentPorts, 'metrics'>,
     readonly hooks: AttachmentHooks,
   ) {
     const { clock, random, logger } = ports;
     this.security = new AgentSecurity(config, logger.child('tls'), clock);
-    this.volume = standalone.volume;
-    const kept = config.pieces.here.some(hasFiles) ? this.volume : undefined;
     this.state = new AttachmentState(config.pieces.here.some(hasFiles));
     this.state.node.follow(() => this.changes.notify());
     this.instance = random.uuid();
-    this.files = new FileCopy(kept?.copyId ?? random.uuid(), kept, clock);
+    this.files = new FileCopy(random.uuid(), clock);
     // Replicas spread over the servers.
     this.attempts = random.integer(config.pieces.node.owners.length);
   }
@@ -81,10 +66,6 @@ export class Attachment {
   get address(): string {
     const { owners } = this.config.pieces.node;
     return owners[this.attempts % owners.length]!;
-  }
-
-  get isStateless(): boolean {
-    return this.state.node.last !== undefined && this.volume === undefined;
   }
 
   /** How long the node has been without this program's predecessor, unless it has long been missing. */
@@ -114,7 +95,6 @@ export class Attachment {
   /** This applies until the components start. */
   readiness(): Readiness {
     const { ownerPiece = 'the owner' } = this.config.pieces.node;
-    if (this.standalone.isReadyFirst && this.isOwnerAway) return { ready: true };
     if (this.lacksAddress && this.state.node.current)
       return { ready: false, reason: 'waiting for gossip, which has the address' };
     const reason = `waiting for ${ownerPiece} at ${this.address}${this.reason && `: ${this.reason}`}`;
@@ -125,9 +105,8 @@ export class Attachment {
   completed(config: AgentConfig): AgentConfig {
     const { inherits } = config.pieces.node;
     const state = this.state.node.last;
-    if (!state || !inherits.includes('id')) return config;
+    if (!state || !inherits.includes('identity')) return config;
     const { nodeId, nodeName, address, wanAddress } = state;
-    if (!inherits.includes('name')) return { ...config, nodeId };
     if (!inherits.includes('address') || address === '') return { ...config, nodeId, nodeName };
     const advertiseWanHost = config.keys.advertise_addr_wan === '' ? wanAddress || address : config.advertiseWanHost;
     return { ...config, nodeId, nodeName, advertiseHost: address, advertiseWanHost };
@@ -137,7 +116,7 @@ export class Attachment {
     return this.config.pieces.node.inherits.includes('address') && !this.state.node.current?.address;
   }
 
-  get settings(): ChannelSettings {
+  private get settings(): ChannelSettings {
     return { address: this.address, security: securityAt(this.config, this.security, this.address) };
   }
 
@@ -148,13 +127,9 @@ export class Attachment {
       if (signal.aborted) return;
       this.state.ended(detachment);
       if (this.state.phase === 'outdated') return this.hooks.onOutdated(detachment.reason);
-      this.isOwnerAway = detachment.cause === 'lost';
-      if (await this.standalone.mayRunAlone(detachment, this))
-        await this.files.loadAlone().then(() => this.state.runAlone());
       this.log(detachment);
       this.changes.notify();
-      const pause = this.state.phase === 'alone' ? 'alone' : this.isOwnerAway ? 'detached' : 'refused';
-      await sleep(this.ports.clock, RETRY_MS[pause], signal);
+      await sleep(this.ports.clock, RETRY_MS[detachment.cause === 'lost' ? 'lost' : 'refused'], signal);
     }
   }
 
@@ -169,14 +144,13 @@ export class Attachment {
       isRunning: this.files.isLoaded,
       isStandby: this.state.isStandby,
       isReplica: node.isReplica,
-      hasVolume: this.volume !== undefined,
-      nodeName: node.inherits.includes('name') ? this.config.keys.node_name : '',
+      nodeName: node.inherits.includes('identity') ? this.config.keys.node_name : '',
       setTokens: this.reporter.setTokens(),
     };
     let loading: Promise<void> | undefined;
     const stream: OwnerStream = new OwnerStream(this.settings, token || gatewayToken, hello, {
       clock: this.ports.clock,
-      report: () => ({ ...this.reporter.report(), isSaved: this.files.isSaved }),
+      report: () => this.reporter.report(),
       welcomed: (welcome) => (loading = this.load(welcome, stream).catch(this.hooks.onFatal)),
       received: (state) => this.state.phase === 'attached' && this.state.received(state),
       confirmed: () => {
@@ -192,24 +166,21 @@ export class Attachment {
 
   private async load(welcome: OwnerWelcome, stream: OwnerStream): Promise<void> {
     const { clock, logger } = this.ports;
+    const { version } = stream.state!.components.find(({ isOwner }) => isOwner) ?? BUILD;
+    const refusal = versionRefusal('the owner of this node', version);
+    if (refusal !== undefined) return stream.refuse(refusal);
     this.absentSinceMs = clock.monotonicMs() - welcome.absentMs;
-    this.volume?.compareWith(welcome.directoryId);
     await this.files.attach(welcome, (files, durable) => stream.request({ writeFiles: { files, durable } }));
     logger.info('attached to the owner', { node: stream.state!.nodeName, address: this.address });
     this.reason = '';
     this.state.welcomed(stream.state!);
   }
 
-  private log({ cause, reason: given }: Detachment): void {
-    const { logger } = this.ports;
-    const isAlone = this.state.phase === 'alone';
-    const remedy = isAlone ? '' : ': upgrade it, or give this component its data_dir and fixed addresses';
-    const reason = cause === 'unsupported' ? `it is older than 0.5.0, or no owner${remedy}` : given;
+  private log({ cause, reason }: Detachment): void {
     // The texts of failed connections differ from one attempt to the next.
     const isRepeated = cause === 'lost' ? this.reason !== '' : reason === this.reason;
     this.reason = reason;
-    if (isRepeated || (isAlone && cause === 'lost')) return;
-    const message = isAlone ? 'cannot attach to the owner, and runs with its own state' : 'waiting for the owner';
-    logger[cause === 'lost' ? 'info' : 'warn'](message, { address: this.address, reason });
+    if (isRepeated) return;
+    this.ports.logger[cause === 'lost' ? 'info' : 'warn']('waiting for the owner', { address: this.address, reason });
   }
 }

@@ -10,18 +10,6 @@ import {
 } from '@tribune/platform';
 import type { NodeFile, OwnerWelcome } from '@tribune/protocol';
 
-/** A component's own disk, which is kept current beside the owner's. */
-export interface Volume extends Pick<StateFiles, 'write' | 'append' | 'remove'> {
-  /** It is the owner's own directory, so the owner needs no changes. */
-  readonly isShared: boolean;
-  readonly copyId: string | undefined;
-  compareWith(directoryId: string): void;
-  read(): Promise<readonly NodeFile[]>;
-  /** Returns the files that the component starts with, and stores them. */
-  merge(welcome: OwnerWelcome, copyId: string): Promise<readonly NodeFile[]>;
-  name(copyId: string): Promise<void>;
-}
-
 export type SaveFiles = (files: readonly NodeFile[], durable: boolean) => Promise<unknown>;
 
 /** A change waits this long for an owner that is away. That is less than `catalog-api` waits for a component. */
@@ -42,8 +30,6 @@ export class FileCopy implements StateFiles {
   isLoaded = false;
   /** Until the component has started, a change waits for the owner without a time limit. */
   isStarting = true;
-  /** Whether the owner has had all files at some moment of this attachment. */
-  isSaved = false;
   private texts = new Map<string, string>();
   private readonly unsaved = new Map<string, { readonly durable: boolean }>();
   private readonly changes = new Changes();
@@ -54,32 +40,23 @@ export class FileCopy implements StateFiles {
 
   constructor(
     readonly id: string,
-    private readonly volume: Volume | undefined,
     private readonly clock: Clock,
   ) {}
 
-  /** An owner of an earlier version keeps no files. */
-  async loadAlone(): Promise<void> {
-    if (!this.isLoaded) this.texts = textsOf((await this.volume?.read()) ?? []);
-    this.isLoaded = true;
-  }
-
   async attach(welcome: OwnerWelcome, save: SaveFiles): Promise<void> {
     const owners = textsOf(welcome.files);
-    if (!this.isLoaded) this.texts = textsOf((await this.volume?.merge(welcome, this.id)) ?? welcome.files);
-    else await this.volume?.name(this.id);
+    if (!this.isLoaded) this.texts = textsOf(welcome.files);
     this.isLoaded = true;
     this.unsaved.clear();
     for (const path of [...owners.keys(), ...this.texts.keys()])
-      if (!this.volume?.isShared && owners.get(path) !== this.texts.get(path))
-        this.unsaved.set(path, { durable: true });
+      if (owners.get(path) !== this.texts.get(path)) this.unsaved.set(path, { durable: true });
     this.save = save;
     await this.flush();
   }
 
   detach(): void {
     this.save = undefined;
-    this.isSaved = this.isClaimed = false;
+    this.isClaimed = false;
     this.changes.notify();
   }
 
@@ -89,10 +66,8 @@ export class FileCopy implements StateFiles {
     this.isSending = true;
     try {
       while (this.save && (this.unsaved.size > 0 || !this.isClaimed)) await this.sendBatch(this.save);
-      this.isSaved = this.save !== undefined;
       this.failure = '';
     } catch (error) {
-      this.isSaved = false;
       this.failure = messageOf(error);
     }
     this.isSending = false;
@@ -113,17 +88,14 @@ export class FileCopy implements StateFiles {
   }
 
   async write(path: string, text: string, options: WriteOptions): Promise<void> {
-    await this.volume?.write(path, text, options);
     await this.change(keyOf(path), text, options.durable);
   }
 
   async append(path: string, text: string): Promise<void> {
-    await this.volume?.append(path, text);
     await this.change(keyOf(path), (this.read(path) ?? '') + text, false);
   }
 
   async remove(path: string): Promise<void> {
-    await this.volume?.remove(path);
     await this.change(keyOf(path), undefined, true);
   }
 
@@ -131,13 +103,12 @@ export class FileCopy implements StateFiles {
     if (this.texts.get(path) === text && !this.unsaved.has(path)) return;
     if (text === undefined) this.texts.delete(path);
     else this.texts.set(path, text);
-    const needsOwner = durable && !this.volume;
     // The next attachment compares all files anyway.
-    if (this.volume?.isShared || (!this.save && !needsOwner)) return;
+    if (!this.save && !durable) return;
     this.unsaved.set(path, { durable });
     void this.flush();
-    const isDone = (): boolean => !this.unsaved.has(path) || (!needsOwner && !this.save);
-    while (!(await holdsWithin(isDone, this.changes.follow, this.clock, SAVE_MS)) && needsOwner)
+    const isDone = (): boolean => !this.unsaved.has(path) || (!durable && !this.save);
+    while (!(await holdsWithin(isDone, this.changes.follow, this.clock, SAVE_MS)) && durable)
       if (!this.isStarting || this.save)
         throw new Error(`the owner of this node has not saved ${path}: ${this.failure || 'it cannot be reached'}`);
   }

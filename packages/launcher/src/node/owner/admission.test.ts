@@ -7,7 +7,7 @@ const configOf = (token, isEnabled = true) => ({
   accessControl: { isEnabled },
   pieces: { here: ['raft-core'], token, gatewayToken: token && 'gateway' },
 });
-const hello = (kinds, more = {}) => ({ kinds, nodeName: '', isReplica: false, ...more });
+const hello = (kinds, more = {}) => ({ kinds, nodeName: '', isReplica: false, version: '0.6.0', ...more });
 
 test.each([
   ['secret', true, 'secret', true, 'any'],
@@ -15,7 +15,7 @@ test.each([
   ['secret', true, 'gateway', true, 'dns-gateway'],
   ['secret', false, '', true, 'none'],
   ['', true, '', true, 'none'],
-  ['', false, '', true, 'any'],
+  ['', false, '', true, 'none'],
 ])('with pieces.token %j and ACLs %j, the token %j and a server certificate %j admit %s', (...row) => {
   const [own, hasAcls, token, mayBeServer, clearance] = row;
   expect(clearanceOf(configOf(own, hasAcls), { token, mayBeServer, host: '' })).toBe(clearance);
@@ -26,6 +26,7 @@ test.each([
   [hello(['raft-core']), 'any', 'denied'],
   [hello(['constructor']), 'any', 'denied'],
   [hello(['health-runner'], { isReplica: true }), 'any', 'denied'],
+  [hello(['health-runner'], { version: '0.5.1' }), 'any', 'denied'],
   [hello(['gossip']), 'any', 'standby'],
   [hello(['dns-gateway']), 'dns-gateway', undefined],
 ])('%j with the clearance %s is %s', (given, clearance, cause) => {

@@ -1,4 +1,5 @@
 import { isRepeated, type AgentConfig, type PieceName } from '@tribune/config';
+import { versionRefusal } from '@tribune/model';
 import type { AttachingCaller, ComponentHello, Detachment } from '@tribune/protocol';
 import { isSameSecret } from '@tribune/platform';
 import { canAttach, hasFiles } from '../shares';
@@ -9,11 +10,9 @@ const PROGRAMS_MAX = 256;
 /** What a caller's token and certificate allow it to attach as. */
 export type Clearance = 'any' | 'dns-gateway' | 'none';
 
-export function clearanceOf({ pieces, accessControl }: AgentConfig, caller: AttachingCaller): Clearance {
+export function clearanceOf({ pieces }: AgentConfig, caller: AttachingCaller): Clearance {
   const { token, gatewayToken } = pieces;
-  // Without ACLs and a token, the ports of the components give the same state to anybody who reaches them.
-  const hasToken = token === '' ? !accessControl.isEnabled : isSameSecret(caller.token, token);
-  if (hasToken) return caller.mayBeServer ? 'any' : 'dns-gateway';
+  if (isSameSecret(caller.token, token)) return caller.mayBeServer ? 'any' : 'dns-gateway';
   return isSameSecret(caller.token, gatewayToken) ? 'dns-gateway' : 'none';
 }
 
@@ -25,7 +24,7 @@ export const denied = (reason: string): Detachment => ({ cause: 'denied', reason
  * @param reserved the kinds whose program may be about to attach again
  */
 export function refusalOf(
-  { kinds, nodeName, isReplica, isRunning, isStandby }: ComponentHello,
+  { kinds, version, nodeName, isReplica, isRunning, isStandby }: ComponentHello,
   clearance: Clearance,
   config: AgentConfig,
   others: readonly ComponentHello[],
@@ -33,6 +32,8 @@ export function refusalOf(
 ): Detachment | undefined {
   const isKnown = (kind: string): boolean => canAttach(kind) && (!isReplica || isRepeated(kind as PieceName));
   if (kinds.length === 0 || !kinds.every(isKnown)) return denied('this kind of component cannot attach');
+  const outdated = versionRefusal(kinds.join(), version);
+  if (outdated !== undefined) return denied(outdated);
   if (clearance !== 'any' && kinds.join() !== clearance)
     return denied(`${kinds.join()} needs pieces.token and, with TLS, the certificate of a server`);
   if (nodeName !== '' && nodeName !== config.nodeName)

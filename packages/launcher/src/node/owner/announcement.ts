@@ -53,7 +53,7 @@ export class Announcement implements TagStore {
   observe(components: readonly ComponentStatus[], missing: readonly string[]): void {
     this.missing = missing;
     if (this.config.mode === 'server') return this.chooseApi(components);
-    const versions = new Map(components.map(({ kind, version, needsVolume }) => [kind, needsVolume ? '' : version]));
+    const versions = new Map(components.map(({ kind, version }) => [kind, version]));
     this.reported = versions.size > 0 ? { [COMPONENTS_TAG]: [...versions].map((pair) => pair.join('=')).join() } : {};
   }
 

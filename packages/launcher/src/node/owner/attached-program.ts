@@ -40,16 +40,14 @@ export class AttachedProgram {
   }
 
   statuses(): readonly ComponentStatus[] {
-    const { kinds, version, level, isReplica, hasVolume } = this.hello;
-    const { problem, addresses, isSaved } = this.report;
-    const needsVolume = hasVolume && !isSaved;
+    const { kinds, version, level, isReplica } = this.hello;
+    const { problem, addresses } = this.report;
     return statusesOf({
       kinds,
       version,
       level,
       isReplica,
       problem,
-      needsVolume,
       addresses: reachedAt(this.host, addresses),
     });
   }

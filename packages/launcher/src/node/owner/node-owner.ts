@@ -1,9 +1,9 @@
 import { isRepeated, PIECES, type PieceName } from '@tribune/config';
-import { levelOf, levelTags, serverOf } from '@tribune/model';
+import { serverOf } from '@tribune/model';
 import { Changes, holdsWithin, every, splitHostPort, type Timer } from '@tribune/platform';
 import type { AgentTokenName, ComponentHello, ComponentStatus } from '@tribune/protocol';
 import { REPORT_INTERVAL_MS, serveAttachments, serveNodeStatus } from '@tribune/protocol/node';
-import { InlineComponent, type Component } from '../../components/component';
+import { InlineComponent } from '../../components/component';
 import type { Ownership } from '../../composition/node-link';
 import type { ApiAddress } from '../../composition/own-api';
 import { settingsAt, withPiecesToken } from '../../composition/piece-channel';
@@ -15,7 +15,7 @@ import { Announcement, fallbackApisAmong } from './announcement';
 import { ApiBridge } from './api-bridge';
 import type { AttachedProgram, UnnumberedState } from './attached-program';
 import { OwnerFiles } from './owner-files';
-import { Presence, type Probe } from './presence';
+import { Presence } from './presence';
 import { execute } from './requests';
 import { Roster } from './roster';
 
@@ -45,12 +45,12 @@ export class NodeOwner extends LocalNode {
   private hasLeft = false;
   private timer: Timer | undefined;
 
-  constructor(agent: LocalAgent, probe?: Probe) {
+  constructor(agent: LocalAgent) {
     super(agent);
     const { config, identity, ports, tokens, security } = agent;
     const { clock, logger } = ports;
     const changed = (): void => this.publish();
-    this.kept = new OwnerFiles(this.files, this.directory, ports.random.uuid());
+    this.kept = new OwnerFiles(this.files, this.directory);
     this.reloadId = this.kept.reloadId();
     this.roster = new Roster(config, {
       clock,
@@ -61,7 +61,7 @@ export class NodeOwner extends LocalNode {
       respond: ({ hello }, request) => execute(request, hello, this, this.kept),
       recovered: (hello) => this.recoverTokens(hello),
     });
-    this.presence = new Presence(agent, this.roster, this.kept, probe);
+    this.presence = new Presence(agent, this.roster, this.kept);
     this.announcement = new Announcement(config, identity, changed);
     this.announcement.observe([], this.presence.missing);
     this.tagSync = new TagSync(
@@ -74,15 +74,11 @@ export class NodeOwner extends LocalNode {
     tokens.follow(changed);
     security.followIssued(changed);
     // A wrong path stops the start, as it does in a combined agent.
-    if (!probe) this.audit();
+    this.audit();
   }
 
   override get savesSnapshots(): boolean {
-    return this.isFirstApi || this.roster.running('catalog-api')?.hello.hasVolume === false;
-  }
-
-  override steps(): readonly Component[] {
-    return [new InlineComponent('owner', () => ({ start: () => this.start(), stop: () => this.stop() }))];
+    return this.isFirstApi || this.roster.running('catalog-api') !== undefined;
   }
 
   override api(): ApiAddress {
@@ -94,8 +90,7 @@ export class NodeOwner extends LocalNode {
   }
 
   override addressesOf(name: PieceName): readonly string[] {
-    if (!this.routes.has(name))
-      this.routes.set(name, routesTo(name, this.agent.config.pieces, this.statuses, this.fallbackApis));
+    if (!this.routes.has(name)) this.routes.set(name, routesTo(name, this.statuses, this.fallbackApis));
     return this.routes.get(name)!;
   }
 
@@ -103,11 +98,8 @@ export class NodeOwner extends LocalNode {
     return this.fallbackServers.includes(address);
   }
 
-  /** A `gossip` that has not attached would go on announcing a higher level after a rollback of this process, so it keeps its own. */
   override tagsOf(configured: Tags): Tags {
-    const tags = withOwnersTags(configured, this.announcement.tags);
-    const isHeld = this.agent.config.mode === 'server' && this.presence.isUnattached('gossip');
-    return isHeld ? { ...tags, ...levelTags(Math.min(levelOf(tags), levelOf(configured))) } : tags;
+    return withOwnersTags(configured, this.announcement.tags);
   }
 
   override follow(listener: () => void): () => void {
@@ -138,7 +130,6 @@ export class NodeOwner extends LocalNode {
   }
 
   private async start(): Promise<void> {
-    await this.presence.start();
     await this.bridge?.start();
     this.timer = every(this.agent.ports.clock, REPORT_INTERVAL_MS, () => {
       this.roster.tick(REPORT_INTERVAL_MS);
@@ -150,7 +141,7 @@ export class NodeOwner extends LocalNode {
   private async stop(): Promise<void> {
     this.timer?.cancel();
     this.timer = undefined;
-    await Promise.all([this.presence.stop(), this.bridge?.stop(), this.kept.settled()]);
+    await Promise.all([this.bridge?.stop(), this.kept.settled()]);
   }
 
   private publish(elapsedMs = 0): void {
@@ -159,14 +150,14 @@ export class NodeOwner extends LocalNode {
     const { server } = this.agent.composition();
     presence.observe(elapsedMs);
     this.statuses = this.collectStatuses();
-    const others = server?.liveServers() ?? [];
+    const others = this.agent.config.pieces.isFamily ? [] : (server?.liveServers() ?? []);
     this.fallbackApis = fallbackApisAmong(others);
     this.fallbackServers = others.flatMap((one) => serverOf(one)?.rpcAddress ?? []);
     this.routes.clear();
     this.announcement.observe(this.statuses, presence.missing);
     server?.noteMissing(presence.missing);
     for (const program of roster.programs) program.update(this.stateFor(program));
-    if (this.agent.config.pieces.here.includes('gossip') || presence.isUnattached('gossip')) void this.tagSync.run();
+    if (this.agent.config.pieces.here.includes('gossip')) void this.tagSync.run();
     this.changes.notify();
   }
 
@@ -263,6 +254,7 @@ export class NodeOwner extends LocalNode {
   private forPieces(): Ownership {
     return {
       tags: this.announcement,
+      component: new InlineComponent('owner', () => ({ start: () => this.start(), stop: () => this.stop() })),
       serve: (grpc) => {
         serveAttachments(grpc, (stream, caller) => this.roster.accept(stream, caller));
         return () => this.roster.close();

@@ -1,10 +1,9 @@
 import { join } from 'node:path';
 import type { StateFiles } from '@tribune/platform';
 import type { ComponentHello, NodeFile } from '@tribune/protocol';
-import { DIRECTORY_ID_FILE, hasFiles, isFileOf, MARKS_DIRECTORY, readShare, writeShare } from '../shares';
-import type { Attendance } from './absences';
+import { hasFiles, isFileOf, MARKS_DIRECTORY, readShare, writeShare } from '../shares';
 
-type Holder = Pick<ComponentHello, 'kinds' | 'copy' | 'hasVolume'>;
+type Holder = Pick<ComponentHello, 'kinds' | 'copy'>;
 
 const ATTENDANCE_FILE = `${MARKS_DIRECTORY}/attendance`;
 const RELOAD_FILE = `${MARKS_DIRECTORY}/reload-id`;
@@ -21,18 +20,11 @@ export class OwnerFiles {
   constructor(
     private readonly disk: StateFiles,
     private readonly root: string,
-    readonly directoryId: string,
   ) {}
 
   /** The result includes every change that was requested before. */
-  read({
-    kinds,
-    copy,
-    hasVolume,
-  }: Holder): Promise<{ readonly files: readonly NodeFile[]; readonly isCopyCurrent: boolean }> {
+  read({ kinds, copy }: Holder): Promise<{ readonly files: readonly NodeFile[]; readonly isCopyCurrent: boolean }> {
     return this.inOrder(async () => {
-      if (hasVolume && this.disk.read(join(this.root, DIRECTORY_ID_FILE)) !== this.directoryId)
-        await this.save([{ path: DIRECTORY_ID_FILE, text: this.directoryId }], false);
       const isCopyCurrent = kinds.filter(hasFiles).every((kind) => (this.holderOf(kind) ?? copy) === copy);
       return { files: await readShare(this.disk, this.root, kinds), isCopyCurrent };
     });
@@ -51,14 +43,12 @@ export class OwnerFiles {
     });
   }
 
-  /** The file has two lines, each with a list of kinds. */
-  attendance(): Attendance {
-    const lines = this.disk.read(join(this.root, ATTENDANCE_FILE))?.split('\n') ?? [];
-    const [expected = [], missing = []] = lines.map((line) => line.split(','));
-    return { expected, missing };
+  /** The file has two lines, each with a list of kinds: those that the node has, and those that are missing. */
+  missing(): readonly string[] {
+    return this.disk.read(join(this.root, ATTENDANCE_FILE))?.split('\n')[1]?.split(',') ?? [];
   }
 
-  saveAttendance({ expected, missing }: Attendance): Promise<void> {
+  saveAttendance(expected: readonly string[], missing: readonly string[]): Promise<void> {
     return this.inOrder(() =>
       this.save([{ path: ATTENDANCE_FILE, text: `${expected.join()}\n${missing.join()}\n` }], true),
     );

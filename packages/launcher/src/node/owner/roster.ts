@@ -7,6 +7,7 @@ import type {
   ComponentMessage,
   ComponentReport,
   ComponentRequest,
+  Detachment,
   NodeListener,
   NodeStream,
   OwnerMessage,
@@ -41,6 +42,7 @@ interface Connection {
 const REQUESTS_MAX = 64;
 /** A program that has lost its stream, or its owner, has this long to attach again before a standby may take its place. */
 const RESERVED_MS = 3_000;
+const REFUSALS_MAX = 64;
 const NO_TOKEN = 'neither pieces.token nor pieces.dns-gateway.token of the owner matches the token of this component';
 
 /** The owner's side of the streams of `node.v1`. */
@@ -49,6 +51,7 @@ export class Roster {
   /** When a started component of each kind has last reported. */
   private readonly seenMs = new Map<string, number>();
   private readonly reservedMs = new Map<string, number>(PIECES.map((kind) => [kind, RESERVED_MS]));
+  private readonly refusals = new Set<string>();
   private readonly beganMs: number;
 
   constructor(
@@ -114,7 +117,7 @@ export class Roster {
     const former = this.programs.find((one) => one.hello.instance === hello.instance);
     const others = this.programs.filter((one) => one !== former).map((one) => one.hello);
     const refusal = refusalOf(hello, clearance, this.config, others, [...this.reservedMs.keys()]);
-    if (refusal) return stream.end(refusal);
+    if (refusal) return this.refuse(connection, refusal);
     former?.stream.end({ cause: 'lost', reason: 'it has attached again' });
     const program = (connection.program = new AttachedProgram(hello, report, host, stream));
     const share = await files.read(hello);
@@ -124,9 +127,19 @@ export class Roster {
     if (clearance === 'any' && !hello.isReplica) recovered(hello);
     const absentMs =
       clock.monotonicMs() - Math.max(...hello.kinds.map((kind) => this.seenMs.get(kind) ?? this.beganMs));
-    program.welcome({ ...share, absentMs, directoryId: files.directoryId }, stateFor(program));
+    program.welcome({ ...share, absentMs }, stateFor(program));
     logger.info('a component has attached', { component: hello.kinds.join(), host, version: hello.version });
     changed();
+  }
+
+  /** A refused program tries again every second, so each reason is logged only once. */
+  private refuse({ stream, host }: Connection, refusal: Detachment): void {
+    const { cause, reason } = refusal;
+    if (cause === 'denied' && !this.refusals.has(reason) && this.refusals.size < REFUSALS_MAX) {
+      this.refusals.add(reason);
+      this.collaborators.logger.warn('component refused', { host, reason });
+    }
+    stream.end(refusal);
   }
 
   private noteReport(program: AttachedProgram, report: ComponentReport): void {

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { policyEntry, tokenEntry } from '@tribune/acl';
 import { fairnessOf } from '@tribune/client-limits';
 import { KIND_NAMES } from '@tribune/config-entry';
-import { BATCH_LEVEL, CONFIG_ENTRY_KINDS, KEY_PROPOSAL, KEY_RULES } from '@tribune/model';
+import { CONFIG_ENTRY_KINDS, KEY_PROPOSAL, KEY_RULES, LEVEL } from '@tribune/model';
 import { Metrics, silentLogger } from '@tribune/platform';
-import { decodeCommand, encodeCommand, outcomeOf, StateMachine, type Command } from '@tribune/state-store';
+import { decodeCommand, encodeCommand, outcomeOf, stampLength, StateMachine, type Command } from '@tribune/state-store';
 import { aCheck, aService } from '@tribune/state-store/testing';
 import { SimClock } from '@tribune/testkit';
 import type { NodeEvent, ProposeOutcome } from '../../node/outcomes';
@@ -185,11 +185,6 @@ describe('a batch', () => {
     });
   });
 
-  test('is refused while a server is older', async () => {
-    const { admit } = leader({ level: { current: BATCH_LEVEL - 1, isCertain: true } });
-    expect(await admit(batch())).toMatchObject({ reason: expect.stringContaining('all servers have been upgraded') });
-  });
-
   test('cannot lift the need for its own approval', async () => {
     const { admit, apply, commit, row } = leader();
     apply(rule({ NeedsApproval: true }));
@@ -227,73 +222,27 @@ describe('a batch', () => {
   });
 });
 
-describe('during an upgrade', () => {
-  const at = (current: number) => leader({ level: { current, isCertain: true } });
-  const NOT_YET = { reason: 'not possible before all servers have been upgraded to this version', retryable: false };
+test('while the state has a lower level, only the commands that raise it enter the log', async () => {
+  let raise;
+  let raising = new Promise<void>((resolve) => (raise = resolve));
+  const { admit, log } = leader({ level: { raising: () => raising } });
+  void admit(setKey('k', '1'), 'ann');
+  void admit(nodeCommand('n'));
+  void admit({ type: 'cluster-level', level: LEVEL });
+  await settle();
+  expect(log.map(({ bytes }) => decodeCommand(bytes.subarray(stampLength(bytes))).type)).toEqual(['cluster-level']);
+  raising = undefined;
+  raise();
+  await settle();
+  expect(log).toHaveLength(3);
+});
 
-  test.each([
-    [1, false],
-    [2, true],
-  ])('at level %i an entry of the log has a stamp: %s', (level, hasStamp) => {
-    const { admit, log } = at(level);
-    void admit(setKey('k', '1'), 'ann');
-    void admit(setKey('k', '1'));
-    const stamps = log.map(({ bytes }) => new StateMachine().apply(2, bytes).stamp !== undefined);
-    expect(stamps).toEqual([hasStamp, hasStamp]);
-  });
-
-  test('at level 1 a registration loses the fields that the older servers would drop', () => {
-    const { admit, log } = at(1);
-    const plain = nodeCommand('n') as Extract<Command, { type: 'register' }>;
-    void admit({ ...plain, node: { ...plain.node, locality: { region: 'r', zone: 'z' } } });
-    expect(decodeCommand(log[0]!.bytes)).toEqual(plain);
-  });
-
-  test('only values may make a command large, and only from level 7 on', async () => {
-    const large = 'x'.repeat(2 << 20);
-    const set = (key: string, value: string) =>
-      ({ type: 'kv', operation: { verb: 'set', key, value: Buffer.from(value), flags: 0n } }) as Command;
-    const tooLarge = { kind: 'refused', reason: expect.stringContaining('too large') };
-    expect(await at(6).admit(set('k', large))).toMatchObject(tooLarge);
-    const { admit, log } = at(7);
-    expect(await admit(set(large, 'v'))).toMatchObject(tooLarge);
-    void admit(set('k', large));
-    expect(log).toHaveLength(1);
-  });
-
-  test("an expectation in a leased instance's check needs level 6", async () => {
-    const registration = (definition: Record<string, string>): Command => ({
-      ...(nodeCommand('leased') as Extract<Command, { type: 'register' }>),
-      service: aService({ id: 'web', service: 'web', lease: { id: 'l', ttlMs: 15_000 } }),
-      checks: [aCheck({ node: 'leased', checkId: 'c', serviceId: 'web', definition: { HTTP: '/', ...definition } })],
-    });
-    expect(await at(5).admit(registration({ ExpectedStatus: '401' }))).toMatchObject(NOT_YET);
-    const [before, after] = [at(5), at(6)];
-    void before.admit(registration({}));
-    void after.admit(registration({ ExpectedStatus: '401' }));
-    expect([before.log.length, after.log.length]).toEqual([1, 1]);
-  });
-
-  test.each([
-    ['service-defaults', {}, 2],
-    ['api-gateway', { Listeners: [{ TLS: {} }] }, 2],
-    ['api-gateway', { Meta: { note: '"Enabled": true' } }, 2],
-    ['api-gateway', { TLS: { Enabled: true } }, 3],
-    ['http-route', { Rules: [{ Services: [{ Limits: {} }] }] }, 3],
-    ['rate-limit', {}, 3],
-    [KEY_RULES, {}, 3],
-    [KEY_PROPOSAL, {}, 3],
-  ])('%s %j needs level %i', async (kind, value, level) => {
-    expect(await at(level - 1).admit(entry(kind, 'n', value))).toMatchObject(NOT_YET);
-    const { admit, log } = at(level);
-    void admit(entry(kind, 'n', value));
-    expect(log).toHaveLength(1);
-  });
-
-  test('a server that has not caught up neither refuses nor shortens a write by its old level', async () => {
-    const { admit } = leader({ level: { current: 1, isCertain: false }, hasCaughtUp: () => false });
-    expect([await admit(entry('mesh', 'mesh', {})), await admit(nodeCommand('n'))]).toEqual(['later', 'later']);
-  });
+test('only values may make a command large', async () => {
+  const large = 'x'.repeat(2 << 20);
+  const { admit, log } = leader();
+  expect(await admit(setKey(large, 'v'))).toMatchObject({ reason: expect.stringContaining('too large') });
+  void admit(setKey('k', large));
+  expect(log).toHaveLength(1);
 });
 
 describe("a client's share", () => {

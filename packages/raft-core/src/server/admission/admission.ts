@@ -1,4 +1,3 @@
-import { ENTRIES_LEVEL } from '@tribune/model';
 import { ownChange } from '@tribune/protocol';
 import { appliedResult, encodeCommand, type EntryCommand, type Outcome } from '@tribune/state-store';
 import type { ProposeOutcome } from '../../node/outcomes';
@@ -41,10 +40,9 @@ export class Admission {
     const finding = this.findingOn(write);
     if (finding instanceof Promise) return void this.admitAfter(finding, write, answer);
     if (finding !== undefined) return this.end(write, answer, finding, 0);
-    const { node, level, stamps, view } = this.parts;
+    const { node, stamps, view } = this.parts;
     const bytes = write.kind === 'batch' ? sealedBatch(write, view.tables) : write.bytes;
-    const entry = level.current < ENTRIES_LEVEL ? bytes : stamps.add(bytes, write.by);
-    node.proposeWithCallback(entry, (outcome, waitedMs) =>
+    node.proposeWithCallback(stamps.add(bytes, write.by), (outcome, waitedMs) =>
       this.end(write, answer, this.verdictOf(outcome, write), waitedMs),
     );
   }

@@ -1,25 +1,12 @@
 /** The checks that a write passes before it enters the log, in their order. */
-import {
-  BATCH_KINDS,
-  BATCH_LEVEL,
-  ENTRIES_LEVEL,
-  entryKind,
-  isKnownAt,
-  LEVEL,
-  NAMESPACE,
-  needsLevel6,
-  PARTITION,
-} from '@tribune/model';
+import { BATCH_KINDS, entryKind, LEVEL_MARKS, NAMESPACE, PARTITION } from '@tribune/model';
 import { quoteGo } from '@tribune/http-api';
 import {
   adds,
-  forEarlierServers,
   isKnownCommand,
-  type BatchCommand,
   type EntryCommand,
   type EntrySetCommand,
   type ReadTables,
-  type RegisterCommand,
   type RestoreCommand,
   type View,
 } from '@tribune/state-store';
@@ -45,7 +32,7 @@ export interface CheckParts {
   readonly view: View;
   readonly limits: Pick<ServerLimits, 'refusalOfWrite'>;
   readonly access: RequestAccess;
-  readonly level: Pick<ClusterLevel, 'current' | 'isCertain'>;
+  readonly level: Pick<ClusterLevel, 'raising'>;
   readonly leader: LeaderGate;
   readonly shares: Pick<FairShare, 'findingOn' | 'leave'>;
   readonly order: WriteOrder;
@@ -54,8 +41,6 @@ export interface CheckParts {
   readonly memory: Pick<MemoryGuard, 'isFull' | 'isFullForRestore' | 'hasRoomForBackup' | 'enter' | 'leave'>;
   /** Admits an entry that the leader must store before it can admit a write. */
   readonly admitOwn: (entry: EntryCommand) => Promise<Verdict>;
-  /** Whether this server has caught up with a leader since its start. */
-  readonly hasCaughtUp: () => boolean;
   /** Whether this server advertises a loopback address. @default false */
   readonly isOnOneMachine?: boolean;
 }
@@ -70,8 +55,8 @@ export const CHECKS: readonly Check[] = [
   knownKind,
   size,
   memory,
-  level,
   leader,
+  level,
   share,
   access,
   backupSize,
@@ -94,7 +79,6 @@ const RESTORE_TOO_LARGE = refused(
   false,
 );
 export const TOO_MANY = refused('too many pending writes', true);
-const NOT_YET = refused('not possible before all servers have been upgraded to this version', false);
 
 /** Other processes can send anything, and only some commands are for them. */
 function sender(write: Write, { access }: CheckParts): Finding {
@@ -121,7 +105,7 @@ function foreignToken(write: Write, parts: CheckParts): Finding {
   return entersHere(write) ? parts.access.lookUp(write.by.token ?? '') : undefined;
 }
 
-/** Without a row in the table of kinds, nothing would know who may read the entry, or from which level it can be stored. */
+/** Without a row in the table of kinds, nothing would know who may read the entry. */
 function knownKind(write: Write): Finding {
   const { kind } = write;
   if (kind === 'batch') return foreignKindIn(write);
@@ -134,10 +118,8 @@ function foreignKindIn({ batchEntries }: Write): Finding {
   return foreign && refused(`invalid command: a batch cannot write ${quoteGo(foreign.kind)} entries`, false);
 }
 
-function size(write: Write, parts: CheckParts): Finding {
-  if (write.bytes.length <= COMMAND_BYTES_MAX) return undefined;
-  const refusal = largeCommandRefusal(write, parts.level.current);
-  return refusal && !parts.level.isCertain && !parts.hasCaughtUp() ? 'later' : refusal;
+function size(write: Write): Finding {
+  return write.bytes.length <= COMMAND_BYTES_MAX ? undefined : largeCommandRefusal(write);
 }
 
 function memory(write: Write, { view: { tables }, memory: guard }: CheckParts): Finding {
@@ -157,44 +139,25 @@ function memory(write: Write, { view: { tables }, memory: guard }: CheckParts): 
 /** The servers still renew their authority, and operators still limit or delete a tenant, although that makes its entry longer. */
 function keepsClusterWorking(write: Write, { entries }: ReadTables): boolean {
   const { kind, source } = write;
+  if (raisesLevel(write)) return true;
   if (kind === NAMESPACE || kind === PARTITION)
     return entries.get(kind, (write.command as EntrySetCommand).name) !== undefined;
   const writers = entryKind(kind)?.writtenBy;
   return writers !== undefined && (source === 'leader' || writers !== 'clients');
 }
 
-/** A follower checks the level, too, because the leader may be the older server. The stored level of old tables is only too low. */
-function level(write: Write, parts: CheckParts): Finding {
-  const { current } = parts.level;
-  if (current >= LEVEL) return undefined;
-  const isKnown = isKnownBy(current, write);
-  if (isKnown && current >= ENTRIES_LEVEL) return undefined;
-  if (!parts.level.isCertain && !parts.hasCaughtUp()) return 'later';
-  const bytes = isKnown ? forEarlierServers(write.bytes, write.command) : undefined;
-  if (!bytes) return NOT_YET;
-  write.bytes = bytes;
-  return undefined;
-}
-
-function isKnownBy(current: number, write: Write): boolean {
-  const isKnownEntry = (entry: EntryCommand): boolean =>
-    entry.type === 'entry-delete' || isKnownAt(current, entryKind(entry.kind)!, () => entry.value);
-  if (write.kind === 'batch') return current >= BATCH_LEVEL && write.batchEntries.every(isKnownEntry);
-  const kind = entryKind(write.kind);
-  if (!kind) return current >= 6 || !hasNewLeasedChecks(write);
-  return write.deletesEntry || isKnownAt(current, kind, () => (write.command as EntrySetCommand).value);
-}
-
-/** An older server would be given its share of these checks, and would not run them. */
-function hasNewLeasedChecks(write: Write): boolean {
-  if (write.kind !== 'register') return false;
-  const { service, checks } = write.command as RegisterCommand;
-  return service?.lease !== undefined && checks.some(({ definition }) => needsLevel6(definition));
-}
-
 function leader(_write: Write, parts: CheckParts): Finding {
   return parts.leader.isOpen ? undefined : (parts.leader.opening() ?? 'forward');
 }
+
+/** Stored data of a lower level is migrated before anything else is written. */
+function level(write: Write, parts: CheckParts): Finding {
+  return raisesLevel(write) ? undefined : parts.level.raising();
+}
+
+const raisesLevel = ({ source, kind }: Write): boolean =>
+  source === 'leader' &&
+  (kind === 'cluster-level' || kind === 'setting' || LEVEL_MARKS.some((mark) => mark.kind === kind));
 
 function share(write: Write, parts: CheckParts): Finding {
   return parts.shares.findingOn(write);
@@ -239,9 +202,9 @@ function results(write: Write, parts: CheckParts): Finding {
 /** It follows `order`, because a restore can bring back a state without seals. */
 function records(write: Write, parts: CheckParts): Finding {
   const { tables } = parts.view;
-  if (write.kind === 'batch') return confirmed(batchRefusal(write.command as BatchCommand, tables), parts);
+  if (write.kind === 'batch') return batchRefusal(write);
   const seals = sealsBefore(write, tables);
-  return seals.length === 0 || parts.level.current < ENTRIES_LEVEL ? undefined : afterStoring(seals, parts);
+  return seals.length === 0 ? undefined : afterStoring(seals, parts);
 }
 
 /** The waiting write is not in the log, so it can go to the next leader even if the outcome of these entries is unknown. */

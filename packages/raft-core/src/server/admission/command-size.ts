@@ -1,16 +1,13 @@
-import { LARGE_VALUES_LEVEL } from '@tribune/model';
 import { COMMAND_BYTES_MAX, COMMAND_TOO_LARGE, LARGE_COMMAND_BYTES_MAX, type ProposeResult } from '@tribune/protocol';
 import type { Command } from '@tribune/state-store';
 import { keyWritesOf, refused, type Write } from './write';
 
 /** Judges a command above {@link COMMAND_BYTES_MAX}. Only the values of keys and the rows of a restore may make it so large. */
-export function largeCommandRefusal({ bytes: { length }, command }: Write, level: number): ProposeResult | undefined {
-  const refusal = (limit: string): ProposeResult =>
+export function largeCommandRefusal({ bytes: { length }, command }: Write): ProposeResult | undefined {
+  const refusal = (limit: number): ProposeResult =>
     refused(`${COMMAND_TOO_LARGE}: it has ${length} bytes, and the limit is ${limit}`, false);
-  if (length > LARGE_COMMAND_BYTES_MAX) return refusal(String(LARGE_COMMAND_BYTES_MAX));
-  if (length - valueBytesOf(command) > COMMAND_BYTES_MAX) return refusal(String(COMMAND_BYTES_MAX));
-  if (level >= LARGE_VALUES_LEVEL) return undefined;
-  return refusal(`${COMMAND_BYTES_MAX} until all servers have been upgraded to cluster level ${LARGE_VALUES_LEVEL}`);
+  if (length > LARGE_COMMAND_BYTES_MAX) return refusal(LARGE_COMMAND_BYTES_MAX);
+  return length - valueBytesOf(command) > COMMAND_BYTES_MAX ? refusal(COMMAND_BYTES_MAX) : undefined;
 }
 
 function valueBytesOf(command: Command): number {

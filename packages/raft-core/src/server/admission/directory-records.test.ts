@@ -111,13 +111,11 @@ describe('a batch', () => {
     expect(isUntouched()).toBe(false);
   });
 
-  test('confirms a record only with permission for all objects, and if its server knows seals', async () => {
+  test('confirms a record only with permission for all objects', async () => {
     const { admit, tables, trusts } = leader();
     await admit(alone(storing(KEY, { serial: 7 })), 'application');
     const { modifyIndex } = tables.kv.get(KEY);
-    const ofOlderServer = writing({}, modifyIndex);
-    const command = { ...ofOlderServer, unchanged: { kinds: [RECORD_SEAL], since: modifyIndex } };
-    expect(await admit(ofOlderServer, 'operator', 'server')).toMatchObject({ invalid: true });
+    const command = { ...writing({}, modifyIndex), unchanged: { kinds: [RECORD_SEAL], since: modifyIndex } };
     expect(await admit(command, 'application')).toMatchObject({ denied: true });
     await admit(command, 'operator');
     expect(trusts(KEY)).toBe(true);

@@ -2,10 +2,9 @@
  * Seals the records that `tribune apply` writes. Any other write of such a key is admitted like that of an ordinary key, and gets no
  * seal. A missing or outdated seal can only take authority away, so no order of writes makes a forged record count.
  */
-import { isRecordKey, RECORD_PREFIX, RECORD_SEAL, SEALS_REQUIRED, type KvEntry } from '@tribune/model';
+import { isRecordKey, RECORD_PREFIX, SEALS_REQUIRED, type KvEntry } from '@tribune/model';
 import {
   encodeCommand,
-  isConfirmed,
   isSealed,
   mayConcernKeys,
   orphanedSeals,
@@ -49,15 +48,10 @@ function firstUnsealed(tables: ReadTables): readonly KvEntry[] {
   return rows;
 }
 
-/** An older server trusts every record. Its batch shows that, because it does not depend on the seals. */
-export function batchRefusal(batch: BatchCommand, tables: ReadTables): Finding {
-  const [record, ...others] = recordWritesOf(batch);
-  if (others.length > 0) return invalid('a batch writes the record of only one directory');
-  const row = record && tables.kv.get(record.key);
-  if (!row || row.modifyIndex !== record.index || isConfirmed(tables, row)) return undefined;
-  if (batch.unchanged.kinds.includes(RECORD_SEAL)) return undefined;
-  return invalid('the record of this directory was written as an ordinary key: only an upgraded server can confirm it');
-}
+export const batchRefusal = ({ command }: Write): Finding =>
+  recordWritesOf(command as BatchCommand).length > 1
+    ? invalid('a batch writes the record of only one directory')
+    : undefined;
 
 /** Returns an admitted batch as it enters the log, with the seal of its record. */
 export function sealedBatch(write: Write, tables: ReadTables): Uint8Array {

@@ -35,7 +35,7 @@ export class Write {
   private head: ReturnType<typeof commandKind> | undefined;
 
   constructor(
-    /** The encoded command. While servers of level 1 exist, admission removes the fields that they would drop. */
+    /** The encoded command. */
     public bytes: Uint8Array,
     readonly by: Proponent,
     readonly source: Source,
@@ -96,11 +96,8 @@ export function isOfServer({ source, by: { token, origin } }: Write, hasAcls: bo
   return origin.address === '' && (!hasAcls || token === serverSecret(tables));
 }
 
-/**
- * The result of a write, or why this server gives none. With `forward` it may be sent to the leader. With `later` it must pass
- * admission here again. It is not in the log in either case.
- */
-export type Verdict = ProposeResult | 'forward' | 'later';
+/** The result of a write. With `forward` it is not in the log, and may be sent to the leader. */
+export type Verdict = ProposeResult | 'forward';
 
 /**
  * What a check says. Undefined lets the write pass. A promise makes it wait; if that ends without a verdict, all checks run again,

@@ -22,15 +22,15 @@ async function scene({ serverHasAcls = true, defaultPolicy = 'deny' } = {}) {
   const rules = { defaultPolicy: 'deny', enableKeyListPolicy: false, datacenter: 'dc1' } as const;
   const resolver = new TokenResolver(machine.view, rules, () => clock.wallMs());
   const access = new RequestAccess(serverHasAcls ? resolver : NO_ACCESS_CONTROL, machine.view);
-  const server = { isUp: true, followsTokens: true, countsReads: false, knowsCaches: true };
+  const server = { isUp: true, countsReads: false };
   const events: FeedEvent[] = [];
   let stream: FeedStream;
   const feed = (signal: AbortSignal): FeedStream => {
     if (!server.isUp) throw new Error('no server');
-    const tokens = server.followsTokens ? access.tokenSource(() => server.countsReads) : undefined;
+    const tokens = access.tokenSource(() => server.countsReads);
     const own = (stream = hub.open(signal, access.visibilityOf(''), tokens));
     return {
-      send: (request) => own.send(server.knowsCaches ? request : { ...request, forCache: false }),
+      send: (request) => own.send(request),
       close: () => own.close(),
       async *[Symbol.asyncIterator]() {
         for await (const event of own) yield events[events.push(event) - 1]!;
@@ -59,7 +59,7 @@ async function scene({ serverHasAcls = true, defaultPolicy = 'deny' } = {}) {
   await put('app/a');
   await put('other');
   const view = createReplica(
-    { topics: 'on-demand', tokens: { defaultPolicy, offlineMs: OFFLINE_MS, serversHaveAcls: () => serverHasAcls } },
+    { topics: 'on-demand', tokens: { defaultPolicy, offlineMs: OFFLINE_MS } },
     { state: { feed }, clock, random: seededRandom(1), logger: silentLogger, metrics: new Metrics() },
   );
   await view.start();
@@ -182,25 +182,12 @@ describe.each(['while connected', 'during a change of servers'])('%s', (when) =>
   });
 });
 
-test('with ACLs, a rate limit ends the permit if the agent or the server is of 0.5.0', async () => {
-  const { permit, server, settle } = await scene();
-  server.knowsCaches = false;
-  const given = (await permit(prefix('app/')))!;
-  server.countsReads = true;
-  await settle(5_000);
-  expect([given.isCurrent, await permit(prefix('app/a'))]).toEqual([false, undefined]);
-});
-
-describe.each([
-  ['of this version', {}],
-  ['that does not know of caches', { knowsCaches: false }],
-  ['that follows no tokens', { knowsCaches: false, followsTokens: false }],
-])('an agent without ACLs at a server %s', (_, version) => {
+describe('an agent without ACLs', () => {
   test.each([false, true])(
     'gets every kind of topic under a rate limit, unless that has ACLs: %s',
     async (serverHasAcls) => {
       const { permit, server, reconnect } = await scene({ serverHasAcls, defaultPolicy: 'none' });
-      await reconnect(async () => Object.assign(server, version, { countsReads: true }));
+      await reconnect(async () => Object.assign(server, { countsReads: true }));
       for (const topic of [prefix('other'), { kind: 'sessions' }, { kind: 'entries', of: 'mesh' }] as const)
         expect((await permit(topic, '', 'once'))?.isCounted).toBe(serverHasAcls ? undefined : false);
     },
@@ -252,18 +239,6 @@ test('nothing is resumed in another cluster', async () => {
   await permit(prefix('app/a'));
   await reconnect(() => setCluster('two'));
   expect(receivedKeys()).toEqual(['app/a']);
-});
-
-test('a server that does not follow tokens is not asked to', async () => {
-  const { permit, reconnect, server, events, view } = await scene();
-  const before = await permit(prefix('app/a'));
-  await reconnect(async () => (server.followsTokens = false));
-  expect([before!.isCurrent, view.permits!.areServed, await permit(prefix('app/a'))]).toEqual([
-    false,
-    false,
-    undefined,
-  ]);
-  expect(events.filter(({ kind }) => kind !== 'progress')).toEqual([]);
 });
 
 test('without a server a permit lasts as long as down_policy allows', async () => {

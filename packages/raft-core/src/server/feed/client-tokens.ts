@@ -142,12 +142,10 @@ export class ClientTokens {
   }
 
   /** Notes whether the reads of a subscription count for a rate limit, and returns whether the agent may keep it. */
-  review({ id, tokenId, topic, forCache }: Subscription): boolean {
+  review({ id, tokenId, topic }: Subscription): boolean {
     const token = tokenId === undefined ? undefined : this.tokens.get(tokenId);
-    if (!token || (forCache && this.defaultPolicy === NO_ACLS)) return true;
+    if (!token || this.defaultPolicy === NO_ACLS) return true;
     const isCounted = this.source.countsReads(topic, token.grant);
-    // An agent up to 0.5.0 would serve these reads itself.
-    if (isCounted && !forCache) return false;
     if (isCounted !== this.counted.has(id)) this.unreported.add(id);
     if (isCounted) this.counted.add(id);
     else this.counted.delete(id);

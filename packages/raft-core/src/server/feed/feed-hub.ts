@@ -21,8 +21,6 @@ export interface FeedSource extends TopicSource {
   readonly revision: number;
   /** Identifies the cluster and its last restore: revisions can be compared only within it. */
   readonly lineage?: string | undefined;
-  /** Whether namespaces and admin partitions are on. */
-  readonly hasTenants?: boolean;
   sharedIndexes?(): readonly number[];
 }
 
@@ -83,10 +81,6 @@ export class FeedHub {
 
   get lineage(): string | undefined {
     return this.source.lineage;
-  }
-
-  get hasTenants(): boolean {
-    return this.source.hasTenants === true;
   }
 
   /** The tables can be ahead of the revision, and an index above it would let a blocking query miss a change. */

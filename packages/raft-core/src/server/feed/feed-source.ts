@@ -3,7 +3,6 @@ import { declareSize } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import {
   encodeChunks,
-  hasTenants,
   sharedIndexes,
   TopicFilter,
   topicSnapshot,
@@ -23,9 +22,6 @@ export function feedSourceOf(machine: StateMachine): FeedSource {
       const { entries, indexes } = machine.view.tables;
       const cluster = entries.get(CLUSTER_ID.kind, CLUSTER_ID.name);
       return cluster && `${cluster.value}.${indexes.floor}`;
-    },
-    get hasTenants() {
-      return hasTenants(machine.view.tables);
     },
     sharedIndexes: () => sharedIndexes(machine.view.tables),
     snapshot: (topic) => snapshotOf(machine, topic),

@@ -3,7 +3,6 @@ import { type FeedEvent, type FeedRequest, type FeedStream, type IntentionPolicy
 import { encodeDeltas, memoryOf, topicKey } from '@tribune/state-store';
 import type { ClientTokens } from './client-tokens';
 import type { StreamFences } from './deferred-fences';
-import { ofDefaultTenant, rowsOfDefaultTenant, wholeStateRefused } from './earlier-subscribers';
 import type { FeedCharge } from './feed-charge';
 import type { Batch, History } from './history';
 import type { FeedVisibility } from './feed-visibility';
@@ -22,7 +21,6 @@ export interface SharedFeed {
   readonly isWhole: boolean;
   readonly followsLeader: boolean;
   readonly intentionPolicy?: IntentionPolicy | undefined;
-  readonly hasTenants: boolean;
   readonly loweredValueLimit: number | undefined;
   readonly history: History;
   readonly topics: TopicRegistry<FeedSubscriber>;
@@ -42,7 +40,6 @@ interface Snapshot {
   readonly revision: number;
   readonly head: IteratorResult<Uint8Array>;
   readonly rest: Iterator<Uint8Array>;
-  readonly hidesTenants: boolean;
 }
 
 /**
@@ -199,7 +196,6 @@ export class FeedSubscriber implements FeedStream {
     history: resumes,
     tokenId,
     forCache = false,
-    lacksTenants = false,
   }: FeedRequest & { kind: 'subscribe' }): AsyncGenerator<FeedEvent> {
     const key = topicKey(topic);
     // A restarted server has the state with which it stopped, which can be older than a client agent's rows and stored answers.
@@ -221,7 +217,6 @@ export class FeedSubscriber implements FeedStream {
       resumes: key === ALL ? undefined : resumes,
       tokenId,
       forCache,
-      lacksTenants,
     };
     this.hub.topics.use(topic, this);
     this.subscriptions.add(subscription);
@@ -356,21 +351,12 @@ export class FeedSubscriber implements FeedStream {
         continue;
       }
       const visible = tokenId === undefined ? this.visibility?.select : undefined;
-      const rows = this.hidesTenants(subscription)
-        ? batch.rows(key, position, (deltas) => ofDefaultTenant(visible?.(deltas) ?? deltas))
-        : batch.rows(key, position, visible);
+      const rows = batch.rows(key, position, visible);
       if (!rows) continue;
       this.charge?.(this.tokens?.clientOf(tokenId), rows.length);
       const steps = key === ALL ? batch.steps(position, visible) : undefined;
       yield { kind: 'deltas', id, revision: batch.last, rows, steps };
     }
-  }
-
-  /** Throws for a subscription to everything, which cannot do without rows. */
-  private hidesTenants({ lacksTenants, key }: Subscription): boolean {
-    if (!lacksTenants || !this.hub.hasTenants) return false;
-    if (key === ALL) throw wholeStateRefused();
-    return true;
   }
 
   /** The subscriber is ahead: a progress event would move it back. */
@@ -407,16 +393,14 @@ export class FeedSubscriber implements FeedStream {
     const { id, topic, tokenId, forCache } = subscription;
     // The permissions may have changed while it waited.
     if (this.visibility?.hasChanged()) this.restart();
-    const hidesTenants = this.hidesTenants(subscription);
     // Such an agent would answer a token of another namespace from the default one.
-    if ((tokenId !== undefined || forCache) && (hidesTenants || !this.tokens?.admits(subscription)))
-      return this.refuse(id);
+    if ((tokenId !== undefined || forCache) && !this.tokens?.admits(subscription)) return this.refuse(id);
     if (this.resumeFromEarlierStream(subscription)) return { kind: 'resumed', id };
     const { revision, chunks } = this.hub.cut(topic);
     subscription.position = revision;
     subscription.needsSnapshot = false;
     const rest = chunks[Symbol.iterator]();
-    return { kind: 'rows', revision, head: rest.next(), rest, hidesTenants };
+    return { kind: 'rows', revision, head: rest.next(), rest };
   }
 
   /** Waits for its turn, and yields to the event loop between chunks. */
@@ -427,14 +411,13 @@ export class FeedSubscriber implements FeedStream {
     this.hasBegunSnapshots = true;
     if (!taken) return;
     if (taken.kind !== 'rows') return yield taken;
-    const { revision, rest, hidesTenants } = taken;
+    const { revision, rest } = taken;
     const visibility = tokenId === undefined ? this.visibility : undefined;
     let chunk = taken.head;
     let sentBytes = 0;
     for (let first = true; !this.ended && (first || !chunk.done); first = false) {
       const all: Uint8Array = chunk.done ? encodeDeltas([]) : chunk.value;
-      const visible = visibility?.rows(all) ?? all;
-      const rows = hidesTenants ? rowsOfDefaultTenant(visible) : visible;
+      const rows = visibility?.rows(all) ?? all;
       if (!chunk.done) {
         // Only the last chunk can be small: if the first one is, there are no more.
         if (!first || SMALL_CHUNK_BYTES.isExceededBy(rows.length)) await new Promise(setImmediate);

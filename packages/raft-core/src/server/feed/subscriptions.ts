@@ -14,8 +14,6 @@ export interface Subscription {
   readonly tokenId: number | undefined;
   /** The rows are for the cache of an agent that can forward the reads which count for a rate limit. */
   readonly forCache: boolean;
-  /** The subscriber is of a version without tenants. */
-  readonly lacksTenants: boolean;
 }
 
 /** The subscriptions of one stream. An agent can have thousands, so the work for a change visits only the active ones. */

@@ -1,6 +1,6 @@
 /**
  * Decides whether another server has the log of this cluster. Cluster IDs decide if both servers know theirs. A server has none while
- * its cluster is being founded or upgraded, and up to version 0.3.0. Then the voters decide: a server gets a vote only after it has
+ * its cluster is being founded, or has just opened data without one. Then the voters decide: a server gets a vote only after it has
  * caught up with the log, so clusters that were founded apart have no voter in common.
  */
 import type { ServerId } from '../../core/message';

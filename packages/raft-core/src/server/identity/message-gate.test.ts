@@ -60,7 +60,7 @@ const messagesFrom = (from: string): Message[] =>
 function gateOf(id: string | undefined, standing: Standing = 'unknown') {
   const identity = { id, adopt: jest.fn() };
   const servers = { standingOf: () => standing, doubt: jest.fn(), found: jest.fn() };
-  return { gate: new MessageGate(identity, servers), identity, servers };
+  return { gate: new MessageGate(identity, servers, () => standing === 'refused'), identity, servers };
 }
 
 describe.each(['leader', 'follower', 'leaderless'] as const)('a server that is %s', (role) => {
@@ -68,6 +68,8 @@ describe.each(['leader', 'follower', 'leaderless'] as const)('a server that is %
     ['a stranger with another cluster ID', 's', 'x', 'y', 'unknown'],
     ['a voter with another cluster ID', 'c', 'x', 'y', 'own'],
     ['its leader with another cluster ID', 'b', 'x', 'y', 'own'],
+    ['its leader, which is too old', 'b', 'x', 'x', 'refused'],
+    ['a voter that is too old', 'c', 'x', 'x', 'refused'],
     ['a stranger without a cluster ID', 's', 'x', undefined, 'unknown'],
     ['a stranger with the same cluster ID that has not been asked', 's', 'x', 'x', 'unknown'],
     ['a stranger, before it has a cluster ID itself', 's', undefined, 'y', 'unknown'],

@@ -12,11 +12,14 @@ export class MessageGate implements PeerGate {
   constructor(
     private readonly identity: Pick<ClusterIdentity, 'id' | 'adopt'>,
     private readonly servers: Pick<ForeignServers, 'standingOf' | 'doubt' | 'found'>,
+    /** Whether a server is older than the oldest peer of this release. */
+    private readonly isRefused: (id: ServerId) => boolean,
   ) {}
 
   admits(message: GatedMessage, cluster: string | undefined, core: GatedCore): boolean {
     const { identity, servers } = this;
     const { from } = message;
+    if (this.isRefused(from)) return false;
     if (cluster !== undefined && identity.id !== undefined && cluster !== identity.id) {
       servers.found(from, cluster);
       return false;

@@ -1,8 +1,7 @@
-import { TOKENS, withCluster, withFormerFault } from '../outside-jest';
+import { TOKENS, withCluster } from '../outside-jest';
 
 const MIB = 1 << 20;
 const LIMIT = { Kind: 'control-plane-request-limit', Name: 'clients', Mode: 'enforcing', ReadRate: 0.1 };
-const SERVER_OF_0_5 = { edits: [['protocol/dist/grpc/state-wire.js', '...(forCache && { forCache }),', '']] };
 const CONNECTION = { Target: 'db', ClientCertURI: 'spiffe://test.consul/ns/default/dc/dc1/svc/web' };
 /** These discovery reads need configuration entries, which are not stored as rows. */
 const WITH_ENTRIES = ['GET /health/service/db?stale&merge-central-config', 'GET /catalog/gateway-services/gate?stale'];
@@ -152,20 +151,18 @@ describe.each([
       }
     }));
 
-  test('keeps a topic that is in use during a scan of large values, and gets no large prefix from a server of 0.5.0', () =>
-    withFormerFault(SERVER_OF_0_5, () =>
-      withAgent(async (cluster, { server, client, metric }) => {
-        const scanned = Array.from({ length: 70 }, (_, at) => `blob/${100 + at}`);
-        for (const key of ['app/1', 'app/2', ...scanned])
-          await cluster.json(server, `PUT /kv/${key}`, 'x'.repeat(MIB / 2));
-        for (const prefix of ['app/', 'blob/10']) await cluster.json(client, `GET /kv/${prefix}?keys&stale`);
-        expect(await metric('replica_cache_bytes')).toBeLessThan(2 * MIB);
-        for (const key of scanned) await cluster.json(client, `GET /kv/${key}?keys`);
-        server.process.kill();
-        await cluster.timeline.sleep(5_000);
-        expect(await cluster.json(client, 'GET /kv/app/?keys&stale')).toHaveLength(2);
-      }),
-    ));
+  test('keeps a topic that is in use during a scan of large values, and gets no large prefix', () =>
+    withAgent(async (cluster, { server, client, metric }) => {
+      const scanned = Array.from({ length: 70 }, (_, at) => `blob/${100 + at}`);
+      for (const key of ['app/1', 'app/2', ...scanned])
+        await cluster.json(server, `PUT /kv/${key}`, 'x'.repeat(MIB / 2));
+      for (const prefix of ['app/', 'blob/10']) await cluster.json(client, `GET /kv/${prefix}?keys&stale`);
+      expect(await metric('replica_cache_bytes')).toBeLessThan(2 * MIB);
+      for (const key of scanned) await cluster.json(client, `GET /kv/${key}?keys`);
+      server.process.kill();
+      await cluster.timeline.sleep(5_000);
+      expect(await cluster.json(client, 'GET /kv/app/?keys&stale')).toHaveLength(2);
+    }));
 
   test('is bounded in bytes, also when its topics grow', () =>
     withAgent(async (cluster, { server, client, metric }) => {

@@ -20,9 +20,3 @@ test("a large value reaches an agent's replica, and a leader that stalls over it
     expect((await waiting).text === VALUE).toBe(true);
     expect(Number(await term()) - before).toBe(0);
   }));
-
-test('it gets 413 while the cluster has the level of older servers', () =>
-  withCluster({ ...SHAPE, settings: { limits, max_cluster_level: 6 } }, async (cluster) => {
-    const response = await cluster.ask(cluster.clientAgents[0]!, 'PUT /kv/state', VALUE);
-    expect(response).toMatchObject({ status: 413, text: expect.stringMatching(/too large.*cluster level 7/) });
-  }));

@@ -3,7 +3,7 @@ import type * as Http from 'node:http';
 import type * as Net from 'node:net';
 import type * as Tls from 'node:tls';
 import { isDeepStrictEqual } from 'node:util';
-import { LEVEL } from '@tribune/model';
+import { LEVEL, OLDEST_PEER } from '@tribune/model';
 import { agentTokenOf, tlsPathsIn, type Layout } from '@tribune/testkit';
 import * as dns from 'dns-packet';
 import { agentFields, leavesOf } from '../../../../config/src/schema/agent-fields';
@@ -11,6 +11,9 @@ import type { SimAgent } from '../agent';
 import type { Cluster, ClusterOptions } from '../cluster';
 import { NAMESPACE, provision, REPLICATION_TOKEN, TOKENS, withCluster, withFederation } from '../outside-jest';
 import { APPLICATIONS_ADDRESS, PORTS } from '../settings';
+
+/** While the oldest peer has the level of this build, no valid setting holds the cluster below it. */
+const CAN_HOLD_LEVEL = LEVEL > OLDEST_PEER.level;
 
 type Version = 'before' | 'after';
 
@@ -219,12 +222,14 @@ const PROBES: Probes = {
     observe: async (scene, agent) => (await nodeOf(scene, agent)).Meta,
   },
   log_level: { after: 'debug', observe: logged(/\[DEBUG\]/) },
-  max_cluster_level: {
-    before: LEVEL - 1,
-    after: LEVEL,
-    at: 'server',
-    observe: (scene) => leadersMetric(scene, 'tribune_raft_core_cluster_level'),
-  },
+  ...(CAN_HOLD_LEVEL && {
+    max_cluster_level: {
+      before: LEVEL - 1,
+      after: LEVEL,
+      at: 'server',
+      observe: (scene) => leadersMetric(scene, 'tribune_raft_core_cluster_level'),
+    },
+  }),
   raft_snapshot_threshold: { before: 16_384, after: 16, at: 'server', observe: compaction },
   raft_trailing_logs: { before: 10_240, after: 4, at: 'server', observe: compaction },
   'config_entries.bootstrap': {
@@ -494,6 +499,7 @@ test('every reloadable key has a probe', () => {
   const namesOf = (keys: readonly string[]): string[] => distinct(keys.map((key) => key.replace(/^tls\.\w+/, 'tls.*')));
   const rows = leavesOf(agentFields).filter(({ leaf }) => leaf.isReloadable && leaf.support.kind === 'served');
   const probed = [...GROUPS.flatMap(([, probes]) => Object.keys(probes)), ...OF_HANDSHAKES];
+  if (!CAN_HOLD_LEVEL) probed.push('max_cluster_level');
   expect(namesOf(probed)).toEqual(namesOf(rows.map(({ path }) => path.join('.'))));
 });
 

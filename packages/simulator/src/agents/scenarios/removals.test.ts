@@ -105,25 +105,6 @@ test('an instance that a job removes during an override returns at its end, also
     expect(await countAfter(10_000)).toBe(1);
   }));
 
-test('while the level of 0.4.0 is held, a drained instance stays out of use after its removal', () =>
-  withCluster({ seed: 1, servers: 1, clientAgents: 1, settings: { max_cluster_level: 7 } }, async (cluster) => {
-    const { server, agent, register, remove, countAfter } = queueAt(cluster);
-    await register();
-    await cluster.json(server, `PUT /catalog/instance/${agent.name}/queue?${IN_SHOP}`, { Drain: true });
-    expect(await countAfter(1_000)).toBe(1);
-    await remove.deregister();
-    expect(await countAfter(15_000)).toBe(0);
-  }));
-
-test('while the level of 0.3.0 is held, servers store a removal as that release does', () =>
-  withCluster({ seed: 1, servers: 1, clientAgents: 1, settings: { max_cluster_level: 6 } }, async (cluster) => {
-    const { register, beat, remove, countAfter } = queueAt(cluster);
-    await register();
-    await beat('fail');
-    await remove.deregister();
-    expect([await countAfter(500), await beat('pass'), await countAfter(5_000)]).toEqual([0, 200, 0]);
-  }));
-
 test.each([true, false])('an agent corrects a restored catalog at once (it has a token: %s)', (hasToken) =>
   withCluster({ seed: 1, clientAgents: 1 }, async (cluster) => {
     const { server, agent, register, put, countAfter } = queueAt(cluster);

@@ -73,50 +73,43 @@ test.each(['combined', 'apart'])('local tokens need replication if the primary c
   ),
 );
 
-const NEVER_CONFIRMS = [
-  ['federation/dist/replication/primary/primary-replication.js', 'provenMs !== undefined', 'false'],
-];
-const LIKE_OLD_VERSIONS = { nobody: [], 'the primary': CANNOT_COMPARE, both: [...CANNOT_COMPARE, ...NEVER_CONFIRMS] };
-
 test.each([
-  ['secondary', 'both', '4s', 'deny', 'combined'],
-  ['secondary', 'nobody', '4s', 'extend-cache', 'apart'],
-  ['primary', 'the primary', '2s', 'deny', 'combined'],
-])(
-  'a loss in the %s refuses no valid token, with %s like 0.4.0, a TTL of %s, %s, %s',
-  (role, old, token_ttl, down_policy, layout) =>
-    withFormerFault({ edits: LIKE_OLD_VERSIONS[old] }, () =>
-      withFederation({ ...SMALL, servers: 3, layout, secondaryAcl: { token_ttl, down_policy } }, async (federation) => {
-        const { primary, secondary, timeline } = federation;
-        const allowing = (key) => ({
-          Name: 'local',
-          Rules: `key "a" { policy = "read" } key "${key}" { policy = "read" }`,
-        });
-        const { ID } = await jsonAt(primary)('PUT /acl/policy', allowing('0'));
-        await timeline.sleep(3_000);
-        await jsonAt(secondary)('PUT /acl/token', { SecretID: FIRST, Local: true, Policies: [{ ID }] });
-        await timeline.sleep(3_000);
-        for (const [at, server] of federation[role].servers.entries()) {
-          const read = (key) =>
-            secondary.clients.http(secondary.servers[(at + 1) % 3], { path: `/kv/${key}?stale`, token: FIRST });
-          const worksFor = async (seconds) => {
-            for (let count = 0; count < 4 * seconds; count++, await timeline.sleep(250))
-              expect(await read('a')).toMatchObject({ status: 404, text: '' });
-          };
-          (layout === 'apart' ? server.component('catalog-api') : server).machine.losePower();
-          if (role === 'secondary') {
-            // The policy loses a key, and no server may be replicating.
-            await jsonAt(primary)(`PUT /acl/policy/${ID}`, allowing(at + 1));
-            await worksFor(6);
-            expect([(await read(at)).status, (await read(at + 1)).status]).toEqual([403, 404]);
-          }
-          await worksFor(role === 'secondary' ? 2 : 10);
-          if (layout === 'apart') server.replace('catalog-api');
-          else server.start();
-          await worksFor(8);
+  ['secondary', CANNOT_COMPARE, '4s', 'deny', 'combined'],
+  ['secondary', [], '4s', 'extend-cache', 'apart'],
+  ['primary', CANNOT_COMPARE, '2s', 'deny', 'combined'],
+])('a loss in the %s refuses no valid token (%#)', (role, edits, token_ttl, down_policy, layout) =>
+  withFormerFault({ edits }, () =>
+    withFederation({ ...SMALL, servers: 3, layout, secondaryAcl: { token_ttl, down_policy } }, async (federation) => {
+      const { primary, secondary, timeline } = federation;
+      const allowing = (key) => ({
+        Name: 'local',
+        Rules: `key "a" { policy = "read" } key "${key}" { policy = "read" }`,
+      });
+      const { ID } = await jsonAt(primary)('PUT /acl/policy', allowing('0'));
+      await timeline.sleep(3_000);
+      await jsonAt(secondary)('PUT /acl/token', { SecretID: FIRST, Local: true, Policies: [{ ID }] });
+      await timeline.sleep(3_000);
+      for (const [at, server] of federation[role].servers.entries()) {
+        const read = (key) =>
+          secondary.clients.http(secondary.servers[(at + 1) % 3], { path: `/kv/${key}?stale`, token: FIRST });
+        const worksFor = async (seconds) => {
+          for (let count = 0; count < 4 * seconds; count++, await timeline.sleep(250))
+            expect(await read('a')).toMatchObject({ status: 404, text: '' });
+        };
+        (layout === 'apart' ? server.component('catalog-api') : server).machine.losePower();
+        if (role === 'secondary') {
+          // The policy loses a key, and no server may be replicating.
+          await jsonAt(primary)(`PUT /acl/policy/${ID}`, allowing(at + 1));
+          await worksFor(6);
+          expect([(await read(at)).status, (await read(at + 1)).status]).toEqual([403, 404]);
         }
-      }),
-    ),
+        await worksFor(role === 'secondary' ? 2 : 10);
+        if (layout === 'apart') server.replace('catalog-api');
+        else server.start();
+        await worksFor(8);
+      }
+    }),
+  ),
 );
 
 const NEVER_REPORTS = ['federation/dist/replication/replication-task.js', 'await status.failed(reason)', ''];
@@ -129,15 +122,6 @@ test('a refused replication token ends the trust in local tokens within the TTL,
       expect(await statusOf(secondary, FIRST, 'GET', '/catalog/nodes')).toBe(200);
       await timeline.sleep(30_000);
       expect(await statusOf(secondary, FIRST, 'GET', '/catalog/nodes')).toBe(403);
-    }),
-  ));
-
-test('a server without a replication token refuses nothing while one like 0.4.0 replicates', () =>
-  withFormerFault({ edits: [...LIKE_OLD_VERSIONS.both, [NEVER_CONFIRMS[0][0], 'Access(token())', "Access('')"]] }, () =>
-    withFederation(SMALL, async ({ secondary, timeline }) => {
-      await jsonAt(secondary)('PUT /acl/token', { SecretID: FIRST, Local: true, Policies: [{ Name: 'dns' }] });
-      for (let count = 0; count < 40; count++, await timeline.sleep(4_000))
-        expect(await statusOf(secondary, FIRST, 'GET', '/catalog/nodes')).toBe(200);
     }),
   ));
 

@@ -15,7 +15,7 @@ import { useLastSnapshot } from './last-snapshot';
 /** Of the snapshot agent that saves them, whatever its service is called. */
 const SAVING = { state: 'any', filter: 'Name == "Consul Snapshot Agent Saving Snapshots"' } as const;
 
-/** The snapshot agent writes this into its check. Earlier versions name only the file. */
+/** The snapshot agent writes this into its check. */
 const SAVED = /^saved (\S+) in (.+), next at (\S+)$/s;
 const LISTED = 5;
 

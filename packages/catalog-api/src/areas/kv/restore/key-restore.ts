@@ -43,8 +43,7 @@ type Attempt = 'conflict' | 'casMismatch' | Omit<Restored, 'restoredTo'>;
 /** An attempt fails only if one of the keys is written at the same time. */
 const ATTEMPTS_MAX = 20;
 export const PROPOSALS_MAX = 128;
-/** The leader of an earlier release says "person". */
-export const NEEDS_APPROVAL = / changes only with the approval of a second (?:token|person): [^"]*$/;
+export const NEEDS_APPROVAL = / changes only with the approval of a second token: [^"]*$/;
 
 /** Brings keys back to what they were, in one transaction. */
 @Injectable()

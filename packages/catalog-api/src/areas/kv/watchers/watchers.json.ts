@@ -26,7 +26,7 @@ interface ClientJson {
   readonly Count: number;
 }
 
-/** From {@link reportJson} of another server; undefined for the answer of an earlier version, which is the entry of the key. */
+/** From {@link reportJson} of another server; undefined if it has not responded. */
 export function reportFromJson(value: unknown): WatcherReport | undefined {
   const { Watchers, Clients } = (value ?? {}) as {
     readonly Watchers?: number;
