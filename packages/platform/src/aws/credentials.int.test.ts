@@ -38,7 +38,7 @@ const sts = createServer((request, response) => {
     const expiry = new Date(Date.now() + lifeMs).toISOString();
     response.statusCode = lifeMs === 0 ? 403 : 200;
     response.end(
-      `<Credentials><AccessKeyId>${form.RoleArn}</AccessKeyId><SecretAccessKey>x</SecretAccessKey><Expiration>${expiry}</Expiration></Credentials>`,
+      `<${form.Action}Response><${form.Action}Result><Credentials><AccessKeyId>${form.RoleArn}</AccessKeyId><SecretAccessKey>x</SecretAccessKey><Expiration>${expiry}</Expiration></Credentials></${form.Action}Result></${form.Action}Response>`,
     );
   });
 });
@@ -69,4 +69,4 @@ test('credentials are renewed shortly before they expire, and used on while that
 });
 
 test('profiles that name one another as their source are refused', () =>
-  expect(keyOf('ring')).rejects.toThrow('Detected a cycle'));
+  expect(keyOf('ring')).rejects.toThrow('has role_arn, but no source_profile or credential_source with credentials'));

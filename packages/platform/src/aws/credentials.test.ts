@@ -10,14 +10,14 @@ const files = { AWS_CONFIG_FILE: join(directory, 'config'), AWS_SHARED_CREDENTIA
 const config = `\ufeff[default]
 region = eu-west-1
 # region = us-west-2
-[profile shop] ; A comment.
+[profile  shop] ; A comment.
 Region=cn-north-1
 aws_access_key_id = old
 aws_secret_access_key = secret
 [profile admin]
-role_arn = admin
-source_profile = shop
 mfa_serial = arn:aws:iam::1:mfa/admin
+aws_access_key_id = a
+aws_secret_access_key = b
 [profile vault]
 sso_session = company
 `;
@@ -42,7 +42,14 @@ test('the keys of a profile come from both files', async () => {
   expect(await credentialsOf('shop')).toEqual({ accessKeyId: 'new', secretAccessKey: 'secret', sessionToken: '' });
 });
 
-test('a profile with MFA is refused', () => expect(credentialsOf('admin')).rejects.toThrow('multi-factor'));
+test.each([
+  ['admin', 'mfa_serial'],
+  ['vault', 'sso_session'],
+])('the profile %s is refused for its %s', (profile, setting) =>
+  expect(credentialsOf(profile)).rejects.toThrow(
+    `the AWS profile "${profile}" uses ${setting}, which is not supported`,
+  ),
+);
 
 test.each([
   [{ AWS_ACCESS_KEY: 'older', AWS_SECRET_KEY: 'x' }, 'older'],

@@ -2,8 +2,8 @@
 import { messageOf } from '../errors/coded-error';
 import type { Environment } from '../remote/request';
 import { TemporarySecrets, type Temporary } from '../remote/temporary-secrets';
-import { readProfile } from './profile';
-import { ofContainer, ofInstance, ofProfile, ofWebIdentity, type AwsRole, type Issued } from './providers';
+import { readProfile, type AwsProfile } from './profile';
+import { ofContainer, ofInstance, ofProcess, ofRole, ofWebIdentity, type AwsRole, type Issued } from './providers';
 import type { AwsCredentials } from './signature';
 
 export interface AwsSettings {
@@ -43,10 +43,11 @@ export async function findCredentials(settings: AwsSettings, env: Environment): 
   return fixed ?? temporary.get([settings, env], async () => temporaryOf(await issued(settings, env)));
 }
 
-async function issued({ role, region }: AwsSettings, env: Environment): Promise<Issued> {
+async function issued(settings: AwsSettings, env: Environment): Promise<Issued> {
+  const { role, region } = settings;
   if (role.arn !== '' && role.tokenFile !== '') return ofWebIdentity(role, region);
-  const profile = readProfile(env);
-  if (SOURCE_SETTINGS.some((setting) => profile.settings.has(setting))) return ofProfile(profile, role, region);
+  const found = await ofProfile(readProfile(env), settings, env, 0);
+  if (found) return found;
   if (env['AWS_CONTAINER_CREDENTIALS_RELATIVE_URI'] || env['AWS_CONTAINER_CREDENTIALS_FULL_URI'])
     return ofContainer(env);
   return ofInstance().catch((error: unknown) => {
@@ -54,9 +55,6 @@ async function issued({ role, region }: AwsSettings, env: Environment): Promise<
     throw new Error(`there are no credentials for AWS: ${advice} (instance metadata: ${messageOf(error)})`);
   });
 }
-
-/** A profile with one of these names its credentials, so its failure must not lead to those of the machine. */
-const SOURCE_SETTINGS = ['aws_access_key_id', 'role_arn', 'credential_process', 'sso_session', 'sso_start_url'];
 
 /** Keys in a file have no expiration, and so are read again for each use. */
 const temporaryOf = ({
@@ -79,3 +77,69 @@ const ofEnvironment = (env: Environment): AwsCredentials | undefined =>
     secretAccessKey: env['AWS_SECRET_ACCESS_KEY'] || env['AWS_SECRET_KEY'] || '',
     sessionToken: env['AWS_SESSION_TOKEN'] ?? '',
   });
+
+const keysIn = (settings: AwsProfile['settings']): AwsCredentials | undefined =>
+  complete({
+    accessKeyId: settings.get('aws_access_key_id') ?? '',
+    secretAccessKey: settings.get('aws_secret_access_key') ?? '',
+    sessionToken: settings.get('aws_session_token') ?? '',
+  });
+
+/** These settings need a person at a browser or a keyboard. */
+const INTERACTIVE_SETTINGS: readonly string[] = ['sso_session', 'sso_start_url', 'mfa_serial'];
+const SOURCE_PROFILES_MAX = 8;
+
+/** The SDK's own walk through the profiles accepts fewer files than Go's, and would ask metadata services that are switched off. */
+async function ofProfile(
+  profile: AwsProfile,
+  given: AwsSettings,
+  env: Environment,
+  depth: number,
+): Promise<Issued | undefined> {
+  const { name, settings } = profile;
+  const unsupported = INTERACTIVE_SETTINGS.find((setting) => settings.has(setting));
+  if (unsupported !== undefined)
+    throw new Error(
+      `the AWS profile ${JSON.stringify(name)} uses ${unsupported}, which is not supported: ` +
+        'set the variables that `aws configure export-credentials --format env` prints',
+    );
+  if (settings.has('role_arn')) return ofProfileRole(profile, given, env, depth);
+  return keysIn(settings) ?? (settings.has('credential_process') ? ofProcess(profile) : undefined);
+}
+
+async function ofProfileRole(
+  profile: AwsProfile,
+  given: AwsSettings,
+  env: Environment,
+  depth: number,
+): Promise<Issued> {
+  const { name, settings } = profile;
+  const role = {
+    arn: settings.get('role_arn')!,
+    sessionName: settings.get('role_session_name') ?? given.role.sessionName,
+    tokenFile: settings.get('web_identity_token_file') ?? '',
+    endpoint: given.role.endpoint,
+  };
+  if (role.tokenFile !== '') return ofWebIdentity(role, given.region);
+  const source = depth < SOURCE_PROFILES_MAX ? await sourceOf(profile, given, env, depth) : undefined;
+  if (source) return ofRole(role, given.region, source, settings.get('external_id'));
+  throw new Error(
+    `the AWS profile ${JSON.stringify(name)} has role_arn, but no source_profile or credential_source with credentials`,
+  );
+}
+
+/** Returns the credentials with which a profile assumes its role. */
+async function sourceOf(
+  { name, settings }: AwsProfile,
+  given: AwsSettings,
+  env: Environment,
+  depth: number,
+): Promise<Issued | undefined> {
+  const other = settings.get('source_profile');
+  if (other === name) return keysIn(settings);
+  if (other !== undefined) return ofProfile(readProfile(env, other), given, env, depth + 1);
+  const source = settings.get('credential_source');
+  if (source === 'Ec2InstanceMetadata') return ofInstance();
+  if (source === 'EcsContainer') return ofContainer(env);
+  return source === 'Environment' ? ofEnvironment(env) : undefined;
+}

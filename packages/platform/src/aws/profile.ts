@@ -10,9 +10,11 @@ export interface AwsProfile {
   readonly settings: ReadonlyMap<string, string>;
 }
 
-/** Reads the profile that `AWS_PROFILE` selects. A setting in `credentials` overrides the same one in `config`. */
-export function readProfile(env: Environment): AwsProfile {
-  const name = env['AWS_PROFILE'] || env['AWS_DEFAULT_PROFILE'] || 'default';
+/** Reads a profile, by default the one that `AWS_PROFILE` selects. A setting in `credentials` overrides the same one in `config`. */
+export function readProfile(
+  env: Environment,
+  name = env['AWS_PROFILE'] || env['AWS_DEFAULT_PROFILE'] || 'default',
+): AwsProfile {
   const files = {
     configFilepath: env['AWS_CONFIG_FILE'] || join(homedir(), '.aws/config'),
     filepath: env['AWS_SHARED_CREDENTIALS_FILE'] || join(homedir(), '.aws/credentials'),

@@ -1,5 +1,6 @@
 /** Each function asks one provider of AWS's SDK for credentials. */
-import type { FromIniInit } from '@aws-sdk/credential-provider-ini';
+import { readFile } from 'node:fs/promises';
+import type { STSClientConfig } from '@aws-sdk/nested-clients/sts';
 import { METADATA_SILENCE_MS, requireMetadata } from '../remote/metadata';
 import type { Environment } from '../remote/request';
 import { withRetries } from '../remote/retries';
@@ -42,10 +43,11 @@ async function handle({ protocol, hostname, port, path, query, method, headers, 
   return { response: { statusCode: response.statusCode, headers: response.headers, body: response } };
 }
 
-const CLIENT = { requestHandler: { handle }, maxAttempts: 1 };
+const tokenIn = async (file: string): Promise<string> => (await readFile(file, 'utf8')).trim();
 
-const stsOf = ({ endpoint }: AwsRole, region: string): FromIniInit['clientConfig'] => ({
-  ...CLIENT,
+const stsOf = ({ endpoint }: AwsRole, region: string): STSClientConfig => ({
+  requestHandler: { handle },
+  maxAttempts: 1,
   region,
   endpoint: endpoint || regionalEndpoint('sts', region),
   // The endpoint is already the variant that the environment asks for.
@@ -53,30 +55,41 @@ const stsOf = ({ endpoint }: AwsRole, region: string): FromIniInit['clientConfig
   useDualstackEndpoint: false,
 });
 
-export const ofWebIdentity = (role: AwsRole, region: string): Promise<Issued> =>
-  sdk.webIdentity().fromTokenFile({
-    roleArn: role.arn,
-    roleSessionName: role.sessionName,
-    webIdentityTokenFile: role.tokenFile,
-    clientConfig: stsOf(role, region),
-  })();
+export const ofWebIdentity = async (role: AwsRole, region: string): Promise<Issued> =>
+  sdk.sts().getDefaultRoleAssumerWithWebIdentity(stsOf(role, region))({
+    RoleArn: role.arn,
+    RoleSessionName: role.sessionName,
+    WebIdentityToken: await tokenIn(role.tokenFile),
+  });
 
-export function ofProfile({ name, files, settings }: AwsProfile, role: AwsRole, region: string): Promise<Issued> {
-  if (settings.get('credential_source') === 'Ec2InstanceMetadata') requireInstance(process.env);
-  const clientConfig = settings.has('role_arn') ? stsOf(role, region) : CLIENT;
-  return sdk.ini().fromIni({ profile: name, ...files, ignoreCache: true, clientConfig })();
-}
+/** Assumes a role with the credentials of another identity. */
+export const ofRole = (
+  role: AwsRole,
+  region: string,
+  source: Issued,
+  ExternalId: string | undefined,
+): Promise<Issued> =>
+  sdk.sts().getDefaultRoleAssumer(stsOf(role, region))(source, {
+    RoleArn: role.arn,
+    RoleSessionName: role.sessionName,
+    ExternalId,
+  });
+
+/** Runs the `credential_process` of a profile. */
+export const ofProcess = ({ name, files }: AwsProfile): Promise<Issued> =>
+  sdk.process().fromProcess({ profile: name, ...files, ignoreCache: true })();
 
 /** Returns the credentials of an ECS task's role, or of an EKS pod's identity. */
-export function ofContainer(env: Environment): Promise<Issued> {
+export async function ofContainer(env: Environment): Promise<Issued> {
   const path = env['AWS_CONTAINER_CREDENTIALS_RELATIVE_URI'];
   const override = env[path ? 'AWS_CONTAINER_CREDENTIALS_ENDPOINT' : 'AWS_CONTAINER_CREDENTIALS_FULL_URI'];
   requireMetadata(override);
+  const file = env['AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE'];
   return sdk.http().fromHttp({
     awsContainerCredentialsRelativeUri: override ? '' : path,
     awsContainerCredentialsFullUri: override ? override + (path ?? '') : '',
-    awsContainerAuthorizationToken: env['AWS_CONTAINER_AUTHORIZATION_TOKEN'],
-    awsContainerAuthorizationTokenFile: env['AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE'],
+    awsContainerAuthorizationToken: file ? await tokenIn(file) : env['AWS_CONTAINER_AUTHORIZATION_TOKEN'],
+    awsContainerAuthorizationTokenFile: '',
     timeout: METADATA_SILENCE_MS,
     maxRetries: 0,
   })();

@@ -1,16 +1,21 @@
 /** AWS's libraries load at their first use, because most agents never need them. */
+import type * as Client from '@aws-sdk/core/client';
 import type * as Http from '@aws-sdk/credential-provider-http';
-import type * as Ini from '@aws-sdk/credential-provider-ini';
-import type * as WebIdentity from '@aws-sdk/credential-provider-web-identity';
+import type * as Process from '@aws-sdk/credential-provider-process';
+import type * as Sts from '@aws-sdk/nested-clients/sts';
 import type * as Serde from '@smithy/core/serde';
 import type * as Imds from '@smithy/credential-provider-imds';
 import type * as Signature from '@smithy/signature-v4';
 
 export const sdk = {
   http: (): typeof Http => require('@aws-sdk/credential-provider-http') as typeof Http,
-  ini: (): typeof Ini => require('@aws-sdk/credential-provider-ini') as typeof Ini,
-  webIdentity: (): typeof WebIdentity => require('@aws-sdk/credential-provider-web-identity') as typeof WebIdentity,
+  process: (): typeof Process => require('@aws-sdk/credential-provider-process') as typeof Process,
   imds: (): typeof Imds => require('@smithy/credential-provider-imds') as typeof Imds,
   serde: (): typeof Serde => require('@smithy/core/serde') as typeof Serde,
   signature: (): typeof Signature => require('@smithy/signature-v4') as typeof Signature,
+  sts(): typeof Sts {
+    // On Node 20, it would warn about later versions of itself.
+    (require('@aws-sdk/core/client') as typeof Client).state.warningEmitted = true;
+    return require('@aws-sdk/nested-clients/sts') as typeof Sts;
+  },
 };

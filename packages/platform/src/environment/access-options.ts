@@ -1,6 +1,6 @@
 import { OptionsError, type OptionSpec } from './options';
 
-/** Flags about access control of every service that can run as a process of its own, as in Consul's `acl` stanza. */
+/** Flags about access control of the xDS process, as in Consul's `acl` stanza. */
 export const accessSpecs = {
   'acl-default-policy': { help: 'allow or deny, where no rule applies; empty: no access control', default: '' },
   'acl-enable-key-list-policy': { help: 'true: listing keys needs the permission "list"', default: 'false' },

@@ -30,7 +30,7 @@ describe('MessagePack', () => {
     expect(new MsgpackWriter().raw('x'.repeat(32)).finish().subarray(0, 3).toString('hex')).toBe('da0020');
     expect(new MsgpackWriter().raw(Buffer.alloc(65_536)).finish().subarray(0, 5).toString('hex')).toBe('db00010000');
     for (const hex of ['a2' + '6869', 'd902' + '6869', 'da0002' + '6869', 'c402' + '6869']) {
-      expect(read(hex)?.toString()).toBe('hi');
+      expect(Buffer.from(read(hex) as Uint8Array).toString()).toBe('hi');
     }
   });
 });
