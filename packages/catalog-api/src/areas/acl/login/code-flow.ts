@@ -8,9 +8,6 @@ import type { OidcConfig } from './method-config';
 /** It loads with the first auth method of this type. */
 const openId = (): typeof OpenId => require('openid-client') as typeof OpenId;
 
-/** The verifier checks the times of a token afterwards, by Consul's rules and the agent's clock. */
-const ANY_TIME_SECONDS = 2 ** 32;
-
 export const isWebPage = (url: string): boolean => URL.canParse(url) && /^https?:$/.test(new URL(url).protocol);
 
 /** The requests and pages of OpenID Connect's authorization code flow. */
@@ -22,28 +19,22 @@ export class CodeFlow {
     private readonly config: OidcConfig,
     provider: Provider,
     remote: RemoteJson,
-    algorithms: readonly string[],
   ) {
-    const { allowInsecureRequests, clockTolerance, Configuration, customFetch } = openId();
+    const { allowInsecureRequests, Configuration, customFetch } = openId();
     const { token_endpoint_auth_methods_supported: methods, ...endpoints } = provider;
     this.sendsSecretInForm = methods.includes('client_secret_post') && !methods.includes('client_secret_basic');
     const server = {
       ...endpoints,
       end_session_endpoint: config.OIDCLogoutURL || provider.end_session_endpoint,
-      id_token_signing_alg_values_supported: [...algorithms],
     };
-    const metadata = { [clockTolerance]: ANY_TIME_SECONDS };
-    this.client = new Configuration(server, config.OIDCClientID, metadata, (...call) => this.authenticate(...call));
+    this.client = new Configuration(server, config.OIDCClientID, {}, (...call) => this.authenticate(...call));
     // As in Consul, the operator may choose a provider without TLS.
     allowInsecureRequests(this.client);
-    const send: OpenId.CustomFetch = async (url, { method, headers, body }) =>
-      Response.json(
-        await remote.ask(url, {
-          method: method as 'GET' | 'POST',
-          headers,
-          body: (body as URLSearchParams | null)?.toString(),
-        }),
-      );
+    const send: OpenId.CustomFetch = async (url, { method, headers, body }) => {
+      if (method === 'GET') return Response.json(await remote.ask(url, { headers }));
+      const form = (body as URLSearchParams).toString();
+      return Response.json(usedTokens(await remote.ask(url, { method: 'POST', headers, body: form })));
+    };
     Object.assign(this.client, { [customFetch]: send });
   }
 
@@ -74,7 +65,7 @@ export class CodeFlow {
     // `authorizationCodeGrant` would drop the query of the redirect URI.
     const exchange = (): Promise<OpenId.TokenEndpointResponse> =>
       openId().genericGrantRequest(this.client, 'authorization_code', form);
-    const { id_token: idToken, access_token: accessToken } = await exchange()
+    const { unverified: idToken, access_token: accessToken } = await exchange()
       .catch((error: Error) => {
         if (!isUnknownClient(causeOf(error))) throw error;
         this.sendsSecretInForm = !this.sendsSecretInForm;
@@ -85,7 +76,7 @@ export class CodeFlow {
           cause: error,
         });
       });
-    if (idToken === undefined) throw new Error('Token verification failed: the provider sent no id_token');
+    if (typeof idToken !== 'string') throw new Error('Token verification failed: the provider sent no id_token');
     return { idToken, accessToken };
   }
 
@@ -103,6 +94,16 @@ export class CodeFlow {
     headers.set('authorization', `Basic ${btoa([id, secret].map(encodeURIComponent).join(':'))}`);
   }
 }
+
+/**
+ * The library refuses members that Consul ignores, such as an empty `refresh_token`, so it gets only those that are used. The ID token
+ * passes it unseen, because Consul's rules for claims apply.
+ */
+const usedTokens = ({ id_token, access_token }: Readonly<Record<string, unknown>>): object => ({
+  token_type: 'bearer',
+  access_token: access_token || 'none',
+  unverified: id_token,
+});
 
 /** The library's own messages are general. */
 const causeOf = (error: Error): Error => (error.cause instanceof Error ? error.cause : error);

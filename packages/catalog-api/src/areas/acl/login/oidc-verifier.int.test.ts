@@ -41,7 +41,7 @@ describe.each([
         const place = header === inHeader ? 'header' : form.get('client_secret') === 's &' ? 'form' : 'none';
         seen.push(place);
         return place === taken
-          ? { id_token: await idToken(), access_token: 'a', token_type: 'Bearer' }
+          ? { id_token: await idToken(), refresh_token: '', scope: null }
           : { error: 'invalid_client' };
       },
     };

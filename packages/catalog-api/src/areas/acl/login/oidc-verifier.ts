@@ -36,7 +36,7 @@ export async function oidcVerifier(
   );
   const algorithms = config.JWTSupportedAlgs.length > 0 ? config.JWTSupportedAlgs : ['RS256'];
   const { verify } = byKeySet(provider.jwks_uri, remote, { JWTSupportedAlgs: algorithms });
-  const flow = new CodeFlow(config, provider, remote, algorithms);
+  const flow = new CodeFlow(config, provider, remote);
   return {
     ...claimFields(config),
     redirects: config.AllowedRedirectURIs,
