@@ -66,6 +66,8 @@ export interface GrpcServerOptions {
   readonly reflection?: boolean;
   /** Open connections of one client address, as the limit is now; further ones are closed at once. 0 or less, @default no limit */
   readonly connectionsPerClientMax?: (address: string) => number;
+  /** Returns why a client address may not connect, if it may not. It needs `connectionsPerClientMax`. @default all may */
+  readonly refusalOf?: (address: string) => string | undefined;
   /** Of clients, to other processes that serve the same port. @default there are none */
   readonly otherConnections?: OtherConnections;
   /** Counts the connections that are accepted, if there is a limit for each client. */
@@ -213,6 +215,7 @@ export class GrpcServer implements Startable {
   ): Promise<number> {
     const { accepted, acceptsPerTurn = 1 } = this.options;
     const { port, listeners } = await listenAt(address, acceptsPerTurn, (socket) => {
+      if (this.closesIfRefused(socket)) return;
       this.sockets.add(socket);
       socket.once('close', () => this.sockets.delete(socket));
       if (connections.admit(socket)) {
@@ -225,6 +228,17 @@ export class GrpcServer implements Startable {
       listener.on('error', (error) => this.logger.error('gRPC listener failed', { error }));
     this.listeners = [...this.listeners, ...listeners];
     return port;
+  }
+
+  /** Closes the open connections of the clients that `refusalOf` refuses by now. */
+  closeRefused(): void {
+    for (const socket of this.sockets) this.closesIfRefused(socket);
+  }
+
+  private closesIfRefused(socket: Socket): boolean {
+    const reason = this.options.refusalOf?.(socket.remoteAddress ?? '');
+    if (reason !== undefined) this.refusals.refuse(socket, reason);
+    return reason !== undefined;
   }
 
   /** With TLS, a connection goes to the server object with the services that its client may call. */

@@ -299,7 +299,7 @@ class Server implements RaftServer {
       },
     );
     const isStarting = (): boolean => !this.catchUp?.isReady && !this.follower?.isCurrent;
-    const grpc = rpcPort(() => this.options, { collaborators, metrics, transport, isStarting });
+    const grpc = rpcPort(() => this.options, { collaborators, metrics, transport, members, isStarting });
     this.serve(grpc);
     collaborators.addServices?.(grpc);
     this.grpc = grpc;

@@ -6,7 +6,6 @@ import { KIND_NAMES } from '@tribune/config-entry';
 import { CONFIG_ENTRY_KINDS, KEY_PROPOSAL, KEY_RULES, LEVEL } from '@tribune/model';
 import { Metrics, silentLogger } from '@tribune/platform';
 import { decodeCommand, encodeCommand, outcomeOf, stampLength, StateMachine, type Command } from '@tribune/state-store';
-import { aCheck, aService } from '@tribune/state-store/testing';
 import { SimClock } from '@tribune/testkit';
 import type { NodeEvent, ProposeOutcome } from '../../node/outcomes';
 import { nodeCommand } from '../../testing/duty-world';
