@@ -93,13 +93,10 @@ func (c catalog) service(ctx context.Context, name, tag, datacenter string) (tar
 	return targets, err
 }
 
-// node compares the names itself, because an agent up to version 0.5.1 returns all nodes.
 func (c catalog) node(ctx context.Context, name, datacenter string) (targets []target, err error) {
 	found, err := c.ListNodes(ctx, &catalogv1.ListNodesRequest{Node: name, Datacenter: datacenter, Consistency: catalogv1.Consistency_STALE})
 	for _, node := range found.GetNodes() {
-		if strings.EqualFold(node.Node, name) {
-			targets = append(targets, target{address: node.Address})
-		}
+		targets = append(targets, target{address: node.Address})
 	}
 	return targets, err
 }

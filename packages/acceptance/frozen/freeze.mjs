@@ -95,7 +95,7 @@ async function responsesOf(agent, paths) {
 
 /** These are the responses of the same build after a restart, so they show only what it has stored. */
 async function expectations(/** @type {Record<string, Agent>} */ { server, secondary, client }, hasTenants) {
-  await client.start();
+  client.start();
   await sleep(5_000);
   const storedAnswer = await client.dns.resolve4('db.service.consul').catch(() => undefined);
   await startAll([server, secondary]);

@@ -1,18 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { Resolver } from 'node:dns/promises';
 import { connect, type Socket } from 'node:net';
-import { join } from 'node:path';
-import {
-  AgentProcess,
-  Child,
-  eventually,
-  freePorts,
-  freshResolver,
-  onLinux,
-  ProcessCluster,
-  TOKENS,
-  TRIBUNE,
-} from '@tribune/testkit';
+import { AgentProcess, eventually, onLinux } from '@tribune/testkit';
 import { Workload } from '../src/workload/workload';
 
 const CONNECTIONS_MAX = 60;

@@ -23,10 +23,12 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
+const timeless = (key, value) => (key === 'DaysRemaining' ? undefined : value);
+
 async function unpack(format) {
   folder = mkdtempSync(join(tmpdir(), 'tribune-frozen-'));
   await extract({ file: join(FROZEN, `${format}.tar.gz`), cwd: folder });
-  expected = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8'));
+  expected = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8'), timeless);
 }
 
 function start(name, directory = name) {

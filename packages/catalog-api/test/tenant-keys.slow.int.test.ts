@@ -1,4 +1,4 @@
-import { LEVEL_SETTING, NAMESPACE, TENANCY } from '@tribune/model';
+import { NAMESPACE, TENANCY } from '@tribune/model';
 import { qualify, tenant } from '@tribune/tenancy';
 import { NODE_NAME, startHarness } from './harness/agent-harness';
 import { asking, indexOf, jsonOf, textOf } from './harness/ask';

@@ -1,6 +1,6 @@
 import type { JsonObject } from '@tribune/model';
 import { onPosix } from '@tribune/testkit';
-import { check, fileService, NODE, RunnerFixture, service } from './testing/runner-fixture';
+import { check, fileService, RunnerFixture, service } from './testing/runner-fixture';
 
 let agent: RunnerFixture;
 afterEach(() => agent.stop());

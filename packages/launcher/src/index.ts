@@ -30,8 +30,10 @@ export const planRecovery: typeof RaftModule.planRecovery = (path, last) =>
   (require('@tribune/raft-core') as typeof RaftModule).planRecovery(path, last);
 
 /** Returns a thread that compares values with schemas, as the leader's does. */
-export const schemaThread = (): RaftModule.SchemaThread =>
-  new (require('@tribune/raft-core') as typeof RaftModule).SchemaThread();
+export function schemaThread(): RaftModule.SchemaThread {
+  const { SchemaThread } = require('@tribune/raft-core') as typeof RaftModule;
+  return new SchemaThread();
+}
 
 export type { RehearsalOptions, RehearsalServer } from './rehearsal/rehearsal-server';
 

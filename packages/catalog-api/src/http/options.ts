@@ -9,7 +9,6 @@ import {
   type Readiness,
   type Size,
   type TelemetryOptions,
-  type TlsSettings,
 } from '@tribune/platform';
 import type { Locality } from '@tribune/model';
 import type { ComponentStatus, ControlApi, GrpcServerOptions } from '@tribune/protocol';
@@ -50,12 +49,6 @@ export interface HttpLimits {
   readonly answerBytesMax: number;
 }
 
-/** For a process of its own: where it listens with TLS, and how. */
-export interface SecureListener {
-  readonly addresses: readonly HttpAddress[];
-  readonly tls: TlsSettings;
-}
-
 /** Where proxies and applications reach the gRPC services of this agent; -1: nowhere. */
 export interface GrpcPorts {
   readonly plaintext: number;
@@ -83,7 +76,6 @@ export interface DnsRules {
 
 export interface CatalogApiOptions {
   readonly http: readonly HttpAddress[];
-  readonly secure?: { readonly https?: SecureListener; readonly grpc?: SecureListener };
   readonly datacenter: string;
   /** @default `datacenter` */
   readonly primaryDatacenter?: string;

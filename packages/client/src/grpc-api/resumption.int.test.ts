@@ -119,8 +119,8 @@ test.each([
   expect([lost.aborted, session.lost.aborted]).toEqual([true, false]);
 });
 
-test('the watch of one key keeps no others, even if an earlier agent sends them', async () => {
-  const watch = jest.fn((call) => call.write({ snapshot: { revision: 1, entries: [{ key: 'a' }, { key: 'a/1' }] } }));
+test('the watch of one key asks for no others', async () => {
+  const watch = jest.fn((call) => call.write({ snapshot: { revision: 1, entries: [{ key: 'a' }] } }));
   const connection = new Connection({ address: await agentOf('kv.v1.KV', { watch }) });
   closers.unshift(() => connection.agents.close());
   const lists = oneKeyCalls(new Calls(connection, 'kv')).watch('a')()[Symbol.asyncIterator]();

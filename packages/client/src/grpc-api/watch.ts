@@ -45,10 +45,8 @@ export async function* watched(
   }
 }
 
-export interface EventOptions<Wire = Message> {
+export interface EventOptions {
   readonly tenant?: Tenant;
-  /** It reduces each message as it arrives, before the rest of its event is there. */
-  readonly trim?: (message: Wire) => Wire;
 }
 
 /** Returns what opens a watch at one agent. Each further stream continues after the last complete event. */
@@ -56,14 +54,14 @@ export function eventsOf(
   connection: Connection,
   { path, requestSerialize, responseDeserialize }: Method,
   request: object,
-  { tenant, trim = (message) => message }: EventOptions = {},
+  { tenant }: EventOptions = {},
 ): (signal: AbortSignal) => AsyncIterable<readonly Message[]> {
   let position: { readonly fromRevision: string; readonly history: string } | undefined;
   async function* readAt(client: Client, signal: AbortSignal): AsyncGenerator<readonly Message[]> {
     const metadata = connection.metadataFor(tenant);
     const wanted = { ...request, ...position };
     const call = client.makeServerStreamRequest(path, requestSerialize, responseDeserialize, wanted, metadata);
-    for await (const event of wholeEvents(messagesOf(call, signal), trim)) {
+    for await (const event of wholeEvents(messagesOf(call, signal))) {
       const [first] = event as [Message];
       position = { fromRevision: partOf(first).revision, history: first.history };
       yield event;
@@ -73,13 +71,10 @@ export function eventsOf(
 }
 
 /** Holds the messages of an event back until its last one, so that an interruption leaves the reader no half of an event. */
-async function* wholeEvents(
-  messages: AsyncIterable<Message>,
-  trim: (message: Message) => Message,
-): AsyncGenerator<readonly Message[]> {
+async function* wholeEvents(messages: AsyncIterable<Message>): AsyncGenerator<readonly Message[]> {
   const event: Message[] = [];
   for await (const message of messages) {
-    event.push(trim(message));
+    event.push(message);
     if (!partOf(message).more) yield event.splice(0);
   }
 }

@@ -19,7 +19,8 @@ export function agentOf(
     const { SupervisingAgent } = require('./supervising-agent') as typeof SupervisingModule;
     return new SupervisingAgent(config, identity, ports, hooks);
   }
-  const family = new (require('../processes/family') as typeof FamilyModule).Family(config, identity, ports, hooks);
+  const { Family } = require('../processes/family') as typeof FamilyModule;
+  const family = new Family(config, identity, ports, hooks);
   const ofFamily = { family, readConfig: family.readConfig, onReloaded: (next: AgentConfig) => family.use(next) };
   return new Agent(family.own, identity, ports, { ...hooks, ...ofFamily }, composeAgent);
 }

@@ -15,7 +15,7 @@ const SPECS = {
 } satisfies Record<string, OptionSpec>;
 
 const OTHER_SETTINGS =
-  "This gateway reads the variables of the DNS gateway contract. Give it other settings as for an agent, such as -hcl 'dns_config { only_passing = true }'.";
+  "This gateway reads the variables of the DNS gateway contract. Give it other settings as for an agent, such as -log-level=debug or -hcl 'dns_config { only_passing = true }'.";
 
 /** Returns the flags of an agent that is a gateway without a node, as the variables of the gateway contract describe it. */
 export function gatewayFlags(environment: NodeJS.ProcessEnv): readonly string[] | { readonly problem: string } {

@@ -10,5 +10,6 @@ export function nodeOf(agent: LocalAgent, attachment?: Attachment): LocalNode {
     return new AttachedNode(agent, attachment);
   }
   if (!agent.config.pieces.node.isOwner) return new LocalNode(agent);
-  return new (require('../node/owner/node-owner') as typeof OwnerModule).NodeOwner(agent);
+  const { NodeOwner } = require('../node/owner/node-owner') as typeof OwnerModule;
+  return new NodeOwner(agent);
 }

@@ -7,6 +7,8 @@ import type * as GatewayModule from './gateway-variables';
 
 /** `gossip.js`, `raft-core.js`, … are the same as `tribune agent -pieces=NAME`. */
 function main(name: PieceName, argv: readonly string[]): void {
+  if (argv.some((word) => /^--?h(elp)?$/.test(word)))
+    return console.log(`This is "tribune agent -pieces=${name}". "tribune agent -help" lists its flags.`);
   restartWithinMemoryLimit();
   outliveReaders();
   const hasFiles = argv.some((word) => /^--?config-(file|dir)\b/.test(word));

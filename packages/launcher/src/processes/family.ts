@@ -128,7 +128,7 @@ export class Family implements PieceProcesses {
   }
 
   private async readings(names?: readonly string[]): Promise<readonly (readonly MetricReading[])[]> {
-    const readings = this.all.map((one) => one.calls?.readings(names).catch(() => []));
+    const readings = this.all.map(async (one) => one.calls?.readings(names).catch(() => []));
     return (await Promise.all(readings)).filter((some) => some !== undefined);
   }
 

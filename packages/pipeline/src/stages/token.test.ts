@@ -78,7 +78,7 @@ test.each([
 test.each([
   ['has no tenants', { isWithoutTenants: true }, false, 'at once'],
   ['has tenants', {}, true, 'with tenants'],
-  ['is of an earlier release', {}, false, 'after the load'],
+  ['does not tell', {}, false, 'after the load'],
 ])(
   'a write outlasts the wait for its token while a large state loads, if the cluster %s',
   async (_, says, isOn, expected) => {

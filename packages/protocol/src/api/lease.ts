@@ -4,7 +4,7 @@ import type { Local } from '@tribune/tenancy';
 export interface LeasedInstance extends Local<LeaseKey> {
   readonly ttlMs: number;
   readonly address: string;
-  /** Only a registration has one, and only at a server of 0.6.0 or later. */
+  /** Only a registration has one. */
   readonly revision?: number | undefined;
   /** A renewal has this while the instance is in maintenance. It can be empty. */
   readonly maintenanceReason?: string | undefined;

@@ -42,17 +42,17 @@ function callsOf(stub: Stub, caller: ApiCaller<CatalogProto['Catalog']>): LocalC
       const request = wire.listOptionsToWire(options);
       const response = await caller.read('listServices', request);
       const value = response.services.map((one) => ({ ...one, service: inDefaultTenant(one.service) }));
-      return listFromWire(request, response, value);
+      return listFromWire(response, value);
     },
     async listNodes(query = {}) {
       const request = wire.nodesQueryToWire(query);
       const response = await caller.read('listNodes', request);
-      return listFromWire(request, response, response.nodes.map(wire.listedNodeFromWire));
+      return listFromWire(response, response.nodes.map(wire.listedNodeFromWire));
     },
     async instances(query) {
       const request = wire.instancesQueryToWire(query);
       const response = await caller.read('instances', request);
-      return listFromWire(request, response, response.instances.map(wire.instanceFromWire));
+      return listFromWire(response, response.instances.map(wire.instanceFromWire));
     },
     async executeQuery(execution) {
       const request = wire.executionToWire(execution);

@@ -12,7 +12,7 @@ export interface KeyLimits {
 
 export const KEY_LIMITS_HEADER = 'x-tribune-key-limits';
 
-/** `Connection` marks the header as hop-by-hop. An older agent drops that mark, so its clients cannot choose their own limits. */
+/** `Connection` marks the header as hop-by-hop. An agent that forwards a request drops that mark, so its clients cannot choose their own limits. */
 export function keyLimitHeaders(limits: KeyLimits): Readonly<Record<string, string>> {
   const { kvMaxValueSize, txnMaxReqLen, allowsAnyKey, allowsUnprintable } = limits;
   const numbers = [kvMaxValueSize, txnMaxReqLen, Number(allowsAnyKey), Number(allowsUnprintable)];

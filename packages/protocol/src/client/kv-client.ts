@@ -43,7 +43,7 @@ export function connectKv(settings: ApiClientSettings): LocalCalls<KvApi> & { cl
         ...pageToWire({ page }),
       };
       const response = await caller.read('list', request);
-      return listFromWire(request, response, response.entries.map(wire.entryFromWire));
+      return listFromWire(response, response.entries.map(wire.entryFromWire));
     },
     async listKeys({ prefix, separator = '', consistency, page }) {
       const request = {
@@ -54,7 +54,7 @@ export function connectKv(settings: ApiClientSettings): LocalCalls<KvApi> & { cl
         ...pageToWire({ page }),
       };
       const response = await caller.read('list', request);
-      return listFromWire(request, response, response.keys.map(inDefaultTenant));
+      return listFromWire(response, response.keys.map(inDefaultTenant));
     },
     async txn(operations, { message } = {}) {
       return wire.txnOutcomeFromWire(await caller.write('txn', { ops: operations.map(wire.txnOpToWire), message }));

@@ -1,4 +1,4 @@
-import { ApiError, invalidArgument } from '../api/api-error';
+import { invalidArgument } from '../api/api-error';
 import type { PageOptions, Revisioned } from '../api/catalog';
 import { safeFromWire, type Uint64 } from './wire-fields';
 
@@ -42,10 +42,8 @@ export function resultFromWire<T>(wire: WireResult, value: T): Revisioned<T> {
   return wire.filteredByAcls ? { revision, value, isFiltered: true } : { revision, value };
 }
 
-/** A server of an earlier version returns the whole list, which can stand for the first page but not for a later one. */
-export function listFromWire<T>({ pageToken }: Partial<WirePage>, wire: WireList, value: T): Revisioned<T> {
+export function listFromWire<T>(wire: WireList, value: T): Revisioned<T> {
   const { nextPageToken: nextToken, totalSize } = wire;
   if (totalSize > 0) return { ...resultFromWire(wire, value), page: { nextToken, totalSize } };
-  if (pageToken) throw new ApiError({ code: 'FAILED_PRECONDITION' }, 'the server has a version without pages');
   return resultFromWire(wire, value);
 }

@@ -107,8 +107,6 @@ export const GRPC_METHODS: Twins = {
   [DNS_OVER_GRPC]: 'The checks of DNS call it.',
   [XDS_OF_ENVOY]: 'It takes several messages, which `other-reads.ts` sends.',
   [XDS_OF_GRPC_CLIENTS]: 'It takes several messages, which `other-reads.ts` sends.',
-  'tribune.tunnel.v1.Tunnel/Exchange':
-    'The public port does not implement it. The paths through a client agent use it.',
   ...inService('hashicorp.consul.internal.peerstream.PeerStreamService', {
     StreamResources: OF_PEERS,
     ExchangeSecret: OF_PEERS,

@@ -201,7 +201,7 @@ export interface WatchRequest {
   readonly history: string;
   /** The maximum number of items in one message. 0: as many as fit into about 64 KiB. */
   readonly pageSize: number;
-  /** Watches only the key that equals the prefix, such as that of a lock. Agents before 0.6.0 ignore this, and send the others, too. */
+  /** Watches only the key that equals the prefix, such as that of a lock. */
   readonly exact: boolean;
 }
 

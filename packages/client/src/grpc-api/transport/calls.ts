@@ -45,9 +45,9 @@ export class Calls<Service extends ServiceName> {
   watch<Name extends keyof Api<Service> & string>(
     name: Name,
     request: RequestOf<Api<Service>[Name]>,
-    options?: EventOptions<ResponseOf<Api<Service>[Name]>>,
+    options?: EventOptions,
   ): (signal: AbortSignal) => ReturnType<OpenWatch<readonly ResponseOf<Api<Service>[Name]>[]>> {
-    const open = eventsOf(this.connection, this.methodOf(name), request as object, options as EventOptions | undefined);
+    const open = eventsOf(this.connection, this.methodOf(name), request as object, options);
     return (signal) => this.read(open, signal) as AsyncIterable<readonly ResponseOf<Api<Service>[Name]>[]>;
   }
 

@@ -38,21 +38,8 @@ export function oneKeyCalls(kv: Calls<'kv'>): KeyCalls {
   return {
     ...calls,
     list: async (key, signal) => [(await calls.get(key, signal)) ?? []].flat(),
-    watch: (key, signal) =>
-      mirror(
-        kv.watch('watch', { prefix: key, exact: true }, { trim: (event) => onlyKey(key, event) }),
-        changeOf,
-        signal,
-      ),
+    watch: (key, signal) => mirror(kv.watch('watch', { prefix: key, exact: true }), changeOf, signal),
   };
-}
-
-/** Agents before 0.6.0 send the other keys, too. */
-function onlyKey(key: string, { snapshot, delta, ...event }: proto.WatchEvent): proto.WatchEvent {
-  const own = (entries: readonly proto.Entry[]): proto.Entry[] => entries.filter((entry) => entry.key === key);
-  return snapshot
-    ? { ...event, snapshot: { ...snapshot, entries: own(snapshot.entries) } }
-    : { ...event, delta: delta && { ...delta, upserts: own(delta.upserts) } };
 }
 
 const opOf = ({ verb, key, value, flags, index, session }: AnyOperation): Given<proto.TxnOp> => ({
