@@ -29,13 +29,12 @@ beforeEach(async () => {
   await east.ask('PUT /v1/config', { Kind: 'exported-services', Name: 'default', Services });
   await startMesh();
   await connect();
-  for (const name of ['web', 'web-sidecar-proxy'])
-    await eventually(`the import of ${name}`, async () => (await imported(name)).length > 0);
+  await eventually('the import', async () => (await imported('web')).length > 0);
 });
 
 /** Of `web` in one cluster, and of a service that calls it in the other. */
 async function startMesh(): Promise<void> {
-  await east.harness.authority.rotate();
+  for (const { harness } of [east, west]) await harness.authority.rotate();
   const proxy = (of: string, Proxy: object = {}): object => ({
     ...{ Kind: 'connect-proxy', Service: `${of}-sidecar-proxy`, Port: 21_000 },
     Proxy: { DestinationServiceName: of, ...Proxy },
@@ -92,6 +91,7 @@ test('a blocking query waits for a change in the other cluster', async () => {
 test('the web UI sees what a peer exports and what is exported to it', async () => {
   await east.ask('PUT /v1/catalog/register', { ...register('web'), Node: 'another' });
   await eventually('the second instance', async () => (await imported('web')).length === 2);
+  await eventually('the gateway', async () => (await imported('web-sidecar-proxy')).length > 0);
   expect(jsonOf(await west.ask('GET /v1/internal/ui/services?peer=east'))).toMatchObject([
     { Name: 'web', PeerName: 'east', InstanceCount: 2 },
     { Name: 'web-sidecar-proxy' },

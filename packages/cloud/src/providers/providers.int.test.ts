@@ -32,7 +32,11 @@ describe('aws', () => {
     AWS_ENDPOINT_URL: mock.url,
     AWS_EC2_METADATA_SERVICE_ENDPOINT: mock.url,
   });
-  beforeAll(() => void (process.env.AWS_EC2_METADATA_SERVICE_ENDPOINT = mock.url));
+  // The SDK reads these from the process.
+  beforeEach(() => {
+    process.env.AWS_EC2_METADATA_SERVICE_ENDPOINT = mock.url;
+    delete process.env.AWS_EC2_METADATA_DISABLED;
+  });
   const QUERY = 'provider=aws tag_key=role tag_value="a server"';
   const KEYS = 'region=eu-west-1 access_key_id=own secret_access_key=x';
   const instance = (n) => `<item><privateIpAddress>10.0.0.${n}</privateIpAddress><ipAddress>192.0.2.${n}</ipAddress>

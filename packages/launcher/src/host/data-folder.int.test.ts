@@ -14,7 +14,7 @@ const openAs = ({ dataDir, importsConsulState = true, nodeIdFromHost = false, ..
     {
       nodeId: '',
       keys: { data_dir: dataDir, import_consul_state: importsConsulState, disable_host_node_id: !nodeIdFromHost },
-      pieces: { here: ['raft-core'] },
+      pieces: { here: ['raft-core'], node: {} },
       ...config,
     } as AgentConfig,
     seededRandom(seed),

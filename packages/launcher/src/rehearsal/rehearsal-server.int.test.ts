@@ -23,7 +23,14 @@ test('dials no peer, takes no write, and leaves no file', async () => {
   const contact = { addresses: [`127.0.0.1:${peer.address().port}`], authorities: [], serverName: '' };
   const state = new LocalState(systemClock);
   const set = (kind, name, value) => state.apply({ type: 'entry-set', kind, name, value: JSON.stringify(value) });
-  set(PEERING, 'other', { ID: QUERY, Name: 'other', State: 'ACTIVE', contact, secret: 'shared' });
+  set(PEERING, 'other', {
+    ID: QUERY,
+    Name: 'other',
+    State: 'ACTIVE',
+    contact,
+    secret: '',
+    stream: { peerId: 'p', secret: 's' },
+  });
   const Service = { Service: 'web', Peer: 'other', Near: '', SamenessGroup: '', Failover: {} };
   set(PREPARED_QUERY, QUERY, {
     ID: QUERY,
@@ -37,8 +44,8 @@ test('dials no peer, takes no write, and leaves no file', async () => {
   const agent = { Config: { Datacenter: 'dc1', NodeName: 's1' }, DebugConfig: null };
   const options = { view: state.view, agent, managementToken: '', dnsToken: '' };
   const directory = await withRehearsalServer(options, async ({ socketPath }) => {
-    expect(await send(socketPath, 'GET', '/v1/health/service/web?peer=other')).toContain('dials no peer');
-    expect(await send(socketPath, 'GET', `/v1/query/${QUERY}/execute`)).toContain('dials no peer');
+    expect(await send(socketPath, 'GET', '/v1/health/service/web?peer=other')).toBe('200 []');
+    expect(await send(socketPath, 'GET', `/v1/query/${QUERY}/execute`)).toMatch(/^200 /);
     expect(await send(socketPath, 'PUT', '/v1/kv/a')).toMatch(/^5\d\d /);
     return dirname(socketPath);
   }).finally(() => {

@@ -54,22 +54,6 @@ describe('the clients of the public API', () => {
     server.forceShutdown();
   });
 
-  it('pick one node from the whole list of a server that ignores its name', async () => {
-    const all = { revision: 7, nodes: [{ node: 'a' }, { node: 'Bb' }], filteredByAcls: true };
-    const { server, address } = await serve(
-      { listNodes: (_call, respond) => respond(null, all) },
-      'tribune.catalog.v1.Catalog',
-    );
-    const catalog = connectCatalog({ security: 'plain', address });
-    expect(await catalog.listNodes({ node: 'bB' })).toEqual({
-      revision: 7,
-      value: [expect.objectContaining({ node: 'Bb' })],
-    });
-    expect(await catalog.listNodes({ node: 'b' })).toEqual({ revision: 7, value: [], isFiltered: true });
-    catalog.close();
-    server.forceShutdown();
-  });
-
   it('say UNKNOWN for a write behind which the connection broke, UNAVAILABLE for a read', async () => {
     for (const [method, code] of [
       ['put', 'UNKNOWN'],

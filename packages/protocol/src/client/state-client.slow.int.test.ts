@@ -38,11 +38,14 @@ class FakeServer {
         call.on('end', () => this.pending.some((each) => each.call === call) || call.end());
         call.on('error', () => undefined);
       },
-      readFence: (_call: unknown, callback: (error: null, response: object) => void) => {
-        this.fences++;
-        const answer = (): void => callback(null, { confirmed: true, revision: this.revision });
-        if (this.releaseFence) this.releaseFence = answer;
-        else answer();
+      readFences: (call: Call) => {
+        call.on('error', () => undefined).on('end', () => call.end());
+        call.on('data', () => {
+          this.fences++;
+          const answer = (): void => void call.write({ confirmed: true, revision: this.revision });
+          if (this.releaseFence) this.releaseFence = answer;
+          else answer();
+        });
       },
     });
     await this.grpc.start();

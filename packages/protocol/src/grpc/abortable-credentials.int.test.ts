@@ -21,7 +21,7 @@ describe.each(['plain', 'TLS'])('a %s channel', (kind) => {
     const silent = createServer().listen(0, '127.0.0.1');
     await once(silent, 'listening');
     const client = openClient(CONTROL, { address: `127.0.0.1:${silent.address().port}`, security });
-    const failure = callUnary(client, 'reload', {}).catch((error) => error);
+    const failure = callUnary(client, 'metrics', {}).catch((error) => error);
     const [socket] = await once(silent, 'connection');
     await once(socket, 'data');
 
@@ -37,7 +37,7 @@ describe.each(['plain', 'TLS'])('a %s channel', (kind) => {
     const silent = createServer((socket) => socket.resume()).listen(0, '127.0.0.1');
     await once(silent, 'listening');
     const client = openClient(CONTROL, { address: `127.0.0.1:${silent.address().port}`, security });
-    const failure = callUnary(client, 'reload', {}).catch((error) => error);
+    const failure = callUnary(client, 'metrics', {}).catch((error) => error);
     await once((await once(silent, 'connection'))[0], 'data');
 
     const [[, expire]] = setTimer.mock.calls;
@@ -52,15 +52,15 @@ describe.each(['plain', 'TLS'])('a %s channel', (kind) => {
 
   test('that is closed completes a call that the server has received', async () => {
     const server = new GrpcServer({ address: '127.0.0.1:0', security }, silentLogger);
-    const reload = (_, done) => {
+    const metrics = (_, done) => {
       client.close();
-      setTimeout(() => done(null, { problems: ['reached'] }), 20);
+      setTimeout(() => done(null, { program: 'reached', readings: '' }), 20);
     };
-    server.add(CONTROL, { reload, leave: () => undefined, setToken: () => undefined });
+    server.add(CONTROL, { metrics });
     await server.start();
     const client = openClient(CONTROL, { address: `127.0.0.1:${server.port}`, security });
 
-    expect(await callUnary(client, 'reload', {})).toMatchObject({ problems: ['reached'] });
+    expect(await callUnary(client, 'metrics', {})).toMatchObject({ program: 'reached', readings: '' });
     await server.stop();
   });
 });

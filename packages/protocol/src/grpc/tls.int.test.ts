@@ -43,9 +43,8 @@ describe('gRPC with TLS', () => {
     server.add(
       'tribune.control.v1.Control',
       {
-        reload: (_: unknown, done: (error: null, value: object) => void) => done(null, { problems: ['reached'] }),
-        leave: () => undefined,
-        setToken: (_: unknown, done: (error: null, value: object) => void) => done(null, {}),
+        metrics: (_: unknown, done: (error: null, value: object) => void) =>
+          done(null, { program: 'reached', readings: '' }),
       },
       access,
     );
@@ -57,8 +56,8 @@ describe('gRPC with TLS', () => {
     return client;
   };
   const ask = (given: Security): Promise<unknown> => callUnary(open(given), 'check', { service: '' }, 2_000);
-  const reload = (given: Security): Promise<unknown> =>
-    callUnary(open(given, 'tribune.control.v1.Control'), 'reload', {}, 2_000);
+  const askMetrics = (given: Security): Promise<unknown> =>
+    callUnary(open(given, 'tribune.control.v1.Control'), 'metrics', {}, 2_000);
   const serving = { status: 'SERVING' };
 
   test.each([
@@ -213,8 +212,8 @@ describe('gRPC with TLS', () => {
   test('what only servers may call is refused to other agents with the reason', async () => {
     const agents = refused('tribune.control.v1.Control', 'only for servers');
     await listen(await security(ca, SERVER, STRICT), { agents });
-    await expect(reload(await security(ca, SERVER, STRICT))).resolves.toEqual({ problems: ['reached'] });
-    await expect(reload(await security(ca, CLIENT, STRICT))).rejects.toThrow(/only for servers/);
+    await expect(askMetrics(await security(ca, SERVER, STRICT))).resolves.toEqual({ program: 'reached', readings: '' });
+    await expect(askMetrics(await security(ca, CLIENT, STRICT))).rejects.toThrow(/only for servers/);
   });
 
   test("an issued certificate with a server's name is not a server", async () => {
@@ -224,13 +223,13 @@ describe('gRPC with TLS', () => {
     await listen(own, { agents });
     const forged = await security(otherCa, SERVER, { ...STRICT, caFile: ca.caFile });
     await expect(ask(forged)).resolves.toEqual(serving);
-    await expect(reload(forged)).rejects.toThrow(/only for servers/);
+    await expect(askMetrics(forged)).rejects.toThrow(/only for servers/);
   });
 
   test('clients without a certificate reach only what is for strangers', async () => {
     const answer = {
-      reload: (_: unknown, done: (error: null, value: object) => void) => done(null, { problems: [] }),
-      leave: () => undefined,
+      metrics: (_: unknown, done: (error: null, value: object) => void) =>
+        done(null, { program: 'open', readings: '' }),
     };
     await listen(await security(ca, SERVER, STRICT), { strangers: answer });
     const nobody = new TransportSecurity('internal_rpc', {
@@ -238,21 +237,21 @@ describe('gRPC with TLS', () => {
       verifyOutgoing: true,
       certFile: '',
     });
-    await expect(reload(nobody)).resolves.toEqual({ problems: [] });
+    await expect(askMetrics(nobody)).resolves.toEqual({ program: 'open', readings: '' });
     await expect(ask(nobody)).rejects.toThrow(/UNIMPLEMENTED/);
   });
 
   test('a client without a certificate can only send small requests', async () => {
-    const setToken = (_: unknown, done: (error: null, value: object) => void) => done(null, {});
-    await listen(await security(ca, SERVER, STRICT), { strangers: { setToken } });
+    const metrics = (_: unknown, done: (error: null, value: object) => void) => done(null, {});
+    await listen(await security(ca, SERVER, STRICT), { strangers: { metrics } });
     const given = { ...(await ca.settings(CLIENT)), ...STRICT, verifyIncoming: false };
     const answers = async (certFile: string, bytes: number): Promise<unknown> => {
       const client = open(new TransportSecurity('internal_rpc', { ...given, certFile }), 'tribune.control.v1.Control');
-      return callUnary(client, 'setToken', { name: 'agent', secret: 'x'.repeat(bytes) }, 2_000);
+      return callUnary(client, 'metrics', { names: ['x'.repeat(bytes)] }, 2_000);
     };
-    await expect(answers('', 1_000)).resolves.toEqual({});
+    await expect(answers('', 1_000)).resolves.toMatchObject({ program: '' });
     await expect(answers('', 100_000)).rejects.toThrow(/RESOURCE_EXHAUSTED/);
-    await expect(answers(given.certFile, 100_000)).resolves.toEqual({});
+    await expect(answers(given.certFile, 100_000)).resolves.toMatchObject({ program: 'reached' });
   });
 
   test('while client certificates are not required, plain text and TLS are both accepted', async () => {

@@ -35,7 +35,7 @@ async function serve(handle, hasExchange = false) {
 
 function clientOf(servers, { idleMs = 60_000 } = {}) {
   const tunnel = connectTunnel({ ...ports, acceptMs: 60_000, servers: () => servers.map(({ address }) => address) });
-  if (!servers[0].hasExchange) tunnel.exchange = undefined;
+  if (!servers[0]?.hasExchange) tunnel.exchange = undefined;
   const pool = new TunnelAgent(tunnel, idleMs);
   cleanups.push(() => (pool.destroy(), tunnel.close()));
   const start = (path, body) => {

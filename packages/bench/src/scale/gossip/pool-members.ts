@@ -1,5 +1,5 @@
 import { encodeTags, type Message, type PushedState } from '@tribune/gossip/testing';
-import { CONSUL_VERSION } from '@tribune/platform';
+import { BUILD, CONSUL_VERSION } from '@tribune/platform';
 import { allMembers, nodeOf, portsOf, uuidOf, zoneOf, type Plan } from '../plan';
 
 /** The virtual agents of a zone share an address. Gossip tells them apart by their names. */
@@ -19,7 +19,13 @@ export class PoolMembers {
   constructor(plan: Plan) {
     for (const member of allMembers(plan)) {
       const [name, zone] = [nodeOf(plan, member), zoneOf(plan, member)];
-      const versions = { vsn: '2', vsn_min: '2', vsn_max: '3', build: `${CONSUL_VERSION}:tribune` };
+      const versions = {
+        vsn: '2',
+        vsn_min: '2',
+        vsn_max: '3',
+        build: `${CONSUL_VERSION}:tribune`,
+        tribune: BUILD.version,
+      };
       const meta = encodeTags({ dc: 'dc1', segment: '', id: uuidOf(name), ...versions, acls: '1', role: 'node' });
       const place = { host: zoneHost(zone), port: portsOf(plan).serf_lan };
       this.states.set(name, { name, ...place, meta, incarnation: 1, state: 'alive', versions: VERSIONS });

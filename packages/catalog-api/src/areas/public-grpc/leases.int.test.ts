@@ -84,7 +84,11 @@ describe.each<[string, () => LeaseApi]>([
     expect(state.view.tables.services.get('leased', instance.instance)).toMatchObject({
       ...{ tags: ['v1'], meta: { zone: 'a' }, weights: { passing: 2, warning: 1 } },
     });
-    expect(await leases().renew(instance)).toEqual({ ...instance, revision: undefined });
+    expect(await leases().renew(instance)).toEqual({
+      ...instance,
+      revision: undefined,
+      modifyIndex: instance.revision,
+    });
     await leases().release(instance);
     expect(isThere(instance.instance)).toBe(false);
     await expect(leases().renew(instance)).rejects.toMatchObject({ code: 'NOT_FOUND' });
@@ -142,7 +146,7 @@ describe('an instance that a stream holds', () => {
     lost.stream.cancel();
     moved.stream.cancel();
     const { held, stream } = await open({ ...moved.held });
-    expect(held).toEqual(moved.held);
+    expect(held).toEqual({ ...moved.held, modifyIndex: expect.any(String) });
     expect(isThere(lost.held.id)).toBe(true);
     await afterRenewals(4);
     expect([isThere(lost.held.id), isThere(held.id)]).toEqual([false, true]);

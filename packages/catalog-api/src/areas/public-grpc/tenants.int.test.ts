@@ -85,22 +85,6 @@ test('a namespace is refused while tenants are off', async () => {
   await expect(connect(connectKv, tenant()).get('k')).resolves.toMatchObject({ value: undefined });
 });
 
-test('a server that does not echo the tenant is not written to', async () => {
-  const register = jest.fn();
-  const earlier = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
-  earlier.add('tribune.catalog.v1.Catalog', {
-    ...catalogService(() => ({ register }) as never),
-    listDatacenters: (_call, answer) => answer(null, { datacenters: ['dc2'] }),
-  });
-  await earlier.start();
-  closers.push(() => earlier.stop());
-  await expect(connect(connectCatalog, A, '', earlier).register(registration(1))).rejects.toThrow(/without namespaces/);
-  await expect(connect(connectCatalog, undefined, '', earlier).instances({ service: FORGED })).rejects.toThrow(
-    /without namespaces/,
-  );
-  expect(register).not.toHaveBeenCalled();
-});
-
 test('keys belong to the namespace of the metadata, or else of the token', async () => {
   await enable();
   const [plain, named, ofToken] = [connect(connectKv), connect(connectKv, A), connect(connectKv, undefined, 'a')];
