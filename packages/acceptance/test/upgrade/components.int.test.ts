@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { randomBytes, randomUUID } from 'node:crypto';
-import { eventually, freshResolver, HttpClient, TRIBUNE } from '@tribune/testkit';
+import { join } from 'node:path';
+import { eventually, freshResolver, HttpClient, ROOT, TRIBUNE } from '@tribune/testkit';
 import { PREVIOUS } from '../../src/previous-release';
 import { SERVICES, ServiceProcesses } from '../../src/service-processes';
 
@@ -96,6 +97,7 @@ describe('a server of the previous release whose components run apart', () => {
     const check = [TRIBUNE, 'upgrade', 'check', `-http-addr=127.0.0.1:${processes.port(8500)}`, `-token=${ROOT_TOKEN}`];
     const { status, stdout } = spawnSync(process.execPath, [
       ...check,
+      join(ROOT, 'deploy/processes'),
       `-hcl=server = true ${fixed}`,
       '-data-dir=d',
       '-bind=127.0.0.1',

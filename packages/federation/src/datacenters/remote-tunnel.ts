@@ -65,7 +65,7 @@ export class RemoteTunnel implements Tunnel {
   }
 
   exchange(): ReturnType<NonNullable<Tunnel['exchange']>> {
-    const exchange = this.lost ? Promise.reject(this.lost) : this.tunnel.exchange!();
+    const exchange = this.lost ? Promise.reject(this.lost) : this.tunnel.exchange?.();
     return exchange instanceof Promise ? exchange.catch(() => Promise.reject(this.lose())) : exchange;
   }
 

@@ -26,8 +26,8 @@ export interface TunnelOptions extends LinkSource {
 export interface Tunnel {
   /** Opens a connection that carries HTTP. */
   open(): Promise<Duplex>;
-  /** Returns the stream for short requests. @default there is none */
-  exchange?(): ExchangeClient | Promise<ExchangeClient>;
+  /** Returns the stream for short requests, or undefined if the servers are Consul's. @default there is none */
+  exchange?(): ExchangeClient | undefined | Promise<ExchangeClient>;
   /** Returns whether new connections go to another server than this one. @default never */
   isOutdated?(connection: Duplex): boolean;
   readonly link?: ServerLink | undefined;
