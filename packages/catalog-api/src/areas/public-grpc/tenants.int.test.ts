@@ -1,7 +1,7 @@
 import { UNLIMITED } from '@tribune/acl';
 import { NAMESPACE, TENANCY } from '@tribune/model';
 import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platform';
-import { catalogService, connectCatalog, connectKv, connectLeases, GrpcServer, openClient } from '@tribune/protocol';
+import { connectCatalog, connectKv, connectLeases, GrpcServer, openClient } from '@tribune/protocol';
 import { encodeCommand, tenancyOf } from '@tribune/state-store';
 import { LocalState, SimClock } from '@tribune/testkit';
 import { Metadata } from '@grpc/grpc-js';
