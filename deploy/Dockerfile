@@ -2,7 +2,7 @@
 # On Linux, this also works after `npm run build`, and with Podman if you add `--format docker`:
 #   docker build -f deploy/Dockerfile --target dns-gateway -t tribune/dns-gateway .
 
-ARG NODE_IMAGE=node:24-bookworm-slim
+ARG NODE_IMAGE=node:26-bookworm-slim
 
 # The bundle, without the parts for other platforms, and with the code that this version of Node compiles.
 FROM ${NODE_IMAGE} AS program

@@ -47,7 +47,7 @@ services:
 
   # Any web server. It shares the network of its agent, so both have one address.
   web:
-    image: node:24-bookworm-slim
+    image: node:26-bookworm-slim
     network_mode: service:client
     user: node
     read_only: true

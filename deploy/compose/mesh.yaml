@@ -14,7 +14,7 @@ x-agent: &agent
 
 # Any program. Nothing outside of its machine can connect to it.
 x-program: &program
-  image: node:24-bookworm-slim
+  image: node:26-bookworm-slim
   user: node
   read_only: true
   init: true

@@ -1,5 +1,5 @@
 # In the project's folder: docker build -f deploy/examples/Dockerfile --target dns-gateway -t examples/dns-gateway .
-FROM golang:1.26 AS build
+FROM golang:1.27 AS build
 RUN apt-get update && apt-get install -y --no-install-recommends protobuf-compiler
 WORKDIR /src/deploy/examples
 COPY deploy/examples/go.* ./

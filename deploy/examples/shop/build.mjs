@@ -39,7 +39,7 @@ await require('esbuild').build({
   outdir: 'dist',
   bundle: true,
   platform: 'node',
-  target: 'node20',
+  target: 'node26',
   conditions: ['@tribune/source'],
   keepNames: true,
   external: [...ABSENT, ...BROKERS],

@@ -161,12 +161,12 @@ test('with musl, Node is not downloaded at all', async () => {
 });
 
 test.each([
-  ...['18.20.8', '20.18.3', '21.7.3', '22.1.0', '22.11.0'].map((version) => [
+  ...['18.20.8', '20.19.0', '24.24.0', '25.9.0'].map((version) => [
     version,
     1,
     `cannot be built with Node ${version}.`,
   ]),
-  ...['20.19.0', '22.12.0', '24.0.0', '26.1.0'].map((version) => [version, 0, '42']),
+  ...['26.0.0', '27.1.0'].map((version) => [version, 0, '42']),
 ])('Node %s ends with status %i', async (version, status, text) => {
   const versioned = preload(`Object.defineProperty(process.versions, 'node', { value: '${version}' })`);
   const result = await run(['-p', '6 * 7'], { USE_SYSTEM_NODE: '1' }, versioned);

@@ -27,7 +27,7 @@ await build({
   splitting: true,
   packages: 'external',
   platform: 'node',
-  target: 'node20',
+  target: 'node26',
   format: 'esm',
   inject: ['bin/module-path.mjs'],
 });

@@ -124,7 +124,7 @@ async function bundle(folder) {
   const options = {
     bundle: true,
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     conditions: ['@tribune/source'],
     sourcemap: 'linked',
     sourcesContent: false,

@@ -14,9 +14,14 @@ const WRITE_AFTER_MS = 8_000;
 const DIGEST_BYTES = 64;
 const UNLEARNED_BYTES = 33 << 20;
 
-const NODE_24_FLAGS =
-  '--memory-reducer-gc-count=2 --scavenger-max-new-space-capacity-mb=32 --no-external-memory-accounted-in-global-limit';
-const DEFAULT_FLAGS = `--semi-space-growth-factor=2 --heap-growing-percent=0 --no-optimize-for-size --allocation-site-pretenuring ${Number.parseInt(process.versions.node) >= 24 ? NODE_24_FLAGS : ''}`;
+const DEFAULT_FLAGS = [
+  '--semi-space-growth-factor=2',
+  '--heap-growing-percent=0',
+  '--memory-reducer-gc-count=2',
+  '--no-optimize-for-size',
+  '--allocation-site-pretenuring',
+  '--no-external-memory-accounted-in-global-limit',
+].join(' ');
 
 const loaded = new Map();
 let writeTimer;

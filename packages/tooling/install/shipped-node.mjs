@@ -9,12 +9,12 @@ import { unpack } from './unpack.mjs';
 
 /** This is a version with long-term support. */
 export const NODE = {
-  version: '24.24.0',
+  version: '26.15.0',
   integrity: {
-    x64: 'sha512-xYN4A7XAcYxmqIBttSk7fqc+bJzsZoID7vOkRt0Q15P21Sjc9NdoOQWk94YYs8LQNaCUhN7P0Kz0quC7Q6+/TA==',
-    arm64: 'sha512-pxQg6NSyNSbDkc/kp1M+AiVWL5piml+GwA7qVlho/cwdJ/7EHbxWGlyM4rnaDtsSN6opRIRQb3mt0tzoslDotQ==',
+    x64: 'sha512-vNSjNltzqGz+qrKUUnPfss+HztbcJUzS4FRLlC+FDiiZ+jIxBkUwqr4yyFlSuop2fKQIdmUPTsssIs+gHT3x9Q==',
+    arm64: 'sha512-fWMiHwDIwgnhWAH0i+m5H005V231HOdlePzjJ5yvShRlfkC+7vqAv87FyfNPaCQ2bgOCPZFcHIZhwtbrZfK+gA==',
   },
-  windowsIntegrity: 'sha512-3ZX45wc1m2tT3N/wBIqR2WlsmrdjJXJmjx99iR8PeYEdf0ZnYdSGPXITCanxm9fWG9fGSvi7YePeBhoiM4lqvw==',
+  windowsIntegrity: 'sha512-XeXugBYBWhPL0sp1CVGZC69td/Lx6y+XFA2Z/YNA1WqFuTNSwS5097YkK0TavOG62xp4T4uZSg/2GS9nnVU2ZA==',
 };
 
 const executable = join(TOOLS, 'bin/node');
@@ -31,7 +31,7 @@ function take(path) {
   try {
     execFileSync(path, ['--version'], { stdio: 'pipe' });
   } catch {
-    throw new Error('it does not run here, probably because glibc is older than 2.28');
+    throw new Error('it does not run here, probably because libatomic is missing or glibc is older than 2.28');
   }
   mkdirSync(dirname(executable), { recursive: true });
   renameSync(path, executable);
@@ -61,7 +61,7 @@ function attempt() {
     const code = /^npm (?:error|ERR!) code (\w+)/m.exec(error.message)?.[1];
     const reason = `${error.message.split('\n')[0]}${code ? `: ${code}` : ''}`;
     writeFileSync(unavailable, `${error.message}\n`);
-    console.error(`Using this machine's Node ${process.versions.node} (${reason}). Delete .node to try Node 24 again.`);
+    console.error(`Using this machine's Node ${process.versions.node} (${reason}). Delete .node to try Node 26 again.`);
   }
 }
 

@@ -48,7 +48,7 @@ export function debianPackage(build, arch) {
   return pack(tree, build, {
     Package: 'tribune',
     Architecture: ARCHITECTURES[arch],
-    Depends: 'adduser, libc6 (>= 2.28), libgcc-s1 | libgcc1, libstdc++6 (>= 8)',
+    Depends: 'adduser, libatomic1, libc6 (>= 2.28), libgcc-s1 | libgcc1, libstdc++6 (>= 8)',
     Description: `service discovery, health checks and configuration in one agent
  Tribune finds services by HTTP and DNS, checks their health, and has a
  key/value store with locks and watches. It is a drop-in replacement for

@@ -16,8 +16,7 @@ export function npmPackage({ version, epoch }, platforms = PLATFORMS) {
     license,
     keywords: ['consul', 'service-discovery', 'health-check', 'dns', 'key-value'],
     bin: { tribune: 'start.js' },
-    // The program needs less than its build: `zlib.crc32`, which came with Node 22.2.
-    engines: { node: '^20.19.0 || >=22.2.0' },
+    engines: { node: '>=26' },
     os: ['linux', 'darwin', 'win32'],
     cpu: ['x64', 'arm64'],
   };

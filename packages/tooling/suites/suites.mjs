@@ -167,6 +167,7 @@ export const SUITES = {
       program('python3'),
       program('rpm'),
       program('qemu-aarch64', 'qemu-user'),
+      requirement('libatomic1-arm64-cross', () => existsSync('/usr/aarch64-linux-gnu/lib/libatomic.so.1')),
       requirement('libstdc++6-arm64-cross', () => existsSync('/usr/aarch64-linux-gnu/lib/libstdc++.so.6')),
     ],
   },

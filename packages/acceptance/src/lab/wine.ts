@@ -40,7 +40,7 @@ export class Wine {
 
   private constructor(readonly sandbox: Sandbox) {}
 
-  /** Debian's `trixie` has Wine 10, and `bookworm` Wine 8, on which Node 24 crashes. */
+  /** Debian's `trixie` has Wine 10, and `bookworm` Wine 8, on which Node crashes. */
   static async start(): Promise<Wine> {
     const root = await debianRoot(['wine', 'wine64'], 'trixie');
     const sandbox = await Sandbox.start();

@@ -27,7 +27,7 @@ describe('the examples, beside the services in deploy/compose/pieces.yaml', () =
     await http.serves();
     await eventually('the agent', () => http.json('/v1/agent/services'));
     for (const name of INSTANCES) {
-      const server = await run('node:24-bookworm-slim', ['node', '-e', WEB_SERVER], '--hostname', name);
+      const server = await run('node:26-bookworm-slim', ['node', '-e', WEB_SERVER], '--hostname', name);
       const service = { ID: name, Name: 'web', Address: await server.address(), Port: 80 };
       await http.put('/v1/agent/service/register', service);
     }

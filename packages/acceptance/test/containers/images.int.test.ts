@@ -36,7 +36,7 @@ it('the images share their layers, and add little to the base image', async () =
   const images = await Promise.all(IMAGES.map((name) => inspect(`tribune/${name}`)));
   const [agent, ...services] = images.map(({ RootFS }) => RootFS.Layers);
   for (const layers of services) expect(agent!.slice(0, layers.length)).toEqual(layers);
-  const base = await inspect('node:24-bookworm-slim');
+  const base = await inspect('node:26-bookworm-slim');
   for (const { Size } of images) expect(Size - base.Size).toBeLessThan(OWN_BYTES_MAX);
 });
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { eventually, ROOT } from '@tribune/testkit';
 import { Container } from '../../src/containers/container';
 
-const IMAGE = 'node:24-bookworm-slim';
+const IMAGE = 'node:26-bookworm-slim';
 /** `dist/packages` can also hold the packages for the other processor. */
 const DEB = `/packages/tribune_*_${process.arch === 'x64' ? 'amd64' : process.arch}.deb`;
 const ARCHIVE = `/packages/tribune-*-${process.arch}.tar.gz`;

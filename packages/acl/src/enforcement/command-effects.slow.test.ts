@@ -71,11 +71,11 @@ function isCovered(permission: string, delta: Delta, changes: readonly Delta[], 
 
 it.each(['', 'key:write a/b', 'node:write n1', 'service:write web', 'session:write n1'])(
   `with the permission '%s', none of ${COMMANDS} random commands changes anything else`,
-  (permission) => {
+  async (permission) => {
     const state = harness();
     const grant = grantOf(permission);
     let accepted = 0;
-    randomCommands(permission.length, COMMANDS).forEach((command, n) => {
+    (await randomCommands(permission.length, COMMANDS)).forEach((command, n) => {
       // Others write, too, so that there is something to change.
       const isOwn = n % 4 > 0;
       if (isOwn && !mayWrite(grant, command, state)) return;

@@ -7,7 +7,6 @@ import { ConnectionCap } from './connection-cap';
 import { HttpServer } from './http-server';
 
 // Older parsers accept unescaped targets and some bare line feeds themselves, so nothing is read a second time.
-const strict = skipUnless(Number.parseInt(process.versions.llhttp) >= 9, 'the strict HTTP parser of Node 20.19.2');
 
 let server, seen, closed;
 
@@ -55,13 +54,13 @@ test.each([
   expect(seen).toEqual(['PUT /a']);
 });
 
-strict.test('a request with bare line feeds may arrive in pieces', async () => {
+test('a request with bare line feeds may arrive in pieces', async () => {
   const response = await exchange('PUT /a HTTP/1.1\n', 'Host: x\nContent-Le', 'ngth: 3\n', '\n1\n', '2');
   expect(response).toMatch(/^HTTP\/1.1 200 [^]*\[127.0.0.1 1\n2\]$/);
   expect(seen).toEqual(['PUT /a']);
 });
 
-strict.test.each([
+test.each([
   ['Content-Length: 3', 'abc'],
   ['Transfer-Encoding: chunked', '3\r\nabc\r\n0\r\n\r\n'],
 ])('a target with unescaped UTF-8 is accepted when the body follows later (%s)', async (header, body) => {
@@ -90,7 +89,7 @@ test.each([
   expect(seen).toEqual(requests);
 });
 
-strict.test('a request with unescaped UTF-8 in pieces has no second request', async () => {
+test('a request with unescaped UTF-8 in pieces has no second request', async () => {
   await exchange('GET /ü HTTP/1.1\r\nHost: x\r\n', `\r\n${HIDDEN.replaceAll('\n', '\r\n')}`);
   expect(seen).toEqual(['GET /%C3%BC']);
 });

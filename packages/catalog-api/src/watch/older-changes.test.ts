@@ -22,7 +22,7 @@ describe('changes from the journal', () => {
   beforeAll(async () => {
     state = new LocalState(new SimClock());
     journal = await memoryJournal(state);
-    for (const command of randomCommands(11, COMMANDS)) {
+    for (const command of await randomCommands(11, COMMANDS)) {
       moments[state.machine.revision] = frozenTables(state.view.tables);
       state.apply(command);
     }

@@ -30,5 +30,5 @@ export function balancedDispatcher<D>(dispatcher: D, route: Route): D {
 export function dispatcherOfFetch(): FetchDispatcher {
   const node = runInThisContext('globalThis') as typeof globalThis & Record<symbol, FetchDispatcher>;
   void node.Response;
-  return node[Symbol.for('undici.globalDispatcher.1')]!;
+  return node[Symbol.for('undici.globalDispatcher.2')]!;
 }

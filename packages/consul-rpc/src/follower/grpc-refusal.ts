@@ -1,4 +1,4 @@
-import { createServer, type Http2Server } from 'node:http2';
+import { createServer, type Http2Server, type ServerHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
 
 const UNAVAILABLE = {
@@ -18,7 +18,7 @@ let server: Http2Server | undefined;
 export function refuseGrpc(connection: Socket): void {
   server ??= createServer()
     .setTimeout(IDLE_MS)
-    .on('stream', (stream) => {
+    .on('stream', (stream: ServerHttp2Stream) => {
       const { session } = stream;
       stream.on('error', () => undefined).respond(UNAVAILABLE, { endStream: true });
       session?.close();

@@ -11,7 +11,7 @@ const RECEIVE_BUFFER_BYTES = 4 << 20;
 /** Responses that wait for the kernel to take them; beyond this they are dropped, and clients ask again. */
 const SEND_QUEUE_MAX = 10_000;
 
-/** Only for sockets of one user, unlike `reuseAddr`: nobody else gets our queries. Node 20 overlooks it, and its types lack it. */
+/** Only for sockets of one user, unlike `reuseAddr`: nobody else gets our queries. */
 const SHARED = { reusePort: SYSTEM.sharesUdpPorts };
 
 /** One address. */

@@ -32,7 +32,7 @@ const LOOK_SELDOM_MS = 30_000;
 /**
  * UDP at all addresses of the machine. Clients drop an answer that does not come from the address they asked, but the system chooses it by route,
  * and Node can neither read nor set it. So each address has a socket of its own, which the system prefers to the common one. The common one stays
- * for addresses that are new or too many, where both may share the port (Linux, from Node 22.12 on).
+ * for addresses that are new or too many, where both may share the port (Linux).
  */
 export class WildcardListener implements Startable {
   private common: UdpListener | undefined;

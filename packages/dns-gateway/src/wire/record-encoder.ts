@@ -135,7 +135,7 @@ class Block {
     this.raw(ROOT_BYTE);
   }
 
-  /** RFC 2782 forbids compression of an SRV target, and c-ares (Node 24) refuses it. Other names may refer to it. */
+  /** RFC 2782 forbids compression of an SRV target, and c-ares, Node's resolver, refuses it. Other names may refer to it. */
   private wholeName(name: Name): void {
     for (const offset of labelOffsets(name)) this.label(name, offset, nameKey(name, offset));
     this.raw(ROOT_BYTE);

@@ -90,7 +90,7 @@ class PieceRun {
     await this.agent?.stop();
     await this.attachment?.stop();
     // The pipe to the agent would keep this process alive.
-    if (process.connected) process.disconnect();
+    if (process.connected) process.disconnect!();
     endProcess(0);
   }
 

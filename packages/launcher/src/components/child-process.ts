@@ -29,6 +29,5 @@ export async function endChild(child: ChildProcess | undefined, clock: Clock, ti
   killTimer.cancel();
 }
 
-/** No signal opens the debugger, not even in the moment before the program is loaded; Node 22.14 and later. */
-export const withoutDebugger = (): readonly string[] =>
-  ['--disable-sigusr1'].filter((option) => process.allowedNodeEnvironmentFlags.has(option));
+/** No signal opens the debugger, not even in the moment before the program is loaded. */
+export const WITHOUT_DEBUGGER = '--disable-sigusr1';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { ListenAddress } from '@tribune/config';
 import { sleep, type Clock, type Readiness } from '@tribune/platform';
 import { askToReload } from '@tribune/platform/system';
-import { endChild, exitError, processError, withoutDebugger } from './child-process';
+import { endChild, exitError, processError, WITHOUT_DEBUGGER } from './child-process';
 import type { Component } from './component';
 
 export interface ProcessComponentOptions {
@@ -51,7 +51,7 @@ export class ProcessComponent implements Component {
     // Left by an earlier process; gRPC cannot bind to an existing socket file.
     if (listensAt && 'path' in listensAt) rmSync(listensAt.path, { force: true });
     // `detached`: Ctrl-C in a terminal then signals the agent only, which stops the components in order.
-    const child = spawn(process.execPath, [...withoutDebugger(), '--require', END_WITH_PARENT, main, ...args()], {
+    const child = spawn(process.execPath, [WITHOUT_DEBUGGER, '--require', END_WITH_PARENT, main, ...args()], {
       cwd: folder,
       stdio: ['pipe', 'inherit', 'inherit'],
       detached: true,

@@ -14,7 +14,7 @@ const GROWTH_PERCENT = 40;
 const SMALL_BYTES = 32 << 20;
 /** A compacting collection stops the agent for about three milliseconds per MiB. */
 const COMPACTED_BYTES_MAX = 48 << 20;
-/** The young generation grows to this size, and beyond it only while it is less than a fifth of the heap. Node 24 would take 128 MiB. */
+/** The young generation grows to this size, and beyond it only while it is less than a fifth of the heap. V8 would take 128 MiB. */
 const YOUNG_BYTES = 32 << 20;
 const YOUNG_SHARE = 1 / 5;
 /** Under a light load, this is enough for the objects of a request to die young. */

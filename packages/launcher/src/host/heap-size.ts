@@ -20,18 +20,12 @@ import { ReducerPolicy } from './reducer-policy';
 const CHECK_MS = 1_000;
 /** The threads of the compilers leave free memory in their arenas, which is returned this often under a light load. */
 const TRIM_CHECKS = 20;
-const IS_NODE_24 = Number.parseInt(process.versions.node) >= 24;
-/** These flags switch V8's optimising compilers on and off. Before Node 24, Maglev is off by default and stays so. */
-const OPTIMISERS: readonly [on: string, off: string] = IS_NODE_24
-  ? ['--turbofan --maglev', '--no-turbofan --no-maglev']
-  : ['--turbofan', '--no-turbofan'];
-/**
- * With the second flags, Node 24 collects young buffers after 16 MiB instead of 128, and the growth that starts a full collection
- * is measured against the heap and the buffers together, without a limit of 64 MiB.
- */
+/** These flags switch V8's optimising compilers on and off. */
+const OPTIMISERS = ['--turbofan --maglev', '--no-turbofan --no-maglev'] as const;
+/** With the second flag, the growth that starts a full collection is measured against the heap and the buffers together, without a limit of 64 MiB. */
 const BUFFERS = [
-  '--scavenger-max-new-space-capacity-mb=32 --no-external-memory-accounted-in-global-limit',
-  '--scavenger-max-new-space-capacity-mb=4 --external-memory-accounted-in-global-limit',
+  '--no-external-memory-accounted-in-global-limit',
+  '--external-memory-accounted-in-global-limit',
 ] as const;
 const BUFFER_ROOM_BYTES = withinMemory(256 << 20, 1 / 16);
 
@@ -73,7 +67,7 @@ function tuneRegularly(growYoungGeneration: (isOn: boolean) => void, { mayPause 
     const bytes = heapBytes();
     const { growsYoungGeneration, savesMemory, growthPercent, collects } = heap.next(activity, bytes, youngBytes());
     growYoungGeneration(growsYoungGeneration);
-    const forBuffers = IS_NODE_24 ? buffers.growth(largeBufferBytes(), ...usedBytes()) : undefined;
+    const forBuffers = buffers.growth(largeBufferBytes(), ...usedBytes());
     treatBuffersAsUsual(forBuffers === undefined);
     growBy(forBuffers ?? growthPercent);
     favourSpeed(!savesMemory || forBuffers !== undefined);
@@ -84,7 +78,7 @@ function tuneRegularly(growYoungGeneration: (isOn: boolean) => void, { mayPause 
       systemClock.setTimer(CHECK_MS / 2, trimAllocator);
     }
     // One compacting collection replaces the two to four with which V8 shrinks the heap after the start.
-    const compacts = mayPause && IS_NODE_24 && heap.mayCompact(bytes);
+    const compacts = mayPause && heap.mayCompact(bytes);
     reduceMemory(reducer.runs(!compacts, systemClock.monotonicMs()));
     if (!collects) return;
     if (heap.hasCollected) collectGarbage();
@@ -134,8 +128,7 @@ function loadMeter(): () => Load {
     ms: systemClock.monotonicMs(),
     activeMs: performance.eventLoopUtilization().active,
     cpuMs: processorMs(),
-    // Node 22 has this counter only from 22.8 on.
-    events: performance.nodeTiming.uvMetricsInfo?.events ?? 0,
+    events: performance.nodeTiming.uvMetricsInfo.events,
   });
   let last = totals();
   return () => {

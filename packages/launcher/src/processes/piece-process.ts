@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { PieceName } from '@tribune/config';
 import type { Clock, Readiness } from '@tribune/platform';
-import { endChild, exitError, withoutDebugger } from '../components/child-process';
+import { endChild, exitError, WITHOUT_DEBUGGER } from '../components/child-process';
 import type { Component } from '../components/component';
 import type { HeadCalls, PieceCalls } from '../channel/process-calls';
 import { ProcessChannel, type ArgumentsOf, type Remote } from '../channel/process-channel';
@@ -133,10 +133,7 @@ export class PieceProcess implements Component {
 /** Limits of memory, and what helps to read stack traces. */
 const INHERITED = /^--(max-old-space-size|max-semi-space-size|enable-source-maps)/;
 
-const nodeOptions = (): string[] => [
-  ...process.execArgv.filter((option) => INHERITED.test(option)),
-  ...withoutDebugger(),
-];
+const nodeOptions = (): string[] => [...process.execArgv.filter((option) => INHERITED.test(option)), WITHOUT_DEBUGGER];
 
 /** Both processes name the component. */
 const withoutName = (reason: string, name: string): string =>

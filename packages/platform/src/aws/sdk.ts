@@ -1,5 +1,4 @@
 /** AWS's libraries load at their first use, because most agents never need them. */
-import type * as Client from '@aws-sdk/core/client';
 import type * as Http from '@aws-sdk/credential-provider-http';
 import type * as Process from '@aws-sdk/credential-provider-process';
 import type * as Sts from '@aws-sdk/nested-clients/sts';
@@ -13,9 +12,5 @@ export const sdk = {
   imds: (): typeof Imds => require('@smithy/credential-provider-imds') as typeof Imds,
   serde: (): typeof Serde => require('@smithy/core/serde') as typeof Serde,
   signature: (): typeof Signature => require('@smithy/signature-v4') as typeof Signature,
-  sts(): typeof Sts {
-    // On Node 20, it would warn about later versions of itself.
-    (require('@aws-sdk/core/client') as typeof Client).state.warningEmitted = true;
-    return require('@aws-sdk/nested-clients/sts') as typeof Sts;
-  },
+  sts: (): typeof Sts => require('@aws-sdk/nested-clients/sts') as typeof Sts,
 };

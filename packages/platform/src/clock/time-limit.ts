@@ -7,8 +7,7 @@ export interface TimeLimit {
 }
 
 /**
- * Aborts with `signal`, or after a time. `AbortSignal.any` with `AbortSignal.timeout` looks the same, but Node 20 may collect
- * the signal of the timeout before it has aborted, and then the work goes on for ever.
+ * Aborts with `signal`, or after a time. Unlike `AbortSignal.timeout`, it follows the injected clock, and its timer can be freed.
  */
 export function timeLimit(signal: AbortSignal, limitMs: number): TimeLimit {
   if (signal.aborted) return { signal, end: () => undefined };

@@ -17,7 +17,7 @@ export function acceptSloppyAnswer(request: ClientRequest): ClientRequest {
         "the HTTP client's data listener",
         'checks and watch handlers refuse inexact HTTP responses',
       );
-    const parse = (bytes: Buffer): void => {
+    const parse = (bytes: Buffer<ArrayBuffer>): void => {
       for (const parser of parsers) if (bytes.length > 0 && !socket.destroyed) parser.call(socket, bytes);
     };
     let unread = '';

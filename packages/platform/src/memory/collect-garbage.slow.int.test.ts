@@ -44,9 +44,7 @@ const FRAGMENTED = `
   collectUnusedCode({ compacts: true });
   console.log(before - process.memoryUsage().heapTotal);`;
 
-const compacts = v8Tuning.isOn && Number.parseInt(process.versions.node) >= 24;
-
-skipUnless(compacts, 'a tuned Node from 24 on').test(
+skipUnless(v8Tuning.isOn, 'a tuned Node').test(
   'one compacting collection returns the pages of a fragmented heap',
   () => {
     const returned = Number(execFileSync(process.execPath, ['-e', FRAGMENTED], { encoding: 'utf8' }));

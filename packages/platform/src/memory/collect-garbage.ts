@@ -2,10 +2,10 @@ import type * as InspectorModule from 'node:inspector';
 import { runInNewContext } from 'node:vm';
 import { setV8Flag, v8Tuning } from './v8-flags';
 
-/** From Node 24 on, V8 then collects twice, compacts the heap and returns its free pages to the system. */
+/** V8 then collects twice, compacts the heap and returns its free pages to the system. */
 const COMPACTING = { type: 'major', execution: 'sync', flavor: 'last-resort' } as const;
 
-/** Only a call without arguments is a full collection in every version: Node 24 takes `undefined` for `minor`, and Node 20 `major`. */
+/** A call without arguments is a full collection, but V8 takes `undefined` for `minor`. */
 type Collect = (...options: [] | [{ readonly type: 'minor' } | typeof COMPACTING]) => void;
 
 let collect: Collect | undefined;
@@ -16,7 +16,6 @@ export const collectGarbage: Collect = (...options) =>
 
 /**
  * The same, and drops the compiled code of all functions but those that are optimised or running. V8 compiles them again when they are called.
- * `compacts` needs Node 24.
  */
 export function collectUnusedCode({ compacts = false }: { readonly compacts?: boolean } = {}): void {
   setV8Flag('--stress-flush-code');

@@ -15,7 +15,7 @@ export const memoryLimitBytes = (): number => (limitBytes ??= Math.min(cgroupLim
 export const withinMemory = (bytes: number, share: number): number =>
   Math.min(bytes, Math.floor(share * memoryLimitBytes()));
 
-/** From Node 24 on, the young generation can be this large, however small the rest of the heap is made. */
+/** The young generation can be this large, however small the rest of the heap is made. */
 const YOUNG_BYTES_MAX = 192 * MIB;
 const CHOSEN_HEAP = /--max[-_]old[-_]space[-_]size(?<isShare>[-_]percentage)?[= ](?<number>[\d.]+)/g;
 
@@ -40,10 +40,6 @@ export function heapLimitBytes(): number {
 export const withinHeap = (bytes: number, share: number): number =>
   Math.min(bytes, Math.floor(share * heapLimitBytes()));
 
-interface WithExecve {
-  readonly execve?: (file: string, argv: readonly string[], env: NodeJS.ProcessEnv) => void;
-}
-
 /** Share of the limit for JavaScript objects. The rest is for buffers, code and the database. */
 const HEAP_SHARE = 0.6;
 const HEAP_OPTION = '--max-old-space-size';
@@ -62,17 +58,17 @@ export function correctedHeapBytes(limit: number, assumedBytes: number, heapByte
 }
 
 /**
- * The heap can only be chosen at the start, so the process starts again, in place: same process id, same files. Earlier
- * versions than Node 22.15 cannot do that; there NODE_OPTIONS helps.
+ * The heap can only be chosen at the start, so the process starts again, in place: same process id, same files. Windows
+ * cannot do that; there NODE_OPTIONS helps.
  */
 export function restartWithinMemoryLimit(): void {
-  const { execve, execPath, execArgv, argv, env } = process as NodeJS.Process & WithExecve;
+  const { execve, execPath, execArgv, argv, env } = process;
   const { heap_size_limit: given } = getHeapStatistics();
   const heapBytes = correctedHeapBytes(memoryLimitBytes(), process.constrainedMemory(), given);
   const isChosen = [...execArgv, env['NODE_OPTIONS'] ?? ''].some((option) => option.includes(HEAP_OPTION));
   if (isChosen || !execve || heapBytes === undefined) return;
   const option = `${HEAP_OPTION}=${Math.floor(heapBytes / 1_048_576)}`;
-  // These versions can also leave the debugger closed from the start (`tooling/bundle/signals.cjs`).
+  // The debugger stays closed from the start (`tooling/bundle/signals.cjs`).
   const options = [...execArgv, '--disable-sigusr1', option];
   passDescriptorsOn(env);
   execve(execPath, [execPath, ...options, ...argv.slice(1)], { ...MALLOC, ...env });

@@ -54,7 +54,7 @@ const SHARED_TEXT_LENGTH_MAX = 1_024;
 export const ownedPart = (part: string, whole: string): string =>
   whole.length > SHARED_TEXT_LENGTH_MAX ? ownedText(part) : part;
 
-/** This is the default of Node 20. Node 24 has pools of 64 KiB. */
+/** Node's default is 64 KiB. */
 const POOL_BYTES = 8_192;
 
 /** Node and grpc-js keep pooled bytes for the lifetime of a TLS connection or a call, and those cannot be copied. */

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 
 /** Node warns that a flag which is changed at run time can crash the process, so flags are changed only on tested major versions. */
-const TESTED_MAJORS = [20, 22, 24];
+const TESTED_MAJORS = [26];
 
 export const V8_TUNING_VARIABLE = 'TRIBUNE_V8_TUNING';
 

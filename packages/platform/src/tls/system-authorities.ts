@@ -30,18 +30,11 @@ export function systemAuthorities(env: NodeJS.ProcessEnv = process.env, places =
   const directories = env.SSL_CERT_DIR ? env.SSL_CERT_DIR.split(delimiter) : places.directories;
   const files = [env.SSL_CERT_FILE, env.NODE_EXTRA_CA_CERTS, ...directories.flatMap(filesIn)];
   const usual = bundle ? (env.SSL_CERT_FILE ? [] : bundle) : (require('node:tls').rootCertificates as string[]);
-  return [
-    ...new Set([
-      ...usual,
-      ...(systemStore()?.('system') ?? []),
-      ...files.flatMap((file) => (file ? certificatesAt(file) : [])),
-    ]),
-  ];
+  return [...new Set([...usual, ...systemStore(), ...files.flatMap((file) => (file ? certificatesAt(file) : []))])];
 }
 
-/** Node reads the certificate stores of Windows and macOS from 22.15 on. */
-const systemStore = (): ((store: 'system') => readonly string[]) | undefined =>
-  SYSTEM.hasCertificateStore ? require('node:tls').getCACertificates : undefined;
+const systemStore = (): readonly string[] =>
+  SYSTEM.hasCertificateStore ? (require('node:tls').getCACertificates('system') as string[]) : [];
 
 /** Names the variables that point at nothing, which would otherwise show only as failing TLS connections. */
 export function systemAuthorityWarnings({ SSL_CERT_FILE, SSL_CERT_DIR }: NodeJS.ProcessEnv = process.env): string[] {
@@ -53,9 +46,6 @@ export function systemAuthorityWarnings({ SSL_CERT_FILE, SSL_CERT_DIR }: NodeJS.
     }
   };
   return [
-    ...(SYSTEM.hasCertificateStore && !systemStore()
-      ? ['the certificate store of this system is not used: that needs Node 22.15']
-      : []),
     ...(SSL_CERT_FILE
       ? warningOf('SSL_CERT_FILE', SSL_CERT_FILE, (path) => pemBlocks(readFileSync(path, 'utf8')))
       : []),

@@ -33,10 +33,11 @@ export function serveUnaryDirectly(
 ): void {
   for (const http2 of http2ServersOf(server)) {
     const usual = http2.listeners('stream');
-    http2.removeAllListeners('stream').on('stream', (stream, headers) => {
+    http2.removeAllListeners('stream').on('stream', (stream, headers, ...rest) => {
       const method = methods.get(headers[':path'] ?? '');
-      if (method && isOrdinary(headers)) new UnaryCall(stream, headers, method).receive(messageBytesMax);
-      else for (const listener of usual) listener(stream, headers);
+      if (method && isOrdinary(headers))
+        new UnaryCall(stream as ServerHttp2Stream, headers, method).receive(messageBytesMax);
+      else for (const listener of usual) listener(stream, headers, ...rest);
     });
   }
 }

@@ -3,8 +3,6 @@ import { connect, constants } from 'node:http2';
 import { silentLogger } from '@tribune/platform';
 import { GrpcServer, type GrpcServerOptions } from './server';
 
-const testFromNode22 = Number.parseInt(process.versions.node) >= 22 ? test : test.skip;
-
 async function survives(cancellations: number, options: Partial<GrpcServerOptions>): Promise<boolean> {
   const grpc = new GrpcServer({ security: 'plain', address: '127.0.0.1:0', ...options }, silentLogger);
   await grpc.start();
@@ -29,7 +27,7 @@ async function survives(cancellations: number, options: Partial<GrpcServerOption
   return isOpen;
 }
 
-testFromNode22.each([
+test.each([
   ['that of grpc-js', {}],
   ['our own, as on public ports', { acceptsEmptyAuthority: true }],
 ])(

@@ -44,7 +44,7 @@ export const CANCELLATIONS_OF_AGENTS: Cancellations = { ...CANCELLATIONS_OF_CLIE
 
 /**
  * Node guards against "rapid reset" attacks with a burst of 1,000 cancellations and 33 per second, which ordinary clients exceed.
- * This replaces both limits. It must be called before the server listens, and needs Node 22.10.
+ * This replaces both limits. It must be called before the server listens.
  */
 export function allowCancellations(server: Server, { burst, perSecond }: Cancellations): void {
   Object.assign(http2OptionsOf(server), { streamResetBurst: burst, streamResetRate: perSecond });

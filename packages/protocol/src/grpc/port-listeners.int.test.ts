@@ -19,7 +19,7 @@ describe('the listeners of a port', () => {
     close();
   });
 
-  skipUnless(CAN_SHARE_PORTS, 'Linux and Node 22.12, to share ports').test(
+  skipUnless(CAN_SHARE_PORTS, 'Linux, to share ports').test(
     'accept many connections in each turn of the event loop',
     async () => {
       for (let count = 0; count < 200; count++)

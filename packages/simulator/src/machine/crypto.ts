@@ -45,7 +45,7 @@ function pointOf(scalar: Buffer): { readonly x: Buffer; readonly y: Buffer } {
   return { x: point.subarray(1, 33), y: point.subarray(33) };
 }
 
-function keyPairOf(secret: Buffer): crypto.KeyPairKeyObjectResult {
+function keyPairOf(secret: Buffer): { readonly privateKey: crypto.KeyObject; readonly publicKey: crypto.KeyObject } {
   const { x, y } = pointOf(secret);
   const [d, ...point] = [secret, x, y].map((bytes) => bytes.toString('base64url'));
   const privateKey = crypto.createPrivateKey({

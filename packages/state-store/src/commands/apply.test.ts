@@ -175,8 +175,8 @@ describe('rows of a backup', () => {
     expect(readProposal(chunk(Buffer.from('rows')))).toHaveProperty('problem');
   });
 
-  test('are accepted in the format of snapshots', () => {
-    fc.assert(
+  test('are accepted in the format of snapshots', async () => {
+    await fc.assert(
       fc.property(fc.array(command, { maxLength: 30 }), (commands) => {
         const machine = new StateMachine();
         for (const each of commands) machine.apply(machine.revision + 1, encodeCommand(each));

@@ -12,8 +12,8 @@ import { EncodingError, packVersioned, unpackVersioned } from './packer';
 
 const indexes = { createIndex: 2 ** 53 - 1, modifyIndex: 4294967296 };
 
-test('every command is decoded as it was encoded', () => {
-  fc.assert(
+test('every command is decoded as it was encoded', async () => {
+  await fc.assert(
     fc.property(fc.oneof(command, reap), (each) => {
       expect(normal(decodeCommand(encodeCommand(each)))).toEqual(normal(each));
     }),
@@ -21,8 +21,8 @@ test('every command is decoded as it was encoded', () => {
   );
 });
 
-test('every outcome and every delta is decoded as it was encoded', () => {
-  fc.assert(
+test('every outcome and every delta is decoded as it was encoded', async () => {
+  await fc.assert(
     fc.property(fc.array(command, { maxLength: 20 }), (commands) => {
       const machine = new StateMachine();
       for (const each of commands) {

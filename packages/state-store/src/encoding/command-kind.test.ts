@@ -3,8 +3,8 @@ import { command } from '../testing/arbitrary-commands';
 import { encodeCommand } from './command-codec';
 import { commandKind } from './command-kind';
 
-test('the kind that is read from the bytes is the kind of the command', () => {
-  fc.assert(
+test('the kind that is read from the bytes is the kind of the command', async () => {
+  await fc.assert(
     fc.property(command, (each) => {
       const isEntry = each.type === 'entry-set' || each.type === 'entry-delete';
       const expected = { kind: isEntry ? each.kind : each.type, deletes: each.type === 'entry-delete' };

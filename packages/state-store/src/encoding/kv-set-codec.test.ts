@@ -55,9 +55,9 @@ test.each<[string, KvOperation]>([
   expect(Buffer.from(decoded.operation.value ?? '').equals(value)).toBe(true);
 });
 
-test('decodes a set exactly, or returns undefined', () => {
+test('decodes a set exactly, or returns undefined', async () => {
   const key = fc.oneof(fc.string({ maxLength: 40 }), fc.string({ unit: 'binary', maxLength: 300 }));
-  fc.assert(
+  await fc.assert(
     fc.property(
       key,
       fc.uint8Array({ maxLength: 300 }),
@@ -86,8 +86,8 @@ describe('a transaction', () => {
     { maxLength: 20, size: 'max' },
   );
 
-  test('of plain sets has the bytes of the general encoder, and no part of them is taken for one', () => {
-    fc.assert(
+  test('of plain sets has the bytes of the general encoder, and no part of them is taken for one', async () => {
+    await fc.assert(
       fc.property(sets, fc.nat(), (all, cut) => {
         const command = txn(all.map(([key, valueBytes]) => set(key, valueBytes)));
         const bytes = Buffer.from(encodeCommand(command));

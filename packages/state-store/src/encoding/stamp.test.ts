@@ -12,8 +12,8 @@ const stamp: Stamp = { timeMs: 1_766_500_000_123, author, message: 'für Änderu
 
 const stampOf = (entry: Uint8Array): Stamp => decodeStamp(new StateMachine().apply(2, entry).stamp!);
 
-test('a stamped command has the same effect as the command alone', () => {
-  fc.assert(
+test('a stamped command has the same effect as the command alone', async () => {
+  await fc.assert(
     fc.property(fc.array(command, { maxLength: 20 }), (commands) => {
       const [stamped, plain] = [new StateMachine(), new StateMachine()];
       commands.forEach((each, at) => {
@@ -32,10 +32,10 @@ test('entries of earlier versions have no stamp', () => {
   expect(new StateMachine().apply(2, set)).not.toHaveProperty('stamp');
 });
 
-test('all texts and times are kept', () => {
+test('all texts and times are kept', async () => {
   const text = fc.string({ unit: 'grapheme', maxLength: 80 });
   const authors = fc.record({ accessor: text, description: text, node: text, address: text });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.record({ timeMs: fc.nat(2 ** 48 - 1), author: authors, message: text }), (each) => {
       expect(stampOf(stampCommand(set, each))).toEqual(each);
     }),
@@ -81,8 +81,8 @@ test('stamps of two authors in turn are not mixed up', () => {
     expect(stampOf(stampCommand(set, { ...stamp, author: by })).author).toEqual(by);
 });
 
-test('arbitrary bytes are a stamp or an encoding error', () => {
-  fc.assert(
+test('arbitrary bytes are a stamp or an encoding error', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 80 }), (bytes) => {
       const entry = Uint8Array.from([2, 0, bytes.length, ...bytes]);
       try {

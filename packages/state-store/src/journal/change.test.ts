@@ -13,8 +13,8 @@ import { subjectsOf } from './subjects';
 const recorded = ({ last }: Harness): readonly Change[] =>
   last.deltas.map(recordedChange).filter((change): change is Change => change !== undefined);
 
-test('every change is decoded as it was encoded, with the row before and the value of a deleted key', () => {
-  fc.assert(
+test('every change is decoded as it was encoded, with the row before and the value of a deleted key', async () => {
+  await fc.assert(
     fc.property(fc.array(command, { maxLength: 20 }), (commands) => {
       const machine = new StateMachine();
       for (const each of commands) {
@@ -175,9 +175,9 @@ test('the differences of two states lead from one to the other', () => {
   ]);
 });
 
-test('a key differs exactly if its value does, whatever its length', () => {
+test('a key differs exactly if its value does, whatever its length', async () => {
   const length = fc.oneof(fc.integer({ min: 1, max: 300 }), fc.integer({ min: 1, max: 20_000 }));
-  fc.assert(
+  await fc.assert(
     fc.property(length, fc.nat(), (bytes, place) => {
       const [before, after] = [harness(), harness()];
       const [value, at] = ['x'.repeat(bytes), place % bytes];

@@ -345,7 +345,7 @@ const checked: fc.Arbitrary<Command> = fc
     return { type: 'register', node: aNode({ node }), skipNodeUpdate: true, service, checks };
   });
 
-test('all servers decide the same, also those that were restarted or started from a snapshot in between', () => {
+test('all servers decide the same, also those that were restarted or started from a snapshot in between', async () => {
   const times = fc.constantFrom(0, 10_000, INCIDENT_MS);
   const anyCase = fc.constant<Command>({ type: 'entry-set', ...ANY_CASE, value: '{}' });
   const anything = fc.oneof(
@@ -357,7 +357,7 @@ test('all servers decide the same, also those that were restarted or started fro
   const written = fc.record({ command: anything, afterMs: times });
   const history = fc.array(written, { minLength: 20, maxLength: 80 });
   let marks = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(history, fc.nat(80), (commands, restart) => {
       const server = new StateMachine();
       let other = new StateMachine();

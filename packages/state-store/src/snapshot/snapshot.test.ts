@@ -19,8 +19,8 @@ function restored(chunks: Iterable<Uint8Array>, revision: number): StateMachine 
   return machine;
 }
 
-test('a restored state machine has the same rows and hash, and continues with the same results', () => {
-  fc.assert(
+test('a restored state machine has the same rows and hash, and continues with the same results', async () => {
+  await fc.assert(
     fc.property(
       fc.array(command, { minLength: 5, maxLength: 30 }),
       fc.array(command, { maxLength: 20 }),
@@ -44,8 +44,8 @@ test('a restored state machine has the same rows and hash, and continues with th
   );
 });
 
-test('two state machines with the same commands have equal bytes', () => {
-  fc.assert(
+test('two state machines with the same commands have equal bytes', async () => {
+  await fc.assert(
     fc.property(fc.array(command, { maxLength: 30 }), (commands) => {
       const [a, b] = [new StateMachine(), new StateMachine()];
       for (const each of commands)

@@ -6,9 +6,9 @@ import { compareKeys } from './order';
 const keyOf = (number: number): string => String(number).padStart(4, '0');
 const key = fc.nat(1_200).map(keyOf);
 
-test('leaves a valid tree without the range, which can be written, and leaves its clones alone', () => {
+test('leaves a valid tree without the range, which can be written, and leaves its clones alone', async () => {
   const step = fc.record({ from: key, to: key, added: fc.array(key), isCloned: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(1_000), fc.constantFrom(4, 32), fc.array(step, { maxLength: 5 }), (count, nodeSize, steps) => {
       let keys = Array.from({ length: count }, (_, i) => keyOf(i + 100));
       const tree = new BTree(

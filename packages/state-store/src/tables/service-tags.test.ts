@@ -6,7 +6,7 @@ import { aService } from '../testing/builders';
 import { tagsByService } from './service-tags';
 import { ServiceTable } from './services';
 
-test('after each command, the cached tags are those of all instances, in the same order', () => {
+test('after each command, the cached tags are those of all instances, in the same order', async () => {
   const agrees = fc.property(commands, (all) => {
     const machine = new StateMachine();
     for (const command of all) {
@@ -15,7 +15,7 @@ test('after each command, the cached tags are those of all instances, in the sam
       expect([...services.tags()]).toEqual([...tagsByService(services.byName())]);
     }
   });
-  fc.assert(agrees, { seed: 41, numRuns: 100 });
+  await fc.assert(agrees, { seed: 41, numRuns: 100 });
 });
 
 test('a change reads only the instances of its service again, and leaves a copy as it was', () => {

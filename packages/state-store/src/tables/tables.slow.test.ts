@@ -13,14 +13,14 @@ fc.configureGlobal({ ...fc.readConfigureGlobal(), numRuns: 40 });
 
 const byBytes = (a: string, b: string): number => Buffer.compare(Buffer.from(a), Buffer.from(b));
 
-test('sort keys order any text by its UTF-8 bytes', () => {
+test('sort keys order any text by its UTF-8 bytes', async () => {
   const text = fc.string({
     unit: fc.oneof(
       fc.string({ unit: 'binary', minLength: 1, maxLength: 1 }),
       fc.constantFrom('a', '\uE000', '\uFFFD', '\u{10000}'),
     ),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (a, b) => {
       const [x, y] = [sortKey(a), sortKey(b)];
       expect(x < y ? -1 : x > y ? 1 : 0).toBe(byBytes(a, b));
@@ -54,8 +54,8 @@ describe('the kv table', () => {
     .record({ key: fc.constantFrom(...KEYS), session: fc.constantFrom(...SESSIONS), modifyIndex: fc.nat() })
     .map((fields): KvEntry => ({ value: new Uint8Array(0), flags: 0n, lockIndex: 0, createIndex: 0, ...fields }));
 
-  test('equals a sorted array, and a clone keeps its state', () => {
-    fc.assert(
+  test('equals a sorted array, and a clone keeps its state', async () => {
+    await fc.assert(
       fc.property(change(entry), change(entry), (first, second) => {
         const table = new KvTable();
         const run = (changes: Change<KvEntry>[]): void =>
@@ -81,12 +81,12 @@ describe('the kv table', () => {
     );
   });
 
-  test('removes all keys with a prefix, and keeps those of a clone', () => {
+  test('removes all keys with a prefix, and keeps those of a clone', async () => {
     const rows = Array.from({ length: 3_000 }, (_, i): KvEntry => {
       const session = i % 7 === 0 ? 's1' : '';
       return { ...{ key: i.toString(6), session, value: new Uint8Array(0) }, ...NEW_ENTRY };
     }).sort((a, b) => byBytes(a.key, b.key));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(100), { maxLength: 6 }), (numbers) => {
         const table = new KvTable();
         for (const row of rows) table.put(row);
@@ -127,8 +127,8 @@ describe('the services table', () => {
     })
     .map((fields): ServiceInstance => ({ ...aService(fields), createIndex: 1, modifyIndex: 1 }));
 
-  test('finds instances by node, by name and by Connect destination, in any letter case', () => {
-    fc.assert(
+  test('finds instances by node, by name and by Connect destination, in any letter case', async () => {
+    await fc.assert(
       fc.property(change(instance), (changes) => {
         const table = new ServiceTable();
         for (const { put, row } of changes) put ? table.put(row) : table.remove(row);
@@ -164,8 +164,8 @@ describe('the checks table', () => {
     })
     .map((fields): HealthCheck => ({ ...aCheck(fields), createIndex: 1, modifyIndex: 1 }));
 
-  test('finds checks by node, by instance, by service and by exact status', () => {
-    fc.assert(
+  test('finds checks by node, by instance, by service and by exact status', async () => {
+    await fc.assert(
       fc.property(change(check), (changes) => {
         const table = new CheckTable();
         for (const { put, row } of changes) put ? table.put(row) : table.remove(row);
@@ -188,8 +188,8 @@ describe('the entries table', () => {
     .record({ kind: fc.constantFrom('a', 'b'), name: fc.constantFrom('web', 'Web', 'WEB', 'web2', 'api') })
     .map((fields) => ({ ...fields, value: '{}', session: '', createIndex: 1, modifyIndex: 1 }));
 
-  test('finds an entry in any letter case: its own spelling first, then lower case', () => {
-    fc.assert(
+  test('finds an entry in any letter case: its own spelling first, then lower case', async () => {
+    await fc.assert(
       fc.property(change(entry), change(entry), (first, second) => {
         const table = new EntryTable();
         for (const { put, row } of first) put ? table.put(row) : table.remove(row);

@@ -140,7 +140,7 @@ function listsOf(own, tables) {
   ];
 }
 
-test.each([1, 2, 3])('a tenant sees what it would see alone, whatever the others do (seed %i)', (seed) => {
+test.each([1, 2, 3])('a tenant sees what it would see alone, whatever the others do (seed %i)', async (seed) => {
   const shared = harness();
   const alone = TENANTS.map(() => harness());
   const applyAlone = (place, command) => {
@@ -157,7 +157,7 @@ test.each([1, 2, 3])('a tenant sees what it would see alone, whatever the others
       }
     }
   }
-  sample(anyCommand, { seed, numRuns: 600 }).forEach((given, step) => {
+  (await sample(anyCommand, { seed, numRuns: 600 })).forEach((given, step) => {
     const place = (step + Math.floor(step / 7)) % TENANTS.length;
     const command = withinNamespace(given, place, step);
     if (!command) return;

@@ -6,9 +6,9 @@ import { randomCommands } from '../testing/random-commands';
 import { bytesOfRow } from './row-usage';
 import { usageIn } from './tenant-usage';
 
-test.each([1, 2, 3])('the usage follows random commands, and a forecast changes nothing (seed %i)', (seed) => {
+test.each([1, 2, 3])('the usage follows random commands, and a forecast changes nothing (seed %i)', async (seed) => {
   const [state, plain] = [harness(), harness()];
-  for (const command of randomCommands(seed, 500)) {
+  for (const command of await randomCommands(seed, 500)) {
     forecast(state.tables, command);
     for (const one of [state, plain]) one.apply(command);
     const { kv, services, sessions } = state.tables;

@@ -81,8 +81,8 @@ function originOf(wire: Wire): Tables {
 }
 
 describe('a replica has the rows of the state machine', () => {
-  test('of everything, after a snapshot and any commands', () => {
-    fc.assert(
+  test('of everything, after a snapshot and any commands', async () => {
+    await fc.assert(
       fc.property(
         fc.array(command, { minLength: 10, maxLength: 25 }),
         fc.array(command, { minLength: 10, maxLength: 25 }),
@@ -102,8 +102,8 @@ describe('a replica has the rows of the state machine', () => {
     );
   });
 
-  test.each(TOPICS)('of one topic: %j', (only) => {
-    fc.assert(
+  test.each(TOPICS)('of one topic: %j', async (only) => {
+    await fc.assert(
       fc.property(
         fc.array(command, { minLength: 10, maxLength: 25 }),
         fc.array(command, { minLength: 10, maxLength: 30 }),
@@ -126,8 +126,8 @@ describe('a replica has the rows of the state machine', () => {
     );
   });
 
-  test('of several topics that overlap, are added, removed and restarted, and no other rows', () => {
-    fc.assert(
+  test('of several topics that overlap, are added, removed and restarted, and no other rows', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 30, maxLength: 80 }), (steps) => {
         const wire = new Wire(new Replica('partial'));
         const open = new Set<number>();

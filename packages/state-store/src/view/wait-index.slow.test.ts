@@ -99,8 +99,8 @@ class BlockedClient {
 }
 
 describe('when an answer changes, its index increases and its waiters are woken', () => {
-  test.each(Object.entries(QUERIES))('%s', (_name, { query, topic }) => {
-    fc.assert(
+  test.each(Object.entries(QUERIES))('%s', async (_name, { query, topic }) => {
+    await fc.assert(
       fc.property(commands, (all) => {
         const machine = new StateMachine();
         machine.skipTo(1);

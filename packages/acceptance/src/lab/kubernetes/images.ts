@@ -63,9 +63,9 @@ export async function diskWith(images: readonly Image[]): Promise<string> {
   });
 }
 
-/** The lab uses no registry, so this takes the place of `node:24-bookworm-slim` and the Dockerfile's `TOOLS`. */
+/** The lab uses no registry, so this takes the place of `node:26-bookworm-slim` and the Dockerfile's `TOOLS`. */
 async function baseArchive(): Promise<string> {
-  const root = await debianRoot(['ca-certificates', 'curl', 'jq', 'wget']);
+  const root = await debianRoot(['ca-certificates', 'curl', 'jq', 'libatomic1', 'wget']);
   const script = `build --build-context node='${dirname(process.execPath)}' --file - '${root}' <<< '
     FROM scratch
     COPY . /

@@ -20,10 +20,12 @@ const COMMANDS = 300;
 const machine = new StateMachine();
 const recent = new RecentChanges(machine.view, { ...recentDefaults, idleRevisionsMax: COMMANDS });
 const moments: Moment[] = [{ revision: 0, tables: frozenTables(machine.view.tables) }];
-for (const command of randomCommands(7, COMMANDS)) {
-  machine.apply(machine.revision + 1, encodeCommand(command));
-  moments.push({ revision: machine.revision, tables: frozenTables(machine.view.tables) });
-}
+beforeAll(async () => {
+  for (const command of await randomCommands(7, COMMANDS)) {
+    machine.apply(machine.revision + 1, encodeCommand(command));
+    moments.push({ revision: machine.revision, tables: frozenTables(machine.view.tables) });
+  }
+});
 
 const rules = `node_prefix "" { policy = "read" } node "n2" { policy = "deny" }
   service_prefix "" { policy = "read" } service "db" { policy = "deny" }

@@ -5,7 +5,7 @@ Release: 1
 Summary: The files of the host
 License: Apache-2.0
 BuildArch: noarch
-Provides: system-release, /bin/sh, /usr/sbin/useradd, libc.so.6(GLIBC_2.28)(64bit), libstdc++.so.6()(64bit)
+Provides: system-release, /bin/sh, /usr/sbin/useradd, libc.so.6(GLIBC_2.28)(64bit), libatomic.so.1()(64bit), libstdc++.so.6()(64bit)
 
 %description
 It has no files.

@@ -80,7 +80,7 @@ export class FilterThread {
     worker.on('message', (answer: FilterAnswer) => {
       if (worker === this.worker) this.finish((job) => job.resolve(answer));
     });
-    worker.on('error', (cause) => {
+    worker.on('error', (cause: Error) => {
       if (worker !== this.worker) return;
       this.worker = undefined;
       this.finish((job) => job.reject(new HttpError(503, `The filter failed: ${cause.message}`, { cause })));
