@@ -148,12 +148,13 @@ describe('state.v1 on the wire', () => {
     expect(wire.termsFromWire(roundTrip('Terms', 'response', wire.termsToWire(terms)))).toEqual(terms);
   });
 
-  it.each([{}, { subscribe: { id: 1, topic: null, fromRevision: 0 } }])(
-    'refuses a request without its parts: %j',
-    (bad) => {
-      expect(() => wire.feedRequestFromWire(roundTrip('Feed', 'request', bad))).toThrow(wire.WireError);
-    },
-  );
+  it.each([
+    {},
+    { subscribe: { id: 1, topic: null, fromRevision: 0, knowsTenants: true } },
+    { subscribe: { id: 1, topic: wire.topicToWire({ kind: 'all' }), fromRevision: 0 } },
+  ])('refuses a request without its parts: %j', (bad) => {
+    expect(() => wire.feedRequestFromWire(roundTrip('Feed', 'request', bad))).toThrow(wire.WireError);
+  });
 
   it('refuses an index that is no safe integer', () => {
     expect(() => wire.indexFromWire('18446744073709551615', 'revision')).toThrow('revision is 18446744073709551615');

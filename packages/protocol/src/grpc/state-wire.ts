@@ -15,7 +15,7 @@ import type {
   Topic,
 } from '../api/state';
 import { INTENTION_POLICIES } from '../api/state';
-import type { LeaseKey, LeaseRenewal } from '@tribune/model';
+import { versionRefusal, type LeaseKey, type LeaseRenewal } from '@tribune/model';
 import { decodedName } from '@tribune/tenancy';
 import type { Received, Sent, StateProto } from './messages';
 
@@ -132,7 +132,9 @@ export function feedRequestFromWire(wire: Received<StateProto['FeedRequest']>): 
       : { kind: 'token', id, secret, node, address };
   }
   if (!wire.subscribe) throw invalid('request', 'is of an unknown kind');
-  const { id, topic, fromRevision, history, tokenId, forCache } = wire.subscribe;
+  const { id, topic, fromRevision, history, tokenId, forCache, knowsTenants } = wire.subscribe;
+  // Servers refuse outdated agents by their address, which misses one behind NAT. This one would mix the rows of all tenants.
+  if (!knowsTenants) throw invalid('subscribe', `is refused: ${versionRefusal('the agent', '')}`);
   const from = indexFromWire(String(fromRevision), 'subscribe.from_revision');
   return {
     kind: 'subscribe',
