@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '@tribune/testkit';
 import { list } from 'tar';
@@ -28,13 +28,14 @@ test('an archive has the files of Consul', async () => {
   expect(code).toBe(0);
   expect(stdout.split('\n').at(-2)).toBe(`    Saved debug archive: ${output}.tar.gz`);
   const names: string[] = [];
-  await list({ file: `${output}.tar.gz`, onReadEntry: ({ path }) => void names.push(path) });
+  await list({ file: `${output}.tar.gz`, onEntry: ({ path }) => void names.push(path) });
   expect(names.sort()).toEqual(
     ['', 'agent.json', 'host.json', 'index.json', 'listpeers.json', 'members.json', 'ports.json'].map(
       (name) => `first/${name}`,
     ),
   );
   expect(existsSync(output)).toBe(false);
+  if (process.platform !== 'win32') expect(statSync(`${output}.tar.gz`).mode & 0o777).toBe(0o600);
 });
 
 test('-archive=false leaves the files', async () => {

@@ -1,7 +1,7 @@
 // Compiled binaries for every platform, as packages of the npm registry. npm keeps them in its cache.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { list } from 'tar';
+import { listSync } from 'tar';
 import { root } from '../bin/setup.mjs';
 import { withArchive } from '../install/npm.mjs';
 import { NODE } from '../install/shipped-node.mjs';
@@ -39,13 +39,10 @@ function download(name, version, integrity, wanted) {
 
 function read(archive, wanted) {
   const files = new Map();
-  const onReadEntry = (entry) => {
+  const onEntry = (entry) => {
     const path = entry.path.replace(/^[^/]+\//, '');
-    const chunks = [];
-    if (wanted.test(path))
-      entry.on('data', (chunk) => chunks.push(chunk)).on('end', () => files.set(path, Buffer.concat(chunks)));
-    else entry.resume();
+    if (wanted.test(path)) files.set(path, Buffer.from(entry.bytes()));
   };
-  list({ file: archive, sync: true, onReadEntry });
+  listSync({ file: archive, onEntry });
   return files;
 }

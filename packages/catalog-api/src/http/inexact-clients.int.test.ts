@@ -2,7 +2,6 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { silentLogger } from '@tribune/platform';
-import { skipUnless } from '@tribune/testkit';
 import { ConnectionCap } from './connection-cap';
 import { HttpServer } from './http-server';
 

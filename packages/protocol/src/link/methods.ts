@@ -58,6 +58,7 @@ export const WRITES: StateMethod<Proposal, ProposeResult, 'ProposeResults'> = {
 const REPEATABLE = {
   batchSize: (queue: readonly unknown[]): number => BATCH_ITEMS_MAX.limit(queue.length),
   responseMs: RESPONSE_MS,
+  refused: (_: unknown, error: unknown): Promise<never> => Promise.reject(refusalOf(error)),
 };
 
 const inOrder = <Result>(sent: ReadonlyMap<number, unknown>, resultAt: (place: number) => Result): [number, Result][] =>
@@ -69,7 +70,6 @@ export const FENCES: StateMethod<void, FenceResult, 'ReadFenceResponse'> = {
   encode: () => ({}),
   decode: (response, sent) => inOrder(sent, () => wire.fenceFromWire(response)),
   unreachable: { kind: 'noLeader' },
-  refused: (_, error) => Promise.reject(refusalOf(error)),
 };
 
 export const STATUSES: StateMethod<void, LeaderStatus | undefined, 'StatusResponse'> = {
@@ -78,7 +78,6 @@ export const STATUSES: StateMethod<void, LeaderStatus | undefined, 'StatusRespon
   encode: () => ({}),
   decode: (response, sent) => inOrder(sent, () => wire.statusFromWire(response)),
   unreachable: undefined,
-  refused: (_, error) => Promise.reject(refusalOf(error)),
 };
 
 const renewalsToWire = (requests: readonly RenewalRequest[]): object => ({

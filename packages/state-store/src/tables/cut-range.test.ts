@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import BTree from 'sorted-btree';
 import { cutRange } from './cut-range';
 import { compareKeys } from './order';

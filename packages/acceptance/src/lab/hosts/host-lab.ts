@@ -6,7 +6,7 @@ import { Host } from './host';
 
 /** A host has what the guides use, and tools that cause faults. It has no Node. */
 const PACKAGES = `systemd systemd-sysv dbus adduser procps iproute2 iputils-ping openssh-server ca-certificates curl jq
-  bind9-dnsutils python3 rpm dnf prometheus nftables strace libfaketime`.split(/\s+/);
+  bind9-dnsutils python3 rpm dnf prometheus nftables strace libatomic1 libfaketime`.split(/\s+/);
 
 const PREPARE = `ip link add lan up type bridge
 echo '127.0.0.1 localhost' > names
