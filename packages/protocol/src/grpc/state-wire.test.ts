@@ -151,7 +151,7 @@ describe('state.v1 on the wire', () => {
   it.each([
     {},
     { subscribe: { id: 1, topic: null, fromRevision: 0, knowsTenants: true } },
-    { subscribe: { id: 1, topic: wire.topicToWire({ kind: 'all' }), fromRevision: 0 } },
+    { subscribe: { id: 1, topic: { all: {} }, fromRevision: 0 } },
   ])('refuses a request without its parts: %j', (bad) => {
     expect(() => wire.feedRequestFromWire(roundTrip('Feed', 'request', bad))).toThrow(wire.WireError);
   });
