@@ -332,7 +332,12 @@ function upload(
   signal: AbortSignal,
 ): Promise<void> {
   return new Promise<void>((resolve, reject) => {
+    let isOver = false;
+    let written: (() => void) | undefined;
     const call = client.installSnapshot(metadata, (error) => {
+      // A call that has ended confirms no write, and the loop below would keep its file open.
+      isOver = true;
+      written?.();
       // Node keeps a combined signal for as long as it has a listener.
       signal.removeEventListener('abort', abort);
       if (error) reject(error);
@@ -342,8 +347,11 @@ function upload(
     signal.addEventListener('abort', abort, { once: true });
     const write = async (): Promise<void> => {
       for await (const part of parts) {
-        if (signal.aborted) return abort();
-        await new Promise<void>((written) => call.write(part, () => written()));
+        if (signal.aborted || isOver) return abort();
+        await new Promise<void>((next) => {
+          written = next;
+          call.write(part, () => next());
+        });
       }
       call.end();
     };

@@ -100,6 +100,25 @@ describe('a snapshot transfer between two servers', () => {
     expect((await readdir(folder)).filter((name) => name.endsWith('.tmp'))).toEqual([]);
   });
 
+  it.each(['receiver', 'sender'])('closes its source when the %s stops it in the middle of a write', async (side) => {
+    const [stopping, closed] = [new AbortController(), Promise.withResolvers<string>()];
+    jest.spyOn(intake, 'receive').mockImplementation(() => {
+      if (side === 'sender') stopping.abort();
+      else void servers[1]!.stop();
+      return new Promise(() => undefined);
+    });
+    const source = async function* (): AsyncGenerator<Uint8Array> {
+      try {
+        for (;;) yield Buffer.alloc(500_000);
+      } finally {
+        closed.resolve('closed');
+      }
+    };
+    const header: SnapshotHeader = { from: 'a', to: 'b', term: 3, meta, bytes: 1e9 };
+    await expect(sender.sendSnapshot(header, { [Symbol.asyncIterator]: source }, stopping.signal)).rejects.toThrow(/./);
+    expect(await closed.promise).toBe('closed');
+  });
+
   it('starts over when the sender has other data for the same index', async () => {
     await expect(send(bytes('one'), 3)).rejects.toThrow('sender failed');
     await idle();

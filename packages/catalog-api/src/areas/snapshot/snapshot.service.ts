@@ -29,7 +29,7 @@ import type { CatalogApiOptions } from '../../http/options';
 /** A snapshot ready to be sent. */
 export interface SavedState {
   readonly index: number;
-  /** Complete before the first byte is sent, so that errors still have a status. Must be read or closed. */
+  /** Complete before the first byte is sent, so that errors still have a status. It is closed when the request ends. */
   readonly file: AsyncIterable<Uint8Array>;
 }
 
@@ -86,6 +86,9 @@ export class SnapshotService {
       const [{ term }, configuration] = await Promise.all([state.status(), state.raftConfiguration()]);
       if (isStale && index === 0) throw noClusterLeader();
       const meta = metaOf({ index, term, size: spool.size, wallMs: clock.wallMs() }, configuration);
+      signal.throwIfAborted();
+      // A request can end before anybody reads the file, and Node ends the process when it collects an open one.
+      signal.addEventListener('abort', () => void spool.close().catch(() => undefined), { once: true });
       const content = { size: spool.size, sha256: hash.digest('hex'), bytes: spool.read() };
       return { index, file: readAndClose(writeArchive(meta, content, Math.floor(clock.wallMs() / 1000)), spool) };
     } catch (error) {
