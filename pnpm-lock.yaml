@@ -1042,9 +1042,6 @@ importers:
       '@aws-sdk/credential-provider-http':
         specifier: 3.973.7
         version: 3.973.7
-      '@aws-sdk/credential-provider-process':
-        specifier: 3.972.97
-        version: 3.972.97
       '@aws-sdk/nested-clients':
         specifier: 3.998.15
         version: 3.998.15
@@ -1514,10 +1511,6 @@ packages:
 
   '@aws-sdk/credential-provider-http@3.973.7':
     resolution: {integrity: sha512-5VecuzmIvWgm2ju0hyNC+FqbH9FWc6Ip93HyHkd1UminXF5AdKJqgsv2rSv3leu7AbfD2qUjuAlFosGxAS1u7Q==}
-    engines: {node: '>=20.0.0'}
-
-  '@aws-sdk/credential-provider-process@3.972.97':
-    resolution: {integrity: sha512-TZNujn6C1SlwxrZqcAxBXhR8hi8Ra0rgidQGn34ymhpvxCBP8lN564K/1ot3+rUxl4NWFkF3ICflgAA3TBIoDQ==}
     engines: {node: '>=20.0.0'}
 
   '@aws-sdk/nested-clients@3.998.15':
@@ -6154,14 +6147,6 @@ snapshots:
       '@smithy/core': 3.45.0
       '@smithy/fetch-http-handler': 5.9.0
       '@smithy/node-http-handler': 4.15.0
-      '@smithy/types': 4.23.0
-      tslib: 2.9.1
-
-  '@aws-sdk/credential-provider-process@3.972.97':
-    dependencies:
-      '@aws-sdk/core': 3.982.7
-      '@aws-sdk/types': 3.975.5
-      '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 

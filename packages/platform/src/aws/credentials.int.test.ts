@@ -11,11 +11,11 @@ const files = { AWS_CONFIG_FILE: join(directory, 'config'), AWS_SHARED_CREDENTIA
 writeFileSync(join(directory, 'jwt'), 'proof\n');
 writeFileSync(
   files.AWS_CONFIG_FILE,
-  `[profile tool]
-credential_process = printf '{"Version": 1, "AccessKeyId": "tool", "SecretAccessKey": "x"}' # A comment.
+  `[profile my tool]
+CREDENTIAL_PROCESS = printf '{"Version": 1, "AccessKeyId": "tool", "SecretAccessKey": "x"}' # A comment.
 [profile admin]
 role_arn = admin
-source_profile = tool
+source_profile = my tool
 external_id = shop
 [profile web]
 role_arn = web

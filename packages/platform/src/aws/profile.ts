@@ -6,7 +6,6 @@ import type { Environment } from '../remote/request';
 /** The settings of one profile in AWS's shared `config` and `credentials` files. */
 export interface AwsProfile {
   readonly name: string;
-  readonly files: { readonly configFilepath: string; readonly filepath: string };
   readonly settings: ReadonlyMap<string, string>;
 }
 
@@ -15,17 +14,14 @@ export function readProfile(
   env: Environment,
   name = env['AWS_PROFILE'] || env['AWS_DEFAULT_PROFILE'] || 'default',
 ): AwsProfile {
-  const files = {
-    configFilepath: env['AWS_CONFIG_FILE'] || join(homedir(), '.aws/config'),
-    filepath: env['AWS_SHARED_CREDENTIALS_FILE'] || join(homedir(), '.aws/credentials'),
-  };
-  const [config, credentials] = [textOf(files.configFilepath), textOf(files.filepath)];
+  const config = textOf(env['AWS_CONFIG_FILE'] || join(homedir(), '.aws/config'));
+  const credentials = textOf(env['AWS_SHARED_CREDENTIALS_FILE'] || join(homedir(), '.aws/credentials'));
   const settings = [
     ...(name === 'default' ? section(config, name) : []),
     ...section(config, `profile ${name}`),
     ...section(credentials, name),
   ];
-  return { name, files, settings: new Map(settings) };
+  return { name, settings: new Map(settings) };
 }
 
 /** Both files are optional. */

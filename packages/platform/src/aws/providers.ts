@@ -1,8 +1,10 @@
-/** Each function asks one provider of AWS's SDK for credentials. */
+/** Each function asks one source for credentials, through AWS's SDK where that suits. */
+import { exec } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
+import { promisify } from 'node:util';
 import type { STSClientConfig } from '@aws-sdk/nested-clients/sts';
 import { METADATA_SILENCE_MS, requireMetadata } from '../remote/metadata';
-import type { Environment } from '../remote/request';
+import { jsonOf, type Environment } from '../remote/request';
 import { withRetries } from '../remote/retries';
 import { requireInstance } from './machine';
 import { regionalEndpoint } from './partitions';
@@ -75,9 +77,20 @@ export const ofRole = (
     ExternalId,
   });
 
-/** Runs the `credential_process` of a profile. */
-export const ofProcess = ({ name, files }: AwsProfile): Promise<Issued> =>
-  sdk.process().fromProcess({ profile: name, ...files, ignoreCache: true })();
+const PROCESS_MS_MAX = 60_000;
+
+/** Runs the `credential_process` of a profile. The SDK's provider would wait for it without a limit, and misses some profiles. */
+export async function ofProcess({ name, settings }: AwsProfile): Promise<Issued> {
+  const source = `credential_process of the AWS profile ${JSON.stringify(name)}`;
+  const { stdout } = await promisify(exec)(settings.get('credential_process')!, { timeout: PROCESS_MS_MAX });
+  const { AccessKeyId, SecretAccessKey, SessionToken, Expiration } = jsonOf<Partial<Record<string, string>>>(
+    stdout,
+    source,
+  );
+  if (!AccessKeyId || !SecretAccessKey) throw new Error(`${source} has returned no credentials`);
+  const expiration = Expiration ? new Date(Expiration) : undefined;
+  return { accessKeyId: AccessKeyId, secretAccessKey: SecretAccessKey, sessionToken: SessionToken, expiration };
+}
 
 /** Returns the credentials of an ECS task's role, or of an EKS pod's identity. */
 export async function ofContainer(env: Environment): Promise<Issued> {

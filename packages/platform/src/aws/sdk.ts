@@ -1,6 +1,5 @@
 /** AWS's libraries load at their first use, because most agents never need them. */
 import type * as Http from '@aws-sdk/credential-provider-http';
-import type * as Process from '@aws-sdk/credential-provider-process';
 import type * as Sts from '@aws-sdk/nested-clients/sts';
 import type * as Serde from '@smithy/core/serde';
 import type * as Imds from '@smithy/credential-provider-imds';
@@ -8,7 +7,6 @@ import type * as Signature from '@smithy/signature-v4';
 
 export const sdk = {
   http: (): typeof Http => require('@aws-sdk/credential-provider-http') as typeof Http,
-  process: (): typeof Process => require('@aws-sdk/credential-provider-process') as typeof Process,
   imds: (): typeof Imds => require('@smithy/credential-provider-imds') as typeof Imds,
   serde: (): typeof Serde => require('@smithy/core/serde') as typeof Serde,
   signature: (): typeof Signature => require('@smithy/signature-v4') as typeof Signature,
