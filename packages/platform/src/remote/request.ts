@@ -6,6 +6,7 @@ import { sendRequest } from '../http/send-request';
 import { throughGuard } from '../http/through-guard';
 import type { AddressGuard } from '../network/address-guard';
 import { readLimited } from '../network/read-limited';
+import { expectedServer } from '../tls/server-name';
 import { textsIn, xmlOf } from './xml';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -34,8 +35,15 @@ const ERROR_TEXT_MAX = 500;
  * repeats the query or the headers, which can hold secrets.
  */
 export async function askRemote(request: RemoteRequest): Promise<IncomingMessage> {
-  const { method = 'GET', url, headers, body, tls, silenceMs = 60_000, isDirect = false } = request;
-  const options = { ...urlToHttpOptions(url), ...tls, method, headers, timeout: silenceMs };
+  const { method = 'GET', url, headers, body, tls = {}, silenceMs = 60_000, isDirect = false } = request;
+  const options = {
+    ...urlToHttpOptions(url),
+    ...tls,
+    ...expectedServer(tls.servername ?? ''),
+    method,
+    headers,
+    timeout: silenceMs,
+  };
   const routed = isDirect ? options : await throughGuard(options, request.guard);
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     const sent = sendRequest(routed, body, resolve).on('error', reject);

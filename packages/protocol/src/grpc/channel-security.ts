@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
 import type { ChannelCredentials } from '@grpc/grpc-js';
 import { withTrust, type Security, type TransportSecurity } from '@tribune/platform';
@@ -16,7 +17,8 @@ export function channelCredentials(security: Security, isAmongServers = false): 
     ...withTrust({ ...security.clientOptions(), rejectUnauthorized: false }),
     // Only an agent that asks servers for its first certificate may have no authorities.
     rejectUnauthorized: security.authorities.length > 0,
-    servername,
+    // An IP address is never sent as server name (RFC 6066, 3).
+    servername: isIP(servername) ? '' : servername,
     // The name is that of the role, not of the host: agents find one another by address.
     checkServerIdentity: (_host, certificate) =>
       security.verifiesServerName ? checkServerIdentity(security.settings.serverName, certificate) : undefined,

@@ -86,6 +86,13 @@ describe('gRPC with TLS', () => {
     queued.mockRestore();
   });
 
+  test('the name of a server can be an IP address, which its certificate must have', async () => {
+    await listen(await security(ca, SERVER, STRICT));
+    const askFor = async (serverName: string) => ask(await security(ca, CLIENT, { ...STRICT, serverName }));
+    expect(await askFor('127.0.0.1')).toEqual(serving);
+    await expect(askFor('192.0.2.1')).rejects.toThrow(/./);
+  });
+
   test('another server does not wait for its handshake behind the agents', async () => {
     const own = await security(ca, SERVER, STRICT);
     server = new GrpcServer({ address: '127.0.0.1:0', security: own }, silentLogger);
