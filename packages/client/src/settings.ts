@@ -1,4 +1,5 @@
 import type { ConnectionOptions } from 'node:tls';
+import { dispatcherOfHttp1 } from './balancing/dispatcher';
 import { tlsFrom, tokenFrom } from './credentials';
 import { variable, type Environment } from './environment';
 import { TribuneError } from './errors';
@@ -57,10 +58,13 @@ export function settingsFrom(options: TribuneOptions, environment: Environment =
     datacenter: options.datacenter,
     namespace: (options.namespace ?? from('NAMESPACE')) || undefined,
     partition: (options.partition ?? from('PARTITION')) || undefined,
-    fetch: options.fetch ?? (tls ? nodeFetch(tls, { keepAlive: true }) : (url, init) => fetch(url, init)),
+    fetch: options.fetch ?? (tls ? nodeFetch(tls, { keepAlive: true }) : defaultFetch),
     fetchOnNewConnection: options.fetch ?? nodeFetch(tls, { keepAlive: false }),
   };
 }
+
+const defaultFetch: Fetch = (url, init) =>
+  fetch(url, url.startsWith('https:') ? { ...init, dispatcher: dispatcherOfHttp1() } : init);
 
 export function transportSettings(
   addresses: readonly string[],

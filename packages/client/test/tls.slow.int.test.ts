@@ -1,9 +1,11 @@
-import { execFileSync } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createSecureServer } from 'node:http2';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { Server, ServerCredentials } from '@grpc/grpc-js';
 import { fromJSON } from '@grpc/proto-loader';
 import { eventually } from '@tribune/testkit';
@@ -68,6 +70,19 @@ test('a body has its length with DELETE, and the name of the server can be an IP
   const answer = await to('127.0.0.1').send('/', { method: 'DELETE', body: 'ä' });
   expect(answer.json()).toMatchObject({ method: 'DELETE', body: 'ä' });
   await expect(to('10.0.0.1').send('/', {})).rejects.toThrow('ERR_TLS_CERT_ALTNAME_INVALID');
+});
+
+test("with Node's own authorities, requests do not share one connection of HTTP/2", async () => {
+  const [cert, key] = ['.pem', '-key.pem'].map((end) => readFileSync(file(`dc1-server-consul-0${end}`)));
+  const agent = createSecureServer({ cert, key, allowHTTP1: true }, ({ httpVersion }, response) =>
+    response.end(JSON.stringify([httpVersion])),
+  );
+  await new Promise<void>((resolve) => agent.listen(0, '127.0.0.1', resolve));
+  const program = `new (require(process.argv[1]).Tribune)().kv.keys('a').then((keys) => console.log(keys[0]))`;
+  const env = { NODE_EXTRA_CA_CERTS: AUTHORITY, TRIBUNE_HTTP_ADDR: `https://127.0.0.1:${agent.address().port}` };
+  const { stdout } = await promisify(execFile)(process.execPath, ['-e', program, join(__dirname, '..')], { env });
+  agent.close();
+  expect(stdout).toBe('1.1\n');
 });
 
 test('the time limit holds', async () => {

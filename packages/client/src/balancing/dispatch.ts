@@ -6,6 +6,7 @@ export interface DispatchOptions {
   readonly origin?: string | URL;
   readonly method: string;
   readonly headers?: unknown;
+  readonly allowH2?: boolean;
   readonly servername?: string | null;
 }
 

@@ -32,3 +32,11 @@ export function dispatcherOfFetch(): FetchDispatcher {
   void node.Response;
   return node[Symbol.for('undici.globalDispatcher.2')]!;
 }
+
+/** Over HTTP/2, all requests would share one connection, and keep waiting for it when it stalls. Other runtimes have no such dispatcher. */
+export const dispatcherOfHttp1 = (): FetchDispatcher | undefined =>
+  (dispatcherOfFetch() as (FetchDispatcher & Dispatcher) | undefined)?.compose(
+    (dispatch: Dispatch): Dispatch =>
+      (options, handler) =>
+        dispatch({ ...options, allowH2: false }, handler),
+  );
