@@ -284,6 +284,26 @@ describe.each(SERVERS)('services of %s', (name, chosen) => {
     });
 
   if (name !== 'Consul')
+    test('a suspension is not repeated after renewals that do not describe the instance', async () => {
+      const calls = { renew: 0, suspend: 0 };
+      const { services } = server.clientWith(({ leases }) => {
+        const { renew, suspend } = leases;
+        leases.suspend = (...given) => (calls.suspend++, suspend(...given));
+        leases.renew = async (...given) => {
+          const { id, lease, address } = await renew(...given);
+          calls.renew++;
+          return { id, lease, address };
+        };
+      });
+      renewSooner(600_000);
+      const quiet = await services.register({ name: 'quiet', port: 1, lease: { ttlMs: 600_000 } });
+      await quiet.suspend('no database');
+      for (const before = calls.renew; calls.renew < before + 3;) await realSleep(50);
+      expect(calls.suspend).toBe(1);
+      await quiet.release();
+    });
+
+  if (name !== 'Consul')
     test('late copies of its own requests undo neither a change nor the registration of a successor', async () => {
       const late: (() => Promise<unknown>)[] = [];
       const delaying = server.clientWith(({ leases }) => {

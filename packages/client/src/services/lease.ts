@@ -28,8 +28,9 @@ export class Lease implements Registrar {
     this.held = { id, lease: randomUUID(), address: '' };
   }
 
-  get maintenanceReason(): string | undefined {
-    return this.held.maintenanceReason;
+  get maintenance(): Registrar['maintenance'] {
+    const { modifyIndex, maintenanceReason } = this.held;
+    return modifyIndex === undefined ? undefined : { reason: maintenanceReason };
   }
 
   async register(definition: ServiceDefinition, signal?: AbortSignal): Promise<void> {

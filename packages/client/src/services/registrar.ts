@@ -4,8 +4,8 @@ import type { ServiceDefinition } from './definition';
 export interface Registrar {
   /** The restore of a backup can undo a change, and renewals report the maintenance. An agent keeps its own registrations. */
   readonly canGoBack: boolean;
-  /** The reason of the instance's maintenance at the last renewal, if it had one and the servers report it. */
-  readonly maintenanceReason?: string | undefined;
+  /** The instance's maintenance at the last renewal. It is undefined if the response has not described the instance. */
+  readonly maintenance?: { readonly reason: string | undefined } | undefined;
   /** Takes the instance over if another process has it. */
   register(definition: ServiceDefinition, signal?: AbortSignal): Promise<unknown>;
   /** Also registers an instance that is missing. Rejects with `CONFLICT` if another process has taken the instance over. */

@@ -159,7 +159,8 @@ export class Registration {
     const { registrar, suspension, outdated } = this;
     try {
       await registrar.renew(signal);
-      if (registrar.canGoBack && suspension.differsFrom(registrar.maintenanceReason)) outdated.add('suspension');
+      const { maintenance } = registrar;
+      if (maintenance && suspension.differsFrom(maintenance.reason)) outdated.add('suspension');
     } catch (error) {
       const isMissing = (error as TribuneError).code === 'NOT_FOUND';
       if (isMissing || (registrar.canGoBack && this.hasChanged)) outdated.add('definition');
