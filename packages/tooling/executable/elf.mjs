@@ -1,8 +1,7 @@
 // Appends a note and a new entry point to a 64-bit ELF executable. Nothing of the original moves. Node's own tool, postject, can add only the note.
-const ET_EXEC = 2;
 const [PT_LOAD, PT_NOTE, PT_PHDR] = [1, 4, 6];
 const [EXECUTE, WRITE, READ] = [1, 2, 4];
-const [E_TYPE, E_ENTRY, E_PHOFF, E_PHNUM] = [16, 24, 32, 56];
+const [E_ENTRY, E_PHOFF, E_PHNUM] = [24, 32, 56];
 const HEADER_BYTES = 56;
 /** This is the largest page size on arm64. */
 const PAGE = 65_536;
@@ -38,11 +37,10 @@ function noteHeader(name, contentBytes) {
 }
 
 /**
- * `makeCode` gets the addresses of the old entry point and of the note's content, which is writable. It returns the code, and the offset of
+ * `makeCode` gets the distances from its code to the old entry point and to the note's content, which is writable. It returns the code, and the offset of
  * its first instruction.
  */
 export function extendExecutable(elf, { name, content }, makeCode) {
-  if (elf.readUInt16LE(E_TYPE) !== ET_EXEC) throw new Error('the Node binary must be linked to a fixed address');
   const old = programHeaders(elf);
   const loads = old.filter(({ type }) => type === PT_LOAD);
   // Linux before 5.18 expects the program headers at the same distance from their file offset as the first segment.
@@ -66,13 +64,17 @@ export function extendExecutable(elf, { name, content }, makeCode) {
   ];
   const table = segment(PT_PHDR, READ, start, (old.length + added.length) * HEADER_BYTES, 8);
   const headers = [...old.map((one) => (one.type === PT_PHDR ? table : one)), ...added];
-  const { code, first } = makeCode({ entry: numberAt(elf, E_ENTRY), content: base + start + PAGE + header.length });
+  const codeAddress = base + start + CODE_OFFSET;
+  const { code, first } = makeCode({
+    entry: numberAt(elf, E_ENTRY) - codeAddress,
+    content: PAGE + header.length - CODE_OFFSET,
+  });
 
   const result = Buffer.concat([elf], start + PAGE + note.length);
   Buffer.concat(headers.map(encodeHeader)).copy(result, start);
   code.copy(result, start + CODE_OFFSET);
   note.copy(result, start + PAGE);
-  result.writeBigUInt64LE(BigInt(base + start + CODE_OFFSET + first), E_ENTRY);
+  result.writeBigUInt64LE(BigInt(codeAddress + first), E_ENTRY);
   result.writeBigUInt64LE(BigInt(start), E_PHOFF);
   result.writeUInt16LE(headers.length, E_PHNUM);
   return result;

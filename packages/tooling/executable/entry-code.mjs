@@ -10,6 +10,7 @@ export const PLACEHOLDER_OPTION = '--use-osr';
 
 const X64 = `
   52              push rdx
+  4c8d25d0ffffff  lea r12, [rip + entry]
   31ff            xor edi, edi
   be00100000      mov esi, 4096
   ba07000000      mov edx, PROT_READ | PROT_WRITE | PROT_EXEC
@@ -23,13 +24,14 @@ const X64 = `
   4889c7          mov rdi, rax
   b80b000000      mov eax, SYS_munmap
   0f05            syscall
-  eb11            jmp files
-  488b05b7ffffff  denied: mov rax, [rip + jitless]
-  488b3da0ffffff  mov rdi, [rip + option]
-  488907          mov [rdi], rax
-  4c8b059effffff  files: mov r8, [rip + descriptors]
+  eb12            jmp files
+  488b05b0ffffff  denied: mov rax, [rip + jitless]
+  488b3d99ffffff  mov rdi, [rip + option]
+  4989043c        mov [r12 + rdi], rax
+  4c8b0596ffffff  files: mov r8, [rip + descriptors]
+  4d01e0          add r8, r12
   4d8d480c        lea r9, [r8 + 4 * NATIVE_MODULES]
-  488d3da3ffffff  again: lea rdi, [rip + name]
+  488d3d98ffffff  again: lea rdi, [rip + name]
   be01000000      mov esi, MFD_CLOEXEC
   b83f010000      mov eax, SYS_memfd_create
   0f05            syscall
@@ -40,10 +42,12 @@ const X64 = `
   4d39c8          cmp r8, r9
   72dc            jb again
   5a              pop rdx
-  ff255fffffff    jmp [rip + entry]`;
+  4c032553ffffff  add r12, [rip + entry]
+  41ffe4          jmp r12`;
 
 const ARM64 = `
   aa0003e9  mov x9, x0
+  10fffeac  adr x12, entry
   d2800000  mov x0, 0
   d2820001  mov x1, 4096
   d28000e2  mov x2, PROT_READ | PROT_WRITE | PROT_EXEC
@@ -56,12 +60,13 @@ const ARM64 = `
   d2801ae8  mov x8, SYS_munmap
   d4000001  svc 0
   14000004  b files
-  58fffde0  denied: ldr x0, jitless
-  58fffd41  ldr x1, option
-  f9000020  str x0, [x1]
-  58fffd4a  files: ldr x10, descriptors
+  58fffdc0  denied: ldr x0, jitless
+  58fffd21  ldr x1, option
+  f8216980  str x0, [x12, x1]
+  58fffd2a  files: ldr x10, descriptors
+  8b0c014a  add x10, x10, x12
   9100314b  add x11, x10, 4 * NATIVE_MODULES
-  10fffd80  again: adr x0, name
+  10fffd40  again: adr x0, name
   d2800021  mov x1, MFD_CLOEXEC
   d28022e8  mov x8, SYS_memfd_create
   d4000001  svc 0
@@ -71,7 +76,8 @@ const ARM64 = `
   eb0b015f  cmp x10, x11
   54ffff03  b.lo again
   aa0903e0  mov x0, x9
-  58fffb50  ldr x16, entry
+  58fffb10  ldr x16, entry
+  8b0c0210  add x16, x16, x12
   d61f0200  br x16`;
 
 const bytesOf = (listing) => Buffer.from(listing.match(/(?<=^ {2})\w+/gm).join(''), 'hex');
@@ -81,12 +87,15 @@ const INSTRUCTIONS = { x64: bytesOf(X64), arm64: bytesOf(ARM64).swap32() };
 /** Five values of eight bytes come before the first instruction: entry, option, descriptors, jitless and name. */
 export const FIRST_INSTRUCTION = 40;
 
-/** The addresses are those of Node's own entry point, of the placeholder option, and of the array for the descriptors. */
+/**
+ * The arguments are the distances from this code to Node's own entry point, to the placeholder option, and to the array for the descriptors.
+ * Linux loads the executable at a random address.
+ */
 export function entryCode(arch, { entry, option, descriptors }) {
   const values = Buffer.alloc(FIRST_INSTRUCTION);
   // Both options begin with a dash, so eight bytes after it are enough.
-  for (const [i, address] of [entry, option + 1, descriptors].entries())
-    values.writeBigUInt64LE(BigInt(address), 8 * i);
+  for (const [i, distance] of [entry, option + 1, descriptors].entries())
+    values.writeBigInt64LE(BigInt(distance), 8 * i);
   values.write('-jitless', 24);
   values.write('tribune', 32);
   return Buffer.concat([values, INSTRUCTIONS[arch]]);
