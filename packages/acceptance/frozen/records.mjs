@@ -9,7 +9,7 @@ const pem = (name) => readFileSync(new URL(`../../cli/test/tls/${name}`, import.
 
 const PUBLIC_KEY = createPublicKey(pem('leaf-key.pem')).export({ type: 'spki', format: 'pem' });
 
-/** Nothing in the data may expire. */
+/** Nothing in the data may expire, unless the test allows for it. */
 export const FOREVER = '876000h';
 const TENANT = 'partition=eu&ns=shop';
 

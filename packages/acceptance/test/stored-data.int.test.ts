@@ -23,7 +23,12 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-const timeless = (key, value) => (key === 'DaysRemaining' ? undefined : value);
+/** A canary rollout ends after an hour. It then keeps its value, but gets another state and ID. */
+function timeless(key, value) {
+  if (value?.State === 'staged')
+    return { ...value, State: expect.stringMatching(/^(staged|ended)$/), ID: expect.any(String) };
+  return key === 'DaysRemaining' ? undefined : value;
+}
 
 async function unpack(format) {
   folder = mkdtempSync(join(tmpdir(), 'tribune-frozen-'));
