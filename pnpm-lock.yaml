@@ -441,10 +441,10 @@ importers:
         version: 8.8.1
       typedoc:
         specifier: 0.28.20
-        version: 0.28.20(typescript@7.1.2)
+        version: 0.28.20(typescript@6.0.3)
       typescript:
-        specifier: 7.1.2
-        version: 7.1.2
+        specifier: 6.0.3
+        version: 6.0.3
       undici:
         specifier: 8.14.1
         version: 8.14.1
@@ -965,10 +965,10 @@ importers:
         version: 7.8.2
       typedoc:
         specifier: 0.28.20
-        version: 0.28.20(typescript@7.1.2)
+        version: 0.28.20(typescript@6.0.3)
       typescript:
-        specifier: 7.1.2
-        version: 7.1.2
+        specifier: 6.0.3
+        version: 6.0.3
       zod:
         specifier: 4.7.4
         version: 4.7.4
@@ -5760,6 +5760,11 @@ packages:
     peerDependencies:
       typescript: 5.0.x || 5.1.x || 5.2.x || 5.3.x || 5.4.x || 5.5.x || 5.6.x || 5.7.x || 5.8.x || 5.9.x || 6.0.x
 
+  typescript@6.0.3:
+    resolution: {integrity: sha512-y2TvuxSZPDyQakkFRPZHKFm+KKVqIisdg9/CZwm9ftvKXLP8NRWj38/ODjNbr43SsoXqNuAisEf1GdCxqWcdBw==}
+    engines: {node: '>=14.17'}
+    hasBin: true
+
   typescript@7.1.2:
     resolution: {integrity: sha512-cdQgy9zeZD9/O33DgeCRmRCC2Krndfwy28I/iE3smiIe94nXIxVHOHTWDa/uVFOXVjsUlc6IWAgtn7cGAVIEog==}
     engines: {node: '>=16.20.0'}
@@ -10167,14 +10172,16 @@ snapshots:
       media-typer: 1.1.1
       mime-types: 3.0.2
 
-  typedoc@0.28.20(typescript@7.1.2):
+  typedoc@0.28.20(typescript@6.0.3):
     dependencies:
       '@gerrit0/mini-shiki': 3.23.0
       lunr: 2.3.9
       markdown-it: 14.5.0
       minimatch: 10.2.6
-      typescript: 7.1.2
+      typescript: 6.0.3
       yaml: 2.9.1
+
+  typescript@6.0.3: {}
 
   typescript@7.1.2:
     optionalDependencies:

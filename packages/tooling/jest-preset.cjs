@@ -7,7 +7,7 @@ process.env.TRIBUNE_CLOUD_METADATA = 'off';
 
 /** These packages have only ES modules, which Jest cannot require. */
 const ES_MODULES =
-  '/node_modules/(fast-check|pure-rand|jose|openid-client|oauth4webapi|age-encryption|@noble|@scure|@nestjs|asn1js|@peculiar)/';
+  '/node_modules/(@apidevtools/json-schema-ref-parser|fast-check|pure-rand|jose|openid-client|oauth4webapi|age-encryption|@noble|@scure|@nestjs|asn1js|@peculiar)/';
 
 module.exports = (packageDir) => ({
   displayName: path.basename(packageDir),
