@@ -41,8 +41,11 @@ const FRAGMENTED = `
   // Every page of the heap keeps some objects.
   globalThis.objects = objects.filter(({ index }) => index % 100 === 0);
   const before = process.memoryUsage().heapTotal;
-  collectUnusedCode({ compacts: true });
-  console.log(before - process.memoryUsage().heapTotal);`;
+  // Until this script returns, its stack can refer to the first array.
+  setTimeout(() => {
+    collectUnusedCode({ compacts: true });
+    console.log(before - process.memoryUsage().heapTotal);
+  });`;
 
 skipUnless(v8Tuning.isOn, 'a tuned Node').test(
   'one compacting collection returns the pages of a fragmented heap',
