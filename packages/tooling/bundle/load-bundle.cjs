@@ -21,6 +21,7 @@ const DEFAULT_FLAGS = [
   '--no-optimize-for-size',
   '--allocation-site-pretenuring',
   '--no-external-memory-accounted-in-global-limit',
+  '--external-memory-max-growing-factor=1.3',
 ].join(' ');
 
 const loaded = new Map();

@@ -23,7 +23,7 @@ it('only an idle agent collects, when its heap has grown by a quarter', () => {
 it('the garbage in a small heap is bounded', () => {
   const percent = (activity, mib) => new HeapPolicy().next(activity, mib * MIB, MIB).growthPercent;
   expect([percent('serving', 60), percent('busy', 60), percent('busy', 200), percent('idle', 60)]).toEqual([
-    40, 40, 0, 0,
+    40, 80, 0, 0,
   ]);
   expect([percent('serving', 200), percent('serving', 600)]).toEqual([40, 0]);
 });

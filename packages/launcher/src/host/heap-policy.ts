@@ -10,6 +10,8 @@ const BOUNDED_BYTES_MAX = 128 << 20;
 const SERVING_BOUNDED_BYTES_MAX = 512 << 20;
 /** With less, an agent under an ordinary load spends over a tenth of its CPU time on collections. */
 const GROWTH_PERCENT = 40;
+/** At full load, that would mean a collection every half second, which costs a sixth of the writes. */
+const BUSY_GROWTH_PERCENT = 80;
 /** In a larger heap, the code that ran only at the start is too small a part to be worth a collection. */
 const SMALL_BYTES = 32 << 20;
 /** A compacting collection stops the agent for about three milliseconds per MiB. */
@@ -42,10 +44,11 @@ export class HeapPolicy {
     const boundsGarbage = isBounded || (activity === 'serving' && heapBytes <= SERVING_BOUNDED_BYTES_MAX);
     const isIdle = activity === 'idle';
     const youngBytesMax = activity === 'busy' ? Math.max(YOUNG_BYTES, YOUNG_SHARE * heapBytes) : SERVING_YOUNG_BYTES;
+    const growthPercent = activity === 'busy' ? BUSY_GROWTH_PERCENT : GROWTH_PERCENT;
     return {
       growsYoungGeneration: !isIdle && youngBytes < 0.75 * youngBytesMax,
       savesMemory: isBounded && activity === 'serving' && youngBytes > 1.5 * youngBytesMax,
-      growthPercent: boundsGarbage && !isIdle ? GROWTH_PERCENT : 0,
+      growthPercent: boundsGarbage && !isIdle ? growthPercent : 0,
       collects: isIdle && heapBytes > GROWTH * this.collectedBytes && heapBytes <= COLLECTED_BYTES_MAX,
     };
   }

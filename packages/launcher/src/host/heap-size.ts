@@ -22,10 +22,13 @@ const CHECK_MS = 1_000;
 const TRIM_CHECKS = 20;
 /** These flags switch V8's optimising compilers on and off. */
 const OPTIMISERS = ['--turbofan --maglev', '--no-turbofan --no-maglev'] as const;
-/** With the second flag, the growth that starts a full collection is measured against the heap and the buffers together, without a limit of 64 MiB. */
+/**
+ * With the second flags, the growth that starts a full collection is measured against the heap and the buffers together. V8 would
+ * otherwise limit that of the buffers to 64 MiB, or to 30 %.
+ */
 const BUFFERS = [
-  '--no-external-memory-accounted-in-global-limit',
-  '--external-memory-accounted-in-global-limit',
+  '--no-external-memory-accounted-in-global-limit --external-memory-max-growing-factor=1.3',
+  '--external-memory-accounted-in-global-limit --external-memory-max-growing-factor=4',
 ] as const;
 const BUFFER_ROOM_BYTES = withinMemory(256 << 20, 1 / 16);
 
