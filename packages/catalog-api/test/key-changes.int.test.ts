@@ -32,6 +32,21 @@ test('a client that is first gets the value at once, also while it waits, and lo
   expect(indexOf(after)).toBeGreaterThan(indexOf(staged));
 });
 
+test('a check-and-set that is based on a canary value fails, also after the rollout', async () => {
+  await ask(`PUT /v1/key-change/propose/app/color?${here}`, 'red');
+  const [{ ModifyIndex }] = jsonOf(await ask('GET /v1/kv/app/color'));
+  const edit = async () => jsonOf(await ask(`PUT /v1/kv/app/color?cas=${ModifyIndex}`, 'dark red'));
+  const during = await edit();
+  await ask('PUT /v1/key-change/withdraw/app/color');
+  expect([during, await edit(), await color()]).toEqual([false, false, 'blue']);
+});
+
+test.each(['false', 'False', '0'])('a deletion with recurse=%s leaves the keys below', async (value) => {
+  await ask('PUT /v1/kv/app', 'x');
+  await ask(`DELETE /v1/kv/app?recurse=${value}`);
+  expect([(await ask('GET /v1/kv/app')).status, await color()]).toEqual([404, 'blue']);
+});
+
 test('all others keep the value until it is released', async () => {
   await ask(`PUT /v1/key-change/propose/app/color?${elsewhere}&message=why`, 'green');
   expect(await color()).toBe('blue');

@@ -53,7 +53,10 @@ export class KeyValues {
       if (await this.set(key, value, { flags: entry?.flags, cas: entry?.modifyIndex ?? 0 })) return;
       await backoff.pause();
     }
-    throw new TribuneError('CONFLICT', `${key} was changed by others ${UPDATES_MAX} times in a row`);
+    throw new TribuneError(
+      'CONFLICT',
+      `${key} was changed by others ${UPDATES_MAX} times in a row, or this client reads its canary value`,
+    );
   }
 
   /** False if the condition does not hold. */

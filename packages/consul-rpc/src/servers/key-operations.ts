@@ -34,6 +34,11 @@ function keyOf({ name }: Asked): string {
   return name;
 }
 
+const deletionOf = (asked: Asked) => ({
+  Op: chosen(asked, { cas: 'delete-cas', recurse: 'delete-tree' }) ?? 'delete',
+  DirEnt: { Key: asked.query.has('recurse') ? asked.name : keyOf(asked), ModifyIndex: unsigned(asked, 'cas') },
+});
+
 const keys: Readonly<Record<string, Read>> = {
   'PUT /v1/kv/{key}': write({
     method: 'KVS.Apply',
@@ -56,10 +61,7 @@ const keys: Readonly<Record<string, Read>> = {
     method: 'KVS.Apply',
     forms: [kvsRequest, flag],
     parameters: ['cas', 'recurse'],
-    members: (asked) => ({
-      Op: chosen(asked, { cas: 'delete-cas', recurse: 'delete-tree' }) ?? 'delete',
-      DirEnt: { Key: asked.query.has('recurse') ? asked.name : keyOf(asked), ModifyIndex: unsigned(asked, 'cas') },
-    }),
+    members: (asked) => deletionOf({ ...asked, query: asked.query.withoutIfOff('recurse') }),
     print: (isDone, { query }) => String(isDone || !query.has('cas')),
   }),
 };

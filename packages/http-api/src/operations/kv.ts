@@ -81,7 +81,11 @@ export const kv = operations(COMMON, {
   'DELETE /v1/kv/{key}': {
     summary: 'Deletes a key, or all that begin with it',
     needs: ['key:write'],
-    query: ['dc', 'cas', parameter('recurse', 'Deletes all keys that begin with this key', flag)],
+    query: [
+      'dc',
+      'cas',
+      parameter('recurse', 'Deletes all keys that begin with this key, unless it is `false` or `0`', flag),
+    ],
     answer: json(schema.boolean),
   },
 });

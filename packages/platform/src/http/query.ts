@@ -47,6 +47,11 @@ export class Query {
     return '';
   }
 
+  /** Leaves out a switch whose value Go's `ParseBool` reads as false. Consul takes its mere presence for true. */
+  withoutIfOff(key: string): Query {
+    return /^(0|f|false)$/i.test(this.get(key)) ? this.without(new Set([key])) : this;
+  }
+
   all(key: string): string[] {
     const values: string[] = [];
     for (let i = 0; i < this.pairs.length; i += 2) if (this.pairs[i] === key) values.push(this.pairs[i + 1]!);

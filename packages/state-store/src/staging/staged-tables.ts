@@ -43,7 +43,8 @@ function entryFor(tables: ReadTables, entry: KvEntry, reader: KeyReader): KvEntr
   if (!isFirst(First, reader, tables, tenantOf(entry.key).partition)) return entry;
   if (staged.shown?.of !== entry) {
     const value = new Uint8Array(Buffer.from(Value, 'base64'));
-    staged.shown = { of: entry, entry: { ...entry, value, flags: BigInt(Flags) } };
+    // With the index of the stored value, a check-and-set that is based on this one would publish it to everybody.
+    staged.shown = { of: entry, entry: { ...entry, value, flags: BigInt(Flags), modifyIndex: row.modifyIndex } };
   }
   return staged.shown.entry;
 }

@@ -70,7 +70,7 @@ export class KvController {
     const key = this.keyOf(call);
     const { query } = call;
     if (asksForRestore(query)) {
-      return this.restores.answer(call, { name: key, isPrefix: query.has('recurse') });
+      return this.restores.answer(call, { name: key, isPrefix: query.withoutIfOff('recurse').has('recurse') });
     }
     requireKey(key);
     checkConflicts(query, ['acquire', 'cas', 'release']);
@@ -86,7 +86,7 @@ export class KvController {
 
   @Serves('DELETE /v1/kv/{key}')
   async delete(call: Call): Promise<Reply> {
-    const { query } = call;
+    const query = call.query.withoutIfOff('recurse');
     const key = this.keyOf(call);
     checkConflicts(query, ['recurse', 'cas']);
     if (!query.has('recurse')) requireKey(key);
