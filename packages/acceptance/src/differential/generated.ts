@@ -94,7 +94,11 @@ export const objectsFrom = (random: Random): readonly Request[] => [
   [
     'PUT',
     '/v1/config',
-    { Kind: 'service-resolver', Name: 'web', Subsets: { canary: { Filter: 'Service.Meta.version matches "^2"' } } },
+    {
+      Kind: 'service-resolver',
+      Name: 'web',
+      Subsets: { canary: { Filter: '"version" in Service.Meta and Service.Meta.version matches "^2"' } },
+    },
   ],
   [
     'PUT',
@@ -144,7 +148,7 @@ const PARAMETERS: Readonly<Record<string, readonly string[]>> = {
   destination: SERVICES,
 };
 const FILTERS = [
-  'Service.Meta.version matches "^2"',
+  '"version" in Service.Meta and Service.Meta.version matches "^2"',
   'Service.Meta.version == "1"',
   '"a" in Service.Tags',
   'Service.Port != 80',

@@ -8,7 +8,7 @@ import { blockersOf, locksOf, warningsOf, type Inspected } from './findings';
 import { inspectCluster } from './running-cluster';
 import { section } from './section';
 import { datacenterOrder, stepsFor } from './steps';
-import { habitsIn } from './habits';
+import { habitsIn, UNSEEN_HABITS } from './habits';
 
 const BLOCKED = 2;
 
@@ -68,6 +68,7 @@ function reportOf(inspected: Inspected, blockers: readonly string[]): readonly s
       ...objects.warnings,
       ...habitsIn(state.tables),
     ]),
+    ...section('Check in your own programs', UNSEEN_HABITS),
     ...section('Locks', locksOf(state.tables)),
     ...section('Order of datacenters', order.length > 1 ? numbered(order) : []),
     ...section('Steps', cluster ? numbered(stepsFor(cluster)) : []),

@@ -12,6 +12,7 @@ const entry = (kind: string, name: string, fields: object) => ({
 const policy = (word: string) => entry(ACL_KINDS.policy, 'ops', { Rules: `operator = "${word}"` });
 const router = (HTTP: object) =>
   entry('service-router', 'web', { Routes: [{ Match: { HTTP }, Destination: { PrefixRewrite: '/' } }] });
+const resolver = (Filter: string) => entry('service-resolver', 'web', { Subsets: { v2: { Filter } } });
 const instance = (fields: object, check: object = {}) => ({
   type: 'register',
   skipNodeUpdate: false,
@@ -34,6 +35,7 @@ test.each([
   [/grpc_max_conns_per_client: n1$/, proxies(101)],
   [/capitals.*: ops$/, [policy('Deny')]],
   [/rewrite.*: web$/, [router({ PathExact: '/a' })]],
+  [/subset.*: web$/, [resolver('Service.Meta.version matches "^2"')]],
   [/alias.*: c$/, [instance({}, { type: 'alias', output: 'No checks found.' })]],
   [/maintenance: c$/, [instance({}, { type: 'maintenance', serviceId: 'web' })]],
 ])('warns of %s', (warning, commands) => {
@@ -41,5 +43,13 @@ test.each([
 });
 
 test('similar objects that keep working get no warning', () => {
-  expect(warningsAfter([policy('deny'), router({ PathPrefix: '/a' }), ...proxies(100)])).toEqual([]);
+  expect(
+    warningsAfter([
+      policy('deny'),
+      router({ PathPrefix: '/a' }),
+      resolver('v in Service.Meta and Service.Meta.v matches `2`'),
+      resolver('Service.Meta.v not matches `2`'),
+      ...proxies(100),
+    ]),
+  ).toEqual([]);
 });

@@ -3,6 +3,7 @@ import { entryOf, serviceDefaults, serviceRouter } from '@tribune/config-entry';
 import type { HealthCheck } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import { readable } from '@tribune/tenancy';
+import { resolversThatMatchMeta } from './matching-subsets';
 
 /** Something that works with Consul, and that a deliberate difference can turn into an outage. */
 interface Habit {
@@ -46,6 +47,7 @@ const HABITS: readonly Habit[] = [
         .filter((row) => rewritesExactPath(entryOf(row) as ServiceRouter))
         .map(({ name }) => name),
   },
+  { effect: 'a subset with "matches" no longer selects the instances that lack the key', find: resolversThatMatchMeta },
   {
     effect: 'an alias check turns critical if its node does not exist',
     find: checksWhere(({ type, output }) => type === 'alias' && output === 'No checks found.'),
@@ -54,6 +56,16 @@ const HABITS: readonly Habit[] = [
     effect: 'registering again with replace-existing-checks does not end maintenance',
     find: checksWhere(({ type, serviceId }) => type === 'maintenance' && serviceId !== ''),
   },
+];
+
+/** No state shows whether a program relies on these differences. */
+export const UNSEEN_HABITS: readonly string[] = [
+  'DELETE /v1/kv with ?recurse=false deletes one key, and not the prefix',
+  '"matches" in a filter is false for a key that a map lacks',
+  'an SRV response that is cut for its size sets TC, so open the DNS port for TCP, or set dns_config.enable_truncate = false',
+  'tokens from "acl set-agent-token" outlast restarts and reloads, unless acl.enable_token_persistence is false',
+  '"kv export" fails if ACLs hide some of the keys, unless it gets -allow-partial',
+  'a browser without a token needs the public name of an HTTP port in http_config.allowed_hosts',
 ];
 
 /** Returns one warning for each habit that the state shows. */

@@ -36,6 +36,23 @@ test.each([
   [/^\[address] .*keep 127\.0\.0\.2/, { members: [member('client', {}, '127.0.0.2')] }],
   [/^\[volumes] The gossip of server/, { needingVolumes: ['gossip of server'] }],
   [/^\[peerings] The peering west/, { commands: [peering()] }],
+  [
+    /^\[subsets] A subset of web/,
+    {
+      commands: [
+        {
+          type: 'entry-set',
+          kind: 'service-resolver',
+          name: 'web',
+          value: JSON.stringify({
+            Kind: 'service-resolver',
+            Name: 'web',
+            Subsets: { v2: { Filter: 'Service.Meta["v"] matches "^2"' } },
+          }),
+        },
+      ],
+    },
+  ],
 ])('%s is the only finding', (line, cluster) => {
   expect(findings(cluster)).toEqual([expect.stringMatching(line)]);
 });

@@ -3,6 +3,7 @@ import type { UpgradeInspection } from '@tribune/launcher';
 import { LEVEL, levelOf, memberRefusal, PEERING } from '@tribune/model';
 import type { View } from '@tribune/state-store';
 import { displayName } from '@tribune/tenancy';
+import { resolversThatMatchMeta } from '../migrate/matching-subsets';
 import { isServer, type Running } from './running';
 
 export interface Inspected {
@@ -43,6 +44,14 @@ export const CHANGES: readonly Change[] = [
       running.needingVolumes.map((one) => `The ${one} needs its volume. Move its files to the owner with 0.6.0.`),
   },
   { name: 'peerings', find: peeringsWithoutStream },
+  {
+    name: 'subsets',
+    find: ({ view }) =>
+      resolversThatMatchMeta(view.tables).map(
+        (name) =>
+          `A subset of ${displayName(name)} will lose the instances that lack the key of its "matches". Say in its filter whether it needs the key: "KEY" in Service.Meta, or "KEY" not in Service.Meta.`,
+      ),
+  },
 ];
 
 function risingLevel({ running }: Inspected): readonly string[] {

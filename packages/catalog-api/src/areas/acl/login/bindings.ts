@@ -12,7 +12,7 @@ import {
 import { quoteGo } from '@tribune/http-api';
 import type { ReadTables } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
-import { compileSelector } from '../../../http/queries/filter/filter';
+import { compileFilter } from '../../../http/queries/filter/filter';
 import { parseInterpolation } from '@tribune/platform/interpolation';
 import type { Identity, Verifier } from './identity';
 
@@ -84,7 +84,7 @@ const TEXT_MAX = 1_024;
 export function isSelected(selector: string, { selectable }: Identity, fields: Verifier['fields']): boolean {
   if (selector === '') return true;
   try {
-    return compileSelector(selector, fields, TEXT_MAX)(selectable);
+    return compileFilter(selector, fields, TEXT_MAX)(selectable);
   } catch {
     return false;
   }

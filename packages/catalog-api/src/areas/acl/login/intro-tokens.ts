@@ -1,5 +1,5 @@
 import type { JsonValue } from '@tribune/model';
-import { compileSelector } from '../../../http/queries/filter/filter';
+import { compileFilter } from '../../../http/queries/filter/filter';
 import { parseInterpolation } from '@tribune/platform/interpolation';
 import { jwtVerifier } from './jwt-verifier';
 import { JWT, readConfig } from './method-config';
@@ -28,7 +28,7 @@ export async function introTokens(
   const filled = (part: ReturnType<typeof parseInterpolation>, node: string, partition = 'default'): string =>
     part({ variables: new Map(Object.entries({ node, segment: '', partition })), match: () => '' });
   // Mistakes are found when the agent starts.
-  for (const { part } of assertions) compileSelector(filled(part, 'node'), verifier.fields);
+  for (const { part } of assertions) compileFilter(filled(part, 'node'), verifier.fields);
   return async (token, node, partition = 'default') => {
     const { selectable } = await verifier.verify(token).catch((error: Error) => {
       throw new Error(`Permission denied: Failed JWT authorization: ${error.message}`, { cause: error });
@@ -36,7 +36,7 @@ export async function introTokens(
     if (node === '' || UNSAFE.test(node)) throw new Error(`Invalid request field. node = \`${node}\``);
     if (UNSAFE.test(partition)) throw new Error(`Invalid request field. partition = \`${partition}\``);
     for (const { part } of assertions)
-      if (!compileSelector(filled(part, node, partition), verifier.fields)(selectable))
+      if (!compileFilter(filled(part, node, partition), verifier.fields)(selectable))
         throw new Error('Permission denied: Failed JWT claim assertion');
   };
 }

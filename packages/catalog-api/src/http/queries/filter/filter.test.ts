@@ -1,5 +1,5 @@
 import { instanceRecord, selectorsOf, serviceHealthRecord, serviceNodeRecord } from '@tribune/http-api';
-import { compileFilter, compileSelector, TextTooLong } from './filter';
+import { compileFilter, TextTooLong } from './filter';
 
 const row = {
   Node: 'f1',
@@ -28,14 +28,10 @@ test.each([
   ['ServiceProxy.Upstreams.LocalBindPort != 1', false],
   ['ServiceProxy.DestinationServiceName == ""', true],
   ['ServiceEnableTagOverride == F', true],
+  ['ServiceMeta.version matches "^1"', false],
+  ['ServiceMeta.version not matches "^1"', true],
 ])('%s: %s', (text, wanted) => {
   expect(compileFilter(text, selectorsOf(serviceNodeRecord))(row)).toBe(wanted);
-});
-
-test('a missing key satisfies `matches` in a filter, as in Consul, but not in a selector of identities', () => {
-  const fields = selectorsOf(serviceNodeRecord);
-  const text = 'ServiceMeta.version matches "^1"';
-  expect([compileFilter(text, fields)(row), compileSelector(text, fields)(row)]).toEqual([true, false]);
 });
 
 test('an omitted member has its zero value', () => {

@@ -21,24 +21,9 @@ const PREFIX = 'Failed to create boolean expression evaluator: ';
  * @param textMax length limit for matched texts; {@link TextTooLong} is thrown above it
  */
 export function compileFilter(text: string, fields: Selectors, textMax = Infinity): RowTest {
-  return compileText(text, fields, { textMax, matchesMissing: true });
-}
-
-/** Compiles a condition on an identity. Unlike in a filter, a claim that is missing satisfies no `matches`. */
-export function compileSelector(text: string, fields: Selectors, textMax = Infinity): RowTest {
-  return compileText(text, fields, { textMax, matchesMissing: false });
-}
-
-interface Rules {
-  readonly textMax: number;
-  /** As in Consul, `matches` selects a row whose map lacks the key. */
-  readonly matchesMissing: boolean;
-}
-
-function compileText(text: string, fields: Selectors, rules: Rules): RowTest {
   const parsed = parseFilter(text);
   if ('problem' in parsed) throw new FilterError(PREFIX + parsed.problem);
-  return compile(parsed.expression, fields, rules);
+  return compile(parsed.expression, fields, textMax);
 }
 
 /** What is wrong with the syntax of a filter for rows that are not known yet. */
@@ -47,19 +32,19 @@ export function filterProblem(text: string): string | undefined {
   return 'problem' in parsed ? parsed.problem : undefined;
 }
 
-function compile(expression: Expression, fields: Selectors, rules: Rules): RowTest {
-  if (expression.kind === 'match') return compileMatch(expression, fields, rules);
+function compile(expression: Expression, fields: Selectors, textMax: number): RowTest {
+  if (expression.kind === 'match') return compileMatch(expression, fields, textMax);
   if (expression.kind === 'not') {
-    const operand = compile(expression.operand, fields, rules);
+    const operand = compile(expression.operand, fields, textMax);
     return (row) => !operand(row);
   }
-  const operands = expression.operands.map((operand) => compile(operand, fields, rules));
+  const operands = expression.operands.map((operand) => compile(operand, fields, textMax));
   return expression.kind === 'and'
     ? (row) => operands.every((matches) => matches(row))
     : (row) => operands.some((matches) => matches(row));
 }
 
-function compileMatch(match: Match, fields: Selectors, rules: Rules): RowTest {
+function compileMatch(match: Match, fields: Selectors, textMax: number): RowTest {
   const field = fieldAt(match.selector, fields);
   if (!operatorsOf(field).includes(match.operator)) {
     throw new FilterError(
@@ -67,14 +52,12 @@ function compileMatch(match: Match, fields: Selectors, rules: Rules): RowTest {
     );
   }
   const isNegative = ['Is Empty', 'Not Equal', 'Not In', 'Not Matches'].includes(match.operator);
-  const { textMax, matchesMissing } = rules;
-  const holdsIfMissing = isNegative || (matchesMissing && match.operator === 'Matches');
   const test = testOf(match, field);
   const bounded = (value: unknown): boolean => {
     if (typeof value === 'string' && value.length > textMax) throw new TextTooLong();
     return test(value);
   };
-  const condition: Condition = { test: textMax === Infinity ? test : bounded, holdsIfMissing };
+  const condition: Condition = { test: textMax === Infinity ? test : bounded, holdsIfMissing: isNegative };
   const root: Selector = { kind: 'struct', members: fields };
   return (row) => follow(row, root, match.selector, 0, condition);
 }
