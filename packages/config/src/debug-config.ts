@@ -218,7 +218,7 @@ function dns(config: AgentConfig): Shown {
     DNSAltDomain: config.keys.alt_domain,
     DNSDisableCompression: dnsConfig.disable_compression,
     DNSDomain: config.keys.domain,
-    DNSEnableTruncate: dnsConfig.enable_truncate,
+    DNSEnableTruncate: dnsConfig.enable_truncate ?? false,
     DNSNodeMetaTXT: dnsConfig.enable_additional_node_meta_txt,
     DNSNodeTTL: duration(dnsConfig.node_ttl),
     DNSOnlyPassing: dnsConfig.only_passing,

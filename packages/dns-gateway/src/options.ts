@@ -19,8 +19,8 @@ export interface DnsSettings {
   readonly serviceTtl: Readonly<Record<string, number>>;
   /** Also excludes instances with the status `warning`; those with `critical` are always excluded. */
   readonly onlyPassing: boolean;
-  /** Sets TC when answers were left out. Off as in Consul: most clients need only some of the addresses. */
-  readonly enableTruncate: boolean;
+  /** Sets TC when answers were left out. If it is undefined, only SRV responses that are cut for their size get it. */
+  readonly enableTruncate: boolean | undefined;
   /** Answer records over UDP in 512 bytes; at most 8. */
   readonly udpAnswerLimit: number;
   /** A, AAAA and ANY records of a service over UDP and TCP; 0: no limit. */
@@ -105,7 +105,7 @@ export const dnsSettingsDefaults: DnsSettings = {
   nodeTtl: 0,
   serviceTtl: {},
   onlyPassing: false,
-  enableTruncate: false,
+  enableTruncate: undefined,
   udpAnswerLimit: 3,
   aRecordLimit: 0,
   orderByWeight: false,

@@ -73,7 +73,7 @@ export const discoveryTopics: readonly Topic[] = [
       'dns_config.udp_answer_limit': 'The maximum number of records in a UDP response to a client without EDNS.',
       'dns_config.a_record_limit': 'The maximum number of A and AAAA records for a service. 0 is unlimited.',
       'dns_config.enable_truncate':
-        'Sets the TC flag when a UDP response omits records, so that clients retry over TCP.',
+        'Sets the TC flag when a UDP response omits records, so that clients retry over TCP. By default, only SRV responses that are cut for their size get it.',
       'dns_config.disable_compression': 'Writes names in responses without compression.',
       'dns_config.enable_additional_node_meta_txt': "Adds the nodes' metadata to responses, as TXT records.",
       'dns_config.soa.min_ttl': 'The seconds for which resolvers may cache that a name does not exist.',

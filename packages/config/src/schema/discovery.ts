@@ -1,5 +1,5 @@
 import { tenantNameProblem } from '@tribune/tenancy';
-import { bool, choice, duration, int, object, objects, text, textMap, texts } from './kinds';
+import { bool, choice, duration, int, optionalBool, object, objects, text, textMap, texts } from './kinds';
 import { group, ignored, reloadable } from './field';
 import { networks } from './network';
 
@@ -62,7 +62,7 @@ export const discoveryFields = {
       only_passing: bool(false),
       prefer_locality: bool(false),
       order_by_weight: bool(false),
-      enable_truncate: bool(false),
+      enable_truncate: optionalBool(),
       udp_answer_limit: int(3, { min: 0 }),
       a_record_limit: int(0, { min: 0 }),
       disable_compression: bool(false),

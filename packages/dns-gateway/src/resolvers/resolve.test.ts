@@ -75,7 +75,7 @@ function answerTo({ qname, qtype = 'A' }: Case, context: ResolverContext) {
   );
   if (query.kind !== 'query') throw new Error(query.reason);
   const set = encodeAnswer(name, resolution.answer, true);
-  const options = { recursionAvailable: false, truncate: false, authoritative: true };
+  const options = { recursionAvailable: false, truncate: 'never', authoritative: true };
   const reply = readReply(assemble(set, query, { bytes: 65_535, answers: Infinity }, options, seededRandom(1), 0));
   return { rcode: reply.rcode, answer: reply.answer, additional: reply.additional, reason: resolution.reason };
 }

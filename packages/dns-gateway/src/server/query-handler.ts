@@ -8,7 +8,7 @@ import type { Forwarder, Transport } from '../resolvers/forward/forwarder';
 import type { Resolution } from '../resolvers/resolution';
 import { resolve } from '../resolvers/resolve';
 import { emptyAnswer, encodeAnswer, type Answer, type AnswerSet } from '../wire/answer-set';
-import { assemble, assembleRefusal, type ResponseLimits } from '../wire/assemble';
+import { assemble, assembleRefusal, type ResponseLimits, type ResponseOptions } from '../wire/assemble';
 import { HEADER_BYTES, RCODE, rcodeName, TYPE, typeName } from '../wire/codes';
 import { textOf, type Name } from '../wire/name';
 import { parseQuery, questionName, type BadQuery, type Query } from '../wire/query';
@@ -210,7 +210,7 @@ export class QueryHandler {
     const { settings } = this.collaborators.context();
     const options = {
       recursionAvailable: settings.recursors.length > 0,
-      truncate: settings.enableTruncate,
+      truncate: truncationOf(query, transport, settings),
       authoritative,
     };
     const limits = limitsOf(query, transport, settings);
@@ -242,7 +242,7 @@ export class QueryHandler {
     metrics.answered(bad.rcode, 0);
     if (this.logsQueries()) logger.debug('bad query', { rcode: rcodeName(bad.rcode), reason: bad.reason });
     const recursionAvailable = this.collaborators.context().settings.recursors.length > 0;
-    return assembleRefusal(bad, { recursionAvailable, truncate: false, authoritative: false });
+    return assembleRefusal(bad, { recursionAvailable, truncate: 'never', authoritative: false });
   }
 
   private ignore(reason: string): undefined {
@@ -256,7 +256,7 @@ export class QueryHandler {
     this.collaborators.logger.error('query failed', { error: messageOf(thrown) });
     return assembleRefusal(refusalOf(packet, RCODE.SERVFAIL, '', query), {
       recursionAvailable: false,
-      truncate: false,
+      truncate: 'never',
       authoritative: false,
     });
   }
@@ -266,6 +266,16 @@ function refusalOf(packet: Buffer, rcode: BadQuery['rcode'], reason: string, que
   const [id, flags] = [packet.readUInt16BE(0), packet.readUInt16BE(2)];
   const asked = query && { question: packet.subarray(HEADER_BYTES, query.nameEnd + 4), edns: query.edns };
   return { kind: 'bad', id, flags, rcode, reason, ...asked };
+}
+
+/** A client needs only some of the addresses, but it takes SRV records for the list of all instances. */
+function truncationOf(
+  query: Query,
+  transport: Transport,
+  { enableTruncate }: DnsSettings,
+): ResponseOptions['truncate'] {
+  if (enableTruncate !== undefined) return enableTruncate ? 'always' : 'never';
+  return query.type === TYPE.SRV && transport !== 'tcp' ? 'whenFull' : 'never';
 }
 
 function limitsOf(query: Query, transport: Transport, settings: DnsSettings): ResponseLimits {

@@ -11,7 +11,7 @@ import { readReply, type Reply } from '../testing/dns-client';
 const name = (text: string): Name => nameFromText(text)!;
 const TCP: ResponseLimits = { bytes: 65_535, answers: Infinity };
 const UDP: ResponseLimits = { bytes: 512, answers: 3 };
-const OPTIONS: ResponseOptions = { recursionAvailable: false, truncate: false, authoritative: true };
+const OPTIONS: ResponseOptions = { recursionAvailable: false, truncate: 'never', authoritative: true };
 const random = seededRandom(7);
 
 function queryFor(text: string, type: number = TYPE.A, udpSize?: number): Query {
@@ -138,8 +138,11 @@ describe('a response', () => {
 
   it('says that it is cut only when asked to, or when nothing fits at all', () => {
     const groups = Array.from({ length: 60 }, (_, i) => srvGroup(OWNER, i));
-    expect(put(OWNER, answerOf(groups), { limits: UDP, options: { truncate: true } }).tc).toBe(true);
-    expect(put(OWNER, answerOf(groups.slice(0, 2)), { limits: UDP, options: { truncate: true } }).tc).toBe(false);
+    expect(put(OWNER, answerOf(groups), { limits: UDP, options: { truncate: 'always' } }).tc).toBe(true);
+    expect(put(OWNER, answerOf(groups.slice(0, 2)), { limits: UDP, options: { truncate: 'always' } }).tc).toBe(false);
+    const options = { truncate: 'whenFull' };
+    expect(put(OWNER, answerOf(groups), { limits: UDP, options }).tc).toBe(false);
+    expect(put(OWNER, answerOf(groups), { limits: { bytes: 1232, answers: Infinity }, options }).tc).toBe(true);
     const huge: RecordGroup = { answer: text(OWNER, 700), additional: [] };
     expect(put(OWNER, answerOf([huge]), { limits: UDP })).toMatchObject({ tc: true, answer: [] });
   });

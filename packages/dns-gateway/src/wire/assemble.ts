@@ -14,8 +14,8 @@ export interface ResponseLimits {
 export interface ResponseOptions {
   /** RA: recursors are set. */
   readonly recursionAvailable: boolean;
-  /** Set TC when answers were left out. */
-  readonly truncate: boolean;
+  /** TC is set when answers were left out: for any reason, only for lack of room, or not unless all of them were. */
+  readonly truncate: 'always' | 'whenFull' | 'never';
   readonly authoritative: boolean;
 }
 
@@ -42,8 +42,7 @@ export function assemble(
   const additionalEnd = authorityEnd + layout.additionalBytes;
 
   const packet = Buffer.allocUnsafe(additionalEnd + additional.bytes.length + optBytes);
-  const truncated = layout.isCut && (options.truncate || layout.groups === 0);
-  writeHeader(packet, query, set.rcode, truncated, options);
+  writeHeader(packet, query, set.rcode, isTruncated(layout, limits, options), options);
   copy(query.packet, packet, HEADER_BYTES, HEADER_BYTES, start);
   writeGroups(packet, set, layout, start, authorityEnd);
   if (authority.count > 0) writeAuthority(packet, set, layout.answersEnd, nowSeconds);
@@ -55,6 +54,9 @@ export function assemble(
   writeU16(packet, 10, layout.additionalCount + additional.count + (query.edns ? 1 : 0));
   return packet;
 }
+
+const isTruncated = ({ isCut, groups }: Layout, limits: ResponseLimits, { truncate }: ResponseOptions): boolean =>
+  isCut && (groups === 0 || truncate === 'always' || (truncate === 'whenFull' && groups < limits.answers));
 
 /** An error response: header, question and OPT. */
 export function assembleRefusal(bad: BadQuery, options: ResponseOptions): Buffer {
