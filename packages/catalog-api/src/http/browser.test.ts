@@ -2,8 +2,11 @@ import type { IncomingMessage } from 'node:http';
 import { BrowserRules } from './browser';
 
 const rules = new BrowserRules(['consul'], {});
-const sent = (method: string, headers: Record<string, string>, remoteAddress = '127.0.0.1'): IncomingMessage =>
-  ({ method, headers: { 'user-agent': 'Mozilla/5.0', ...headers }, socket: { remoteAddress } }) as never;
+const sent = (method: string, headers: Record<string, string>, socket = {}): IncomingMessage =>
+  ({ method, headers: { 'user-agent': 'Mozilla/5.0', ...headers }, socket }) as never;
+const PUBLIC = { host: 'consul.example.com' };
+const DISGUISED = { ...PUBLIC, 'user-agent': 'node', 'accept-language': '*', connection: 'keep-alive' };
+const noToken = () => false;
 
 test.each([
   ['a page of the agent itself', sent('POST', { host: 'localhost:8500', origin: 'http://localhost:8500' })],
@@ -14,14 +17,16 @@ test.each([
   ['the address bar', sent('GET', { host: '127.0.0.1:8500' })],
   ['a name of this machine', sent('GET', { host: 'build-7:8500' })],
   ['a name below the DNS domain', sent('GET', { host: 'consul.service.consul:8500' })],
-  ['a proxy on this machine', sent('GET', { host: 'consul.example.com', 'x-forwarded-for': '1.2.3.4' })],
-  ['another machine', sent('GET', { host: 'consul.example.com' }, '10.0.0.9')],
+  ['a service of Kubernetes', sent('GET', { host: 'tribune-ui.tribune.svc.' })],
+  ['any name over TLS', sent('GET', PUBLIC, { encrypted: true })],
+  ["Node's fetch", sent('GET', { ...DISGUISED, 'sec-fetch-mode': 'cors' })],
+  ['PowerShell', sent('GET', { ...PUBLIC, 'user-agent': 'Mozilla/5.0 (Windows NT 10.0) PowerShell/7.5.0' })],
   [
     'a client that is no browser',
     sent('POST', { host: 'a.example', origin: 'http://b.example', 'user-agent': 'curl/8' }),
   ],
 ])('%s may pass', (_name, request) => {
-  expect(rules.refusal(request)).toBeUndefined();
+  expect(rules.refusal(request, noToken)).toBeUndefined();
 });
 
 test.each([
@@ -29,12 +34,19 @@ test.each([
   ['a sandboxed frame', sent('POST', { host: '127.0.0.1:8500', origin: 'null' })],
   ['another site, whatever it says', sent('POST', { host: 'a', origin: 'http://a', 'sec-fetch-site': 'cross-site' })],
   ['a name that was pointed to this machine', sent('GET', { host: 'evil.example:8500' })],
+  ['such a name at another machine', sent('GET', PUBLIC, { remoteAddress: '10.0.0.9' })],
+  ['a page that sets the header of a proxy', sent('GET', { ...PUBLIC, 'x-real-ip': '1' })],
+  ['a page that replaces its User-Agent', sent('GET', DISGUISED)],
 ])('%s is refused', (_name, request) => {
-  expect(rules.refusal(request)?.status).toBe(403);
+  expect(rules.refusal(request, noToken)?.status).toBe(403);
 });
 
 test('the operator can allow origins and names', () => {
   const open = new BrowserRules(['consul.example.com'], { 'access-control-allow-origin': 'http://ui.example' });
-  expect(open.refusal(sent('GET', { host: 'consul.example.com' }))).toBeUndefined();
-  expect(open.refusal(sent('POST', { host: 'localhost', origin: 'http://ui.example' }))).toBeUndefined();
+  expect(open.refusal(sent('GET', { host: 'consul.example.com' }), noToken)).toBeUndefined();
+  expect(open.refusal(sent('POST', { host: 'localhost', origin: 'http://ui.example' }), noToken)).toBeUndefined();
+});
+
+test('a request with a token may use any name', () => {
+  expect(rules.refusal(sent('GET', PUBLIC), () => true)).toBeUndefined();
 });

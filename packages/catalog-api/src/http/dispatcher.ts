@@ -76,7 +76,10 @@ export class Dispatcher {
   ) {
     this.withoutTenants = router.only(({ needsTenants }) => !needsTenants);
     this.responses = new Responder(options, collaborators);
-    this.browsers = new BrowserRules([...options.dnsDomains, ...options.allowedHosts], options.responseHeaders);
+    this.browsers = new BrowserRules(
+      [options.nodeName, ...options.dnsDomains, ...options.allowedHosts],
+      options.responseHeaders,
+    );
     this.keyLimits = {
       kvMaxValueSize: options.limits.kvMaxValueSize,
       txnMaxReqLen: options.limits.txnMaxReqLen,
@@ -87,9 +90,8 @@ export class Dispatcher {
 
   dispatch(request: IncomingMessage, response: ServerResponse): void {
     this.responses.guarded(request, response, () => {
-      const refusal = this.heads.admit(request, response) ? this.browsers.refusal(request) : NO_ROOM;
-      if (refusal) this.responses.plain(request, response, refusal);
-      else this.route(request, response);
+      if (this.heads.admit(request, response)) this.route(request, response);
+      else this.responses.plain(request, response, NO_ROOM);
     });
   }
 
@@ -141,6 +143,8 @@ export class Dispatcher {
     // As Consul without its web UI, for any method; probes and load balancers request it.
     if (path === '/') return this.responses.plain(request, response, text(200, 'Consul Agent'));
     if (match.kind !== 'found') return this.responses.plain(request, response, text(404, unknownPath(path)));
+    const refusal = this.browsers.refusal(request, () => this.collaborators.tokens.hasOwn(request.headers, rawQuery));
+    if (refusal) return this.responses.plain(request, response, refusal);
     this.enter(request, response, match, path, rawQuery);
   }
 

@@ -133,7 +133,7 @@ export interface CatalogApiOptions {
   readonly blockEndpoints: readonly string[];
   /** Added to every answer (`http_config.response_headers`). */
   readonly responseHeaders: Readonly<Record<string, string>>;
-  /** Names by which browsers on this machine may call the agent, besides its DNS domain (`http_config.allowed_hosts`). */
+  /** Names by which browsers may call the agent, besides its node name and DNS domain (`http_config.allowed_hosts`). */
   readonly allowedHosts: readonly string[];
   /** Networks whose clients may send requests that write; none: all (`http_config.allow_write_http_from`). */
   readonly allowWriteFrom: readonly string[];

@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { AccessError, forOutages, type AccessControl } from '@tribune/acl';
+import { AccessError, ANONYMOUS_SECRET, forOutages, type AccessControl } from '@tribune/acl';
 import { Caller } from '@tribune/pipeline';
-import type { Query } from '@tribune/platform/http';
+import { Query } from '@tribune/platform/http';
 import { bearerToken, type Origin } from '@tribune/protocol';
 
 /** Finds the token of HTTP requests, as Consul does. */
@@ -15,6 +15,12 @@ export class RequestTokens {
   /** Requests about access control have no answer without it. */
   requireEnabled(): void {
     if (!this.access.isEnabled) throw new AccessError({ code: 'DISABLED' }, 'ACL support disabled');
+  }
+
+  /** Returns whether a request names a token that has to be valid. Without ACLs, any text passes for one. */
+  hasOwn(headers: IncomingHttpHeaders, rawQuery: string): boolean {
+    const secret = Query.parse(rawQuery)?.get('token') || headerToken(headers);
+    return this.access.isEnabled && secret !== '' && secret !== ANONYMOUS_SECRET;
   }
 
   /**

@@ -52,7 +52,7 @@ export const networkTopics: readonly Topic[] = [
     meanings: {
       'http_config.block_endpoints': 'Path prefixes that the agent rejects with 403.',
       'http_config.allowed_hosts':
-        'Public host names under which [a local browser](../concepts/security.md#browsers) may use the API.',
+        'Public host names under which [a browser](../concepts/security.md#browsers) may use the API over plain HTTP without a token.',
       'http_config.allow_write_http_from': 'The networks, in CIDR notation, that may send writes. By default all may.',
       'http_config.response_headers': 'Headers that every response gets, for example for CORS.',
       'http_config.max_header_bytes': "The maximum size of a request's headers. 0 means 128 KiB.",

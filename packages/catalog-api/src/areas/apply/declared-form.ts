@@ -31,7 +31,7 @@ export function isBuiltIn(kind: string, shown: object): boolean {
 export function whyNotDeclared(shown: object): string | undefined {
   const { Session, Token } = shown as JsonObject;
   if (Session) return 'it ends with a session';
-  return Token === '<hidden>' ? 'its token is shown only with acl:write' : undefined;
+  return Token ? 'it has the secret of a token' : undefined;
 }
 
 /** Policies are linked by name, because their IDs differ between clusters. */
