@@ -10,6 +10,8 @@ export class S3Mock {
   readonly objects = new Map<string, Buffer>();
   readonly headers: Record<string, unknown>[] = [];
   refuses = false;
+  /** Objects can be listed, written and deleted, but not read. */
+  isWriteOnly = false;
   /** This many of the next requests get a 503. */
   slowDowns = 0;
   private readonly server: Server = createServer(async (request, response) => {
@@ -47,6 +49,7 @@ export class S3Mock {
   ): [number, string | Buffer | undefined] {
     if (method === 'PUT') this.objects.set(key, body);
     if (method === 'DELETE') return [this.objects.delete(key) ? 204 : 404, undefined];
+    if (method === 'GET' && key !== '' && this.isWriteOnly) return [403, '<Message>Access Denied</Message>'];
     if (key !== '')
       return this.objects.has(key) ? [200, this.objects.get(key)] : [404, '<Message>No such key</Message>'];
     const keys = [...this.objects.keys()].filter((one) => one.startsWith(query.get('prefix') ?? '')).sort();

@@ -19,6 +19,7 @@ beforeAll(async () => {
 });
 afterEach(() => {
   s3.refuses = false;
+  s3.isWriteOnly = false;
   s3.objects.clear();
   s3.headers.length = 0;
 });
@@ -114,6 +115,31 @@ test('a busy bucket is asked again, and retention leaves subdirectories and othe
   const terminal = new FakeTerminal({ env: { ...AWS, AWS_S3_ENDPOINT: endpoint } });
   expect(await run(['snapshot', 'inspect', `s3://backups/${keys[2]}`], terminal)).toBe(0);
   expect(terminal.stdout).toContain('KVS');
+});
+
+test('in a bucket that may not be read, retention deletes only what the same process has saved', async () => {
+  const lost = [1, 2, 3].map((n) => `consul-snapshot/consul-100000000000000000${n}.snap`);
+  for (const key of lost) s3.objects.set(key, Buffer.from('of a lost cluster'));
+  s3.isWriteOnly = true;
+  const store = [`-aws-s3-endpoint=${endpoint}`, '-aws-s3-bucket=backups', '-aws-s3-force-path-style'];
+  const flags = ['-interval=200ms', '-retain=1', '-aws-access-key-id=key', '-aws-secret-access-key=x', ...store];
+  const { terminal, ended } = agent.begin('snapshot', 'agent', ...flags);
+  await eventually(() => terminal.stdout.split('Saved snapshot').length > 3);
+  terminal.pressCtrlC();
+  await ended;
+  expect([...s3.objects.keys()]).toEqual([...lost, expect.any(String)]);
+  expect(terminal.stdout).toContain('Snapshots that cannot be read are never deleted: 3');
+});
+
+test('a restart saves no snapshot before the interval has passed', async () => {
+  const folder = agent.path('restarted');
+  for (const line of ['Saved snapshot', 'Waiting for the interval']) {
+    const { terminal, ended } = agent.begin('snapshot', 'agent', `-local-path=${folder}`);
+    await eventually(() => terminal.stdout.includes(line));
+    terminal.pressCtrlC();
+    await ended;
+  }
+  expect(readdirSync(folder)).toHaveLength(1);
 });
 
 test('a snapshot counts as the last one only when it is stored', async () => {

@@ -8,7 +8,7 @@ import { CommandError, withContext } from '../../errors/command-error';
 import { withTemporaryPath } from '../../terminal/temporary-path';
 import { bucketStoreAt } from './bucket-store';
 import { s3Environment, S3Store, type S3Settings } from './s3-store';
-import { clustersIn, type SnapshotCluster } from './snapshot-clusters';
+import { originsIn, type StoreOrigins } from './snapshot-clusters';
 import { ageText, contentsOf, type SnapshotContents } from './snapshot-contents';
 import { FolderStore, savedAtMs, type SnapshotStore } from './snapshot-store';
 
@@ -55,8 +55,8 @@ export async function storeAt(place: string, env: Environment): Promise<Snapshot
   return (await stat(place).catch(() => undefined))?.isDirectory() ? new FolderStore(place) : undefined;
 }
 
-export const clustersAt = (store: SnapshotStore): Promise<readonly SnapshotCluster[]> =>
-  withContext('Error listing the snapshots', async () => clustersIn(store, await store.names()));
+export const originsAt = (store: SnapshotStore): Promise<StoreOrigins> =>
+  withContext('Error listing the snapshots', async () => originsIn(store, await store.names()));
 
 export const withStored = <T>(store: SnapshotStore, name: string, use: (path: string) => Promise<T>): Promise<T> =>
   store instanceof FolderStore ? use(join(store.folder, name)) : withCopy(() => store.read(name), use);
@@ -88,7 +88,11 @@ async function withChosen<T>(
   use: Use<T>,
 ): Promise<T> {
   const candidates: Candidate[] = [];
-  for (const { name: cluster, snapshots } of (await clustersAt(store)).toReversed()) {
+  const { clusters, unknown } = await originsAt(store);
+  const newestKnown = clusters.at(-1)?.snapshots.at(-1) ?? '';
+  // An unreadable newest file must fail with its cause, instead of being passed over for older data.
+  const unread = (unknown.at(-1) ?? '') > newestKnown ? [{ name: 'unknown', snapshots: unknown }] : [];
+  for (const { name: cluster, snapshots } of [...unread, ...clusters.toReversed()]) {
     const name = snapshots.at(-1)!;
     const contents = await withStored(store, name, (path) =>
       contentsOf(`Error reading snapshot ${name}`, { path, identities }),

@@ -12,6 +12,7 @@ import { BucketStore } from './bucket-store';
 import { S3Store } from './s3-store';
 import { scheduleFlags } from './schedule-flags';
 import { readScheduleSettings, type ScheduleSettings } from './schedule-settings';
+import { SnapshotRetention } from './snapshot-retention';
 import { saveSnapshot, SnapshotSchedule } from './snapshot-schedule';
 import { SnapshotService } from './snapshot-service';
 import { FolderStore, type SnapshotStore } from './snapshot-store';
@@ -44,7 +45,7 @@ export const snapshotAgent = command({
     const store = await storeOf(settings, terminal);
     const { client, logout } = await connected(settings, api, terminal);
     const log = (line: string): void => terminal.print(`${new Date().toISOString()} ${line}`);
-    const parts = { settings, client, store, log };
+    const parts = { settings, client, store, retention: new SnapshotRetention(store, settings.retain, log), log };
     try {
       if (settings.intervalMs === 0) terminal.print(`Saved snapshot ${await saveSnapshot(parts)}`);
       else {

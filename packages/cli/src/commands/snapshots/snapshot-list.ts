@@ -6,7 +6,7 @@ import { command } from '../command';
 import { fileOf } from '../snapshot';
 import { identitiesIn } from './age-keys';
 import { identityFlags } from './encryption-flags';
-import { clustersAt, storeAt, withStored } from './saved-snapshot';
+import { originsAt, storeAt, withStored } from './saved-snapshot';
 import { ageText, contentsOf } from './snapshot-contents';
 import { savedAtMs } from './snapshot-store';
 
@@ -29,7 +29,8 @@ export const snapshotList = command({
     const identities = identitiesIn(flags.identity);
     const store = await storeAt(place, terminal.env);
     if (!store) throw new CommandError(`${place} is neither a directory nor a bucket (s3://, gs://, azure://)`);
-    const all = (await clustersAt(store))
+    const { clusters, unknown } = await originsAt(store);
+    const all = [...clusters, { name: 'unknown', snapshots: unknown }]
       .flatMap((cluster) => cluster.snapshots.map((name) => ({ name, cluster: cluster.name })))
       .sort((a, b) => (a.name < b.name ? 1 : -1));
     if (all.length === 0) throw new CommandError(`There is no snapshot in ${place}`);

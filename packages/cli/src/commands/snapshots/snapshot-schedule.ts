@@ -10,9 +10,9 @@ import { Mutex } from '../lock/mutex';
 import { saveVerified } from '../snapshot';
 import { bucketPlace } from './bucket-store';
 import type { ScheduleSettings } from './schedule-settings';
-import { clustersIn } from './snapshot-clusters';
+import type { SnapshotRetention } from './snapshot-retention';
 import type { SnapshotService } from './snapshot-service';
-import { newSnapshotName, type SnapshotStore } from './snapshot-store';
+import { newSnapshotName, savedAtMs, type SnapshotStore } from './snapshot-store';
 
 /** The agent may be starting, or the cluster may have no leader. */
 const RETRY_MS = 5_000;
@@ -24,12 +24,13 @@ export interface SnapshotScheduleParts {
   readonly settings: ScheduleSettings;
   readonly client: HttpClient;
   readonly store: SnapshotStore;
+  readonly retention: SnapshotRetention;
   readonly log: (line: string) => void;
 }
 
 /** Saves one snapshot, checks that it can be read, and deletes the oldest ones. Returns its name. */
 export async function saveSnapshot(
-  { settings, client, store, log }: SnapshotScheduleParts,
+  { settings, client, store, retention }: SnapshotScheduleParts,
   signal?: AbortSignal,
 ): Promise<string> {
   const name = newSnapshotName();
@@ -37,27 +38,18 @@ export async function saveSnapshot(
   await withTemporaryPath(path, async () => {
     await saveVerified(client, path, { pending: true, signal, recipients: settings.recipients });
     const { size } = await stat(path);
+    await retention.note(path, name);
     await store.keep(path, name);
     // Consul lacks this call.
     await client.tell('PUT /v1/snapshot/stored', { size }).catch(() => undefined);
   });
-  const warn = (what: string) => (error: unknown) => log(`[WARN] ${what}: ${messageOf(error)}`);
-  const old = await expired(store, name, settings.retain).catch(warn('old snapshots are still there'));
-  for (const one of old ?? []) await store.remove(one).catch(warn(`${one} is still there`));
+  await retention.applyAfter(name);
   return name;
 }
 
 /** Returns the place as `snapshot list` and `snapshot restore` take it. The web UI reads it from the check's output. */
 const placeOf = ({ s3, bucket, localPath }: ScheduleSettings): string =>
   s3 ? `s3://${s3.bucket}/${s3.prefix}` : bucket ? bucketPlace(bucket) : resolve(localPath);
-
-/** Those of another cluster stay: after a total loss, they are all that is left of it. */
-async function expired(store: SnapshotStore, saved: string, retain: number): Promise<readonly string[]> {
-  const names = retain === 0 ? [] : await store.names();
-  if (names.length <= retain) return [];
-  const own = (await clustersIn(store, names)).find(({ snapshots }) => snapshots.includes(saved));
-  return own?.snapshots.slice(0, -retain) ?? [];
-}
 
 /** Saves snapshots at intervals, while it holds the lock that all snapshot agents of the datacenter share. */
 export class SnapshotSchedule {
@@ -98,6 +90,7 @@ export class SnapshotSchedule {
     const lost = lock.untilLost(over).then(() => ending.abort());
     try {
       await this.service.begin();
+      await this.awaitTurn(over);
       await this.saveUntil(over, signal);
     } finally {
       ending.abort();
@@ -108,6 +101,22 @@ export class SnapshotSchedule {
     }
   }
 
+  /** Waits for the rest of the newest snapshot's interval, because restarts would otherwise push out the older ones. */
+  private async awaitTurn(signal: AbortSignal): Promise<void> {
+    const { settings, store, log } = this.parts;
+    const newest = (await store.names().catch(() => [])).at(-1);
+    const waitMs = newest ? settings.intervalMs - Math.max(0, Date.now() - savedAtMs(newest)) : 0;
+    if (!newest || waitMs <= 0) return;
+    log(`[INFO] Waiting for the interval after snapshot ${newest}`);
+    await this.tellSaved(newest, waitMs);
+    await sleep(foregroundClock, waitMs, signal);
+  }
+
+  private tellSaved(name: string, nextInMs: number): Promise<void> {
+    const next = new Date(Date.now() + nextInMs).toISOString();
+    return this.service.saved(`saved ${name} in ${placeOf(this.parts.settings)}, next at ${next}`);
+  }
+
   /** Returns after too many failures, so that another snapshot agent can try. Only `interrupted` ends a download. */
   private async saveUntil(signal: AbortSignal, interrupted: AbortSignal): Promise<void> {
     const { settings, log } = this.parts;
@@ -116,8 +125,7 @@ export class SnapshotSchedule {
         const name = await saveSnapshot(this.parts, interrupted);
         failures = 0;
         log(`[INFO] Saved snapshot ${name}`);
-        const next = new Date(Date.now() + settings.intervalMs).toISOString();
-        await this.service.saved(`saved ${name} in ${placeOf(settings)}, next at ${next}`);
+        await this.tellSaved(name, settings.intervalMs);
       } catch (error) {
         if (interrupted.aborted) return;
         failures += 1;
