@@ -1,4 +1,6 @@
+import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { eventually, onLinux } from '@tribune/testkit';
 import { CliAgent } from './cli-agent';
 
@@ -86,15 +88,30 @@ test('a lost lock terminates the child', async () => {
   );
 });
 
+const stubborn = (pidFile: string): string =>
+  `sh -c 'trap "" TERM; echo $$ > ${pidFile}; while :; do sleep 0.1; done'; true`;
+const hasEnded = (pidFile: string): boolean => !/\) [^Z]/.test(text(`/proc/${text(pidFile).trim()}/stat`));
+
 onLinux('/proc').test('what a shell leaves behind ends, too, even if it ignores SIGTERM', async () => {
   const pidFile = agent.path('stubborn');
-  const script = `sh -c 'trap "" TERM; echo $$ > ${pidFile}; while :; do sleep 0.1; done'; true`;
-  const { terminal, ended } = agent.begin('lock', '-verbose', 'stubborn', script);
+  const { terminal, ended } = agent.begin('lock', '-verbose', 'stubborn', stubborn(pidFile));
   await eventually(() => text(pidFile).endsWith('\n'));
   terminal.pressCtrlC();
   expect(await ended).toBe(0);
   expect(terminal.stdout).toContain('Child did not exit after grace period');
-  await eventually(() => !/\) [^Z]/.test(text(`/proc/${text(pidFile).trim()}/stat`)));
+  await eventually(() => hasEnded(pidFile));
+});
+
+onLinux('/proc').test('the command ends before the next holder starts when the holder itself is killed', async () => {
+  const pidFile = agent.path('orphan');
+  const words = ['lock', `-http-addr=${agent.address}`, 'orphan', stubborn(pidFile)];
+  const holder = spawn(process.execPath, [join(__dirname, '../../../dist/tribune.js'), ...words], { stdio: 'ignore' });
+  await eventually(() => text(pidFile).endsWith('\n'));
+  holder.kill('SIGKILL');
+  await eventually(() => hasEnded(pidFile));
+  const [session] = await sessions();
+  expect(session).toMatchObject({ TTL: '15s' });
+  await agent.put(`/v1/session/destroy/${session!.ID}`);
 });
 
 test('more monitor retries extend the TTL and the lock delay', async () => {

@@ -8,12 +8,12 @@ import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
 import { CommandError, withContext } from '../../errors/command-error';
 import type { DistributedLock, LockOptions } from './base-lock';
+import { startGuarded } from './command-guard';
 import { LockStore } from './lock-store';
-import { KILL_GRACE_MS, MONITOR_RETRIES } from './lock-timing';
+import { KILL_GRACE_MS, MONITOR_RETRIES, POLL_MS } from './lock-timing';
 import { Mutex } from './mutex';
 import { Semaphore } from './semaphore';
 
-const POLL_MS = 100;
 /** Exit code with `-child-exit-code` when the child failed. */
 const CHILD_FAILED = 2;
 
@@ -23,7 +23,8 @@ export const lock = command({
   successful. The child process can assume the lock is held while it executes.
   If the lock is lost or communication is disrupted the child process will be
   sent a SIGTERM signal and given time to gracefully exit. After the grace
-  period expires the process will be hard terminated.
+  period expires the process will be hard terminated. The same happens if this
+  process is killed.
 
   When -n=1, only a single lock holder or leader exists providing mutual
   exclusion. Setting a higher value switches to a semaphore allowing multiple
@@ -113,7 +114,9 @@ async function runWithLock(work: Work): Promise<'succeeded' | 'failed'> {
 async function runChild(work: Work, interrupted: AbortSignal): Promise<'succeeded' | 'failed'> {
   const { distributedLock, start, terminal, log } = work;
   log('Starting handler');
-  const child = start();
+  const child = startGuarded(start, ({ message }) =>
+    terminal.printError(`The command would outlive a kill of this process: ${message}`),
+  );
   const done = new AbortController();
   const first = await Promise.race([
     child.ended,
