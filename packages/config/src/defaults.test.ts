@@ -123,9 +123,11 @@ const DIFFERENT = [
   'http_config.idle_timeout',
   'limits.http_max_request_body_size',
   'performance.raft_multiplier',
+  'acl.enable_token_persistence',
 ];
 /** They depend on other keys. */
-const DERIVED = /^(leave_on_terminate|skip_leave_on_interrupt|connect\.enabled|ports\.grpc_tls|tls\..*)$/;
+const DERIVED =
+  /^(leave_on_terminate|skip_leave_on_interrupt|dns_config\.enable_truncate|connect\.enabled|ports\.grpc_tls|tls\..*)$/;
 /** Consul does not know them. */
 const OWN =
   /^(journal\.|stored_answers\.|leased_checks\.|kv_replication$|import_consul_state$|follow_consul$|max_cluster_level$|layout$|pieces\.|performance\.read_leases$|http_config\.allowed_hosts$)/;

@@ -560,7 +560,7 @@ test('the journal has safe defaults, and sizes with a unit', () => {
     retentionMs: 7 * 86_400_000,
     bytesMax: 1024 ** 3,
     versionsMax: 50,
-    excludedPrefixes: [],
+    excludedPrefixes: ['vault/'],
   });
   const given = 'journal { enabled = false, retention = "24h", max_size = "512MiB", max_versions = 5 }';
   expect(loadHcl(given).journal).toEqual({

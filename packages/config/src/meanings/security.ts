@@ -15,7 +15,8 @@ export const securityTopics: readonly Topic[] = [
       'acl.enable_key_list_policy': 'Requires the `list` permission, not only `read`, to list a prefix.',
       'acl.enable_service_envoy_overrides':
         'Accepts [Lua, Wasm and raw Envoy JSON](../concepts/security.md#code-and-configuration-for-envoy) without `mesh:write`.',
-      'acl.enable_token_persistence': 'Keeps agent tokens that were set through the API across restarts.',
+      'acl.enable_token_persistence':
+        'Keeps agent tokens that were set through the API across restarts, until the files name another token.',
       'acl.enable_token_replication':
         'Replicates all global tokens into this secondary datacenter, and allows local tokens there.',
       'acl.tokens.initial_management':

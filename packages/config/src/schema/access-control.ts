@@ -11,7 +11,7 @@ export const accessControlFields = {
     down_policy: choice('extend-cache', ['allow', 'deny', 'extend-cache', 'async-cache']),
     enable_key_list_policy: bool(false),
     enable_service_envoy_overrides: bool(false),
-    enable_token_persistence: bool(false),
+    enable_token_persistence: bool(true),
     enable_token_replication: bool(false),
     token_ttl: duration('30s'),
     policy_ttl: duration('30s'),

@@ -75,11 +75,14 @@ export const clusterFields = {
     retention: duration('168h', '1m'),
     max_size: size('1GiB', '16MiB'),
     max_versions: int(50, { min: 1, max: 1_000_000 }),
-    exclude_prefixes: texts({}, (prefix) =>
-      /^$|^\/|\*$/.test(prefix)
-        ? 'must be the beginning of keys, such as "vault/", without a leading slash or a wildcard'
-        : undefined,
-    ),
+    exclude_prefixes: {
+      ...texts({}, (prefix) =>
+        /^$|^\/|\*$/.test(prefix)
+          ? 'must be the beginning of keys, such as "vault/", without a leading slash or a wildcard'
+          : undefined,
+      ),
+      default: ['vault/'],
+    },
   }),
 
   encrypt: secret({ flag: 'encrypt', help: 'Provides the gossip encryption key.' }, gossipKey),

@@ -27,12 +27,37 @@ describe('the tokens of an agent', () => {
     store.set('agent', 'new');
     expect(changes).toEqual(['agent']);
     const path = join(folder, 'acl-tokens.json');
-    expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({ agent: 'new' });
+    expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({ agent: 'new', replaced: { agent: expect.anything() } });
     expect(statSync(path).mode & 0o777).toBe(0o600);
     expect(open({ agent: 'configured', dns: 'd' }).secrets()).toEqual({ ...NONE, agent: 'new', dns: 'd' });
     expect(logger.records).toMatchObject([
       { level: 'warn', message: expect.stringContaining('"agent" token present') },
     ]);
+  });
+
+  const changes = {
+    'a restart': (secret: string) => open({ agent: secret }),
+    'a reload': (secret: string, store = open({ agent: 'old' })) => (store.reload({ ...NONE, agent: secret }), store),
+    'its file': (secret: string, store = open({ agent: 'old' })) => (store.setFromFile('agent', secret), store),
+  };
+  const writers = {
+    'this version': (store = open({ agent: 'old' })) => (store.setFromFile('agent', 'old'), store.set('agent', 'set')),
+    'Consul or 0.6.0': () => writeFileSync(join(folder, 'acl-tokens.json'), '{"agent":"set"}'),
+  };
+  test.each(Object.keys(changes).flatMap((way) => Object.keys(writers).map((writer) => [way, writer])))(
+    'a token that has changed through %s replaces one that %s has persisted',
+    (way, writer) => {
+      writers[writer]();
+      const seen = ['old', 'old', 'rotated', 'old'].map((secret) => changes[way](secret).secretOf('agent'));
+      expect(seen).toEqual(['set', 'set', 'rotated', 'old']);
+    },
+  );
+
+  test("a component forgets a token of the API when its node's owner does", () => {
+    const store = new AgentTokenStore({ folder: undefined, given: NONE }, logger);
+    store.useOwners({ dns: 'set' }, { dns: 'old' });
+    store.useOwners({}, { dns: 'rotated' });
+    expect(store.secretOf('dns')).toBe('rotated');
   });
 
   test('follow their files, and outlast a file that is missing or empty', async () => {

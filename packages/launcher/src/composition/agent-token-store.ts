@@ -1,7 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { hash } from 'node:crypto';
 import { join } from 'node:path';
-import { messageOf, replacePrivateFile, type Logger } from '@tribune/platform';
+import { messageOf, type Logger } from '@tribune/platform';
 import { AGENT_TOKENS, type AgentTokenName, type AgentTokens, type AgentTokenSecrets } from '@tribune/protocol';
+import { loadTokens, saveTokens, type Replaced, type SomeTokens } from './persisted-tokens';
 
 export interface AgentTokenOptions {
   /** From the configuration. */
@@ -10,18 +11,17 @@ export interface AgentTokenOptions {
   readonly folder: string | undefined;
 }
 
-type Changed = Partial<Record<AgentTokenName, string>>;
-
 /**
- * The agent's own access tokens: those of the configuration, overruled by those of files, and then by those set through the API.
- * A component without a token of its own has that of its node's owner.
+ * The agent's own access tokens: those of the configuration, overruled by those of files, and then by those set through the API,
+ * until the former change. A component without a token of its own has that of its node's owner.
  */
 export class AgentTokenStore implements AgentTokens {
   private readonly path: string | undefined;
   private given: AgentTokenSecrets;
-  private ofFiles: Changed = {};
-  private changed: Changed = {};
-  private owners: { readonly set: Changed; readonly configured: Changed } = { set: {}, configured: {} };
+  private ofFiles: SomeTokens = {};
+  private changed: SomeTokens = {};
+  private replaced: Replaced = {};
+  private owners: { readonly set: SomeTokens; readonly configured: SomeTokens } = { set: {}, configured: {} };
   private readonly listeners = new Set<(name: AgentTokenName) => void>();
 
   constructor(
@@ -29,7 +29,6 @@ export class AgentTokenStore implements AgentTokens {
     private readonly logger: Logger,
   ) {
     this.given = given;
-    // Consul's file and format.
     this.path = folder === undefined ? undefined : join(folder, 'acl-tokens.json');
     if (this.path !== undefined) this.load(this.path);
   }
@@ -47,15 +46,16 @@ export class AgentTokenStore implements AgentTokens {
   }
 
   /** These were set through the API. */
-  get setSecrets(): Readonly<Changed> {
+  get setSecrets(): Readonly<SomeTokens> {
     return this.changed;
   }
 
   /** Takes over the tokens of the node's owner. */
-  useOwners(set: Changed, configured: Changed): void {
+  useOwners(set: SomeTokens, configured: SomeTokens): void {
     const before = this.secrets();
+    const own = Object.entries(this.changed).filter(([name]) => !(name in this.owners.set));
     this.owners = { set, configured };
-    this.changed = { ...this.changed, ...set };
+    this.changed = { ...Object.fromEntries(own), ...set };
     this.tellChanges(before);
   }
 
@@ -63,14 +63,16 @@ export class AgentTokenStore implements AgentTokens {
   set(name: AgentTokenName, secret: string): void {
     const isNew = this.secretOf(name) !== secret;
     this.changed = { ...this.changed, [name]: secret };
+    this.replaced[name] = { configuration: digestOf(this.given[name]), file: digestOf(this.ofFiles[name] ?? '') };
     if (isNew) this.tell(name);
-    if (this.path !== undefined) this.save(this.path);
+    this.save();
   }
 
   /** The file of a token was read. */
   setFromFile(name: AgentTokenName, secret: string): void {
     const before = this.secretOf(name);
     this.ofFiles[name] = secret;
+    this.yieldTo('file', name, secret);
     if (before !== this.secretOf(name)) this.tell(name);
   }
 
@@ -79,6 +81,7 @@ export class AgentTokenStore implements AgentTokens {
     const before = this.secrets();
     this.given = given;
     if (this.path === undefined) this.changed = { ...this.owners.set };
+    for (const name of AGENT_TOKENS) this.yieldTo('configuration', name, given[name]);
     this.tellChanges(before);
   }
 
@@ -96,29 +99,41 @@ export class AgentTokenStore implements AgentTokens {
   }
 
   private load(path: string): void {
-    try {
-      const file = JSON.parse(readFileSync(path, 'utf8')) as Record<string, unknown>;
-      // The name before Consul 1.11.
-      const stored: Record<string, unknown> = { agent_recovery: file.agent_master, ...file };
-      for (const name of AGENT_TOKENS) {
-        const secret = stored[name];
-        if (typeof secret !== 'string' || secret === '') continue;
-        this.changed[name] = secret;
-        if (this.given[name] !== '') this.logger.warn(bothPresent(name));
-      }
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return;
-      // The message of a syntax error contains a part of the file.
-      const reason = error instanceof SyntaxError ? 'not valid JSON' : messageOf(error);
-      this.logger.warn('unable to load persisted tokens', { path, reason });
+    ({ secrets: this.changed, replaced: this.replaced } = loadTokens(path, this.logger));
+    for (const name of AGENT_TOKENS) {
+      this.yieldTo('configuration', name, this.given[name]);
+      if (name in this.changed && this.given[name] !== '') this.logger.warn(bothPresent(name));
     }
   }
 
-  private save(path: string): void {
-    const stored = Object.fromEntries(Object.entries(this.changed).filter(([, secret]) => secret !== ''));
-    replacePrivateFile(path, JSON.stringify(stored));
+  /** Drops a token of the API if the source has got another one since. A file of Consul does not say what it had, so that counts from now. */
+  private yieldTo(source: 'configuration' | 'file', name: AgentTokenName, secret: string): void {
+    if (!(name in this.changed) || name in this.owners.set) return;
+    const [known, digest] = [this.replaced[name]?.[source], digestOf(secret)];
+    if (known === digest) return;
+    if (known === undefined) this.replaced[name] = { ...this.replaced[name], [source]: digest };
+    else if (secret === '') return;
+    else this.drop(name);
+    try {
+      this.save();
+    } catch (error) {
+      this.logger.warn('unable to persist tokens', { path: this.path, reason: messageOf(error) });
+    }
+  }
+
+  private drop(name: AgentTokenName): void {
+    const without = <T>(all: Partial<Record<AgentTokenName, T>>): Partial<Record<AgentTokenName, T>> =>
+      Object.fromEntries(Object.entries(all).filter(([other]) => other !== name));
+    [this.changed, this.replaced] = [without(this.changed), without(this.replaced)];
+    this.logger.info(`the "${name}" token has changed in the files, and replaces the one that was set through the API`);
+  }
+
+  private save(): void {
+    if (this.path !== undefined) saveTokens(this.path, { secrets: this.changed, replaced: this.replaced });
   }
 }
+
+const digestOf = (secret: string): string => hash('sha256', secret);
 
 /** For DNS queries, which have no tokens of their own. */
 export const dnsTokenOf = (tokens: AgentTokens): string => tokens.secretOf('dns') || tokens.secretOf('default');

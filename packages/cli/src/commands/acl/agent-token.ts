@@ -15,8 +15,8 @@ const TYPES: Readonly<Record<string, string>> = {
 
 export const aclSetAgentToken = command({
   usage: 'acl set-agent-token [options] TYPE TOKEN',
-  about: `  Gives the agent a token for its own requests. After a restart the agent knows
-  it only with "enable_token_persistence = true".
+  about: `  Gives the agent a token for its own requests. The agent keeps it across
+  restarts, until its files name another one.
 
   TYPE is one of:
 
