@@ -1,12 +1,30 @@
+import { connectGrpc } from './grpc-api';
 import { settingsFrom } from './settings';
 
 test('the environment is used where options say nothing, and TRIBUNE_… before CONSUL_…', () => {
-  const environment = { TRIBUNE_HTTP_ADDR: 'a:1,b:2', CONSUL_HTTP_ADDR: 'c:3', CONSUL_HTTP_TOKEN: 'secret' };
-  expect(settingsFrom({}, environment)).toMatchObject({ addresses: ['http://a:1', 'http://b:2'], token: 'secret' });
+  const environment = {
+    TRIBUNE_HTTP_ADDR: 'http://a:1,localhost:2',
+    CONSUL_HTTP_ADDR: 'c:3',
+    CONSUL_HTTP_TOKEN: 'secret',
+  };
+  expect(settingsFrom({}, environment)).toMatchObject({
+    addresses: ['http://a:1', 'http://localhost:2'],
+    token: 'secret',
+  });
   const options = { address: 'https://d:4/', token: 'own' };
   expect(settingsFrom(options, environment)).toMatchObject({ addresses: ['https://d:4'], token: 'own' });
   expect(settingsFrom({}, {}).addresses).toEqual(['http://127.0.0.1:8500']);
   expect(settingsFrom({}, { CONSUL_HTTP_SSL: 'true', CONSUL_HTTP_ADDR: 'e:5' }).addresses).toEqual(['https://e:5']);
+});
+
+test.each([
+  ['HTTP', (options) => void settingsFrom(options, {})],
+  ['gRPC', (options) => connectGrpc(options).close()],
+])('a token goes over %s in plain text only to loopback, or with http://', (_, create) => {
+  expect(() => create({ address: ['127.0.0.1:8502', '192.0.2.1:8502'], token: 't' })).toThrow(/192.*plain text/);
+  for (const address of ['http://192.0.2.1:8502', 'https://192.0.2.1:8502', '[::1]:8502'])
+    create({ address, token: 't' });
+  create({ address: '192.0.2.1:8502', token: '' });
 });
 
 test('an address that is none is named', () => {

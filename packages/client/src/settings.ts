@@ -4,6 +4,7 @@ import { tlsFrom, tokenFrom } from './credentials';
 import { variable, type Environment } from './environment';
 import { TribuneError } from './errors';
 import { nodeFetch } from './http/node-fetch';
+import { requireConsent } from './plain-text';
 import type { Transport, TransportSettings } from './transport/transport';
 
 export type Fetch = (url: string, init: RequestInit) => Promise<Response>;
@@ -49,7 +50,9 @@ export function settingsFrom(options: TribuneOptions, environment: Environment =
   const { tls: given } = options;
   const tls = given ? () => given : tlsFrom(from, options.onWarning);
   const token = tokenFrom(options, from);
-  const addresses = [address].flat().map((one) => originOf(one.trim(), scheme));
+  const named = [address].flat().map((one) => one.trim());
+  const addresses = named.map((one) => originOf(one, scheme));
+  for (const [at, one] of named.entries()) if (addresses[at]!.startsWith('http:')) requireConsent(one, token() !== '');
   return {
     ...transportSettings(addresses, options),
     get token() {

@@ -11,6 +11,7 @@ export const { CONSUL_BINARY } = process.env;
 export interface Server {
   readonly binary: string;
   readonly transport?: TribuneOptions['transport'];
+  readonly configuration?: Readonly<Record<string, unknown>>;
 }
 
 export const TRANSPORTS: readonly (readonly [name: string, server: Server])[] = [
@@ -22,12 +23,12 @@ export const TRANSPORTS: readonly (readonly [name: string, server: Server])[] = 
 export const SERVERS = [...TRANSPORTS, ...(CONSUL_BINARY ? ([['Consul', { binary: CONSUL_BINARY }]] as const) : [])];
 
 /** An agent for the tests of one `describe`, and a client. `address` is that of HTTP, and `options` are those of the client. */
-export function useServer({ binary, transport }: Server) {
+export function useServer({ binary, transport, configuration }: Server) {
   let agent: TestAgent;
   let tribune: Tribune;
   const optionsOf = () => ({ transport, address: transport ? agent.grpcAddress : agent.address });
   beforeAll(async () => {
-    agent = await startTribune({ binary });
+    agent = await startTribune({ binary, configuration });
     tribune = new Tribune(optionsOf());
   });
   afterAll(() => agent.stop());

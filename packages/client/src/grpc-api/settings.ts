@@ -4,6 +4,7 @@ import { type ChannelCredentials, type ChannelOptions, credentials } from '@grpc
 import { tlsFrom, type Current, type Tls } from '../credentials';
 import { variable } from '../environment';
 import { expectedServer } from '../http/node-fetch';
+import { requireConsent } from '../plain-text';
 import type { TribuneOptions } from '../settings';
 import { HEARTBEAT, isLoopback } from '../transport/rotation';
 
@@ -62,6 +63,7 @@ export function endpointOf(
 ): Endpoint {
   const [target, channel] = [address.replace(/^https?:\/\/|\/+$/g, ''), leavesSilence ? FAILOVER : CHANNEL];
   const tls = options.credentials ? undefined : tlsOf(address, options);
+  if (!tls && !options.credentials) requireConsent(address, hasToken);
   if (!tls) return { target, credentials: constant(options.credentials ?? credentials.createInsecure()), channel };
   const { servername: given } = tls();
   const servername = given ?? target.replace(/^\[|\]?:\d+$/g, '');

@@ -95,7 +95,7 @@ export class Application {
   ): Pick<Library.TribuneOptions, 'address' | 'token' | 'onWarning'> {
     const first = this.cluster.timeline.random.integer(agents.length);
     const address = [...agents.slice(first), ...agents.slice(0, first)].map(
-      (one) => `${this.addresses.get(one)}:${port}`,
+      (one) => `http://${this.addresses.get(one)}:${port}`,
     );
     return { address, token: TOKENS.application, onWarning: this.warn };
   }
