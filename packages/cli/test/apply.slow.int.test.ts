@@ -281,6 +281,18 @@ test('a prune neither proposes nor approves a deletion', async () => {
   expect(await tribune(0, 'apply', '-prune', root)).toBe('No changes.\n');
 });
 
+test('no export has the token of a query, or silently lacks what the token may not read', async () => {
+  await agent.put('/v1/kv/part/seen', '1');
+  await agent.put('/v1/kv/part/unseen', '2');
+  const token = await tokenWith('partial', 'key "part/seen" { policy = "read" }');
+  expect(await tribune(1, 'kv', 'export', token, 'part/')).toMatch(/^Error.*-allow-partial\n$/);
+  expect(JSON.parse(await tribune(0, 'kv', 'export', token, '-allow-partial', 'part/'))).toHaveLength(1);
+  const query = { Name: 'with-token', Token: SECOND, Service: { Service: 'a' } };
+  await tribune(0, 'apply', directory('tokened', { 'queries/a.json': query }));
+  expect(await tribune(0, 'export', '-only=queries', agent.path('no-token'))).toContain('with-token, because it has');
+  expect(readdirSync(agent.path('no-token'), { recursive: true }).join()).not.toContain('with-token');
+});
+
 test('an undo changes nothing if it cannot revert everything', async () => {
   const query = (Token: string) => ({ 'queries/a.json': { Name: 'secret', Token, Service: { Service: 'a' } } });
   const root = directory('undo', { 'kv/undo/a': '1', 'kv/undo/b': '1', ...query(SECOND) });

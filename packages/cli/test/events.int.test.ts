@@ -77,6 +77,13 @@ test('events are found by their author, and show the reason', async () => {
   expect(await found('nobody')).toBe('');
 });
 
+test('a period that has more events than the limit says so', async () => {
+  for (const value of ['1', '2']) await agent.run('kv', 'put', 'twice', value);
+  const remark = async (limit: number) =>
+    (await agent.run('events', '-subject=key/twice', '-since=1h', `-limit=${limit}`)).stderr;
+  expect([await remark(1), await remark(2)]).toEqual([expect.stringContaining('Raise -limit'), '']);
+});
+
 test('events as JSON, and the reason for finding none', async () => {
   await agent.run('kv', 'put', 'json/1', '');
   const { stdout } = await agent.run('events', '-format=json', '-kind=kv', '-limit=1');

@@ -48,6 +48,8 @@ test('snapshot inspect and decode read a snapshot of Consul', async () => {
     stdout: expect.stringMatching(/KVS +\d+/),
   });
   expect((await agent.run('snapshot', 'decode', SNAPSHOT)).stdout).toContain('"Type":"KVS"');
+  const withAcls = await agent.run('snapshot', 'inspect', SNAPSHOT.replace('consul.archive', 'consul-acl.archive'));
+  for (const type of ['ACLToken', 'ACLPolicy', 'ACLRole']) expect(withAcls.stdout).toContain(` ${type} `);
 });
 
 test.each([

@@ -1,3 +1,4 @@
+import { ACL_KINDS, CONFIG_ENTRY_KINDS, FEDERATION_STATE, PEERING } from '@tribune/model';
 import type { Json } from '../json/exact-json';
 
 /** One row of a snapshot. */
@@ -23,6 +24,14 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 const ENTRY_TYPES: ReadonlyMap<string, string> = new Map([
+  [ACL_KINDS.token, 'ACLToken'],
+  [ACL_KINDS.policy, 'ACLPolicy'],
+  [ACL_KINDS.role, 'ACLRole'],
+  [ACL_KINDS.bindingRule, 'ACLBindingRule'],
+  [ACL_KINDS.authMethod, 'ACLAuthMethod'],
+  [PEERING, 'Peering'],
+  [FEDERATION_STATE, 'FederationState'],
+  ...CONFIG_ENTRY_KINDS.map((kind) => [kind, 'ConfigEntry'] as const),
   ['prepared-query', 'PreparedQuery'],
   ['namespace', 'Namespace'],
   ['partition', 'Partition'],
@@ -44,7 +53,7 @@ export function rowsOf(chunk: Uint8Array): readonly SnapshotRow[] {
 }
 
 function typeOfEntry(kind: string): string {
-  return ENTRY_TYPES.get(kind) ?? (kind.startsWith('connect-ca') ? 'ConnectCA' : 'ConfigEntry');
+  return ENTRY_TYPES.get(kind) ?? (kind.startsWith('connect-ca') ? 'ConnectCA' : 'Internal');
 }
 
 /** A row as JSON, with names and values written as Consul writes them: `modifyIndex` is `ModifyIndex`, bytes are base 64. */

@@ -24,7 +24,8 @@ export const exportDirectory = command({
   usage: 'export [options] DIRECTORY',
   about: `  Writes the keys, configuration entries, intentions, ACL policies and roles, and
   prepared queries of one namespace into a new directory for "tribune plan" and
-  "tribune apply". It holds what the token may read, including secrets.
+  "tribune apply". It holds what the token may read, including secrets in keys,
+  but no query that has a token.
 
       $ tribune export -name=shop -prefix=shop/ cluster/`,
   api: 'server',

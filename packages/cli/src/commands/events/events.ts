@@ -34,7 +34,7 @@ export const events = command({
     kind: texts(
       'Only changes of this kind: kv, node, service, check, session, config, intention, acl, query, peering or operator. This flag may be specified multiple times.',
     ),
-    limit: int('Number of earlier changes.', 20),
+    limit: int('Number of earlier changes. The default value is 20.', 20),
     since: text('Only changes after a time (2026-12-23T15:04:05Z), or of a duration until now (2h, 7d).'),
     subject: text(
       'Only changes of a key (key/app/color), of all keys below one (key/app/), of a service (service/web), of a node (node/n1), or of an entry as the output names it.',
@@ -52,8 +52,16 @@ export const events = command({
       kind: kind as EventQuery['kind'],
     };
     const print = isJson(flags.format) ? jsonPrinter(terminal) : tablePrinter(terminal, client().tenancy);
-    const earlier = await withContext('Error reading events', () => newestEvents(client(), query, flags.limit));
+    // One more shows whether the period has further ones.
+    const found = await withContext('Error reading events', () =>
+      newestEvents(client(), query, flags.limit + (since ? 1 : 0)),
+    );
+    const earlier = found.slice(-flags.limit);
     print(earlier);
+    if (found.length > earlier.length)
+      terminal.printError(
+        `These are only the newest ${flags.limit} changes of the period. Raise -limit to see the rest.`,
+      );
     if (flags.follow) await printFurther(client(), query, earlier.at(-1)?.Revision ?? 0, print, terminal);
     else if (earlier.length === 0) terminal.printError('No changes match the given query - try expanding your search.');
     return 0;

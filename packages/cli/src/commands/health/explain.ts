@@ -11,6 +11,9 @@ import { command } from '../command';
 type Explanation = AnswerOf<HttpApi['GET /v1/health/service/{service}'], { explain: true }>;
 type Instance = Explanation['Instances'][number];
 
+const HIDDEN =
+  'This service has instances that your token may not read. It needs service:read, and node:read on their nodes.';
+
 export const healthExplain = command({
   usage: 'health explain [options] SERVICE',
   about: `  Lists all instances of a service, and shows which HTTP, ?passing, gRPC and DNS
@@ -61,8 +64,9 @@ function textFor({ Instances, DNS, ResultsFilteredByACLs }: Explanation): string
   ]);
   const remarks = [
     ...(DNS?.Limits ?? []).map((limit) => `${DNS!.Name}: ${limit}.`),
-    ...(ResultsFilteredByACLs ? ['There can be more that your token may not read.'] : []),
+    ...(ResultsFilteredByACLs ? [HIDDEN] : []),
   ];
+  if (Instances.length === 0 && ResultsFilteredByACLs) return HIDDEN;
   const found = Instances.length === 0 ? 'No instance of this service is registered.' : table;
   return remarks.length === 0 ? found : `${found}\n\n${remarks.join('\n')}`;
 }

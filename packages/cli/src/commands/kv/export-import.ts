@@ -26,12 +26,19 @@ export const kvExport = command({
 
   With -namespace='*', the keys of all namespaces are exported.`,
   api: 'server',
-  flags: tenancyFlags,
-  async run({ args, terminal, client }) {
+  flags: {
+    'allow-partial': toggle(
+      'Leave out the keys that the token may not read. Without this flag, they make the export fail.',
+    ),
+    ...tenancyFlags,
+  },
+  async run({ flags, args, terminal, client }) {
     expectArguments(args, 1);
     const prefix = withoutSlash(args[0] ?? '');
     await withProgress(terminal, { title: 'Exporting', unit: 'bytes' }, (advance) =>
-      withContext('Error querying Consul agent', () => printList(streamedPairs(client(), prefix, advance), terminal)),
+      withContext('Error querying Consul agent', () =>
+        printList(streamedPairs(client(), prefix, advance, flags['allow-partial']), terminal),
+      ),
     );
     return 0;
   },

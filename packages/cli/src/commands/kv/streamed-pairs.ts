@@ -1,9 +1,13 @@
 import { addressOf } from '@tribune/http-api/address';
+import { CommandError } from '../../errors/command-error';
 import { unexpectedStatus } from '../../http/failure';
 import type { HttpClient } from '../../http/http-client';
 import { parseJson } from '../../json/exact-json';
 import type { Advance } from '../../terminal/progress';
 import type { KvPair } from './key';
+
+const HIDDEN =
+  'Error! The token may not read all of these keys. Use one with key:read for them, or pass -allow-partial';
 
 /**
  * Yields the entries below a prefix in batches, as they arrive. Each line that begins with an object is an entry. The other lines are
@@ -13,10 +17,15 @@ export async function* streamedPairs(
   client: HttpClient,
   prefix: string,
   advance: Advance,
+  allowsPart: boolean,
 ): AsyncGenerator<readonly KvPair[]> {
   const request = addressOf('GET /v1/kv/{key}', { key: prefix, recurse: true, stream: true });
   const message = await client.stream(request);
   const { statusCode = 0 } = message;
+  if (message.headers['x-consul-results-filtered-by-acls'] === 'true' && !allowsPart) {
+    message.destroy();
+    throw new CommandError(HIDDEN);
+  }
   let [rest, unfinished] = ['', ''];
   for await (const piece of client.textOf(request, message)) {
     advance(Buffer.byteLength(piece));
