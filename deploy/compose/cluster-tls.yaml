@@ -26,7 +26,7 @@ x-server: &server
 services:
   server-1:
     <<: *server
-    ports: ["8501:8501"]
+    ports: ["127.0.0.1:8501:8501"]
   server-2: *server
   server-3: *server
   client:

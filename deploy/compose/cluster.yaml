@@ -40,10 +40,10 @@ services:
       - client:/tribune/data
       - ../services:/tribune/config:ro
     ports:
-      - "8500:8500"
-      - "8502:8502"
-      - "8600:8600/udp"
-      - "8600:8600"
+      - "127.0.0.1:8500:8500"
+      - "127.0.0.1:8502:8502"
+      - "127.0.0.1:8600:8600/udp"
+      - "127.0.0.1:8600:8600"
 
   # Any web server. It shares the network of its agent, so both have one address.
   web:

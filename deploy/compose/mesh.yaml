@@ -33,7 +33,7 @@ services:
     command: agent -server -ui -bootstrap-expect=1 -client=0.0.0.0
     environment:
       TRIBUNE_LOCAL_CONFIG: '{ "connect": { "enabled": true } }'
-    ports: ["8500:8500"]
+    ports: ["127.0.0.1:8500:8500"]
 
   api-machine:
     <<: *agent
@@ -62,7 +62,7 @@ services:
             }
           }
         }
-    ports: ["8080:8080"]
+    ports: ["127.0.0.1:8080:8080"]
   web:
     <<: *program
     network_mode: service:web-machine

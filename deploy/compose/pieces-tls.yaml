@@ -18,7 +18,7 @@ services:
   health-runner: *server
   catalog-api:
     <<: *server
-    ports: ["8501:8501"]
+    ports: ["127.0.0.1:8501:8501"]
     # The image has its probes at 8503, which is `ports.grpc_tls` here.
     environment:
       TRIBUNE_ADMIN_ADDRESS: 0.0.0.0:8505

@@ -60,19 +60,19 @@ services:
     image: tribune/catalog-api
     tmpfs: [/tmp]
     ports:
-      - "8500:8500"
-      - "8502:8502"
+      - "127.0.0.1:8500:8500"
+      - "127.0.0.1:8502:8502"
 
   dns-gateway-1:
     <<: *dns-gateway
-    ports: ["8600:8600/udp", "8600:8600"]
+    ports: ["127.0.0.1:8600:8600/udp", "127.0.0.1:8600:8600"]
     networks:
       default:
         ipv4_address: 172.30.85.3
 
   dns-gateway-2:
     <<: *dns-gateway
-    ports: ["8601:8600/udp", "8601:8600"]
+    ports: ["127.0.0.1:8601:8600/udp", "127.0.0.1:8601:8600"]
     networks:
       default:
         ipv4_address: 172.30.85.4

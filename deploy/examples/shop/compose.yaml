@@ -22,7 +22,7 @@ services:
     <<: *server
     hostname: server-1
     volumes: [server-1:/tribune/data]
-    ports: ['8500:8500']
+    ports: ['127.0.0.1:8500:8500']
   server-2:
     <<: *server
     hostname: server-2
@@ -35,7 +35,7 @@ services:
   shop:
     <<: *service
     command: /shop/shop.js
-    ports: ['8080-8081:8080']
+    ports: ['127.0.0.1:8080-8081:8080']
   catalog:
     <<: *service
     command: /shop/catalog.js
