@@ -1,3 +1,4 @@
+import { get } from 'node:http';
 import { generateKeyPairSync, X509Certificate } from 'node:crypto';
 import { Metadata } from '@grpc/grpc-js';
 import { newPrivateKey, requestFor } from '@tribune/platform/x509';
@@ -35,6 +36,7 @@ describe('a client agent with access control', () => {
     client = await AgentProcess.create('c', {
       retry_join: [`127.0.0.1:${ports.serf_lan}`],
       retry_interval: '1s',
+      http_config: { allowed_hosts: ['ui.example.net'] },
       service: { name: 'web', port: 80 },
       acl: {
         ...acl,
@@ -55,6 +57,21 @@ describe('a client agent with access control', () => {
   afterAll(async () => {
     await client.dispose();
     await server.dispose();
+  });
+
+  it.each([
+    ['ui.example.net', '', 200],
+    ['other.example.net', ROOT, 200],
+    ['other.example.net', '', 403],
+    ['other.example.net', 'unknown', 403],
+    ['other.example.net', 'anonymous', 403],
+  ])('answers a browser that calls it %s with the token %j: %i', async (host, token, status) => {
+    const headers = { host, 'user-agent': 'Mozilla/5.0' };
+    const url = `http://${client.host}:${client.ports.http}${as(token, '/v1/status/leader')}`;
+    const answered = await new Promise((resolve) =>
+      get(url, { headers }, (response) => resolve(response.resume().statusCode)),
+    );
+    expect(answered).toBe(status);
   });
 
   it('registers its services with their token', async () => {

@@ -1,12 +1,11 @@
 import type { IncomingMessage } from 'node:http';
 import { BrowserRules } from './browser';
 
-const rules = new BrowserRules(['consul'], {});
+const rules = new BrowserRules('dev', ['consul'], {});
 const sent = (method: string, headers: Record<string, string>, socket = {}): IncomingMessage =>
   ({ method, headers: { 'user-agent': 'Mozilla/5.0', ...headers }, socket }) as never;
 const PUBLIC = { host: 'consul.example.com' };
 const DISGUISED = { ...PUBLIC, 'user-agent': 'node', 'accept-language': '*', connection: 'keep-alive' };
-const noToken = () => false;
 
 test.each([
   ['a page of the agent itself', sent('POST', { host: 'localhost:8500', origin: 'http://localhost:8500' })],
@@ -26,7 +25,7 @@ test.each([
     sent('POST', { host: 'a.example', origin: 'http://b.example', 'user-agent': 'curl/8' }),
   ],
 ])('%s may pass', (_name, request) => {
-  expect(rules.refusal(request, noToken)).toBeUndefined();
+  expect(rules.refusal(request)).toBeUndefined();
 });
 
 test.each([
@@ -34,19 +33,16 @@ test.each([
   ['a sandboxed frame', sent('POST', { host: '127.0.0.1:8500', origin: 'null' })],
   ['another site, whatever it says', sent('POST', { host: 'a', origin: 'http://a', 'sec-fetch-site': 'cross-site' })],
   ['a name that was pointed to this machine', sent('GET', { host: 'evil.example:8500' })],
+  ['a name below that of the node', sent('GET', { host: 'evil.dev' })],
   ['such a name at another machine', sent('GET', PUBLIC, { remoteAddress: '10.0.0.9' })],
   ['a page that sets the header of a proxy', sent('GET', { ...PUBLIC, 'x-real-ip': '1' })],
   ['a page that replaces its User-Agent', sent('GET', DISGUISED)],
 ])('%s is refused', (_name, request) => {
-  expect(rules.refusal(request, noToken)?.status).toBe(403);
+  expect(rules.refusal(request)?.reply.status).toBe(403);
 });
 
 test('the operator can allow origins and names', () => {
-  const open = new BrowserRules(['consul.example.com'], { 'access-control-allow-origin': 'http://ui.example' });
-  expect(open.refusal(sent('GET', { host: 'consul.example.com' }), noToken)).toBeUndefined();
-  expect(open.refusal(sent('POST', { host: 'localhost', origin: 'http://ui.example' }), noToken)).toBeUndefined();
-});
-
-test('a request with a token may use any name', () => {
-  expect(rules.refusal(sent('GET', PUBLIC), () => true)).toBeUndefined();
+  const open = new BrowserRules('dev', ['consul.example.com'], { 'access-control-allow-origin': 'http://ui.example' });
+  expect(open.refusal(sent('GET', { host: 'consul.example.com' }))).toBeUndefined();
+  expect(open.refusal(sent('POST', { host: 'localhost', origin: 'http://ui.example' }))).toBeUndefined();
 });

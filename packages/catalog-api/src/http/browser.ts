@@ -19,6 +19,12 @@ function isBrowser(headers: IncomingHttpHeaders): boolean {
   return hasLanguage && headers.connection === 'keep-alive' && headers['sec-fetch-mode'] === undefined;
 }
 
+export interface BrowserRefusal {
+  readonly reply: Reply;
+  /** A stranger's page has no valid token, so a request with one may pass. */
+  readonly yieldsToToken: boolean;
+}
+
 /**
  * Pages of other sites can send requests to an agent on the same machine or network. Browsers protect most of them: a page
  * cannot read the answer, nor use other methods than GET and POST. This refuses the two that remain.
@@ -30,8 +36,15 @@ export class BrowserRules {
   private readonly hosts: readonly string[];
   private readonly origin: string;
 
-  /** @param hosts the names of this agent; names below them are allowed, too */
-  constructor(hosts: readonly string[], responseHeaders: Readonly<Record<string, string>>) {
+  /**
+   * @param nodeName allowed only as a whole, because it can equal a public domain such as `dev`
+   * @param hosts further names of this agent; names below them are allowed, too
+   */
+  constructor(
+    private readonly nodeName: string,
+    hosts: readonly string[],
+    responseHeaders: Readonly<Record<string, string>>,
+  ) {
     this.hosts = hosts.map(plainName);
     const allowed = Object.entries(responseHeaders).find(
       ([name]) => name.toLowerCase() === 'access-control-allow-origin',
@@ -39,18 +52,17 @@ export class BrowserRules {
     this.origin = allowed?.[1] ?? '';
   }
 
-  /**
-   * Returns undefined for a request to the API that may pass, and for all clients that are no browser.
-   *
-   * @param hasToken returns whether the request has a token that will be checked, and that a stranger's page therefore cannot have
-   */
-  refusal(request: IncomingMessage, hasToken: () => boolean): Reply | undefined {
+  /** Returns undefined for a request to the API that may pass, and for all clients that are no browser. */
+  refusal(request: IncomingMessage): BrowserRefusal | undefined {
     const { headers } = request;
     if (!isBrowser(headers)) return undefined;
-    if (request.method === 'POST' && this.isForeign(request))
-      return text(403, `Requests from ${headers.origin} are not allowed. See http_config.response_headers.`);
-    if (!this.isRebound(request) || hasToken()) return undefined;
-    return text(403, `This agent is not known as ${headers.host}. Add the name to http_config.allowed_hosts.`);
+    if (request.method === 'POST' && this.isForeign(request)) {
+      const reply = text(403, `Requests from ${headers.origin} are not allowed. See http_config.response_headers.`);
+      return { reply, yieldsToToken: false };
+    }
+    if (!this.isRebound(request)) return undefined;
+    const reply = text(403, `This agent is not known as ${headers.host}. Add the name to http_config.allowed_hosts.`);
+    return { reply, yieldsToToken: true };
   }
 
   private isForeign({ headers }: IncomingMessage): boolean {
@@ -71,7 +83,7 @@ export class BrowserRules {
   }
 
   private isOwn(host: string): boolean {
-    return this.hosts.some((own) => host === own || host.endsWith(`.${own}`));
+    return host === plainName(this.nodeName) || this.hosts.some((own) => host === own || host.endsWith(`.${own}`));
   }
 }
 

@@ -77,7 +77,8 @@ export class Dispatcher {
     this.withoutTenants = router.only(({ needsTenants }) => !needsTenants);
     this.responses = new Responder(options, collaborators);
     this.browsers = new BrowserRules(
-      [options.nodeName, ...options.dnsDomains, ...options.allowedHosts],
+      options.nodeName,
+      [...options.dnsDomains, ...options.allowedHosts],
       options.responseHeaders,
     );
     this.keyLimits = {
@@ -143,9 +144,19 @@ export class Dispatcher {
     // As Consul without its web UI, for any method; probes and load balancers request it.
     if (path === '/') return this.responses.plain(request, response, text(200, 'Consul Agent'));
     if (match.kind !== 'found') return this.responses.plain(request, response, text(404, unknownPath(path)));
-    const refusal = this.browsers.refusal(request, () => this.collaborators.tokens.hasOwn(request.headers, rawQuery));
-    if (refusal) return this.responses.plain(request, response, refusal);
-    this.enter(request, response, match, path, rawQuery);
+    // The agent that has passed a request on has checked it against its own names.
+    const refusal = this.collaborators.isForAgents ? undefined : this.browsers.refusal(request);
+    if (!refusal) return this.enter(request, response, match, path, rawQuery);
+    if (!refusal.yieldsToToken) return this.responses.plain(request, response, refusal.reply);
+    void this.collaborators.tokens
+      .hasValid(request.headers, rawQuery)
+      .then((isValid) =>
+        this.responses.guarded(request, response, () =>
+          isValid
+            ? this.enter(request, response, match, path, rawQuery)
+            : this.responses.plain(request, response, refusal.reply),
+        ),
+      );
   }
 
   private enter(

@@ -22,6 +22,9 @@ const NOTHING = Buffer.alloc(0);
  * second request can follow on it, nothing can be smuggled.
  */
 export class Http2Exchange extends InnerConnection {
+  /** HTTP/2 is served only over TLS. */
+  readonly encrypted = true;
+
   /** @param head the result of {@link requestHead} */
   constructor(client: Pick<Socket, 'remoteAddress' | 'remotePort'>, stream: ServerHttp2Stream, head: RequestHead) {
     const answer = new Answer(stream);

@@ -53,6 +53,11 @@ async function ask(session, headers, body) {
   return { status: answered[':status'], headers: answered, body: Buffer.concat(parts).toString() };
 }
 
+test('a handler sees that the request has come over TLS', async () => {
+  const session = await serve((request, response) => response.end(String(request.socket.encrypted)));
+  expect((await ask(session, { ':path': '/' })).body).toBe('true');
+});
+
 const echo = async (request, response) => {
   const body = await readBody(request, response, 1 << 24);
   response.writeHead(200, [

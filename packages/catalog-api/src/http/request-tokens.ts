@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { AccessError, ANONYMOUS_SECRET, forOutages, type AccessControl } from '@tribune/acl';
+import { AccessError, ANONYMOUS_ACCESSOR, forOutages, type AccessControl } from '@tribune/acl';
 import { Caller } from '@tribune/pipeline';
 import { Query } from '@tribune/platform/http';
 import { bearerToken, type Origin } from '@tribune/protocol';
@@ -17,10 +17,15 @@ export class RequestTokens {
     if (!this.access.isEnabled) throw new AccessError({ code: 'DISABLED' }, 'ACL support disabled');
   }
 
-  /** Returns whether a request names a token that has to be valid. Without ACLs, any text passes for one. */
-  hasOwn(headers: IncomingHttpHeaders, rawQuery: string): boolean {
+  /** Returns whether a request itself names a valid token other than the anonymous one. It never rejects. */
+  async hasValid(headers: IncomingHttpHeaders, rawQuery: string): Promise<boolean> {
     const secret = Query.parse(rawQuery)?.get('token') || headerToken(headers);
-    return this.access.isEnabled && secret !== '' && secret !== ANONYMOUS_SECRET;
+    if (!this.access.isEnabled || secret === '') return false;
+    try {
+      return (await this.access.resolve(secret)).accessor !== ANONYMOUS_ACCESSOR;
+    } catch {
+      return false;
+    }
   }
 
   /**
