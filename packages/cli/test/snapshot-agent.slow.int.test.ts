@@ -131,15 +131,17 @@ test('in a bucket that may not be read, retention deletes only what the same pro
   expect(terminal.stdout).toContain('Snapshots that cannot be read are never deleted: 3');
 });
 
-test('a restart saves no snapshot before the interval has passed', async () => {
+test('a restart saves no snapshot before the interval has passed, unless the newest file is damaged', async () => {
   const folder = agent.path('restarted');
+  mkdirSync(folder);
+  writeFileSync(`${folder}/consul-${Date.now()}000000.snap`, '');
   for (const line of ['Saved snapshot', 'Waiting for the interval']) {
     const { terminal, ended } = agent.begin('snapshot', 'agent', `-local-path=${folder}`);
     await eventually(() => terminal.stdout.includes(line));
     terminal.pressCtrlC();
     await ended;
   }
-  expect(readdirSync(folder)).toHaveLength(1);
+  expect(readdirSync(folder)).toHaveLength(2);
 });
 
 test('a snapshot counts as the last one only when it is stored', async () => {

@@ -47,7 +47,7 @@ export const snapshotAgent = command({
     const log = (line: string): void => terminal.print(`${new Date().toISOString()} ${line}`);
     const parts = { settings, client, store, retention: new SnapshotRetention(store, settings.retain, log), log };
     try {
-      if (settings.intervalMs === 0) terminal.print(`Saved snapshot ${await saveSnapshot(parts)}`);
+      if (settings.intervalMs === 0) terminal.print(`Saved snapshot ${(await saveSnapshot(parts)).name}`);
       else {
         log('[INFO] Snapshot agent running');
         await new SnapshotSchedule(parts, new SnapshotService(client, settings)).run(terminal.interrupted());

@@ -49,7 +49,7 @@ export async function originsIn(
 }
 
 /** A stale snapshot can be a little behind the one before it. */
-const continues = (earlier: SnapshotLabel, later: SnapshotLabel): boolean =>
+export const continues = (earlier: SnapshotLabel, later: SnapshotLabel): boolean =>
   later.index >= earlier.index / 2 && later.servers.some((id) => earlier.servers.includes(id));
 
 const newCluster = (label: SnapshotLabel): SnapshotCluster => ({
@@ -59,7 +59,7 @@ const newCluster = (label: SnapshotLabel): SnapshotCluster => ({
 });
 
 /** Undefined for a damaged file, and in a bucket that may be written but not read. */
-async function labelOf(store: SnapshotStore, name: string): Promise<SnapshotLabel | undefined> {
+export async function labelOf(store: SnapshotStore, name: string): Promise<SnapshotLabel | undefined> {
   const { ArchiveError } = require('@tribune/consul-data') as typeof ConsulDataModule;
   try {
     const content = await store.read(name);

@@ -1,8 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { messageOf } from '@tribune/platform/coded-error';
 import { readLabel, type SnapshotLabel } from './encrypted-snapshot';
-import { originsIn } from './snapshot-clusters';
-import type { SnapshotStore } from './snapshot-store';
+import { continues, labelOf, originsIn } from './snapshot-clusters';
+import { savedAtMs, type SnapshotStore } from './snapshot-store';
 
 /** Deletes the oldest snapshots of this cluster. All others stay: after a total loss, they are all that is left of theirs. */
 export class SnapshotRetention {
@@ -15,11 +15,19 @@ export class SnapshotRetention {
     private readonly log: (line: string) => void,
   ) {}
 
+  /** Returns the newest snapshot since this time that comes from the same cluster as the file. */
+  async predecessorOf(path: string, sinceMs: number): Promise<string | undefined> {
+    const label = await labelOfFile(path);
+    for (const name of (await this.store.names()).filter((one) => savedAtMs(one) > sinceMs).toReversed()) {
+      const earlier = await labelOf(this.store, name);
+      if (label && earlier && continues(earlier, label)) return name;
+    }
+    return undefined;
+  }
+
   /** Remembers the origin of a file that is about to be stored under this name. */
   async note(path: string, name: string): Promise<void> {
-    if (this.retain === 0) return;
-    const content = createReadStream(path);
-    const label = await readLabel(content).finally(() => content.destroy());
+    const label = this.retain === 0 ? undefined : await labelOfFile(path);
     if (label) this.known.set(name, label);
   }
 
@@ -39,4 +47,9 @@ export class SnapshotRetention {
       this.log(`[WARN] Snapshots that cannot be read are never deleted: ${unknown.length}, such as ${unknown[0]}`);
     return clusters.find(({ snapshots }) => snapshots.includes(saved))?.snapshots.slice(0, -retain) ?? [];
   }
+}
+
+function labelOfFile(path: string): Promise<SnapshotLabel | undefined> {
+  const content = createReadStream(path);
+  return readLabel(content).finally(() => content.destroy());
 }

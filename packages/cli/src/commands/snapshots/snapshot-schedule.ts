@@ -28,23 +28,32 @@ export interface SnapshotScheduleParts {
   readonly log: (line: string) => void;
 }
 
-/** Saves one snapshot, checks that it can be read, and deletes the oldest ones. Returns its name. */
+/**
+ * Saves one snapshot, checks that it can be read, and deletes the oldest ones. Returns its name.
+ *
+ * @param sinceMs if the store has a snapshot of this cluster from after this time, that one stands in for the new one
+ */
 export async function saveSnapshot(
   { settings, client, store, retention }: SnapshotScheduleParts,
   signal?: AbortSignal,
-): Promise<string> {
+  sinceMs?: number,
+): Promise<{ readonly name: string; readonly isNew: boolean }> {
   const name = newSnapshotName();
   const path = join(store.folder, `${name}.unverified.tmp${randomInt(1e9)}`);
-  await withTemporaryPath(path, async () => {
+  const earlier = await withTemporaryPath(path, async () => {
     await saveVerified(client, path, { pending: true, signal, recipients: settings.recipients });
+    const found =
+      sinceMs === undefined ? undefined : await retention.predecessorOf(path, sinceMs).catch(() => undefined);
+    if (found) return found;
     const { size } = await stat(path);
     await retention.note(path, name);
     await store.keep(path, name);
     // Consul lacks this call.
     await client.tell('PUT /v1/snapshot/stored', { size }).catch(() => undefined);
+    return undefined;
   });
-  await retention.applyAfter(name);
-  return name;
+  if (!earlier) await retention.applyAfter(name);
+  return { name: earlier ?? name, isNew: !earlier };
 }
 
 /** Returns the place as `snapshot list` and `snapshot restore` take it. The web UI reads it from the check's output. */
@@ -90,7 +99,6 @@ export class SnapshotSchedule {
     const lost = lock.untilLost(over).then(() => ending.abort());
     try {
       await this.service.begin();
-      await this.awaitTurn(over);
       await this.saveUntil(over, signal);
     } finally {
       ending.abort();
@@ -101,39 +109,38 @@ export class SnapshotSchedule {
     }
   }
 
-  /** Waits for the rest of the newest snapshot's interval, because restarts would otherwise push out the older ones. */
-  private async awaitTurn(signal: AbortSignal): Promise<void> {
-    const { settings, store, log } = this.parts;
-    const newest = (await store.names().catch(() => [])).at(-1);
-    const waitMs = newest ? settings.intervalMs - Math.max(0, Date.now() - savedAtMs(newest)) : 0;
-    if (!newest || waitMs <= 0) return;
-    log(`[INFO] Waiting for the interval after snapshot ${newest}`);
-    await this.tellSaved(newest, waitMs);
-    await sleep(foregroundClock, waitMs, signal);
-  }
-
-  private tellSaved(name: string, nextInMs: number): Promise<void> {
-    const next = new Date(Date.now() + nextInMs).toISOString();
-    return this.service.saved(`saved ${name} in ${placeOf(this.parts.settings)}, next at ${next}`);
-  }
-
   /** Returns after too many failures, so that another snapshot agent can try. Only `interrupted` ends a download. */
   private async saveUntil(signal: AbortSignal, interrupted: AbortSignal): Promise<void> {
     const { settings, log } = this.parts;
-    for (let failures = 0; !signal.aborted && failures < settings.maxFailures;) {
+    for (let failures = 0, isFirst = true; !signal.aborted && failures < settings.maxFailures;) {
+      let waitMs: number;
       try {
-        const name = await saveSnapshot(this.parts, interrupted);
-        failures = 0;
-        log(`[INFO] Saved snapshot ${name}`);
-        await this.tellSaved(name, settings.intervalMs);
+        waitMs = await this.save(isFirst, interrupted);
+        [failures, isFirst] = [0, false];
       } catch (error) {
         if (interrupted.aborted) return;
         failures += 1;
+        waitMs = Math.min(settings.intervalMs, AFTER_FAILURE_MS * failures);
         log(`[ERR] Snapshot failed: ${messageOf(error)}`);
         await this.service.failed(messageOf(error)).catch(() => undefined);
       }
-      const waitMs = failures === 0 ? settings.intervalMs : Math.min(settings.intervalMs, AFTER_FAILURE_MS * failures);
       await sleep(foregroundClock, waitMs, signal);
     }
+  }
+
+  /** Returns the time until the next snapshot. The first one is dropped if it is not due, because restarts would push out the older ones. */
+  private async save(isFirst: boolean, interrupted: AbortSignal): Promise<number> {
+    const { settings, log } = this.parts;
+    const { name, isNew } = await saveSnapshot(
+      this.parts,
+      interrupted,
+      isFirst ? Date.now() - settings.intervalMs : undefined,
+    );
+    const waitMs = Math.max(0, settings.intervalMs - (isNew ? 0 : Math.max(0, Date.now() - savedAtMs(name))));
+    log(isNew ? `[INFO] Saved snapshot ${name}` : `[INFO] Waiting for the interval after snapshot ${name}`);
+    await this.service.saved(
+      `saved ${name} in ${placeOf(settings)}, next at ${new Date(Date.now() + waitMs).toISOString()}`,
+    );
+    return waitMs;
   }
 }
