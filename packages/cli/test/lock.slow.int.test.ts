@@ -102,16 +102,19 @@ onLinux('/proc').test('what a shell leaves behind ends, too, even if it ignores 
   await eventually(() => hasEnded(pidFile));
 });
 
-onLinux('/proc').test('the command ends before the next holder starts when the holder itself is killed', async () => {
-  const pidFile = agent.path('orphan');
-  const words = ['lock', `-http-addr=${agent.address}`, 'orphan', stubborn(pidFile)];
-  const holder = spawn(process.execPath, [join(__dirname, '../../../dist/tribune.js'), ...words], { stdio: 'ignore' });
+onLinux('/proc').test.each(['running', 'stopping'])('the command ends when its %s holder is killed', async (phase) => {
+  const pidFile = agent.path(phase);
+  const words = ['lock', `-http-addr=${agent.address}`, '-verbose', phase, stubborn(pidFile)];
+  const holder = spawn(process.execPath, [join(__dirname, '../../../dist/tribune.js'), ...words]);
+  let output = '';
+  holder.stdout.on('data', (chunk) => (output += chunk));
   await eventually(() => text(pidFile).endsWith('\n'));
+  if (phase === 'stopping') holder.kill('SIGTERM');
+  await eventually(() => phase === 'running' || output.includes('Terminating child'));
   holder.kill('SIGKILL');
   await eventually(() => hasEnded(pidFile));
-  const [session] = await sessions();
-  expect(session).toMatchObject({ TTL: '15s' });
-  await agent.put(`/v1/session/destroy/${session!.ID}`);
+  for (const { ID } of await sessions()) await agent.put(`/v1/session/destroy/${ID}`);
+  expect(output).not.toContain('Killing child');
 });
 
 test('more monitor retries extend the TTL and the lock delay', async () => {

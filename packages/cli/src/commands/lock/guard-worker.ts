@@ -1,4 +1,4 @@
-// Reads the ID of a process from standard input, and ends that process when the input closes. See `command-guard.ts`.
+// Reads the IDs of processes from standard input, and ends them when the input closes. See `command-guard.ts`.
 import { text } from 'node:stream/consumers';
 import { foregroundClock, sleep } from '@tribune/platform/clock';
 import { ProcessTree } from '@tribune/platform/system';
@@ -26,4 +26,4 @@ function send(pid: number, signal: NodeJS.Signals | 0): boolean {
   }
 }
 
-void text(process.stdin).then((line) => (Number(line) > 0 ? endCommand(Number(line)) : undefined));
+void text(process.stdin).then((pids) => Promise.all((pids.match(/\d+/g) ?? []).map(Number).map(endCommand)));

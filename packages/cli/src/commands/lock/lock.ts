@@ -8,7 +8,7 @@ import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
 import { CommandError, withContext } from '../../errors/command-error';
 import type { DistributedLock, LockOptions } from './base-lock';
-import { startGuarded } from './command-guard';
+import { CommandGuard } from './command-guard';
 import { LockStore } from './lock-store';
 import { KILL_GRACE_MS, MONITOR_RETRIES, POLL_MS } from './lock-timing';
 import { Mutex } from './mutex';
@@ -104,19 +104,25 @@ async function runWithLock(work: Work): Promise<'succeeded' | 'failed'> {
   log('Attempting lock acquisition');
   const isHeld = await withContext('Lock acquisition failed', () => distributedLock.acquire(interrupted));
   if (!isHeld) throw new CommandError('Shutdown triggered or timeout during lock acquisition');
-  const end = interrupted.aborted ? 'succeeded' : await runChild(work, interrupted);
+  const end = interrupted.aborted ? 'succeeded' : await runGuarded(work, interrupted);
   await withContext('Lock release failed', () => distributedLock.release());
   const left = await withContext('Lock cleanup failed', () => distributedLock.cleanUp());
   log(left === 'removed' ? 'Cleanup succeeded' : 'Cleanup aborted, lock in use');
   return end;
 }
 
-async function runChild(work: Work, interrupted: AbortSignal): Promise<'succeeded' | 'failed'> {
+function runGuarded(work: Work, interrupted: AbortSignal): Promise<'succeeded' | 'failed'> {
+  const guard = new CommandGuard(({ message }) =>
+    work.terminal.printError(`The command would outlive a kill of this process: ${message}`),
+  );
+  return runChild(work, guard, interrupted).finally(() => guard.dismiss());
+}
+
+async function runChild(work: Work, guard: CommandGuard, interrupted: AbortSignal): Promise<'succeeded' | 'failed'> {
   const { distributedLock, start, terminal, log } = work;
   log('Starting handler');
-  const child = startGuarded(start, ({ message }) =>
-    terminal.printError(`The command would outlive a kill of this process: ${message}`),
-  );
+  const child = start();
+  guard.add(child.pid);
   const done = new AbortController();
   const first = await Promise.race([
     child.ended,
@@ -126,7 +132,7 @@ async function runChild(work: Work, interrupted: AbortSignal): Promise<'succeede
   done.abort();
   if (first === 'lost' || first === 'interrupted') {
     log(first === 'lost' ? 'Lock lost, killing child' : 'Shutdown triggered, killing child');
-    await killChild(child, log);
+    await killChild(child, guard, log);
     // As in Consul, the exit code of a child that was killed here is ignored.
     return 'succeeded';
   }
@@ -141,10 +147,12 @@ function report(end: ChildEnd, terminal: Terminal): void {
 }
 
 /** A shell ends at SIGTERM without passing it on, so what the child leaves behind gets the same signals. */
-async function killChild(child: Child, log: (line: string) => void): Promise<void> {
+async function killChild(child: Child, guard: CommandGuard, log: (line: string) => void): Promise<void> {
   const waiting = new AbortController();
   const late = sleep(foregroundClock, KILL_GRACE_MS, waiting.signal).then(() => 'late' as const);
   const tree = new ProcessTree(child.pid);
+  // Once the child has ended, the guard could not find them.
+  guard.add(...tree.descendants());
   log(`Terminating child pid ${child.pid}`);
   child.kill('SIGTERM');
   const first = await Promise.race([child.ended.then(() => terminate(tree, waiting.signal)), late]);
