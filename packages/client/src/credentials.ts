@@ -23,6 +23,10 @@ export function tokenFrom(
   return path ? fromFiles([path], () => readFileSync(path, 'utf8').trim(), checkToken, onWarning) : () => given;
 }
 
+/** A file that is empty now can get a token later. */
+export const expectsToken = ({ token }: Pick<TribuneOptions, 'token'>, from: From): boolean =>
+  Boolean(token ?? (from('HTTP_TOKEN_FILE') || from('HTTP_TOKEN')));
+
 /** Returns undefined if the environment has no TLS settings. */
 export function tlsFrom(from: From, onWarning: Warn): Current<Tls> | undefined {
   const named = { ca: from('CACERT'), cert: from('CLIENT_CERT'), key: from('CLIENT_KEY') };

@@ -1,3 +1,4 @@
+import { devNull } from 'node:os';
 import { connectGrpc } from './grpc-api';
 import { settingsFrom } from './settings';
 
@@ -22,9 +23,13 @@ test.each([
   ['gRPC', (options) => connectGrpc(options).close()],
 ])('a token goes over %s in plain text only to loopback, or with http://', (_, create) => {
   expect(() => create({ address: ['127.0.0.1:8502', '192.0.2.1:8502'], token: 't' })).toThrow(/192.*plain text/);
-  for (const address of ['http://192.0.2.1:8502', 'https://192.0.2.1:8502', '[::1]:8502'])
+  for (const address of ['http://192.0.2.1:8502', 'https://192.0.2.1:8502', '[::1]:8502/'])
     create({ address, token: 't' });
   create({ address: '192.0.2.1:8502', token: '' });
+});
+
+test('an empty token file counts as a token', () => {
+  expect(() => settingsFrom({ address: '192.0.2.1:8500' }, { CONSUL_HTTP_TOKEN_FILE: devNull })).toThrow('plain text');
 });
 
 test('an address that is none is named', () => {

@@ -1,6 +1,6 @@
 import type { ConnectionOptions } from 'node:tls';
 import { dispatcherOfHttp1 } from './balancing/dispatcher';
-import { tlsFrom, tokenFrom } from './credentials';
+import { expectsToken, tlsFrom, tokenFrom } from './credentials';
 import { variable, type Environment } from './environment';
 import { TribuneError } from './errors';
 import { nodeFetch } from './http/node-fetch';
@@ -52,7 +52,8 @@ export function settingsFrom(options: TribuneOptions, environment: Environment =
   const token = tokenFrom(options, from);
   const named = [address].flat().map((one) => one.trim());
   const addresses = named.map((one) => originOf(one, scheme));
-  for (const [at, one] of named.entries()) if (addresses[at]!.startsWith('http:')) requireConsent(one, token() !== '');
+  for (const [at, one] of named.entries())
+    if (addresses[at]!.startsWith('http:')) requireConsent(one, expectsToken(options, from));
   return {
     ...transportSettings(addresses, options),
     get token() {

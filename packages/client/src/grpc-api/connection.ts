@@ -1,6 +1,6 @@
 import { Metadata } from '@grpc/grpc-js';
 import { fromJSON, type ServiceDefinition } from '@grpc/proto-loader';
-import { tokenFrom, type Current } from '../credentials';
+import { expectsToken, tokenFrom, type Current } from '../credentials';
 import { variable } from '../environment';
 import { transportSettings } from '../settings';
 import type { TransportSettings } from '../transport/transport';
@@ -39,7 +39,7 @@ export class Connection {
     this.token = tokenFrom(options, variable);
     const { namespace = variable('NAMESPACE'), partition = variable('PARTITION') } = options;
     this.tenant = { namespace, partition };
-    const use = { hasToken: this.token() !== '', leavesSilence: leavesSilence || addresses.length > 1 };
+    const use = { hasToken: expectsToken(options, variable), leavesSilence: leavesSilence || addresses.length > 1 };
     const endpoints = addresses.map((address) => endpointOf(address, options, use));
     this.agents = new Agents(endpoints, onWarning);
   }
