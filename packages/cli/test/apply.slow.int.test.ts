@@ -5,7 +5,9 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { eventually } from '@tribune/testkit';
+import { run } from '../src/run';
 import { CliAgent } from './cli-agent';
+import { FakeTerminal } from './fake-terminal';
 
 const ROOT = '11111111-2222-3333-4444-555555555555';
 const SECOND = '22222222-2222-3333-4444-555555555555';
@@ -286,6 +288,8 @@ test('no export has the token of a query, or silently lacks what the token may n
   await agent.put('/v1/kv/part/unseen', '2');
   const token = await tokenWith('partial', 'key "part/seen" { policy = "read" }');
   expect(await tribune(1, 'kv', 'export', token, 'part/')).toMatch(/^Error.*-allow-partial\n$/);
+  const anonymous = new FakeTerminal({ env: { CONSUL_HTTP_ADDR: agent.address } });
+  expect([await run(['kv', 'export'], anonymous), anonymous.stdout]).toEqual([1, '']);
   expect(JSON.parse(await tribune(0, 'kv', 'export', token, '-allow-partial', 'part/'))).toHaveLength(1);
   const query = { Name: 'with-token', Token: SECOND, Service: { Service: 'a' } };
   await tribune(0, 'apply', directory('tokened', { 'queries/a.json': query }));

@@ -19,6 +19,7 @@ export async function* streamedPairs(
   advance: Advance,
   allowsPart: boolean,
 ): AsyncGenerator<readonly KvPair[]> {
+  if (!allowsPart && !client.hasToken) await requireAccess(client, prefix);
   const request = addressOf('GET /v1/kv/{key}', { key: prefix, recurse: true, stream: true });
   const message = await client.stream(request);
   const { statusCode = 0 } = message;
@@ -41,4 +42,11 @@ export async function* streamedPairs(
   }
   if (statusCode === 200) yield parseJson(rest + unfinished) as unknown as readonly KvPair[];
   else if (statusCode !== 404) throw unexpectedStatus(statusCode, rest + unfinished);
+}
+
+/** The anonymous token is not told of hidden keys, but it is refused a single one. No key has the empty name. */
+async function requireAccess(client: HttpClient, prefix: string): Promise<void> {
+  const message = await client.stream(addressOf('GET /v1/kv/{key}', { key: prefix || '_' }));
+  message.resume();
+  if (message.statusCode === 403) throw new CommandError(HIDDEN);
 }

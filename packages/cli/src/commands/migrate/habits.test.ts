@@ -35,7 +35,7 @@ test.each([
   [/grpc_max_conns_per_client: n1$/, proxies(101)],
   [/capitals.*: ops$/, [policy('Deny')]],
   [/rewrite.*: web$/, [router({ PathExact: '/a' })]],
-  [/subset.*: web$/, [resolver('Service.Meta.version matches "^2"')]],
+  [/subset.*: web$/, [resolver('"env" in Service.Meta and Service.Meta.version matches "^2"')]],
   [/alias.*: c$/, [instance({}, { type: 'alias', output: 'No checks found.' })]],
   [/maintenance: c$/, [instance({}, { type: 'maintenance', serviceId: 'web' })]],
 ])('warns of %s', (warning, commands) => {

@@ -47,7 +47,7 @@ const HABITS: readonly Habit[] = [
         .filter((row) => rewritesExactPath(entryOf(row) as ServiceRouter))
         .map(({ name }) => name),
   },
-  { effect: 'a subset with "matches" no longer selects the instances that lack the key', find: resolversThatMatchMeta },
+  { effect: '"matches" in a subset is false for the instances that lack its key', find: resolversThatMatchMeta },
   {
     effect: 'an alias check turns critical if its node does not exist',
     find: checksWhere(({ type, output }) => type === 'alias' && output === 'No checks found.'),

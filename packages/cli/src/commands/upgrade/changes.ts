@@ -49,7 +49,7 @@ export const CHANGES: readonly Change[] = [
     find: ({ view }) =>
       resolversThatMatchMeta(view.tables).map(
         (name) =>
-          `A subset of ${displayName(name)} will lose the instances that lack the key of its "matches". Say in its filter whether it needs the key: "KEY" in Service.Meta, or "KEY" not in Service.Meta.`,
+          `A subset of ${displayName(name)} can get other instances, because "matches" becomes false for a missing key. Say in its filter whether it needs the key: "KEY" in Service.Meta, or "KEY" not in Service.Meta.`,
       ),
   },
 ];
