@@ -123,11 +123,10 @@ const DIFFERENT = [
   'http_config.idle_timeout',
   'limits.http_max_request_body_size',
   'performance.raft_multiplier',
-  'acl.enable_token_persistence',
 ];
-/** They depend on other keys. */
+/** They depend on other keys, or mean something of their own while they are unset. */
 const DERIVED =
-  /^(leave_on_terminate|skip_leave_on_interrupt|dns_config\.enable_truncate|connect\.enabled|ports\.grpc_tls|tls\..*)$/;
+  /^(leave_on_terminate|skip_leave_on_interrupt|acl\.enable_token_persistence|dns_config\.enable_truncate|connect\.enabled|ports\.grpc_tls|tls\..*)$/;
 /** Consul does not know them. */
 const OWN =
   /^(journal\.|stored_answers\.|leased_checks\.|kv_replication$|import_consul_state$|follow_consul$|max_cluster_level$|layout$|pieces\.|performance\.read_leases$|http_config\.allowed_hosts$)/;

@@ -12,7 +12,7 @@ export function buildAccessControl({ acl }: DecodedAgent): AccessControlConfig {
     tokenTtlMs: acl.token_ttl,
     policyTtlMs: acl.policy_ttl,
     roleTtlMs: acl.role_ttl,
-    persistTokens: acl.enable_token_persistence,
+    persistTokens: acl.enable_token_persistence ?? true,
     replicateTokens: acl.enable_token_replication,
     initialManagementToken: tokens.initial_management,
     tokens: {

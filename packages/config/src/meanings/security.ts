@@ -16,7 +16,7 @@ export const securityTopics: readonly Topic[] = [
       'acl.enable_service_envoy_overrides':
         'Accepts [Lua, Wasm and raw Envoy JSON](../concepts/security.md#code-and-configuration-for-envoy) without `mesh:write`.',
       'acl.enable_token_persistence':
-        'Keeps agent tokens that were set through the API across restarts, until the files name another token.',
+        'Keeps agent tokens that were set through the API across restarts, until the files name another token. It is on by default.',
       'acl.enable_token_replication':
         'Replicates all global tokens into this secondary datacenter, and allows local tokens there.',
       'acl.tokens.initial_management':

@@ -1,4 +1,4 @@
-import { bool, choice, duration, objects, opaque, secret, text } from './kinds';
+import { bool, choice, duration, objects, opaque, optionalBool, secret, text } from './kinds';
 import { group, ignored, reloadable, retired } from './field';
 import { ENTERPRISE, GONE } from './unsupported-fields';
 import type { GivenAgent } from './agent-fields';
@@ -11,7 +11,7 @@ export const accessControlFields = {
     down_policy: choice('extend-cache', ['allow', 'deny', 'extend-cache', 'async-cache']),
     enable_key_list_policy: bool(false),
     enable_service_envoy_overrides: bool(false),
-    enable_token_persistence: bool(true),
+    enable_token_persistence: optionalBool(),
     enable_token_replication: bool(false),
     token_ttl: duration('30s'),
     policy_ttl: duration('30s'),

@@ -380,7 +380,11 @@ export class Agent {
   }
 }
 
-function tokensOf({ accessControl }: AgentConfig, { dataPath }: AgentIdentity, logger: Logger): AgentTokenStore {
+function tokensOf({ accessControl, keys }: AgentConfig, { dataPath }: AgentIdentity, logger: Logger): AgentTokenStore {
   const { tokens: given, persistTokens } = accessControl;
-  return new AgentTokenStore({ given, folder: persistTokens && dataPath !== '' ? dataPath : undefined }, logger);
+  const folder = persistTokens && dataPath !== '' ? dataPath : undefined;
+  return new AgentTokenStore(
+    { given, folder, ignoresLeftovers: keys.acl.enable_token_persistence === undefined },
+    logger,
+  );
 }

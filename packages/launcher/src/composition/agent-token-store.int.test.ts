@@ -53,6 +53,13 @@ describe('the tokens of an agent', () => {
     },
   );
 
+  test('a file that was left when persistence was switched off stays unused', () => {
+    const byDefault = () => new AgentTokenStore({ folder, given: NONE, ignoresLeftovers: true }, logger);
+    writeFileSync(join(folder, 'acl-tokens.json'), '{"default":"management"}');
+    byDefault().set('dns', 'new');
+    expect(byDefault().secrets()).toEqual({ ...NONE, dns: 'new' });
+  });
+
   test("a component forgets a token of the API when its node's owner does", () => {
     const store = new AgentTokenStore({ folder: undefined, given: NONE }, logger);
     store.useOwners({ dns: 'set' }, { dns: 'old' });

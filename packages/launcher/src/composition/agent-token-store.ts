@@ -9,6 +9,8 @@ export interface AgentTokenOptions {
   readonly given: AgentTokenSecrets;
   /** Where tokens that were set by the API are kept; undefined: they are lost with the process. */
   readonly folder: string | undefined;
+  /** Ignores the tokens of a file from Consul or 0.6.0, which did not use them either unless persistence was set. @default false */
+  readonly ignoresLeftovers?: boolean;
 }
 
 /**
@@ -25,12 +27,12 @@ export class AgentTokenStore implements AgentTokens {
   private readonly listeners = new Set<(name: AgentTokenName) => void>();
 
   constructor(
-    { given, folder }: AgentTokenOptions,
+    { given, folder, ignoresLeftovers = false }: AgentTokenOptions,
     private readonly logger: Logger,
   ) {
     this.given = given;
     this.path = folder === undefined ? undefined : join(folder, 'acl-tokens.json');
-    if (this.path !== undefined) this.load(this.path);
+    if (this.path !== undefined) this.load(this.path, ignoresLeftovers);
   }
 
   secretOf(name: AgentTokenName): string {
@@ -98,8 +100,12 @@ export class AgentTokenStore implements AgentTokens {
     for (const listener of this.listeners) listener(name);
   }
 
-  private load(path: string): void {
-    ({ secrets: this.changed, replaced: this.replaced } = loadTokens(path, this.logger));
+  private load(path: string, ignoresLeftovers: boolean): void {
+    const { secrets, replaced } = loadTokens(path, this.logger);
+    this.changed = Object.fromEntries(
+      Object.entries(secrets).filter(([name]) => !ignoresLeftovers || name in replaced),
+    );
+    this.replaced = replaced;
     for (const name of AGENT_TOKENS) {
       this.yieldTo('configuration', name, this.given[name]);
       if (name in this.changed && this.given[name] !== '') this.logger.warn(bothPresent(name));
