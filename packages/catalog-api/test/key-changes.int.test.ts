@@ -34,7 +34,7 @@ test('a client that is first gets the value at once, also while it waits, and lo
 
 test('a check-and-set that is based on a canary value fails, also after the rollout', async () => {
   await ask(`PUT /v1/key-change/propose/app/color?${here}`, 'red');
-  const [{ ModifyIndex }] = jsonOf(await ask('GET /v1/kv/app/color'));
+  const [{ ModifyIndex }] = jsonOf<[{ ModifyIndex: number }]>(await ask('GET /v1/kv/app/color'));
   const edit = async () => jsonOf(await ask(`PUT /v1/kv/app/color?cas=${ModifyIndex}`, 'dark red'));
   const during = await edit();
   await ask('PUT /v1/key-change/withdraw/app/color');
