@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 
 /** The machine has no entry for this user. */
 const USER = '54321:54321';
@@ -30,9 +30,10 @@ export class BareMachine {
   constructor(executable: string) {
     chmodSync(this.root, 0o755);
     const linked = execFileSync('ldd', [executable], { encoding: 'utf8' }).match(/\/\S+/g)!;
-    // Native modules need librt, which Node does not.
-    const librt = linked.find((path) => path.endsWith('/libc.so.6'))!.replace('libc.so.6', 'librt.so.1');
-    for (const path of [...linked, librt]) cpSync(realpathSync(path), join(this.root, path));
+    const libraries = dirname(linked.find((path) => path.endsWith('/libc.so.6'))!);
+    // Native modules need librt, which Node does not. Without its cache, the loader looks only in the usual directories.
+    for (const path of [...linked, join(libraries, 'librt.so.1')])
+      cpSync(realpathSync(path), join(this.root, path.includes('/ld-linux') ? path : join(libraries, basename(path))));
     cpSync(executable, join(this.root, 'bin/tribune'));
     symlinkSync('tribune', join(this.root, 'bin/consul'));
     mkdirSync(join(this.root, 'proc'));
