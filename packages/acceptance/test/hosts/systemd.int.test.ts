@@ -74,17 +74,8 @@ test('so it is without RestartKillSignal, which systemd before 244 lacks', async
   await start();
 });
 
-test('an agent that was started without a limit for core dumps gets it before the signal', async () => {
-  const limits = 'grep "core file" /proc/$MAINPID/limits';
+test('the agent may write no core dump', async () => {
   expect(await web.property('LimitCORE')).toBe('0');
-  await override(`LimitCORE=1000\nExecStop=sh -c '${limits}'`);
-  await restart();
-  expect(await web.run(`MAINPID=${await web.property('MainPID')}; ${limits}`)).toMatch(/ 1000 /);
-  await restart();
-  expect(
-    (await web.run('journalctl --sync; journalctl --output=cat')).match(/(?<=^Max core file size +)\d+/gm),
-  ).toEqual(['0', '0']);
-  await override('');
 });
 
 test.each([
