@@ -568,7 +568,7 @@ test('the journal has safe defaults, and sizes with a unit', () => {
     retentionMs: 86_400_000,
     bytesMax: 512 * 1024 ** 2,
     versionsMax: 5,
-    excludedPrefixes: [],
+    excludedPrefixes: ['vault/'],
   });
 });
 

@@ -1,3 +1,4 @@
+import type { IncomingHttpHeaders } from 'node:http';
 import { addressOf } from '@tribune/http-api/address';
 import { CommandError } from '../../errors/command-error';
 import { unexpectedStatus } from '../../http/failure';
@@ -19,11 +20,10 @@ export async function* streamedPairs(
   advance: Advance,
   allowsPart: boolean,
 ): AsyncGenerator<readonly KvPair[]> {
-  if (!allowsPart && !client.hasToken) await requireAccess(client, prefix);
   const request = addressOf('GET /v1/kv/{key}', { key: prefix, recurse: true, stream: true });
   const message = await client.stream(request);
   const { statusCode = 0 } = message;
-  if (message.headers['x-consul-results-filtered-by-acls'] === 'true' && !allowsPart) {
+  if (!allowsPart && (await isPartial(client, prefix, message.headers))) {
     message.destroy();
     throw new CommandError(HIDDEN);
   }
@@ -45,8 +45,9 @@ export async function* streamedPairs(
 }
 
 /** The anonymous token is not told of hidden keys, but it is refused a single one. No key has the empty name. */
-async function requireAccess(client: HttpClient, prefix: string): Promise<void> {
+async function isPartial(client: HttpClient, prefix: string, headers: IncomingHttpHeaders): Promise<boolean> {
+  if (headers['x-consul-results-filtered-by-acls'] === 'true') return true;
+  if (client.hasToken || headers['x-consul-default-acl-policy'] !== 'deny') return false;
   const message = await client.stream(addressOf('GET /v1/kv/{key}', { key: prefix || '_' }));
-  message.resume();
-  if (message.statusCode === 403) throw new CommandError(HIDDEN);
+  return message.resume().statusCode === 403;
 }
