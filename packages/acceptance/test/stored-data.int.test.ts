@@ -14,6 +14,8 @@ const FORMATS = [...readFileSync(join(FROZEN, 'README.md'), 'utf8').matchAll(/^\
 );
 /** A leader ends these entries when their time or their cause has passed. */
 const PASSING = /^(protection\/|deleted-peering)/;
+/** Nothing writes these entries any more. The older archives have them. */
+const ONLY_IN_OLDER_DATA = ['obeyed-entries'];
 
 let folder;
 let expected;
@@ -104,5 +106,5 @@ test('each format has one small archive, and the newest has every kind of entry'
   await unpack(FORMATS.at(-1));
   const entries = [...(await entriesOf('backup.snap')), ...(await entriesOf('secondary.snap'))];
   const isStored = (kind) => entries.some((entry) => entry.startsWith(kind.endsWith('/') ? kind : `${kind} `));
-  expect(ENTRY_KINDS.filter((kind) => !isStored(kind))).toEqual([]);
+  expect(ENTRY_KINDS.filter((kind) => !isStored(kind))).toEqual(ONLY_IN_OLDER_DATA);
 });
