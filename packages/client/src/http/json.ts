@@ -6,5 +6,8 @@
  */
 export const parseJson = (text: string): unknown => JSON.parse(text.replace(/"Flags":\s*(\d{16,})/g, '"Flags":"$1"'));
 
+/** The types of ES2025 lack it. */
+const { rawJSON } = JSON as unknown as { readonly rawJSON: (text: string) => unknown };
+
 export const printJson = (value: unknown): string =>
-  JSON.stringify(value, (_, one: unknown) => (typeof one === 'bigint' ? JSON.rawJSON(one.toString()) : one));
+  JSON.stringify(value, (_, one: unknown) => (typeof one === 'bigint' ? rawJSON(one.toString()) : one));
