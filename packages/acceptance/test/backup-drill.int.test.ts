@@ -104,6 +104,9 @@ async function fetchClusters({ ports }: AgentProcess, headers: Record<string, st
   }
 }
 
+/** The schedule logs this once it has downloaded a snapshot that is not due yet. */
+const DOWNLOADED_AGAIN = /Waiting for the interval after snapshot/;
+
 test("the xDS worker and the schedule follow a restore that replaces the servers' secret", async () => {
   const old = await guardedServer({});
   // The lock of this session stands for another server's schedule.
@@ -127,7 +130,7 @@ test("the xDS worker and the schedule follow a restore that replaces the servers
     expect.stringMatching(/:alive$/),
   ]);
   await agent.http.put(`/v1/session/destroy/${ID}`, '', old.headers);
-  await eventually('a further snapshot', () => count('Saved snapshot') > 1);
+  await agent.process.prints(DOWNLOADED_AGAIN);
   await agent.kill();
 });
 
@@ -141,7 +144,7 @@ test('after a reset of the bootstrap, the schedule does not wait for its own for
   const count = (line: string): number => agent.process.output.split(line).length - 1;
   await eventually('the schedule starts again', () => count('Snapshot agent running') > 1);
   expect((await agent.http.json('/v1/session/list', renewed)).map(({ ID }) => ID)).not.toContain(Session);
-  await eventually('a further snapshot', () => count('Saved snapshot') > 1);
+  await agent.process.prints(DOWNLOADED_AGAIN);
   await agent.kill();
 });
 
