@@ -11,6 +11,7 @@
  *      expectations and start periods in the checks of leased instances; batches; compressed values in the log and the journal
  *   7  removals that end when their instance recovers; commands above 1.5 MiB, for large values
  *   8  removals that keep what operators have set
+ *   9  the ACL mode of the cluster
  *
  * A release that stores something new adds a line here, and writes it only once the cluster has that level.
  */
@@ -18,7 +19,7 @@ import { ANY_CASE } from './config-entry';
 import { PEER_STREAMS } from './peering';
 
 /** The level of this build. */
-export const LEVEL = 8;
+export const LEVEL = 9;
 
 // The state machine replays a log with the rules of the level that the cluster had when it was written.
 /** From this level on, the level is a command of its own, and a restore keeps the indexes of its backup. */
