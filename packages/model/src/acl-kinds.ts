@@ -12,3 +12,9 @@ export const ACL_KINDS = {
 
 /** The kind of the entries that say when tokens were last used. */
 export const TOKEN_USES = 'token-uses';
+
+/** The setting with the ACL mode that every server enforces, whatever its files say. */
+export const ACL_MODE_SETTING = 'acl-mode';
+
+/** The setting that says which secrets of `acl.tokens.initial_management` have had their token, so that none gets a second one. */
+export const INITIAL_MANAGEMENT_SETTING = 'initial-management-used';

@@ -147,7 +147,7 @@ export {
 } from './key-change';
 export { ANY_CASE, KEY_RULES } from './config-entry';
 export { HISTORY_PURGE } from './history-purge';
-export { ACL_KINDS, TOKEN_USES } from './acl-kinds';
+export { ACL_KINDS, ACL_MODE_SETTING, INITIAL_MANAGEMENT_SETTING, TOKEN_USES } from './acl-kinds';
 export { BATCH_KINDS, CONFIG_ENTRY_KINDS, ENTRY_KINDS, entryKind, type EntryKind } from './entry-kinds';
 export {
   ENFORCED_LEVEL,
