@@ -1,7 +1,7 @@
 import { ACL_DISTRUST, ACL_KINDS, NAMESPACE, TENANCY } from '@tribune/model';
 import type { Delta, EntryRow } from '@tribune/state-store';
 
-export { ACL_KINDS };
+export { ACL_KINDS, BOOTSTRAP_SETTING, SERVER_TOKEN_SETTING } from '@tribune/model';
 
 const KINDS: ReadonlySet<string> = new Set([...Object.values(ACL_KINDS), NAMESPACE, TENANCY.kind]);
 
@@ -11,12 +11,6 @@ export const changesAccess = (delta: Delta): boolean =>
 
 export const isDistrust = ({ kind, name }: EntryRow): boolean =>
   kind === ACL_DISTRUST.kind && name === ACL_DISTRUST.name;
-
-/** The setting with the token that servers use among themselves. It has all permissions and is never shown. */
-export const SERVER_TOKEN_SETTING = 'server-management-token';
-
-/** The setting that says that there was a first token. Its index allows to create another one: see `acl-bootstrap-reset`. */
-export const BOOTSTRAP_SETTING = 'acl-bootstrap';
 
 /** The token of requests that have none. */
 export const ANONYMOUS_ACCESSOR = '00000000-0000-0000-0000-000000000002';

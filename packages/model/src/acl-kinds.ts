@@ -13,6 +13,12 @@ export const ACL_KINDS = {
 /** The kind of the entries that say when tokens were last used. */
 export const TOKEN_USES = 'token-uses';
 
+/** The setting with the token that servers use among themselves. It has all permissions and is never shown. */
+export const SERVER_TOKEN_SETTING = 'server-management-token';
+
+/** The setting that says that there was a first token. Its index allows to create another one: see `acl-bootstrap-reset`. */
+export const BOOTSTRAP_SETTING = 'acl-bootstrap';
+
 /** The setting with the ACL mode that every server enforces, whatever its files say. */
 export const ACL_MODE_SETTING = 'acl-mode';
 

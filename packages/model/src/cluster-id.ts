@@ -6,6 +6,9 @@ import { unscoped } from '@tribune/tenancy';
  */
 export const CLUSTER_ID = { kind: 'cluster-id', name: unscoped('cluster-id') } as const;
 
+/** The part of an ID that no recovery changes. */
+export const foundingIdOf = (id: string): string => id.split('+')[0]!;
+
 /** The gossip tag with a server's cluster ID. Servers lack it until they have learned their ID. */
 export const CLUSTER_TAG = 'cluster';
 

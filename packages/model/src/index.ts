@@ -131,7 +131,7 @@ export {
   DEFAULT_VIRTUAL_NETWORK,
   VIRTUAL_ADDRESS_TAG,
 } from './virtual-address';
-export { CLUSTER_ID, CLUSTER_ID_FILE, CLUSTER_TAG, clusterIdIn } from './cluster-id';
+export { CLUSTER_ID, CLUSTER_ID_FILE, CLUSTER_TAG, clusterIdIn, foundingIdOf } from './cluster-id';
 export { KEYRING_FILES } from './keyring-files';
 export { SAVED_SNAPSHOT } from './saved-snapshot';
 export {
@@ -147,10 +147,18 @@ export {
 } from './key-change';
 export { ANY_CASE, KEY_RULES } from './config-entry';
 export { HISTORY_PURGE } from './history-purge';
-export { ACL_KINDS, ACL_MODE_SETTING, INITIAL_MANAGEMENT_SETTING, TOKEN_USES } from './acl-kinds';
+export {
+  ACL_KINDS,
+  ACL_MODE_SETTING,
+  BOOTSTRAP_SETTING,
+  SERVER_TOKEN_SETTING,
+  INITIAL_MANAGEMENT_SETTING,
+  TOKEN_USES,
+} from './acl-kinds';
 export { BATCH_KINDS, CONFIG_ENTRY_KINDS, ENTRY_KINDS, entryKind, type EntryKind } from './entry-kinds';
 export {
   ENFORCED_LEVEL,
+  KEPT_ACCESS_LEVEL,
   KEPT_OVERRIDES_LEVEL,
   LEVEL,
   RECOVERY_LEVEL,

@@ -1,6 +1,6 @@
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { CLUSTER_ID, CLUSTER_ID_FILE, clusterIdIn } from '@tribune/model';
+import { CLUSTER_ID, CLUSTER_ID_FILE, clusterIdIn, foundingIdOf } from '@tribune/model';
 import { messageOf, type Logger } from '@tribune/platform';
 import type { ReadTables } from '@tribune/state-store';
 import { replaceFile } from '../../storage/durable-file';
@@ -9,9 +9,6 @@ const NIL_UUID = '00000000-0000-0000-0000-000000000000';
 
 /** The ID of a log that was cut off after an entry. Logs that were cut at different entries hold different states. */
 export const recoveredId = (id: string | undefined, last: number): string => `${foundingIdOf(id ?? NIL_UUID)}+${last}`;
-
-/** The part of an ID that no recovery changes. */
-export const foundingIdOf = (id: string): string => id.split('+')[0]!;
 
 export const recoveryPointOf = (id: string): string | undefined => id.split('+')[1];
 

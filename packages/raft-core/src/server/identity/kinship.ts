@@ -3,8 +3,9 @@
  * its cluster is being founded, or has just opened data without one. Then the voters decide: a server gets a vote only after it has
  * caught up with the log, so clusters that were founded apart have no voter in common.
  */
+import { foundingIdOf } from '@tribune/model';
 import type { ServerId } from '../../core/message';
-import { foundingIdOf, recoveryPointOf } from './cluster-identity';
+import { recoveryPointOf } from './cluster-identity';
 
 /** What a server says about its cluster. */
 export interface ClusterView {
