@@ -1,5 +1,6 @@
 import { devNull } from 'node:os';
 import { connectGrpc } from './grpc-api';
+import { endpointOf } from './grpc-api/settings';
 import { settingsFrom } from './settings';
 
 test('the environment is used where options say nothing, and TRIBUNE_… before CONSUL_…', () => {
@@ -26,6 +27,16 @@ test.each([
   for (const address of ['http://192.0.2.1:8502', 'https://192.0.2.1:8502', '[::1]:8502/'])
     create({ address, token: 't' });
   create({ address: '192.0.2.1:8502', token: '' });
+});
+
+test.each([
+  ['127.0.0.1:8502', undefined],
+  ['192.0.2.1:8502', 'refused'],
+])('if the environment asks for TLS, plain text at %s is %s', (address, plainText) => {
+  const environment = jest.replaceProperty(process, 'env', { CONSUL_HTTP_SSL: 'true' });
+  const endpoint = endpointOf(address, {}, { hasToken: false, leavesSilence: false });
+  environment.restore();
+  expect(endpoint.plainText).toBe(plainText);
 });
 
 test('an empty token file counts as a token', () => {

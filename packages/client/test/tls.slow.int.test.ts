@@ -169,7 +169,7 @@ test.each([
 test.each<[string, Record<string, string>, RegExp]>([
   ['127.0.0.1', { CONSUL_HTTP_TOKEN: 'secret' }, /^served$/],
   ['localhost', { CONSUL_HTTP_TOKEN: 'secret' }, /^served$/],
-  ['0.0.0.0', {}, /^served$/],
+  ['0.0.0.0', {}, /UNAVAILABLE.*write http:/],
   ['0.0.0.0', { CONSUL_HTTP_TOKEN: 'secret' }, /UNAVAILABLE.*write http:..0.0.0.0:/],
   ['0.0.0.0', { CONSUL_GRPC_CACERT: AUTHORITY }, /UNAVAILABLE.*write http:/],
   ['http://0.0.0.0', { CONSUL_HTTP_TOKEN: 'secret' }, /^served$/],

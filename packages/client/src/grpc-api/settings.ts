@@ -72,8 +72,7 @@ export function endpointOf(
   const named = sentName ? { ...channel, 'grpc.ssl_target_name_override': sentName } : channel;
   const endpoint = { target, credentials: secureCredentials(tls, servername), channel: named };
   if (options.tls || address.startsWith('https://')) return endpoint;
-  const isSafe = isLoopback(target) || (!hasToken && !variable('GRPC_CACERT'));
-  return { ...endpoint, plainText: isSafe ? 'allowed' : 'refused' };
+  return { ...endpoint, plainText: isLoopback(target) ? 'allowed' : 'refused' };
 }
 
 function secureCredentials(tls: Current<Tls>, servername: string): Current<ChannelCredentials> {
@@ -94,12 +93,12 @@ const constant =
   () =>
     value;
 
-/** The environment's settings may be meant only for HTTP, so they apply neither to the usual plain-text port nor to a Unix socket. */
+/** The environment's settings may be meant only for HTTP, so they apply neither to the usual plain-text port on loopback nor to a Unix socket. */
 function tlsOf(address: string, options: GrpcApiOptions): Current<Tls> | undefined {
   if (address.startsWith('http://')) return undefined;
   if (options.tls) return constant(options.tls);
   const isHttps = address.startsWith('https://');
-  if (!isHttps && /^unix:|:8502$/.test(address)) return undefined;
+  if (address.startsWith('unix:') || (!isHttps && address.endsWith(':8502') && isLoopback(address))) return undefined;
   const tls = tlsFrom((name) => (name === 'CACERT' && variable('GRPC_CACERT')) || variable(name), options.onWarning);
   return tls ?? (isHttps || variable('HTTP_SSL') === 'true' ? constant({}) : undefined);
 }
