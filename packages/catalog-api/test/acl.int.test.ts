@@ -241,3 +241,18 @@ test('a streamed list of keys has only those that the token may read, and says s
       (await one('GET /v1/kv/streamed/?recurse')).status,
     );
 });
+
+test('the anonymous token learns what it lacks, but not whether keys are hidden', async () => {
+  await as(root)('PUT /v1/kv/present/a', 'x');
+  for (const prefix of ['present/', 'absent/']) {
+    const [listed, streamed] = await Promise.all(
+      ['', '&stream'].map((more) => ask(`GET /v1/kv/${prefix}?recurse${more}`)),
+    );
+    expect(listed.headers['x-tribune-missing-permission']).toBe('key:read');
+    expect([listed, streamed].map(({ headers }) => headers['x-consul-results-filtered-by-acls'])).toEqual([
+      undefined,
+      'true',
+    ]);
+  }
+  expect((await as(root)('GET /v1/kv/present/?recurse')).headers['x-tribune-missing-permission']).toBeUndefined();
+});

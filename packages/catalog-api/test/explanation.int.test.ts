@@ -72,6 +72,11 @@ test('a token learns nothing about what it may not read', async () => {
   expect(jsonOf<Explained>(some)).toMatchObject({ Instances: [{ Node: 'near' }], ResultsFilteredByACLs: true });
   expect(some.headers).toMatchObject({ 'x-consul-results-filtered-by-acls': 'true' });
   expect(jsonOf<Explained>(await as('', '/v1/health/service/web?explain')).Instances).toEqual([]);
+  const [existing, absent] = await Promise.all(
+    ['web', 'none'].map((name) => as('', `/v1/health/service/${name}?explain`)),
+  );
+  for (const answer of [existing, absent])
+    expect(jsonOf(answer)).toMatchObject({ MissingPermission: 'service:read; all' });
 });
 
 test('an instance that was removed at a server is still listed, for those who might read it', async () => {

@@ -290,6 +290,7 @@ describe('an event stream under access control', () => {
     await ask(`PUT /v1/acl/policy/${ID}`, { ID, Name: 'some', Rules: 'key_prefix "b/" { policy = "read" }' }, manager);
     const again = await reader.next();
     expect([again!.event, keys(again)]).toEqual(['snapshot', ['b/1', 'b/2']]);
+    expect(again!.data.MissingPermission).toBe('key:read');
     // Who was away meanwhile has seen other rows.
     const back = await open(harness, `topic=kv:&since=${since}`, { 'X-Consul-Token': SecretID });
     expect([(await back.next())!.event, keys(await back.next())]).toEqual(['reset', ['b/1', 'b/2']]);

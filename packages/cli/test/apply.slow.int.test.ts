@@ -290,6 +290,8 @@ test('no export has the token of a query, or silently lacks what the token may n
   expect(await tribune(1, 'kv', 'export', token, 'part/')).toMatch(/^Error.*-allow-partial\n$/);
   const anonymous = new FakeTerminal({ env: { CONSUL_HTTP_ADDR: agent.address } });
   expect([await run(['kv', 'export'], anonymous), anonymous.stdout]).toEqual([1, '']);
+  await run(['health', 'explain', 'any'], anonymous);
+  expect(anonymous.stdout).toMatch(/^This service may have instances.* lacks service:read/);
   expect(JSON.parse(await tribune(0, 'kv', 'export', token, '-allow-partial', 'part/'))).toHaveLength(1);
   const query = { Name: 'with-token', Token: SECOND, Service: { Service: 'a' } };
   await tribune(0, 'apply', directory('tokened', { 'queries/a.json': query }));

@@ -6,7 +6,7 @@ export type { Election, ElectionOptions } from './coordination/election';
 export type { Lock, LockOptions } from './coordination/lock';
 export { TribuneError, UnsupportedError, type TribuneErrorCode } from './errors';
 export type { Entry, Value } from './kv/entry';
-export type { DeleteOptions, KeyValues, SetOptions } from './kv/key-values';
+export type { DeleteOptions, KeyValues, ListOptions, SetOptions } from './kv/key-values';
 export type { Operation } from './kv/transaction';
 export type { Check, ServiceDefinition } from './services/definition';
 export type { Instance, Status } from './services/instance';

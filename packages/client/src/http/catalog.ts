@@ -1,7 +1,7 @@
 import type { ApiPath, ServiceHealth } from '../api/types';
 import { instanceOf, type Instance } from '../services/instance';
 import type { InstanceQuery } from '../services/services';
-import type { CatalogCalls } from '../transport/transport';
+import type { CatalogCalls, Listing } from '../transport/transport';
 import type { Answer } from './answer';
 import { blockingQueries } from './blocking-queries';
 import { pathOf, type Request } from './request';
@@ -18,7 +18,8 @@ function instancesRequest(name: string, query: InstanceQuery): [path: ApiPath, r
   return [`/v1/health/service/${pathOf(name)}`, { query: { passing, tag, near, ...place }, signal }];
 }
 
-const instancesFrom = (answer: Answer): Instance[] => answer.json<ServiceHealth[]>().map(instanceFrom);
+const instancesFrom = (answer: Answer): Listing<Instance> =>
+  answer.listing(answer.json<ServiceHealth[]>().map(instanceFrom));
 
 export const instanceFrom = ({ Node, Service, Checks }: ServiceHealth): Instance =>
   instanceOf({

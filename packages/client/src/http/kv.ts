@@ -1,7 +1,7 @@
 import type { ApiPath, KVPair } from '../api/types';
 import { bytesOf, Entry } from '../kv/entry';
 import type { AnyOperation, Operation, Outcome } from '../kv/transaction';
-import type { KeyCalls } from '../transport/transport';
+import type { KeyCalls, Listing } from '../transport/transport';
 import type { Answer } from './answer';
 import { blockingQueries } from './blocking-queries';
 import { printJson } from './json';
@@ -17,7 +17,7 @@ const ALL = { query: { recurse: true }, accepts: [404] } as const;
 
 export const keyCalls = (requests: Requests): KeyCalls => ({
   get: async (key, signal) => entriesFrom(await requests.send(keyPath(key), { signal, accepts: [404] }))[0],
-  list: async (prefix, signal) => entriesFrom(await requests.send(keyPath(prefix), { signal, ...ALL })),
+  list: async (prefix, signal) => listingFrom(await requests.send(keyPath(prefix), { signal, ...ALL })),
   async keys(prefix, signal) {
     const answer = await requests.send(keyPath(prefix), { signal, query: { keys: true }, accepts: [404] });
     return answer.status === 404 ? [] : answer.json();
@@ -27,7 +27,7 @@ export const keyCalls = (requests: Requests): KeyCalls => ({
   delete: async (key, { cas, recurse }) =>
     (await requests.send(keyPath(key), { method: 'DELETE', query: { cas, recurse } })).json(),
   transact: (operations, signal) => transact(requests, operations, signal),
-  watch: (prefix, signal) => blockingQueries(requests, keyPath(prefix), { signal, ...ALL }, entriesFrom),
+  watch: (prefix, signal) => blockingQueries(requests, keyPath(prefix), { signal, ...ALL }, listingFrom),
 });
 
 async function transact(requests: Requests, operations: readonly Operation[], signal?: AbortSignal): Promise<Outcome> {
@@ -50,6 +50,8 @@ function bodyOf({ verb: Verb, key: Key, value, flags: Flags, index: Index, sessi
 const keyPath = (key: string): ApiPath => `/v1/kv/${pathOf(key)}`;
 
 const entriesFrom = (answer: Answer): Entry[] => (answer.status === 404 ? [] : answer.json<KVPair[]>().map(entryFrom));
+
+const listingFrom = (answer: Answer): Listing<Entry> => answer.listing(entriesFrom(answer));
 
 const entryFrom = ({ Key, Value, Flags, Session, CreateIndex, ModifyIndex }: KVPair): Entry =>
   new Entry(Key, Buffer.from(Value ?? '', 'base64'), BigInt(Flags), Session || undefined, CreateIndex, ModifyIndex);

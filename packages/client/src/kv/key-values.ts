@@ -1,8 +1,8 @@
 import { TribuneError } from '../errors';
 import { Backoff } from '../transport/backoff';
-import { follow } from '../transport/follow';
+import { follow, mapped } from '../transport/follow';
 import { retried } from '../transport/retry';
-import type { Transport } from '../transport/transport';
+import type { Listing, Transport } from '../transport/transport';
 import { bytesOf, type Entry, type Value } from './entry';
 import { type Operation, resultsOf } from './transaction';
 
@@ -23,6 +23,11 @@ export interface DeleteOptions {
 
 interface Cancellable {
   readonly signal?: AbortSignal;
+}
+
+export interface ListOptions extends Cancellable {
+  /** Fails with `FORBIDDEN` unless the token may read every key below the prefix. Default: those that it may not read are omitted. */
+  readonly whole?: boolean;
 }
 
 const UPDATES_MAX = 100;
@@ -64,8 +69,8 @@ export class KeyValues {
     return this.write(() => this.transport.kv.delete(key, options));
   }
 
-  list(prefix: string, { signal }: Cancellable = {}): Promise<Entry[]> {
-    return this.read(() => this.transport.kv.list(prefix, signal), signal);
+  async list(prefix: string, { signal, whole }: ListOptions = {}): Promise<Entry[]> {
+    return entriesOf(await this.read(() => this.transport.kv.list(prefix, signal), signal), prefix, whole);
   }
 
   keys(prefix: string, { signal }: Cancellable = {}): Promise<string[]> {
@@ -73,9 +78,10 @@ export class KeyValues {
   }
 
   /** All entries below the prefix, now and after each change, until the signal is aborted. Lost connections only delay it. */
-  watch(prefix: string, { signal }: Cancellable = {}): AsyncIterable<Entry[]> {
+  watch(prefix: string, { signal, whole }: ListOptions = {}): AsyncIterable<Entry[]> {
     const { settings, kv } = this.transport;
-    return follow(settings, kv.watch(prefix, signal), signal);
+    const open = mapped(kv.watch(prefix, signal), (listing) => entriesOf(listing, prefix, whole));
+    return follow(settings, open, signal);
   }
 
   /** All operations or none: if one fails, an error with the code `CONFLICT` says why. Written entries come without a value. */
@@ -90,4 +96,10 @@ export class KeyValues {
   private write<T>(attempt: () => Promise<T>, signal?: AbortSignal): Promise<T> {
     return retried(this.transport.settings, attempt, { signal });
   }
+}
+
+function entriesOf({ rows, isFiltered, missingPermission }: Listing<Entry>, prefix: string, whole = false): Entry[] {
+  if (!whole || !(isFiltered || missingPermission)) return rows;
+  const rule = `key_prefix "${prefix}" { policy = "read" }, and no rule that denies a part of it`;
+  throw new TribuneError('FORBIDDEN', `The token may not read all keys below "${prefix}": it needs ${rule}`);
 }

@@ -104,7 +104,7 @@ export class Lease implements Registrar {
     const { settings, catalog } = this.transport;
     const read = (): ReturnType<typeof catalog.instances> =>
       catalog.instances(this.definition.name, { passing: false, signal });
-    return (await retried(settings, read, { isRepeatable: true, signal })).some(
+    return (await retried(settings, read, { isRepeatable: true, signal })).rows.some(
       ({ id, address, port }) => id === this.held.id && address === this.held.address && port === this.definition.port,
     );
   }

@@ -1,8 +1,9 @@
 import type { ServiceBalancer } from '../balancing/service-balancer';
 import { balance, type BalanceOptions } from '../balancing/service-balancers';
-import { follow } from '../transport/follow';
+import { follow, mapped } from '../transport/follow';
 import { retried } from '../transport/retry';
-import type { Transport } from '../transport/transport';
+import type { Listing, Transport } from '../transport/transport';
+import { denialOf, seesNone } from './hidden-instances';
 import type { Instance } from './instance';
 import { Registration, type RegisterOptions } from './registration';
 
@@ -29,15 +30,33 @@ export class Services {
     return Registration.create(this.transport, options);
   }
 
-  instances(name: string, query: InstanceQuery = {}): Promise<Instance[]> {
+  /** Rejects with `FORBIDDEN` instead of finding no instance because the token lacks a permission. */
+  async instances(name: string, query: InstanceQuery = {}): Promise<Instance[]> {
     const { settings, catalog } = this.transport;
-    return retried(settings, () => catalog.instances(name, query), { isRepeatable: true, signal: query.signal });
+    const read = (): Promise<Listing<Instance>> => catalog.instances(name, query);
+    const listing = await retried(settings, read, { isRepeatable: true, signal: query.signal });
+    const denial = denialOf(name, listing);
+    if (denial && (listing.isFiltered || seesNone(listing))) throw denial;
+    if (denial) settings.onWarning(denial);
+    return listing.rows;
   }
 
-  /** The complete list, now and after each change, until the signal is aborted. Lost connections only delay it. */
+  /**
+   * The complete list, now and after each change, until the signal is aborted. Lost connections only delay it. It fails at its start
+   * where `instances` does. Later, `onWarning` gets the missing permission.
+   */
   watch(name: string, query: InstanceQuery = {}): AsyncIterable<Instance[]> {
     const { settings, catalog } = this.transport;
-    return follow(settings, catalog.watch(name, query), query.signal);
+    let last: readonly Instance[] | undefined;
+    const rowsOf = async (listing: Listing<Instance>): Promise<Instance[]> => {
+      const denial = denialOf(name, listing);
+      if (denial && seesNone(listing)) throw denial;
+      // Only a single read tells over both transports whether instances are hidden.
+      if (denial && !last) await this.instances(name, query);
+      else if (denial && last?.length) settings.onWarning(denial);
+      return (last = listing.rows);
+    };
+    return follow(settings, mapped(catalog.watch(name, query), rowsOf), query.signal);
   }
 
   /** Spreads requests over the healthy instances. It follows them until it is closed. */

@@ -1,11 +1,20 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Backoff, pause } from './backoff';
 import { isRefused } from './retry';
-import type { OpenWatch, TransportSettings } from './transport';
+import type { Listing, OpenWatch, TransportSettings } from './transport';
 
 /** Changes within this time are seen together. */
 const INTERVAL_MS = 100;
 const LONGEST_PAUSE_MS = 10_000;
+
+/** Returns a watch of the rows alone. An error of `rowsOf` is handled like one of the watch. */
+export const mapped = <Row>(
+  open: OpenWatch<Listing<Row>>,
+  rowsOf: (listing: Listing<Row>) => Row[] | Promise<Row[]>,
+): OpenWatch<Row[]> =>
+  async function* () {
+    for await (const listing of open()) yield await rowsOf(listing);
+  };
 
 export interface Resumption {
   readonly signal: AbortSignal | undefined;

@@ -30,6 +30,15 @@ export interface TransportSettings {
 /** Opens a watch, which yields the whole state at once and after changes, until it ends or fails. It can be opened again. */
 export type OpenWatch<T> = () => AsyncIterable<T>;
 
+/** The rows of a list that the token may read. */
+export interface Listing<Row> {
+  readonly rows: Row[];
+  /** ACLs have removed rows. Anonymous calls and gRPC's watches are not told. */
+  readonly isFiltered?: boolean;
+  /** The token lacks this for some possible rows, or with `; all` for all. Consul does not name it. */
+  readonly missingPermission?: string | undefined;
+}
+
 /** One of the requests of a renewal. */
 export interface RenewalCopy {
   /** The first has the number 0. Each further one goes to the next address, because the earlier ones have no response yet. */
@@ -39,17 +48,17 @@ export interface RenewalCopy {
 
 export interface KeyCalls {
   get(key: string, signal?: AbortSignal): Promise<Entry | undefined>;
-  list(prefix: string, signal?: AbortSignal): Promise<Entry[]>;
+  list(prefix: string, signal?: AbortSignal): Promise<Listing<Entry>>;
   keys(prefix: string, signal?: AbortSignal): Promise<string[]>;
   set(key: string, value: Uint8Array, options: SetOptions): Promise<boolean>;
   delete(key: string, options: DeleteOptions): Promise<boolean>;
   transact(operations: readonly Operation[], signal?: AbortSignal): Promise<Outcome>;
-  watch(prefix: string, signal?: AbortSignal): OpenWatch<Entry[]>;
+  watch(prefix: string, signal?: AbortSignal): OpenWatch<Listing<Entry>>;
 }
 
 export interface CatalogCalls {
-  instances(name: string, query: InstanceQuery): Promise<Instance[]>;
-  watch(name: string, query: InstanceQuery): OpenWatch<Instance[]>;
+  instances(name: string, query: InstanceQuery): Promise<Listing<Instance>>;
+  watch(name: string, query: InstanceQuery): OpenWatch<Listing<Instance>>;
 }
 
 export interface NewSession {

@@ -77,10 +77,10 @@ export class JsonCatalog implements CatalogApi {
 
   async listServices({ consistency, tenant }: ReadOptions & InTenant = {}) {
     requireDefault('', { tenant });
-    const { revision, value } = await this.ask('/v1/catalog/services', options(consistency), parseJson);
+    const { value, ...result } = await this.ask('/v1/catalog/services', options(consistency), parseJson);
     const services = value as Readonly<Record<string, readonly string[]>>;
     return {
-      revision,
+      ...result,
       value: Object.entries(services).map(([service, tags]) => ({ service: qualify(DEFAULT_TENANT, service), tags })),
     };
   }
@@ -100,12 +100,12 @@ export class JsonCatalog implements CatalogApi {
     if (service === '' || apiGateway) return { revision: 0, value: [] };
     const kind = ingress ? 'ingress' : connect ? 'connect' : 'service';
     const path: ApiPath = `/v1/health/${kind}/${encodeURIComponent(service)}`;
-    const { revision, value } = await this.ask(path, { ...options(consistency), passing: passingOnly }, instancesIn);
+    const { value, ...result } = await this.ask(path, { ...options(consistency), passing: passingOnly }, instancesIn);
     const hasTags = (own: readonly string[] | null): boolean =>
       tags.every((tag) => own?.some((one) => one.toLowerCase() === tag.toLowerCase()));
     const fits = ({ service: one }: CheckServiceNode): boolean =>
       hasTags(one.tags) && (address === undefined || one.address === address);
-    return { revision, value: value.filter(fits) };
+    return { ...result, value: value.filter(fits) };
   }
 
   async executeQuery(execution: QueryExecution): Promise<Revisioned<QueryResult | undefined>> {
@@ -193,7 +193,8 @@ export class JsonCatalog implements CatalogApi {
     if (text === undefined) throw new ApiError({ code: 'UNAVAILABLE' }, 'the answer is too long or incomplete');
     if (answer.status === 403) throw new ApiError({ code: 'PERMISSION_DENIED' }, text);
     if (answer.status !== 200) throw new ApiError({ code: 'UNAVAILABLE' }, text);
-    return { revision: Number(answer.headers['x-consul-index'] ?? 0), value: decode(text) };
+    const result = { revision: Number(answer.headers['x-consul-index'] ?? 0), value: decode(text) };
+    return answer.headers['x-consul-results-filtered-by-acls'] === 'true' ? { ...result, isFiltered: true } : result;
   }
 
   private async refuse(): Promise<never> {

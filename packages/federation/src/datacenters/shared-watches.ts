@@ -81,7 +81,7 @@ class SharedWatch<Item, Key> {
   private readonly items = new Map<string, Item>();
   private readonly places = new Set<Place<Item, Key>>();
   private readonly closing = new AbortController();
-  private last: { readonly revision: number; readonly history: string } | undefined;
+  private last: Pick<WatchEvent<Item, Key>, 'revision' | 'history' | 'missingPermission'> | undefined;
   private isReading = false;
   private ending: { readonly error?: unknown } | undefined;
 
@@ -138,7 +138,7 @@ class SharedWatch<Item, Key> {
     if (event.kind === 'snapshot') this.items.clear();
     else for (const key of event.removals) this.items.delete(idOfKey(key));
     for (const item of event.kind === 'snapshot' ? event.items : event.upserts) this.items.set(idOf(item), item);
-    this.last = { revision: event.revision, history: event.history };
+    this.last = { revision: event.revision, history: event.history, missingPermission: event.missingPermission };
     let bytes: number | undefined;
     for (const place of this.places) place.add(event, () => (bytes ??= memoryOf(event)));
   }

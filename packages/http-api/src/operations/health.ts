@@ -60,6 +60,7 @@ const explanation = schema.titled(
         ),
       }),
     ),
+    MissingPermission: described('As the header `X-Tribune-Missing-Permission`, or empty', string),
     ResultsFilteredByACLs: described('There can be instances that the token may not read', boolean),
   }),
 );

@@ -28,6 +28,8 @@ export interface Revisioned<T> {
   readonly value: T;
   /** ACLs have removed rows, and the token may know that. */
   readonly isFiltered?: true;
+  /** The token lacks this permission for some rows that the list could have. */
+  readonly missingPermission?: string;
   /** The value is one page of a list. The token is empty on the last page. */
   readonly page?: { readonly nextToken: string; readonly totalSize: number };
 }
@@ -140,6 +142,8 @@ export interface InstanceKey {
 export type WatchEvent<Item, Key> = WatchChange<Item, Key> & {
   /** Needed to resume; see {@link WatchOptions}. */
   readonly history: string;
+  /** As in {@link Revisioned}. It is the same in all events of one watch. */
+  readonly missingPermission?: string | undefined;
   /** The next event continues this one. Only a watch with a {@link WatchOptions.relay} gets such parts. */
   readonly more?: boolean;
 };

@@ -17,6 +17,7 @@ interface WireResult {
 interface WireList extends WireResult {
   readonly nextPageToken: string;
   readonly totalSize: number;
+  readonly missingPermission?: string | null | undefined;
 }
 
 export const pageToWire = ({ page }: PageOptions): WirePage => ({
@@ -30,9 +31,10 @@ export function pageFromWire({ pageSize: size, pageToken: token }: WirePage): Pa
   return {};
 }
 
-export const listToWire = ({ revision, isFiltered, page }: Revisioned<unknown>) => ({
+export const listToWire = ({ revision, isFiltered, missingPermission, page }: Revisioned<unknown>) => ({
   revision,
   filteredByAcls: isFiltered,
+  missingPermission,
   nextPageToken: page?.nextToken || undefined,
   totalSize: page?.totalSize || undefined,
 });
@@ -43,7 +45,8 @@ export function resultFromWire<T>(wire: WireResult, value: T): Revisioned<T> {
 }
 
 export function listFromWire<T>(wire: WireList, value: T): Revisioned<T> {
-  const { nextPageToken: nextToken, totalSize } = wire;
-  if (totalSize > 0) return { ...resultFromWire(wire, value), page: { nextToken, totalSize } };
-  return resultFromWire(wire, value);
+  const { nextPageToken: nextToken, totalSize, missingPermission } = wire;
+  const result = resultFromWire(wire, value);
+  const list = missingPermission ? { ...result, missingPermission } : result;
+  return totalSize > 0 ? { ...list, page: { nextToken, totalSize } } : list;
 }

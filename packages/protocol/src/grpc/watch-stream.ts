@@ -58,6 +58,7 @@ interface Message {
 interface SharedMessage extends Message {
   readonly revision: number;
   readonly history: string;
+  readonly missingPermission: string | undefined;
 }
 
 /** By the rows of the event, which all watchers of the same thing share. */
@@ -70,15 +71,16 @@ function* sharedParts<Item, Key>(
   toWire: (part: WatchPart<Item, Key>) => object,
   itemsMax: number,
 ): Generator<() => Message> {
-  const { revision, history } = event;
+  const { revision, history, missingPermission } = event;
   const rows = event.kind === 'snapshot' ? event.items : event.upserts;
   const count = rows.length + (event.kind === 'delta' ? event.removals.length : 0);
   const known = count <= itemsMax ? messages.get(rows) : undefined;
-  if (known?.revision === revision && known.history === history) return yield () => known;
+  if (known?.revision === revision && known.history === history && known.missingPermission === missingPermission)
+    return yield () => known;
   for (const part of partsOf(event, bytesOf, itemsMax)) {
     const isWhole = part.items.length + part.removals.length === count;
     yield () => {
-      const made = { revision, history, message: toWire(part), bytes: part.bytes ?? 0 };
+      const made = { revision, history, missingPermission, message: toWire(part), bytes: part.bytes ?? 0 };
       if (isWhole) messages.set(rows, made);
       return made;
     };

@@ -11,6 +11,7 @@ export interface WatchPart<Item, Key> {
   readonly removals: readonly Key[];
   readonly more: boolean;
   readonly history: string;
+  readonly missingPermission?: string | undefined;
   /** Its estimated size, if it was cut here. */
   readonly bytes?: number;
 }
@@ -24,7 +25,7 @@ export function* partsOf<Item, Key>(
   bytesOf: (item: Item) => number,
   itemsMax = Infinity,
 ): Generator<WatchPart<Item, Key>> {
-  const { kind, revision, history } = event;
+  const { kind, revision, history, missingPermission } = event;
   const all = kind === 'snapshot' ? event.items : event.upserts;
   const removals = kind === 'snapshot' ? [] : event.removals;
   // Removals are names of at most a few hundred bytes each.
@@ -40,7 +41,7 @@ export function* partsOf<Item, Key>(
     const gone = removals.slice(removed, removed + Math.min(removalsPerPart, itemsMax - (to - from)));
     removed += gone.length;
     const more = to < all.length || removed < removals.length || event.more === true;
-    yield { kind, revision, items: all.slice(from, to), removals: gone, more, history, bytes };
+    yield { kind, revision, items: all.slice(from, to), removals: gone, more, history, missingPermission, bytes };
     from = to;
   } while (from < all.length || removed < removals.length);
 }
@@ -78,14 +79,18 @@ const eventOf = <Item, Key>({
   items,
   removals,
   history,
+  missingPermission,
 }: WatchPart<Item, Key>): WatchEvent<Item, Key> =>
-  kind === 'snapshot' ? { kind, revision, items, history } : { kind, revision, upserts: items, removals, history };
+  kind === 'snapshot'
+    ? { kind, revision, items, history, missingPermission }
+    : { kind, revision, upserts: items, removals, history, missingPermission };
 
 /** The two-case form that Catalog.Watch and KV.Watch share; `list` names the items in a snapshot. */
 export interface WireWatchEvent<WireItem, WireKey, List extends string> {
   snapshot?: ({ revision: Uint64; more: boolean } & Record<List, readonly WireItem[]>) | null;
   delta?: { revision: Uint64; upserts: readonly WireItem[]; removals: readonly WireKey[]; more: boolean } | null;
   history: string;
+  missingPermission?: string | undefined;
 }
 
 export function partToWire<Item, Key, WireItem, List extends string>(
@@ -93,11 +98,15 @@ export function partToWire<Item, Key, WireItem, List extends string>(
   list: List,
   itemToWire: (item: Item) => WireItem,
 ): WireWatchEvent<WireItem, Key, List> {
-  const { more, history, removals } = part;
+  const { more, history, removals, missingPermission } = part;
   const revision = String(part.revision);
   const items = part.items.map(itemToWire);
-  if (part.kind === 'delta') return { delta: { revision, upserts: items, removals, more }, history };
-  return { snapshot: { revision, more, [list]: items } as WireWatchEvent<WireItem, Key, List>['snapshot'], history };
+  if (part.kind === 'delta') return { delta: { revision, upserts: items, removals, more }, history, missingPermission };
+  return {
+    snapshot: { revision, more, [list]: items } as WireWatchEvent<WireItem, Key, List>['snapshot'],
+    history,
+    missingPermission,
+  };
 }
 
 export function partFromWire<Item, Key, WireItem, List extends string>(
@@ -105,11 +114,11 @@ export function partFromWire<Item, Key, WireItem, List extends string>(
   list: List,
   itemFromWire: (wire: WireItem) => Item,
 ): WatchPart<Item, Key> {
-  const { snapshot, delta, history } = wire;
+  const { snapshot, delta, history, missingPermission } = wire;
   if (snapshot) {
     const items = (snapshot[list] as readonly WireItem[]).map(itemFromWire);
     const revision = safeFromWire(snapshot.revision, 'snapshot.revision');
-    return { kind: 'snapshot', revision, items, removals: [], more: snapshot.more, history };
+    return { kind: 'snapshot', revision, items, removals: [], more: snapshot.more, history, missingPermission };
   }
   if (!delta) throw invalidArgument('event', 'is of an unknown kind');
   const revision = safeFromWire(delta.revision, 'delta.revision');
@@ -120,6 +129,7 @@ export function partFromWire<Item, Key, WireItem, List extends string>(
     removals: delta.removals,
     more: delta.more,
     history,
+    missingPermission,
   };
 }
 
@@ -131,6 +141,7 @@ export interface WireListEvent<WireItem> {
   removals: readonly string[];
   more: boolean;
   history: string;
+  missingPermission?: string | undefined;
 }
 
 export const listPartToWire = <Item, WireItem>(
@@ -143,6 +154,7 @@ export const listPartToWire = <Item, WireItem>(
   removals: part.removals,
   more: part.more,
   history: part.history,
+  missingPermission: part.missingPermission,
 });
 
 export const listPartFromWire = <Item, WireItem>(
@@ -155,6 +167,7 @@ export const listPartFromWire = <Item, WireItem>(
   removals: wire.removals,
   more: wire.more,
   history: wire.history,
+  missingPermission: wire.missingPermission,
 });
 
 export const watchOptionsToWire = ({ fromRevision = 0, history = '' }: WatchOptions) => ({

@@ -42,8 +42,9 @@ async function compareAgents(
   return reference;
 }
 
-/** Like the streams of HTTP, watches do not report filtering. */
+/** Like the streams of HTTP, watches name a missing permission, but do not say whether it hides a row. */
 const UNARY_GRPC = /^tribune\.[^/]+\/(?!Watch)/;
+const NAMES_MISSING = /^tribune\.[^/]+\/(Instances|List|Watch)\b/;
 
 async function compareWithHttp(
   world: World,
@@ -66,6 +67,9 @@ async function compareWithHttp(
   const isFiltered = overHttp.headers['x-consul-results-filtered-by-acls'] === 'true';
   if (UNARY_GRPC.test(read.name) && isFiltered !== response.body.includes('"filteredByAcls":true'))
     report.add(read.name, 'it reports filtering otherwise than HTTP', who(cell), response, overHttp);
+  const missing = overHttp.headers['x-tribune-missing-permission'];
+  if (missing && NAMES_MISSING.test(read.name) && !response.body.includes(JSON.stringify(missing)))
+    report.add(read.name, 'it does not name the missing permission', who(cell), response, overHttp);
 }
 
 /** Sends every read of gRPC, xDS and Consul's RPC about a tenant, with every token to every agent. */

@@ -63,7 +63,12 @@ export function comparedPart(operation: string, { body }: Response): string {
 }
 
 /** The other headers describe the connection, the source of the response and its age. The index has a check of its own. */
-export const COMPARED_HEADERS = ['content-type', 'x-consul-results-filtered-by-acls', 'x-consul-default-acl-policy'];
+export const COMPARED_HEADERS = [
+  'content-type',
+  'x-consul-results-filtered-by-acls',
+  'x-consul-default-acl-policy',
+  'x-tribune-missing-permission',
+];
 
 /** As in Consul, cached reads of a service's health do not report hidden rows. */
 export const mayLack = ({ replay }: Response, header: string): boolean =>

@@ -18,7 +18,7 @@ import { OPTIONS, REMOTE_CATALOGS } from '../../http/tokens';
 import { CatalogService } from './catalog.service';
 import { nodeMetaOf, onNodesWith, tagsOf, topicsOfNode, topicsOfService, rowSelectionOf } from './query-parameters';
 import { qualifiedRegistration } from './registration-tenant';
-import { importing } from './imports';
+import { aboutService } from './one-service';
 
 @Controller()
 export class CatalogController {
@@ -113,7 +113,7 @@ export class CatalogController {
     return serveDiscovery(
       this.reads,
       call,
-      importing(
+      aboutService(
         name,
         onNodesWith(instances.nodeMeta, (tables) => this.catalog.instances(tables, name, instances, selection())),
       ),

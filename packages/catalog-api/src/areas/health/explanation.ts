@@ -1,6 +1,6 @@
 import { isIPv4 } from 'node:net';
 import { Inject, Injectable } from '@nestjs/common';
-import { VisibleTables, type AccessControl, type Grant } from '@tribune/acl';
+import { missingFor, VisibleTables, type AccessControl, type Grant } from '@tribune/acl';
 import type { AnswerName } from '@tribune/http-api';
 import { entriesIn, isNearestFirstFor } from '@tribune/config-entry';
 import {
@@ -77,6 +77,7 @@ export class Explanation {
         instances.map(({ instance }) => instance),
         near,
       );
+    const missing = missingFor.instances(authorizer, service);
     return {
       isFiltered: visible.hasHidden,
       members: {
@@ -86,6 +87,7 @@ export class Explanation {
           ...(await mapped(instances, (one) => one.json(orderReason?.(one.instance)), run)),
           ...removedInstances(own.tables, authorizer, service),
         ],
+        MissingPermission: missing ?? '',
       },
     };
   }

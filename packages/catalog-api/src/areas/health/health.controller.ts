@@ -22,7 +22,7 @@ import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS } from '../../http/tokens';
 import { Explanation } from './explanation';
 import { HealthService } from './health.service';
-import { importing } from '../catalog/imports';
+import { aboutService } from '../catalog/one-service';
 import { failoverPlaces } from './sameness';
 
 @Controller()
@@ -82,7 +82,7 @@ export class HealthController {
     const selection = rowSelectionOf(call, serviceHealthRecord, this.options);
     const group = groupOf(call);
     if (group === '') {
-      const evaluate = importing(
+      const evaluate = aboutService(
         name,
         onNodesWith(instances.nodeMeta, (tables) => this.health.instances(tables, name, instances, selection())),
       );

@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { toRead, toList } from '@tribune/acl';
+import { missingFor, toRead, toList } from '@tribune/acl';
 import { asksForPast, asksForRestore, indexFrom } from '@tribune/http-api';
 import { chain, Waiting, type Forward } from '@tribune/pipeline';
 import type { Query } from '@tribune/platform/http';
@@ -7,7 +7,7 @@ import { badRequest } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
 import { kvGet, spansNamespaces, type KvOperation } from '@tribune/state-store';
 import { isQualified, localName, NO_NAME, type StoredName } from '@tribune/tenancy';
-import { FILTERED, needs } from '../../http/answers/read-access';
+import { FILTERED, namingMissing, needs, type FindMissing } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { json, type Answering, type Reply } from '../../http/reply';
@@ -144,7 +144,8 @@ const formOf = (query: Query, hasTenants: boolean): typeof asRaw =>
 /** The right to list is needed only with `enable_key_list_policy`. For `?ns=*` it is checked in each namespace. */
 function listing(prefix: StoredName, evaluate: KeyRead['evaluate']): KeyRead {
   const access = spansNamespaces(prefix) ? FILTERED : { ...needs(toList.keys(prefix)), isFiltered: true };
-  return { access, isPrefix: true, evaluate };
+  const findMissing: FindMissing = ({ authorizer }) => missingFor.keys(authorizer, prefix);
+  return { access, isPrefix: true, evaluate: namingMissing(findMissing, evaluate) };
 }
 
 function requireListing(query: Query): void {

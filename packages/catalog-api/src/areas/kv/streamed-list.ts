@@ -1,10 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { missingFor } from '@tribune/acl';
 import type { KvEntry } from '@tribune/model';
 import { hasHiddenRows, rowsFor, type DirectQuery, type GrantedRead } from '@tribune/pipeline';
 import { declareSize, noteBuffer } from '@tribune/platform';
 import { coversKey, frozenTables, spansNamespaces, type ReadTables, type View } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
-import { HIDDEN_ROWS, isToldOfHidden, PUBLIC } from '../../http/answers/read-access';
+import { HIDDEN_ROWS, isToldOfHidden, missingHeaders, PUBLIC } from '../../http/answers/read-access';
 import type { Call } from '../../http/call';
 import { indexHeaders } from '../../http/index-headers';
 import { readOptions } from '../../http/read-options';
@@ -32,8 +33,14 @@ export class StreamedLists {
     const evaluate = async (_tables: ReadTables, read: GrantedRead): Promise<Reply> => {
       const { tables, revision } = this.view;
       const { entries, hasHidden } = await visibleEntries(frozenTables(tables), prefix, read);
-      const isFiltered = hasHidden && isToldOfHidden(read.grant);
-      const headers = [...indexHeaders(revision, read.freshness), ...(isFiltered ? HIDDEN_ROWS : [])];
+      const missing = missingFor.keys(read.grant.authorizer, prefix);
+      // An export must not pass for complete, so a caller that may not learn of hidden keys is told that there can be some.
+      const isFiltered = isToldOfHidden(read.grant) ? hasHidden : missing !== undefined;
+      const headers = [
+        ...indexHeaders(revision, read.freshness),
+        ...missingHeaders(missing),
+        ...(isFiltered ? HIDDEN_ROWS : []),
+      ];
       if (entries.length === 0) return empty(404, headers);
       return stream('application/json', guard.download(call.signal, piecesOf(entries, call.hasTenants)), headers);
     };
@@ -52,14 +59,16 @@ async function visibleEntries(
   const isWide = spansNamespaces(prefix);
   const entries: KvEntry[] = [];
   let examined = 0;
+  let hasUnlisted = false;
   for (const { key } of isWide ? unfiltered.kv.rows() : startingWith(unfiltered, prefix)) {
     const entry = !isWide || coversKey(prefix, key) ? visible.kv.get(key) : undefined;
     if (entry && (!isWide || mayList(read.grant.authorizer, prefix, key))) entries.push(entry);
+    else if (entry) hasUnlisted = true;
     if (!KEYS_PER_TURN.isReachedBy(++examined)) continue;
     examined = 0;
     await new Promise(setImmediate);
   }
-  return { entries, hasHidden: hasHiddenRows(visible) };
+  return { entries, hasHidden: hasUnlisted || hasHiddenRows(visible) };
 }
 
 function* startingWith({ kv }: ReadTables, prefix: StoredName): Generator<KvEntry> {

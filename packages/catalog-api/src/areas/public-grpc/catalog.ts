@@ -1,4 +1,4 @@
-import { may, toRead, type Authorizer, type Grant } from '@tribune/acl';
+import { may, missingFor, toRead, type Authorizer, type Grant } from '@tribune/acl';
 import { mayReadImported, type PeerReads, type RemoteCatalogs } from '@tribune/federation';
 import { decodeJson, serviceQuery, type ServiceQuery } from '@tribune/http-api';
 import { messageOf } from '@tribune/platform';
@@ -47,8 +47,9 @@ import {
   qualify,
   tenantOf,
   type StoredName,
+  type Tenant,
 } from '@tribune/tenancy';
-import { isToldOfHidden } from '../../http/answers/read-access';
+import { isToldOfHidden, type FindMissing } from '../../http/answers/read-access';
 import { nearestFirst } from '../catalog/row-selection';
 import { GATEWAY_TOPICS, gatewaysTo } from '../config-entry/gateways';
 import type { PreparedQueryService } from '../prepared-query/prepared-query.service';
@@ -65,6 +66,7 @@ import { INSTANCES, NODES, SERVICES } from './row-kinds';
 import { meantCheckId } from '../catalog/registration-tenant';
 import { importProjection, sharedInstances } from './shared-instances';
 import { tablesWith } from '../catalog/imports';
+import { missingOf } from '../catalog/one-service';
 
 const VIRTUAL_ADDRESSES: readonly Topic[] = [
   { kind: 'entries', of: VIRTUAL_ADDRESS },
@@ -101,14 +103,15 @@ export class PublicCatalog implements CatalogApi {
   }
 
   listServices(options: ListOptions = {}): Promise<List<ServiceSummary>> {
-    return this.list(options, SERVICES, (tables) =>
+    return this.list(options, SERVICES, 'services', (tables) =>
       [...listServices(tables).value].map(([service, tags]) => ({ service, tags })),
     );
   }
 
   listNodes({ node, ...options }: NodesQuery = {}): Promise<List<Node>> {
-    if (node === undefined) return this.list(options, NODES, (tables) => listNodes(tables).value);
-    const scope = { consistency: options.consistency, tenant: tenantOf(node) };
+    if (node === undefined) return this.list(options, NODES, 'nodes', (tables) => listNodes(tables).value);
+    const findMissing: FindMissing = ({ authorizer }) => missingFor.node(authorizer, node);
+    const scope = { consistency: options.consistency, tenant: tenantOf(node), findMissing };
     return this.collaborators.state.read([{ kind: 'node', node }], scope, ({ nodes }) =>
       [nodes.get(node) ?? []].flat(),
     );
@@ -117,11 +120,13 @@ export class PublicCatalog implements CatalogApi {
   private list<Row>(
     options: ListOptions,
     kind: RowKind<Row>,
+    rows: 'services' | 'nodes',
     query: (tables: ReadTables) => readonly Row[],
   ): Promise<List<Row>> {
     const { state } = this.collaborators;
     const { consistency, tenant = DEFAULT_TENANT } = options;
-    return state.list(options, { kind, read: () => state.read(CATALOG, { consistency, tenant }, query) });
+    const scope = { consistency, tenant, findMissing: missingAmong(rows, tenant) };
+    return state.list(options, { kind, read: () => state.read(CATALOG, scope, query) });
   }
 
   instances(query: InstancesQuery): Promise<List<CheckServiceNode>> {
@@ -134,7 +139,8 @@ export class PublicCatalog implements CatalogApi {
 
   private async found(query: InstancesQuery): Promise<Revisioned<readonly CheckServiceNode[]>> {
     const { service, address, consistency } = query;
-    const scope = { consistency, tenant: service === '' ? (query.tenant ?? DEFAULT_TENANT) : undefined };
+    const tenant = service === '' ? (query.tenant ?? DEFAULT_TENANT) : undefined;
+    const scope = { consistency, tenant, findMissing: tenant ? missingAmong('services', tenant) : missingOf(service) };
     if (service === '' && address === undefined) throw invalidArgument('service', 'is empty, and there is no address');
     if (query.peer !== undefined && query.samenessGroup !== undefined)
       throw invalidArgument('sameness_group', 'and peer exclude one another');
@@ -234,6 +240,7 @@ export class PublicCatalog implements CatalogApi {
     yield* this.collaborators.state.watch(
       watchName(service, { connect, kind, tenant }),
       project,
+      kind ? missingAmong('services', tenant) : missingOf(service),
       { ...options, tenant: kind ? tenant : tenantOf(service) },
       signal,
     );
@@ -246,6 +253,7 @@ export class PublicCatalog implements CatalogApi {
     yield* this.collaborators.state.watch(
       qualify(tenant, 'service-names'),
       (rules) => serviceNameProjection(rules, tenant),
+      missingAmong('services', tenant),
       { ...options, tenant },
       signal,
     );
@@ -256,7 +264,15 @@ export class PublicCatalog implements CatalogApi {
     signal: AbortSignal,
   ): Watch<NodesWatchEvent> {
     const name = node === undefined ? inPartition(tenant.partition, 'node-rows') : `node-row/${node.toLowerCase()}`;
-    yield* this.collaborators.state.watch(name, (rules) => nodeProjection(rules, node, tenant), options, signal);
+    const findMissing: FindMissing =
+      node === undefined ? missingAmong('nodes', tenant) : ({ authorizer }) => missingFor.node(authorizer, node);
+    yield* this.collaborators.state.watch(
+      name,
+      (rules) => nodeProjection(rules, node, tenant),
+      findMissing,
+      options,
+      signal,
+    );
   }
 
   private async imported(query: InstancesQuery, peer: string): Promise<Revisioned<readonly CheckServiceNode[]>> {
@@ -284,6 +300,11 @@ export class PublicCatalog implements CatalogApi {
     return { revision };
   }
 }
+
+const missingAmong =
+  (rows: 'services' | 'nodes', tenant: Tenant): FindMissing =>
+  ({ authorizer }) =>
+    missingFor[rows](authorizer, tenant);
 
 /** The parts of the tenant that the JSON does not name are those of the call. */
 function serviceFrom(json: string, isOn: boolean, { partition, namespace } = DEFAULT_TENANT): ServiceQuery {

@@ -1,4 +1,4 @@
-import { toList, toRead } from '@tribune/acl';
+import { missingFor, toList, toRead } from '@tribune/acl';
 import { VERSIONS, VERSIONS_MAX } from '@tribune/http-api';
 import type { KvEntry } from '@tribune/model';
 import {
@@ -37,6 +37,7 @@ import {
 } from '@tribune/state-store';
 import { localName, type StoredName } from '@tribune/tenancy';
 import { actionOf } from '../journal/action';
+import type { FindMissing } from '../../http/answers/read-access';
 import type { Reader } from '../history/row-journal';
 import { entryAfter, type RowVersion } from '../history/row-version';
 import type { KeyHistory } from '../kv/history/key-history';
@@ -116,9 +117,10 @@ export class PublicKv implements KvApi {
     query: (tables: ReadTables) => readonly Row[],
   ): Promise<List<Row>> {
     const { state } = this.collaborators;
-    const { prefix } = request;
+    const { prefix, consistency } = request;
+    const findMissing: FindMissing = ({ authorizer }) => missingFor.keys(authorizer, prefix);
     const read = (past?: ReadTables): Promise<List<Row>> =>
-      state.readKeys(prefix, request, query, toList.keys(prefix), past);
+      state.readKeys(prefix, { consistency, findMissing }, query, toList.keys(prefix), past);
     return state.list(request, { kind, read, readAt: async (revision) => read(await this.keysAt(prefix, revision)) });
   }
 

@@ -1,4 +1,4 @@
-import type { Authorizer, Grant, Requirement } from '@tribune/acl';
+import { missingFor, type Authorizer, type Grant, type Requirement } from '@tribune/acl';
 import {
   hasHiddenRows,
   LINEARIZABLE,
@@ -27,7 +27,7 @@ import type { KvEntry } from '@tribune/model';
 import type { Committed, LeaderWatch, StateError, Writes } from '@tribune/replica';
 import { needsLeaderFor, resumptionStart, type Command, type ReadTables } from '@tribune/state-store';
 import { DEFAULT_TENANT, tenantOf, type StoredName } from '@tribune/tenancy';
-import { isToldOfHidden } from '../../http/answers/read-access';
+import { isToldOfHidden, type FindMissing } from '../../http/answers/read-access';
 import { watcherOf } from '../kv/watchers/watching-clients';
 import type { Projection } from '../../watch/projections/projection';
 import { watchSubject } from '../../watch/watch-subject';
@@ -53,6 +53,12 @@ interface Followed<Item, Key> {
   /** What the keys begin with, if it is about keys. */
   readonly keys?: StoredName;
   readonly requires?: Requirement;
+  readonly findMissing: FindMissing;
+}
+
+/** What a list covers. */
+export interface Listed {
+  readonly findMissing?: FindMissing | undefined;
 }
 
 /** The reads, writes and watches of one call: the same as for HTTP, with the errors of gRPC. */
@@ -69,24 +75,24 @@ export class PublicState {
   /** The query runs on the rows that the token may read. With a tenant, its lists have only the rows of that tenant. */
   read<T>(
     topics: readonly Topic[],
-    { consistency, tenant }: ReadOptions & InTenant,
+    { consistency, tenant, findMissing }: ReadOptions & InTenant & Listed,
     query: (tables: ReadTables, grant: Grant) => T,
   ): Promise<Revisioned<T>> {
     const scope = { topics, tenant, crossesTenants: !tenant, access: { isFiltered: true } };
-    return this.evaluate(scope, query, consistency === 'stale');
+    return this.evaluate(scope, query, consistency === 'stale', { findMissing });
   }
 
   /** The same for keys that begin like this, with the values that this client gets. `past` replaces the current state. */
   readKeys<T>(
     prefix: StoredName,
-    { consistency }: ReadOptions,
+    { consistency, findMissing }: ReadOptions & Listed,
     query: (tables: ReadTables) => T,
     requires: Requirement,
     past?: ReadTables,
   ): Promise<Revisioned<T>> {
     const topics = [{ kind: 'kvPrefix', prefix } as const, ...stagedTopics(this.caller.origin.node, prefix)];
     const scope = { topics, keys: prefix, tenant: tenantOf(prefix), access: { requires, isFiltered: true } };
-    return this.evaluate(scope, query, consistency === 'stale', past);
+    return this.evaluate(scope, query, consistency === 'stale', { past, findMissing });
   }
 
   /** The query gets all rows, and must check itself what the token may read. */
@@ -152,12 +158,14 @@ export class PublicState {
     scope: Omit<DirectQuery<never>, 'evaluate'>,
     query: (tables: ReadTables, grant: Grant) => T,
     isStale: boolean,
-    past?: ReadTables,
+    { past, findMissing }: Listed & { readonly past?: ReadTables | undefined } = {},
   ): Promise<Revisioned<T>> {
     const { view } = this.collaborators.watches;
     const evaluate: DirectQuery<Revisioned<T>>['evaluate'] = (current, read) => {
       const tables = past ? rowsFor(read)(past) : current;
-      const result = { revision: view.revision, value: query(tables, read.grant) };
+      const [revision, value] = [view.revision, query(tables, read.grant)];
+      const missingPermission = findMissing?.(read.grant);
+      const result = missingPermission ? { revision, value, missingPermission } : { revision, value };
       return hasHiddenRows(tables) && isToldOfHidden(read.grant) ? { ...result, isFiltered: true } : result;
     };
     return withApiErrors(() => this.call.read({ ...scope, evaluate }, isStale ? this.stale : LINEARIZABLE));
@@ -180,12 +188,13 @@ export class PublicState {
   watch<Item, Key>(
     name: string,
     project: (rules: Authorizer, grant: Grant) => Projection<Item, Key>,
+    findMissing: FindMissing,
     options: WatchOptions & InTenant,
     signal: AbortSignal,
   ): AsyncGenerator<WatchEvent<Item, Key>> {
     const { watches } = this.collaborators;
     return this.follow(
-      { open: (grant) => watches.rows(name, grant.authorizer, (rules) => project(rules, grant)) },
+      { open: (grant) => watches.rows(name, grant.authorizer, (rules) => project(rules, grant)), findMissing },
       options,
       signal,
     );
@@ -202,7 +211,8 @@ export class PublicState {
     const { node, address } = this.caller.origin;
     const open = ({ accessor, authorizer }: Grant) =>
       watchedKeys(watches, prefix, authorizer, { node, address, accessor }, exact);
-    return this.follow({ open, keys: prefix, requires }, { ...options, tenant: tenantOf(prefix) }, signal);
+    const findMissing: FindMissing = ({ authorizer }) => missingFor[exact ? 'key' : 'keys'](authorizer, prefix);
+    return this.follow({ open, keys: prefix, requires, findMissing }, { ...options, tenant: tenantOf(prefix) }, signal);
   }
 
   private async *follow<Item, Key>(
@@ -237,11 +247,12 @@ export class PublicState {
       const { history, fromRevision } = await this.startOf(followed, guard.grant, options, either);
       const { subject, release } = await withApiErrors(() => followed.open(guard.grant));
       try {
+        const missingPermission = followed.findMissing(guard.grant);
         if (fromRevision > 0) await subject.recall(fromRevision);
         // One write can wake thousands of watches, so this loop saves them the further generator of `guard.stream`.
         for await (const event of watchSubject(subject, fromRevision, either)) {
           if (failure || guard.allowsOutput() !== true) break;
-          yield { ...event, history };
+          yield missingPermission ? { ...event, history, missingPermission } : { ...event, history };
         }
         if (failure) throw new ApiError({ code: 'UNAVAILABLE' }, failure.message, { cause: failure });
       } finally {

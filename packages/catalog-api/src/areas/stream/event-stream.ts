@@ -1,3 +1,4 @@
+import type { MissingPermission } from '@tribune/acl';
 import type { Page, Reach, Subject } from '../../watch/subject';
 import type { Watched } from '../../watch/watches';
 import { changeEvent, changeText, EVENT_CHARS, idEvent, resetEvent, snapshotEvents } from './event-text';
@@ -9,6 +10,7 @@ type AnySubject = Subject<unknown, unknown>;
 export interface OpenTopic {
   readonly topic: Topic;
   readonly watched: Watched<AnySubject>;
+  readonly missing?: MissingPermission;
 }
 
 /** How far a stream is in one topic. */
@@ -81,7 +83,7 @@ export class EventStream {
     this.idFrom = Math.max(this.idFrom, revision);
     const isComplete = this.places.every(({ seen }) => seen === revision);
     if (isComplete) this.lastId = revision;
-    this.parts = snapshotEvents(place.topic, snapshot, isComplete);
+    this.parts = snapshotEvents(place.topic, snapshot, isComplete, place.missing);
     return this.next();
   }
 
@@ -139,4 +141,4 @@ export class EventStream {
 }
 
 const placesOf = (topics: readonly OpenTopic[], seen: number | undefined): readonly Place[] =>
-  topics.map(({ topic, watched }) => ({ topic, watched, seen }));
+  topics.map(({ topic, watched, missing }) => ({ topic, watched, missing, seen }));

@@ -155,7 +155,12 @@ export class EventStreams {
     const reader = { node, address, accessor };
     const opened: OpenTopic[] = [];
     try {
-      for (const topic of topics) opened.push({ topic, watched: await topic.open(parts, authorizer, reader) });
+      for (const topic of topics)
+        opened.push({
+          topic,
+          missing: topic.missing?.(authorizer),
+          watched: await topic.open(parts, authorizer, reader),
+        });
     } catch (error) {
       for (const { watched } of opened) watched.release();
       throw refused(error);

@@ -1,3 +1,4 @@
+import type { MissingPermission } from '@tribune/acl';
 import { encodeString } from '@tribune/http-api';
 import { declareSize } from '@tribune/platform';
 import type { Change } from '../../watch/change-log';
@@ -30,8 +31,10 @@ export function* snapshotEvents(
   topic: Topic,
   { revision, items }: Snapshot<unknown>,
   hasId: boolean,
+  missing?: MissingPermission,
 ): Generator<string> {
-  const head = `{"Topic":${encodeString(topic.name)},"Revision":${revision},"Rows":[`;
+  const lack = missing ? `"MissingPermission":"${missing}",` : '';
+  const head = `{"Topic":${encodeString(topic.name)},"Revision":${revision},${lack}"Rows":[`;
   let rows = '';
   for (const item of items) {
     const text = topic.rowText(item);

@@ -1,4 +1,11 @@
-import { serverSecret, toList, type Authorizer, type Requirement } from '@tribune/acl';
+import {
+  missingFor,
+  serverSecret,
+  toList,
+  type Authorizer,
+  type MissingPermission,
+  type Requirement,
+} from '@tribune/acl';
 import { encodeJson, encodeString, instanceRecord, nodeRecord } from '@tribune/http-api';
 import type { Clock, Logger } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
@@ -43,6 +50,8 @@ export interface Topic<Item = unknown, Key = unknown> {
   readonly requires?: Requirement;
   /** It is about all keys that begin with this. */
   readonly keyPrefix?: StoredName;
+  /** Returns the permission that these rules lack for the whole topic. */
+  missing?(rules: Authorizer): MissingPermission;
   open(collaborators: TopicCollaborators, rules: Authorizer, reader: KeyReader): Opened<Item, Key>;
   /** JSON. */
   rowText(item: Item): string;
@@ -75,8 +84,12 @@ function topicNamed(topic: string, call: Call): Topic {
   const colon = topic.indexOf(':');
   const kind = colon < 0 ? topic : topic.slice(0, colon + 1);
   const name = colon < 0 ? '' : topic.slice(colon + 1);
-  if (kind === 'services') return summaries(topic, serviceSummaries, call);
-  if (kind === 'nodes') return summaries(topic, nodeSummaries, call);
+  if (kind === 'services')
+    return { ...summaries(topic, serviceSummaries, call), missing: (rules) => missingFor.services(rules, tenant) };
+  if (kind === 'nodes') {
+    const missing: Topic['missing'] = (rules) => missingFor.nodes(rules, tenant) ?? missingFor.onNodes(rules, tenant);
+    return { ...summaries(topic, nodeSummaries, call), missing };
+  }
   if (kind === 'events') return events(call);
   if (kind === 'kv:') return keys(topic, call.qualify(name), hasTenants);
   if (kind !== 'service:' && kind !== 'node:')
@@ -132,6 +145,7 @@ const keys = (topic: string, prefix: StoredName, hasTenants: boolean): Topic<KvE
   // Only with `enable_key_list_policy`. For `*`, every namespace must allow it.
   requires: toList.keys(prefix),
   keyPrefix: prefix,
+  missing: (rules) => missingFor.keys(rules, prefix),
   open: ({ watches }, rules, reader) => watchedKeys(watches, prefix, rules, reader),
   rowText: (entry) => encodeKvEntry(entry, false, hasTenants),
   keyText: (key) => removedText(tenantOf(prefix), 'Key', key),
@@ -139,6 +153,7 @@ const keys = (topic: string, prefix: StoredName, hasTenants: boolean): Topic<KvE
 
 const instances = (topic: string, service: StoredName, hasTenants: boolean): Topic<CheckServiceNode, InstanceKey> => ({
   name: topic,
+  missing: (rules) => missingFor.instances(rules, service),
   open: ({ watches }, rules) =>
     watches.rows(`service/${service.toLowerCase()}`, rules, (own) => instanceProjection(service, false, own)),
   rowText: (instance) => healthRows.encode(instance, false, hasTenants),
@@ -149,6 +164,7 @@ const MEMBERS = { nodes: 'Node', services: 'Service', checks: 'Check' } as const
 
 const onNode = (topic: string, node: StoredName, { tenant, hasTenants }: Call): Topic<RowOnNode, RowOnNodeKey> => ({
   name: topic,
+  missing: (rules) => missingFor.node(rules, node) ?? missingFor.onNodes(rules, tenant),
   open: ({ watches }, rules) =>
     watches.rows(subjectName(watches, tenant, `on-node/${node.toLowerCase()}`), rules, (own) =>
       onNodeProjection(node, own, tenant),

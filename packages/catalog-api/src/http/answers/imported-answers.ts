@@ -1,4 +1,4 @@
-import { forbidden, type Grant } from '@tribune/acl';
+import { forbidden, UNLIMITED, type Grant } from '@tribune/acl';
 import { importedNames, importedTables, mayReadImported, ofPeer } from '@tribune/federation';
 import { encodeJson, parseJson, writeIndented } from '@tribune/http-api';
 import { PEER_EXPORTS } from '@tribune/model';
@@ -31,7 +31,8 @@ const queryOfPeer =
       index,
       watch,
     } = importedTables(tables, peer, call.tail === '' ? call.tenant : call.qualify(call.tail));
-    const found = evaluate(imported, grant);
+    // The guard has decided for all rows, and tokens with different rules share the response.
+    const found = evaluate(imported, { ...grant, authorizer: UNLIMITED });
     return { ...found, index, watch, content: namedByPeer(found.content, call.query.get('peer')) };
   };
 

@@ -1,4 +1,4 @@
-import { ANONYMOUS_ACCESSOR, type Grant, type Requirement } from '@tribune/acl';
+import { ANONYMOUS_ACCESSOR, type Grant, type MissingPermission, type Requirement } from '@tribune/acl';
 import type { ReadAccess } from '@tribune/pipeline';
 import type { ReadTables } from '@tribune/state-store';
 import type { Evaluated } from './content';
@@ -18,3 +18,17 @@ export const HIDDEN_ROWS: readonly string[] = ['X-Consul-Results-Filtered-By-Acl
 export const isToldOfHidden = ({ accessor }: Grant): boolean => accessor !== ANONYMOUS_ACCESSOR;
 
 export type Evaluate = (tables: ReadTables, grant: Grant) => Evaluated;
+
+/** Returns the permission that a token lacks for the whole of a list. */
+export type FindMissing = (grant: Grant) => MissingPermission;
+
+/** Every caller gets this header, because it depends only on the caller's own rules. */
+export const missingHeaders = (missing: MissingPermission): readonly string[] =>
+  missing ? ['X-Tribune-Missing-Permission', missing] : [];
+
+export const namingMissing =
+  (findMissing: FindMissing, evaluate: Evaluate): Evaluate =>
+  (tables, grant) => {
+    const [found, missing] = [evaluate(tables, grant), findMissing(grant)];
+    return missing ? { ...found, headers: [...(found.headers ?? []), ...missingHeaders(missing)] } : found;
+  };

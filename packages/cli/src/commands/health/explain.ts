@@ -57,16 +57,23 @@ export const healthExplain = command({
   },
 });
 
-function textFor({ Instances, DNS, ResultsFilteredByACLs }: Explanation): string {
+/** The anonymous token is not told whether instances are hidden, but what it lacks. Agents of 0.6.0 name no permission. */
+function hiddenText({ ResultsFilteredByACLs, MissingPermission }: Explanation): string | undefined {
+  if (!MissingPermission) return ResultsFilteredByACLs ? HIDDEN : undefined;
+  const nodes = MissingPermission.endsWith('; all') ? 'all nodes' : 'some nodes';
+  const lack = MissingPermission.startsWith('service:') ? 'service:read for it' : `node:read for ${nodes}`;
+  return `This service ${ResultsFilteredByACLs ? 'has' : 'may have'} instances that your token may not read. The token lacks ${lack}.`;
+}
+
+function textFor(explanation: Explanation): string {
+  const { Instances, DNS } = explanation;
+  const hidden = hiddenText(explanation);
   const table = columns([
     ['Node', 'ID', 'Address', 'HTTP', '?passing', 'gRPC', 'DNS', 'Why'],
     ...Instances.flatMap(rowsOf),
   ]);
-  const remarks = [
-    ...(DNS?.Limits ?? []).map((limit) => `${DNS!.Name}: ${limit}.`),
-    ...(ResultsFilteredByACLs ? [HIDDEN] : []),
-  ];
-  if (Instances.length === 0 && ResultsFilteredByACLs) return HIDDEN;
+  const remarks = [...(DNS?.Limits ?? []).map((limit) => `${DNS!.Name}: ${limit}.`), ...(hidden ? [hidden] : [])];
+  if (Instances.length === 0 && hidden) return hidden;
   const found = Instances.length === 0 ? 'No instance of this service is registered.' : table;
   return remarks.length === 0 ? found : `${found}\n\n${remarks.join('\n')}`;
 }

@@ -182,6 +182,8 @@ export interface ListServicesResponse {
   readonly nextPageToken: string;
   /** The number of items on all pages. It is set only with a `page_size`. */
   readonly totalSize: number;
+  /** The token lacks this permission for some possible items, such as `node:read`. With `; all`, it can see none. */
+  readonly missingPermission?: string;
 }
 
 export interface ListNodesRequest {
@@ -204,6 +206,8 @@ export interface ListNodesResponse {
   readonly nextPageToken: string;
   /** The number of items on all pages. It is set only with a `page_size`. */
   readonly totalSize: number;
+  /** The token lacks this permission for some possible items, such as `node:read`. With `; all`, it can see none. */
+  readonly missingPermission?: string;
 }
 
 export interface InstancesRequest {
@@ -248,6 +252,8 @@ export interface InstancesResponse {
   readonly nextPageToken: string;
   /** The number of items on all pages. It is set only with a `page_size`. */
   readonly totalSize: number;
+  /** The token lacks this permission for some possible items, such as `node:read`. With `; all`, it can see none. */
+  readonly missingPermission?: string;
 }
 
 export interface ExecuteQueryRequest {
@@ -332,6 +338,8 @@ export interface WatchEvent {
   readonly delta?: WatchEventDelta;
   /** Pass it in the request to resume. */
   readonly history: string;
+  /** The token lacks this permission for some possible items, such as `node:read`. With `; all`, it can see none. */
+  readonly missingPermission?: string;
 }
 
 export interface WatchEventSnapshot {
@@ -376,6 +384,8 @@ export interface WatchServicesEvent {
   /** As in WatchEvent.Snapshot. */
   readonly more: boolean;
   readonly history: string;
+  /** The token lacks this permission for some possible items, such as `node:read`. With `; all`, it can see none. */
+  readonly missingPermission?: string;
 }
 
 export interface WatchNodesRequest {
@@ -399,4 +409,6 @@ export interface WatchNodesEvent {
   /** As in WatchEvent.Snapshot. */
   readonly more: boolean;
   readonly history: string;
+  /** The token lacks this permission for some possible items, such as `node:read`. With `; all`, it can see none. */
+  readonly missingPermission?: string;
 }

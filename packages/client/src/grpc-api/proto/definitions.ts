@@ -146,12 +146,19 @@ export const DEFINITIONS: object = {
                   fields: { service: { type: 'string', id: 1 }, tags: { rule: 'repeated', type: 'string', id: 2 } },
                 },
                 ListServicesResponse: {
+                  oneofs: { _missingPermission: { oneof: ['missingPermission'] } },
                   fields: {
                     revision: { type: 'uint64', id: 1 },
                     services: { rule: 'repeated', type: 'ServiceSummary', id: 2 },
                     filteredByAcls: { type: 'bool', id: 3, protoName: 'filtered_by_acls' },
                     nextPageToken: { type: 'string', id: 4, protoName: 'next_page_token' },
                     totalSize: { type: 'uint32', id: 5, protoName: 'total_size' },
+                    missingPermission: {
+                      type: 'string',
+                      id: 6,
+                      protoName: 'missing_permission',
+                      options: { proto3_optional: true },
+                    },
                   },
                 },
                 ListNodesRequest: {
@@ -164,12 +171,19 @@ export const DEFINITIONS: object = {
                   },
                 },
                 ListNodesResponse: {
+                  oneofs: { _missingPermission: { oneof: ['missingPermission'] } },
                   fields: {
                     revision: { type: 'uint64', id: 1 },
                     nodes: { rule: 'repeated', type: 'Node', id: 2 },
                     filteredByAcls: { type: 'bool', id: 3, protoName: 'filtered_by_acls' },
                     nextPageToken: { type: 'string', id: 4, protoName: 'next_page_token' },
                     totalSize: { type: 'uint32', id: 5, protoName: 'total_size' },
+                    missingPermission: {
+                      type: 'string',
+                      id: 6,
+                      protoName: 'missing_permission',
+                      options: { proto3_optional: true },
+                    },
                   },
                 },
                 InstancesRequest: {
@@ -192,12 +206,19 @@ export const DEFINITIONS: object = {
                   },
                 },
                 InstancesResponse: {
+                  oneofs: { _missingPermission: { oneof: ['missingPermission'] } },
                   fields: {
                     revision: { type: 'uint64', id: 1 },
                     instances: { rule: 'repeated', type: 'Instance', id: 2 },
                     filteredByAcls: { type: 'bool', id: 3, protoName: 'filtered_by_acls' },
                     nextPageToken: { type: 'string', id: 4, protoName: 'next_page_token' },
                     totalSize: { type: 'uint32', id: 5, protoName: 'total_size' },
+                    missingPermission: {
+                      type: 'string',
+                      id: 6,
+                      protoName: 'missing_permission',
+                      options: { proto3_optional: true },
+                    },
                   },
                 },
                 ExecuteQueryRequest: {
@@ -250,11 +271,20 @@ export const DEFINITIONS: object = {
                   },
                 },
                 WatchEvent: {
-                  oneofs: { event: { oneof: ['snapshot', 'delta'] } },
+                  oneofs: {
+                    event: { oneof: ['snapshot', 'delta'] },
+                    _missingPermission: { oneof: ['missingPermission'] },
+                  },
                   fields: {
                     snapshot: { type: 'Snapshot', id: 1 },
                     delta: { type: 'Delta', id: 2 },
                     history: { type: 'string', id: 3 },
+                    missingPermission: {
+                      type: 'string',
+                      id: 4,
+                      protoName: 'missing_permission',
+                      options: { proto3_optional: true },
+                    },
                   },
                   nested: {
                     Snapshot: {
@@ -291,6 +321,7 @@ export const DEFINITIONS: object = {
                   },
                 },
                 WatchServicesEvent: {
+                  oneofs: { _missingPermission: { oneof: ['missingPermission'] } },
                   fields: {
                     revision: { type: 'uint64', id: 1 },
                     snapshot: { type: 'bool', id: 2 },
@@ -298,6 +329,12 @@ export const DEFINITIONS: object = {
                     removals: { rule: 'repeated', type: 'string', id: 4 },
                     more: { type: 'bool', id: 5 },
                     history: { type: 'string', id: 6 },
+                    missingPermission: {
+                      type: 'string',
+                      id: 7,
+                      protoName: 'missing_permission',
+                      options: { proto3_optional: true },
+                    },
                   },
                 },
                 WatchNodesRequest: {
@@ -310,6 +347,7 @@ export const DEFINITIONS: object = {
                   },
                 },
                 WatchNodesEvent: {
+                  oneofs: { _missingPermission: { oneof: ['missingPermission'] } },
                   fields: {
                     revision: { type: 'uint64', id: 1 },
                     snapshot: { type: 'bool', id: 2 },
@@ -317,6 +355,12 @@ export const DEFINITIONS: object = {
                     removals: { rule: 'repeated', type: 'string', id: 4 },
                     more: { type: 'bool', id: 5 },
                     history: { type: 'string', id: 6 },
+                    missingPermission: {
+                      type: 'string',
+                      id: 7,
+                      protoName: 'missing_permission',
+                      options: { proto3_optional: true },
+                    },
                   },
                 },
               },
@@ -421,6 +465,7 @@ export const DEFINITIONS: object = {
                   },
                 },
                 ListResponse: {
+                  oneofs: { _missingPermission: { oneof: ['missingPermission'] } },
                   fields: {
                     revision: { type: 'uint64', id: 1 },
                     entries: { rule: 'repeated', type: 'Entry', id: 2 },
@@ -428,6 +473,12 @@ export const DEFINITIONS: object = {
                     filteredByAcls: { type: 'bool', id: 4, protoName: 'filtered_by_acls' },
                     nextPageToken: { type: 'string', id: 5, protoName: 'next_page_token' },
                     totalSize: { type: 'uint32', id: 6, protoName: 'total_size' },
+                    missingPermission: {
+                      type: 'string',
+                      id: 7,
+                      protoName: 'missing_permission',
+                      options: { proto3_optional: true },
+                    },
                   },
                 },
                 TxnRequest: {
@@ -486,11 +537,20 @@ export const DEFINITIONS: object = {
                   },
                 },
                 WatchEvent: {
-                  oneofs: { event: { oneof: ['snapshot', 'delta'] } },
+                  oneofs: {
+                    event: { oneof: ['snapshot', 'delta'] },
+                    _missingPermission: { oneof: ['missingPermission'] },
+                  },
                   fields: {
                     snapshot: { type: 'Snapshot', id: 1 },
                     delta: { type: 'Delta', id: 2 },
                     history: { type: 'string', id: 3 },
+                    missingPermission: {
+                      type: 'string',
+                      id: 4,
+                      protoName: 'missing_permission',
+                      options: { proto3_optional: true },
+                    },
                   },
                   nested: {
                     Snapshot: {

@@ -142,6 +142,8 @@ export interface ListResponse {
   readonly nextPageToken: string;
   /** The number of items on all pages. It is set only with a `page_size`. */
   readonly totalSize: number;
+  /** The token lacks this permission for some possible items, such as `node:read`. With `; all`, it can see none. */
+  readonly missingPermission?: string;
 }
 
 export interface TxnRequest {
@@ -210,6 +212,8 @@ export interface WatchEvent {
   readonly delta?: WatchEventDelta;
   /** Pass it in the request to resume. */
   readonly history: string;
+  /** The token lacks this permission for some possible items, such as `node:read`. With `; all`, it can see none. */
+  readonly missingPermission?: string;
 }
 
 export interface WatchEventSnapshot {

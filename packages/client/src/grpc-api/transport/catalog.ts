@@ -10,7 +10,11 @@ export const catalogCalls = (catalog: Calls<'catalog'>, own: string | undefined)
     refuseNear(query);
     const { passing: passingOnly = true, tags, datacenter, signal } = query;
     const request = { service, passingOnly, tags, datacenter: datacenter || own };
-    return (await catalog.send('instances', request, { signal, tenant: query })).instances.map(instanceFrom);
+    const { instances, filteredByAcls, missingPermission } = await catalog.send('instances', request, {
+      signal,
+      tenant: query,
+    });
+    return { rows: instances.map(instanceFrom), isFiltered: filteredByAcls, missingPermission };
   },
   watch(service, query) {
     const events = catalog.watch('watch', { service, datacenter: query.datacenter || own }, { tenant: query });

@@ -13,7 +13,10 @@ export const keyCalls = (kv: Calls<'kv'>): KeyCalls => ({
     const { entry } = await kv.send('get', { key }, { signal });
     return entry ? entryFrom(entry) : undefined;
   },
-  list: async (prefix, signal) => (await kv.send('list', { prefix }, { signal })).entries.map(entryFrom),
+  async list(prefix, signal) {
+    const { entries, filteredByAcls, missingPermission } = await kv.send('list', { prefix }, { signal });
+    return { rows: entries.map(entryFrom), isFiltered: filteredByAcls, missingPermission };
+  },
   keys: async (prefix, signal) => [...(await kv.send('list', { prefix, keysOnly: true }, { signal })).keys],
   async set(key, value, { flags, cas, session: acquire }) {
     checkPathKey(key);
@@ -37,7 +40,7 @@ export function oneKeyCalls(kv: Calls<'kv'>): KeyCalls {
   const calls = keyCalls(kv);
   return {
     ...calls,
-    list: async (key, signal) => [(await calls.get(key, signal)) ?? []].flat(),
+    list: async (key, signal) => ({ rows: [(await calls.get(key, signal)) ?? []].flat() }),
     watch: (key, signal) => mirror(kv.watch('watch', { prefix: key, exact: true }), changeOf, signal),
   };
 }

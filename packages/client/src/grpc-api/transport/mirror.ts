@@ -1,4 +1,4 @@
-import type { OpenWatch } from '../../transport/transport';
+import type { Listing, OpenWatch } from '../../transport/transport';
 
 /** What one message of a watch changes. The keys sort as the rows do over HTTP. */
 export interface Change<Row> {
@@ -8,13 +8,15 @@ export interface Change<Row> {
 }
 
 /** Returns a watch of whole lists. It applies the events as they arrive, so a slow reader gets only the newest list. */
-export function mirror<Message, Row>(
+export function mirror<Message extends { readonly missingPermission?: string }, Row>(
   open: (signal: AbortSignal) => AsyncIterable<readonly Message[]>,
   changeOf: (message: Message) => Change<Row>,
   outer: AbortSignal | undefined,
-): OpenWatch<Row[]> {
+): OpenWatch<Listing<Row>> {
   const rows = new Map<string, Row>();
+  let missingPermission: string | undefined;
   const apply = (event: readonly Message[]): void => {
+    ({ missingPermission } = event[0]!);
     const changes = event.map(changeOf);
     if (changes[0]!.isSnapshot) rows.clear();
     for (const { upserts, removals } of changes) {
@@ -23,7 +25,8 @@ export function mirror<Message, Row>(
     }
   };
   return async function* () {
-    for await (const _ of coalesced(open, apply, outer)) yield [...rows.keys()].sort().map((key) => rows.get(key)!);
+    for await (const _ of coalesced(open, apply, outer))
+      yield { rows: [...rows.keys()].sort().map((key) => rows.get(key)!), missingPermission };
   };
 }
 

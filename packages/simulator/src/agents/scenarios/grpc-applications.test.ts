@@ -203,6 +203,21 @@ async function checkPages(cluster: Cluster): Promise<void> {
   expect(await a.call('catalog.Instances', rest)).toMatchObject({ code: status.UNAUTHENTICATED });
 }
 
+async function checkMissingPermissions(cluster: Cluster): Promise<void> {
+  for (const agent of [cluster.servers[0], cluster.clientAgents[0]])
+    for (const token of ['', TOKENS.stranger, TOKENS.operator]) {
+      const { call, open } = applicationAt(cluster, agent, token);
+      const request = { service: 'paged', prefix: 'p/' };
+      const watches = ['catalog.Watch', 'kv.Watch'].map((name) => open(name, request));
+      await cluster.until('the snapshots', () => watches.every(({ messages }) => messages.length > 0));
+      const lists = [await call('catalog.Instances', request), await call('kv.List', request)];
+      const expected = token === TOKENS.operator ? [undefined, undefined] : ['service:read; all', 'key:read'];
+      for (const responses of [lists, watches.map(({ messages }) => messages[0])])
+        expect(responses.map(({ missingPermission }) => missingPermission)).toEqual(expected);
+      for (const { cancel } of watches) cancel();
+    }
+}
+
 /** `fail` takes the leader away from an agent, and returns what gives it back. */
 async function checkOutage(cluster: Cluster, agent: SimAgent, fail: () => () => unknown): Promise<void> {
   const [here, elsewhere] = [applicationAt(cluster, agent), applicationAt(cluster, await cluster.leader())];
@@ -245,6 +260,7 @@ test.each([{}, { layout: 'apart' }] as const)('an application needs only gRPC: %
   withCluster({ seed: 1, clientAgents: 1, ...options }, async (cluster) => {
     await checkLocks(cluster);
     await checkPages(cluster);
+    await checkMissingPermissions(cluster);
     const leader = await cluster.leader();
     const follower = cluster.servers.find((server) => server !== leader)!;
     await checkHolds(cluster);

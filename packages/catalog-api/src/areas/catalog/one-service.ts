@@ -1,0 +1,14 @@
+import { missingFor } from '@tribune/acl';
+import type { StoredName } from '@tribune/tenancy';
+import { namingMissing, type Evaluate, type FindMissing } from '../../http/answers/read-access';
+import { importing, mayImport } from './imports';
+
+/** A token that may import the service lacks nothing, because it sees all that is exported. */
+export const missingOf =
+  (service: StoredName): FindMissing =>
+  (grant) =>
+    mayImport(grant, service) ? undefined : missingFor.instances(grant.authorizer, service);
+
+/** Makes a query about one service follow the exports, and name the permission that its token lacks. */
+export const aboutService = (service: StoredName, evaluate: Evaluate): Evaluate =>
+  namingMissing(missingOf(service), importing(service, evaluate));
