@@ -6,6 +6,7 @@ import { jsonOf, textOf } from './harness/ask';
 import { FederatedDatacenter, MANAGEMENT } from './harness/federated-datacenter';
 
 const SECRET = '99999999-1111-2222-3333-444444444444';
+const REPLICATED = { source: 'dc1', lastSuccess: '2020-01-01T00:00:00Z' };
 
 interface Token {
   readonly AccessorID: string;
@@ -218,6 +219,30 @@ test('the status tells how far it is', async () => {
   expect(status.ReplicatedIndex).toBeGreaterThan(1);
   expect(Date.parse(status.LastSuccess as string)).toBeGreaterThan(Date.now() - 600_000);
   expect(jsonOf(await primary.ask('GET /v1/acl/replication'))).toMatchObject({ Enabled: false, SourceDatacenter: '' });
+});
+
+const OWN_ENTRY = { kind: 'service-defaults', name: 'own', value: '{"Kind":"service-defaults","Name":"own"}' };
+const entry = (kind, name, value) => ({ kind, name, value: JSON.stringify(value) });
+
+test.each([
+  ['nothing', false, () => []],
+  ['an entry', true, () => [OWN_ENTRY]],
+  ['a namespace', true, () => [entry('namespace', 'shop', { ID: '1', Name: 'shop' })]],
+  ['the status of 0.6.0', false, () => [OWN_ENTRY, entry('replication-status', 'primary', REPLICATED)]],
+  ['copies from Consul', false, () => [OWN_ENTRY, ...primary.state.view.tables.entries.ofKind('acl-policy')]],
+])('a new secondary that has %s pauses: %s', async (_what, isPaused, entries) => {
+  await primary.ask('PUT /v1/acl/policy', { Name: `for-${crypto.randomUUID()}` });
+  const options = { primaryDatacenter: 'dc1', managementToken: SECRET, replicationToken: SECRET, entries: entries() };
+  const dc3 = (third = await new FederatedDatacenter('dc3', options).start());
+  dc3.knows(primary);
+  const { Paused } = await eventually('the first attempt', async () => {
+    const [status] = jsonOf(await dc3.ask('GET /v1/internal/replication'));
+    return (status?.Paused || status?.LastSuccess > REPLICATED.lastSuccess) && status;
+  });
+  expect([Paused, dc3.state.view.tables.entries.get('service-defaults', 'own') !== undefined]).toEqual([
+    isPaused,
+    isPaused && options.entries[0] === OWN_ENTRY,
+  ]);
 });
 
 test('a replication token that may not read everything deletes nothing', async () => {

@@ -47,4 +47,5 @@ export { CopyComparison } from './replication/acl/copy-comparison';
 export { CopyReview } from './replication/acl/copy-review';
 export { CopyTrust } from './replication/acl/copy-trust';
 export { TokenCopier } from './replication/acl/token-copier';
-export { ReplicationPaused, Source } from './replication/source/source';
+export { PrimarySource } from './replication/primary/primary-source';
+export { Source } from './replication/source/source';

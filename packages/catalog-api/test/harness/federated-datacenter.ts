@@ -11,6 +11,7 @@ import {
   type MembershipEvent,
   type StateApi,
 } from '@tribune/protocol';
+import type { EntryRow } from '@tribune/state-store';
 import { LocalAuthority, LocalState } from '@tribune/testkit';
 import type { CatalogApiCollaborators, CatalogApiOptions } from '../../src/index';
 import { AgentFixture } from './agent-fixture';
@@ -23,6 +24,8 @@ export interface FederationOptions {
   /** With access control: the secret of the first token. */
   readonly managementToken?: string;
   readonly replicationToken?: string;
+  /** What it has stored before its start. */
+  readonly entries?: readonly Pick<EntryRow, 'kind' | 'name' | 'value'>[];
   readonly api?: Partial<CatalogApiOptions>;
 }
 
@@ -119,6 +122,7 @@ export class FederatedDatacenter {
     const { state } = this;
     const { managementToken: managementSecret } = this.options;
     state.apply({ type: 'entry-set', ...VIRTUAL_ADDRESS_POOL, value: '0' });
+    for (const { kind, name, value } of this.options.entries ?? []) state.apply({ type: 'entry-set', kind, name, value });
     if (!managementSecret) return;
     state.apply(serverTokenCommand(`the servers of ${this.name}`));
     const config = { managementSecret, managementAccessor: MANAGEMENT, nowMs: Date.now(), isSecondary };

@@ -1,3 +1,4 @@
+import type { Fence } from '@tribune/replica';
 import type { Datacenters } from '../datacenters/datacenters';
 import { FederationTask } from './mesh-gateways/federation-task';
 import { FormerDatacenters } from './mesh-gateways/former-datacenters';
@@ -6,7 +7,9 @@ import { CopiedKeysRecord } from './kv/copied-keys-record';
 import { KeyReplication, type KeyReplicationCollaborators, type KeyStatus } from './kv/key-replication';
 import { ruleId, ruleName, type ReplicationRule } from './kv/rule';
 import { IntermediateAuthority } from './primary/intermediate-authority';
+import { Promotion } from './primary/ownership';
 import { PrimaryReplication, type PrimaryReplicationCollaborators } from './primary/primary-replication';
+import { PrimarySource } from './primary/primary-source';
 import { FROM_PRIMARY, nothingFrom } from './primary/status';
 import type { SingleTask } from './single-tasks';
 import { Source } from './source/source';
@@ -25,7 +28,7 @@ export interface ReplicationOptions {
 }
 
 export type TaskPorts = Omit<PrimaryReplicationCollaborators, 'status' | 'origin'> &
-  Omit<KeyReplicationCollaborators, 'status' | 'origin' | 'copied'> & { readonly datacenters: Datacenters };
+  Omit<KeyReplicationCollaborators, 'status' | 'origin' | 'copied'> & { readonly datacenters: Datacenters; readonly fence: Fence };
 
 /** What a secondary copies from its primary. */
 export function primaryReplication(
@@ -35,7 +38,7 @@ export function primaryReplication(
 ): PrimaryReplication {
   const tokens = replicatesTokens ? 'all' : 'known';
   const status = new StatusRecord(FROM_PRIMARY, nothingFrom(primaryDatacenter), ports);
-  const origin = new Source(primaryDatacenter, ports);
+  const origin = new PrimarySource(primaryDatacenter, ports);
   return new PrimaryReplication({ primaryDatacenter, hasAccessControl, tokens }, { ...ports, status, origin });
 }
 
@@ -57,7 +60,7 @@ export function replicationTasks(
     ...(options.connect ? [new FederationTask({ datacenter, primaryDatacenter }, ports)] : []),
     ...(options.connect && primaryDatacenter === datacenter ? [new FormerDatacenters(ports)] : []),
     ...(keyRules.length === 0 ? [{ run: () => copied.clear() }] : []),
-    ...(primaryDatacenter === datacenter ? [] : [fromPrimary]),
+    primaryDatacenter === datacenter ? new Promotion(ports) : fromPrimary,
     ...(primaryDatacenter === datacenter || !options.connect
       ? []
       : [new IntermediateAuthority({ datacenter, primaryDatacenter }, ports)]),

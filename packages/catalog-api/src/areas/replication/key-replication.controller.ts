@@ -2,7 +2,6 @@ import { Controller, Inject } from '@nestjs/common';
 import { toRead } from '@tribune/acl';
 import {
   FROM_PRIMARY,
-  ReplicationPaused,
   ruleId,
   SinglePass,
   type ReplicationRule,
@@ -51,15 +50,13 @@ export class KeyReplicationController {
     return json(
       present.map(({ name, value }) => {
         const status = JSON.parse(value) as ReplicationStatus;
-        const source = this.sources.named(status.source.split('/')[0]!);
+        const source = name === FROM_PRIMARY ? this.sources.primary : this.sources.named(status.source.split('/')[0]!);
         return {
           Type: name.split('/')[0],
           Source: status.source,
           LastSuccess: status.lastSuccess ?? null,
           LastError: status.lastError ?? null,
-          LastErrorMessage: source.isPaused
-            ? new ReplicationPaused(source.datacenter).message
-            : (status.lastErrorMessage ?? ''),
+          LastErrorMessage: source.pause ?? status.lastErrorMessage ?? '',
           Paused: source.isPaused,
         };
       }),

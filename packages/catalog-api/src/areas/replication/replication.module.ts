@@ -21,7 +21,6 @@ import {
 import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
 import type { StateApi } from '@tribune/protocol';
 import { Fence, Writes } from '@tribune/replica';
-import type { View } from '@tribune/state-store';
 import type { AgentControl, CatalogApiOptions } from '../../http/options';
 import { constructed } from '../../http/constructed';
 import {
@@ -53,9 +52,8 @@ export const replicationArea: ModuleMetadata = {
     Sources,
     {
       provide: TokenCopier,
-      inject: [Sources, PrimaryDatacenter],
-      useFactory: (sources: Sources, { name }: PrimaryDatacenter) =>
-        new TokenCopier(sources.named(name), sources.view, sources.writes),
+      inject: [Sources],
+      useFactory: ({ primary, view, writes }: Sources) => new TokenCopier(primary, view, writes),
     },
     constructed(TokenLookup, PrimaryDatacenter, TokenCopier, CLOCK, LOGGER),
     constructed(CopyTrust, OPTIONS, VIEW, ServerWrites, CLOCK),
@@ -63,11 +61,9 @@ export const replicationArea: ModuleMetadata = {
     constructed(CopyReview, OPTIONS, CopyTrust, CopyComparison, PrimaryReplication, Fence, CLOCK, RANDOM, LOGGER),
     {
       provide: PORTS,
-      inject: [VIEW, ServerWrites, Datacenters, REPLICATION_TOKEN, CopyTrust, CLOCK, RANDOM, LOGGER, METRICS],
+      inject: [Sources, REPLICATION_TOKEN, CopyTrust, CLOCK, RANDOM, LOGGER, METRICS],
       useFactory: (
-        view: View,
-        writes: ServerWrites,
-        datacenters: Datacenters,
+        { view, writes, datacenters, fence }: Sources,
         token: () => string,
         trust: CopyTrust,
         clock: Clock,
@@ -75,7 +71,7 @@ export const replicationArea: ModuleMetadata = {
         logger: Logger,
         metrics: Metrics,
       ): TaskPorts => ({
-        ...{ view, writes, datacenters, token, trust, clock, random },
+        ...{ view, writes, datacenters, fence, token, trust, clock, random },
         logger: logger.child('replication'),
         metrics: replicationMetrics(metrics),
       }),

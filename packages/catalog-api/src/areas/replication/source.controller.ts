@@ -43,12 +43,13 @@ export class SourceController {
 
   @Serves('PUT /v1/operator/replication/resume/{datacenter}')
   async resume(call: Call): Promise<Reply> {
-    const source = this.sources.named(call.requiredTail('Missing datacenter name').toLowerCase());
+    const name = call.requiredTail('Missing datacenter name').toLowerCase();
+    const source = name === this.primary.name ? this.sources.primary : this.sources.named(name);
     await this.fence.pass();
     await this.authorize(call.caller, source);
     const isResumed = await source.resume();
     if (isResumed)
-      this.logger.warn('an operator has accepted another cluster as the source of replication', {
+      this.logger.warn('an operator has resumed replication', {
         source: source.datacenter,
         client: call.caller.origin.address,
       });

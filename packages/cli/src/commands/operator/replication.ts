@@ -3,10 +3,12 @@ import { command } from '../command';
 
 export const replicationResume = command({
   usage: 'operator replication resume [options] DATACENTER',
-  about: `  Resumes replication from a datacenter that has become another cluster. The
-  copies here are replaced with what that cluster has, so tokens, intentions and
-  keys that it lacks are deleted, as are the former primary's namespaces with
-  all their contents. To keep them, restore its backup instead.
+  about: `  Resumes replication that is paused, because its source has become another
+  cluster, or because this datacenter has become a secondary and still has
+  objects of its own. Tokens, policies, intentions and replicated keys that the
+  source lacks are then deleted here, as are other namespaces than the source's,
+  with all their contents. To keep the copies of a source that has lost its
+  data, restore its backup instead.
 
       $ tribune operator replication resume dc1`,
   api: 'server',

@@ -37,6 +37,7 @@ export class CopyComparison {
 
   /** Returns what remains unconfirmed, such as a changed policy that no global token has. */
   async run(): Promise<Exceptions> {
+    await this.copier.primary.noteOwnObjects();
     await this.copier.primary.verifyAcls();
     if (!tokenWithSecret(this.view.tables, ANONYMOUS_SECRET)) await this.copier.copy([ANONYMOUS_SECRET]);
     let differing = await this.compare(KINDS.flatMap((kind) => this.copiesOf(kind)));
@@ -47,13 +48,14 @@ export class CopyComparison {
       differing = await this.compare(this.present(differing));
     }
     if (differing) return { outdated: differing };
-    const kept = await this.fetch(this.copiesOf(ACL_KINDS.token));
+    await this.fetch(this.copiesOf(ACL_KINDS.token));
     // Without a comparison, what an earlier one has found still holds.
-    return { outdated: [...kept, ...outdatedCopies(this.view.tables)], omitsLocalTokens: true };
+    return { outdated: outdatedCopies(this.view.tables), omitsLocalTokens: true };
   }
 
   private copiesOf(kind: string): readonly EntryRow[] {
-    return this.view.tables.entries.ofKind(kind).filter((row) => !isLocal(row) && !builtinPolicy(row.name));
+    const isCopy = (row: EntryRow): boolean => !isLocal(row) && !builtinPolicy(row.name) && !this.copier.primary.isOwn(row);
+    return this.view.tables.entries.ofKind(kind).filter(isCopy);
   }
 
   private present(rows: readonly EntryRow[]): readonly EntryRow[] {
@@ -70,7 +72,8 @@ export class CopyComparison {
         verdicts.push(...answer);
       }
     const having = (verdict: CopyVerdict): readonly EntryRow[] => rows.filter((_, at) => verdicts[at] === verdict);
-    return [...having('changed'), ...(await this.delete(having('missing')))];
+    await this.delete(having('missing'));
+    return having('changed');
   }
 
   private async verdictsOn(rows: readonly EntryRow[]): Promise<readonly CopyVerdict[] | undefined> {
@@ -100,25 +103,20 @@ export class CopyComparison {
     return [...chosen];
   }
 
-  /** Fetches these tokens again, and returns those that are still here although the primary lacks them. */
-  private async fetch(tokens: readonly EntryRow[]): Promise<readonly EntryRow[]> {
-    const kept: EntryRow[] = [];
+  /** Fetches these tokens again, and deletes those that the primary lacks. */
+  private async fetch(tokens: readonly EntryRow[]): Promise<void> {
     for (const batch of TOKENS_AT_ONCE.batches(tokens)) {
       const exists = await this.copier.copy(batch.map((row) => tokenOf(row).SecretID));
-      kept.push(...(await this.delete(batch.filter((_, at) => !exists[at]))));
+      await this.delete(batch.filter((_, at) => !exists[at]));
     }
-    return kept;
   }
 
-  /** Returns the objects that stay, because this datacenter had them before it became a secondary. */
-  private async delete(rows: readonly EntryRow[]): Promise<readonly EntryRow[]> {
-    if (rows.length === 0) return [];
+  private async delete(rows: readonly EntryRow[]): Promise<void> {
+    if (rows.length === 0) return;
     const { primary } = this.copier;
     await primary.verifyAcls();
     const remove = ({ kind, name, modifyIndex: cas }: EntryRow): Promise<boolean> =>
       this.writes.ask({ type: 'entry-delete', kind, name, cas }, copiedFrom(primary.datacenter));
-    const copies = rows.filter((row) => primary.hasSent(row));
-    for (const batch of TOKENS_AT_ONCE.batches(copies)) await Promise.all(batch.map(remove));
-    return rows.filter((row) => !primary.hasSent(row));
+    for (const batch of TOKENS_AT_ONCE.batches(rows)) await Promise.all(batch.map(remove));
   }
 }

@@ -2,20 +2,21 @@ import { fingerprintOf, ownerOf, type ObjectEntry, type Token } from '@tribune/a
 import type { View } from '@tribune/state-store';
 import { DEFAULT_NAME } from '@tribune/tenancy';
 import { copiedFrom } from '../kv/copier-collaborators';
+import type { PrimarySource } from '../primary/primary-source';
 import type { ServerWrites } from '../server-writes';
-import type { Source } from '../source/source';
 import { linkedEntries, ownEntry, type ShownToken } from './shown-token';
 
 /** Copies tokens from the primary with their roles and policies. Each token reads itself, so this needs no replication token. */
 export class TokenCopier {
   constructor(
-    readonly primary: Source,
+    readonly primary: PrimarySource,
     private readonly view: View,
     private readonly writes: ServerWrites,
   ) {}
 
   /** Returns for each secret whether the primary has such a global token. Rejects if another cluster has responded. */
   async copy(secrets: readonly string[]): Promise<readonly boolean[]> {
+    await this.primary.noteOwnObjects();
     const { revision } = this.view;
     const [answers] = await Promise.all([Promise.all(secrets.map((one) => this.ask(one))), this.primary.verifyAcls()]);
     const tokens = answers.filter((shown) => shown !== undefined);
@@ -39,6 +40,7 @@ export class TokenCopier {
   /** What was written here after the request may be newer than its response. */
   private async store(entry: ObjectEntry, askedAt: number): Promise<void> {
     const present = this.view.tables.entries.get(entry.kind, entry.name);
+    if (present && this.primary.isOwn(present)) return;
     if (present && (present.modifyIndex > askedAt || this.contentOf(present) === this.contentOf(entry))) return;
     const command = { type: 'entry-set', ...entry, cas: present?.modifyIndex ?? 0 } as const;
     await this.writes.ask(command, copiedFrom(this.primary.datacenter));

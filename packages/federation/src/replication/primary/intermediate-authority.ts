@@ -15,6 +15,7 @@ import {
 import type { View } from '@tribune/state-store';
 import type { Datacenters } from '../../datacenters/datacenters';
 import { deletionMsOf, formerRootCommands } from './former-roots';
+import { ownershipIn } from './ownership';
 import type { SingleTask } from '../single-tasks';
 import type { ServerWrites } from '../server-writes';
 
@@ -80,6 +81,8 @@ export class IntermediateAuthority implements SingleTask {
     const configuration = this.configuration();
     // The roots are copied with the configuration entries, and the first leader stores the configuration.
     if (!root || !configuration) return Infinity;
+    // The root is still this datacenter's own, for which the primary cannot sign.
+    if (ownershipIn(this.collaborators.view.tables).lost) throw new Error('replication is paused');
     const dueMs = this.renewalMs(root, configuration);
     if (this.collaborators.clock.wallMs() >= dueMs) await this.renew(root, configuration);
     const deletionMs = await this.forgetRoots(configuration);

@@ -11,6 +11,7 @@ import { requireLineage } from '../source/source';
 import { ChangedEntries, type EntryName } from './changed-entries';
 import type * as ConsulCopyModule from './consul-copy';
 import { correctionOf, replicatedKinds, type ReplicationRules } from './correction';
+import type { PrimarySource } from './primary-source';
 import { indexesOf, type PrimaryStatus } from './status';
 import { namespaceCorrection } from './tenant-correction';
 import { copiedFrom } from '../kv/copier-collaborators';
@@ -22,6 +23,7 @@ export interface PrimaryReplicationOptions extends ReplicationRules {
 }
 
 export interface PrimaryReplicationCollaborators extends ReplicationPorts<PrimaryStatus> {
+  readonly origin: PrimarySource;
   readonly view: View;
   readonly writes: ServerWrites;
   readonly trust: CopyTrust;
@@ -70,7 +72,11 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
   }
 
   protected connect(signal: AbortSignal): Promise<void> {
-    return this.withPrimary(this.kinds, signal, (primary, connected) => this.follow(primary, connected));
+    return this.withPrimary(this.kinds, signal, async (primary, connected) => {
+      primary.verify();
+      await this.collaborators.origin.requireNoLoss(primary.view.tables, this.kinds);
+      await this.follow(primary, connected);
+    });
   }
 
   /** Copies the roles, policies and namespaces once. Any server may do so, also while another one replicates. */
@@ -79,14 +85,16 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
     const { revision } = view;
     await origin.remote.requireAclAccess(token());
     // What was written here meanwhile may be newer than the rows that arrive.
-    const isOlder = ({ kind, name }: EntryName): boolean =>
-      (view.tables.entries.get(kind, name)?.modifyIndex ?? 0) <= revision;
+    const isOlderCopy = ({ kind, name }: EntryName): boolean => {
+      const row = view.tables.entries.get(kind, name);
+      return !row || (row.modifyIndex <= revision && !origin.isOwn(row));
+    };
     await this.withPrimary(RULE_KINDS, signal, async (primary, connected) => {
       primary.verify();
       const all = new ChangedEntries(RULE_KINDS, [primary.view, view]);
       all.close();
       await this.inOrder(all.drain(), connected, async (entry) => {
-        if (isOlder(entry)) await this.correct(entry, primary, []);
+        if (isOlderCopy(entry)) await this.correct(entry, primary, []);
       });
     });
     signal.throwIfAborted();
@@ -94,6 +102,7 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
 
   private async withPrimary(kinds: ReadonlySet<string>, signal: AbortSignal, work: Work): Promise<void> {
     const { datacenters, token, origin } = this.collaborators;
+    await origin.noteOwnObjects();
     const secret = token();
     if (this.options.hasAccessControl && secret === '') throw new Error('it needs a token: acl.tokens.replication');
     const identity = await origin.verify(secret, signal);

@@ -24,13 +24,8 @@ export interface SourcePorts {
 /** Several tasks and servers can meet a cluster at the same time. */
 const ATTEMPTS_MAX = 3;
 
-export class ReplicationPaused extends Error {
-  constructor(datacenter: string) {
-    super(
-      `${datacenter} has become another cluster: restore its backup, or replace the copies here with "tribune operator replication resume ${datacenter}"`,
-    );
-  }
-}
+/** Its message says why, and how to go on. */
+export class ReplicationPaused extends Error {}
 
 /** A datacenter from which this one copies. It remembers which cluster that is, because an empty one would delete all copies. */
 export class Source {
@@ -39,19 +34,19 @@ export class Source {
 
   constructor(
     readonly datacenter: string,
-    private readonly ports: SourcePorts,
+    protected readonly ports: SourcePorts,
   ) {
     this.remote = new RemoteSource(datacenter, ports.datacenters);
     this.name = unscoped(`source/${datacenter}`);
   }
 
   get isPaused(): boolean {
-    return this.record?.stranger !== undefined;
+    return this.pause !== undefined;
   }
 
-  /** Whether a shared object has come from there. Until its first replication, a secondary can still have objects of its own. */
-  hasSent({ modifyIndex }: EntryRow): boolean {
-    return this.hasReplicated || modifyIndex > (this.row?.createIndex ?? Infinity);
+  /** Why replication is paused, and how to go on. */
+  get pause(): string | undefined {
+    return this.record?.stranger && this.otherCluster;
   }
 
   /** Returns the identity of the cluster that responds now. Rejects with `ReplicationPaused` if that is another one. */
@@ -62,7 +57,7 @@ export class Source {
       const isSame = continues(known, now);
       if (!(await this.replace(row, isSame ? { known: now } : { known, stranger: now }))) continue;
       if (isSame) return now;
-      throw new ReplicationPaused(this.datacenter);
+      throw new ReplicationPaused(this.otherCluster);
     }
     throw new Error(`the identity of ${this.datacenter} keeps changing`);
   }
@@ -72,7 +67,7 @@ export class Source {
     const since = await this.remote.aclsSince();
     const { known, stranger } = this.record ?? {};
     if (since === undefined || since !== (stranger ?? known)?.aclsSince) await this.verify();
-    else if (stranger) throw new ReplicationPaused(this.datacenter);
+    else if (stranger) throw new ReplicationPaused(this.otherCluster);
   }
 
   /** Accepts the cluster that has paused replication. Returns false if none has. */
@@ -87,11 +82,20 @@ export class Source {
   /** Calls `wake` when replication pauses or resumes, until the returned function is called. */
   follow(wake: () => void): () => void {
     const isOwn = ({ table, row }: Delta): boolean =>
-      table === 'entries' && row.kind === REPLICATION_STATUS && row.name === this.name;
+      table === 'entries' && row.kind === REPLICATION_STATUS && this.isAboutPause(row.name);
     return this.ports.view.follow((_revision, deltas) => void (deltas.some(isOwn) && wake()), ['entries']);
   }
 
-  private get row(): EntryRow | undefined {
+  protected isAboutPause(name: string): boolean {
+    return name === this.name;
+  }
+
+  private get otherCluster(): string {
+    const { datacenter } = this;
+    return `${datacenter} has become another cluster: restore its backup, or replace the copies here with "tribune operator replication resume ${datacenter}"`;
+  }
+
+  protected get row(): EntryRow | undefined {
     return this.ports.view.tables.entries.get(REPLICATION_STATUS, this.name);
   }
 
@@ -100,7 +104,7 @@ export class Source {
     return row && (JSON.parse(row.value) as SourceRecord);
   }
 
-  private get hasReplicated(): boolean {
+  protected get hasReplicated(): boolean {
     const status = statusNamed(this.ports.view.tables, FROM_PRIMARY);
     return status?.source === this.datacenter && status.lastSuccess !== undefined;
   }

@@ -158,39 +158,71 @@ test('a default policy that a namespace loses is revoked while replication is br
     expect([await statusOf(secondary, FIRST), await statusOf(secondary, TOKENS.application)]).toEqual([403, 200]);
   }));
 
-test('a datacenter that names a primary by mistake keeps its own tokens, unless it replicates', () =>
-  withFederation({ ...SMALL, replicationToken: '' }, async ({ secondary, timeline }) => {
-    const [server] = secondary.servers;
-    const restartUnder = async (primary_datacenter) => {
-      await server.stop();
-      const acl = { enabled: true, default_policy: 'deny', tokens: { initial_management: FIRST } };
-      server.configure({ primary_datacenter, acl });
-      server.start();
-      await timeline.sleep(20_000);
-    };
-    server.machine.replaceDisk();
-    await restartUnder('dc2');
-    const body = { SecretID: SECOND, Policies: [{ Name: 'global-management' }] };
-    await secondary.insist({ method: 'PUT', path: '/acl/token', token: FIRST, body });
-    await restartUnder('dc1');
-    expect(await statusOf(secondary, SECOND)).toBe(403);
-    await restartUnder('dc2');
-    expect(await statusOf(secondary, SECOND)).toBe(200);
-  }));
+/** Restarts the only server of a secondary under another primary, or as its own. */
+async function restartUnder({ secondary, timeline }, primary_datacenter, replication = '') {
+  const [server] = secondary.servers;
+  await server.stop();
+  const tokens = { initial_management: TOKENS.operator, replication };
+  server.configure({
+    primary_datacenter,
+    acl: { enabled: true, default_policy: 'deny', enable_token_replication: true, tokens },
+  });
+  server.start();
+  await timeline.sleep(40_000);
+}
+
+const replicationIn = async (cluster) => (await jsonAt(cluster)('GET /internal/replication'))[0];
+const resume = (cluster, name) => cluster.command(cluster.servers[0], `operator replication resume ${name}`);
+
+test.each([
+  ['a datacenter of its own', true, 'combined', []],
+  ['a datacenter under a primary that cannot compare copies', true, 'combined', CANNOT_COMPARE],
+  ['a promoted secondary', false, 'apart', []],
+])('%s keeps its objects as a secondary, until an operator resumes replication', (_name, isNew, layout, edits) =>
+  withFormerFault({ edits }, () =>
+    withFederation({ ...SMALL, layout }, async (federation) => {
+      const { primary, secondary, timeline } = federation;
+      const json = jsonAt(secondary);
+      const intention = '/connect/intentions/exact?source=web&destination=db';
+      if (isNew) secondary.servers[0].machine.replaceDisk();
+      await restartUnder(federation, 'dc2');
+      await createToken(secondary, 'own', WRITES, SECOND);
+      await json(`PUT ${intention}`, { Action: 'deny' });
+      await jsonAt(primary)(`PUT ${intention}`, { Action: 'allow' });
+      const effects = async () => [await statusOf(secondary, SECOND), (await json(`GET ${intention}`)).Action];
+      for (const replication of ['', TOKENS.operator]) {
+        await restartUnder(federation, 'dc1', replication);
+        expect(await effects()).toEqual([200, 'deny']);
+      }
+      const { Paused, LastErrorMessage } = await replicationIn(secondary);
+      expect(Paused).toBe(true);
+      expect(LastErrorMessage).toMatch(/acl-policy own.*service-intentions db.*replication resume dc1/);
+      // The primary's tokens work meanwhile, and can be revoked.
+      await createToken(primary, 'shared', WRITES, FIRST);
+      expect(await statusOf(secondary, FIRST)).toBe(200);
+      await jsonAt(primary)(`DELETE /acl/token/a${FIRST.slice(1)}`);
+      await timeline.sleep(30_000);
+      expect(await statusOf(secondary, FIRST)).toBe(403);
+      expect((await resume(secondary, 'dc1')).code).toBe(0);
+      await timeline.sleep(5_000);
+      expect(await effects()).toEqual([403, 'allow']);
+      expect((await replicationIn(secondary)).Paused).toBe(false);
+    }),
+  ),
+);
 
 test('keys that are replicated both ways return to an empty source, once an operator accepts it', () => {
   const secondarySettings = { kv_replication: { source: 'dc1', prefix: 'a', both_ways: true } };
   return withFederation({ ...SMALL, hasAcls: false, secondarySettings }, async ({ primary, secondary, timeline }) => {
     const statuses = () => Promise.all([primary, secondary].map((cluster) => statusOf(cluster, '', 'GET')));
-    const resume = (name) => secondary.command(secondary.servers[0], `operator replication resume ${name}`);
     await statusOf(primary, '');
     await timeline.sleep(5_000);
     primary.servers[0].machine.replaceDisk();
     primary.servers[0].start();
     await timeline.sleep(60_000);
     expect(await statuses()).toEqual([404, 200]);
-    expect(await resume('dcl')).toEqual({ code: 1, printed: expect.stringContaining('is not paused') });
-    expect((await resume('dc1')).code).toBe(0);
+    expect(await resume(secondary, 'dcl')).toEqual({ code: 1, printed: expect.stringContaining('is not paused') });
+    expect((await resume(secondary, 'dc1')).code).toBe(0);
     await timeline.sleep(5_000);
     expect(await statuses()).toEqual([200, 200]);
     expect(await statusOf(secondary, '', 'PUT', '/agent/force-leave/dc1-server-1.dc1?wan')).toBe(200);
