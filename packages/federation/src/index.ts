@@ -48,4 +48,5 @@ export { CopyReview } from './replication/acl/copy-review';
 export { CopyTrust } from './replication/acl/copy-trust';
 export { TokenCopier } from './replication/acl/token-copier';
 export { PrimarySource } from './replication/primary/primary-source';
+export { BOOTSTRAP_HEADER } from './replication/source/remote-source';
 export { Source } from './replication/source/source';

@@ -23,15 +23,12 @@ const INTERVAL_MS_MIN = 1_000;
 const INTERVAL_MS_MAX = 60_000;
 
 /** Whether the last attempt has failed. */
-export const hasFailed = ({ lastSuccess, lastError }: ReplicationStatus): boolean =>
+const hasFailed = ({ lastSuccess, lastError }: ReplicationStatus): boolean =>
   lastError !== undefined && timeOf(lastError) >= timeOf(lastSuccess);
 
 /** Whether the last success is as recent as that of a working replication. Its server's clock may be ahead. */
 export const isRecent = ({ lastSuccess }: ReplicationStatus, nowMs: number): boolean =>
   Math.abs(nowMs - timeOf(lastSuccess)) < 1.5 * INTERVAL_MS_MAX;
-
-export const hasSucceededSince = ({ lastSuccess }: ReplicationStatus, sinceMs: number): boolean =>
-  timeOf(lastSuccess) > sinceMs;
 
 const timeOf = (text = ''): number => parseTime(text) ?? 0;
 

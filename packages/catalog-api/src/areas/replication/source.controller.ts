@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
-import { AccessError, FINGERPRINTS_MAX, toWrite, verdictOn } from '@tribune/acl';
-import { PrimaryDatacenter, type Source } from '@tribune/federation';
+import { AccessError, BOOTSTRAP_SETTING, FINGERPRINTS_MAX, toWrite, verdictOn } from '@tribune/acl';
+import { BOOTSTRAP_HEADER, PrimaryDatacenter, type Source } from '@tribune/federation';
 import { fingerprintsRequest } from '@tribune/http-api';
 import type { Caller } from '@tribune/pipeline';
 import { isSameSecret, type Logger } from '@tribune/platform';
@@ -15,6 +15,8 @@ import { LOGGER, OPTIONS, REPLICATION_TOKEN } from '../../http/tokens';
 import { AclReads } from '../acl/acl-reads';
 import { ACL_TOPICS } from '../acl/topics';
 import { Sources } from './sources';
+
+const TOPICS = [{ kind: 'settings' }, ...ACL_TOPICS] as const;
 
 /** These routes serve a secondary whose replication has stopped. Consul has neither. */
 @Controller()
@@ -37,8 +39,11 @@ export class SourceController {
     const copies = decodeBytes(call, body, fingerprintsRequest, true, 'Request decoding failed: ') ?? [];
     if (copies.length > FINGERPRINTS_MAX)
       throw badRequest(`At most ${FINGERPRINTS_MAX} objects can be compared at once`);
-    const { value } = await this.fence.read(ACL_TOPICS, false, (tables) => copies.map((one) => verdictOn(tables, one)));
-    return json(value);
+    const { value } = await this.fence.read(TOPICS, false, (tables) => ({
+      verdicts: copies.map((one) => verdictOn(tables, one)),
+      bootstrap: tables.settings.get(BOOTSTRAP_SETTING)?.modifyIndex ?? 0,
+    }));
+    return json(value.verdicts, [BOOTSTRAP_HEADER, String(value.bootstrap)]);
   }
 
   @Serves('PUT /v1/operator/replication/resume/{datacenter}')

@@ -35,10 +35,18 @@ export class CopyComparison {
     private readonly writes: ServerWrites,
   ) {}
 
-  /** Returns what remains unconfirmed, such as a changed policy that no global token has. */
-  async run(): Promise<Exceptions> {
+  /** Rejects unless the primary responds. */
+  reach(): Promise<void> {
+    return this.copier.primary.verifyAcls();
+  }
+
+  /**
+   * Returns what remains unconfirmed, such as a changed policy that no global token has. If the primary cannot compare, each global
+   * token must be fetched, which can take long, so `reviewLocalTokens` runs meanwhile.
+   */
+  async run(reviewLocalTokens: () => Promise<void>): Promise<Exceptions> {
     await this.copier.primary.noteOwnObjects();
-    await this.copier.primary.verifyAcls();
+    await this.reach();
     if (!tokenWithSecret(this.view.tables, ANONYMOUS_SECRET)) await this.copier.copy([ANONYMOUS_SECRET]);
     let differing = await this.compare(KINDS.flatMap((kind) => this.copiesOf(kind)));
     for (let pass = 0; differing?.length && pass < PASSES_MAX; pass++) {
@@ -48,7 +56,7 @@ export class CopyComparison {
       differing = await this.compare(this.present(differing));
     }
     if (differing) return { outdated: differing };
-    await this.fetch(this.copiesOf(ACL_KINDS.token));
+    await Promise.all([reviewLocalTokens(), this.fetch(this.copiesOf(ACL_KINDS.token))]);
     // Without a comparison, what an earlier one has found still holds.
     return { outdated: outdatedCopies(this.view.tables), omitsLocalTokens: true };
   }

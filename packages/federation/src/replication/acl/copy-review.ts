@@ -2,10 +2,9 @@ import { ACL_KINDS } from '@tribune/acl';
 import { messageOf, sleep, timeLimit, type Clock, type Logger, type Random, type Startable } from '@tribune/platform';
 import type { Fence } from '@tribune/replica';
 import type { PrimaryReplication } from '../primary/primary-replication';
-import { TokenRefused } from '../source/remote-source';
 import { ReplicationPaused } from '../source/source';
 import type { CopyComparison } from './copy-comparison';
-import type { CopyTrust, Exceptions } from './copy-trust';
+import type { CopyTrust } from './copy-trust';
 import { Failures } from './failures';
 
 const PAUSE_MS_MAX = 1_000;
@@ -25,10 +24,12 @@ const LOCAL = 'local tokens with roles or policies are refused until replication
  */
 export class CopyReview implements Startable {
   private stopping = new AbortController();
-  private running = Promise.resolve();
+  private running: Promise<unknown> = Promise.resolve();
   private startedMs = 0;
   private hasReachedPrimary = false;
   private failures: Failures | undefined;
+  /** When the primary last failed to respond while local tokens were in doubt. */
+  private missedMs = -Infinity;
   private lastWarning = '';
   /** Servers with different policies must not undo each other's decision again and again. */
   private hasTakenOver = false;
@@ -38,7 +39,7 @@ export class CopyReview implements Startable {
     private readonly options: { readonly downPolicy: string },
     private readonly trust: CopyTrust,
     private readonly comparison: CopyComparison,
-    private readonly replication: Pick<PrimaryReplication, 'copyRules'>,
+    private readonly replication: Pick<PrimaryReplication, 'copyRules' | 'serverToken'>,
     private readonly fence: Fence,
     private readonly clock: Clock,
     private readonly random: Random,
@@ -50,7 +51,7 @@ export class CopyReview implements Startable {
   async start(): Promise<void> {
     this.stopping = new AbortController();
     this.startedMs = this.clock.monotonicMs();
-    this.running = this.run(this.stopping.signal);
+    this.running = Promise.all([this.repeat(() => this.review()), this.repeat(() => this.settleDoubt())]);
   }
 
   async stop(): Promise<void> {
@@ -59,7 +60,7 @@ export class CopyReview implements Startable {
   }
 
   private get isDue(): boolean {
-    return this.trust.ageMs >= this.trust.ttlMs / 2 || this.trust.areLocalTokensOverdue;
+    return this.trust.ageMs >= this.trust.ttlMs / 2;
   }
 
   /** A server that restarts beside a working replication has yet to find the primary, so its failures prove nothing. */
@@ -68,48 +69,76 @@ export class CopyReview implements Startable {
     return isNew && !this.hasReachedPrimary && this.trust.hasReplicatedRecently;
   }
 
-  private async run(signal: AbortSignal): Promise<void> {
+  private async repeat(step: () => Promise<void>): Promise<void> {
     const { trust, clock, random, logger } = this;
+    const { signal } = this.stopping;
     while (!signal.aborted) {
-      if (!this.isDue && !trust.distrustsAny) this.lastWarning = '';
-      if (this.isDue)
-        await this.review().catch((error: unknown) =>
-          logger.debug('ACL copies not reviewed', { reason: messageOf(error) }),
-        );
-      else this.failures = undefined;
+      await step().catch((error: unknown) => logger.debug('ACL copies not reviewed', { reason: messageOf(error) }));
       // The servers wake at different times, so the first one usually spares the others the work.
       await sleep(clock, Math.min(PAUSE_MS_MAX, trust.periodMs / 2) * (0.5 + random.next()), signal);
     }
   }
 
   private async review(): Promise<void> {
+    if (!this.isDue) {
+      this.failures = undefined;
+      if (!this.trust.distrustsAny) this.lastWarning = '';
+      return;
+    }
     await this.fence.pass();
     if (!this.isDue) return;
     const startedMs = this.clock.wallMs();
-    const found = await this.comparison.run().catch((error: unknown) => this.applyDownPolicy(error));
+    const found = await this.comparison
+      .run(() => this.reviewLocalTokens())
+      .catch((error: unknown) => this.applyDownPolicy(error));
     if (!found) return;
     this.hasReachedPrimary = true;
     this.failures = undefined;
-    const except = await this.repair(found);
-    await this.trust.confirm(startedMs, except);
-    if (except.outdated.length > 0) this.warn(OUTDATED, { objects: except.outdated.length });
-    else if (this.trust.refusesLocalTokens) this.warn(LOCAL, { reason: 'the primary datacenter cannot confirm them' });
+    const isRepaired = found.outdated.length > 0 && (await this.copyRules());
+    const outdated = found.outdated.filter(({ kind }) => !isRepaired || kind === ACL_KINDS.token);
+    await this.replication.serverToken.follow();
+    await this.trust.confirm(startedMs, { ...found, outdated });
+    if (outdated.length > 0) this.warn(OUTDATED, { objects: outdated.length });
+    else this.warnOfLocalTokens();
   }
 
-  /** The replicating server may only be down, or too old to confirm, so this one tries its own replication token. */
-  private async repair(found: Exceptions): Promise<Exceptions> {
-    if (!found.omitsLocalTokens && found.outdated.length === 0) return found;
+  private async reviewLocalTokens(): Promise<void> {
+    const { deadlineMs } = this.trust;
+    await ((await this.copyRules()) ? this.trust.trustLocalTokens() : this.trust.doubtLocalTokens(deadlineMs));
+  }
+
+  /** While local tokens are in doubt, every server tries its own replication token. This waits for no review and no replication. */
+  private async settleDoubt(): Promise<void> {
+    const { trust, clock } = this;
+    if (!trust.doubtsLocalTokens) return;
+    await this.fence.pass();
+    await this.comparison.reach().catch((error: unknown) => {
+      this.missedMs = clock.monotonicMs();
+      throw error;
+    });
+    if (await this.copyRules()) return trust.trustLocalTokens();
+    // After an outage, the other servers get a chance first.
+    if (clock.monotonicMs() - this.missedMs >= trust.periodMs) await trust.refuseOverdueLocalTokens();
+    this.warnOfLocalTokens();
+  }
+
+  /** The replicating server may be down or hang, so this one tries its own replication token. */
+  private async copyRules(): Promise<boolean> {
     const { signal, end } = timeLimit(this.stopping.signal, COPY_MS_MAX);
     try {
       await this.replication.copyRules(signal);
-      return { outdated: found.outdated.filter(({ kind }) => kind === ACL_KINDS.token) };
+      return true;
     } catch (error) {
       this.stopping.signal.throwIfAborted();
       this.logger.debug('roles and policies not copied', { reason: messageOf(error) });
-      return { ...found, isTokenRefused: error instanceof TokenRefused };
+      return false;
     } finally {
       end();
     }
+  }
+
+  private warnOfLocalTokens(): void {
+    if (this.trust.refusesLocalTokens) this.warn(LOCAL, { reason: 'the primary datacenter cannot confirm them' });
   }
 
   private async applyDownPolicy(error: unknown): Promise<undefined> {

@@ -4,17 +4,15 @@ import type { Clock } from '@tribune/platform';
 import type { EntryRow, View } from '@tribune/state-store';
 import { FROM_PRIMARY, nothingFrom } from '../primary/status';
 import type { ServerWrites } from '../server-writes';
-import { hasFailed, hasSucceededSince, isRecent, statusNamed, type ReplicationStatus } from '../status-record';
+import { isRecent, statusNamed } from '../status-record';
 
 const TTL_MS = 30_000;
 /** A shorter TTL would keep the log and the WAN busy. */
 const TTL_MS_MIN = 1_000;
 /** The list must fit into one entry. */
 const OUTDATED_MAX = 4_096;
-/** A review usually ends within this time after it has become due. A later one has met an outage. */
+/** A review usually reaches the primary within this time after it has become due. A later one has met an outage. */
 const REVIEW_MS = 3_000;
-/** After an outage, replication gets this time to reconnect before local tokens are refused. */
-const RECONNECT_MS = 45_000;
 
 const EXPIRED = 'the primary datacenter cannot confirm the token, and down_policy is deny';
 const TOO_MANY = `replication is broken, and more than ${OUTDATED_MAX} ACL objects differ in the primary datacenter`;
@@ -24,8 +22,6 @@ export interface Exceptions {
   readonly outdated: readonly EntryRow[];
   /** The primary has shown only the roles and policies of global tokens. */
   readonly omitsLocalTokens?: boolean;
-  /** The primary has refused this server's replication token. */
-  readonly isTokenRefused?: boolean;
 }
 
 /** The age of a secondary's ACL copies, and which of them are refused. Both are in the log, so all its processes agree. */
@@ -33,8 +29,6 @@ export class CopyTrust {
   readonly ttlMs: number;
   /** Replication confirms the copies this often. */
   readonly periodMs: number;
-  /** The wall time since which the primary has refused this server's replication token. */
-  private refusedSinceMs: number | undefined;
   private seen: { readonly index: number; readonly atMs: number } | undefined;
 
   constructor(
@@ -64,13 +58,19 @@ export class CopyTrust {
     return distrustIn(this.view.tables)?.ofLocal?.isRefused === true;
   }
 
-  get areLocalTokensOverdue(): boolean {
-    const ofLocal = distrustIn(this.view.tables)?.ofLocal;
-    return ofLocal?.isRefused === false && this.clock.wallMs() >= ofLocal.deadlineMs && this.isReplicationBroken;
+  get doubtsLocalTokens(): boolean {
+    return distrustIn(this.view.tables)?.ofLocal?.isRefused === false;
+  }
+
+  /** The wall time by which the roles and policies of local tokens must be copied again. An outage does not count towards it. */
+  get deadlineMs(): number {
+    const { ageMs, ttlMs, periodMs } = this;
+    const passedMs = ageMs > ttlMs / 2 + REVIEW_MS ? 0 : ageMs;
+    return Math.floor(this.clock.wallMs() + ttlMs - passedMs - Math.min(REVIEW_MS, periodMs));
   }
 
   get hasReplicatedRecently(): boolean {
-    return isRecent(this.replicationStatus, this.clock.wallMs());
+    return isRecent(statusNamed(this.view.tables, FROM_PRIMARY) ?? nothingFrom(''), this.clock.wallMs());
   }
 
   /** All copies except these were like their originals at this wall time. */
@@ -78,9 +78,7 @@ export class CopyTrust {
     const outdated = Object.fromEntries(
       except.outdated.map(({ kind, name, modifyIndex }) => [entryKey(kind, name), modifyIndex]),
     );
-    const knownSinceMs = distrustIn(this.view.tables)?.ofLocal && this.refusedSinceMs;
-    this.refusedSinceMs = except.isTokenRefused ? (knownSinceMs ?? atMs) : undefined;
-    const ofLocal = except.omitsLocalTokens ? this.distrustOfLocalTokens() : undefined;
+    const ofLocal = except.omitsLocalTokens ? distrustIn(this.view.tables)?.ofLocal : undefined;
     const isTooMany = Object.keys(outdated).length > OUTDATED_MAX;
     await this.distrust(isTooMany ? { ofAll: TOO_MANY, outdated: {} } : { ofLocal, outdated });
     await this.writes.ask({ type: 'entry-set', ...ACL_CONFIRMATION, value: String(Math.floor(atMs)) });
@@ -92,26 +90,22 @@ export class CopyTrust {
     if (ofAll !== TOO_MANY) await this.distrust({ ofAll: isExpired ? EXPIRED : undefined, ofLocal, outdated });
   }
 
-  private get replicationStatus(): ReplicationStatus {
-    return statusNamed(this.view.tables, FROM_PRIMARY) ?? nothingFrom('');
+  /** This server has not been able to copy the roles and policies. The others have until the deadline to do so. */
+  async doubtLocalTokens(deadlineMs: number): Promise<void> {
+    const { ofAll, ofLocal = { deadlineMs, isRefused: false }, outdated = {} } = distrustIn(this.view.tables) ?? {};
+    await this.distrust({ ofAll, ofLocal: ofAll === undefined ? ofLocal : { ...ofLocal, isRefused: true }, outdated });
   }
 
-  /** A server that hangs reports no failure. */
-  private get isReplicationBroken(): boolean {
-    const { replicationStatus: status, refusedSinceMs = 0 } = this;
-    return hasFailed(status) || !this.hasReplicatedRecently || !hasSucceededSince(status, refusedSinceMs);
+  /** The refusal lasts until the roles and policies have been copied. */
+  async refuseOverdueLocalTokens(): Promise<void> {
+    const { ofAll, ofLocal, outdated = {} } = distrustIn(this.view.tables) ?? {};
+    if (ofLocal && this.clock.wallMs() >= ofLocal.deadlineMs)
+      await this.distrust({ ofAll, ofLocal: { ...ofLocal, isRefused: true }, outdated });
   }
 
-  /** The TTL of their roles and policies runs from the last complete confirmation. A refusal lasts until replication works. */
-  private distrustOfLocalTokens(): Distrust['ofLocal'] {
-    const { ageMs, ttlMs, periodMs } = this;
-    const { ofAll, ofLocal } = distrustIn(this.view.tables) ?? {};
-    const nowMs = this.clock.wallMs();
-    const isLate = ageMs > ttlMs / 2 + REVIEW_MS;
-    const remainingMs = isLate ? RECONNECT_MS : ttlMs - ageMs - Math.min(REVIEW_MS, periodMs);
-    const deadlineMs = ofLocal?.deadlineMs ?? Math.floor(nowMs + remainingMs);
-    const isOverdue = ofAll !== undefined || this.refusesLocalTokens || nowMs >= deadlineMs;
-    return { deadlineMs, isRefused: isOverdue && this.isReplicationBroken };
+  async trustLocalTokens(): Promise<void> {
+    const { ofAll, outdated = {} } = distrustIn(this.view.tables) ?? {};
+    await this.distrust({ ofAll, outdated });
   }
 
   private async distrust(distrust: Distrust): Promise<void> {

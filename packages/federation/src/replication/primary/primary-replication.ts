@@ -5,6 +5,7 @@ import type { Topic } from '@tribune/protocol';
 import type { ReadTables, View } from '@tribune/state-store';
 import type { Datacenters } from '../../datacenters/datacenters';
 import type { CopyTrust } from '../acl/copy-trust';
+import { isBootstrapToken, ServerTokenRenewal } from '../acl/server-token-renewal';
 import { ReplicationTask, type ReplicationPorts } from '../replication-task';
 import type { ServerWrites } from '../server-writes';
 import { requireLineage } from '../source/source';
@@ -61,6 +62,7 @@ const INTERVAL_MS = 1_000;
  * after each interruption, everything is compared; then only what has changed in one of the two.
  */
 export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
+  readonly serverToken: ServerTokenRenewal;
   private readonly kinds: ReadonlySet<string>;
 
   constructor(
@@ -68,6 +70,7 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
     private readonly collaborators: PrimaryReplicationCollaborators,
   ) {
     super(options.primaryDatacenter, collaborators);
+    this.serverToken = new ServerTokenRenewal(collaborators.origin.remote, collaborators);
     this.kinds = new Set(replicatedKinds(options.hasAccessControl));
   }
 
@@ -143,8 +146,12 @@ export class PrimaryReplication extends ReplicationTask<PrimaryStatus> {
         remote.verify();
         const provenMs = await this.prove(remote, signal);
         const later: EntryName[] = [];
-        await this.inOrder([...waiting, ...changed.drain()], signal, (entry) => this.correct(entry, remote, later));
+        const entries = [...waiting, ...changed.drain()];
+        await this.inOrder(entries, signal, (entry) => this.correct(entry, remote, later));
         waiting = later;
+        const { tables } = remote.view;
+        const isReset = entries.some(({ kind, name }) => isBootstrapToken(tables.entries.get(kind, name)));
+        if ((isReset || provenMs !== undefined) && !signal.aborted) await this.serverToken.follow(tables);
         if (provenMs !== undefined && !signal.aborted) await trust.confirm(provenMs);
         if (!signal.aborted && remote.isCurrent()) await this.succeeded(indexesOf(remote.view.tables));
         await changed.next(clock, Math.min(INTERVAL_MS, trust.periodMs), signal);

@@ -1,8 +1,10 @@
+import type { Agent } from 'node:http';
 import { ANONYMOUS_SECRET, MANAGEMENT_POLICY, type Token } from '@tribune/acl';
 import { parseTime } from '@tribune/http-api';
 import { activeRoot } from '@tribune/mesh';
 import { CERTIFICATE_ROOT } from '@tribune/model';
-import { askJson } from '@tribune/pipeline/forwarding';
+import { askForWhole, askJson } from '@tribune/pipeline/forwarding';
+import { timeLimit } from '@tribune/platform';
 import type { EntryRow } from '@tribune/state-store';
 import type { Datacenters } from '../../datacenters/datacenters';
 import type { Identity } from './identity';
@@ -12,7 +14,10 @@ type Question = Parameters<typeof askJson>[1];
 /** `consul-rpc` translates this path, which the HTTP API does not have. */
 const CONSUL_ROOTS = '/v1/internal/replication/roots' as Question['path'];
 
-export class TokenRefused extends Error {}
+/** The responses to comparisons of ACL copies have this header. Its value is the index that the next reset must name. */
+export const BOOTSTRAP_HEADER = 'X-Tribune-Bootstrap-Index';
+const ANSWER_MS_MAX = 5_000;
+const ANSWER_BYTES_MAX = 1 << 16;
 
 /** Asks the servers that respond for another datacenter now. */
 export class RemoteSource {
@@ -30,9 +35,7 @@ export class RemoteSource {
   }
 
   async ask(question: Question): ReturnType<typeof askJson> {
-    const agent = this.datacenters.agentFor(this.datacenter);
-    if (!agent) throw new Error(`no server of ${this.datacenter} is known`);
-    return askJson(agent, question);
+    return askJson(this.agent, question);
   }
 
   async identity(token: string, signal: AbortSignal): Promise<Identity> {
@@ -50,7 +53,19 @@ export class RemoteSource {
   /** Rejects after one round trip if the token may not read ACL objects. A subscription takes much longer to find that out. */
   async requireAclAccess(token: string): Promise<void> {
     const { status, body } = await this.ask({ method: 'GET', path: `/v1/acl/policy/${MANAGEMENT_POLICY.ID}`, token });
-    if (status === 403) throw token === '' ? new Error('this server has no replication token') : new TokenRefused(body);
+    if (status === 403) throw new Error(token === '' ? 'this server has no replication token' : body);
+  }
+
+  /** Needs no token. Consul and 0.6.0 do not tell it. */
+  async bootstrapIndex(): Promise<number | undefined> {
+    if (this.isOfConsul) return undefined;
+    const { agent } = this;
+    const { signal, end } = timeLimit(new AbortController().signal, ANSWER_MS_MAX);
+    const question = { method: 'POST', path: '/v1/internal/acl/compare', body: '[]', signal };
+    const { status, headers, body } = await askForWhole(agent, question, ANSWER_BYTES_MAX).finally(end);
+    if (status >= 500) throw new Error(String(body));
+    const index = headers[BOOTSTRAP_HEADER.toLowerCase()];
+    return index === undefined ? undefined : Number(index);
   }
 
   async trustDomainOfConsul(): Promise<string | undefined> {
@@ -58,6 +73,12 @@ export class RemoteSource {
     if (status === 200) return trustDomainOf((JSON.parse(body) as { row: EntryRow }[]).map(({ row }) => row));
     if (body.includes('Connect must be enabled')) return undefined;
     throw new Error(body);
+  }
+
+  private get agent(): Agent {
+    const agent = this.datacenters.agentFor(this.datacenter);
+    if (!agent) throw new Error(`no server of ${this.datacenter} is known`);
+    return agent;
   }
 
   private async identityOfTribune(token: string, signal: AbortSignal): Promise<Identity> {

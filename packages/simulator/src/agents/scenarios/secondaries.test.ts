@@ -1,4 +1,4 @@
-import { createToken, TOKENS, withFederation, withFormerFault } from '../outside-jest';
+import { createToken, DATA_DIR, TOKENS, withFederation, withFormerFault } from '../outside-jest';
 
 const SMALL = { seed: 1, servers: 1, clientAgents: 0, hasPeer: false };
 const WRITES = 'key_prefix "" { policy = "write" }';
@@ -113,17 +113,28 @@ test.each([
 );
 
 const NEVER_REPORTS = ['federation/dist/replication/replication-task.js', 'await status.failed(reason)', ''];
+const FETCHES_SLOWLY = [
+  'federation/dist/replication/acl/copy-comparison.js',
+  'async fetch(tokens) {',
+  'async fetch(tokens) { await require("@tribune/platform").sleep(require("@tribune/platform").systemClock, 20000);',
+];
 
-test('a refused replication token ends the trust in local tokens within the TTL, even if no failure is reported', () =>
-  withFormerFault({ edits: [...CANNOT_COMPARE, NEVER_REPORTS] }, () =>
+test.each([
+  ['no failure is reported', [NEVER_REPORTS], SECOND],
+  ['no server has a token, and replication says nothing', [NEVER_REPORTS], ''],
+  ['the global tokens take long', [FETCHES_SLOWLY], SECOND],
+])('broken replication ends the trust in local tokens within the TTL, even if %s', (_name, edits, Token) =>
+  withFormerFault({ edits: [...CANNOT_COMPARE, ...edits] }, () =>
     withFederation(SMALL, async ({ secondary, timeline }) => {
       await jsonAt(secondary)('PUT /acl/token', { SecretID: FIRST, Local: true, Policies: [{ Name: 'dns' }] });
-      await jsonAt(secondary)('PUT /agent/token/replication', { Token: SECOND });
+      await timeline.sleep(40_000);
+      await jsonAt(secondary)('PUT /agent/token/replication', { Token });
       expect(await statusOf(secondary, FIRST, 'GET', '/catalog/nodes')).toBe(200);
       await timeline.sleep(30_000);
       expect(await statusOf(secondary, FIRST, 'GET', '/catalog/nodes')).toBe(403);
     }),
-  ));
+  ),
+);
 
 test('down_policy deny refuses all copies while the primary is away, but not a local management token', () =>
   withFederation({ ...SMALL, clientAgents: 1, secondaryAcl: { down_policy: 'deny' } }, async (federation) => {
@@ -207,6 +218,39 @@ test.each([
       await timeline.sleep(5_000);
       expect(await effects()).toEqual([403, 'allow']);
       expect((await replicationIn(secondary)).Paused).toBe(false);
+    }),
+  ),
+);
+
+const TELLS_NO_BOOTSTRAP = [
+  ['federation/dist/replication/source/remote-source.js', 'async bootstrapIndex() {', 'async bootstrapIndex() { return;'],
+];
+
+test.each([
+  ['replicates', {}, [], false],
+  ['is cut off', { replicatesTokens: false }, [], true],
+  ['has no replication token', { replicationToken: '' }, [], true],
+  ['sees only the new token, as under Consul', {}, TELLS_NO_BOOTSTRAP, false],
+])("a reset of the bootstrap replaces the servers' token in a secondary that %s", (_name, options, edits, isCut) =>
+  withFormerFault({ edits }, () =>
+    withFederation({ ...SMALL, ...options }, async (federation) => {
+      const { primary, secondary, timeline } = federation;
+      await timeline.sleep(5_000);
+      const stolen = await serverSecretOf(secondary);
+      await timeline.sleep(40_000);
+      expect(await statusOf(secondary, stolen)).toBe(200);
+      federation.link(primary, secondary).isCut = isCut;
+      const [server] = primary.servers;
+      const { printed } = await primary.command(server, 'acl bootstrap', '');
+      filesOf(server).writeFileSync(`${DATA_DIR}/acl-bootstrap-reset`, /reset index: (\d+)/.exec(printed)[1]);
+      const { AccessorID } = await jsonAt(primary)('PUT /acl/bootstrap');
+      if (isCut) {
+        await jsonAt(primary)(`DELETE /acl/token/${AccessorID}`);
+        await timeline.sleep(60_000);
+        federation.link(primary, secondary).isCut = false;
+      }
+      await timeline.sleep(isCut ? 30_000 : 3_000);
+      expect([await statusOf(secondary, stolen), await statusOf(secondary, TOKENS.operator)]).toEqual([403, 200]);
     }),
   ),
 );
