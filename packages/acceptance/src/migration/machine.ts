@@ -58,9 +58,14 @@ export class Machine {
   }
 
   /** Resolves when Tribune has a vote in Consul's Raft group, so that the next server may be replaced. */
-  async follows(): Promise<void> {
-    await eventually(`${this.name} follows`, async () =>
-      (await this.agent.http.send('GET', '/readyz')).text.includes('follows Consul'),
+  follows(): Promise<void> {
+    return this.says('follows Consul');
+  }
+
+  /** Resolves when Tribune gives this reason for not being ready. */
+  async says(reason: string): Promise<void> {
+    await eventually(`${this.name} says "${reason}"`, async () =>
+      (await this.agent.http.send('GET', '/readyz')).text.includes(reason),
     );
   }
 

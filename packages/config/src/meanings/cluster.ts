@@ -117,7 +117,7 @@ export const clusterTopics: readonly Topic[] = [
     title: 'Consul state',
     meanings: {
       follow_consul:
-        "Whether a server joins Consul's Raft group during a [migration](../guides/migrate.md#variants). By default it does if `data_dir` has Consul's state.",
+        "Whether a server joins Consul's Raft group during a [migration](../guides/migrate.md#variants). By default it does if `data_dir` has Consul's state. With `false`, one that has already joined no longer waits for [a lost server of Consul](../guides/migrate.md#if-consuls-last-server-fails).",
       import_consul_state:
         "With `false`, a server that finds Consul's state in `data_dir` leaves it alone and does not start.",
       import_partial: "Leaves out the objects of Consul's state that cannot be imported, instead of rejecting it.",

@@ -18,10 +18,10 @@ import { packed, REQUEST } from './messages';
 let folder;
 let servers;
 const members = () =>
-  servers.map(({ id, port, build }) => ({
+  servers.map(({ id, port, build, status = 'alive' }) => ({
     name: id,
     address: '127.0.0.1',
-    status: 'alive',
+    status,
     tags: { role: 'consul', id, port: String(port), build },
   }));
 
@@ -55,7 +55,7 @@ const patientClock = Object.assign(Object.create(systemClock), {
 });
 
 class Tribune extends Listener {
-  async start() {
+  async start({ waitsForConsul = true } = {}) {
     const directory = join(folder, this.id);
     this.machine = new StateMachine();
     this.store = await openFollowerStore(directory);
@@ -84,7 +84,7 @@ class Tribune extends Listener {
     const ports = { security: 'plain', clock: patientClock, random: systemRandom, logger: this.logger };
     const fence = async () => void (this.isFenced = true);
     const options = { id: this.id, directory, importsPartially: false, datacenter: 'dc1', token: 'configured' };
-    this.follower = new ConsulFollower(options, { ...ports, host, store: this.store, fence });
+    this.follower = new ConsulFollower({ ...options, waitsForConsul }, { ...ports, host, store: this.store, fence });
     this.follower.start();
     return this.listen((socket) => this.follower.accept(socket));
   }
@@ -108,6 +108,10 @@ class Consul extends Listener {
         return { Tribune: false, Term: request.term, Granted: true, Success, LastLog: this.lastIndex };
       }).catch(() => undefined),
     );
+  }
+  async leave() {
+    await this.stop();
+    this.status = 'left';
   }
   /** The snapshot is at index 50. Without `records`, the request is refused. */
   async sendSnapshot(socket) {
@@ -196,10 +200,33 @@ test('votes once in a term, also across a restart, and never for an older log', 
   expect(await c2.hasVote(t, 51, 1, 1)).toBe(false);
 });
 
-test('takes over when the last server of Consul fails, with a write that only one follower has', async () => {
+test('waits for the last server of Consul while that restarts', async () => {
+  const [c, t1, t2] = await group('c', 't1', 't2');
+  await c.stop();
+  c.status = 'failed';
+  const looks = [t1, t2].map(({ follower }) => jest.spyOn(follower.cutover, 'withoutLeader'));
+  await eventually('several looks for a leader', async () => looks.every(({ mock }) => mock.calls.length >= 3));
+  expect(t1.follower.reason()).toBe('no leader is known yet: waiting for c');
+  c.status = 'alive';
+  await c.start();
+  expect([await c.hasVote(t1, 2, 2, 1), await c.append(t1, 2, [write(3, 2, 'b')], 3)]).toEqual([true, true]);
+  expect([t1.isFenced, t2.isFenced]).toEqual([undefined, undefined]);
+});
+
+test.each([
+  ['has left', ([c]) => (c.status = 'left')],
+  ['is replaced', ([c]) => (c.build = '2.1.0:tribune')],
+  [
+    'is declared lost',
+    async ([, ...followers]) => {
+      for (const one of followers) await one.stop().then(() => one.start({ waitsForConsul: false }));
+    },
+  ],
+])('takes over when the last server of Consul %s, with a write that only one follower has', async (_how, giveUp) => {
   const [c, t1, t2] = await group('c', 't1', 't2');
   await c.append(t2, 1, [write(3, 1, 'b')], 2);
   await c.stop();
+  await giveUp(servers);
   await eventually('both begin', async () => Boolean(t1.first && t2.first));
   expect(t1.first).toEqual({ ...t2.first, index: 3, keys: ['a', 'b'] });
   expect([t1.isFenced, t2.isFenced]).toEqual([true, true]);
@@ -340,14 +367,14 @@ describe("the comparison with Consul's snapshot", () => {
     expect([c.token, t.machine.view.tables === tables]).toEqual(['of the servers', true]);
   });
 
-  test('repairs a difference, also for a restart and for the automatic cutover', async () => {
+  test('repairs a difference, also for a restart and for a cutover without Consul', async () => {
     const [c, ...followers] = await group('c', 't1', 't2');
     c.records = [key('a', 2), key('c', 50)];
     await whileLeading(c, followers, 'the repair', () => followers.every(({ store }) => store.base.index === 50));
     const [t1, t2] = followers;
     expect(keysOf(t1.machine)).toEqual(['a', 'c']);
     expect(t1.logger.records.find(({ message }) => message.includes('repaired')).fields.records).toBe('key b, key c');
-    await Promise.all([c, t1].map((server) => server.stop()));
+    await Promise.all([c.leave(), t1.stop()]);
     await t1.start();
     await eventually('both begin', async () => Boolean(t1.first && t2.first));
     expect([t1.first.keys, t1.store.handover.unverified]).toEqual([['a', 'c'], []]);
@@ -370,7 +397,7 @@ describe("the comparison with Consul's snapshot", () => {
   test('names the writes that it has missed when Consul fails', async () => {
     const [c, t1, t2] = await group('c', 't1', 't2');
     await c.append(t1, 1, ENTRIES, 50);
-    await c.stop();
+    await c.leave();
     const warning = await eventually('the warning', async () =>
       t2.logger.records.find(({ message }) => message.includes('not compared')),
     );

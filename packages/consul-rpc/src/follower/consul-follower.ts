@@ -22,6 +22,8 @@ export interface ConsulFollowerOptions {
   /** The directory of `store`. It is removed at the cutover. */
   readonly directory: string;
   readonly importsPartially: boolean;
+  /** With false, the followers take over although a server of Consul is only absent. */
+  readonly waitsForConsul: boolean;
   readonly datacenter: string;
   /** A management token, for versions of Consul whose servers have no token of their own. */
   readonly token: string;
@@ -45,7 +47,7 @@ const DISK_CALLS: ReadonlySet<string | undefined> = new Set(['write', 'fsync', '
 
 /**
  * A server in the Raft group of Consul. It stores the log and votes, so acknowledged writes are on as many disks as before, and keeps
- * the converted state current. When the last server of Consul steps down or fails, the followers begin Tribune's own Raft group.
+ * the converted state current. When the last server of Consul steps down or is replaced, the followers begin Tribune's own Raft group.
  */
 export class ConsulFollower {
   private readonly self: Sender;
@@ -72,7 +74,7 @@ export class ConsulFollower {
     const peers = (this.peers = new Peers(self, security, () => host.servers()));
     const begin = (state: FirstState | undefined): Promise<void> => (this.beginning ??= this.begin(state));
     this.cutover = new Cutover(
-      { ...collaborators, self, voter, applier, verifier, peers, begin },
+      { ...collaborators, self, voter, applier, verifier, peers, begin, waitsForConsul: options.waitsForConsul },
       this.stopping.signal,
     );
     const source = {

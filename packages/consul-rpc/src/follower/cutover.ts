@@ -34,13 +34,16 @@ export interface CutoverCollaborators {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
+  /** False if the operator has said that the absent servers of Consul will not return. */
+  readonly waitsForConsul: boolean;
   /** Ends the time as a follower, and starts Tribune's own Raft. */
   readonly begin: (state: FirstState | undefined) => Promise<void>;
 }
 
 /**
  * Decides what a follower does when Consul's leader is gone or steps down. While another voter runs Consul, that one is to lead. When
- * none does, a follower is elected by Consul's own rules and proposes the handover.
+ * the last one steps down or has been replaced, a follower is elected by Consul's own rules and proposes the handover. That cannot be
+ * taken back, so a server of Consul that is merely absent is awaited.
  */
 export class Cutover {
   /** This server is proposing the handover. Consul's deposed leader forwards its calls here. */
@@ -112,11 +115,13 @@ export class Cutover {
   }
 
   private async withoutLeader(): Promise<void> {
-    const { store, voter, applier } = this.collaborators;
+    const { store, voter, applier, waitsForConsul } = this.collaborators;
     const election = this.election(false);
     const consul = (await election?.consulVoters()) ?? [];
+    const mayReturn = waitsForConsul && election?.others.some(({ hasGivenUpConsul }) => !hasGivenUpConsul);
+    const isReplaced = consul.length === 0 && !mayReturn;
     // A handover may have been decided, so a server that holds one must complete it.
-    const mayTakeOver = election && (consul.length === 0 || store.handover) && applier.problem === undefined;
+    const mayTakeOver = election && (isReplaced || store.handover) && applier.problem === undefined;
     if (mayTakeOver && (await election.isPromising()) && voter.leaderAddress === undefined)
       return this.takeOver(election, consul);
     if (await this.joinSuccessors(consul.length === 0 ? election : undefined)) return;

@@ -11,6 +11,8 @@ export interface Peer extends RaftPeer {
   readonly program: 'consul' | 'tribune' | 'unknown';
   /** False if gossip says that it has failed or is leaving. */
   readonly mayBeAlive: boolean;
+  /** It runs Tribune, or has left the cluster. Otherwise Consul may only be restarting there. */
+  readonly hasGivenUpConsul: boolean;
   readonly client: RaftClient;
 }
 
@@ -50,6 +52,7 @@ export class Peers {
           name: member?.name ?? address,
           program: !member ? 'unknown' : isOfConsul(member) ? 'consul' : 'tribune',
           mayBeAlive: !member || member.status === 'alive',
+          hasGivenUpConsul: member !== undefined && (!isOfConsul(member) || member.status === 'left'),
           client: this.clientOf(address),
         };
       });

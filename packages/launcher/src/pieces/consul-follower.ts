@@ -35,7 +35,8 @@ export async function followerPlan(
   };
   const collaborators = { ...ports, logger: ports.logger.child('migration'), security: security.internalRpc };
   const { datacenter, acl } = config.keys;
-  const options = { id, directory, importsPartially, datacenter, token: acl.tokens.initial_management };
+  const waitsForConsul = config.keys.follow_consul !== false;
+  const options = { id, directory, importsPartially, waitsForConsul, datacenter, token: acl.tokens.initial_management };
   return (host) => {
     const follower = new ConsulFollower(options, { ...collaborators, host, store, fence });
     created(follower);
