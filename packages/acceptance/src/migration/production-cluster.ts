@@ -43,7 +43,7 @@ export class ProductionCluster {
       tokens: { dns: undefined },
       network: loopbackFrom(11),
       portsOf: () => ports,
-      settings: { leave_on_terminate: undefined },
+      settings: { leave_on_terminate: undefined, use_streaming_backend: false },
       settingsOf: (member) => (member.isServer ? serverSettings : clientSettingsOf(member)),
     });
     return new ProductionCluster(processes);

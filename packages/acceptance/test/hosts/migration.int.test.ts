@@ -23,6 +23,7 @@ data_dir = "/opt/consul"
 log_file = "/var/log/consul/"
 pid_file = "/var/log/consul/pid"
 enable_local_script_checks = true
+use_streaming_backend = false
 END
 cat > /usr/lib/systemd/system/consul.service <<END
 [Service]
@@ -122,7 +123,7 @@ skipUnless(Boolean(consul), 'Consul 1.22 or later in $CONSUL_BINARY').describe('
     });
   });
 
-  test('the rollback keeps the lock, and every write before the export', async () => {
+  test('the rollback keeps the lock, and every acknowledged write', async () => {
     await application.during(() =>
       web.run(step('signal=QUIT') + step('enable --now consul')).then(() => cluster.healthy()),
     );

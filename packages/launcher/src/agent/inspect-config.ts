@@ -14,6 +14,7 @@ export interface ConfigInspection {
   readonly agent?: Pick<AgentConfig, 'certificateAuthority'> & {
     readonly isServer: boolean;
     readonly isSecondary: boolean;
+    readonly usesStreaming: boolean;
   };
 }
 
@@ -36,7 +37,12 @@ export function inspectConfig(paths: readonly string[], user = 'tribune'): Confi
     );
     problems.push(...files.problems);
     const isSecondary = config.primaryDatacenter !== config.datacenter;
-    const agent = { certificateAuthority: config.certificateAuthority, isServer: keys.server, isSecondary };
+    const agent = {
+      certificateAuthority: config.certificateAuthority,
+      isServer: keys.server,
+      isSecondary,
+      usesStreaming: keys.use_streaming_backend,
+    };
     return { problems, warnings, agent, lacksPeeringPort: keys.server && grpc.length > 0 && grpcTls.length === 0 };
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;

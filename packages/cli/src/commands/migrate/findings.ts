@@ -25,7 +25,18 @@ export function blockersOf({ state, cluster, config, authority, objects }: Inspe
     ...objects.problems,
     ...oversizedValues(state.tables),
     ...(cluster?.unhealthyServers ?? []).map((name) => `server ${name} is in the Raft configuration, but not alive`),
+    ...streamingAgents(cluster, config),
   ];
+}
+
+/** The cutover resets the streams of Consul's agents. One of their queries whose `wait` ends just then returns no instances. */
+function streamingAgents(cluster: Inspected['cluster'], config: Inspected['config']): readonly string[] {
+  const isStreaming = cluster?.consulAgent && (cluster.consulAgent.usesStreaming || config?.agent?.usesStreaming);
+  return isStreaming
+    ? [
+        'use_streaming_backend: a blocking health query could return no instances during the cutover. Set it to false on every agent of Consul, and restart them',
+      ]
+    : [];
 }
 
 export function warningsOf({ state, config }: Inspected): readonly string[] {

@@ -13,13 +13,15 @@ export interface RunningCluster {
   readonly followers: readonly string[];
   readonly unhealthyServers: readonly string[];
   readonly clientAgents: number;
+  /** The agent that was asked, unless it runs Tribune. */
+  readonly consulAgent?: { readonly usesStreaming: boolean } | undefined;
 }
 
 const ALIVE = 1;
 
 export const inspectCluster = (client: HttpClient): Promise<RunningCluster> =>
   withContext('Error inspecting the cluster', async () => {
-    const [{ Config }, datacenters, raft, members] = await Promise.all([
+    const [{ Config, DebugConfig, Member }, datacenters, raft, members] = await Promise.all([
       client.ask('GET /v1/agent/self'),
       client.ask('GET /v1/catalog/datacenters'),
       client.ask('GET /v1/operator/raft/configuration'),
@@ -37,5 +39,8 @@ export const inspectCluster = (client: HttpClient): Promise<RunningCluster> =>
       followers: alive.filter(({ Tags }) => isFollower({ tags: Tags ?? {} })).map(({ Name }) => Name),
       unhealthyServers: servers.filter((server) => !alive.some(({ Name }) => Name === server)),
       clientAgents: alive.filter(({ Tags }) => Tags?.['role'] === 'node').length,
+      consulAgent: Member.Tags?.['build']?.endsWith(':tribune')
+        ? undefined
+        : { usesStreaming: DebugConfig?.['UseStreamingBackend'] === true },
     };
   });
