@@ -121,6 +121,8 @@ const OPERATOR = [
     { MaxTrailingLogs: 300, LastContactThreshold: '1s', ServerStabilizationTime: '5s' },
   ],
   ['PUT operator/feature/localized-dns', { Enabled: false }],
+  ['PUT operator/write-freeze', { Enabled: true }],
+  ['PUT operator/write-freeze', { Enabled: false }],
   ['POST operator/keyring', { Key: Buffer.alloc(32, 2).toString('base64') }],
   ['POST peering/token', { PeerName: 'pending' }],
 ];

@@ -13,6 +13,7 @@ let agent: CliAgent;
 beforeAll(async () => {
   agent = await CliAgent.start();
 });
+afterEach(() => agent.run('migrate', 'freeze', '-undo'));
 afterAll(() => agent.stop());
 
 test.each(['consul.archive', 'consul-acl.archive'])(
@@ -33,6 +34,7 @@ test('the export of a cluster is private, has the version that Consul restores, 
   await agent.put('/v1/config', '{"Kind":"control-plane-request-limit","Name":"limits","Mode":"permissive"}');
   await agent.put('/v1/config', '{"Kind":"service-defaults","Name":"web","ProtectionThreshold":0.5}');
   const [own, exported] = [agent.path('own.snap'), agent.path('export.snap')];
+  await agent.run('migrate', 'freeze');
   const { stdout } = await agent.run('migrate', 'export', exported);
   expect(stdout).toContain('  configuration entries of kind control-plane-request-limit: limits\n');
   expect(stdout).toContain('  fields of configuration entries: service-defaults/web: ProtectionThreshold\n');
@@ -44,9 +46,32 @@ test('the export of a cluster is private, has the version that Consul restores, 
   ]);
 });
 
+test('the export of a cluster needs a freeze, and has every acknowledged write', async () => {
+  const file = agent.path('frozen.snap');
+  expect(await agent.run('migrate', 'export', file)).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('migrate freeze'),
+  });
+  expect(existsSync(file)).toBe(false);
+  const writer = async (name: number): Promise<string> => {
+    for (let count = 0; ; count++) {
+      const { code, stderr } = await agent.run('kv', 'put', `load/writer-${name}`, String(count));
+      if (code !== 0) return stderr;
+    }
+  };
+  const writers = Promise.all([1, 2, 3].map(writer));
+  expect((await agent.run('migrate', 'freeze')).stdout).toBe('Writes are frozen\n');
+  expect((await agent.run('migrate', 'export', file)).code).toBe(0);
+  expect(await writers).toEqual(Array(3).fill(expect.stringContaining('writes are frozen')));
+  expect((await agent.run('migrate', 'verify', '-strict', file)).stdout).not.toContain('load/');
+  await agent.run('migrate', 'freeze', '-undo');
+  expect((await agent.run('kv', 'delete', '-recurse', 'load/')).code).toBe(0);
+});
+
 test("-raft-dir creates a directory in the layout of Consul's, and overwrites none", async () => {
   const directory = agent.path('raft');
   await agent.run('kv', 'put', '-flags=18446744073709551615', 'app/color', 'red');
+  await agent.run('migrate', 'freeze');
   await agent.run('migrate', 'export', agent.path('beside-raft.snap'));
   expect(await agent.run('migrate', 'export', '-raft-dir', directory)).toMatchObject({ code: 0, stderr: '' });
   const snapshot = join(directory, 'snapshots', readdirSync(join(directory, 'snapshots'))[0]!);

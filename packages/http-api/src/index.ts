@@ -95,6 +95,7 @@ export {
   type Autopilot,
   featureGateRequest,
   tenancyRequest,
+  writeFreezeRequest,
   keyringRequest,
 } from './requests/operator';
 export { namespaceRecord, partitionRecord, quotaRecord, type GivenNamespace } from './records/tenancy';

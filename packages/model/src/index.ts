@@ -134,6 +134,7 @@ export {
 export { CLUSTER_ID, CLUSTER_ID_FILE, CLUSTER_TAG, clusterIdIn, foundingIdOf } from './cluster-id';
 export { KEYRING_FILES } from './keyring-files';
 export { SAVED_SNAPSHOT } from './saved-snapshot';
+export { areWritesFrozen, WRITE_FREEZE, WRITE_FREEZE_LEVEL } from './write-freeze';
 export {
   isKeyChange,
   isSameChange,

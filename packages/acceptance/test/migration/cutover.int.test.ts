@@ -11,8 +11,6 @@ const KEYS = Number(process.env.TRIBUNE_KEYS ?? 10_000);
 const AT_LEADER_CHANGE = /leadership (transfer in progress|lost)|node is not the leader/;
 /** A server of Consul that shuts down ends the health queries that block at it with this error. */
 const AT_SHUTDOWN = /^blocking query: .*(server is shutting down|error reading from server: EOF)/;
-/** Consul's client agent returns this if a query times out while a snapshot resets its stream. See decision 0022. */
-const AT_STREAM_RESET = /^blocking query: (\S+) returned 0 instances with index 1 at/;
 
 let cluster;
 let applications;
@@ -30,14 +28,11 @@ afterEach(async () => {
 });
 
 /** Prints the figures of a step, and expects that applications have not noticed it. */
-async function expectUnnoticed(step, { isCutover = false } = {}) {
+async function expectUnnoticed(step) {
   await Promise.all([applications.haveWritten(), applications.haveWatched()]);
   const seen = applications.observations();
   process.stderr.write(`${step}: ${JSON.stringify(seen)}\n`);
-  expect(seen.failedReads.filter((text) => !AT_SHUTDOWN.test(text) && !AT_STREAM_RESET.test(text))).toEqual([]);
-  // Only the cutover resets a stream, and only once, because the agent then moves to another server.
-  const resetAgents = seen.failedReads.flatMap((text) => AT_STREAM_RESET.exec(text)?.[1] ?? []);
-  expect(resetAgents).toEqual(isCutover ? [...new Set(resetAgents)] : []);
+  expect(seen.failedReads.filter((text) => !AT_SHUTDOWN.test(text))).toEqual([]);
   expect(seen.failedWrites.filter((text) => !AT_LEADER_CHANGE.test(text))).toEqual([]);
   expect(await applications.lostLocks()).toEqual([]);
 }
@@ -95,7 +90,7 @@ test('check, cutover, verify, more writes, rollback, verify', async () => {
   expect(last.output).not.toContain('shutting down');
   expect(await cutover).toContain('The cutover is complete');
   await last.stop('SIGTERM');
-  await expectUnnoticed(`the cutover with ${KEYS} keys`, { isCutover: true });
+  await expectUnnoticed(`the cutover with ${KEYS} keys`);
   last.startTribune();
   await expectMigrated();
   await expectUnnoticed('the last server is replaced');
@@ -106,8 +101,10 @@ test('check, cutover, verify, more writes, rollback, verify', async () => {
 
   await client.api('PUT', '/v1/config', { Kind: 'service-defaults', Name: 'later', Protocol: 'grpc' });
   await applications.haveWritten();
-  await applications.stop();
+  await first.tribuneCommand('migrate', 'freeze');
   await first.tribuneCommand('migrate', 'export', '-raft-dir', rollback);
+  await expect(client.api('PUT', '/v1/kv/late', 'x')).rejects.toThrow('writes are frozen');
+  await applications.stop();
   await first.tribuneCommand('snapshot', 'save', after);
   await Promise.all(cluster.servers.map((server) => server.stop('SIGTERM')));
   for (const server of cluster.servers) {
@@ -136,7 +133,7 @@ test('new servers follow, one of them from a snapshot, and `consul leave` of the
   expect(added.map(({ output }) => output).join()).not.toContain('accepted the cutover');
   await second.leave();
   await expectMigrated(added);
-  await expectUnnoticed('the last old server has left', { isCutover: true });
+  await expectUnnoticed('the last old server has left');
 });
 
 test('a write that Consul has rejected just before the cutover has no effect', async () => {
@@ -187,11 +184,23 @@ test("the gRPC calls of Consul's agents get past followers, also in a datacenter
   expect(await errorsAt(client)).toEqual(expect.arrayContaining([ofLeader, expect.stringContaining('for peers')]));
 });
 
-test('all servers are stopped, and a majority of them starts as Tribune', async () => {
+test('a restart of the last server of Consul is no cutover', async () => {
   const [first, second, last] = await start(1_000);
+  await replace(first, second);
+  for (const signal of ['SIGTERM', 'SIGKILL']) {
+    await last.stop(signal);
+    await first.says(`waiting for ${last.name}`);
+    last.startConsul();
+    await Promise.all([first.follows(), second.follows(), applications.haveWritten()]);
+  }
+  expect(first.output + second.output).not.toContain('accepted the cutover');
+  expect(await applications.lostWrites(last)).toEqual([]);
+});
+
+test('all servers are stopped, and start as Tribune', async () => {
+  await start(1_000);
   await Promise.all(cluster.servers.map((server) => server.stop()));
-  await Promise.all([first, second].map((server) => server.startTribune().isReady()));
-  last.startTribune();
+  for (const server of cluster.servers) server.startTribune();
   await expectMigrated();
 });
 
@@ -207,12 +216,24 @@ describe('no write is lost when a server is killed', () => {
     await last.startTribune().follows();
     applications.observations();
     await second.stop();
+    second.startTribune();
     await applications.haveWritten();
     const seen = applications.observations();
-    process.stderr.write(`the last server of Consul is killed: ${JSON.stringify(seen)}\n`);
-    second.startTribune();
+    process.stderr.write(`the last server of Consul is killed and replaced: ${JSON.stringify(seen)}\n`);
     await expectMigrated();
     expect(await applications.lostLocks()).toEqual([]);
+  });
+
+  test('the last server of Consul, for good', async () => {
+    const [first, second, last] = await start(1_000);
+    await replace(first, second);
+    await last.stop();
+    for (const server of [first, second]) {
+      await server.stop('SIGTERM');
+      server.startTribune('-hcl=follow_consul=false');
+    }
+    await Promise.all([first.isReady(), second.isReady(), applications.haveWritten()]);
+    for (const server of [first, second]) expect(await applications.lostWrites(server)).toEqual([]);
   });
 
   test('the successor, for good', async () => {

@@ -34,6 +34,7 @@ async function expectValues(): Promise<void> {
 
 async function rollBack(from: Machine): Promise<void> {
   const exported = join(cluster.folder, 'rollback');
+  await from.tribuneCommand('migrate', 'freeze');
   await from.tribuneCommand('migrate', 'export', '-raft-dir', exported);
   await Promise.all(cluster.servers.map((server) => server.stop('SIGTERM')));
   for (const server of cluster.servers) {

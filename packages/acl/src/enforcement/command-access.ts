@@ -1,5 +1,5 @@
 import { quoteGo } from '@tribune/http-api';
-import { FEATURE_GATE_SETTING, PREPARED_QUERY, SAVED_SNAPSHOT } from '@tribune/model';
+import { FEATURE_GATE_SETTING, PREPARED_QUERY, SAVED_SNAPSHOT, WRITE_FREEZE } from '@tribune/model';
 import {
   changesNode,
   isReadOnlyTxn,
@@ -19,7 +19,7 @@ import { toWrite } from './requirement';
 import { enforceKey, transactionErrors } from './transaction-access';
 
 /** Only servers write the others, such as their own token. */
-const OPERATOR_SETTINGS: ReadonlySet<string> = new Set(['autopilot', FEATURE_GATE_SETTING]);
+const OPERATOR_SETTINGS: ReadonlySet<string> = new Set(['autopilot', FEATURE_GATE_SETTING, WRITE_FREEZE]);
 
 /**
  * Whether a token may write this command to the log. Throws an `AccessError` if not. A returned outcome is the answer to a command

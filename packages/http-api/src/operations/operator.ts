@@ -3,7 +3,13 @@ import { GOSSIP_EVENTS } from '../description/choices';
 import { json, operations } from '../description/operation';
 import { CONSISTENCY, flag, LIMIT, parameter, READ } from '../description/parameters';
 import { queryMeta } from './query-meta';
-import { autopilotRequest, featureGateRequest, keyringRequest, tenancyRequest } from '../requests/operator';
+import {
+  autopilotRequest,
+  featureGateRequest,
+  keyringRequest,
+  tenancyRequest,
+  writeFreezeRequest,
+} from '../requests/operator';
 
 const { string, boolean, integer, uint64, number, time, object, list, map, nullable, oneOf, described } = schema;
 
@@ -356,6 +362,13 @@ const others = operations(COMMON, {
     summary: 'Enables or disables namespaces and admin partitions, in all datacenters',
     needs: ['operator:write'],
     body: json(tenancyRequest.schema()),
+    answer: json(object({ Enabled: boolean })),
+  },
+  'PUT /v1/operator/write-freeze': {
+    summary: 'Freezes all writes of the datacenter for a rollback to Consul, or accepts them again',
+    needs: ['operator:write'],
+    query: ['dc'],
+    body: json(writeFreezeRequest.schema()),
     answer: json(object({ Enabled: boolean })),
   },
   'DELETE /v1/operator/history/{prefix}': {

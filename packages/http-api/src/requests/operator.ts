@@ -49,4 +49,6 @@ export const keyringRequest = record('keyringArgs', {
   LocalOnly: bool,
 });
 
+export const writeFreezeRequest = record('WriteFreezeRequest', { Enabled: bool });
+
 export const tenancyRequest = record('TenancyRequest', { Enabled: bool });

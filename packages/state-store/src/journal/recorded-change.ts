@@ -1,4 +1,4 @@
-import { FEATURE_GATE_SETTING, SAVED_SNAPSHOT } from '@tribune/model';
+import { FEATURE_GATE_SETTING, SAVED_SNAPSHOT, WRITE_FREEZE } from '@tribune/model';
 import { unscoped } from '@tribune/tenancy';
 import { sameRow } from '../commands/same-row';
 import type { Delta, EntryRow } from '../view/delta';
@@ -11,7 +11,12 @@ const SECRET = /(?:secret|secretid|token|password|privatekey|pemkey|jwt)$/i;
 /** Tokens are named by the hash of their secret. In the journal they have their public id. */
 const TOKEN = 'acl-token';
 /** The other settings are notes of the servers, and the secret of their token. */
-const OPERATOR_SETTINGS: ReadonlySet<string> = new Set(['autopilot', FEATURE_GATE_SETTING, SAVED_SNAPSHOT]);
+const OPERATOR_SETTINGS: ReadonlySet<string> = new Set([
+  'autopilot',
+  FEATURE_GATE_SETTING,
+  SAVED_SNAPSHOT,
+  WRITE_FREEZE,
+]);
 
 /**
  * The change as the journal keeps it, without secrets. Undefined if it is not recorded: rows that only servers write, changes of

@@ -13,6 +13,7 @@ import { SegmentController } from './segment.controller';
 import { ServerReports } from './server-reports';
 import { TenancyController } from './tenancy.controller';
 import { UsageController } from './usage.controller';
+import { WriteFreezeController } from './write-freeze.controller';
 
 export const operatorArea: ModuleMetadata = {
   controllers: [
@@ -27,6 +28,7 @@ export const operatorArea: ModuleMetadata = {
     SegmentController,
     TenancyController,
     UsageController,
+    WriteFreezeController,
   ],
   providers: [OperatorService, FeatureGates, ServerReports],
 };

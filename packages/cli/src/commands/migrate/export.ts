@@ -4,6 +4,7 @@ import { rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { exportToConsul, type ConsulExport, type Omission } from '@tribune/consul-data';
+import { areWritesFrozen } from '@tribune/model';
 import { fileErrorText } from '@tribune/platform/file-error';
 import { renameFile } from '@tribune/platform/system';
 import { CommandError } from '../../errors/command-error';
@@ -14,14 +15,18 @@ import { fileOf } from '../snapshot';
 import { readSnapshot } from '../snapshots/snapshot-file';
 import { stateOfCluster, stateOfFile, type DatacenterState } from './datacenter-state';
 
+const NOT_FROZEN = `The cluster still accepts writes, which the export would lack. For a rollback, run "tribune migrate freeze" first.
+For a trial, export a file of "tribune snapshot save" with -snapshot.`;
+
 export const migrateExport = command({
   usage: 'migrate export [options] FILE',
   about: `  Saves the state of the datacenter as a snapshot that "consul snapshot restore"
   accepts, and lists what Consul has no place for. Consul continues with higher
   indexes than Tribune has used. With ACLs, it needs a management token.
 
-  From the running cluster:
+  From the running cluster, whose writes must be frozen so that none is lost:
 
+    $ tribune migrate freeze
     $ tribune migrate export rollback.snap
 
   From a file that "tribune snapshot save" wrote:
@@ -43,6 +48,7 @@ export const migrateExport = command({
       ? stateOfCluster(client())
       : stateOfFile(flags.snapshot));
     if (unsupported.size > 0) throw new CommandError('This is already a snapshot of Consul: restore it as it is');
+    if (flags.snapshot === '' && !areWritesFrozen(tables)) throw new CommandError(NOT_FROZEN);
     const exported = await exportToConsul(tables, index, Date.now());
     await (flags['raft-dir'] ? saveDirectory(exported, configuration, path) : saveFile(exported, path));
     const { omissions } = exported;

@@ -24,6 +24,7 @@ export const migrate: Group = {
 
   Roll back with everything that was written since:
 
+      $ tribune migrate freeze
       $ tribune migrate export rollback.snap
       $ consul snapshot restore rollback.snap`,
   commands: {
@@ -38,6 +39,10 @@ export const migrate: Group = {
     export: leaf(
       'Saves the state as a snapshot that Consul restores',
       () => (require('./export') as typeof import('./export')).migrateExport,
+    ),
+    freeze: leaf(
+      'Stops all writes for a rollback to Consul',
+      () => (require('./freeze') as typeof import('./freeze')).migrateFreeze,
     ),
     rehearse: leaf(
       "Compares Consul's responses with Tribune's for the same data",

@@ -26,6 +26,7 @@ import { tagCopiesRefusal } from './tag-copies';
 import type { TenantAdmission } from './tenancy/tenant-admission';
 import { largeResultsRefusal } from './txn-results';
 import { refused, type Finding, type Verdict, type Write } from './write';
+import { freezeRefusal } from './write-freeze';
 import type { WriteOrder } from './write-order';
 
 export interface CheckParts {
@@ -59,6 +60,7 @@ export const CHECKS: readonly Check[] = [
   level,
   share,
   access,
+  freeze,
   backupSize,
   loopback,
   tagCopies,
@@ -165,6 +167,10 @@ function share(write: Write, parts: CheckParts): Finding {
 
 function access(write: Write, parts: CheckParts): Finding {
   return write.source === 'leader' ? undefined : confirmed(parts.access.refusalOf(write), parts);
+}
+
+function freeze(write: Write, parts: CheckParts): Finding {
+  return confirmed(freezeRefusal(write, parts.view.tables), parts);
 }
 
 /** It follows `access`, because it can collect the garbage, which stops the server for a moment. */

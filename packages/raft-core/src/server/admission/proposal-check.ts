@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { quoteGo } from '@tribune/http-api';
 import { BOOTSTRAP_SETTING, SERVER_TOKEN_SETTING } from '@tribune/acl';
-import { entryKind, FEATURE_GATE_SETTING, gateChoicesProblem, SAVED_SNAPSHOT } from '@tribune/model';
+import { entryKind, FEATURE_GATE_SETTING, gateChoicesProblem, SAVED_SNAPSHOT, WRITE_FREEZE } from '@tribune/model';
 import { originProblem, type Origin } from '@tribune/protocol';
 import {
   readProposal,
@@ -76,6 +76,8 @@ function settingProblem({ name, value, cas }: SettingCommand, sender: Sender): s
     return /^\{"Size":\d{1,15},"AtMs":\d{1,15}\}$/.test(value)
       ? undefined
       : 'invalid command: a saved snapshot has a size and a time';
+  if (name === WRITE_FREEZE)
+    return value === 'true' || value === 'false' ? undefined : 'invalid command: a freeze is true or false';
   if (name === FEATURE_GATE_SETTING) {
     const problem = gateChoicesProblem(value);
     return problem === undefined ? undefined : `invalid command: feature gates: ${problem}`;
