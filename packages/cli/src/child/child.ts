@@ -30,10 +30,6 @@ export class Child {
   get pid(): number | undefined {
     return this.process.pid;
   }
-
-  kill(signal: 'SIGTERM' | 'SIGKILL'): void {
-    this.process.kill(signal);
-  }
 }
 
 async function endOf(child: StartedChild): Promise<ChildEnd> {

@@ -1,4 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { foregroundClock, sleep } from '../clock/clock';
+
+/** How often it is checked whether the processes have ended. */
+const POLL_MS = 50;
 
 interface ProcessFacts {
   readonly pid: number;
@@ -13,9 +17,11 @@ interface ProcessFacts {
  */
 export class ProcessTree {
   private members: readonly ProcessFacts[];
+  private readonly rootStarted: string | undefined;
 
   constructor(private readonly root: number | undefined) {
     this.members = runningProcesses().filter(({ pid }) => pid === root);
+    this.rootStarted = this.members[0]?.started;
     this.descendants();
   }
 
@@ -31,24 +37,52 @@ export class ProcessTree {
     return members.map(({ pid }) => pid).filter((pid) => pid !== this.root);
   }
 
-  terminate(): void {
-    for (const pid of this.descendants()) send(pid, 'SIGTERM');
+  /**
+   * Sends SIGTERM to the root, and then to what it leaves behind, because a shell ends without passing the signal on.
+   * Whatever still runs after the grace period is killed.
+   */
+  async end(graceMs: number): Promise<'terminated' | 'killed'> {
+    const deadlineMs = foregroundClock.monotonicMs() + graceMs;
+    send(this.root, 'SIGTERM');
+    if (await until(() => !this.rootRuns(), deadlineMs)) {
+      for (const pid of this.descendants()) send(pid, 'SIGTERM');
+      if (await until(() => this.descendants().length === 0, deadlineMs)) return 'terminated';
+    }
+    this.kill();
+    return 'killed';
   }
 
-  /** Ends the root, too. All are suspended first, because a script would start its next command when the current one is killed. */
-  kill(): void {
-    this.descendants();
-    for (const { pid } of this.members) send(pid, 'SIGSTOP');
-    this.descendants();
-    for (const { pid } of this.members) send(pid, 'SIGKILL');
+  private rootRuns(): boolean {
+    const { root, rootStarted } = this;
+    if (root === undefined || rootStarted === undefined) return send(root, 0);
+    return factsOf(root)[0]?.started === rootStarted;
+  }
+
+  /** All are suspended first, because a script would start its next command when the current one is killed. */
+  private kill(): void {
+    for (const signal of ['SIGSTOP', 'SIGKILL'] as const) {
+      this.descendants();
+      for (const { pid } of this.members) send(pid, signal);
+    }
+    if (this.rootRuns()) send(this.root, 'SIGKILL');
   }
 }
 
-function send(pid: number, signal: NodeJS.Signals): void {
+/** Returns whether the condition was met in time. */
+async function until(isMet: () => boolean, deadlineMs: number): Promise<boolean> {
+  while (!isMet()) {
+    if (foregroundClock.monotonicMs() >= deadlineMs) return false;
+    await sleep(foregroundClock, POLL_MS);
+  }
+  return true;
+}
+
+/** Returns false if the process has ended, or belongs to another user. */
+function send(pid: number | undefined, signal: NodeJS.Signals | 0): boolean {
   try {
-    process.kill(pid, signal);
+    return pid !== undefined && process.kill(pid, signal);
   } catch {
-    // The process has just ended, or belongs to another user.
+    return false;
   }
 }
 

@@ -2,8 +2,6 @@ import { SESSION_TTL_MS, type SessionTiming } from '../../http/session';
 
 /** The time between SIGTERM and SIGKILL, as in Consul. */
 export const KILL_GRACE_MS = 5_000;
-/** How often it is checked whether a command's processes have ended. */
-export const POLL_MS = 100;
 export const MONITOR_RETRIES = 3;
 export const MONITOR_RETRY_MS = 1_000;
 /** Duration of one blocking read, as in Consul. */

@@ -1,4 +1,4 @@
-import { foregroundClock, sleep } from '@tribune/platform';
+import { foregroundClock } from '@tribune/platform';
 import { ProcessTree } from '@tribune/platform/system';
 import { Child, type ChildEnd } from '../../child/child';
 import { duration, int, text, toggle } from '../../flags/flag';
@@ -10,7 +10,7 @@ import { CommandError, withContext } from '../../errors/command-error';
 import type { DistributedLock, LockOptions } from './base-lock';
 import { CommandGuard } from './command-guard';
 import { LockStore } from './lock-store';
-import { KILL_GRACE_MS, MONITOR_RETRIES, POLL_MS } from './lock-timing';
+import { KILL_GRACE_MS, MONITOR_RETRIES } from './lock-timing';
 import { Mutex } from './mutex';
 import { Semaphore } from './semaphore';
 
@@ -146,26 +146,15 @@ function report(end: ChildEnd, terminal: Terminal): void {
   else if (end.kind === 'failed') terminal.printError(`Error running handler: ${end.failure}`);
 }
 
-/** A shell ends at SIGTERM without passing it on, so what the child leaves behind gets the same signals. */
 async function killChild(child: Child, guard: CommandGuard, log: (line: string) => void): Promise<void> {
-  const waiting = new AbortController();
-  const late = sleep(foregroundClock, KILL_GRACE_MS, waiting.signal).then(() => 'late' as const);
   const tree = new ProcessTree(child.pid);
   // Once the child has ended, the guard could not find them.
   guard.add(...tree.descendants());
   log(`Terminating child pid ${child.pid}`);
-  child.kill('SIGTERM');
-  const first = await Promise.race([child.ended.then(() => terminate(tree, waiting.signal)), late]);
-  waiting.abort();
-  if (first !== 'late') return log('Child terminated');
-  log(`Child did not exit after grace period of ${KILL_GRACE_MS / 1000}s`);
-  log(`Killing child pid ${child.pid}`);
-  tree.kill();
-  child.kill('SIGKILL');
+  if ((await tree.end(KILL_GRACE_MS)) === 'terminated') log('Child terminated');
+  else {
+    log(`Child did not exit after grace period of ${KILL_GRACE_MS / 1000}s`);
+    log(`Killing child pid ${child.pid}`);
+  }
   await child.ended;
-}
-
-async function terminate(tree: ProcessTree, signal: AbortSignal): Promise<void> {
-  tree.terminate();
-  while (!signal.aborted && tree.descendants().length > 0) await sleep(foregroundClock, POLL_MS, signal);
 }
