@@ -13,6 +13,7 @@ import {
 import type { AgentControl } from '@tribune/catalog-api';
 import { ownTokenOf, type AgentTokenName, type ControlApi } from '@tribune/protocol';
 import { AgentTokenStore } from '../composition/agent-token-store';
+import { outdateIgnoredTokens } from '../composition/persisted-tokens';
 import { ConditionalComponent } from '../components/conditional-component';
 import { InlineComponent } from '../components/component';
 import type { Component } from '../components/component';
@@ -383,8 +384,7 @@ export class Agent {
 function tokensOf({ accessControl, keys }: AgentConfig, { dataPath }: AgentIdentity, logger: Logger): AgentTokenStore {
   const { tokens: given, persistTokens } = accessControl;
   const folder = persistTokens && dataPath !== '' ? dataPath : undefined;
-  return new AgentTokenStore(
-    { given, folder, ignoresLeftovers: keys.acl.enable_token_persistence === undefined },
-    logger,
-  );
+  const persistence = keys.acl.enable_token_persistence;
+  if (dataPath !== '') outdateIgnoredTokens(dataPath, persistence, logger);
+  return new AgentTokenStore({ given, folder, ignoresLeftovers: persistence === undefined }, logger);
 }

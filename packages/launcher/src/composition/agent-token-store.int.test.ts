@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { AGENT_TOKENS, type AgentTokenSecrets } from '@tribune/protocol';
 import { RecordingLogger, SimClock } from '@tribune/testkit';
 import { AgentTokenStore } from './agent-token-store';
+import { outdateIgnoredTokens } from './persisted-tokens';
 import { TokenFiles } from './token-files';
 
 const NONE = Object.fromEntries(AGENT_TOKENS.map((name) => [name, ''])) as AgentTokenSecrets;
@@ -58,6 +59,21 @@ describe('the tokens of an agent', () => {
     writeFileSync(join(folder, 'acl-tokens.json'), '{"default":"management"}');
     byDefault().set('dns', 'new');
     expect(byDefault().secrets()).toEqual({ ...NONE, dns: 'new' });
+  });
+
+  test.each([
+    ['a rollback to 0.6.0', () => writeFileSync(join(folder, 'last-start.json'), '{}')],
+    ['a start without persistence', () => outdateIgnoredTokens(folder, false, logger)],
+  ])('those from before %s do not return', (_what, ignoreFile) => {
+    const start = () => {
+      outdateIgnoredTokens(folder, undefined, logger);
+      return new AgentTokenStore({ folder, given: NONE, ignoresLeftovers: true }, logger);
+    };
+    start().set('default', 'replaced meanwhile');
+    ignoreFile();
+    expect([start().secrets(), start().secrets()]).toEqual([NONE, NONE]);
+    start().set('dns', 'new');
+    expect(start().secrets()).toEqual({ ...NONE, dns: 'new' });
   });
 
   test("a component forgets a token of the API when its node's owner does", () => {

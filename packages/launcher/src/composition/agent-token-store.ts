@@ -1,8 +1,7 @@
 import { hash } from 'node:crypto';
-import { join } from 'node:path';
 import { messageOf, type Logger } from '@tribune/platform';
 import { AGENT_TOKENS, type AgentTokenName, type AgentTokens, type AgentTokenSecrets } from '@tribune/protocol';
-import { loadTokens, saveTokens, type Replaced, type SomeTokens } from './persisted-tokens';
+import { loadTokens, saveTokens, tokensPathIn, type Replaced, type SomeTokens } from './persisted-tokens';
 
 export interface AgentTokenOptions {
   /** From the configuration. */
@@ -31,7 +30,7 @@ export class AgentTokenStore implements AgentTokens {
     private readonly logger: Logger,
   ) {
     this.given = given;
-    this.path = folder === undefined ? undefined : join(folder, 'acl-tokens.json');
+    this.path = folder === undefined ? undefined : tokensPathIn(folder);
     if (this.path !== undefined) this.load(this.path, ignoresLeftovers);
   }
 

@@ -1,4 +1,5 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { messageOf, replacePrivateFile, type Logger } from '@tribune/platform';
 import { AGENT_TOKENS, type AgentTokenName } from '@tribune/protocol';
 
@@ -12,6 +13,8 @@ export interface PersistedTokens {
   readonly secrets: SomeTokens;
   readonly replaced: Replaced;
 }
+
+export const tokensPathIn = (folder: string): string => join(folder, 'acl-tokens.json');
 
 export function loadTokens(path: string, logger: Logger): PersistedTokens {
   try {
@@ -33,4 +36,22 @@ export function loadTokens(path: string, logger: Logger): PersistedTokens {
 export function saveTokens(path: string, { secrets, replaced }: PersistedTokens): void {
   const stored = Object.fromEntries(Object.entries(secrets).filter(([, secret]) => secret !== ''));
   replacePrivateFile(path, JSON.stringify({ ...stored, replaced }));
+}
+
+/**
+ * An agent that runs without persistence can get other tokens than those in the file. These then become leftovers, which the default
+ * does not bring back. Version 0.6.0 has no persistence by default, and shows by `last-start.json` that it has run.
+ */
+export function outdateIgnoredTokens(folder: string, persistence: boolean | undefined, logger: Logger): void {
+  const [path, trace] = [tokensPathIn(folder), join(folder, 'last-start.json')];
+  const areIgnored = persistence === undefined ? existsSync(trace) : !persistence;
+  try {
+    if (areIgnored) {
+      const { secrets, replaced } = loadTokens(path, logger);
+      if (Object.keys(replaced).length > 0) saveTokens(path, { secrets, replaced: {} });
+    }
+    rmSync(trace, { force: true });
+  } catch (error) {
+    logger.warn('unable to persist tokens', { path, reason: messageOf(error) });
+  }
 }
