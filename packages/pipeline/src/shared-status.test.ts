@@ -1,5 +1,5 @@
 import type { LeaderStatus } from '@tribune/protocol';
-import { SharedStatus } from './shared-status';
+import { freshnessOf, SharedStatus } from './shared-status';
 
 const status = (term: number): LeaderStatus => ({ term }) as LeaderStatus;
 
@@ -79,4 +79,8 @@ test('a server in this process is asked each time, without a promise', () => {
   let term = 0;
   const shared = new SharedStatus({ status: () => status(++term) }, CONNECTED, STOPPED);
   expect([shared.get(), shared.get()]).toEqual([status(1), status(2)]);
+});
+
+test('the age without any contact fits into the nanoseconds of a Go duration', () => {
+  expect(BigInt(freshnessOf({ lastContactMs: Infinity }).lastContactMs * 1e6)).toBeLessThan(2n ** 63n);
 });

@@ -12,6 +12,8 @@ const REUSE_MS = 100;
 const IN_CONTACT_MS = 500;
 /** A stale read waits this long for the status. It has its rows already, and a silent server is given up only after many seconds. */
 const WAIT_MS = 1_000;
+/** The age without any contact, as in Consul. It is the longest duration that Go's clients and Consul's RPC can hold. */
+const NEVER_MS = 9_223_372_036_854;
 
 /** How current the view is, as every stale read reports it. In a separate process that needs a round trip, which reads share. */
 export class SharedStatus {
@@ -77,5 +79,5 @@ export class SharedStatus {
 
 export const freshnessOf = ({ leaderAddress, lastContactMs }: Contact): Freshness => ({
   knownLeader: leaderAddress !== '',
-  lastContactMs: Math.min(Math.round(lastContactMs), Number.MAX_SAFE_INTEGER),
+  lastContactMs: Math.min(Math.round(lastContactMs), NEVER_MS),
 });
