@@ -53,13 +53,20 @@ await_container() {
 replace_replicas() {
   old=$(docker compose ps --all --quiet "$1")
   [ -n "$old" ] || return 0
+  present=$(echo "$old" | wc -l)
+  # After an interruption, too many run. This file has the right number, and counts while one of the containers after it exists.
+  record="$(dirname "$0")/.replacing-$1"
+  wanted=$present
+  if [ -f "$record" ] && sed 1d "$record" | grep -qFx "$old"; then wanted=$(sed 1q "$record"); fi
+  printf '%s\n' "$wanted" "$old" >"$record" || echo 'An interruption could leave too many replicas.' >&2
   # --wait would also fail for an old replica, which is about to go.
-  docker compose up --detach --no-recreate --scale "$1=$((2 * $(echo "$old" | wc -l)))" "$1"
+  docker compose up --detach --no-recreate --scale "$1=$((present + wanted))" "$1"
   for container in $(docker compose ps --all --quiet "$1" | grep -vFx "$old"); do await_container "$container"; done
   for container in $old; do
     docker stop "$container" >/dev/null
     docker rm --volumes "$container" >/dev/null
   done
+  rm -f "$record"
 }
 
 # An interrupted run can have left a server incomplete. Those without a vote come first, so that the quorum stays.
