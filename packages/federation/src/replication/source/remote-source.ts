@@ -61,7 +61,7 @@ export class RemoteSource {
     if (this.isOfConsul) return undefined;
     const { agent } = this;
     const { signal, end } = timeLimit(new AbortController().signal, ANSWER_MS_MAX);
-    const question = { method: 'POST', path: '/v1/internal/acl/compare', body: '[]', signal };
+    const question = { method: 'POST', path: '/v1/internal/acl/compare', headers: {}, body: '[]', signal };
     const { status, headers, body } = await askForWhole(agent, question, ANSWER_BYTES_MAX).finally(end);
     if (status >= 500) throw new Error(String(body));
     const index = headers[BOOTSTRAP_HEADER.toLowerCase()];

@@ -1,3 +1,4 @@
+import { gunzipSync } from 'node:zlib';
 import { createToken, DATA_DIR, TOKENS, withFederation, withFormerFault } from '../outside-jest';
 
 const SMALL = { seed: 1, servers: 1, clientAgents: 0, hasPeer: false };
@@ -222,8 +223,17 @@ test.each([
   ),
 );
 
+async function serverSecretOf(cluster) {
+  const { text } = await cluster.insist({ path: '/snapshot', token: TOKENS.operator, encoding: 'latin1' });
+  return /server-management-token.{1,4}"([\da-f-]{36})"/s.exec(gunzipSync(Buffer.from(text, 'latin1')).toString())[1];
+}
+
 const TELLS_NO_BOOTSTRAP = [
-  ['federation/dist/replication/source/remote-source.js', 'async bootstrapIndex() {', 'async bootstrapIndex() { return;'],
+  [
+    'federation/dist/replication/source/remote-source.js',
+    'async bootstrapIndex() {',
+    'async bootstrapIndex() { return;',
+  ],
 ];
 
 test.each([
@@ -242,7 +252,9 @@ test.each([
       federation.link(primary, secondary).isCut = isCut;
       const [server] = primary.servers;
       const { printed } = await primary.command(server, 'acl bootstrap', '');
-      filesOf(server).writeFileSync(`${DATA_DIR}/acl-bootstrap-reset`, /reset index: (\d+)/.exec(printed)[1]);
+      server.process
+        .require('node:fs')
+        .writeFileSync(`${DATA_DIR}/acl-bootstrap-reset`, /reset index: (\d+)/.exec(printed)[1]);
       const { AccessorID } = await jsonAt(primary)('PUT /acl/bootstrap');
       if (isCut) {
         await jsonAt(primary)(`DELETE /acl/token/${AccessorID}`);
