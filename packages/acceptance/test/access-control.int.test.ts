@@ -66,7 +66,7 @@ describe('a client agent with access control', () => {
     ['other.example.net', 'unknown', 403],
     ['other.example.net', 'anonymous', 403],
   ])('answers a browser that calls it %s with the token %j: %i', async (host, token, status) => {
-    const headers = { host, 'user-agent': 'Mozilla/5.0' };
+    const headers = { host, 'accept-language': 'en' };
     const url = `http://${client.host}:${client.ports.http}${as(token, '/v1/status/leader')}`;
     const answered = await new Promise((resolve) =>
       get(url, { headers }, (response) => resolve(response.resume().statusCode)),

@@ -2,10 +2,11 @@ import type { IncomingMessage } from 'node:http';
 import { BrowserRules } from './browser';
 
 const rules = new BrowserRules('dev', ['consul'], {});
-const sent = (method: string, headers: Record<string, string>, socket = {}): IncomingMessage =>
-  ({ method, headers: { 'user-agent': 'Mozilla/5.0', ...headers }, socket }) as never;
+const sent = (method: string, headers: Record<string, string | undefined>, socket = {}): IncomingMessage =>
+  ({ method, headers: { 'user-agent': 'Mozilla/5.0', 'accept-language': 'en', ...headers }, socket }) as never;
 const PUBLIC = { host: 'consul.example.com' };
-const DISGUISED = { ...PUBLIC, 'user-agent': 'node', 'accept-language': '*', connection: 'keep-alive' };
+const DISGUISED = { ...PUBLIC, 'user-agent': 'node', 'accept-language': '*' };
+const PROGRAM = { ...PUBLIC, 'accept-language': undefined };
 
 test.each([
   ['a page of the agent itself', sent('POST', { host: 'localhost:8500', origin: 'http://localhost:8500' })],
@@ -19,11 +20,13 @@ test.each([
   ['a service of Kubernetes', sent('GET', { host: 'tribune-ui.tribune.svc.' })],
   ['any name over TLS', sent('GET', PUBLIC, { encrypted: true })],
   ["Node's fetch", sent('GET', { ...DISGUISED, 'sec-fetch-mode': 'cors' })],
-  ['PowerShell', sent('GET', { ...PUBLIC, 'user-agent': 'Mozilla/5.0 (Windows NT 10.0) PowerShell/7.5.0' })],
+  ['PowerShell', sent('GET', { ...PROGRAM, 'user-agent': 'Mozilla/5.0 (Windows NT 10.0) PowerShell/7.5.0' })],
+  ["a program with a browser's User-Agent", sent('GET', PROGRAM)],
   [
-    'a client that is no browser',
-    sent('POST', { host: 'a.example', origin: 'http://b.example', 'user-agent': 'curl/8' }),
+    'any name at a proxy with TLS',
+    sent('GET', { ...PUBLIC, 'sec-fetch-mode': 'cors', 'sec-fetch-site': 'same-origin' }),
   ],
+  ['a client that is no browser', sent('POST', { ...PROGRAM, origin: 'http://b.example', 'user-agent': 'curl/8' })],
 ])('%s may pass', (_name, request) => {
   expect(rules.refusal(request)).toBeUndefined();
 });
@@ -36,7 +39,9 @@ test.each([
   ['a name below that of the node', sent('GET', { host: 'evil.dev' })],
   ['such a name at another machine', sent('GET', PUBLIC, { remoteAddress: '10.0.0.9' })],
   ['a page that sets the header of a proxy', sent('GET', { ...PUBLIC, 'x-real-ip': '1' })],
-  ['a page that replaces its User-Agent', sent('GET', DISGUISED)],
+  ['a page that replaces its User-Agent', sent('GET', { ...DISGUISED, connection: 'keep-alive' })],
+  ['the same behind a proxy', sent('GET', DISGUISED)],
+  ['a page that empties its headers', sent('GET', { ...PUBLIC, 'user-agent': '', 'accept-language': '' })],
 ])('%s is refused', (_name, request) => {
   expect(rules.refusal(request)?.reply.status).toBe(403);
 });

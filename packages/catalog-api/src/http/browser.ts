@@ -6,18 +6,14 @@ import { text, type Reply } from './reply';
 
 /** Nobody can register these names on the internet. */
 const PRIVATE_NAME = /^[^.]*$|\.(consul|svc|localhost|localdomain|local|internal|lan|corp|home|test|home\.arpa)$/;
-/** PowerShell and many monitors begin their name as browsers do. */
-const BROWSER_NAME = /^Mozilla\/(?!.*(PowerShell|compatible;))/;
 
 /**
- * A page can replace its `User-Agent`, but it can neither remove `Accept-Language` nor change `Connection` and `Sec-Fetch-Mode`. Node's
- * `fetch` sends all three, whereas browsers send the last one only to secure origins.
+ * A page can give `Accept-Language` any value, but cannot remove it, and cannot set `Sec-Fetch-*`. Browsers send both of those headers or
+ * neither, whereas Node's `fetch` sends only the mode. `User-Agent` tells nothing: pages can replace it, and programs imitate it.
  */
-function isBrowser(headers: IncomingHttpHeaders): boolean {
-  if (BROWSER_NAME.test(headers['user-agent'] ?? '')) return true;
-  const hasLanguage = headers['accept-language'] !== undefined;
-  return hasLanguage && headers.connection === 'keep-alive' && headers['sec-fetch-mode'] === undefined;
-}
+const isBrowser = (headers: IncomingHttpHeaders): boolean =>
+  headers['accept-language'] !== undefined &&
+  (headers['sec-fetch-mode'] === undefined || headers['sec-fetch-site'] !== undefined);
 
 export interface BrowserRefusal {
   readonly reply: Reply;
@@ -74,9 +70,9 @@ export class BrowserRules {
     return !URL.canParse(origin) || !own.includes(new URL(origin).host);
   }
 
-  /** Over TLS, the browser itself refuses a certificate for another name. */
+  /** Over TLS, the browser itself refuses a certificate for another name. Only then does it send `Sec-Fetch-Site` to a public name. */
   private isRebound({ headers, socket }: IncomingMessage): boolean {
-    if ((socket as Partial<TLSSocket>).encrypted) return false;
+    if ((socket as Partial<TLSSocket>).encrypted || headers['sec-fetch-site'] !== undefined) return false;
     const given = headers.host ?? '';
     const host = plainName(splitHostPort(given)?.host ?? given);
     return isIP(host) === 0 && !PRIVATE_NAME.test(host) && !this.isOwn(host);
