@@ -128,9 +128,18 @@ function everywhere(_: string, value: unknown): unknown {
     : value;
 }
 
+/** In these recordings, access depends on the path, so `//admin` and `/%2Fadmin` must not evade a rule for `/admin`. */
+const GUARDING_PATHS = ['api-gateway', 'intentions-jwt', 'intentions-l7', 'intentions-l7-default-allow'];
+
+const withPlainSlashes = (_: string, value: unknown): unknown =>
+  (value as Message | null)?.normalizePath
+    ? { ...(value as Message), mergeSlashes: true, pathWithEscapedSlashesAction: 'UNESCAPE_AND_FORWARD' }
+    : value;
+
 /** A recorded answer as it should be. */
 export function corrected<T>(recording: string, answer: T): T {
-  const copy = JSON.parse(JSON.stringify(answer), everywhere) as T;
+  const common = JSON.stringify(JSON.parse(JSON.stringify(answer), everywhere));
+  const copy = JSON.parse(common, GUARDING_PATHS.includes(recording) ? withPlainSlashes : undefined) as T;
   for (const { path, value } of CORRECTIONS.filter((one) => one.recording === recording)) {
     const last = path.at(-1)!;
     const owner = path.slice(0, -1).reduce((at, name) => (at as never)[name], copy as unknown) as Record<

@@ -19,6 +19,7 @@ const PERMISSIONS = [
   { Action: 'deny', HTTP: { PathPrefix: '/read' } },
   { Action: 'allow', HTTP: { PathPrefix: '/staff', Header: [{ Name: 'x-role', Exact: 'staff' }] } },
   { Action: 'deny', HTTP: { PathPrefix: '/staff' } },
+  { Action: 'deny', HTTP: { PathPrefix: '/inner', Header: [{ Name: 'x-role', Exact: 'staff', Invert: true }] } },
   { Action: 'allow', HTTP: { PathPrefix: '/token' }, JWT },
   { Action: 'allow', HTTP: { PathPrefix: '/' } },
 ];
@@ -29,13 +30,17 @@ const CASES: readonly (readonly [string, Sent, boolean])[] = [
   ...['/admin', '/./admin', '/x/../admin', '/x/%2e%2e/admin', '/x/%2E%2E/admin', '/%61dmin', '/admin/x/..'].map(
     (path) => [path, {}, false] as const,
   ),
-  // The entry `mesh` says that these are the same path, too.
-  ...['//admin', '/%2Fadmin', '/x/..%2Fadmin'].map((path) => [path, {}, false] as const),
+  ...['//admin', '/%2Fadmin', '/x/..%2Fadmin', '/%2fadmin', '/x/..%5Cadmin', '/.//admin'].map(
+    (path) => [path, {}, false] as const,
+  ),
   ['/read', {}, true],
   ['/read', { method: 'DELETE' }, false],
   ['/staff', { headers: { 'x-role': 'staff' } }, true],
   ['/staff', { headers: { 'X-Role': 'guest' } }, false],
   ['/staff', {}, false],
+  ['/inner', { headers: { 'x-role': 'staff' } }, true],
+  ['/inner', { headers: { 'x-role': 'guest' } }, false],
+  ['/inner', {}, false],
   ['/token', tokenFor('admin'), true],
   ['/token', tokenFor('guest'), false],
   ['/token', {}, false],
@@ -75,8 +80,6 @@ describe('rules for requests', () => {
     upstreams = { api: await freePort(), own: await freePort(), legacy: await freePort() };
     statsPort = await freePort();
     await mesh.entry({ Kind: 'proxy-defaults', Name: 'global', Config: { protocol: 'http' } });
-    const RequestNormalization = { MergeSlashes: true, PathWithEscapedSlashesAction: 'UNESCAPE_AND_FORWARD' };
-    await mesh.entry({ Kind: 'mesh', HTTP: { Incoming: { RequestNormalization } } });
     await mesh.entry({ Kind: 'jwt-provider', Name: 'own', Issuer: ISSUER, JSONWebKeySet: { Local: { JWKS } } });
     const Sources = [
       { Name: 'web', Permissions: PERMISSIONS },

@@ -10,6 +10,7 @@ import type { Message } from '../message';
 import { together, type ResourceLists } from '../resource-lists';
 import { validatesClusters, virtualHost } from '../route/chain-routes';
 import { upstreamResources } from '../upstream-resources';
+import { isForSomePaths } from '../route/route-match';
 import { callersSecret } from '../secrets';
 import { jwtClusters } from '../intentions/jwt-clusters';
 import { tokenFilters, tokenIssuers, tokensOfRoute } from './tokens';
@@ -69,7 +70,16 @@ const manager = (stats: string, one: ApiGatewayListener, state: ApiGatewayState)
   requestManager({ stats, routes: String(one.port) }, one.protocol, state, {
     maxRequestHeadersKb: one.MaxRequestHeadersKB ?? undefined,
     filters: tokenFilters(one, state),
+    guardsPaths: one.upstreams.some(routesByPath),
   });
+
+function routesByPath({ chain }: ApiGatewayListener['upstreams'][number]): boolean {
+  const start = chain.nodes.get(chain.start)!;
+  return (
+    start.type === 'router' &&
+    start.routes.some(({ definition: { Match } }) => Match?.HTTP && isForSomePaths(Match.HTTP))
+  );
+}
 
 const routes = ({ port, upstreams }: ApiGatewayListener, state: ApiGatewayState): Message => ({
   name: String(port),

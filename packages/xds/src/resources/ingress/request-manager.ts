@@ -13,6 +13,8 @@ interface Options {
   readonly maxRequestHeadersKb?: number;
   /** Which a request passes before it is routed. */
   readonly filters?: readonly Message[];
+  /** The routes offer only some paths. */
+  readonly guardsPaths?: boolean;
 }
 
 /** Passes on requests from outside of the mesh. */
@@ -20,7 +22,7 @@ export const requestManager = (
   { stats, routes }: Names,
   protocol: string,
   state: GatewayState,
-  { maxRequestHeadersKb, filters }: Options = {},
+  { maxRequestHeadersKb, filters, guardsPaths }: Options = {},
 ): Message =>
   httpConnectionManager({
     statPrefix: `ingress_upstream_${stats}`,
@@ -33,7 +35,7 @@ export const requestManager = (
       EnvoyListenerTracingJSON: null,
       MaxRequestHeadersKB: maxRequestHeadersKb ?? state.settings.MaxRequestHeadersKB,
     },
-    more: requestNormalization(state),
+    more: requestNormalization(state, guardsPaths),
   });
 
 /** Clients may name the port in the `Host` header. */

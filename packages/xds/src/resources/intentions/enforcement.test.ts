@@ -100,11 +100,19 @@ test.each<[string, readonly object[], Partial<Call>, boolean]>([
   ['a header in any letters', header({ Exact: 'staff', IgnoreCase: true }), role('Staff'), true],
   ['a header that must not be there', header({ Present: true, Invert: true }), {}, true],
   ['an inverted value without the header', header({ Exact: 'guest', Invert: true }), {}, false],
+  ['a denial of all other values', denyUnlessStaff(), role('guest'), false],
+  ['a denial of all other values, without the header', denyUnlessStaff(), {}, false],
+  ['the value that such a denial spares', denyUnlessStaff(), role('staff'), true],
   ['the first permission counts', denyFirst('/admin'), { path: '/admin/x' }, false],
   ['the next one is for the rest', denyFirst('/admin'), { path: '/x' }, true],
 ])('what a caller may request: %s', (_, entries, call, isAllowed) => {
   expect(letsPass(listenerWith(entries), { identity: from('web'), ...call })).toBe(isAllowed);
 });
+
+function denyUnlessStaff(): readonly object[] {
+  const Header = [{ Name: 'x-role', Exact: 'staff', Invert: true }];
+  return permissions({ Action: 'deny', HTTP: { Header } }, { Action: 'allow', HTTP: { PathPrefix: '/' } });
+}
 
 function denyFirst(PathPrefix: string): readonly object[] {
   return permissions({ Action: 'deny', HTTP: { PathPrefix } }, { Action: 'allow', HTTP: { PathPrefix: '/' } });

@@ -1,6 +1,6 @@
 import type { JwtProvider, Permission } from '@tribune/config-entry';
 import type { Message } from '../message';
-import { headerMatch, methodMatch } from '../route/string-match';
+import { headerMatch, methodMatch, stringMatch, type HeaderCondition } from '../route/string-match';
 import { tokenConditions } from './jwt-conditions';
 
 const ANY: Message = { any: true };
@@ -24,7 +24,7 @@ export function requestsOf(
 export const anyOfTokens = (tokens: readonly (readonly Message[])[]): Message =>
   anyOf(tokens.map(([issuer, ...claims]) => allOf([issuer!, allOf(claims)])));
 
-function describedBy({ HTTP }: Permission): Message {
+function describedBy({ Action, HTTP }: Permission): Message {
   if (!HTTP) return ANY;
   const { PathExact, PathPrefix, PathRegex, Header, Methods } = HTTP;
   const path = PathExact
@@ -34,10 +34,16 @@ function describedBy({ HTTP }: Permission): Message {
       : PathRegex && { safeRegex: { regex: PathRegex } };
   return allOf([
     ...(path ? [{ urlPath: { path } }] : []),
-    ...(Header ?? []).map((header) => ({ header: headerMatch(header) })),
+    ...(Header ?? []).map((header) => headerRule(header, Action)),
     ...(Methods?.length ? [{ header: methodMatch(Methods) }] : []),
   ]);
 }
+
+/** For Envoy, a missing header matches no value, not even an inverted one. Leaving a header out must not escape a denial. */
+const headerRule = (header: HeaderCondition, action: string): Message =>
+  action === 'deny' && header.Invert && stringMatch(header)
+    ? { notRule: { header: headerMatch({ ...header, Invert: false }) } }
+    : { header: headerMatch(header) };
 
 const allOf = (rules: readonly Message[]): Message =>
   rules.length === 0 ? ANY : rules.length === 1 ? rules[0]! : { andRules: { rules } };

@@ -1,6 +1,7 @@
 import { decidingIntentions, type DecidingIntention, type Intention } from '@tribune/config-entry';
 import type { Sidecar } from '@tribune/mesh';
 import { extension, type Message } from '../message';
+import { isForSomePaths } from '../route/route-match';
 import { jwtAuthentication } from './jwt-authentication';
 import { requestsOf } from './permission';
 import { principalOf, requestPrincipal } from './principal';
@@ -26,6 +27,10 @@ export function requestAuthorization(given: Authorization): readonly Message[] {
   });
   return authentication ? [authentication, authorization] : [authorization];
 }
+
+/** Whether the path of a request can decide about it. */
+export const guardsPaths = ({ intentions }: Pick<Authorization, 'intentions'>): boolean =>
+  intentions.some(({ Permissions }) => Permissions?.some(({ HTTP }) => HTTP && isForSomePaths(HTTP)));
 
 /** Envoy needs only the callers and requests for which the answer is not the default one. */
 const rules = ({ isAllowedByDefault }: Authorization, policies: Message): Message => ({

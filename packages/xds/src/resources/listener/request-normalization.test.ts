@@ -76,6 +76,25 @@ describe.each(Object.keys(PROXIES))('%s: another spelling of a path is the same 
     for (const one of managers) expect(one).toMatchObject({ normalizePath: true });
   });
 
+  test.each([
+    [{ PathPrefix: '/' }, {}, false],
+    [{ PathPrefix: '/admin' }, {}, true],
+    [{ PathPrefix: '/admin' }, { InsecureDisablePathNormalization: true }, false],
+  ])('also with other slashes, if access depends on the path: %j %j', (HTTP, RequestNormalization, isChanged) => {
+    const mesh = meshWith(id).entry({ Kind: 'mesh', HTTP: { Incoming: { RequestNormalization } } });
+    const Sources = [{ Name: 'web', Permissions: [{ Action: 'deny', HTTP }] }];
+    mesh.entry({ Kind: 'service-intentions', Name: id.startsWith('own') ? 'own' : 'api', Sources });
+    // The routes of the API gateway have a path. The other gateways leave the decision to sidecars.
+    const isStrict =
+      id === 'api-gateway'
+        ? !RequestNormalization.InsecureDisablePathNormalization
+        : isChanged && !/^(mesh|ingress)/.test(id);
+    for (const { mergeSlashes, pathWithEscapedSlashesAction } of managersOf(mesh, id))
+      expect([mergeSlashes, pathWithEscapedSlashesAction]).toEqual(
+        isStrict ? [true, 'UNESCAPE_AND_FORWARD'] : [undefined, undefined],
+      );
+  });
+
   test('as the entry of the mesh says', () => {
     const RequestNormalization = {
       MergeSlashes: true,

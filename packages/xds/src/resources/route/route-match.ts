@@ -25,6 +25,11 @@ export function routeMatch({ Match }: Route): Message {
   };
 }
 
+type PathCondition = Pick<HttpMatch, 'PathExact' | 'PathPrefix' | 'PathRegex'>;
+
+export const isForSomePaths = ({ PathExact, PathPrefix, PathRegex }: PathCondition): boolean =>
+  Boolean(PathExact || PathRegex || (PathPrefix && PathPrefix !== '/'));
+
 function pathMatch({ PathExact, PathPrefix, PathRegex }: HttpMatch): Message {
   if (PathExact !== '') return { path: PathExact };
   return PathRegex === '' ? { prefix: PathPrefix || '/' } : { safeRegex: { regex: PathRegex } };

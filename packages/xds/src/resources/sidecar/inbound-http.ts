@@ -1,5 +1,5 @@
 import type { Sidecar } from '@tribune/mesh';
-import { requestAuthorization } from '../intentions/rules';
+import { guardsPaths, requestAuthorization } from '../intentions/rules';
 import { tellingCallers } from '../listener/forwarded-certificate';
 import { FILTERS } from '../listener/http-connection-manager';
 import { requestNormalization } from '../listener/request-normalization';
@@ -15,7 +15,7 @@ export const requestFilters = (state: Sidecar): readonly Message[] => [
 
 /** How requests are changed. */
 export const callerMembers = (state: Sidecar): Message => ({
-  ...requestNormalization(state),
+  ...requestNormalization(state, guardsPaths(state)),
   ...tellingCallers({ ...state, isTold: namesCaller(state) }),
 });
 

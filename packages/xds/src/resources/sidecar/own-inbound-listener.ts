@@ -1,6 +1,6 @@
 import type { Sidecar } from '@tribune/mesh';
 import { isHttpLike } from '@tribune/config-entry';
-import { connectionAuthorization, requestAuthorization } from '../intentions/rules';
+import { connectionAuthorization, guardsPaths, requestAuthorization } from '../intentions/rules';
 import { normalizing } from '../listener/request-normalization';
 import { lowerCamelCase, ownResource, type Message } from '../message';
 import { inboundTls } from '../tls';
@@ -29,7 +29,7 @@ function withRequestAuthorization(chain: Message, state: Sidecar): Message | und
   const filters = filtersOf(chain).map(lowerCamelCase);
   const place = filters.findIndex(({ name }) => MANAGERS.includes(String(name)));
   if (place < 0) return undefined;
-  const manager = normalizing(lowerCamelCase(filters[place]!.typedConfig as Message), state);
+  const manager = normalizing(lowerCamelCase(filters[place]!.typedConfig as Message), state, guardsPaths(state));
   const httpFilters = [...requestAuthorization(state), ...((manager.httpFilters ?? []) as readonly Message[])];
   return { ...chain, filters: filters.with(place, { ...filters[place], typedConfig: { ...manager, httpFilters } }) };
 }

@@ -4,7 +4,7 @@ import { peeredServerName, statisticsName } from '@tribune/model';
 import { functionCalls } from '../extensions/aws-lambda';
 import { serviceCluster } from '../gateway/names';
 import { byServerName } from '../gateway/server-name';
-import { connectionAuthorization, requestAuthorization, type Authorization } from '../intentions/rules';
+import { connectionAuthorization, guardsPaths, requestAuthorization, type Authorization } from '../intentions/rules';
 import { tellingCallers } from '../listener/forwarded-certificate';
 import { httpConnectionManager, routesByName } from '../listener/http-connection-manager';
 import { listener } from '../listener/listener';
@@ -86,7 +86,7 @@ function filters(one: TerminatedService, cluster: string, state: TerminatingGate
     accessLogs,
     filters: [...requestAuthorization(authorization), ...calls.filters],
     settings: { ...settings, MaxRequestHeadersKB: maxRequestHeadersKb ?? settings.MaxRequestHeadersKB },
-    more: { ...requestNormalization(state), ...forwarded, ...calls.more },
+    more: { ...requestNormalization(state, guardsPaths(one)), ...forwarded, ...calls.more },
   });
   return [manager];
 }
