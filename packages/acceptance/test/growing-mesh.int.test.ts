@@ -72,6 +72,12 @@ describe('a growing mesh moves to a process of its own', () => {
     return agent.http.put('/v1/agent/service/register', { Name: 'web', Port: port, Connect });
   };
 
+  const reloadRecursors = (): Promise<unknown> => {
+    const file = join(agent.folder, 'agent.json');
+    writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), recursors: ['127.0.0.1:5353'] }));
+    return agent.http.put('/v1/agent/reload');
+  };
+
   test('with many proxies, which keep their configuration', async () => {
     await register(80);
     connect(8);
@@ -87,13 +93,24 @@ describe('a growing mesh moves to a process of its own', () => {
     await eventually('a change', async () => proxies.every(({ sent }) => sent === 2));
 
     const before = proxies.map(({ connections }) => connections);
-    const file = join(agent.folder, 'agent.json');
-    writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), recursors: ['127.0.0.1:5353'] }));
-    await agent.http.put('/v1/agent/reload');
+    await reloadRecursors();
     await agent.process.prints(/its settings have changed/);
     await eventually('all have reconnected', async () => proxies.every((one, at) => one.connections > before[at]));
     await register(82);
     await eventually('a change after the reload', async () => proxies.every(({ sent }) => sent === 3));
+  });
+
+  test('when a reload changes the recursors, which transparent proxies get', async () => {
+    await register(80);
+    connect(1);
+    await eventually('the first clusters', haveAll);
+    await agent.http.put('/v1/agent/reload');
+    expect(proxies[0].connections).toBe(1);
+    await reloadRecursors();
+    await agent.process.prints(/xds started/);
+    await eventually('the proxy has moved', async () => proxies[0].connections > 1);
+    await register(81);
+    await eventually('a change after the reload', async () => proxies[0].sent === 2);
   });
 
   test('with many registered proxies, before the first one connects', async () => {

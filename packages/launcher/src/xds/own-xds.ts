@@ -1,4 +1,5 @@
 import { rmSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
 import type { AgentConfig } from '@tribune/config';
 import type { OfferedStream, RelayOptions } from '@tribune/protocol';
 import { localSocket } from '@tribune/platform/system';
@@ -39,6 +40,8 @@ export class OwnXds {
   private inForce: AgentConfig;
   private folder: string | undefined;
   private hasMoved = false;
+  /** Those with which the small mesh has started, if it has. */
+  private smallRecursors: AgentConfig['dnsRecursors'] | undefined;
 
   constructor(input: CompositionInput, { state, secret, canCheckTokens, data }: OwnXdsOptions) {
     const { identity, security } = input;
@@ -61,6 +64,8 @@ export class OwnXds {
 
   reload(next: AgentConfig): void {
     this.inForce = next;
+    // Only a process of its own can start again with other settings.
+    if (this.smallRecursors && !isDeepStrictEqual(this.smallRecursors, next.dnsRecursors)) this.move();
     if (this.hasTls) this.workers.reloadCertificates();
   }
 
@@ -74,7 +79,10 @@ export class OwnXds {
 
   private inAgent(mesh: SmallMesh): typeof this.small {
     const socket = (): string => this.socket('small');
-    const component = new InlineComponent('small-mesh', () => mesh.server(socket(), () => this.move()));
+    const component = new InlineComponent('small-mesh', () => {
+      this.smallRecursors = this.inForce.dnsRecursors;
+      return mesh.server(socket(), this.inForce, () => this.move());
+    });
     return { mesh, server: new ProxyServer(component, socket) };
   }
 

@@ -1,4 +1,5 @@
 import type { LocalAccessControl } from '@tribune/acl';
+import type { AgentConfig } from '@tribune/config';
 import { defaultIntentionOf, isAllowedByDefault } from '@tribune/model';
 import type { Startable } from '@tribune/platform';
 import { connectAnsweringServers, GrpcServer, unavailable } from '@tribune/protocol';
@@ -40,8 +41,8 @@ export class SmallMesh {
   }
 
   /** @param outgrown called when the mesh has become too large, before it would delay anything */
-  server(socket: string, outgrown: () => void): Startable {
-    const { config, ports, security } = this.input;
+  server(socket: string, config: AgentConfig, outgrown: () => void): Startable {
+    const { ports, security } = this.input;
     const { state, data, secret } = this.options;
     const grpc = new GrpcServer({ address: `unix:${socket}`, security: 'plain' }, ports.logger.child('xds'));
     const answering = connectAnsweringServers({ ...ports, servers: () => [state()], security: security.internalRpc });
