@@ -65,8 +65,13 @@ onPosix('workers').test('every key is read by the agent, or changes a computed s
   const unused = leavesOf(agentFields).filter(
     (key) => !(key.leaf.support.kind === 'served' && isRead(key)) && !changesConfig(key),
   );
-  // These two can only switch off what an agent never does.
-  expect(unused.map(({ path }) => path.join('.'))).toEqual(['disable_update_check', 'disable_anonymous_signature']);
+  // These can only switch off what an agent never does.
+  expect(unused.map(({ path }) => path.join('.'))).toEqual([
+    'disable_update_check',
+    'disable_anonymous_signature',
+    'acl.msp_disable_bootstrap',
+    'audit.rpc_enabled',
+  ]);
 });
 
 test('a size above the largest one gets a warning', () => {

@@ -448,6 +448,18 @@ describe('each problem names its key', () => {
     ],
     ['node_meta { a = 1 }', 'node_meta: "a": expected a string, got 1'],
     ['encrypt = "short"', 'encrypt: must be 16, 24 or 32 bytes in base64 (see `tribune keygen`)'],
+    [
+      'connect { ca_provider = "valut" }',
+      'connect.ca_provider: must be one of consul, vault, aws-pca, "", got "valut"',
+    ],
+    [
+      'audit { rpc_enabled = true }',
+      'audit.rpc_enabled: must be false, because calls between agents are not in the audit log',
+    ],
+    [
+      'acl { msp_disable_bootstrap = true }',
+      'acl.msp_disable_bootstrap: must be false, because the bootstrap of ACLs cannot be disabled',
+    ],
     ['log_level = "loud"', 'log_level: must be one of trace, debug, info, warn, err, error, got "loud"'],
     ['performance { raft_multiplier = 11 }', 'performance.raft_multiplier: must be at most 10, got 11'],
     [

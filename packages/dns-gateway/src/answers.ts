@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import type { Clock, Logger, Random, Startable } from '@tribune/platform';
 import type { CheckServiceNode } from '@tribune/model';
-import { ApiError, type CatalogApi } from '@tribune/protocol';
+import { ApiError, type CatalogApi, type ReadConsistency } from '@tribune/protocol';
 import { decodedName, isDefaultTenant, tenant, type Tenancy, type Tenant } from '@tribune/tenancy';
 import { PreparedQueries } from './resolvers/query/prepared-queries';
 import { AnswerCache } from './cache/answer-cache';
@@ -17,6 +17,7 @@ import type { ResolverContext, SharedQuery } from './resolvers/context';
 import { ExternalNames } from './resolvers/forward/external-names';
 import { Forwarder } from './resolvers/forward/forwarder';
 import { serviceAddresses } from './resolvers/ptr/service-addresses';
+import { StalenessLimit } from './resolvers/staleness-limit';
 import { QueryHandler } from './server/query-handler';
 import { nameFromText, type Name } from './wire/name';
 
@@ -86,27 +87,38 @@ export class Answers implements Startable {
       clock,
       logger,
     });
-    const consistency = 'stale';
+    const consistency = (): ReadConsistency => (this.settings.staleMsMax === 0 ? 'linearizable' : 'stale');
     this.preparedQueries = new PreparedQueries(
-      (asked) => catalog.executeQuery({ ...asked, consistency }),
+      (asked) => catalog.executeQuery({ ...asked, consistency: consistency() }),
       collaborators,
     );
-    const gateways = (key: string) => catalog.instances({ ...behindGateway(key), consistency });
+    const gateways = (key: string) => catalog.instances({ ...behindGateway(key), consistency: consistency() });
     this.gatewayInstances = new CatalogFetch(gateways, { clock, logger });
     const virtual = async (key: string) => {
       const { peer, service } = ofPeer(key);
       return { value: await catalog.virtualAddress(service, peer) };
     };
     this.virtualAddresses = new CatalogFetch(virtual, { clock, logger });
-    const imported = (key: string) => catalog.instances({ ...ofPeer(key), consistency });
+    const imported = (key: string) => catalog.instances({ ...ofPeer(key), consistency: consistency() });
     this.importedInstances = new CatalogFetch(imported, { clock, logger });
     const shared = (key: string) =>
-      catalog.instances({ ...(JSON.parse(key) as SharedQuery), consistency }).catch(noneIfMissing);
+      catalog.instances({ ...(JSON.parse(key) as SharedQuery), consistency: consistency() }).catch(noneIfMissing);
     this.sharedInstances = new CatalogFetch(shared, { clock, logger });
     this.context = this.contextNow();
     const { cache } = this;
     const context = (): ResolverContext => this.context;
-    this.handler = new QueryHandler(bounds, { context, cache, forwarder, random, clock, logger, metrics, signal });
+    const staleness = new StalenessLimit(collaborators);
+    this.handler = new QueryHandler(bounds, {
+      context,
+      cache,
+      forwarder,
+      staleness,
+      random,
+      clock,
+      logger,
+      metrics,
+      signal,
+    });
   }
 
   /** Whether the names and nodes of the catalog are known. */

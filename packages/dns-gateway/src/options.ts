@@ -17,6 +17,8 @@ export interface DnsSettings {
   readonly nodeTtl: number;
   /** TTL by service name, in seconds; `web*` is a prefix, `*` matches all. The exact name is used first, then the longest prefix. */
   readonly serviceTtl: Readonly<Record<string, number>>;
+  /** How long after a leader was last heard the data may be used. With 0, each query needs the leader. @default no limit */
+  readonly staleMsMax?: number | undefined;
   /** Also excludes instances with the status `warning`; those with `critical` are always excluded. */
   readonly onlyPassing: boolean;
   /** Sets TC when answers were left out. If it is undefined, only SRV responses that are cut for their size get it. */

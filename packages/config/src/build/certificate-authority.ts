@@ -67,7 +67,7 @@ function authorityIn(given: DecodedAgent): GivenAuthority {
   const clusterId = typeof ClusterID === 'string' && ClusterID !== '' ? ClusterID : undefined;
   return {
     clusterId,
-    provider: AUTHORITY_PROVIDERS.find((one) => one === given.connect.ca_provider) ?? 'consul',
+    provider: AUTHORITY_PROVIDERS.find((one) => one === given.connect.ca_provider.toLowerCase()) ?? 'consul',
     config: configOf(given),
   };
 }

@@ -66,6 +66,9 @@ export const discoveryTopics: readonly Topic[] = [
         'The same for services, by name. A name can end with `*`, and `*` alone is the default.',
       'dns_config.order_by_weight':
         'An A or AAAA record comes first [in proportion to its weight](../guides/maintenance.md#weights-for-clients-without-srv).',
+      'dns_config.allow_stale':
+        'If it is `false`, each query [needs the leader](../concepts/dns.md#limit-the-age-of-answers), and gets SERVFAIL without one.',
+      'dns_config.max_stale': 'Queries get SERVFAIL once the agent has not reached a leader for this long.',
       'dns_config.only_passing': 'Also omits instances with a warning, not only critical ones.',
       'dns_config.prefer_locality': "Lists instances in the agent's zone first, then those in its region.",
       'dns_config.prefer_namespace':
@@ -94,7 +97,7 @@ export const discoveryTopics: readonly Topic[] = [
       default_intention_policy:
         '`allow` or `deny` for calls that no intention matches. The default follows `acl.default_policy`, even without `acl.enabled`. A `deny` on a server holds for all its proxies, and one on a client agent for the proxies there.',
       'connect.ca_provider':
-        "Who holds the root of a new cluster's [CA](../guides/certificate-authority.md): `consul` (built in, the default), `vault` or `aws-pca`. Any other value gets a warning and the default.",
+        "Who holds the root of a new cluster's [CA](../guides/certificate-authority.md): `consul` (built in, the default), `vault` or `aws-pca`.",
       'connect.ca_config':
         "That CA's settings: those of [Vault](../guides/vault.md#vault-as-the-meshs-ca) or [AWS](../guides/certificate-authority.md#aws-private-ca), and these:",
       'connect.ca_config.leaf_cert_ttl':

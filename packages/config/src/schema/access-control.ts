@@ -1,7 +1,9 @@
-import { bool, choice, duration, objects, opaque, optionalBool, secret, text } from './kinds';
+import { bool, choice, duration, objects, onlyFalse, opaque, optionalBool, secret, text } from './kinds';
 import { group, ignored, reloadable, retired } from './field';
 import { ENTERPRISE, GONE } from './unsupported-fields';
 import type { GivenAgent } from './agent-fields';
+
+const lacking = (why: string) => ignored(onlyFalse(why), `${why}, so an agent does not start if it is true`);
 
 /** Access control lists, with the names that the keys had before Consul 1.4 and 1.11. */
 export const accessControlFields = {
@@ -36,14 +38,14 @@ export const accessControlFields = {
       config_file_service_registration: text(''),
       replication: text(''),
     }),
-    msp_disable_bootstrap: ignored(bool(false), ENTERPRISE),
+    msp_disable_bootstrap: lacking('the bootstrap of ACLs cannot be disabled'),
     disabled_ttl: ignored(opaque(), GONE),
   }),
   /** As in Consul Enterprise. */
   audit: group({
     enabled: bool(false),
     sink: opaque(),
-    rpc_enabled: ignored(bool(false), 'calls between agents are not in the audit log'),
+    rpc_enabled: lacking('calls between agents are not in the audit log'),
   }),
   acl_datacenter: retired(text(''), 'primary_datacenter'),
   acl_default_policy: retired(choice('allow', ['allow', 'deny']), 'acl.default_policy'),

@@ -3,7 +3,7 @@ import { bool, choice, duration, int, optionalBool, object, objects, text, textM
 import { group, ignored, reloadable } from './field';
 import { networks } from './network';
 
-const LOCAL_COPY = 'DNS always responds from the local replica of the catalog';
+const LOCAL_COPY = 'the servers push each change to the agent; allow_stale and max_stale limit the age of answers';
 const UINT32_MAX = 4294967295;
 
 /** Splits an entry of `stored_answers.services`, which is `SERVICE` or `NAMESPACE/SERVICE`. */
@@ -55,8 +55,8 @@ export const discoveryFields = {
   ),
   dns_config: reloadable(
     group({
-      allow_stale: ignored(bool(true), LOCAL_COPY),
-      max_stale: ignored(duration('87600h'), LOCAL_COPY),
+      allow_stale: bool(true),
+      max_stale: duration('87600h'),
       node_ttl: duration('0s'),
       service_ttl: textMap(),
       only_passing: bool(false),

@@ -38,6 +38,19 @@ export function bool(fallback: boolean, options: LeafOptions = {}): Leaf<boolean
   return scalar<boolean>('true or false', fallback, options, boolReaders);
 }
 
+/** A protection that Tribune lacks. An agent that started without it would be less safe than its file says. */
+export function onlyFalse(why: string): Leaf<boolean> {
+  const refuse = (read: Reading<boolean>): Reading<boolean> =>
+    'value' in read && read.value ? problem(`must be false, because ${why}`) : read;
+  const { read, readText } = boolReaders;
+  return scalar<boolean>(
+    'true or false',
+    false,
+    {},
+    { read: (raw) => refuse(read(raw)), readText: (text) => refuse(readText(text)) },
+  );
+}
+
 /** For keys whose default depends on other keys. */
 export function optionalBool(options: LeafOptions = {}): Leaf<boolean | undefined> {
   return scalar<boolean | undefined>('true or false', undefined, options, boolReaders);

@@ -1,3 +1,4 @@
+import { AUTHORITY_PROVIDERS } from '@tribune/model';
 import { bool, choice, duration, float, objects, opaque, optionalBool, text, texts } from './kinds';
 import { group, ignored, inert, reloadable } from './field';
 
@@ -8,13 +9,7 @@ export const GONE = 'later versions of Consul do not have it and reject it';
 export const unsupportedFields = {
   connect: group({
     enabled: optionalBool(),
-    ca_provider: ignored(
-      text(''),
-      'only the providers consul, vault and aws-pca are supported',
-      'consul',
-      'vault',
-      'aws-pca',
-    ),
+    ca_provider: choice('', [...AUTHORITY_PROVIDERS, '']),
     ca_config: opaque(),
     enable_mesh_gateway_wan_federation: bool(false),
     enable_serverless_plugin: ignored(bool(false), 'the extension builtin/aws/lambda needs none'),

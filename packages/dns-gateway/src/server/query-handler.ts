@@ -7,6 +7,7 @@ import type { ResolverContext } from '../resolvers/context';
 import type { Forwarder, Transport } from '../resolvers/forward/forwarder';
 import type { Resolution } from '../resolvers/resolution';
 import { resolve } from '../resolvers/resolve';
+import type { StalenessLimit } from '../resolvers/staleness-limit';
 import { emptyAnswer, encodeAnswer, type Answer, type AnswerSet } from '../wire/answer-set';
 import { assemble, assembleRefusal, type ResponseLimits, type ResponseOptions } from '../wire/assemble';
 import { HEADER_BYTES, RCODE, rcodeName, TYPE, typeName } from '../wire/codes';
@@ -24,6 +25,7 @@ export interface HandlerCollaborators {
   readonly context: () => ResolverContext;
   readonly cache: AnswerCache;
   readonly forwarder: Forwarder;
+  readonly staleness: StalenessLimit;
   readonly random: Random;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -93,7 +95,14 @@ export class QueryHandler {
   private resolve(query: Query, client: QueryClient): Resolution {
     // A cached answer keeps the name.
     const name = ownedBuffer(lowerCaseName(query));
-    return resolve({ name, type: query.type }, { ...this.collaborators.context(), client });
+    const [question, context] = [
+      { name, type: query.type },
+      { ...this.collaborators.context(), client },
+    ];
+    const { staleMsMax } = context.settings;
+    return staleMsMax === undefined
+      ? resolve(question, context)
+      : this.collaborators.staleness.resolve(question, context, staleMsMax);
   }
 
   private finish(

@@ -1,5 +1,5 @@
 import type { Clock } from '@tribune/platform';
-import { INSTANCE_IDS, type CatalogApi } from '@tribune/protocol';
+import { INSTANCE_IDS, type CatalogApi, type ReadOptions } from '@tribune/protocol';
 import type { StoredAnswers } from '@tribune/replica';
 import { serviceHealth } from '@tribune/state-store';
 import { StoredSource } from './stored-source';
@@ -13,6 +13,8 @@ export function storedCatalog(
 ): CatalogApi {
   if (!stored?.hasDiscovery) return catalog;
   const source = new StoredSource(stored, token, clock);
+  const ask = <T>(options: ReadOptions | undefined, key: readonly unknown[], read: () => Promise<T>): Promise<T> =>
+    options?.consistency === 'linearizable' ? read() : source.ask(key, read);
   const methods: Partial<CatalogApi> = {
     watch(service, options, signal) {
       const { connect = false, datacenter } = options;
@@ -40,9 +42,9 @@ export function storedCatalog(
     },
     // One stored answer serves all clients.
     executeQuery: (query) =>
-      source.ask(['executeQuery', { ...query, clientAddress: undefined }], () => catalog.executeQuery(query)),
-    instances: (query) => source.ask(['instances', query], () => catalog.instances(query)),
-    listNodes: (options) => source.ask(['listNodes', options], () => catalog.listNodes(options)),
+      ask(query, ['executeQuery', { ...query, clientAddress: undefined }], () => catalog.executeQuery(query)),
+    instances: (query) => ask(query, ['instances', query], () => catalog.instances(query)),
+    listNodes: (options) => ask(options, ['listNodes', options], () => catalog.listNodes(options)),
     listDatacenters: () => source.ask(['listDatacenters'], () => catalog.listDatacenters()),
     virtualAddress: (...name) => source.ask(['virtualAddress', name], () => catalog.virtualAddress(...name)),
   };

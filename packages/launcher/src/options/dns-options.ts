@@ -29,6 +29,14 @@ export function dnsRulesOf(config: AgentConfig): CatalogApiSettings['dnsRules'] 
   return { onlyPassing, aRecordLimit, udpAnswerLimit, locality: locality ?? undefined };
 }
 
+/** Consul's default of ten years means no limit. */
+const ANY_AGE_MS = 87_600 * 3_600_000;
+
+function staleMsMaxOf({ allow_stale, max_stale }: AgentConfig['keys']['dns_config']): number | undefined {
+  if (!allow_stale) return 0;
+  return max_stale < ANY_AGE_MS ? max_stale : undefined;
+}
+
 /** What a reload may change. */
 export function dnsSettingsOf(config: AgentConfig): DnsSettings {
   const { dnsServiceTtlMs, dnsRecursors } = config;
@@ -36,6 +44,7 @@ export function dnsSettingsOf(config: AgentConfig): DnsSettings {
   return {
     nodeTtl: seconds(dnsConfig.node_ttl),
     serviceTtl: Object.fromEntries(Object.entries(dnsServiceTtlMs).map(([name, ms]) => [name, seconds(ms)])),
+    staleMsMax: staleMsMaxOf(dnsConfig),
     onlyPassing: dnsConfig.only_passing,
     enableTruncate: dnsConfig.enable_truncate,
     udpAnswerLimit: dnsConfig.udp_answer_limit,

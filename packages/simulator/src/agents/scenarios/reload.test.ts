@@ -495,10 +495,13 @@ const OF_HANDSHAKES = [
   'tls_ecdh_curves',
 ].map((name) => `tls.*.${name}`);
 
+/** These take effect in an outage, so `dns-staleness.test.ts` reloads them. */
+const OF_OUTAGES = ['dns_config.allow_stale', 'dns_config.max_stale'];
+
 test('every reloadable key has a probe', () => {
   const namesOf = (keys: readonly string[]): string[] => distinct(keys.map((key) => key.replace(/^tls\.\w+/, 'tls.*')));
   const rows = leavesOf(agentFields).filter(({ leaf }) => leaf.isReloadable && leaf.support.kind === 'served');
-  const probed = [...GROUPS.flatMap(([, probes]) => Object.keys(probes)), ...OF_HANDSHAKES];
+  const probed = [...GROUPS.flatMap(([, probes]) => Object.keys(probes)), ...OF_HANDSHAKES, ...OF_OUTAGES];
   if (!CAN_HOLD_LEVEL) probed.push('max_cluster_level');
   expect(namesOf(probed)).toEqual(namesOf(rows.map(({ path }) => path.join('.'))));
 });
