@@ -64,7 +64,7 @@ export interface AuthorityConfiguration {
   readonly forceWithoutCrossSigning: boolean;
   /** Counts the changes that need another key. The leader makes a new authority when there is none for the present number. */
   readonly generation: number;
-  /** Whether the next authority is signed by the present one, so that nobody must know its root before. */
+  /** Whether the next authority is signed by the present one, so that nobody must know its root before. If not, all other roots are deleted. */
   readonly isCrossSigned: boolean;
   /** Certificates that were issued before the last change can be valid until then. Unix time in milliseconds. @default 0 */
   readonly issuedUntilMs?: number;

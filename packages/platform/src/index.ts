@@ -100,7 +100,12 @@ export { tlsDefaults, usesTls, type TlsSettings, type TlsVersion } from './tls/t
 export { reloadedAtHangup, serviceSecurity, tlsSettingsOf, tlsSpecs } from './tls/service-security';
 export { certificatesIn, leadsTo } from './x509/chain';
 export { newPrivateKey, publicKeyOf } from './x509/private-key';
-export { TransportSecurity, type IssuedCertificate, type Security } from './tls/transport-security';
+export {
+  serverAuthoritiesOf,
+  TransportSecurity,
+  type IssuedCertificate,
+  type Security,
+} from './tls/transport-security';
 export { BUILD, CONSUL_VERSION, TRIBUNE_VERSION } from './version/version';
 export { HclError, placeOf, type Place } from './hcl/hcl-error';
 export { hclItems, jsonItems, type HclItem, type HclNode } from './hcl/syntax';

@@ -249,7 +249,10 @@ export class HttpServer implements Startable {
   private async listen({ address, security, isShared }: HttpListener): Promise<Server> {
     const server = this.create(security, (socket) => this.admit(socket));
     allowHalfClose(server);
-    if (security !== 'plain') divertHttp2(server, (socket) => this.serveHttp2(socket));
+    if (security !== 'plain') {
+      divertHttp2(server, (socket) => this.serveHttp2(socket));
+      server.on('secureConnection', (socket: TLSSocket) => security.connections.add(socket));
+    }
     server.on('connection', (socket) => this.keepReserve(socket));
     const bind = async (at: HttpListener['address']): Promise<unknown> => {
       const target = inheritedSockets.listenTarget(at);

@@ -137,6 +137,11 @@ export class AgentSecurity {
     for (const security of this.all()) security.trust(authorities);
   }
 
+  /** Closes the connections of clients whose certificates would now be refused. */
+  closeUntrusted(): void {
+    for (const security of this.all()) security.connections.closeUntrusted();
+  }
+
   private all(): readonly TransportSecurity[] {
     const { internalRpc, https, grpc, peering = grpc } = this;
     return [...new Set([internalRpc, https, grpc, peering])].filter((one) => one !== 'plain');

@@ -60,6 +60,10 @@ export class CertificateRenewal implements Startable {
     this.renewInBackground();
   }
 
+  renewIfObsolete(): void {
+    if (this.issued && !this.isRenewing && this.collaborators.isObsolete?.(this.issued)) this.renewInBackground();
+  }
+
   private renewInBackground(): void {
     this.timer?.cancel();
     // It rejects only at the end of the agent.

@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import {
   messageOf,
+  serverAuthoritiesOf,
   sleep,
   TransportSecurity,
   type Clock,
@@ -113,7 +114,7 @@ export class CertificateRequests {
     const verifyServerHostname = tls.verifyServerHostname || previous?.verifyServerHostname === true;
     const settings = { ...tls, certFile: '', keyFile: '', verifyIncoming: false, verifyServerHostname };
     const security = new TransportSecurity('internal_rpc', { ...settings, takesIssued: true });
-    if (previous) security.trust(previous.authorities);
+    if (previous) security.trust(serverAuthoritiesOf(previous));
     return security;
   }
 }
@@ -123,6 +124,7 @@ function issuedBy(certificate: EnrolmentCertificate, privateKey: string): Issued
     certificate: certificate.certificate,
     privateKey,
     authorities: [...certificate.authorities, ...certificate.roots],
+    serverAuthorities: certificate.authorities,
     verifyServerHostname: certificate.verifyServerHostname,
   };
 }

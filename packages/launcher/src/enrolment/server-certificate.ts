@@ -1,5 +1,6 @@
 import { issuingChain, type ServerAuthority } from '@tribune/authority';
 import type { AgentConfig } from '@tribune/config';
+import { CERTIFICATE_ROOT } from '@tribune/model';
 import { sleep, type Clock, type IssuedCertificate, type Logger, type Random, type Startable } from '@tribune/platform';
 import type { View } from '@tribune/state-store';
 import { CertificateRenewal } from './certificate-renewal';
@@ -23,14 +24,29 @@ export function serverCertificate(
   collaborators: ServerCertificateCollaborators,
 ): Startable {
   const request = (signal: AbortSignal): Promise<IssuedCertificate> => issued(config, collaborators, signal);
-  // A restore can bring another authority.
+  const { view } = collaborators;
+  // A forced rotation or a restore can remove roots.
   const isObsolete = ({ authorities }: IssuedCertificate): boolean =>
-    !rootsOf(collaborators.view).some((root) => authorities.includes(root));
+    authorities.some((root) => !rootsOf(view).includes(root));
   const renewal = new CertificateRenewal(undefined, { ...collaborators, request, isObsolete });
+  let unpark = (): void => undefined;
+  const watch = (): void => {
+    unpark = view.park([`entries/${CERTIFICATE_ROOT}`], () => {
+      unpark();
+      watch();
+      renewal.renewIfObsolete();
+    });
+  };
   return {
-    // The listener refuses connections until then. Rejects only at the end of the agent.
-    start: async () => void renewal.start().catch(() => undefined),
-    stop: () => renewal.stop(),
+    async start() {
+      watch();
+      // The listener refuses connections until then. Rejects only at the end of the agent.
+      renewal.start().catch(() => undefined);
+    },
+    stop() {
+      unpark();
+      return renewal.stop();
+    },
   };
 }
 
@@ -46,10 +62,10 @@ async function issued(
     if (chain) {
       const names = { dnsNames: [`server.${datacenter}.peering.${chain.root.clusterId}.consul`], ipAddresses: [] };
       const request = { datacenter, node: nodeName, publicKey: publicKeyOf(privateKey), ...names };
+      const authorities = rootsOf(view);
       // While many others ask for certificates, this server waits, too.
       const certificate = await authority.signAgent(request).catch(() => undefined);
-      if (certificate !== undefined)
-        return { certificate, privateKey, authorities: rootsOf(view), verifyServerHostname: false };
+      if (certificate !== undefined) return { certificate, privateKey, authorities, verifyServerHostname: false };
     }
     await sleep(clock, AUTHORITY_POLL_MS, signal);
     signal.throwIfAborted();

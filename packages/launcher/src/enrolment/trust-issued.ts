@@ -1,19 +1,32 @@
+import { storedRoots } from '@tribune/authority';
 import type { AgentConfig } from '@tribune/config';
-import { CERTIFICATE_ROOT, type CertificateRoot } from '@tribune/model';
+import type { CertificateRoot } from '@tribune/model';
 import type { View } from '@tribune/state-store';
 import type { AgentSecurity } from '../composition/security';
 
 export const issuesCertificates = ({ autoEncrypt, autoConfig }: AgentConfig): boolean =>
   autoEncrypt.allowTls || autoConfig.authorization !== undefined;
 
-/** Agents with certificates of the service mesh can connect, as soon as its authority exists. */
+/** Agents with certificates of the service mesh can connect as soon as its authority exists, and lose their connections with its root. */
 export function trustIssued(config: AgentConfig, view: View, security: AgentSecurity): () => void {
   if (!issuesCertificates(config)) return () => undefined;
-  const update = (): void => security.trust(rootsOf(view));
+  let known: readonly CertificateRoot[] = [];
+  const update = (): void => {
+    const roots = storedRoots(view);
+    security.trust(roots.map(({ certificate }) => certificate));
+    if (hasRevoked(known, roots)) security.closeUntrusted();
+    known = roots;
+  };
   update();
   return view.follow((_revision, deltas) => deltas.length > 0 && update(), ['entries']);
 }
 
+/** Connections outlast their certificates, so they stay open when a root ends days after it has cross-signed its successor. */
+function hasRevoked(before: readonly CertificateRoot[], now: readonly CertificateRoot[]): boolean {
+  const isCrossSigned = now.some(({ isActive, intermediates = [] }) => isActive && intermediates.length > 0);
+  return before.some(({ id, isActive }) => (isActive || !isCrossSigned) && !now.some((root) => root.id === id));
+}
+
 /** PEM. */
-export const rootsOf = ({ tables }: Pick<View, 'tables'>): readonly string[] =>
-  tables.entries.ofKind(CERTIFICATE_ROOT).map(({ value }) => (JSON.parse(value) as CertificateRoot).certificate);
+export const rootsOf = (view: Pick<View, 'tables'>): readonly string[] =>
+  storedRoots(view).map(({ certificate }) => certificate);

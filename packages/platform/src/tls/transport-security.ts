@@ -1,30 +1,35 @@
 import { X509Certificate } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import type { DetailedPeerCertificate, PeerCertificate, SecureContextOptions, TlsOptions, TLSSocket } from 'node:tls';
+import type { PeerCertificate, SecureContextOptions, TlsOptions, TLSSocket } from 'node:tls';
 import { firstToExpire, type HandshakeFailure, type HeldCertificate } from './certificate-facts';
 import { cipherList } from './cipher-suites';
+import { OpenConnections } from './open-connections';
 import { distrustOf } from './own-chain';
+import { chainOf, isAnchored, parseAuthorities } from './peer-chain';
 import { readTlsFiles, TlsError, type KeyPair, type TlsFiles } from './tls-files';
 import { tlsDefaults, type TlsSettings } from './tls-settings';
-import { pemBlocks } from './system-authorities';
 import { trustAnchors } from './trust';
 import { withinTimerRange } from '../clock/clock';
+import { leadsTo } from '../x509/chain';
 
 /** What servers issue to a client agent (`auto_encrypt`, `auto_config`). PEM. */
 export interface IssuedCertificate extends KeyPair {
   /** Of the service mesh, and further ones that the servers trust. */
   readonly authorities: readonly string[];
+  /** Those among them that are in the servers' files. @default all */
+  readonly serverAuthorities?: readonly string[];
   readonly verifyServerHostname: boolean;
 }
 
-/** A longer chain of a peer is not followed. */
-const CHAIN_MAX = 8;
+export const serverAuthoritiesOf = ({ serverAuthorities, authorities }: IssuedCertificate): readonly string[] =>
+  serverAuthorities?.length ? serverAuthorities : authorities;
 
 /**
  * How one protocol (`internal_rpc`, `grpc` or `https`) protects its connections. Listeners and clients ask it for each new
  * connection, so changed certificates are used without interrupting open ones.
  */
 export class TransportSecurity {
+  readonly connections = new OpenConnections(() => this.authorities);
   private files: TlsFiles;
   private issued: IssuedCertificate | undefined;
   private trusted: readonly string[] = [];
@@ -83,8 +88,11 @@ export class TransportSecurity {
   }
 
   useIssued(issued: IssuedCertificate): void {
+    const former = this.issued?.certificate;
     this.issued = issued;
     this.changed();
+    // After an ordinary rotation, a root stays among the authorities for longer than its certificates are valid.
+    if (former && !issued.authorities.some((one) => leadsTo(former, one))) this.connections.closeUntrusted();
   }
 
   /** The same for servers with another name: those of another datacenter. */
@@ -170,8 +178,8 @@ export class TransportSecurity {
   }
 
   /** For connections to services that are not Tribune's. */
-  clientOptions(): Pick<SecureContextOptions, 'ca' | 'cert' | 'key'> {
-    const { authorities, dialedKeyPair } = this;
+  clientOptions(authorities = this.authorities): Pick<SecureContextOptions, 'ca' | 'cert' | 'key'> {
+    const { dialedKeyPair } = this;
     return {
       ...(authorities.length > 0 && { ca: trustAnchors(authorities) }),
       ...(dialedKeyPair && { cert: dialedKeyPair.certificate, key: dialedKeyPair.privateKey }),
@@ -187,6 +195,11 @@ export class TransportSecurity {
   /** Whom this side trusts. PEM. */
   get authorities(): readonly string[] {
     return [...this.files.authorities, ...(this.issued?.authorities ?? []), ...this.trusted];
+  }
+
+  /** Who can vouch for a server. At a client agent, the mesh's roots cannot, because it learns only from a server that one has leaked. PEM. */
+  get serverAuthorities(): readonly string[] {
+    return [...this.files.authorities, ...(this.issued ? serverAuthoritiesOf(this.issued) : this.trusted)];
   }
 
   /** From `ca_file` or `ca_path`. PEM. */
@@ -206,11 +219,10 @@ export class TransportSecurity {
   isServer(socket: TLSSocket, datacenters: 'own' | 'any' = 'own'): boolean {
     const { serverName } = this.current;
     if (!mayName(socket.getPeerCertificate(), serverName)) return false;
-    const chain = chainOf(socket.getPeerCertificate(true));
+    const chain = chainOf(socket);
     const [leaf] = chain;
     if (!leaf || !(datacenters === 'own' ? hasName(leaf, serverName) : hasNameLike(leaf, serverName))) return false;
-    const own = this.files.authorities.flatMap(certificatesOf);
-    return chain.some((one) => own.some((authority) => one.checkIssued(authority) && one.verify(authority.publicKey)));
+    return isAnchored(chain, parseAuthorities(this.files.authorities));
   }
 
   private get servedKeyPair(): KeyPair | undefined {
@@ -243,20 +255,6 @@ function hasNameLike({ subjectAltName = '' }: X509Certificate, name: string): bo
     return first === role && datacenter !== undefined && rest.join('.') === domain.join('.');
   });
 }
-
-function chainOf(leaf: DetailedPeerCertificate): readonly X509Certificate[] {
-  const chain: X509Certificate[] = [];
-  let next: DetailedPeerCertificate | undefined = leaf;
-  while (next?.raw && chain.length < CHAIN_MAX) {
-    chain.push(new X509Certificate(next.raw));
-    // A root is its own issuer.
-    next = next.issuerCertificate === next ? undefined : next.issuerCertificate;
-  }
-  return chain;
-}
-
-const certificatesOf = (pem: string): readonly X509Certificate[] =>
-  pemBlocks(pem).map((one) => new X509Certificate(one));
 
 /** `'plain'`: no encryption. It must be written out, so that no listener and no client goes without TLS by accident. */
 export type Security = TransportSecurity | 'plain';

@@ -138,7 +138,12 @@ export class ConnectionGate {
     // `identify` refuses clients, too, and it can still name their certificates.
     if (acceptsStrangers || peers || security.protocol === 'internal_rpc') options.rejectUnauthorized = false;
     if (peers) options.SNICallback = (name, done) => done(null, this.contextFor(name, peers));
-    const server = createServer(options, (socket) => this.identify(socket));
+    const server = createServer(options, (socket) => {
+      security.connections.add(socket);
+      // The authorities may have changed during the handshake.
+      if (server !== this.tls && socket.authorized) security.connections.closeUntrusted([socket]);
+      if (!socket.destroyed) this.identify(socket);
+    });
     server.on('tlsClientError', (error: NodeJS.ErrnoException, socket) => {
       if (socket.authorizationError) this.refuseCertificate(socket);
       else if (error.code === 'ECONNRESET') this.abandoned(socket, socket.remoteAddress);

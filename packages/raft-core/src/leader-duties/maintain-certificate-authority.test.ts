@@ -62,28 +62,33 @@ describe('the certificate authority', () => {
     expect(kinds.slice(-3)).toEqual([CERTIFICATE_ROOT, 'connect-ca', CERTIFICATE_ROOT]);
   });
 
-  it('is not signed by the old one where the operator says so', async () => {
+  it('is not signed by the old one where the operator says so, and then no former root stays', async () => {
     duty.begin();
     await ready(0);
-    configure({ config: { PrivateKeyBits: 384 }, generation: 1, isCrossSigned: false });
+    configure({ generation: 1 });
     await ready(1);
-    expect(active()[0]!.intermediates).toEqual([]);
+    configure({ config: { PrivateKeyBits: 384 }, generation: 2, isCrossSigned: false });
+    await ready(2);
+    expect(roots()).toMatchObject([{ keyBits: 384, intermediates: [] }]);
   });
 
   describe('shortly before its root expires', () => {
     const config = { LeafCertTTL: '1h', IntermediateCertTTL: '3h', RootCertTTL: '20h' };
 
-    it('gets another root, which the old one has signed', async () => {
-      configure({ config });
-      duty.begin();
-      await ready(0);
-      const [old] = roots();
-      await world.settle(17 * HOUR_MS);
-      expect(roots()).toEqual([old]);
-      await world.settle(1.5 * HOUR_MS);
-      await eventually(() => active()[0]!.id !== old!.id && active().length === 1);
-      expect(active()[0]!.intermediates).toHaveLength(1);
-    });
+    it.each([true, false])(
+      'gets another root, which the old one has signed, after a change with %s',
+      async (isCrossSigned) => {
+        configure({ config, isCrossSigned });
+        duty.begin();
+        await ready(0);
+        const [old] = roots();
+        await world.settle(17 * HOUR_MS);
+        expect(roots()).toEqual([old]);
+        await world.settle(1.5 * HOUR_MS);
+        await eventually(() => active()[0]!.id !== old!.id && active().length === 1);
+        expect([active()[0]!.intermediates!.length, roots().length]).toEqual([1, 2]);
+      },
+    );
 
     it('only says so if an operator has given it', async () => {
       configure({ config });

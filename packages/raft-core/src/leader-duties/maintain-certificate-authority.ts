@@ -147,7 +147,9 @@ export class MaintainCertificateAuthority extends RetriedDuty {
     const next = await creation().createAuthority(configuration, clusterId, ports);
     // A login may have brought a new token, whose renewals begin with the next round.
     if (!isOver()) this.vaultToken.stop();
-    const reason = await this.announce(next, configuration.isCrossSigned ? present : undefined, isOver);
+    // The operator has forced one change, and not the renewals that follow it.
+    const isForced = !configuration.isCrossSigned && (present?.generation ?? 0) !== configuration.generation;
+    const reason = await this.announce(next, isForced ? undefined : present, isOver);
     if (reason !== undefined || isOver()) return reason;
     this.renewal = { certificate: next.authority.certificate, atMs: clock.wallMs() };
     const value = JSON.stringify(next.authority);
@@ -200,12 +202,24 @@ export class MaintainCertificateAuthority extends RetriedDuty {
       const reason = await this.writeRoot({ ...own, signingKeyId, isActive: true, rotatedOutAt: undefined });
       if (reason !== undefined) return reason;
     }
-    for (const root of this.roots.filter(({ id }) => id !== own.id)) {
+    const others = this.roots.filter(({ id }) => id !== own.id);
+    const isForced = !configuration.isCrossSigned && !own.intermediates?.length;
+    if (isForced && others.some(({ isActive }) => isActive)) return this.revoke(others, isOver);
+    for (const root of others) {
       if (isOver()) return undefined;
       const isNew = root.isActive || root.rotatedOutAt === undefined;
       const reason = isNew
         ? await this.writeRoot({ ...root, isActive: false, rotatedOutAt: formatTime(this.duty.clock.wallMs()) })
         : await this.prune(root, configuration);
+      if (reason !== undefined) return reason;
+    }
+    return undefined;
+  }
+
+  /** The former key may have leaked. The root that is still marked as active goes last, so that the next leader would continue. */
+  private async revoke(roots: readonly CertificateRoot[], isOver: () => boolean): Promise<string | undefined> {
+    for (const { id } of roots.toSorted((a, b) => Number(a.isActive) - Number(b.isActive))) {
+      const reason = isOver() ? undefined : await this.deleteRoot(id);
       if (reason !== undefined) return reason;
     }
     return undefined;
@@ -221,7 +235,10 @@ export class MaintainCertificateAuthority extends RetriedDuty {
     { config, issuedUntilMs = 0 }: AuthorityConfiguration,
   ): Promise<string | undefined> {
     const usedUntilMs = Date.parse(rotatedOutAt!) + 2 * authoritySettings(config).leafTtlMs;
-    if (!this.hasCome(Math.max(usedUntilMs, issuedUntilMs))) return undefined;
+    return this.hasCome(Math.max(usedUntilMs, issuedUntilMs)) ? this.deleteRoot(id) : undefined;
+  }
+
+  private deleteRoot(id: string): Promise<string | undefined> {
     this.duty.logger.info('an old root certificate is no longer trusted', { id });
     return this.write({ type: 'entry-delete', kind: CERTIFICATE_ROOT, name: unscoped(id) });
   }

@@ -19,4 +19,5 @@ export function renewalMs(
 }
 
 /** After a new root, and after a renewal that the servers could not do yet. */
-export const spreadMs = (random: Random): number => ROTATION_MS * random.next();
+export const spreadMs = (random: Random, longestMs = Infinity): number =>
+  Math.min(ROTATION_MS, longestMs) * random.next();

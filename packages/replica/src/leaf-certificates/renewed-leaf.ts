@@ -27,6 +27,7 @@ const ROOTS_DELAY_MS = 10_000;
 const PREMATURE_MS = 10_000;
 /** A read waits only this long for that request, because the certificate is good if this agent's clock is the wrong one. */
 const PATIENCE_MS = 1_000;
+const ROOTLESS_PAUSE_MS = 1_000;
 
 /** The certificate of one owner. It is renewed while somebody waits for the next one. */
 export class RenewedLeaf {
@@ -41,6 +42,7 @@ export class RenewedLeaf {
   /** This is when the certificate arrived or an earlier one was last requested, on the monotonic clock. */
   private askedMs = 0;
   private prematureMs = PREMATURE_MS;
+  private rootlessPauseMs = ROOTLESS_PAUSE_MS;
   private issuing: { readonly token: string; readonly done: Promise<void> } | undefined;
   private readonly waiting = new Set<() => void>();
 
@@ -107,14 +109,17 @@ export class RenewedLeaf {
     return watch;
   }
 
-  /** If a restore has removed the root, nobody accepts the certificate. One that was never seen can also be newer than the view. */
+  /** If a forced rotation or a restore has removed the root, nobody accepts the certificate. One that was never seen can also be newer than the view. */
   private noticeMissingRoot(): void {
     if (this.rootDueMs !== Infinity) return;
     this.rootDueMs = this.issuedMs + (this.hasSeenRoot ? 0 : ROOTS_DELAY_MS);
   }
 
+  /** Without its root, the certificate is useless, so the first pauses are short. */
   private postpone(): void {
-    this.renewAtMs = this.collaborators.clock.wallMs() + spreadMs(this.collaborators.random);
+    const { clock, random } = this.collaborators;
+    const longestMs = this.rootDueMs === Infinity ? Infinity : (this.rootlessPauseMs *= 2);
+    this.renewAtMs = clock.wallMs() + spreadMs(random, longestMs);
     if (this.rootDueMs !== Infinity) this.rootDueMs = this.renewAtMs;
   }
 
@@ -170,7 +175,7 @@ export class RenewedLeaf {
     this.leaf = { ...leaf, index: Math.max(leaf.index, (this.leaf?.index ?? 0) + 1) };
     this.issuedMs = clock.wallMs();
     this.renewAtMs = renewalMs(this.leaf, random, this.issuedMs);
-    [this.askedMs, this.prematureMs] = [clock.monotonicMs(), PREMATURE_MS];
+    [this.askedMs, this.prematureMs, this.rootlessPauseMs] = [clock.monotonicMs(), PREMATURE_MS, ROOTLESS_PAUSE_MS];
     [this.isReplaced, this.hasSeenRoot, this.rootDueMs] = [false, false, Infinity];
     for (const wake of [...this.waiting]) wake();
   }

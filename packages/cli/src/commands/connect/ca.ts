@@ -33,7 +33,7 @@ export const caSetConfig = command({
   flags: {
     'config-file': text('The path to the config file to use.'),
     'force-without-cross-signing': toggle(
-      'Replaces the root even if the current certificate authority cannot sign the next one. Connections can fail until all proxies know the new root.',
+      'Replaces the root without a signature of the current one, and stops trusting all former roots at once. Connections fail until proxies and agents have new certificates.',
     ),
   },
   async run({ flags, terminal, client }) {

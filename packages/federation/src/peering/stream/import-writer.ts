@@ -5,7 +5,7 @@ import { peeringWithId, type Peering } from '../peering';
 import type { ImportChange } from './imports';
 import { importedMesh, importedNames, instanceEntries, serviceEntries } from './imported-rows';
 import type { PeeringRows } from './peering-rows';
-import { checkKeepsDomain, otherWithDomain } from './trust-domain';
+import { checkKeepsDomain, otherWithDomain, trustDomainIn } from './trust-domain';
 
 /** What proxies need is one entry for all services, and a stream begins with many of them. Milliseconds. */
 const MESH_PAUSE_MS = 100;
@@ -45,14 +45,28 @@ export class ImportWriter {
     }
   }
 
-  private renewTrust(trust: PeerTrust): Promise<void> {
+  private async renewTrust(trust: PeerTrust): Promise<void> {
     const { tables } = this.rows.view;
     const { trustDomain } = trust;
     checkKeepsDomain(tables, trustDomain, this.peering.Name);
     const other = otherWithDomain(tables, trustDomain, this.peering.Name);
     if (other !== undefined) this.logger.warn(SHARED_DOMAIN, { trust_domain: trustDomain, shared_with: other });
     this.trust = trust;
-    return this.renewMesh();
+    await this.renewMesh();
+    await this.forgetFormerRoots(trust);
+  }
+
+  /** A root from the peering token must not identify the peer's servers after the peer has dropped it. */
+  private async forgetFormerRoots({ trustDomain, roots }: Trust): Promise<void> {
+    const isCurrent = (authority: string): boolean => roots.some((root) => root.trim() === authority.trim());
+    const edit = ({ contact, ...rest }: Peering): Peering | undefined =>
+      contact &&
+      roots.length > 0 &&
+      trustDomainIn(contact.serverName) === trustDomain &&
+      !contact.authorities.every(isCurrent)
+        ? { ...rest, contact: { ...contact, authorities: roots } }
+        : undefined;
+    await this.rows.change(this.peering.ID, edit, 'the roots of the peer have changed');
   }
 
   private renewMeshSoon(): void {

@@ -1,5 +1,6 @@
 import { ACL_KINDS, ANONYMOUS_SECRET, secretName } from '@tribune/acl';
 import { decodeEntry, KIND_NAMES, kindNamed } from '@tribune/config-entry';
+import { activeRoot } from '@tribune/mesh';
 import { messageOf } from '@tribune/platform';
 import { CERTIFICATE_ROOT, FEDERATION_STATE, NAMESPACE, TENANCY, type CertificateRoot } from '@tribune/model';
 import type { Command, EntryRow, ReadTables } from '@tribune/state-store';
@@ -53,7 +54,7 @@ export function correctionOf(
   const present = own.entries.get(kind, name);
   if (source?.value === present?.value || (present && isLocal(present))) return NONE;
   const where = { kind, name, cas: present?.modifyIndex ?? 0 };
-  if (!source && kind === CERTIFICATE_ROOT) return formerRoot(present!);
+  if (!source && kind === CERTIFICATE_ROOT) return formerRoot(present!, primary);
   if (!source) return { kind: 'write', command: { type: 'entry-delete', ...where } };
   if (!present && kind === ACL_KINDS.token && rules.tokens === 'known' && name !== ANONYMOUS) return NONE;
   if (!isWritableIn(primary, own, source)) return { kind: 'later' };
@@ -74,12 +75,13 @@ function inPrimary(primary: ReadTables, { kind, name }: EntryName): EntryRow | u
 }
 
 /**
- * The primary has deleted a root that was replaced long ago. Others are roots that only this datacenter had: they are trusted as long as
- * there can be certificates from them.
+ * The primary alone decides about the roots of its trust domain, and may have deleted this one because its key has leaked. Roots of
+ * another trust domain are trusted as long as there can be certificates from them.
  */
-function formerRoot({ kind, name, value, modifyIndex }: EntryRow): Correction {
+function formerRoot({ kind, name, value, modifyIndex }: EntryRow, primary: ReadTables): Correction {
   const root = JSON.parse(value) as CertificateRoot;
-  if (root.rotatedOutAt !== undefined)
+  const active = activeRoot(primary.entries.ofKind(CERTIFICATE_ROOT));
+  if (root.rotatedOutAt !== undefined || (active && active.clusterId === root.clusterId))
     return { kind: 'write', command: { type: 'entry-delete', kind, name, cas: modifyIndex } };
   if (!root.isActive) return NONE;
   const inactive = JSON.stringify({ ...root, isActive: false });

@@ -3,7 +3,7 @@ import type { CertificateRoot } from '@tribune/model';
 import type { Command, EntryRow } from '@tribune/state-store';
 
 /**
- * Roots that only this datacenter has: its own, from before it got a primary, and those that a restore has taken from the primary. They are
+ * Roots that only this datacenter has: its own, from before it got a primary, and those of a primary that was replaced. They are
  * trusted until the last certificate from them has expired, and then deleted.
  */
 export function formerRootCommands(

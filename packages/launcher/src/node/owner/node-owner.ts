@@ -185,7 +185,7 @@ export class NodeOwner extends LocalNode {
       preparedId: this.preparedId,
       setTokens: tokensFor(kinds, tokens.setSecrets),
       configuredTokens: tokensFor(kinds, tokens.configuredSecrets),
-      certificate: (needsCertificate && security.issued) || null,
+      certificate: needsCertificate && security.issued ? { serverAuthorities: [], ...security.issued } : null,
       tags: kinds.includes('gossip') ? this.announcement.tags : {},
       components: this.statuses,
       fallbackApis: this.fallbackApis,
