@@ -66,7 +66,7 @@ test('after the loss of all disks, the steps of the manual bring the data back',
   expect(newest[2]).not.toBe(oldest[2]);
   expect(await shell(rebuilt, 'tribune snapshot restore .')).toMatchObject({
     code: 0,
-    stdout: `Restored snapshot ${good}\n`,
+    stdout: expect.stringMatching(`^The snapshot comes from another cluster[^]*\nRestored snapshot ${good}\n$`),
     stderr: expect.stringMatching(/^Chose .* keys: 20.*\nPassed over .* keys: 0/),
   });
   expect(await rebuilt.http.json('/v1/kv/app/?recurse')).toMatchObject(data.map(({ Key, Value }) => ({ Key, Value })));

@@ -141,11 +141,11 @@ describe('a cluster with tenants', () => {
     const before = await keysByNamespace();
     expect(before.kept).toBe(1);
     await tribune('snapshot save tenants.snap', server);
-    await tribune('snapshot restore plain.snap', server);
+    await tribune('snapshot restore -acls plain.snap', server);
     await eventually('tenants are off', async () => (await send(server, 'GET namespaces')).status === 404);
     expect(await ok(server, 'GET kv/old')).toEqual([expect.not.objectContaining({ Namespace: 'default' })]);
     expect(await ok(server, 'GET catalog/services')).not.toHaveProperty('web');
-    await tribune('snapshot restore tenants.snap', server);
+    await tribune('snapshot restore -acls tenants.snap', server);
     await eventually('tenants are on', async () => (await send(server, 'GET namespaces')).status === 200);
     expect(await keysByNamespace()).toEqual(before);
   });

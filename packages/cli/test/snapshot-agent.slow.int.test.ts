@@ -39,7 +39,10 @@ test('one snapshot is saved without an interval, and the newest in a folder rest
   expect(readdirSync(folder)).toEqual([expect.stringMatching(/^consul-\d{19}\.snap$/), expect.any(String)]);
   await agent.run('kv', 'put', 'a', '4');
   const restored = await agent.run('snapshot', 'restore', folder);
-  expect(restored).toMatchObject({ code: 0, stdout: `Restored snapshot ${readdirSync(folder)[1]}\n` });
+  expect(restored).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining(`\nRestored snapshot ${readdirSync(folder)[1]}\n`),
+  });
   expect(await value()).toBe('3');
 });
 

@@ -21,8 +21,37 @@ test('save, inspect and restore', async () => {
     ),
   );
   await agent.run('kv', 'put', 'a', 'new');
-  expect(await agent.run('snapshot', 'restore', file)).toEqual({ code: 0, stdout: 'Restored snapshot\n', stderr: '' });
-  expect((await agent.run('kv', 'get', 'a')).stdout).toBe('saved\n');
+  const report =
+    '^The snapshot comes from this cluster.*\n\nRecords +Added +Changed +Removed +Kept +Left out\nkeys +0 +1 +0 +0 +0\n[^]*';
+  for (const { flags, end, value } of [
+    { flags: ['-dry-run'], end: 'Dry run: snapshot was not restored', value: 'new' },
+    { flags: [], end: 'Restored snapshot', value: 'saved' },
+  ]) {
+    const stdout = expect.stringMatching(`${report}\n${end}\n$`);
+    expect(await agent.run('snapshot', 'restore', ...flags, file)).toEqual({ code: 0, stdout, stderr: '' });
+    expect((await agent.run('kv', 'get', 'a')).stdout).toBe(`${value}\n`);
+  }
+});
+
+test('Consul ignores unknown parameters, so a dry run does not use the route of a restore', async () => {
+  const restores = [];
+  const consul = createServer((request, response) => {
+    if (request.method === 'PUT') restores.push(request.url);
+    request.resume().once('end', () => response.writeHead(request.method === 'PUT' ? 200 : 404).end());
+  });
+  await once(consul.listen(0, '127.0.0.1'), 'listening');
+  const file = join(__dirname, '../../catalog-api/test/vectors/consul.archive');
+  const restore = (...flags) =>
+    agent.run('snapshot', 'restore', `-http-addr=127.0.0.1:${consul.address().port}`, ...flags, file);
+  const [previewed, restored] = [await restore('-dry-run'), await restore()];
+  consul.close();
+  expect(previewed).toMatchObject({ code: 1, stderr: expect.stringContaining('cannot preview a restore') });
+  expect(restored).toEqual({
+    code: 0,
+    stdout: 'Restored snapshot\n',
+    stderr: expect.stringContaining('keeps nothing'),
+  });
+  expect(restores).toHaveLength(1);
 });
 
 test('save verifies the snapshot of a Consul server, too', async () => {

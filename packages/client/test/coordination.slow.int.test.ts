@@ -74,22 +74,17 @@ describe.each(SERVERS)('locks of %s', (_, chosen) => {
     expect((await tribune.kv.get('settings'))!.text).toBe('x');
   });
 
-  test.each(['deletion', 'restore'])('a holder is told when a %s has taken its lock', async (event) => {
-    const snapshot = `${server.address}/v1/snapshot`;
-    let backup: ArrayBuffer;
-    // The backup has the session, but not yet the lock.
-    const tribune = server.clientWith(({ kv }) => {
-      const { transact } = kv;
-      kv.transact = async (operations) => {
-        backup ??= await (await fetch(snapshot)).arrayBuffer();
-        return transact(operations);
-      };
-    });
-    const lock = await tribune.lock(`jobs/${event}`);
+  test('a holder keeps its lock in a restore, and is told when a deletion has taken it', async () => {
+    const { tribune, address } = server;
+    const backup = await (await fetch(`${address}/v1/snapshot`)).arrayBuffer();
+    const lock = await tribune.lock('jobs/restored');
+    expect((await fetch(`${address}/v1/snapshot`, { method: 'PUT', body: backup })).status).toBe(200);
+    expect([(await tribune.kv.get('jobs/restored'))?.modifyIndex, lock.lost.aborted]).toEqual([
+      lock.fencingToken,
+      false,
+    ]);
     const lost = once(lock.lost, 'abort');
-    await (event === 'restore'
-      ? fetch(snapshot, { method: 'PUT', body: backup! })
-      : tribune.kv.delete(`jobs/${event}`));
+    await tribune.kv.delete('jobs/restored');
     await lost;
     expect(lock.lost.reason).toMatchObject({ code: 'CONFLICT' });
     await lock.release();

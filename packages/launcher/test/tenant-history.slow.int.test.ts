@@ -61,7 +61,7 @@ beforeAll(async () => {
   await eventually('the server is ready', async () => (await read('health/node/server', ROOT)).includes('serfHealth'));
   withoutTenants = await backup();
 });
-afterEach(() => ok('PUT snapshot', withoutTenants));
+afterEach(() => ok('PUT snapshot?acls', withoutTenants));
 afterAll(() => server.stop());
 
 test.each(['disabled', 'restored'])('the history of namespaces stays hidden when tenancy is %s', async (how) => {
@@ -73,7 +73,7 @@ test.each(['disabled', 'restored'])('the history of namespaces stays hidden when
   const before = await revision();
   await ok('PUT kv/deal?message=SECRET', 'SECRET', bank);
   const during = await revision();
-  if (how === 'restored') await ok('PUT snapshot', plain);
+  if (how === 'restored') await ok('PUT snapshot?acls', plain);
   else await remove('namespace', 'bank').then(() => ok('PUT operator/tenancy', { Enabled: false }));
 
   const prefix = qualify(tenant('', 'bank'), '');
@@ -113,7 +113,7 @@ test.each(['namespace', 'partition'] as const)(
     await register('critical');
     const during = await revision();
     expect(JSON.parse(await read('health/timeline/services', second)).Services.db).toContain('c');
-    await ok('PUT snapshot', earlier);
+    await ok('PUT snapshot?acls', earlier);
 
     const expectNothing = async (token: string): Promise<void> => {
       const paths = ['events', 'kv/deal?history', `kv/deal?revision=${during}`, `kv/?recurse&revision=${during}`];

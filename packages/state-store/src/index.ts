@@ -63,6 +63,8 @@ export { EncodingError } from './encoding/packer';
 export { decodeStamp, stampCommand, stampLength, stampTimeMs } from './encoding/stamp';
 export { levelMarkOf } from './encoding/level-codec';
 export { LeastMemory } from './snapshot/least-memory';
+export { RESTORE_BELOW_LEVEL } from './snapshot/kept-records';
+export { RestorePlan, type RestoreEffect, type RestoreSubject } from './snapshot/restore-plan';
 export { encodeChunks, joinChunks } from './snapshot/chunks';
 
 export type { Change } from './journal/change';

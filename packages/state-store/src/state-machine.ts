@@ -13,6 +13,7 @@ import { stampLength, stampTimeMs } from './encoding/stamp';
 import { MassFailureProtection } from './protection/mass-failure';
 import { stateChunks } from './snapshot/chunks';
 import { hashing, hashNow } from './snapshot/hash';
+import { isOwnBackup } from './snapshot/kept-records';
 import { RestoreBuilder } from './snapshot/restore';
 import { restoreStep, type Staging } from './snapshot/staging';
 import { Tables } from './tables/tables';
@@ -150,6 +151,11 @@ export class StateMachine {
     return this.staging && { id: this.staging.id, chunks: this.staging.next };
   }
 
+  /** Whether the unfinished restore has a backup of this cluster. */
+  get isRestoringOwnBackup(): boolean {
+    return this.staging !== undefined && isOwnBackup(this.tables, this.staging.tables);
+  }
+
   /** What an unfinished restore has in memory: the `origin` of its tables and of those that they will replace, and their estimated size. */
   get staged(): { readonly origin: object; readonly replaces: object; readonly bytes: number } | undefined {
     const { staging, tables } = this;
@@ -203,7 +209,13 @@ export class StateMachine {
       return { outcome: { kind: 'error', message: `Malformed command: ${problem}` }, deltas: [] };
     }
     const revision = this.revisionOfStep(index, command);
-    const { outcome, staging, replacement } = restoreStep(revision, command, this.staging, this.tables);
+    const { outcome, staging, replacement } = restoreStep(
+      revision,
+      command,
+      this.staging,
+      this.tables,
+      this.mark.level,
+    );
     this.staging = staging;
     if (replacement) this.replace(replacement, revision);
     else this.live.advance(revision, []);

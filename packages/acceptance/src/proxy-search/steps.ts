@@ -88,12 +88,11 @@ export const STEPS: Readonly<Record<string, (scene: Scene) => Promise<void>>> = 
     await equalsFresh(scene, proxyAtClient(scene));
   },
 
-  async 'undone-rotation'(scene) {
+  /** The restore keeps the new root, so no call may fail. */
+  async 'restore-after-rotation'(scene) {
     const backup = await save(scene);
     await rotateRoot(scene);
-    // The restore removes the root of the certificates that are in use.
-    for (const route of scene.topology.routes) route.excuse();
-    await renewedAfter(scene, () => ask(scene.clusters.primary, 'PUT /snapshot', backup));
+    await ask(scene.clusters.primary, 'PUT /snapshot', backup);
     await allSettle(scene);
   },
 

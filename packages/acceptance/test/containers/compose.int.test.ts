@@ -56,7 +56,7 @@ describe('deploy/compose/cluster.yaml', () => {
     const client = await project.container('client');
     const path = '/tribune/data/backup.snap';
     expect(await client.exec('tribune', 'snapshot', 'save', path)).toMatch(/^Saved and verified snapshot/);
-    expect(await client.exec('tribune', 'snapshot', 'restore', path)).toBe('Restored snapshot');
+    expect(await client.exec('tribune', 'snapshot', 'restore', path)).toMatch(/\nRestored snapshot$/);
   });
 
   it('continues with two servers', async () => {

@@ -262,6 +262,7 @@ describe('peerings', () => {
 const OF_THE_CLUSTER = [
   'GET /v1/snapshot',
   'PUT /v1/snapshot',
+  'POST /v1/snapshot/plan',
   'GET /v1/agent/monitor',
   'GET /v1/agent/metrics/stream',
   'GET /v1/agent/host',

@@ -8,6 +8,7 @@ test.each([
   ['PUT /v1/agent/leave', 'agent', false],
   ['GET /v1/snapshot', 'servers', false],
   ['PUT /v1/snapshot', 'servers', false],
+  ['POST /v1/snapshot/plan', 'servers', false],
   ['PUT /v1/snapshot/stored', 'servers', true],
   ['PUT /v1/namespace-restore/', 'servers', false],
   ['PUT /v1/internal/replication/kv', 'servers', false],

@@ -11,7 +11,6 @@ import { fileErrorText } from '@tribune/platform/file-error';
 import { renameFile } from '@tribune/platform/system';
 import { CommandError, withContext } from '../errors/command-error';
 import { text } from '../flags/flag';
-import { messageFlag } from '../flags/message-flag';
 import { unexpectedStatus } from '../http/failure';
 import type { HttpClient } from '../http/http-client';
 import { command } from './command';
@@ -20,8 +19,8 @@ import { withTemporaryPath } from '../terminal/temporary-path';
 import type { Terminal } from '../terminal/terminal';
 import { identitiesIn, recipientsOf } from './snapshots/age-keys';
 import { writeEncrypted } from './snapshots/encrypted-snapshot';
-import { identityFlags, recipientFlags } from './snapshots/encryption-flags';
-import { LARGE_READS, openSnapshot, type SnapshotFile } from './snapshots/snapshot-file';
+import { recipientFlags } from './snapshots/encryption-flags';
+import { LARGE_READS, type SnapshotFile } from './snapshots/snapshot-file';
 
 export const snapshotSave = command({
   usage: 'snapshot save [options] FILE',
@@ -146,7 +145,7 @@ async function requested(
 }
 
 /** A failure of the source destroys the returned stream with the same error. */
-function counted(source: AsyncIterable<Uint8Array>, advance: Advance): Readable {
+export function counted(source: AsyncIterable<Uint8Array>, advance: Advance): Readable {
   const stream = counting(advance);
   pipeline(source, stream).catch(() => undefined);
   return stream;
@@ -161,52 +160,6 @@ async function textOf(message: IncomingMessage): Promise<string> {
   let text = '';
   for await (const piece of message.setEncoding('utf8')) text += piece as string;
   return text;
-}
-
-export const snapshotRestore = command({
-  usage: 'snapshot restore [options] FILE',
-  about: `  Restores an atomic, point-in-time snapshot of the state of the servers which
-  includes key/value entries, service catalog and sessions.
-
-  The state of the whole datacenter is replaced at once by that of the file. The
-  file is checked first: a damaged one changes nothing.
-
-  To restore a snapshot from the file "backup.snap":
-
-    $ tribune snapshot restore backup.snap
-
-  To restore the newest one that "tribune snapshot agent" has saved (snapshots
-  of a rebuilt cluster that is still empty are skipped):
-
-    $ tribune snapshot restore /backups
-    $ tribune snapshot restore s3://bucket/consul-snapshot
-
-  The variables AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION and
-  AWS_S3_ENDPOINT say how to reach the bucket.
-
-  This command decrypts an encrypted snapshot, so the servers never get the key:
-
-    $ tribune snapshot restore -identity=key.txt backup.snap`,
-  api: 'server',
-  flags: { ...messageFlag, ...identityFlags },
-  async run({ flags, args, terminal, client }) {
-    const name = await withSnapshotOf(args, flags.identity, terminal, async (file, chosen) => {
-      await withContext('Error restoring snapshot', () => upload(client(), file, terminal));
-      return chosen;
-    });
-    terminal.print(name === undefined ? 'Restored snapshot' : `Restored snapshot ${name}`);
-    return 0;
-  },
-});
-
-async function upload(client: HttpClient, file: SnapshotFile, terminal: Terminal): Promise<void> {
-  const { read, isEncrypted } = await openSnapshot(file);
-  const { size: total } = await stat(file.path);
-  // Damage is found before the servers hear of the restore.
-  if (isEncrypted) for await (const piece of read()) void piece;
-  await withProgress(terminal, { title: 'Restoring', unit: 'bytes', total }, (advance) =>
-    client.tell('PUT /v1/snapshot', {}, { body: counted(read(), advance) }),
-  );
 }
 
 /** Gives `use` the snapshot that the command's argument means, as a local file. */

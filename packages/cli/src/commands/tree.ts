@@ -220,7 +220,7 @@ const snapshot: Group = {
     ),
     restore: leaf(
       'Restores snapshot of server state',
-      () => (require('./snapshot') as typeof import('./snapshot')).snapshotRestore,
+      () => (require('./snapshot-restore') as typeof import('./snapshot-restore')).snapshotRestore,
     ),
     save: leaf(
       'Saves snapshot of server state',

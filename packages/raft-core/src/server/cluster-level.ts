@@ -1,4 +1,4 @@
-import { LEVEL_SETTING, OLDEST_PEER } from '@tribune/model';
+import { KEPT_ACCESS_LEVEL, LEVEL_SETTING, OLDEST_PEER } from '@tribune/model';
 import { Changes } from '@tribune/platform';
 import type { ReadTables, StateMachine } from '@tribune/state-store';
 import type { LanMembers } from './lan-members';
@@ -9,7 +9,7 @@ export class ClusterLevel {
   readonly attempts = new Changes();
 
   constructor(
-    private readonly machine: Pick<StateMachine, 'enforcedLevel' | 'view'>,
+    private readonly machine: Pick<StateMachine, 'enforcedLevel' | 'view' | 'isRestoringOwnBackup'>,
     private readonly members: Pick<LanMembers, 'lowestLevel' | 'serverById'>,
     /** The ids of the servers in the Raft configuration. */
     private readonly peers: () => readonly string[],
@@ -29,6 +29,11 @@ export class ClusterLevel {
   /** The level of the state. A restored backup can name a lower one than the cluster has enforced, or a higher one. */
   get reached(): number {
     return Math.min(storedLevel(this.machine.view.tables), this.machine.enforcedLevel);
+  }
+
+  /** Whether the end of the unfinished restore would bring back this cluster's former sessions and tokens. */
+  get isTooLowForRestore(): boolean {
+    return this.machine.enforcedLevel < KEPT_ACCESS_LEVEL && this.machine.isRestoringOwnBackup;
   }
 
   /** While the state is below the level of the oldest peer, this resolves when it is worth asking again. */

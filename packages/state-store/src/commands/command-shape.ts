@@ -193,7 +193,7 @@ const COMMANDS: { readonly [T in Command['type']]: Shape } = {
     needs: optional(record({ heapBytes: index, bufferBytes: index })),
   }),
   'restore-chunk': record({ id: text, sequence: index, rows: bytes, checksum: optional(index) }),
-  'restore-commit': record({ id: text, chunks: index }),
+  'restore-commit': record({ id: text, chunks: index, restoresAcls: optional(flag) }),
   'restore-abort': record({ id: text }),
 };
 

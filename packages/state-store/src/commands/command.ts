@@ -261,7 +261,13 @@ export type RestoreCommand =
       /** CRC-32 of the rows in the verified file, checked by the server that writes them to the log. */
       readonly checksum?: number;
     }
-  | { readonly type: 'restore-commit'; readonly id: string; readonly chunks: number }
+  | {
+      readonly type: 'restore-commit';
+      readonly id: string;
+      readonly chunks: number;
+      /** From `KEPT_ACCESS_LEVEL` on, the cluster's own backup replaces its ACL objects only with this. */
+      readonly restoresAcls?: boolean;
+    }
   | { readonly type: 'restore-abort'; readonly id: string };
 
 /** Stores a cluster level from `ENFORCED_LEVEL` on. A server of a lower level stops at it. */

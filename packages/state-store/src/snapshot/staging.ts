@@ -1,3 +1,4 @@
+import { KEPT_ACCESS_LEVEL } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import type { RestoreCommand } from '../commands/command';
 import type { Outcome } from '../commands/outcome';
@@ -7,6 +8,8 @@ import { RESTORED_INDEX } from '../tables/indexes';
 import type { StagingMark } from '../encoding/staging-codec';
 import type { Delta } from '../view/delta';
 import { memoryOf } from '../view/memory';
+import { keepPresent } from './keep-present';
+import { isOwnBackup, type RestoreChoice } from './kept-records';
 import { putShared } from './shared-row';
 
 /**
@@ -63,6 +66,7 @@ export function restoreStep(
   command: RestoreCommand,
   staging: Staging | undefined,
   current: Tables,
+  level: number,
 ): RestoreStep {
   // A new restore replaces an earlier one, whose next chunk is refused.
   if (command.type === 'restore-begin') return { outcome: DONE, staging: new Staging(command.id, index, 0) };
@@ -74,9 +78,17 @@ export function restoreStep(
       return addChunk(command, staging, current);
     case 'restore-commit':
       if (staging.next !== command.chunks) return failed(`chunk ${staging.next} of ${command.chunks} is missing`);
-      staging.tables.indexes.put({ name: RESTORED_INDEX, index });
-      return { outcome: DONE, replacement: staging.tables };
+      return commit(staging.tables, current, { index, restoresAcls: command.restoresAcls ?? false }, level);
   }
+}
+
+function commit(staged: Tables, current: Tables, choice: RestoreChoice, level: number): RestoreStep {
+  if (level >= KEPT_ACCESS_LEVEL && isOwnBackup(current, staged)) {
+    const obstacle = keepPresent(staged, current, choice, level);
+    if (obstacle !== undefined) return failed(obstacle);
+  }
+  staged.indexes.put({ name: RESTORED_INDEX, index: choice.index });
+  return { outcome: DONE, replacement: staged };
 }
 
 function addChunk(

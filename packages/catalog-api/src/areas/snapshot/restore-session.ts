@@ -70,8 +70,8 @@ export class RestoreSession {
   }
 
   /** The revision at which the state was replaced. */
-  async commit(): Promise<number> {
-    const step = await this.step({ type: 'restore-commit', id: this.id, chunks: this.sequence });
+  async commit(restoresAcls = false): Promise<number> {
+    const step = await this.step({ type: 'restore-commit', id: this.id, chunks: this.sequence, restoresAcls });
     if (step.outcome.kind === 'error' && step.isRetried) {
       // The first attempt may have been applied, so that the retry failed. The floor index shows whether it was.
       await this.view.atLeast(step.revision);

@@ -1,13 +1,15 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toWrite } from '@tribune/acl';
+import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { StateApi } from '@tribune/protocol';
 import { readOptions } from '../../http/read-options';
 import { indexHeaders } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
-import { empty, stream, type Reply } from '../../http/reply';
+import { empty, json, stream, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { STATE } from '../../http/tokens';
+import { RestoreService, type RestoreReport } from './restore.service';
 import { SnapshotService } from './snapshot.service';
 
 /** Saves and restores snapshots of the whole state. */
@@ -15,6 +17,7 @@ import { SnapshotService } from './snapshot.service';
 export class SnapshotController {
   constructor(
     private readonly snapshots: SnapshotService,
+    private readonly restores: RestoreService,
     @Inject(STATE) private readonly state: StateApi,
   ) {}
 
@@ -43,9 +46,30 @@ export class SnapshotController {
 
   @Serves('PUT /v1/snapshot')
   async restore(call: Call): Promise<Reply> {
+    const report = await this.upload(call, false);
+    return isOn(call, 'report') ? json(reportJson(report)) : empty(200);
+  }
+
+  /** It is no parameter of the restore, because a server that ignored it would restore the snapshot. */
+  @Serves('POST /v1/snapshot/plan')
+  async plan(call: Call): Promise<Reply> {
+    return json(reportJson(await this.upload(call, true)));
+  }
+
+  private async upload(call: Call, isDryRun: boolean): Promise<RestoreReport> {
     readOptions(call, 0);
     await call.caller.require(toWrite.acl());
-    await this.snapshots.restore(call.upload(), call.query.has('partial'), call.caller);
-    return empty(200);
+    const request = { isDryRun, isPartial: call.query.has('partial'), restoresAcls: isOn(call, 'acls') };
+    return this.restores.restore(call.upload(), request, call.caller);
   }
 }
+
+const isOn = ({ query }: Call, name: string): boolean => query.withoutIfOff(name).has(name);
+
+const reportJson = ({ isOwnBackup, effects }: RestoreReport): AnswerOf<HttpApi['POST /v1/snapshot/plan']> => ({
+  SameCluster: isOwnBackup,
+  Records: effects.map(({ subject, added, changed, removed, kept, leftOut }) => ({
+    ...{ Kind: subject, Added: added, Changed: changed, Removed: removed },
+    ...{ Kept: kept, LeftOut: leftOut },
+  })),
+});

@@ -15,20 +15,18 @@ export class SnapshotRetention {
     private readonly log: (line: string) => void,
   ) {}
 
-  /** Returns the newest snapshot since this time that comes from the same cluster as the file. */
-  async predecessorOf(path: string, sinceMs: number): Promise<string | undefined> {
-    const label = await labelOfFile(path);
+  /** Returns the newest snapshot since this time that comes from the same cluster as the label. */
+  async predecessorOf(label: SnapshotLabel, sinceMs: number): Promise<string | undefined> {
     for (const name of (await this.store.names()).filter((one) => savedAtMs(one) > sinceMs).toReversed()) {
       const earlier = await labelOf(this.store, name);
-      if (label && earlier && continues(earlier, label)) return name;
+      if (earlier && continues(earlier, label)) return name;
     }
     return undefined;
   }
 
   /** Remembers the origin of a file that is about to be stored under this name. */
-  async note(path: string, name: string): Promise<void> {
-    const label = this.retain === 0 ? undefined : await labelOfFile(path);
-    if (label) this.known.set(name, label);
+  note(label: SnapshotLabel, name: string): void {
+    if (this.retain > 0) this.known.set(name, label);
   }
 
   async applyAfter(saved: string): Promise<void> {
@@ -49,7 +47,7 @@ export class SnapshotRetention {
   }
 }
 
-function labelOfFile(path: string): Promise<SnapshotLabel | undefined> {
+export function labelOfFile(path: string): Promise<SnapshotLabel | undefined> {
   const content = createReadStream(path);
   return readLabel(content).finally(() => content.destroy());
 }

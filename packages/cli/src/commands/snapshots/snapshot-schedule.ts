@@ -10,7 +10,7 @@ import { Mutex } from '../lock/mutex';
 import { saveVerified } from '../snapshot';
 import { bucketPlace } from './bucket-store';
 import type { ScheduleSettings } from './schedule-settings';
-import type { SnapshotRetention } from './snapshot-retention';
+import { labelOfFile, type SnapshotRetention } from './snapshot-retention';
 import type { SnapshotService } from './snapshot-service';
 import { newSnapshotName, savedAtMs, type SnapshotStore } from './snapshot-store';
 
@@ -42,11 +42,12 @@ export async function saveSnapshot(
   const path = join(store.folder, `${name}.unverified.tmp${randomInt(1e9)}`);
   const earlier = await withTemporaryPath(path, async () => {
     await saveVerified(client, path, { pending: true, signal, recipients: settings.recipients });
+    const label = await labelOfFile(path);
     const found =
-      sinceMs === undefined ? undefined : await retention.predecessorOf(path, sinceMs).catch(() => undefined);
+      label && sinceMs !== undefined && (await retention.predecessorOf(label, sinceMs).catch(() => undefined));
     if (found) return found;
     const { size } = await stat(path);
-    await retention.note(path, name);
+    if (label) retention.note(label, name);
     await store.keep(path, name);
     // Consul lacks this call.
     await client.tell('PUT /v1/snapshot/stored', { size }).catch(() => undefined);

@@ -143,6 +143,12 @@ const BROKEN: [keyof typeof CHECKERS, string, (history: History) => unknown][] =
   ['validCertificates', 'an expired one', (h) => h.leaves.push({ agent: 'a', sentMs: 100_001, state: 'expired' })],
   ['completeRestores', 'a read of what was undone', (h) => restored(h).readings.push(reading(2, 201))],
   ['linearizableReads', 'a loss before the backup', (h) => restored(h, 111).readings.push(reading(1, 201))],
+  [
+    'revocation',
+    'a token that a restore revives',
+    (h) => restored(h).readings.push(reading(1, 201, { token: TEMPORARY })),
+  ],
+  ['noEarlyExpiry', 'a session that a restore ends', (h) => restored(h).tenures.push(tenure(150, { endedMs: 201 }))],
   ['steadyCommits', 'a leader that commits nothing', (h) => h.stalls.push(stall(13_000, false))],
   ['trueHealth', 'a stalled cluster that is called healthy', (h) => h.stalls.push(stall(8_000, true))],
   ['noLeaks', 'timers that pile up', (h) => h.resources.push(held(61))],
@@ -193,9 +199,18 @@ test('a restore with an unknown outcome does not make writes after the recovery 
   expect(findings).toEqual([]);
 });
 
-test('a restore may bring back a version and a token, and end a session', () => {
+test('a restore may bring back a version, and end a lease', () => {
   const findings = findingsOf((h) => {
-    restored(h).readings.push(reading(1, 201), reading(1, 201, { token: TEMPORARY }));
+    restored(h).readings.push(reading(1, 201));
+    h.tenures.push(tenure(150, { kind: 'lease', endedMs: 201 }));
+  });
+  expect(findings).toEqual([]);
+});
+
+test('only a rebuild may bring back a token, and end a session', () => {
+  const findings = findingsOf((h) => {
+    h.rollbacks.push({ fromMs: 40, toMs: 200, isRebuild: true, undone: [2] });
+    h.readings.push(reading(1, 201, { token: TEMPORARY }));
     h.tenures.push(tenure(150, { endedMs: 201 }));
   });
   expect(findings).toEqual([]);

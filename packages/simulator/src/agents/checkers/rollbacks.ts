@@ -29,15 +29,17 @@ const endedBy = (rollback: Rollback, atMs: number): Rollback => ({ ...rollback, 
 const changed = (history: History, changes: Partial<History>): History => Object.assign({}, history, changes);
 
 function withoutUndone(history: History, rollback: Rollback): History {
-  const { fromMs, toMs } = rollback;
+  const { fromMs, toMs, isRebuild } = rollback;
   return changed(history, {
     operations: operationsOutside(history.operations, rollback),
     writes: history.writes.map((write) =>
       write.acknowledgedMs >= fromMs && write.sentMs <= toMs ? { ...write, acknowledgedMs: Infinity } : write,
     ),
-    tokens: new Map([...history.tokens].map(([secret, life]) => [secret, lifeAcross(life, rollback)])),
+    // A running cluster keeps its sessions and locks.
     tenures: history.tenures.map((tenure) =>
-      tenure.sentMs <= toMs ? { ...tenure, validUntilMs: Math.min(tenure.validUntilMs, fromMs) } : tenure,
+      tenure.sentMs <= toMs && (isRebuild || tenure.kind === 'lease')
+        ? { ...tenure, validUntilMs: Math.min(tenure.validUntilMs, fromMs) }
+        : tenure,
     ),
   });
 }
@@ -50,10 +52,10 @@ function operationsOutside(operations: readonly KvOperation[], { fromMs, toMs }:
   return operations.filter(({ key }) => !begun.has(key) || !unfinished.has(key));
 }
 
-/** A token that was created meanwhile may vanish, and one that was deleted meanwhile may return. */
-function lifeAcross(life: TokenLife, { fromMs, toMs, isRebuild }: Rollback): TokenLife {
+/** Rebuilt servers know no token for a while, and one that was deleted after the backup may return. */
+function lifeAcross(life: TokenLife, { fromMs, toMs }: Rollback): TokenLife {
   const { createdMs, deletionSentMs, deletedMs } = life;
-  const mayVanish = createdMs > 0 && (isRebuild || createdMs >= fromMs) && life.creationSentMs <= toMs;
+  const mayVanish = createdMs > 0 && life.creationSentMs <= toMs;
   return {
     ...life,
     deletionSentMs: mayVanish ? Math.min(deletionSentMs, fromMs) : deletionSentMs,
@@ -61,7 +63,8 @@ function lifeAcross(life: TokenLife, { fromMs, toMs, isRebuild }: Rollback): Tok
   };
 }
 
-function withoutBlank(history: History, { fromMs, toMs }: Rollback): History {
+function withoutBlank(history: History, rollback: Rollback): History {
+  const { fromMs, toMs } = rollback;
   const isOutside = ({ sentMs, receivedMs }: Pick<Reading, 'sentMs' | 'receivedMs'>): boolean =>
     receivedMs < fromMs || sentMs > toMs;
   const resumed = (one: Subscription): Subscription => ({
@@ -73,6 +76,7 @@ function withoutBlank(history: History, { fromMs, toMs }: Rollback): History {
     }),
   });
   return changed(history, {
+    tokens: new Map([...history.tokens].map(([secret, life]) => [secret, lifeAcross(life, rollback)])),
     readings: history.readings.filter(isOutside),
     subscriptions: history.subscriptions.map(resumed),
     tenures: history.tenures.map((one) => (one.sentMs > toMs ? one : { ...one, fencingToken: undefined })),

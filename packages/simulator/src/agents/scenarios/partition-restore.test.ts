@@ -23,7 +23,9 @@ const acrossRestores = (meanwhile) =>
       const save = async () =>
         Buffer.from((await cluster.clients.http(server, { ...asOperator, encoding: 'latin1' })).text, 'latin1');
       const restore = async (body) =>
-        expect((await cluster.clients.http(server, { ...asOperator, method: 'PUT', body })).status).toBe(200);
+        expect(
+          (await cluster.clients.http(server, { ...asOperator, path: '/snapshot?acls', method: 'PUT', body })).status,
+        ).toBe(200);
       const isInPartition = async () =>
         (await cluster.ask(client, 'GET /agent/self')).text.includes('"Partition":"eu"') &&
         (await cluster.ask(client, 'GET /health/node/client-1?partition=eu')).text.includes('passing');

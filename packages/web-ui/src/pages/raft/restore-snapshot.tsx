@@ -11,7 +11,7 @@ export function askRestoreSnapshot(): void {
   let file: File | undefined;
   ask({
     title: `Restore a snapshot in ${here}?`,
-    text: 'The file replaces all keys, services, sessions and tokens of the datacenter. Everything written since it was saved is lost. A damaged file changes nothing.',
+    text: 'The file replaces all keys, services and configuration entries of the datacenter, so their later changes are lost. Sessions, locks and tokens stay as they are, unless another cluster has saved the file. A damaged file changes nothing.',
     children: (
       <>
         <input
