@@ -47,11 +47,12 @@ export {
   canReadNamespace,
   canReadPartition,
   enforceAll,
+  importerOf,
 } from './enforcement/tenant-access';
 export { canReadTopicName, readsPartOfCatalog } from './enforcement/topic-access';
 export { missingFor, type MissingPermission } from './enforcement/missing-permission';
 export { may, requirementOf, toList, toRead, toWrite } from './enforcement/requirement';
-export { canReadRow, visibleDeltas, visibleRows } from './enforcement/row-access';
+export { canReadRow, canReadWhole, shownCheck, shownDelta, visibleDeltas, visibleRows } from './enforcement/row-access';
 export { transactionErrors, visibleResults } from './enforcement/transaction-access';
 export { VisibleTables } from './enforcement/visible-tables';
 

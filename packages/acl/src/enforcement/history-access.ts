@@ -5,7 +5,7 @@ import type { Authorizer } from '../authorizer';
 import { tenantOfEntry } from '../objects/ownership';
 import { canReadEntry, queryName } from './entry-access';
 import { toRead, may } from './requirement';
-import { canReadRow } from './row-access';
+import { canReadRow, shownDelta } from './row-access';
 
 /** Whether a token may read the history of this row. Rows in the journal have no secrets, unlike those of the state. */
 function canReadHistory(authorizer: Authorizer, { table, row }: Change): boolean {
@@ -26,7 +26,8 @@ function canReadQuery(authorizer: Authorizer, value: string): boolean {
 }
 
 /** A change as a token may see it now: a row that it could read before and cannot read any more is deleted for it. */
-export function visibleChange(authorizer: Authorizer, change: Change): Change | undefined {
+export function visibleChange(authorizer: Authorizer, recorded: Change): Change | undefined {
+  const change = shownDelta(authorizer, recorded);
   const before = change.op === 'put' ? change.before : undefined;
   const deletion = before && ({ table: change.table, op: 'delete', row: before } as Change);
   const seesBefore = deletion !== undefined && canReadHistory(authorizer, deletion);

@@ -1,4 +1,4 @@
-import { OVERRIDE_KINDS } from '@tribune/model';
+import { OVERRIDE_KINDS, withoutCredentials, type HealthCheck } from '@tribune/model';
 import {
   decodeDeltas,
   encodeDeltas,
@@ -11,7 +11,7 @@ import {
 import { decodedName, tenantOf, type StoredName } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import { canReadEntry } from './entry-access';
-import { toRead, may } from './requirement';
+import { toRead, toWrite, may } from './requirement';
 
 type RowOf<T extends TableName> = Extract<Delta, { readonly table: T }>['row'];
 const OVERRIDE_INDEXES = `entries.${OVERRIDE_KINDS}`;
@@ -56,20 +56,40 @@ const RULES: RowRules = {
 export const canReadRow = <T extends TableName>(authorizer: Authorizer, table: T, row: RowOf<T>): boolean =>
   (RULES[table] as (authorizer: Authorizer, row: RowOf<T>) => boolean)(authorizer, row);
 
+/** Returns a check that the token may read, with its credentials only if the token may also write it. */
+export function shownCheck(authorizer: Authorizer, check: HealthCheck): HealthCheck {
+  const masked = withoutCredentials(check);
+  return masked === check || may(authorizer, toWrite.check(check)) ? check : masked;
+}
+
+/** Does the same for the rows of a change. Returns the change itself if nothing is masked. */
+export function shownDelta<D extends Delta>(authorizer: Authorizer, delta: D): D {
+  const change: Delta = delta;
+  if (change.table !== 'checks') return delta;
+  const row = shownCheck(authorizer, change.row);
+  if (change.op !== 'put' || !change.before) return row === change.row ? delta : { ...delta, row };
+  const before = shownCheck(authorizer, change.before);
+  return row === change.row && before === change.before ? delta : { ...delta, row, before };
+}
+
+/** Whether a token may read the row of a change as it is, with nothing masked. */
+export const canReadWhole = (authorizer: Authorizer, delta: Delta): boolean =>
+  canRead(authorizer, delta) && shownDelta(authorizer, delta) === delta;
+
 const canRead = (authorizer: Authorizer, { table, row }: Delta): boolean => canReadRow(authorizer, table, row);
 
 /** The changes as a token may see them. A row that it could read and now cannot is deleted for it. */
 export function visibleDeltas(authorizer: Authorizer, deltas: readonly Delta[]): readonly Delta[] {
   return deltas.flatMap((delta) => {
-    if (canRead(authorizer, delta)) return [delta];
+    if (canRead(authorizer, delta)) return [shownDelta(authorizer, delta)];
     const before = delta.op === 'put' ? delta.before : undefined;
     const deletion = before && ({ table: delta.table, op: 'delete', row: before } as Delta);
-    return deletion && canRead(authorizer, deletion) ? [deletion] : [];
+    return deletion && canRead(authorizer, deletion) ? [shownDelta(authorizer, deletion)] : [];
   });
 }
 
 /** The same for encoded rows of a snapshot. */
 export function visibleRows(authorizer: Authorizer, rows: Uint8Array): Uint8Array {
   const deltas = decodeDeltas(rows);
-  return deltas.every((delta) => canRead(authorizer, delta)) ? rows : encodeDeltas(visibleDeltas(authorizer, deltas));
+  return deltas.every((delta) => canReadWhole(authorizer, delta)) ? rows : encodeDeltas(visibleDeltas(authorizer, deltas));
 }

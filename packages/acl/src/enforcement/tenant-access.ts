@@ -1,7 +1,7 @@
 import type { Namespace } from '@tribune/model';
 import { ANY_NAMESPACE, DEFAULT_TENANT, qualify, type Tenant } from '@tribune/tenancy';
 import { denied } from '../access-error';
-import type { Authorizer, Permission, Resource } from '../authorizer';
+import { UNLIMITED, type Authorizer, type Permission, type Resource } from '../authorizer';
 import { enforce, type Grant } from '../grant';
 import { ANONYMOUS_ACCESSOR } from '../kinds';
 import { toWrite, requirementOf } from './requirement';
@@ -39,6 +39,14 @@ export function canReadImports(
   if (authorizer.allowsAny('service', 'write', { partition, namespace: ANY_NAMESPACE })) return true;
   return canReadCatalog(authorizer, { partition, namespace });
 }
+
+/** Returns the rules for the rows of an imported service: the token may read all of them, but write no more than before. */
+export const importerOf = (own: Authorizer): Authorizer => ({
+  ...UNLIMITED,
+  id: `importer ${own.id}`,
+  isUnlimited: false,
+  allows: (resource, permission, name) => permission === 'read' || own.allows(resource, permission, name),
+});
 
 /** Throws an `AccessError` unless the token may replace `before` by `after`. An absent `after` deletes the namespace. */
 export function enforceNamespace(

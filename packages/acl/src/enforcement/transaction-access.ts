@@ -5,7 +5,7 @@ import { enforce, type Grant } from '../grant';
 import { enforceCheck, enforceInstance, enforceNode } from './catalog-writes';
 import { enforceKeyWrite } from './key-writes';
 import { toRead, toWrite, may } from './requirement';
-import { canReadRow } from './row-access';
+import { canReadRow, shownCheck } from './row-access';
 
 type Operation<K extends TxnOperation['kind']> = Extract<TxnOperation, { readonly kind: K }>;
 
@@ -23,7 +23,9 @@ export function transactionErrors(grant: Grant, operations: readonly TxnOperatio
 }
 
 export const visibleResults = (authorizer: Authorizer, results: readonly TxnResult[]): readonly TxnResult[] =>
-  results.filter((result) => isVisible(authorizer, result));
+  results
+    .filter((result) => isVisible(authorizer, result))
+    .map((result) => (result.kind === 'check' ? { ...result, check: shownCheck(authorizer, result.check) } : result));
 
 function isVisible(authorizer: Authorizer, result: TxnResult): boolean {
   switch (result.kind) {

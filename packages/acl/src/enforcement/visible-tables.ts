@@ -12,7 +12,7 @@ import {
 } from '@tribune/state-store';
 import { isQualified, localName, type StoredName } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
-import { canReadRow } from './row-access';
+import { canReadRow, shownCheck } from './row-access';
 
 type Nodes = ReadTables['nodes'];
 type Services = ReadTables['services'];
@@ -55,7 +55,8 @@ class Visibility {
 
 /**
  * The state as a token may read it: queries run on it unchanged, and do not find other nodes, services, checks, keys, sessions
- * and coordinates. Indexes are those of all rows, as in Consul. Entries are not filtered: their kinds have rules of their own.
+ * and coordinates, nor the credentials of checks that it may not write.
+ * Indexes are those of all rows, as in Consul. Entries are not filtered: their kinds have rules of their own.
  */
 export class VisibleTables extends WrappedTables implements ReadTables {
   readonly nodes: Nodes;
@@ -139,16 +140,21 @@ function visibleServices(all: Services, visibility: Visibility): Services {
 }
 
 function visibleChecks(all: Checks, visibility: Visibility): Checks {
-  const one = (row: HealthCheck | undefined): HealthCheck | undefined => visibility.one(row, visibility.check);
+  const shown = (row: HealthCheck): HealthCheck => shownCheck(visibility.authorizer, row);
+  const one = (row: HealthCheck | undefined): HealthCheck | undefined =>
+    row && visibility.check(row) ? shown(row) : undefined;
+  const some = (rows: readonly HealthCheck[]): HealthCheck[] => rows.filter(visibility.check).map(shown);
   return {
     size: all.size,
     find: (like) => one(all.find(like)),
-    rows: () => visibility.each(all.rows(), visibility.check),
+    *rows() {
+      for (const row of all.rows()) if (visibility.check(row)) yield shown(row);
+    },
     get: (node, checkId) => one(all.get(node, checkId)),
-    onNode: (node) => all.onNode(node).filter(visibility.check),
-    ofInstance: (node, serviceId) => all.ofInstance(node, serviceId).filter(visibility.check),
-    ofService: (service) => all.ofService(service).filter(visibility.check),
-    withStatus: (status) => all.withStatus(status).filter(visibility.check),
+    onNode: (node) => some(all.onNode(node)),
+    ofInstance: (node, serviceId) => some(all.ofInstance(node, serviceId)),
+    ofService: (service) => some(all.ofService(service)),
+    withStatus: (status) => some(all.withStatus(status)),
   };
 }
 

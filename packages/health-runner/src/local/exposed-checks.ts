@@ -1,5 +1,5 @@
 import { joinHostPort } from '@tribune/platform';
-import type { CheckDefinition, JsonObject } from '@tribune/model';
+import { maskedUrl, type CheckDefinition, type JsonObject } from '@tribune/model';
 import { kindOf } from '../checks/probe-of';
 import type { PortRange } from '../options';
 import type { LocalServiceRecord } from './local-records';
@@ -47,7 +47,7 @@ export class ExposedChecks {
 /** What servers tell the proxy of an exposed check. Undefined for checks that a proxy cannot pass on. */
 export function targetOf(definition: CheckDefinition): JsonObject | undefined {
   const kind = kindOf(definition);
-  if (kind === 'http') return definition.http.startsWith('http://') ? { HTTP: definition.http } : undefined;
+  if (kind === 'http') return definition.http.startsWith('http://') ? { HTTP: maskedUrl(definition.http) } : undefined;
   return kind === 'grpc' && !definition.grpcUseTls ? { GRPC: definition.grpc } : undefined;
 }
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { uptime } from 'node:os';
 import type { Clock, Timer } from '@tribune/platform';
-import type { CheckDefinition } from '@tribune/model';
+import { maskedOutput, type CheckDefinition } from '@tribune/model';
 import { unscoped } from '@tribune/tenancy';
 import type { Observation } from '../core/check-state';
 import type { AgentStore, StoredResult } from '../persistence/agent-store';
@@ -58,7 +58,7 @@ export class LastResults {
     if (!stored || !isStart || stored.definition !== fingerprint(definition)) return undefined;
     const { status, output } = stored;
     const withinMs = Math.max(1_000, (this.known.size / BEGIN_PER_SECOND) * 1_000);
-    return { result: this.isRecent ? { status, output } : undefined, withinMs };
+    return { result: this.isRecent ? { status, output: maskedOutput(output) } : undefined, withinMs };
   }
 
   forget(checkId: string): void {

@@ -1,4 +1,4 @@
-import { canReadImports, VisibleTables, type Grant } from '@tribune/acl';
+import { canReadImports, importerOf, VisibleTables, type Grant } from '@tribune/acl';
 import { EXPORT_KINDS, isExportedTo } from '@tribune/config-entry/stored-entries';
 import { partitionOfName } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
@@ -21,9 +21,9 @@ export const mayImport = ({ tenant, authorizer }: Grant, service: StoredName): b
 export const isImported = (tables: ReadTables, grant: Grant, service: StoredName): boolean =>
   mayImport(grant, service) && isExportedTo(tables, service, grant.tenant!.partition);
 
-/** Returns the tables for a query about one service. They are not filtered by the token if it imports the service. */
+/** Returns the tables for a query about one service. They hide no rows if the token imports the service. */
 export const tablesWith = (service: StoredName, tables: ReadTables, grant: Grant): ReadTables =>
-  tables instanceof VisibleTables && isImported(tables, grant, service) ? tables.all : tables;
+  tables instanceof VisibleTables && isImported(tables, grant, service) ? new VisibleTables(tables.all, importerOf(grant.authorizer)) : tables;
 
 /** Makes a query about one service follow the exports to the partition of the token. */
 export function importing(service: StoredName, evaluate: Evaluate): Evaluate {

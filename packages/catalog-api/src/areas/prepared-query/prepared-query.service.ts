@@ -6,7 +6,7 @@ import type { PreparedQuery, ServiceQuery } from '@tribune/http-api';
 import type { Caller } from '@tribune/pipeline';
 import type { Clock, Logger, Random } from '@tribune/platform';
 import { HttpError, notFound, serverError } from '@tribune/platform/http-error';
-import { PREPARED_QUERY, type CheckServiceNode } from '@tribune/model';
+import { instanceWithoutCredentials, PREPARED_QUERY, type CheckServiceNode } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import { EntryWrites, type Requester } from '@tribune/replica';
 import { entries, inTenant, malformedUuid, type ReadTables } from '@tribune/state-store';
@@ -184,9 +184,18 @@ export class PreparedQueryService {
     if (!isStale && this.topics.isAtClient) await this.forwardEarly(idOrName, execution, caller);
     const found = await this.find(idOrName, isStale, execution.agentNode);
     if (!found) return undefined;
-    const { index, query } = found;
-    // The query's own token wins, so that users without rights can run it.
-    const runner = query.Token === '' ? caller : caller.as(query.Token);
+    if (found.query.Token === '') return this.runAs(caller, found, execution, isStale);
+    // The query's own token wins, so that users without rights can run it. It lends them instances, but no credentials.
+    const executed = await this.runAs(caller.as(found.query.Token), found, execution, isStale);
+    return { ...executed, instances: executed.instances.map(instanceWithoutCredentials) };
+  }
+
+  private async runAs(
+    runner: Caller,
+    { index, query }: StoredQuery & { readonly index: number },
+    execution: Execution,
+    isStale: boolean,
+  ): Promise<ExecutedQuery> {
     const request: FailoverRequest = {
       service: query.Service,
       limit: execution.limit,

@@ -1,4 +1,4 @@
-import { UNLIMITED, type Grant } from '@tribune/acl';
+import { importerOf, type Grant } from '@tribune/acl';
 import { EXPORT_KINDS, isExportedTo } from '@tribune/config-entry/stored-entries';
 import { isAnswered, partitionOfName, type CheckServiceNode } from '@tribune/model';
 import { ApiError, type InstanceKey, type InstancesQuery } from '@tribune/protocol';
@@ -44,7 +44,7 @@ export function importProjection(
 ): Projection<CheckServiceNode, InstanceKey> {
   const own = instanceProjection(service, connect, grant.authorizer);
   if (!mayImport(grant, service)) return own;
-  const whole = instanceProjection(service, connect, UNLIMITED);
+  const whole = instanceProjection(service, connect, importerOf(grant.authorizer));
   const current = (tables: ReadTables) => (isImported(tables, grant, service) ? whole : own);
   return {
     topics: [...own.topics, ...EXPORT_TOPICS],

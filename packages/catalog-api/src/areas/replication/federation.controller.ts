@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { canReadRow, may, toRead, type Grant } from '@tribune/acl';
 import { HttpError } from '@tribune/platform/http-error';
-import { FEDERATION_STATE, type FederationState } from '@tribune/model';
+import { FEDERATION_STATE, instanceWithoutCredentials, type FederationState } from '@tribune/model';
 import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
 import type { Evaluated } from '../../http/answers/content';
 import { FILTERED, needs } from '../../http/answers/read-access';
@@ -74,7 +74,11 @@ function readableGateways(tables: ReadTables, { authorizer }: Grant, hasTenants:
   };
 }
 
-const stateOf = ({ value }: EntryRow): FederationState => JSON.parse(value) as FederationState;
+/** The state can come from Consul, whose checks have their credentials. */
+function stateOf({ value }: EntryRow): FederationState {
+  const state = JSON.parse(value) as FederationState;
+  return { ...state, gateways: state.gateways.map(instanceWithoutCredentials) };
+}
 
 function stateJson(row: EntryRow, hasTenants: boolean): object {
   const { datacenter, gateways, updatedAt } = stateOf(row);

@@ -1,4 +1,4 @@
-import { canReadRow, may, toList, type Authorizer } from '@tribune/acl';
+import { canReadRow, may, shownCheck, toList, type Authorizer } from '@tribune/acl';
 import type { Searched } from '@tribune/http-api';
 import type { KvEntry, Node, ServiceInstance } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
@@ -30,7 +30,7 @@ export class SearchScope {
       .ofInstance(node, serviceId)
       .filter((check) => !(this.isFailingOnly && check.status === 'passing'))
       .filter((check) => this.tell(canReadRow(this.authorizer, 'checks', check)))
-      .map(({ output }) => output);
+      .map((check) => shownCheck(this.authorizer, check).output);
   }
 
   readonly seesNode = (row: Node): boolean => this.tell(canReadRow(this.authorizer, 'nodes', row));

@@ -1,4 +1,4 @@
-import { canReadRow, may, toRead, type Authorizer } from '@tribune/acl';
+import { canReadRow, may, shownCheck, toRead, type Authorizer } from '@tribune/acl';
 import type { CheckServiceNode, ServiceInstance } from '@tribune/model';
 import type { InstanceKey } from '@tribune/protocol';
 import {
@@ -141,5 +141,6 @@ function touchedBy(delta: Delta, rows: PastRows): readonly InstanceKey[] {
 
 function visibleHealth(one: CheckServiceNode | undefined, rules: Authorizer): CheckServiceNode | undefined {
   if (!one || rules.isUnlimited) return one;
-  return { ...one, checks: one.checks.filter((check) => canReadRow(rules, 'checks', check)) };
+  const checks = one.checks.filter((check) => canReadRow(rules, 'checks', check));
+  return { ...one, checks: checks.map((check) => shownCheck(rules, check)) };
 }

@@ -1,4 +1,4 @@
-import { canReadRow, type Authorizer } from '@tribune/acl';
+import { canReadRow, shownDelta, type Authorizer } from '@tribune/acl';
 import type { HealthCheck, Node, ServiceInstance } from '@tribune/model';
 import { inTenant, isRowIn, type Delta, type ReadTables } from '@tribune/state-store';
 import { DEFAULT_TENANT, type StoredName } from '@tribune/tenancy';
@@ -28,7 +28,7 @@ export function onNodeProjection(
     items: (tables) => rowsOn(visibleTo(rules, inTenant(tables, tenant)), name),
     changes: (_tables, revisions) =>
       rowChanges<RowOnNode, RowOnNodeKey>(revisions, (delta, changed) => {
-        const one = rowOf(delta);
+        const one = rowOf(shownDelta(rules, delta));
         if (one?.row.node.toLowerCase() !== wanted) return;
         const before = delta.op === 'put' && delta.before ? rowOf({ ...delta, row: delta.before } as Delta) : undefined;
         // Ids are case-insensitive, but for watchers another letter case is another row.

@@ -1,7 +1,7 @@
 import { askForWhole } from '@tribune/pipeline/forwarding';
 import { formatTime } from '@tribune/http-api';
 import { messageOf, sleep, withTimeLimit, type Clock, type Logger } from '@tribune/platform';
-import { connectsDatacenters, FEDERATION_STATE, type CheckServiceNode, type FederationState } from '@tribune/model';
+import { connectsDatacenters, FEDERATION_STATE, instanceWithoutCredentials, type CheckServiceNode, type FederationState } from '@tribune/model';
 import { serviceHealth, type Command, type ReadTables, type View } from '@tribune/state-store';
 import { unscoped } from '@tribune/tenancy';
 import type { Datacenters } from '../../datacenters/datacenters';
@@ -59,7 +59,7 @@ export class FederationTask implements SingleTask {
     const { view, writes, clock } = this.collaborators;
     const { tables } = view;
     const known = tables.entries.get(FEDERATION_STATE, unscoped(datacenter));
-    const gateways = gatewaysIn(tables);
+    const gateways = gatewaysIn(tables).map(instanceWithoutCredentials);
     if (known && JSON.stringify((JSON.parse(known.value) as FederationState).gateways) === JSON.stringify(gateways))
       return false;
     const isOfConsul = this.collaborators.datacenters.isOfConsul(primaryDatacenter) && primaryDatacenter !== datacenter;

@@ -221,3 +221,24 @@ describe('expectations', () => {
     expect((await run({ expectedBody: 'late' })).output).toContain('expected the first 16384 bytes of the body to');
   });
 });
+
+test.each([200, 302])(
+  'the target gets the credentials, and the output of a response with %d has none',
+  async (code) => {
+    answer = ({ url, headers }, response) =>
+      response.writeHead(code, { location: url }).end(`${url} ${headers.authorization} ${headers['x-key']} fine`);
+    const url = `${base.replace('//', '//probe:pass%20word@')}/?key=of-query&n=1`;
+    const { output } = await run({ url, header: { 'X-Key': ['of-header'] }, disableRedirects: true });
+    expect(seen[0]).toMatchObject({ url: '/?key=of-query&n=1', headers: { 'x-key': 'of-header' } });
+    expect(atob(seen[0].headers.authorization.slice(6))).toBe('probe:pass word');
+    expect(output).toContain(`${base.replace('//', '//***@')}/?key=***&n=***: ${code}`);
+    expect(output).toContain('Output: /?***&n=1 Basic *** *** fine');
+  },
+);
+
+test.each(['http://probe:made-up@127.0.0.1:0/?key=made-up', 'http://probe:made/up@127.0.0.1/', 'probe:made-up@host'])(
+  'the error for %s has no credentials',
+  async (url) => {
+    expect(await run({ url })).toEqual({ status: 'critical', output: expect.not.stringContaining('made') });
+  },
+);

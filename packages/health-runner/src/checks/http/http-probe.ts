@@ -1,5 +1,6 @@
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
 import { urlToHttpOptions } from 'node:url';
+import { maskedUrl } from '@tribune/model';
 import { dialErrorText, joinHostPort, messageOf, tlsReason, withTimeLimit, type AddressGuard } from '@tribune/platform';
 import {
   acceptSloppyAnswer,
@@ -13,6 +14,7 @@ import {
 import { cutHead } from '../../core/output';
 import { critical, passing, type AgentTls, type Probe, warning, withLocalHost } from '../probe';
 import { Expectations, type ExpectationOptions } from './expectations';
+import { secretMasker } from './secrets';
 import { urlProblem } from './url-problem';
 
 export interface HttpProbeOptions extends ExpectationOptions {
@@ -37,27 +39,38 @@ export interface HttpProbeOptions extends ExpectationOptions {
 export function httpProbe(options: HttpProbeOptions): Probe {
   const method = options.method || 'GET';
   const url = options.url.startsWith(':') ? options.url : withLocalHost(options.url);
-  const problem = urlProblem(url);
+  const shownUrl = maskedUrl(options.url);
+  // The problem can quote a part of the URL.
+  const problem = urlProblem(url) && (urlProblem(maskedUrl(url)) ?? 'invalid URL');
+  const masked = secretMasker({ ...options, url });
   const expected = new Expectations(options);
   return {
     async run(signal) {
-      if (problem !== undefined) return critical(`parse "${options.url}": ${problem}`);
+      if (problem !== undefined) return critical(`parse "${shownUrl}": ${problem}`);
       const limit = withTimeLimit(signal, options.timeoutMs);
       try {
         const response = await follow(options, firstHop({ ...options, url }, method), expected, limit);
         const body = await readHead(response, Math.max(options.outputBytesMax, expected.bodyBytes));
         const code = response.statusCode!;
         const unmet = await expected.unmetBy(code, body, signal);
-        const status = `${code} ${response.statusMessage}${unmet ? ` (${unmet})` : ''}`;
-        const shown = cutHead(body, options.outputBytesMax).toString();
-        const output = `HTTP ${method} ${options.url}: ${status} Output: ${shown}`;
+        const status = `${code} ${masked(response.statusMessage ?? '')}${unmet ? ` (${unmet})` : ''}`;
+        const shown = cutHead(maskedBody(body, masked), options.outputBytesMax).toString();
+        const output = `HTTP ${method} ${shownUrl}: ${status} Output: ${shown}`;
         if (expected.accepts(code)) return unmet ? critical(output) : passing(output);
         return code === 429 ? warning(output) : critical(output);
       } catch (thrown) {
-        return critical(`${goMethod(method)} "${options.url}": ${reasonOf(thrown, url, limit, !options.guard)}`);
+        const reason = masked(reasonOf(thrown, url, limit, !options.guard));
+        return critical(`${goMethod(method)} "${shownUrl}": ${reason}`);
       }
     },
   };
+}
+
+/** This precedes the cut, which could leave the start of a secret. A body without secrets keeps its bytes. */
+function maskedBody(body: Buffer, masked: (text: string) => string): Buffer {
+  const text = body.toString();
+  const shown = masked(text);
+  return shown === text ? body : Buffer.from(shown);
 }
 
 function firstHop({ url, header, body }: HttpProbeOptions, method: string): Hop {

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto';
 import {
   canReadCatalog,
-  canReadRow,
   canReadTopicName,
+  canReadWhole,
   secretWithHash,
   UNLIMITED_GRANT,
   type Authorizer,
@@ -12,13 +12,14 @@ import { INTENTION_TOPICS } from '@tribune/config-entry/stored-entries';
 import { CERTIFICATE_ROOT } from '@tribune/model';
 import { NO_ACLS, type FeedEvent, type FeedRequest, type Topic } from '@tribune/protocol';
 import { hasStaged, serviceEntries, topicSnapshot, type Delta, type ReadTables, type View } from '@tribune/state-store';
+import { checksWithCredentials } from './checks-with-credentials';
 import type { FeedClient } from './feed-charge';
 import type { Subscription } from './subscriptions';
 
 /** What a server knows about the tokens of clients. */
 export interface TokenSource {
   readonly defaultPolicy: string;
-  readonly view: Pick<View, 'tables'>;
+  readonly view: Pick<View, 'tables' | 'revision'>;
   /** Undefined for a token that does not exist. */
   grantOf(secret: string, isUse?: boolean): Grant | undefined;
   /** Whether a token's reads of a topic count for a rate limit, so that the server must see each of them. */
@@ -133,7 +134,7 @@ export class ClientTokens {
     if (!token || !this.isUnchanged(token) || !this.review(subscription)) return false;
     if (!isForTokens(topic) || !fitsCache(tables, topic)) return false;
     const { authorizer } = token.grant;
-    return canReadTopicName(authorizer, topic) && readsAll(authorizer, rowsToCheck(authorizer, tables, topic));
+    return canReadTopicName(authorizer, topic) && readsAll(authorizer, rowsToCheck(authorizer, this.source.view, topic));
   }
 
   mayRead(id: number, deltas: readonly Delta[]): boolean {
@@ -189,9 +190,10 @@ function isCurrent({ grant, place }: FollowedToken): boolean {
 }
 
 /** Many tokens may read all nodes and services. Listing a service's instances for them would slow down every reconnection. */
-function rowsToCheck(authorizer: Authorizer, tables: ReadTables, topic: Topic): Iterable<Delta> {
-  if (topic.kind === 'service' && readsCatalog(authorizer)) return serviceEntries(tables, topic.service);
-  return topicSnapshot(tables, topic);
+function rowsToCheck(authorizer: Authorizer, view: TokenSource['view'], topic: Topic): Iterable<Delta> {
+  if (topic.kind !== 'service' || !readsCatalog(authorizer)) return topicSnapshot(view.tables, topic);
+  if (authorizer.isUnlimited) return [];
+  return [...serviceEntries(view.tables, topic.service), ...checksWithCredentials(view, topic.service)];
 }
 
 const catalogReaders = new WeakMap<Authorizer, boolean>();
@@ -203,7 +205,7 @@ function readsCatalog(authorizer: Authorizer): boolean {
 
 function readsAll(authorizer: Authorizer, deltas: Iterable<Delta>): boolean {
   if (authorizer.isUnlimited) return true;
-  for (const { table, row } of deltas) if (!canReadRow(authorizer, table, row)) return false;
+  for (const delta of deltas) if (!canReadWhole(authorizer, delta)) return false;
   return true;
 }
 
