@@ -5,6 +5,7 @@ import type { Topic } from '@tribune/protocol';
 import type { Delta, ReadTables } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import { ownerOf } from './check-owner';
+import { LeaderContact } from './leader-contact';
 import { RunningChecks, type Assignment, type RunningOptions, type ServerChecksCollaborators } from './running-checks';
 
 /** A check that some server has to run. */
@@ -43,6 +44,7 @@ const RETRY_MS = 5_000;
 /** Follows the catalog, and runs this server's share of the checks that belong to no agent. */
 export class CheckScheduler {
   private readonly running: RunningChecks;
+  private readonly contact: LeaderContact;
   /** The subjects that have checks of this server, by their name in lower case. */
   private readonly own = new Map<string, OwnChecks>();
   private readonly changed = new Set<StoredName>();
@@ -56,6 +58,7 @@ export class CheckScheduler {
     private readonly collaborators: ServerChecksCollaborators,
   ) {
     this.running = new RunningChecks(source, collaborators);
+    this.contact = new LeaderContact(collaborators, () => this.review(false));
   }
 
   /** The number of checks that this server runs. */
@@ -72,6 +75,7 @@ export class CheckScheduler {
     this.following?.abort();
     this.timer?.cancel();
     this.retry?.cancel();
+    this.contact.stop();
     this.running.stop();
   }
 
@@ -121,7 +125,7 @@ export class CheckScheduler {
     const { tables } = this.collaborators.view;
     this.timer?.cancel();
     this.timer = undefined;
-    const servers = this.source.servers(tables);
+    const servers = this.contact.isLost ? [] : this.source.servers(tables);
     const isReassigned = servers.join() !== this.servers.join();
     this.servers = servers;
     if (isFull || isReassigned) for (const subject of this.source.subjects(tables)) this.changed.add(subject);
@@ -129,6 +133,9 @@ export class CheckScheduler {
     if (isFull) for (const { subject } of this.own.values()) this.changed.add(subject);
     for (const subject of this.changed) this.assign(subject, tables);
     this.changed.clear();
+    // A server without checks need not wake for this.
+    if (this.own.size > 0 || this.contact.isLost) this.contact.start();
+    else this.contact.stop();
   }
 
   /** Starts, changes and stops the checks of a subject, as the catalog says. */

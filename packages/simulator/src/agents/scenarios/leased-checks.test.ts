@@ -53,3 +53,38 @@ test("leased checks follow each server's switch and networks, and say when they 
     ]);
     expect(await observe(servers.slice(0, 1), { external_checks: {} })).toEqual([1, passing]);
   }));
+
+test.each(['combined', 'apart'] as const)(
+  'a server that was cut off reports no failure, with the layout %s',
+  (layout) =>
+    withCluster({ seed: 1, clientAgents: 0, layout }, async (cluster) => {
+      const { servers, timeline, network, applications } = cluster;
+      const askers = new Set<string>();
+      applications
+        .require<typeof Http>('node:http')
+        .createServer({})
+        .on('request', ({ socket }, response) => (askers.add(socket.remoteAddress), response.end('up')))
+        .listen({ port: PORT });
+      const token = TOKENS.application;
+      const leader = await cluster.leader();
+      for (const ID of IDS) {
+        const body = { ID, Name: 'api', Port: PORT, TTL: '1h', Check: { HTTP: '/', Interval: '1s', Timeout: '5s' } };
+        await cluster.insist({ method: 'PUT', path: '/lease/register', token, body }, leader);
+      }
+      await timeline.sleep(5_000);
+      const results = async () =>
+        JSON.parse((await cluster.insist({ path: '/health/checks/api', token }, leader)).text);
+      const before = await results();
+
+      const lost = servers.find((server) => server !== leader)!;
+      const others = [...servers.filter((server) => server !== lost), applications].map(({ machine }) => machine);
+      const repairs = others.flatMap((other) => [network.cut(lost.machine, other), network.cut(other, lost.machine)]);
+      await timeline.sleep(30_000);
+      for (const repair of repairs) repair();
+      await timeline.sleep(40_000);
+      expect(await results()).toEqual(before);
+      askers.clear();
+      await timeline.sleep(3_000);
+      expect(askers.size).toBe(3);
+    }),
+);
