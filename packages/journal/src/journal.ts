@@ -1,4 +1,4 @@
-import { AccessError, type Authorizer, type LocalAccessControl } from '@tribune/acl';
+import { AccessError, type Grant, type LocalAccessControl } from '@tribune/acl';
 import {
   isEnvironmentError,
   messageOf,
@@ -127,15 +127,15 @@ export class Journal implements JournalApi, Startable {
     const { parts } = this;
     if (!parts)
       throw unavailable(`the journal of this server is ${this.options.isEnabled ? 'not open' : 'switched off'}`);
-    const authorizer = this.authorizerOf(token);
+    const grant = this.grantOf(token);
     await parts.recorder.written();
     signal?.throwIfAborted();
-    return parts.reader.read(query, authorizer, signal);
+    return parts.reader.read(query, grant, signal);
   }
 
-  private authorizerOf(token: string): Authorizer {
+  private grantOf(token: string): Grant {
     try {
-      return this.collaborators.access.resolve(token).authorizer;
+      return this.collaborators.access.resolve(token);
     } catch (error) {
       if (error instanceof AccessError) throw permissionDenied(error.message);
       throw error;

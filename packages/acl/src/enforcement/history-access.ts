@@ -1,10 +1,11 @@
-import { entryKind, NAMESPACE, PARTITION } from '@tribune/model';
-import type { Change } from '@tribune/state-store';
+import { entryKind, isKeyChange, keyChangeIn, NAMESPACE, PARTITION, type KvEntry } from '@tribune/model';
+import type { Change, EntryRow } from '@tribune/state-store';
 import { qualify } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
+import type { Grant } from '../grant';
 import { tenantOfEntry } from '../objects/ownership';
 import { canReadEntry, queryName } from './entry-access';
-import { toRead, may } from './requirement';
+import { toRead, toWrite, may } from './requirement';
 import { canReadRow, shownDelta } from './row-access';
 
 /** Whether a token may read the history of this row. Rows in the journal have no secrets, unlike those of the state. */
@@ -43,3 +44,31 @@ interface Person {
 /** Who did something, as a token may see it: what people write about tokens, and addresses of clients, are no public matter. */
 export const visiblePerson = <P extends Person>(authorizer: Authorizer, person: P): P =>
   authorizer.allows('acl', 'read') ? person : { ...person, address: '', description: '' };
+
+/** Whether a token may read what its keys were at a revision: it has had its present permissions since then. */
+export const hasHadPermissions = ({ changedAt = 0 }: Pick<Grant, 'changedAt'>, revision: number): boolean =>
+  changedAt <= revision;
+
+/**
+ * Returns a change of a key without its values, if the token may not write the key and got its permissions only afterwards.
+ * Otherwise it returns the change itself.
+ */
+export function withoutPastValues(grant: Grant, change: Change, revision: number): Change {
+  if (hasHadPermissions(grant, revision - 1)) return change;
+  if (change.table === 'kv' && !may(grant.authorizer, toWrite.key(change.row.key)))
+    return withRows(change, (row: KvEntry) => ({ ...row, value: new Uint8Array() }));
+  if (change.table === 'entries' && isKeyChange(change.row) && !may(grant.authorizer, toWrite.key(change.row.name)))
+    return withRows(change, withoutProposedValue);
+  return change;
+}
+
+function withRows<Row>(change: Change, replaced: (row: Row) => Row): Change {
+  const before = change.op === 'put' && change.before && { before: replaced(change.before as Row) };
+  return { ...change, row: replaced(change.row as Row), ...before } as Change;
+}
+
+/** An absent value stands for a deletion, so it stays absent. */
+function withoutProposedValue(row: EntryRow): EntryRow {
+  const change = keyChangeIn(row.value);
+  return { ...row, value: JSON.stringify({ ...change, ...(change?.Value !== undefined && { Value: '' }) }) };
+}

@@ -91,5 +91,7 @@ export function visibleDeltas(authorizer: Authorizer, deltas: readonly Delta[]):
 /** The same for encoded rows of a snapshot. */
 export function visibleRows(authorizer: Authorizer, rows: Uint8Array): Uint8Array {
   const deltas = decodeDeltas(rows);
-  return deltas.every((delta) => canReadWhole(authorizer, delta)) ? rows : encodeDeltas(visibleDeltas(authorizer, deltas));
+  return deltas.every((delta) => canReadWhole(authorizer, delta))
+    ? rows
+    : encodeDeltas(visibleDeltas(authorizer, deltas));
 }

@@ -7,7 +7,7 @@ import { HistoryError } from './history-error';
 
 export const noClusterLeader = (): HttpError => new HttpError(500, 'No cluster leader');
 
-const HISTORY_STATUS = { NOT_KEPT: 410, NO_SUCH_REVISION: 400, TOO_MANY_CHANGES: 413 } as const;
+const HISTORY_STATUS = { NOT_KEPT: 410, WITHHELD: 403, NO_SUCH_REVISION: 400, TOO_MANY_CHANGES: 413 } as const;
 
 export const tooManyQueries = (): HttpError =>
   new HttpError(429, 'Too many blocking queries on this agent', { retryAfterS: 1 });

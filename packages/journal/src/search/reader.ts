@@ -1,4 +1,4 @@
-import { visibleChange, visiblePerson, type Authorizer } from '@tribune/acl';
+import { visibleChange, visiblePerson, withoutPastValues, type Grant } from '@tribune/acl';
 import { declareSize, type Clock } from '@tribune/platform';
 import type { JournalEntry, JournalPage, JournalQuery } from '@tribune/protocol';
 import { encodeChange, kindOf, spansNamespaces } from '@tribune/state-store';
@@ -35,7 +35,8 @@ export class Reader {
     private readonly historyOf: HistoryOf,
   ) {}
 
-  async read(query: JournalQuery, authorizer: Authorizer, signal?: AbortSignal): Promise<JournalPage> {
+  async read(query: JournalQuery, grant: Grant, signal?: AbortSignal): Promise<JournalPage> {
+    const { authorizer } = grant;
     const direction = await this.withinTimes(query, directionOf(query));
     const deadlineMs = this.clock.monotonicMs() + SEARCH_MS;
     const accepts = filterOf(query);
@@ -53,7 +54,7 @@ export class Reader {
         const stored = isPurged(each, purges) ? undefined : readRecord(each.record, each.entity);
         const isOwn = stored && isOfTenant(stored.change, each.place.revision);
         if (!stored || !(isOwn instanceof Promise ? await isOwn : isOwn)) continue;
-        const entry = entryOf(each.place, stored, authorizer);
+        const entry = entryOf(each.place, stored, grant);
         if (!entry || !accepts(entry)) continue;
         bytes += entry.change.length;
         if (entries.push(entry) === query.limit || PAGE_BYTES.isReachedBy(bytes)) return page(each.place);
@@ -148,10 +149,12 @@ function filterOf({ kinds, author, sinceMs = 0, untilMs = Infinity }: JournalQue
 function entryOf(
   place: Place,
   stored: NonNullable<ReturnType<typeof readRecord>>,
-  authorizer: Authorizer,
+  grant: Grant,
 ): JournalEntry | undefined {
+  const { authorizer } = grant;
   const visible = authorizer.isUnlimited ? stored.change : visibleChange(authorizer, stored.change);
   if (!visible) return undefined;
+  const shown = withoutPastValues(grant, visible, place.revision);
   const { author = NOBODY, message = '' } = readStamp(stored.stamp) ?? {};
   return {
     revision: place.revision,
@@ -160,6 +163,7 @@ function entryOf(
     kind: kindOf(visible),
     author: visiblePerson(authorizer, author),
     message,
-    change: encodeChange(visible),
+    change: encodeChange(shown),
+    ...(shown !== visible && { lacksValues: true }),
   };
 }

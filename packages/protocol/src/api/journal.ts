@@ -35,6 +35,8 @@ export interface JournalEntry extends Stamp {
   readonly kind: JournalKind;
   /** The row before and after, encoded by state-store (`encodeChange`). */
   readonly change: Uint8Array;
+  /** The values of this key are left empty, because the token may not read those of that time. @default false */
+  readonly lacksValues?: boolean;
 }
 
 /** `service` includes the instances' checks; `node` everything on the node; names are case-insensitive there. */

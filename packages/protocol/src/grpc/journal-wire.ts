@@ -53,6 +53,7 @@ export function queryFromWire(wire: Received<JournalProto['ReadRequest']>): Jour
 
 export const pageToWire = ({ next = '', shares, ...page }: JournalPage): Sent<JournalProto['ReadResponse']> => ({
   ...page,
+  entries: page.entries.map((entry) => ({ lacksValues: false, ...entry })),
   next,
   trimmedShares: shares?.trimmed ?? {},
   othersCompleteAfter: shares?.completeAfter ?? 0,
@@ -86,6 +87,7 @@ const entryFromWire = ({
   author,
   message,
   change,
+  lacksValues,
 }: Received<JournalProto['Entry']>): JournalEntry => ({
   revision: Number(revision),
   position,
@@ -94,6 +96,7 @@ const entryFromWire = ({
   author: author ?? NOBODY,
   message,
   change,
+  ...(lacksValues && { lacksValues }),
 });
 
 const numberFromWire = (wire: Uint64): number | undefined => (wire === '0' ? undefined : Number(wire));

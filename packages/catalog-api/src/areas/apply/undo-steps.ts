@@ -3,6 +3,7 @@ import { decodeRecord, NO_RECORD, type DirectoryRecord } from '@tribune/model';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import { decodeChange, rowAfter, rowBefore, type Delta } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
+import { withheld } from '../../http/history-error';
 import type { JournalReads } from '../journal/journal-reads';
 import type { Draft } from './draft';
 import { checkIdentity } from './identity';
@@ -31,7 +32,7 @@ export async function readApply(
   const versionsIn = async (subject?: { readonly of: 'key'; readonly name: StoredName }) => {
     const objects = new Map<string, Versions>();
     for await (const { entries } of journal.pages({ ...query, ...(subject && { subject }) }, token))
-      for (const { change } of entries) add(objects, decodeChange(change));
+      for (const { change, lacksValues } of entries) add(objects, decodeChange(change), lacksValues);
     return objects;
   };
   // Any other revision could have changed very many rows.
@@ -43,7 +44,8 @@ export async function readApply(
 }
 
 /** An entry whose name gets another letter case is deleted and written at one revision. */
-function add(objects: Map<string, Versions>, change: Delta): void {
+function add(objects: Map<string, Versions>, change: Delta, lacksValues = false): void {
+  if (lacksValues && change.table === 'kv') throw withheld(change.row.key);
   if (change.table !== 'kv' && change.table !== 'entries') return;
   const [before, after] = [rowBefore(change), rowAfter(change)].map((row) => row && fromHistory(row as Row));
   const id = idText(idOf(change.row));

@@ -7,7 +7,7 @@ import { HistoryError } from '../../http/history-error';
 import type { Moment } from './moment';
 import type { PastTable, RowNames, RowSubject } from './past-table';
 import { RowJournal, type Reader, type VersionPage } from './row-journal';
-import { entryAfter, joined, type RowVersion } from './row-version';
+import { entryAfter, entryBefore, joined, type RowVersion } from './row-version';
 import { ChangeCollector, type FoundRow, type RowsSince } from './rows-since';
 
 export interface VersionQuery {
@@ -25,6 +25,8 @@ export interface RowVersions<T extends PastTable> {
   readonly next: number | undefined;
   /** The journal has everything since then, except versions that were removed for their number. */
   readonly completeAfterMs: number;
+  /** The token may not read the values of older versions, so the list ends before them. @default false */
+  readonly isFiltered?: boolean;
 }
 
 /** An answer with more bytes of values ends after them. */
@@ -65,11 +67,32 @@ export class RowHistory<T extends PastTable> {
         else if (isFull) {
           const next = last!.revision;
           return { versions, steps: steps.filter((step) => step.revision > next), next, completeAfterMs };
+        } else if (version.lacksValues) {
+          const oldest = await this.readable(name, version, reader);
+          return {
+            versions: oldest ? [...versions, oldest] : versions,
+            steps: steps.filter((step) => step.revision >= version.revision),
+            next: undefined,
+            completeAfterMs: Math.max(completeAfterMs, version.timeMs),
+            isFiltered: !oldest || entryBefore(version) !== undefined,
+          };
         } else versions.push(version);
         bytes += entryAfter(version)?.value.length ?? 0;
       }
     }
     return { versions, steps, next: undefined, completeAfterMs };
+  }
+
+  /** Returns a version from before the token's permissions with its value, if it was still current when the token got them. */
+  private async readable(name: StoredName, version: RowVersion<T>, reader: Reader): Promise<RowVersion<T> | undefined> {
+    if (version.change.op === 'delete') return version;
+    try {
+      const row = await this.entryAt(name, { revision: version.revision }, reader);
+      return row && { ...version, change: { ...version.change, row } };
+    } catch (error) {
+      if (error instanceof HistoryError) return undefined;
+      throw error;
+    }
   }
 
   /** Which rows were different then. */

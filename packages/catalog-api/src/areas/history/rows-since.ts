@@ -1,6 +1,7 @@
 import { withinMemory } from '@tribune/platform';
 import type { ReadTables, Rows } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
+import { withheld } from '../../http/history-error';
 import type { PastTable, RowNames } from './past-table';
 import { tooMany } from './row-journal';
 import { entryBefore, type RowVersion } from './row-version';
@@ -52,6 +53,7 @@ export class ChangeCollector<T extends PastTable> {
       return;
     }
     const entry = entryBefore(version);
+    if (entry && version.lacksValues) throw withheld(name);
     // Versions are also removed for their number; then the oldest one follows another that is newer than the revision.
     const isKnown = (entry?.modifyIndex ?? 0) <= this.revision;
     const row = { entry: isKnown ? entry : undefined, isKnown, firstChange: revision, lastChange: revision };

@@ -14,6 +14,7 @@ const CODES = {
 
 const HISTORY_CODES = {
   NOT_KEPT: { code: 'FAILED_PRECONDITION' },
+  WITHHELD: { code: 'PERMISSION_DENIED' },
   NO_SUCH_REVISION: { code: 'INVALID_ARGUMENT', field: 'revision' },
   TOO_MANY_CHANGES: { code: 'RESOURCE_EXHAUSTED' },
 } as const satisfies Record<HistoryError['code'], ApiErrorDetail>;

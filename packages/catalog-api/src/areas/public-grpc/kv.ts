@@ -179,7 +179,7 @@ export class PublicKv implements KvApi {
     return this.withHistory(key, (history, reader) => history.entryAt(key, { revision }, reader));
   }
 
-  /** Whoever may read a key may read its history. */
+  /** Whoever may read a key may ask for its history. The journal withholds the values that the token never could read. */
   private withHistory<T>(key: StoredName, read: (history: KeyHistory, reader: Reader) => Promise<T>): Promise<T> {
     const { state, history } = this.collaborators;
     return withApiErrors(async () => {

@@ -1,4 +1,4 @@
-import { missingFor, type Authorizer, type Grant, type Requirement } from '@tribune/acl';
+import { hasHadPermissions, missingFor, type Authorizer, type Grant, type Requirement } from '@tribune/acl';
 import {
   hasHiddenRows,
   LINEARIZABLE,
@@ -269,17 +269,21 @@ export class PublicState {
   /** Returns where a watch resumes. From revision 0, it starts with a snapshot. */
   private async startOf(
     { keys }: Pick<Followed<unknown, unknown>, 'keys'>,
-    { authorizer }: Grant,
+    grant: Grant,
     { tenant = DEFAULT_TENANT, ...options }: WatchOptions & InTenant,
     signal: AbortSignal,
   ): Promise<{ readonly history: string; readonly fromRevision: number }> {
     const { watches } = this.collaborators;
+    const { authorizer } = grant;
     const staged = keys === undefined ? 1 : stagedAt(watches.view.tables);
     // With other rules, or other values for some clients, a client has seen other items.
     const common = staged > 1 ? `${watches.history}.${staged}` : watches.history;
     const history = authorizer.isUnlimited ? common : `${common}@${authorizer.id}`;
     const isKnown = (options.history ?? history) === history;
-    const asked = isKnown ? (options.fromRevision ?? 0) : 0;
+    const { fromRevision = 0 } = options;
+    // The changes of keys have their past values.
+    const mayResume = keys === undefined || hasHadPermissions(grant, fromRevision) || authorizer.allowsKeyTree(keys);
+    const asked = isKnown && mayResume ? fromRevision : 0;
     await watches.catchUp(asked, signal);
     return { history, fromRevision: asked < resumptionStart(watches.view.tables, tenant) ? 0 : asked };
   }

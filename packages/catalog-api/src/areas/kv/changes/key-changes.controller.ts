@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { canReadEntry, toRead, toWrite } from '@tribune/acl';
+import { canReadEntry, may, toRead, toWrite } from '@tribune/acl';
 import { indexFrom, quoteGo } from '@tribune/http-api';
 import { KEY_PROPOSAL, KEY_RULES, STAGED_KEY } from '@tribune/model';
 import { nameIn } from '@tribune/federation';
@@ -48,12 +48,16 @@ export class KeyChangesController {
       evaluate: (tables, { authorizer }) => {
         const rows = KINDS.flatMap((kind) => tables.entries.ofKind(kind)).filter(({ name }) => isUnder(prefix, name));
         const visible = rows.filter((row) => canReadEntry(authorizer, row));
-        const value = visible.flatMap((row) => changeIn(tables, row) ?? []);
+        const changes = visible.flatMap((row) => changeIn(tables, row) ?? []);
+        // A change that is over has a past value.
+        const value = changes.filter(
+          ({ row, state }) => state === 'waiting' || state === 'staged' || may(authorizer, toWrite.key(row.name)),
+        );
         const newest = Math.max(0, ...visible.map(({ name }) => kvGet(tables, name).index));
         return {
           index: Math.max(latestEntryIndex(tables, KINDS), newest),
           watch: [...KINDS.map((kind) => `entries/${kind}`), ...visible.map(({ name }) => `kv/${name}`)],
-          isFiltered: () => visible.length < rows.length,
+          isFiltered: () => visible.length < rows.length || value.length < changes.length,
           content: { kind: 'json', value: value.map((one) => changeJson(tables, authorizer, one, call.hasTenants)) },
         };
       },

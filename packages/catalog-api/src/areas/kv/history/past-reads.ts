@@ -78,6 +78,7 @@ export class PastReads {
     if (isPrefix) throw badRequest('history is about one key. For several, see /v1/events');
     await call.caller.require(toRead.key(name));
     const versions = await this.history.versions(name, versionQuery(call.query), readerOf(call));
-    return json(historyJson(versions, kvEntryJson, call.hasTenants));
+    const isTold = versions.isFiltered && isToldOfHidden(await call.caller.grant());
+    return json(historyJson(versions, kvEntryJson, call.hasTenants), isTold ? HIDDEN_ROWS : []);
   }
 }
