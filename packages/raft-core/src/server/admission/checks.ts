@@ -21,6 +21,7 @@ import { batchRefusal, sealsBefore } from './directory-records';
 import type { FairShare } from './fair-share';
 import { loopbackCheckRefusal } from './loopback-checks';
 import type { MemoryGuard } from './memory-guard';
+import { serverAddressRefusal } from './server-addresses';
 import { checkedProposal } from './proposal-check';
 import { tagCopiesRefusal } from './tag-copies';
 import type { TenantAdmission } from './tenancy/tenant-admission';
@@ -63,6 +64,7 @@ export const CHECKS: readonly Check[] = [
   freeze,
   backupSize,
   loopback,
+  serverAddress,
   tagCopies,
   newRule,
   order,
@@ -178,6 +180,10 @@ function backupSize(write: Write, parts: CheckParts): Finding {
   if (write.kind !== 'restore-begin') return undefined;
   const { needs } = write.command as Extract<RestoreCommand, { type: 'restore-begin' }>;
   return needs && !parts.memory.hasRoomForBackup(needs) ? confirmed(RESTORE_TOO_LARGE, parts) : undefined;
+}
+
+function serverAddress(write: Write, parts: CheckParts): Finding {
+  return confirmed(serverAddressRefusal(write, parts.view.tables), parts);
 }
 
 function loopback(write: Write, parts: CheckParts): Finding {
