@@ -14,6 +14,7 @@ import { tenancyOf } from '@tribune/state-store';
 import { inPartition, NO_NAME, type StoredName } from '@tribune/tenancy';
 import { AliasWatcher } from './checks/alias/alias-watcher';
 import { CheckRunners } from './checks/check-runners';
+import { remoteGuard } from './checks/remote-guard';
 import { CheckRegistry } from './local/check-registry';
 import { mistakesAmong, refusalsOf, type FileDefinitions } from './local/examination';
 import { FormerTenants } from './local/former-tenants';
@@ -96,6 +97,7 @@ export class HealthRunner implements AgentApi, Startable {
         outputBytesMax: settings.checkOutputMaxSize,
         dockerHost: settings.dockerHost,
         agentTls: collaborators.agentTls,
+        remoteGuard: remoteGuard(settings.checkNetworks),
       },
       { clock, random, logger, metrics, report },
     );

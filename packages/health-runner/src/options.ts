@@ -55,7 +55,7 @@ export interface HealthRunnerOptions {
   readonly restartMs?: number;
   /** On a server: runs its share of the checks of external nodes. @default it runs none */
   readonly externalChecks?: { readonly nodeMeta: Readonly<Record<string, string>> };
-  /** Where the checks of leased instances and external nodes may connect. @default to all but the special addresses */
+  /** Where the checks of leased instances, external nodes and other machines may connect. @default to all but the special addresses */
   readonly checkNetworks?: AddressRules;
   /** Where the Docker engine listens. @default `DOCKER_HOST`, or else unix:///var/run/docker.sock */
   readonly dockerHost?: string;

@@ -238,7 +238,14 @@ export {
   type LeaseRegistration,
 } from './lease-registration';
 export { type CheckDefinition, type ServiceDefinition } from './service-definition';
-export { instanceWithoutCredentials, isPublicHeader, MASK, maskedOutput, maskedUrl, withoutCredentials } from './check-credentials';
+export {
+  instanceWithoutCredentials,
+  isPublicHeader,
+  MASK,
+  maskedOutput,
+  maskedUrl,
+  withoutCredentials,
+} from './check-credentials';
 export {
   checkDefinitionIn,
   checkIn,

@@ -45,6 +45,8 @@ export interface CheckDefinition {
   readonly expectedBody?: string | undefined;
   /** Failures before the first success do not count for this long. */
   readonly startPeriodNs?: number | undefined;
+  /** A caller on another machine has registered it, so it cannot reach the special addresses. @default false */
+  readonly isGuarded?: boolean | undefined;
 }
 
 /** A service as registered with this agent: what the catalog gets, and the checks to run for it. */
@@ -54,4 +56,6 @@ export interface ServiceDefinition {
   readonly token: string;
   /** `Connect.SidecarService`: registered with the service, its id, name, port and checks filled in by the agent. */
   readonly sidecar?: ServiceDefinition;
+  /** Holds for all its checks, and for those of its sidecar. @default false */
+  readonly isGuarded?: boolean | undefined;
 }

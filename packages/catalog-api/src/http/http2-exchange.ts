@@ -26,7 +26,11 @@ export class Http2Exchange extends InnerConnection {
   readonly encrypted = true;
 
   /** @param head the result of {@link requestHead} */
-  constructor(client: Pick<Socket, 'remoteAddress' | 'remotePort'>, stream: ServerHttp2Stream, head: RequestHead) {
+  constructor(
+    client: Pick<Socket, 'remoteAddress' | 'remotePort' | 'localAddress'>,
+    stream: ServerHttp2Stream,
+    head: RequestHead,
+  ) {
     const answer = new Answer(stream);
     super(client, {
       write: (bytes, done) => answer.write(bytes, done),

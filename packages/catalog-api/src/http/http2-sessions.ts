@@ -58,8 +58,8 @@ export class Http2Sessions {
 
   private follow(session: ServerHttp2Session): void {
     if (session.destroyed) return;
-    const { remoteAddress, remotePort } = session.socket;
-    const client = { remoteAddress, remotePort };
+    const { remoteAddress, remotePort, localAddress } = session.socket;
+    const client = { remoteAddress, remotePort, localAddress };
     let open = 0;
     this.sessions.add(session);
     session.once('close', () => this.sessions.delete(session));

@@ -22,15 +22,17 @@ const SLICE_BYTES = declareSize({ name: 'catalog-api.sliceBytes', default: 64 <<
  */
 export class InnerConnection extends Duplex {
   readonly remoteAddress: string | undefined;
+  readonly localAddress: string | undefined;
   readonly remotePort: number | undefined;
   private idle: SystemTimer | undefined;
 
   constructor(
-    client: Pick<Socket, 'remoteAddress' | 'remotePort'>,
+    client: Pick<Socket, 'remoteAddress' | 'remotePort' | 'localAddress'>,
     private readonly outlet: Outlet,
   ) {
     super();
     this.remoteAddress = client.remoteAddress;
+    this.localAddress = client.localAddress;
     this.remotePort = client.remotePort;
   }
 

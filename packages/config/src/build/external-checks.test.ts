@@ -9,10 +9,8 @@ test.each([
   ['server = true external_checks { denied_networks = ["10.0.0.0/8"] }', []],
   ['leased_checks { enabled = false }', ['leased_checks has no effect on a client agent']],
   ['external_checks { enabled = true }', ['external_checks has no effect on a client agent']],
-  [
-    'server = true leased_checks { enabled = false } external_checks { allowed_networks = ["10.0.0.0/8"] }',
-    ['external_checks has no effect without enabled = true'],
-  ],
+  ['external_checks { allowed_networks = ["127.0.0.1/32"] }', []],
+  ['server = true external_checks { node_meta { a = "b" } }', ['external_checks has no effect without enabled = true']],
 ])('%s warns of %j', (hcl, warnings) => {
   expect(load(hcl).warnings).toEqual(warnings);
 });

@@ -25,11 +25,10 @@ export function warningsOf(given: DecodedAgent, { nodeName, clientHosts, datacen
 }
 
 function serverCheckWarnings({ server, external_checks: external, leased_checks: leased }: DecodedAgent): string[] {
-  const hasNetworks = external.allowed_networks.length + external.denied_networks.length > 0;
   const warnings: string[] = [];
-  if (!external.enabled && (Object.keys(external.node_meta).length > 0 || (hasNetworks && server && !leased.enabled)))
+  if (!external.enabled && Object.keys(external.node_meta).length > 0)
     warnings.push('external_checks has no effect without enabled = true');
-  if (!server && (external.enabled || hasNetworks)) warnings.push('external_checks has no effect on a client agent');
+  if (!server && external.enabled) warnings.push('external_checks has no effect on a client agent');
   if (!server && !leased.enabled) warnings.push('leased_checks has no effect on a client agent');
   return warnings;
 }

@@ -1,4 +1,4 @@
-import type { Clock, Logger, Random } from '@tribune/platform';
+import type { AddressGuard, Clock, Logger, Random } from '@tribune/platform';
 import type { CheckDefinition } from '@tribune/model';
 import type { StoredName } from '@tribune/tenancy';
 import type { Observation } from '../core/check-state';
@@ -12,6 +12,8 @@ import { TtlCheck } from './ttl/ttl-check';
 
 export interface CheckRunnersOptions extends ProbeLimits {
   readonly probesMax: number;
+  /** For the definitions that have `isGuarded`. */
+  readonly remoteGuard?: AddressGuard;
 }
 
 /** Receives the results of checks. Results of probes are subject to the thresholds, others (`direct`) are not. */
@@ -48,7 +50,9 @@ export class CheckRunners {
     this.stop(definition.checkId);
     const type = kindOf(definition);
     if (type === 'ttl') return this.startTtl(definition, lastOutput);
-    const probe = probeOf(definition, this.options);
+    const { options } = this;
+    const guard = options.guard ?? (definition.isGuarded ? options.remoteGuard : undefined);
+    const probe = probeOf(definition, { ...options, guard });
     if (probe) this.startProbe(definition, probe, type, firstWithinMs);
   }
 

@@ -39,6 +39,10 @@ export function kindOf(check: CheckDefinition): CheckKind {
   return 'alias';
 }
 
+/** Whether a check connects to an address that its definition names. */
+export const connects = (check: CheckDefinition): boolean =>
+  ['http', 'tcp', 'udp', 'grpc', 'h2ping'].includes(kindOf(check));
+
 export interface ProbeLimits {
   /** The agent's `check_output_max_size`; a check may have a lower limit. */
   readonly outputBytesMax: number;

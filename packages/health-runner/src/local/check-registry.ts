@@ -195,7 +195,7 @@ export class CheckRegistry {
 }
 
 /** A stored definition lacks the members that are undefined. */
-const isSame = (a: CheckDefinition | undefined, b: CheckDefinition): boolean =>
+export const isSame = (a: CheckDefinition | undefined, b: CheckDefinition): boolean =>
   a !== undefined && isDeepStrictEqual({ ...EMPTY_CHECK_DEFINITION, ...a }, { ...EMPTY_CHECK_DEFINITION, ...b });
 
 const isSameRun = (a: LocalCheckRecord, b: LocalCheckRecord): boolean =>

@@ -9,8 +9,9 @@ import {
 } from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
 import { localName, unscoped, type StoredName } from '@tribune/tenancy';
+import { connects } from '../checks/probe-of';
 import type { AgentStore } from '../persistence/agent-store';
-import type { CheckOrigin, CheckRegistry } from './check-registry';
+import { isSame, type CheckOrigin, type CheckRegistry } from './check-registry';
 import { examineCheck, examineService, type DefinitionRules } from './examination';
 import type { LocalServiceRecord } from './local-records';
 import type { LocalState } from './local-state';
@@ -57,7 +58,7 @@ export class Registrar {
     if (!sidecar) return DONE;
     // A sync can run while the service is stored, and would have used up an earlier note.
     if (isNew) local.noteRegistration(sidecar.service.id);
-    await this.addService(sidecar, definition.service.id, origin);
+    await this.addService({ ...sidecar, isGuarded: definition.isGuarded }, definition.service.id, origin);
     return DONE;
   }
 
@@ -72,7 +73,7 @@ export class Registrar {
 
   async registerCheck(given: CheckDefinition, { fromFile, isPartOfService }: CheckSource): Promise<AgentOutcome> {
     const { local, registry } = this.collaborators;
-    const definition = { ...given, checkId: given.checkId || unscoped(given.name) };
+    const definition = this.guardedIf(given.isGuarded, { ...given, checkId: given.checkId || unscoped(given.name) });
     const refusal = examineCheck(definition, fromFile, (id) => local.service(id) !== undefined, this.options);
     if (refusal) return refusal;
     registry.add(definition, { fromFile, isPartOfService, keepState: fromFile });
@@ -102,7 +103,7 @@ export class Registrar {
     const { token } = definition;
     const service = withTaggedAddresses(definition.service);
     const record: LocalServiceRecord = { id: service.id, service, token, fromFile, sidecarOf };
-    const checks = namedChecks({ ...definition, service });
+    const checks = namedChecks({ ...definition, service }).map((check) => this.guardedIf(definition.isGuarded, check));
     const before = local.checksOf(service.id);
     local.putService(record);
     this.rerouteChecks(record);
@@ -119,6 +120,14 @@ export class Registrar {
       ? store.services.remove(service.id)
       : store.services.put(service.id, { service, token, sidecarOf }));
     await Promise.all(checks.map((check) => this.storeCheck(check, source)));
+  }
+
+  /** A check that already runs without the guard continues so, because registrars repeat their registrations. */
+  private guardedIf(isRemote: boolean | undefined, { isGuarded: _given, ...check }: CheckDefinition): CheckDefinition {
+    if (!isRemote || !connects(check)) return check;
+    const before = this.collaborators.local.check(check.checkId)?.definition;
+    const continues = before && !before.isGuarded && isSame(before, { ...check, token: before.token });
+    return continues ? check : { ...check, isGuarded: true };
   }
 
   private async storeCheck(definition: CheckDefinition, { fromFile, isPartOfService }: CheckSource): Promise<void> {

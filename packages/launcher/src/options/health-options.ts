@@ -22,8 +22,8 @@ export function healthOptionsOf(config: AgentConfig, identity: AgentIdentity): H
     sidecarPorts: config.sidecarPorts,
     exposePorts: config.exposePorts,
     restartMs: identity.restartMs ?? 0,
+    checkNetworks: checkNetworksOf(config),
     ...(config.mode === 'server' && {
-      checkNetworks: checkNetworksOf(config),
       leasedChecks: { isEnabled: config.keys.leased_checks.enabled },
       ...(external.enabled && { externalChecks: { nodeMeta: external.node_meta } }),
     }),

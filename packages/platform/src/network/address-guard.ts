@@ -10,6 +10,8 @@ export interface AddressRules {
   readonly deniedNetworks: readonly string[];
   /** Whether a special address counts as an ordinary one, to which only the two lists apply. @default none does */
   readonly isExempt?: (address: string) => boolean;
+  /** Completes "the address" in the error. @default is not one that servers may connect to */
+  readonly refusal?: string;
 }
 
 /** Resolves a host to the IP address that the caller must connect to. Rejects if it may not reach that host. */
@@ -80,6 +82,6 @@ export function addressGuard(rules: AddressRules, resolve = addressesOf): Addres
     const addresses = isIP(host) === 0 ? await resolve(host) : [host];
     const address = addresses.find(isAllowed);
     if (address !== undefined) return address;
-    throw new Error(`the address ${isIP(host) === 0 ? `of ${host}` : host} ${REFUSAL}`);
+    throw new Error(`the address ${isIP(host) === 0 ? `of ${host}` : host} ${rules.refusal ?? REFUSAL}`);
   };
 }

@@ -113,6 +113,7 @@ export const checkDefinitionToWire = (definition: CheckDefinition): Sent<AgentPr
   expectedStatus: definition.expectedStatus ?? '',
   expectedBody: definition.expectedBody ?? '',
   startPeriodNs: definition.startPeriodNs ?? 0,
+  isGuarded: definition.isGuarded ?? false,
   header: Object.fromEntries(Object.entries(definition.header).map(([name, values]) => [name, { values }])),
 });
 
@@ -136,6 +137,7 @@ export function checkDefinitionFromWire(wire: Received<AgentProto['CheckDefiniti
     expectedStatus: wire.expectedStatus || undefined,
     expectedBody: wire.expectedBody || undefined,
     startPeriodNs: integer(wire.startPeriodNs, 'start_period_ns') || undefined,
+    isGuarded: wire.isGuarded || undefined,
   };
   return decodedNames({ ...wire, ...numbers, ...optional, header });
 }
@@ -145,6 +147,7 @@ export const serviceDefinitionToWire = (definition: ServiceDefinition): Sent<Age
   checks: definition.checks.map(checkDefinitionToWire),
   token: definition.token,
   sidecar: definition.sidecar ? serviceDefinitionToWire(definition.sidecar) : null,
+  isGuarded: definition.isGuarded ?? false,
 });
 
 export function serviceDefinitionFromWire(wire: Received<AgentProto['ServiceDefinition']> | null): ServiceDefinition {
@@ -154,6 +157,7 @@ export function serviceDefinitionFromWire(wire: Received<AgentProto['ServiceDefi
     checks: wire.checks.map(checkDefinitionFromWire),
     token: wire.token,
     ...(wire.sidecar ? { sidecar: serviceDefinitionFromWire(wire.sidecar) } : {}),
+    ...(wire.isGuarded && { isGuarded: true }),
   };
 }
 

@@ -49,8 +49,9 @@ export class AgentChecksController {
   async register(call: Call): Promise<Reply> {
     const definition = await readCheckDefinition(call, this.options);
     const token = definition.token || call.caller.token;
+    const isGuarded = this.access.guardsChecksOf(call);
     const register = (): Promise<AgentOutcome> =>
-      this.agent.registerCheck({ ...definition, token }, call.caller.origin);
+      this.agent.registerCheck({ ...definition, token, isGuarded }, call.caller.origin);
     return outcomeReply(await this.access.registerCheck(call.caller, definition, register));
   }
 

@@ -75,8 +75,9 @@ export class AgentServicesController {
     const replaceExistingChecks = call.query.has(REPLACE) && parseGoBool(call.query.get(REPLACE)) !== false;
     const token = definition.token || call.caller.token;
     const { origin } = call.caller;
+    const isGuarded = this.access.guardsChecksOf(call);
     const register = (): Promise<AgentOutcome> =>
-      this.agent.registerService({ ...definition, token }, { replaceExistingChecks, origin });
+      this.agent.registerService({ ...definition, token, isGuarded }, { replaceExistingChecks, origin });
     return outcomeReply(await this.access.registerService(call.caller, definition, register));
   }
 

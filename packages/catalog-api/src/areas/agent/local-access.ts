@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { enforceEnvoyCode, may, toRead, toWrite, type Requirement } from '@tribune/acl';
+import { enforceEnvoyCode, may, toRead, toWrite, type AccessControl, type Requirement } from '@tribune/acl';
 import {
   embeddedCheckIds,
   maintainedInstance,
@@ -13,11 +13,13 @@ import {
   type ServiceDefinition,
 } from '@tribune/model';
 import type { Caller, GuardedAccess } from '@tribune/pipeline';
+import { isLocalClient } from '@tribune/platform';
 import type { AgentApi } from '@tribune/protocol';
 import { DEFAULT_NAME, inPartition, localName, unscoped, withSuffix, type StoredName } from '@tribune/tenancy';
 import { HIDDEN_ROWS, isToldOfHidden } from '../../http/answers/read-access';
+import type { Call } from '../../http/call';
 import type { CatalogApiOptions } from '../../http/options';
-import { AGENT, OPTIONS } from '../../http/tokens';
+import { ACCESS, AGENT, OPTIONS } from '../../http/tokens';
 import { IdClaims } from './id-claims';
 
 const OF_THE_NODE = [SERF_HEALTH_CHECK_ID, NODE_MAINTENANCE_CHECK_ID];
@@ -36,6 +38,7 @@ export class LocalAccess {
   constructor(
     @Inject(AGENT) private readonly agent: AgentApi,
     @Inject(OPTIONS) { nodeName, partition = DEFAULT_NAME }: Pick<CatalogApiOptions, 'nodeName' | 'partition'>,
+    @Inject(ACCESS) private readonly control: Pick<AccessControl, 'isEnabled'>,
   ) {
     this.node = inPartition(partition, nodeName);
   }
@@ -52,6 +55,15 @@ export class LocalAccess {
 
   async requireNode(caller: Caller): Promise<void> {
     await caller.require(toWrite.node(this.node));
+  }
+
+  /**
+   * Whether the checks that a request registers must stay away from what only this machine can reach. A client on this machine
+   * that connects to one of its addresses comes from that same address.
+   */
+  guardsChecksOf({ caller, request: { socket } }: Call): boolean {
+    if (!this.control.isEnabled || isLocalClient(caller.origin.address)) return false;
+    return socket.remoteAddress !== socket.localAddress;
   }
 
   /** Calls `register` if the token may register the service. */

@@ -23,7 +23,9 @@ export const isImported = (tables: ReadTables, grant: Grant, service: StoredName
 
 /** Returns the tables for a query about one service. They hide no rows if the token imports the service. */
 export const tablesWith = (service: StoredName, tables: ReadTables, grant: Grant): ReadTables =>
-  tables instanceof VisibleTables && isImported(tables, grant, service) ? new VisibleTables(tables.all, importerOf(grant.authorizer)) : tables;
+  tables instanceof VisibleTables && isImported(tables, grant, service)
+    ? new VisibleTables(tables.all, importerOf(grant.authorizer))
+    : tables;
 
 /** Makes a query about one service follow the exports to the partition of the token. */
 export function importing(service: StoredName, evaluate: Evaluate): Evaluate {

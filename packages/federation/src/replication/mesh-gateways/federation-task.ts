@@ -1,7 +1,13 @@
 import { askForWhole } from '@tribune/pipeline/forwarding';
 import { formatTime } from '@tribune/http-api';
 import { messageOf, sleep, withTimeLimit, type Clock, type Logger } from '@tribune/platform';
-import { connectsDatacenters, FEDERATION_STATE, instanceWithoutCredentials, type CheckServiceNode, type FederationState } from '@tribune/model';
+import {
+  connectsDatacenters,
+  FEDERATION_STATE,
+  instanceWithoutCredentials,
+  type CheckServiceNode,
+  type FederationState,
+} from '@tribune/model';
 import { serviceHealth, type Command, type ReadTables, type View } from '@tribune/state-store';
 import { unscoped } from '@tribune/tenancy';
 import type { Datacenters } from '../../datacenters/datacenters';

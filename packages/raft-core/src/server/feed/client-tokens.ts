@@ -134,7 +134,9 @@ export class ClientTokens {
     if (!token || !this.isUnchanged(token) || !this.review(subscription)) return false;
     if (!isForTokens(topic) || !fitsCache(tables, topic)) return false;
     const { authorizer } = token.grant;
-    return canReadTopicName(authorizer, topic) && readsAll(authorizer, rowsToCheck(authorizer, this.source.view, topic));
+    return (
+      canReadTopicName(authorizer, topic) && readsAll(authorizer, rowsToCheck(authorizer, this.source.view, topic))
+    );
   }
 
   mayRead(id: number, deltas: readonly Delta[]): boolean {
