@@ -226,7 +226,9 @@ test.each([200, 302])(
   'the target gets the credentials, and the output of a response with %d has none',
   async (code) => {
     answer = ({ url, headers }, response) =>
-      response.writeHead(code, { location: url }).end(`${url} ${headers.authorization} ${headers['x-key']} fine`);
+      response
+        .writeHead(code, { location: url })
+        .end(`${url} ${headers.authorization} ${String(headers['x-key'])} fine`);
     const url = `${base.replace('//', '//probe:pass%20word@')}/?key=of-query&n=1`;
     const { output } = await run({ url, header: { 'X-Key': ['of-header'] }, disableRedirects: true });
     expect(seen[0]).toMatchObject({ url: '/?key=of-query&n=1', headers: { 'x-key': 'of-header' } });
