@@ -1,5 +1,7 @@
 import type { ReplicationRule } from '@tribune/federation';
-import { changeTimes, keyRule as rule } from '@tribune/federation/testing';
+import { keyRule as rule } from '@tribune/federation/testing';
+import { CHANGE_TIMES } from '@tribune/model';
+import { stampCommand } from '@tribune/state-store';
 import { eventually } from '@tribune/testkit';
 import { jsonOf, textOf } from './harness/ask';
 import { FederatedDatacenter } from './harness/federated-datacenter';
@@ -14,6 +16,7 @@ async function datacenters(rules: readonly ReplicationRule[], there: readonly Re
   const source = await new FederatedDatacenter('dc1', { api: { keyRules: there } }).start();
   const here = await new FederatedDatacenter('dc2', { api: { keyRules: rules } }).start();
   opened.push(source, here);
+  for (const one of [source, here]) storeTimes(one);
   return { source, here };
 }
 
@@ -28,13 +31,16 @@ const holds = (where: FederatedDatacenter, key: string, value: string | undefine
     return value === undefined ? answer.status === 404 : answer.status === 200 && textOf(answer) === value;
   });
 
-/** From then on, other datacenters know when the last change was made. */
-const noted = (where: FederatedDatacenter) =>
-  eventually(`the time of the last change in ${where.name}`, async () => {
-    const { tables } = where.state.view;
-    const [reached] = changeTimes(tables).at(-1) ?? [0];
-    return reached >= Math.max(tables.indexes.get('kv'), tables.indexes.get('tombstones'));
-  });
+let nowMs = 0;
+
+/** As a leader does it, with a clock that never shows the same time twice. */
+function storeTimes({ state }: FederatedDatacenter): void {
+  const apply = state.machine.apply.bind(state.machine);
+  const author = { accessor: '', description: '', node: '', address: '' };
+  state.machine.apply = (index, command) =>
+    apply(index, stampCommand(command, { timeMs: ++nowMs, author, message: '' }));
+  state.apply({ type: 'entry-set', ...CHANGE_TIMES, value: String(nowMs) });
+}
 
 test('one way, a prefix is copied with flags and deletions, without excluded keys and locks', async () => {
   const both = await datacenters([rule({ prefix: 'app/', destination: 'copy/', exclude: ['app/private/'] })]);
@@ -69,7 +75,6 @@ test('both ways, the newer change wins, also after an interruption', async () =>
   await source.cut();
   await source.ask('PUT /v1/kv/shared/from-here', 'older');
   await here.ask('DELETE /v1/kv/shared/from-source');
-  await noted(source);
   await here.ask('PUT /v1/kv/shared/from-here', 'newer');
   await source.listen();
   await holds(source, 'shared/from-here', 'newer');
@@ -84,7 +89,6 @@ test('both ways, a restored backup does not undo what has changed since, on eith
   await here.ask('PUT /v1/kv/shared/a', 'old');
   await holds(source, 'shared/a', 'old');
   const backup = (await here.ask('GET /v1/snapshot')).body;
-  for (const where of [source, here]) await noted(where);
   await source.ask('PUT /v1/kv/shared/a', 'new');
   await holds(here, 'shared/a', 'new');
   expect((await here.ask('PUT /v1/snapshot', backup)).status).toBe(200);

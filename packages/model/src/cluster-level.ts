@@ -11,7 +11,7 @@
  *      expectations and start periods in the checks of leased instances; batches; compressed values in the log and the journal
  *   7  removals that end when their instance recovers; commands above 1.5 MiB, for large values
  *   8  removals that keep what operators have set
- *   9  the ACL mode of the cluster; restores that keep access and locks; the freeze of writes
+ *   9  the ACL mode of the cluster; restores that keep access and locks; the freeze of writes; the times of changed and deleted keys
  *
  * A release that stores something new adds a line here, and writes it only once the cluster has that level.
  */
@@ -30,6 +30,8 @@ export const RECOVERY_LEVEL = 7;
 export const KEPT_OVERRIDES_LEVEL = 8;
 /** Below this level, a restore of the cluster's own backup also replaces its sessions, locks and access. */
 export const KEPT_ACCESS_LEVEL = 9;
+/** Below this level, keys and tombstones have no times. */
+export const CHANGE_TIMES_LEVEL = 9;
 
 /** The setting that holds the cluster level. */
 export const LEVEL_SETTING = 'cluster-level';

@@ -11,4 +11,6 @@ export interface KvEntry {
   readonly session: string;
   readonly createIndex: number;
   readonly modifyIndex: number;
+  /** The leader's time of the last change of the value or the flags. Only a datacenter with `CHANGE_TIMES` stores it. */
+  readonly changedMs?: number;
 }

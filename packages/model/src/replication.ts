@@ -1,7 +1,10 @@
 import { unscoped } from '@tribune/tenancy';
 
-/** The entry of this kind and name holds when keys were changed: pairs of an index and the time of the wall clock. */
-export const CHANGE_TIMES = { kind: 'change-times', name: unscoped('kv') } as const;
+/**
+ * While this entry exists, changed keys and tombstones store the leader's time. Its value is the time in milliseconds after which
+ * none is missing, so it rises when tombstones are reaped.
+ */
+export const CHANGE_TIMES = { kind: 'change-times', name: unscoped('since') } as const;
 
 /** The entry of this kind and name tells which keys this datacenter copies from others, so that loops are noticed. */
 export const COPIED_KEYS = { kind: 'copied-keys', name: unscoped('kv') } as const;

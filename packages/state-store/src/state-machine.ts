@@ -1,4 +1,4 @@
-import { ENFORCED_LEVEL, LEVEL_SETTING } from '@tribune/model';
+import { CHANGE_TIMES, ENFORCED_LEVEL, LEVEL_SETTING } from '@tribune/model';
 import { assert } from '@tribune/platform';
 import { unscoped } from '@tribune/tenancy';
 import { applyCommand } from './commands/apply';
@@ -53,6 +53,8 @@ const DONE: Outcome = { kind: 'done', ok: true };
 /** A backup cannot raise the revision above this, so that it stays a safe integer. */
 const RESTORED_REVISION_MAX = 2 ** 51;
 
+const storesTimes = ({ entries }: Tables): boolean => entries.get(CHANGE_TIMES.kind, CHANGE_TIMES.name) !== undefined;
+
 /**
  * The replicated state machine. Its state depends only on the sequence of `apply` calls: the same commands at the same
  * indexes give the same tables, outcomes and deltas on every server.
@@ -62,6 +64,8 @@ export class StateMachine {
   private readonly live = new LiveView(this.tables);
   private readonly protection = new MassFailureProtection();
   private staging: Staging | undefined;
+  /** Whether the tables have the entry `CHANGE_TIMES`. Plain writes of keys cannot change that, so they need not look. */
+  private storesTimes = false;
   private mark = NO_LEVEL_MARK;
   /** The log index at which the offset last rose, and the offset before that. */
   private lastSkip = { logIndex: 0, offset: 0 };
@@ -164,16 +168,18 @@ export class StateMachine {
 
   /** `stamp` begins with the stamp of the command. */
   private applyCommand(index: number, command: Uint8Array, stamp?: Uint8Array): Applied {
+    const changedMs = this.storesTimes && stamp ? stampTimeMs(stamp) : undefined;
     // The most frequent command; this decoder accepts only valid ones.
     const set = readKvSet(command);
-    if (set) return this.applyAlone(index, setEntryAlone(this.tables, set, index));
+    if (set) return this.applyAlone(index, setEntryAlone(this.tables, set, index, changedMs));
     let decoded = decodeCommand(command);
     if (decoded?.type === 'cluster-level') decoded = this.enforceLevel(decoded);
     if (decoded?.type === 'audit') return this.applyAudit(index, decoded);
     if (isRestoreCommand(decoded)) return this.applyRestore(index, decoded);
     this.protection.prepare(this.tables);
-    const transaction = new Transaction(this.tables, index, this.mark.level);
+    const transaction = new Transaction(this.tables, index, this.mark.level, changedMs);
     const outcome = applyCommand(transaction, decoded);
+    this.storesTimes = storesTimes(this.tables);
     this.protection.follow(transaction, stamp && stampTimeMs(stamp));
     this.live.advance(index, transaction.deltas);
     return { outcome, deltas: transaction.deltas };
@@ -232,6 +238,7 @@ export class StateMachine {
 
   private replace(tables: Tables, revision: number): void {
     this.tables = tables;
+    this.storesTimes = storesTimes(tables);
     this.protection.reset();
     this.live.replace(tables, revision);
   }

@@ -122,7 +122,8 @@ export class FederatedDatacenter {
     const { state } = this;
     const { managementToken: managementSecret } = this.options;
     state.apply({ type: 'entry-set', ...VIRTUAL_ADDRESS_POOL, value: '0' });
-    for (const { kind, name, value } of this.options.entries ?? []) state.apply({ type: 'entry-set', kind, name, value });
+    for (const { kind, name, value } of this.options.entries ?? [])
+      state.apply({ type: 'entry-set', kind, name, value });
     if (!managementSecret) return;
     state.apply(serverTokenCommand(`the servers of ${this.name}`));
     const config = { managementSecret, managementAccessor: MANAGEMENT, nowMs: Date.now(), isSecondary };

@@ -2,10 +2,10 @@ import type { Fence } from '@tribune/replica';
 import type { Datacenters } from '../datacenters/datacenters';
 import { FederationTask } from './mesh-gateways/federation-task';
 import { FormerDatacenters } from './mesh-gateways/former-datacenters';
-import { ChangeTimesTask } from './kv/change-times-task';
 import { CopiedKeysRecord } from './kv/copied-keys-record';
 import { KeyReplication, type KeyReplicationCollaborators, type KeyStatus } from './kv/key-replication';
 import { ruleId, ruleName, type ReplicationRule } from './kv/rule';
+import { StartOfTimes } from './kv/start-of-times';
 import { IntermediateAuthority } from './primary/intermediate-authority';
 import { Promotion } from './primary/ownership';
 import { PrimaryReplication, type PrimaryReplicationCollaborators } from './primary/primary-replication';
@@ -28,7 +28,10 @@ export interface ReplicationOptions {
 }
 
 export type TaskPorts = Omit<PrimaryReplicationCollaborators, 'status' | 'origin'> &
-  Omit<KeyReplicationCollaborators, 'status' | 'origin' | 'copied'> & { readonly datacenters: Datacenters; readonly fence: Fence };
+  Omit<KeyReplicationCollaborators, 'status' | 'origin' | 'copied'> & {
+    readonly datacenters: Datacenters;
+    readonly fence: Fence;
+  };
 
 /** What a secondary copies from its primary. */
 export function primaryReplication(
@@ -56,7 +59,7 @@ export function replicationTasks(
     return new KeyReplication(datacenter, rule, { ...ports, status, copied, origin: new Source(rule.source, ports) });
   };
   return [
-    new ChangeTimesTask(ports),
+    new StartOfTimes(ports),
     ...(options.connect ? [new FederationTask({ datacenter, primaryDatacenter }, ports)] : []),
     ...(options.connect && primaryDatacenter === datacenter ? [new FormerDatacenters(ports)] : []),
     ...(keyRules.length === 0 ? [{ run: () => copied.clear() }] : []),

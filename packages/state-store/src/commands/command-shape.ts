@@ -93,13 +93,15 @@ const coordinate = record({
   height: number,
 });
 
+const changedMs = optional(index);
+
 const kvWrites = {
   set: record({ key: text, value: bytes, flags: unsigned64 }),
-  cas: record({ key: text, value: bytes, flags: unsigned64, index }),
+  cas: record({ key: text, value: bytes, flags: unsigned64, index, changedMs }),
   lock: record({ key: text, value: bytes, flags: unsigned64, session: text }),
   unlock: record({ key: text, value: bytes, flags: unsigned64, session: text }),
   delete: record({ key: text }),
-  'delete-cas': record({ key: text, index }),
+  'delete-cas': record({ key: text, index, changedMs }),
   'delete-tree': record({ key: text }),
 };
 
@@ -204,8 +206,8 @@ export const ROWS: { readonly [T in TableName]: Shape } = {
   nodes: record({ ...nodeFields, ...indexes }),
   services: record({ ...serviceFields, node: text, ...indexes }),
   checks: record({ ...checkFields, ...indexes }),
-  kv: record({ key: text, value: bytes, flags: unsigned64, lockIndex: index, session: text, ...indexes }),
-  tombstones: record({ key: text, index, tree: flag }),
+  kv: record({ key: text, value: bytes, flags: unsigned64, lockIndex: index, session: text, ...indexes, changedMs }),
+  tombstones: record({ key: text, index, tree: flag, changedMs }),
   sessions: record({ ...sessionFields, ...indexes }),
   lockDelays: record({ key: text, delayNs: number, createIndex: index }),
   coordinates: coordinate,

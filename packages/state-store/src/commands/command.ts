@@ -94,6 +94,8 @@ export type KvOperation =
       readonly value: Uint8Array;
       readonly flags: bigint;
       readonly index: number;
+      /** A copy from another datacenter keeps the time of the original change. */
+      readonly changedMs?: number;
     }
   | {
       readonly verb: 'lock' | 'unlock';
@@ -103,7 +105,7 @@ export type KvOperation =
       readonly session: string;
     }
   | { readonly verb: 'delete'; readonly key: StoredName }
-  | { readonly verb: 'delete-cas'; readonly key: StoredName; readonly index: number }
+  | { readonly verb: 'delete-cas'; readonly key: StoredName; readonly index: number; readonly changedMs?: number }
   | { readonly verb: 'delete-tree'; readonly key: StoredName };
 
 export interface KvCommand {

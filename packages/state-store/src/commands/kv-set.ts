@@ -13,25 +13,25 @@ export interface KvWrite {
 }
 
 /** A plain write keeps the holder but, as in Consul, resets `lockIndex`. */
-export function setEntry(txn: Transaction, write: KvWrite): KvEntry {
+export function setEntry(txn: Transaction, write: KvWrite, originalMs?: number): KvEntry {
   const existing = txn.read.kv.get(write.key);
-  return storeEntry(txn, existing, write, { session: existing?.session ?? '', lockIndex: 0 });
+  return storeEntry(txn, existing, write, { session: existing?.session ?? '', lockIndex: 0 }, originalMs);
 }
 
 /** Index 0 means "only when the key is missing". */
-export function setIfUnchanged(txn: Transaction, write: KvWrite, index: number): KvEffect {
+export function setIfUnchanged(txn: Transaction, write: KvWrite, index: number, originalMs?: number): KvEffect {
   const existing = txn.read.kv.get(write.key);
   if ((existing?.modifyIndex ?? 0) !== index) return { kind: 'refused' };
-  return { kind: 'done', entry: setEntry(txn, write) };
+  return { kind: 'done', entry: setEntry(txn, write, originalMs) };
 }
 
 /**
  * The same as {@link setEntry} in a transaction without other operations. Nearly all writes are single ones and cannot
  * fail, so they need no rollback. A list of changes that will not grow needs a quarter of the memory.
  */
-export function setEntryAlone(tables: Tables, write: KvWrite, index: number): readonly Delta[] {
+export function setEntryAlone(tables: Tables, write: KvWrite, index: number, changedMs?: number): readonly Delta[] {
   const existing = tables.kv.get(write.key);
-  const entry = entryAfter(existing, write, { session: existing?.session ?? '', lockIndex: 0 }, index);
+  const entry = entryAfter(existing, write, { session: existing?.session ?? '', lockIndex: 0 }, index, changedMs);
   if (entry === existing) return [];
   const touched = { name: 'kv', index };
   return [
@@ -46,8 +46,14 @@ interface Holder {
 }
 
 /** Writes the entry unless it is equal: an equal write changes no index and wakes no blocking query. */
-export function storeEntry(txn: Transaction, existing: KvEntry | undefined, write: KvWrite, holder: Holder): KvEntry {
-  const entry = entryAfter(existing, write, holder, txn.index);
+export function storeEntry(
+  txn: Transaction,
+  existing: KvEntry | undefined,
+  write: KvWrite,
+  holder: Holder,
+  originalMs?: number,
+): KvEntry {
+  const entry = entryAfter(existing, write, holder, txn.index, txn.timeOfChange(originalMs));
   if (entry === existing) return entry;
   txn.put('kv', entry);
   txn.touch('kv');
@@ -60,18 +66,16 @@ function entryAfter(
   { key, value, flags }: KvWrite,
   { session, lockIndex }: Holder,
   index: number,
+  nowMs: number | undefined,
 ): KvEntry {
-  if (existing === undefined) {
-    return { key, value, flags, lockIndex, session, createIndex: index, modifyIndex: index };
-  }
-  if (
-    existing.flags === flags &&
-    existing.lockIndex === lockIndex &&
-    existing.session === session &&
-    equalBytes(existing.value, value)
-  ) {
-    return existing;
-  }
+  const isSame = existing !== undefined && existing.flags === flags && equalBytes(existing.value, value);
+  if (isSame && existing.lockIndex === lockIndex && existing.session === session) return existing;
   // Keeps the string that is already in the tree, so that the one of the command can be freed.
-  return { key: existing.key, value, flags, lockIndex, session, createIndex: existing.createIndex, modifyIndex: index };
+  const name = existing?.key ?? key;
+  const createIndex = existing?.createIndex ?? index;
+  // Locks are not replicated, so they count as no change.
+  const changedMs = isSame ? existing.changedMs : nowMs;
+  return changedMs === undefined
+    ? { key: name, value, flags, lockIndex, session, createIndex, modifyIndex: index }
+    : { key: name, value, flags, lockIndex, session, createIndex, modifyIndex: index, changedMs };
 }

@@ -19,7 +19,7 @@ export function applyKvOperation(txn: Transaction, operation: KvOperation): KvEf
     case 'set':
       return { kind: 'done', entry: setEntry(txn, operation) };
     case 'cas':
-      return setIfUnchanged(txn, operation, operation.index);
+      return setIfUnchanged(txn, operation, operation.index, operation.changedMs);
     case 'lock':
       return lockEntry(txn, operation, operation.session);
     case 'unlock':
@@ -28,7 +28,7 @@ export function applyKvOperation(txn: Transaction, operation: KvOperation): KvEf
       deleteEntry(txn, operation.key);
       return { kind: 'done' };
     case 'delete-cas':
-      return deleteIfUnchanged(txn, operation.key, operation.index);
+      return deleteIfUnchanged(txn, operation.key, operation.index, operation.changedMs);
     case 'delete-tree':
       deleteTree(txn, operation.key);
       return { kind: 'done' };

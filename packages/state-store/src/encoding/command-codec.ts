@@ -4,7 +4,7 @@ import { readKvSet, readKvSets, writeKvSet, writeKvSets } from './kv-set-codec';
 import { ownedValue, sharedFlags } from './owned-value';
 import { EncodingError, packVersioned, unpackVersioned, viewVersioned } from './packer';
 import type { Command, KvOperation } from '../commands/command';
-import type { Fields } from './row-codec';
+import { timeField, timeIn, type Fields } from './row-codec';
 
 /**
  * Most commands in a busy log are KV commands, so they are encoded as a list; the others as a map with their field
@@ -70,12 +70,12 @@ function kvFields(operation: KvOperation): Fields {
     case 'set':
       return [verb, operation.key, operation.value, operation.flags];
     case 'cas':
-      return [verb, operation.key, operation.value, operation.flags, operation.index];
+      return [verb, operation.key, operation.value, operation.flags, operation.index, ...timeField(operation)];
     case 'lock':
     case 'unlock':
       return [verb, operation.key, operation.value, operation.flags, operation.session];
     case 'delete-cas':
-      return [verb, operation.key, operation.index];
+      return [verb, operation.key, operation.index, ...timeField(operation)];
     case 'delete':
     case 'delete-tree':
       return [verb, operation.key];
@@ -97,12 +97,12 @@ function kvFrom(fields: Fields): KvOperation {
     case 'set':
       return { verb, key, value: ownedValue(third), flags: sharedFlags(flags) };
     case 'cas':
-      return { verb, key, value: ownedValue(third), flags: sharedFlags(flags), index: condition };
+      return { verb, key, value: ownedValue(third), flags: sharedFlags(flags), index: condition, ...timeIn(fields[6]) };
     case 'lock':
     case 'unlock':
       return { verb, key, value: ownedValue(third), flags: sharedFlags(flags), session: condition };
     case 'delete-cas':
-      return { verb, key, index: third };
+      return { verb, key, index: third, ...timeIn(fields[4]) };
     case 'delete':
     case 'delete-tree':
       return { verb, key };

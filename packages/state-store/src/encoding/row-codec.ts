@@ -155,20 +155,35 @@ export const checkCodec = codec<HealthCheck>(
   }),
 );
 
-const kvFrom = (f: Raw, value: Uint8Array): KvEntry => ({
-  key: f[0],
-  value,
-  flags: sharedFlags(f[2]),
-  lockIndex: f[3],
-  session: f[4],
-  createIndex: f[5],
-  modifyIndex: f[6],
-});
+/** Only some datacenters store the times of changes, and the others keep their encoding. */
+export const timeField = ({ changedMs }: { readonly changedMs?: number }): Fields =>
+  changedMs === undefined ? [] : [changedMs];
+export const timeIn = (field: unknown): { readonly changedMs: number } | undefined =>
+  field === undefined ? undefined : { changedMs: field as number };
 
-export const kvCodec = codec<KvEntry>(
-  (r) => [r.key, r.value, r.flags, r.lockIndex, r.session, r.createIndex, r.modifyIndex],
-  (f) => kvFrom(f, ownedValue(f[1])),
-);
+function kvFrom(f: Raw, value: Uint8Array): KvEntry {
+  const flags = sharedFlags(f[2]);
+  return f[7] === undefined
+    ? { key: f[0], value, flags, lockIndex: f[3], session: f[4], createIndex: f[5], modifyIndex: f[6] }
+    : {
+        key: f[0],
+        value,
+        flags,
+        lockIndex: f[3],
+        session: f[4],
+        createIndex: f[5],
+        modifyIndex: f[6],
+        changedMs: f[7],
+      };
+}
+
+function kvFields(r: KvEntry): Fields {
+  const fields = [r.key, r.value, r.flags, r.lockIndex, r.session, r.createIndex, r.modifyIndex];
+  if (r.changedMs !== undefined) fields.push(r.changedMs);
+  return fields;
+}
+
+export const kvCodec = codec<KvEntry>(kvFields, (f) => kvFrom(f, ownedValue(f[1])));
 
 /** The value stays a part of the message, so the row must not be stored. */
 export const viewedKv = (f: Raw): KvEntry => (f[1] instanceof Uint8Array ? kvFrom(f, f[1]) : kvCodec.fromFields(f));
@@ -203,8 +218,8 @@ const sessionCodec = codec<Session>(
 );
 
 const tombstoneCodec = codec<TombstoneRow>(
-  (r) => [r.key, r.index, r.tree],
-  (f) => ({ key: f[0], index: f[1], tree: f[2] }),
+  (r) => [r.key, r.index, r.tree, ...timeField(r)],
+  (f) => ({ key: f[0], index: f[1], tree: f[2], ...timeIn(f[3]) }),
 );
 const lockDelayCodec = codec<LockDelayRow>(
   (r) => [r.key, r.delayNs, r.createIndex],

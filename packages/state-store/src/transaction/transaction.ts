@@ -24,10 +24,17 @@ export class Transaction {
     readonly index: number,
     /** The cluster level that the log has enforced so far. */
     readonly level = 0,
+    /** The time of this command, if changed keys store it. */
+    private readonly changedMs?: number,
   ) {}
 
   get read(): ReadTables {
     return this.tables;
+  }
+
+  /** Returns the time that a changed key stores, if any. A copy from another datacenter brings its own. */
+  timeOfChange(originalMs?: number): number | undefined {
+    return this.changedMs === undefined ? undefined : (originalMs ?? this.changedMs);
   }
 
   put<T extends TableName>(table: T, row: Rows[T]): void {

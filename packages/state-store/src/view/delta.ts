@@ -24,6 +24,8 @@ export interface TombstoneRow {
   readonly index: number;
   /** Everything below `key` was deleted, not only the key: one row for a tree of any size. */
   readonly tree: boolean;
+  /** The leader's time of the deletion, as in `KvEntry`. */
+  readonly changedMs?: number;
 }
 export interface LockDelayRow {
   readonly key: StoredName;

@@ -1,12 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toRead } from '@tribune/acl';
-import {
-  FROM_PRIMARY,
-  ruleId,
-  SinglePass,
-  type ReplicationRule,
-  type ReplicationStatus,
-} from '@tribune/federation';
+import { FROM_PRIMARY, ruleId, SinglePass, type ReplicationRule, type ReplicationStatus } from '@tribune/federation';
 import { keyRuleRequest } from '@tribune/http-api';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import { REPLICATION_STATUS } from '@tribune/model';

@@ -62,7 +62,8 @@ export class CopyComparison {
   }
 
   private copiesOf(kind: string): readonly EntryRow[] {
-    const isCopy = (row: EntryRow): boolean => !isLocal(row) && !builtinPolicy(row.name) && !this.copier.primary.isOwn(row);
+    const isCopy = (row: EntryRow): boolean =>
+      !isLocal(row) && !builtinPolicy(row.name) && !this.copier.primary.isOwn(row);
     return this.view.tables.entries.ofKind(kind).filter(isCopy);
   }
 

@@ -1,27 +1,28 @@
-/** An index, and the time when it was reached: wall clock, milliseconds. Ascending. */
-export type ChangeTimes = readonly (readonly [index: number, atMs: number])[];
+import { CHANGE_TIMES } from '@tribune/model';
+import type { ReadTables } from '@tribune/state-store';
+import type { StoredName } from '@tribune/tenancy';
+import type { Side } from './merge';
 
-/** The time between two of them is at most this part of their age. */
-const PRECISION = 1 / 4;
-
-/** The times with one more. The older they are, the fewer stay, so there are never more than about 150. */
-export function withTime(times: ChangeTimes, index: number, nowMs: number): ChangeTimes {
-  const kept: (readonly [number, number])[] = [[index, nowMs]];
-  for (let i = times.length - 1; i >= 0; i--) {
-    const before = times[i - 1];
-    const isNeeded = !before || kept.at(-1)![1] - before[1] > (nowMs - before[1]) * PRECISION;
-    if (isNeeded && times[i]![0] < index) kept.push(times[i]!);
-  }
-  return kept.reverse();
+/** When a key was last changed or deleted, on the wall clock. Both are the same if the leader's time of the change is stored. */
+export interface ChangeTime {
+  readonly earliestMs: number;
+  readonly latestMs: number;
 }
 
-/**
- * When a change was made, at the latest. After the last known time it was just now. `restoredAt` is the index of the last restore: what
- * is older came from the backup, and the times after it say nothing about it.
- */
-export function timeOf(times: ChangeTimes, index: number, restoredAt = 0): number {
-  const next = times.findIndex(([reached]) => reached >= index);
-  const isOfBackup = index < restoredAt && (next < 0 || times[next]![0] >= restoredAt);
-  if (!isOfBackup) return times[next]?.[1] ?? Infinity;
-  return times.findLast(([reached]) => reached < index)?.[1] ?? 0;
+/** Returns the time after which every change in a datacenter has its time. It is infinite while none gets one. */
+export const timedSinceMs = ({ entries }: ReadTables): number =>
+  Number(entries.get(CHANGE_TIMES.kind, CHANGE_TIMES.name)?.value ?? Infinity);
+
+export function changeTimeOf(tables: ReadTables, key: StoredName): ChangeTime {
+  const { changedMs } = tables.kv.get(key) ?? lastDeletion(tables, key) ?? {};
+  return { earliestMs: changedMs ?? 0, latestMs: changedMs ?? timedSinceMs(tables) };
 }
+
+/** Returns the side with the newer change, or undefined if the times cannot tell. The source wins a tie. */
+export function newerSide({ source, destination }: Readonly<Record<Side, ChangeTime>>): Side | undefined {
+  if (source.earliestMs >= destination.latestMs) return 'source';
+  return destination.earliestMs > source.latestMs ? 'destination' : undefined;
+}
+
+const lastDeletion = ({ tombstones }: ReadTables, key: StoredName): { readonly changedMs?: number } | undefined =>
+  [tombstones.get(key) ?? [], tombstones.treesAbove(key)].flat().toSorted((one, other) => other.index - one.index)[0];

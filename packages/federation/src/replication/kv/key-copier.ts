@@ -2,9 +2,8 @@ import type { KvEntry } from '@tribune/model';
 import type { Command } from '@tribune/state-store';
 import { DEFAULT_TENANT, qualify, type StoredName } from '@tribune/tenancy';
 import type { KeyStore } from '../../datacenters/remote-state';
-import { timeOf } from './change-times';
-import { changeTimes } from './change-times-task';
-import { fingerprint, winnerOf, type Side } from './merge';
+import { changeTimeOf, newerSide, type ChangeTime } from './change-times';
+import { fingerprint, undecided, winnerOf, type Side } from './merge';
 import type { ReadableKeys } from './readable-keys';
 import type { ReplicationRule } from './rule';
 import type { SyncedKeys } from './synced-keys';
@@ -12,7 +11,8 @@ import type { SyncedKeys } from './synced-keys';
 export interface ReplicatedChange {
   readonly datacenter: string;
   readonly key: string;
-  readonly action: 'set' | 'delete';
+  /** In a `conflict`, both sides keep their values, because the times of their changes are not known. */
+  readonly action: 'set' | 'delete' | 'conflict';
 }
 
 export interface KeyCopierCollaborators {
@@ -38,19 +38,24 @@ export class KeyCopier {
     const entries = { source: this.entry('source', name), destination: this.entry('destination', name) };
     const prints = { source: fingerprint(entries.source), destination: fingerprint(entries.destination) };
     const last = this.rule.bothWays ? synced.get(name) : undefined;
-    const winner = winnerOf({ ...prints, last }, this.rule, () => this.newest(name, entries));
+    const times = { source: this.timeIn('source', name), destination: this.timeIn('destination', name) };
+    const winner = winnerOf({ ...prints, last }, this.rule, () => newerSide(times));
     if (!winner) {
       if (this.rule.bothWays && !this.rule.dryRun) synced.set(name, prints.source);
       return undefined;
     }
     if (!entries.source && (await this.isHidden(name))) return undefined;
+    if (winner === 'neither') {
+      if (!this.rule.dryRun) synced.set(name, undecided(prints));
+      return { datacenter: stores.destination.datacenter, key: this.keyIn('destination', name), action: 'conflict' };
+    }
     const loser = winner === 'source' ? 'destination' : 'source';
     const { datacenter, write } = stores[loser];
     const key = this.keyIn(loser, name);
     const change: ReplicatedChange = { datacenter, key, action: entries[winner] ? 'set' : 'delete' };
     if (this.rule.dryRun) return change;
     // If the key changes meanwhile, it is compared again.
-    if (!(await write(replacing(key, entries[loser], entries[winner])))) return undefined;
+    if (!(await write(replacing(key, entries[loser], entries[winner], times[winner])))) return undefined;
     if (this.rule.bothWays) synced.set(name, prints[winner]);
     return change;
   }
@@ -70,21 +75,21 @@ export class KeyCopier {
     return this.collaborators.stores[side].view.tables.kv.get(this.keyIn(side, name));
   }
 
-  /** The time of a deletion is known for a while; after that, the other change counts. */
-  private newest(name: string, entries: Readonly<Record<Side, KvEntry | undefined>>): Side {
-    const changedMs = (side: Side): number => {
-      const { tables } = this.collaborators.stores[side].view;
-      const index = entries[side]?.modifyIndex ?? tables.tombstones.get(this.keyIn(side, name))?.index;
-      return index === undefined ? 0 : timeOf(changeTimes(tables), index, tables.indexes.floor);
-    };
-    return changedMs('destination') > changedMs('source') ? 'destination' : 'source';
+  private timeIn(side: Side, name: string): ChangeTime {
+    return changeTimeOf(this.collaborators.stores[side].view.tables, this.keyIn(side, name));
   }
 }
 
-function replacing(key: StoredName, present: KvEntry | undefined, wanted: KvEntry | undefined): Command {
-  const index = present?.modifyIndex ?? 0;
+/** The copy keeps the time of the original, so that it does not win over a newer change in a third datacenter. */
+function replacing(
+  key: StoredName,
+  present: KvEntry | undefined,
+  wanted: KvEntry | undefined,
+  { latestMs }: ChangeTime,
+): Command {
+  const where = { key, index: present?.modifyIndex ?? 0, ...(latestMs < Infinity && { changedMs: latestMs }) };
   const operation = wanted
-    ? ({ verb: 'cas', key, value: wanted.value, flags: wanted.flags, index } as const)
-    : ({ verb: 'delete-cas', key, index } as const);
+    ? ({ verb: 'cas', ...where, value: wanted.value, flags: wanted.flags } as const)
+    : ({ verb: 'delete-cas', ...where } as const);
   return { type: 'kv', operation };
 }

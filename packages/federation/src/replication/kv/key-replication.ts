@@ -35,6 +35,8 @@ export interface KeyReplicationCollaborators extends ReplicationPorts<KeyStatus>
 /** Changes within this time are copied together. */
 const GATHER_MS = 20;
 const INTERVAL_MS = 1_000;
+const CONFLICT =
+  'both datacenters have changed a key at unknown times, so each keeps its value until one changes again';
 
 export const topicsOf = ({ prefix }: ReplicationRule): readonly Topic[] => [
   { kind: 'kvPrefix', prefix: inDefaultTenant(prefix) },
@@ -91,7 +93,8 @@ export class KeyReplication extends ReplicationTask<KeyStatus> {
     const { logger, metrics } = this.collaborators;
     await this.each(names, signal, async (name) => {
       const change = await copier.copy(name);
-      if (change && this.rule.dryRun) logger.info('dry run: key not copied', { ...change });
+      if (change?.action === 'conflict') logger.warn(CONFLICT, { source: this.source, key: change.key });
+      else if (change && this.rule.dryRun) logger.info('dry run: key not copied', { ...change });
       else if (change) metrics.wrote(this.source, 1);
     });
   }

@@ -1,5 +1,4 @@
 import { seededRandom } from '@tribune/platform';
-import { timeOf, withTime, type ChangeTimes } from './change-times';
 import { keyRule } from '../../testing/replication-rule';
 import { isLoop, originsOf, type CopiedKeys } from './loops';
 import { winnerOf, type Side } from './merge';
@@ -20,6 +19,10 @@ test.each<[string, string, string | undefined, Side | undefined]>([
   // Deleted there and changed here, or changed on both sides.
   ['', 'y', 'x', 'destination'],
   ['y', 'z', 'x', 'destination'],
+  // After a conflict that nobody could decide, the next change wins.
+  ['z', 'y', 'x/y', 'source'],
+  ['', 'y', 'x/y', 'source'],
+  ['x', 'z', 'x/y', 'destination'],
 ])('source %j, destination %j, both before %j: %s wins', (source, destination, last, winner) => {
   expect(winnerOf({ source, destination, last }, rule(), () => 'destination')).toBe(winner);
 });
@@ -65,31 +68,6 @@ test.each(Array.from({ length: 30 }, (_, seed) => seed))(
     }
   },
 );
-
-test('times of changes stay few, and are as exact as they are young', () => {
-  let times: ChangeTimes = [];
-  const days = 30 * 86_400;
-  for (let second = 1; second <= days; second += second < days - 1_000 ? 500 : 1)
-    times = withTime(times, second, second * 1_000);
-  expect(times.length).toBeLessThan(200);
-  for (const ageS of [1, 10, 100, 10_000, 1_000_000]) {
-    const errorS = timeOf(times, days - ageS) / 1_000 - (days - ageS);
-    expect(errorS).toBeGreaterThanOrEqual(0);
-    expect(errorS).toBeLessThanOrEqual(ageS / 2 + 500);
-  }
-  expect(timeOf(times, days + 1)).toBe(Infinity);
-});
-
-test('what a backup has brought is as old as it was', () => {
-  const times: ChangeTimes = [
-    [10, 1_000],
-    [20, 2_000],
-    // After a restore at index 40.
-    [40, 9_000],
-  ];
-  expect([15, 25, 41].map((index) => timeOf(times, index, 40))).toEqual([2_000, 2_000, Infinity]);
-  expect(timeOf(times, 5, 40)).toBe(1_000);
-});
 
 test('loops are found, also over further datacenters, but only for the same keys', () => {
   const copied = (prefix: string, ...origins: [string, string][]): CopiedKeys => ({

@@ -14,20 +14,23 @@ export function fingerprint(entry: KvEntry | undefined): string {
 export interface KeyState {
   readonly source: string;
   readonly destination: string;
-  /** When both were last the same; undefined if they never were. */
+  /** When both were last the same, or what {@link undecided} has returned since; undefined if they never were. */
   readonly last: string | undefined;
 }
+
+/** What both sides have in a conflict that nobody can decide. The next change on one side is newer than both, so it wins. */
+export const undecided = ({ source, destination }: Omit<KeyState, 'last'>): string => `${source}/${destination}`;
 
 /** Whose value both sides get; undefined if they are the same. `newest` is only asked if both have changed. */
 export function winnerOf(
   { source, destination, last }: KeyState,
   { bothWays, conflict }: Pick<ReplicationRule, 'bothWays' | 'conflict'>,
-  newest: () => Side,
-): Side | undefined {
+  newest: () => Side | undefined,
+): Side | 'neither' | undefined {
   if (source === destination) return undefined;
   if (!bothWays) return 'source';
   if (last === undefined && (source === '' || destination === '')) return source === '' ? 'destination' : 'source';
-  if (destination === last) return 'source';
-  if (source === last) return 'destination';
-  return conflict === 'newest' ? newest() : conflict;
+  const [ofSource, ofDestination = ofSource] = last?.split('/') ?? [];
+  if ((source === ofSource) !== (destination === ofDestination)) return source === ofSource ? 'destination' : 'source';
+  return conflict === 'newest' ? (newest() ?? 'neither') : conflict;
 }

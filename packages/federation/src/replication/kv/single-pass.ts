@@ -24,7 +24,7 @@ const LISTED_MAX = 10_000;
 
 export interface PassResult {
   readonly count: number;
-  /** The first of them. */
+  /** The first of them, and of the conflicts that remain. */
   readonly changes: readonly ReplicatedChange[];
 }
 
@@ -78,7 +78,7 @@ export class SinglePass {
         const copier = new KeyCopier(rule, parts);
         const changes = await Promise.all(batch.map((name) => copier.copy(name)));
         const made = changes.filter((change) => change !== undefined);
-        result.count += made.length;
+        result.count += made.filter(({ action }) => action !== 'conflict').length;
         result.changes.push(...made.slice(0, LISTED_MAX - result.changes.length));
         await eventLoopTurns.next();
       }

@@ -1,7 +1,13 @@
 /** Finds what replication would take from a datacenter that has had shared objects of its own. */
 import { ACL_KINDS, ANONYMOUS_ACCESSOR, builtinPolicy, tokenOf } from '@tribune/acl';
 import { activeRoot } from '@tribune/mesh';
-import { CERTIFICATE_ROOT, FEDERATION_STATE, NAMESPACE, SIGNING_AUTHORITY, type SigningAuthority } from '@tribune/model';
+import {
+  CERTIFICATE_ROOT,
+  FEDERATION_STATE,
+  NAMESPACE,
+  SIGNING_AUTHORITY,
+  type SigningAuthority,
+} from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { displayName } from '@tribune/tenancy';
 import { correctionOf } from './correction';
