@@ -26,7 +26,8 @@ export class CopyReview implements Startable {
   private stopping = new AbortController();
   private running: Promise<unknown> = Promise.resolve();
   private startedMs = 0;
-  private hasReachedPrimary = false;
+  /** When the last review that reached the primary has ended. */
+  private reachedMs = -Infinity;
   private failures: Failures | undefined;
   /** When the primary last failed to respond while local tokens were in doubt. */
   private missedMs = -Infinity;
@@ -66,7 +67,7 @@ export class CopyReview implements Startable {
   /** A server that restarts beside a working replication has yet to find the primary, so its failures prove nothing. */
   private get isJoining(): boolean {
     const isNew = this.clock.monotonicMs() - this.startedMs < JOIN_MS;
-    return isNew && !this.hasReachedPrimary && this.trust.hasReplicatedRecently;
+    return isNew && this.reachedMs === -Infinity && this.trust.hasReplicatedRecently;
   }
 
   private async repeat(step: () => Promise<void>): Promise<void> {
@@ -92,7 +93,7 @@ export class CopyReview implements Startable {
       .run(() => this.reviewLocalTokens())
       .catch((error: unknown) => this.applyDownPolicy(error));
     if (!found) return;
-    this.hasReachedPrimary = true;
+    this.reachedMs = this.clock.monotonicMs();
     this.failures = undefined;
     const isRepaired = found.outdated.length > 0 && (await this.copyRules());
     const outdated = found.outdated.filter(({ kind }) => !isRepaired || kind === ACL_KINDS.token);
@@ -103,7 +104,7 @@ export class CopyReview implements Startable {
   }
 
   private async reviewLocalTokens(): Promise<void> {
-    const { deadlineMs } = this.trust;
+    const deadlineMs = this.trust.deadlineMs(this.clock.monotonicMs() - this.reachedMs);
     await ((await this.copyRules()) ? this.trust.trustLocalTokens() : this.trust.doubtLocalTokens(deadlineMs));
   }
 

@@ -62,11 +62,15 @@ export class CopyTrust {
     return distrustIn(this.view.tables)?.ofLocal?.isRefused === false;
   }
 
-  /** The wall time by which the roles and policies of local tokens must be copied again. An outage does not count towards it. */
-  get deadlineMs(): number {
+  /**
+   * Returns the wall time by which the roles and policies of local tokens must be copied again. After an outage, the TTL begins
+   * anew. A server that has reached the primary just before, `sinceContactMs` ago, was only busy.
+   */
+  deadlineMs(sinceContactMs: number): number {
     const { ageMs, ttlMs, periodMs } = this;
-    const passedMs = ageMs > ttlMs / 2 + REVIEW_MS ? 0 : ageMs;
-    return Math.floor(this.clock.wallMs() + ttlMs - passedMs - Math.min(REVIEW_MS, periodMs));
+    const isAfterOutage = Math.min(ageMs - ttlMs / 2, sinceContactMs) > REVIEW_MS;
+    const remainingMs = ttlMs - (isAfterOutage ? 0 : Math.min(ageMs, ttlMs)) - Math.min(REVIEW_MS, periodMs);
+    return Math.floor(this.clock.wallMs() + remainingMs);
   }
 
   get hasReplicatedRecently(): boolean {
@@ -81,6 +85,8 @@ export class CopyTrust {
     const ofLocal = except.omitsLocalTokens ? distrustIn(this.view.tables)?.ofLocal : undefined;
     const isTooMany = Object.keys(outdated).length > OUTDATED_MAX;
     await this.distrust(isTooMany ? { ofAll: TOO_MANY, outdated: {} } : { ofLocal, outdated });
+    // A long review must not replace a later confirmation.
+    if (this.ageMs < this.clock.wallMs() - atMs) return;
     await this.writes.ask({ type: 'entry-set', ...ACL_CONFIRMATION, value: String(Math.floor(atMs)) });
   }
 
