@@ -112,8 +112,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: t, source: dc1 }
             exp_annotations:
-              summary: t has paused replication from dc1, which has become another cluster
-              description: Restore the source's backup. See "Losing the primary" in docs/guides/datacenters.md.
+              summary: t has paused replication from dc1
+              description: GET /v1/internal/replication tells why, and how to go on. See "Losing the primary" and "Turn a datacenter into a secondary" in docs/guides/datacenters.md.
 
   - name: leaders that commit nothing, and a lost quorum
     interval: 10s

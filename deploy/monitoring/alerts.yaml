@@ -145,8 +145,8 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.job }} has paused replication from {{ $labels.source }}, which has become another cluster"
-          description: Restore the source's backup. See "Losing the primary" in docs/guides/datacenters.md.
+          summary: "{{ $labels.job }} has paused replication from {{ $labels.source }}"
+          description: GET /v1/internal/replication tells why, and how to go on. See "Losing the primary" and "Turn a datacenter into a secondary" in docs/guides/datacenters.md.
 
       - alert: TribuneDiskNearlyFull
         expr: tribune_raft_disk_free_bytes < 2 * tribune_raft_disk_required_bytes

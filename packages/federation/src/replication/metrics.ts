@@ -18,9 +18,11 @@ export function replicationMetrics(metrics: Metrics) {
     'source',
   ]);
   const failures = metrics.counter('tribune_replication_failures_total', 'Interruptions of replication', ['source']);
-  const paused = metrics.gauge('tribune_replication_paused', '1 while the source is another cluster than before', [
-    'source',
-  ]);
+  const paused = metrics.gauge(
+    'tribune_replication_paused',
+    '1 while replication waits for an operator, because it would lose data',
+    ['source'],
+  );
   const readers = new Map<string, () => Progress>();
   const collect = (): void => {
     for (const [source, read] of readers) {

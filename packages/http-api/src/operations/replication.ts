@@ -35,8 +35,7 @@ export const replication = operations(COMMON, {
   'PUT /v1/operator/replication/resume/{datacenter}': {
     hasHistory: false,
     tenancy: 'none',
-    summary:
-      'Accepts the cluster that has replaced a source of replication. False if replication from it is not paused',
+    summary: 'Resumes replication that has paused because it would lose data. False if it is not paused',
     needs: ['acl:write'],
     query: ['dc'],
     answer: json(schema.boolean),
