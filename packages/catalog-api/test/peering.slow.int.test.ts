@@ -178,7 +178,7 @@ test('a token has the WAN address of a server that has one', async () => {
 
 test('a token has the addresses of the mesh gateways, if peers have to use them', async () => {
   let serverName = 'server.dc1.consul';
-  const identity = async () => ({ authorities: [], serverName });
+  const identity = async () => ({ authorities: serverName ? ['a CA'] : [], serverName });
   const harness = await startHarness({ datacenter: 'dc1', peering: { isEnabled: true, grpcPort: 8503, identity } });
   const ask = asking(harness);
   await ask('PUT /v1/config', { Kind: 'mesh', Peering: { PeerThroughMeshGateways: true } });
@@ -193,6 +193,23 @@ test('a token has the addresses of the mesh gateways, if peers have to use them'
   });
   serverName = '';
   expect(textOf(await token())).toContain('needs ports.grpc_tls');
+  await harness.stop();
+});
+
+test.each([false, true])('with allow_unencrypted = %s, a token without TLS leaves loopback', async (isAllowed) => {
+  const identity = async () => ({ authorities: [], serverName: '' });
+  const peering = { isEnabled: true, grpcPort: 8502, allowsUnencrypted: isAllowed, identity };
+  const harness = await startHarness({ datacenter: 'dc1', peering });
+  const ask = asking(harness);
+  const addresses = ['203.0.113.1:8502'];
+  const made = await ask('POST /v1/peering/token', { PeerName: 'west', ServerExternalAddresses: addresses });
+  expect(textOf(made)).toContain(isAllowed ? 'PeeringToken' : 'set ports.grpc_tls on the servers of this cluster');
+  if (!isAllowed) {
+    const PeeringToken = btoa(JSON.stringify({ ServerAddresses: addresses, PeerID: 'id' }));
+    const used = await ask('POST /v1/peering/establish', { PeerName: 'east', PeeringToken });
+    expect(textOf(used)).toContain('on the servers of the cluster that made the token');
+    expect(jsonOf(await ask('GET /v1/peerings'))).toEqual([]);
+  }
   await harness.stop();
 });
 

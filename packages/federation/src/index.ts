@@ -32,6 +32,7 @@ export {
   type Peering,
   type PeerStatus,
 } from './peering/peering';
+export { exposedAddress } from './peering/encryption';
 export { contactOf, decodePeeringToken, encodePeeringToken, type PeeringToken } from './peering/peering-token';
 export { SingleTasks } from './replication/single-tasks';
 export { PrimaryReplication } from './replication/primary/primary-replication';

@@ -58,6 +58,8 @@ export interface GrpcPorts {
 export interface PeeringAddress {
   readonly isEnabled: boolean;
   readonly grpcPort: number;
+  /** `peering.allow_unencrypted`. @default false */
+  readonly allowsUnencrypted?: boolean;
   /** How others check the listeners: certificate authorities (PEM; none: no TLS), and the name in their certificates. */
   readonly identity: () => Promise<{ readonly authorities: readonly string[]; readonly serverName: string }>;
 }

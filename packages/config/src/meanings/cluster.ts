@@ -100,6 +100,8 @@ export const clusterTopics: readonly Topic[] = [
         "Addresses or auto-join queries of the primary's mesh gateways, for the first contact. The default port is 443.",
       primary_gateways_interval: 'The pause between attempts to find them.',
       'peering.enabled': 'Allows [cluster peering](../guides/datacenters.md#cluster-peering).',
+      'peering.allow_unencrypted':
+        'Lets servers generate and use peering tokens without TLS for other addresses than loopback.',
       kv_replication:
         'Rules that [replicate keys](../guides/datacenters.md#kv-replication) from other datacenters, each with these fields:',
       'kv_replication.source': 'The datacenter to replicate from.',

@@ -59,7 +59,11 @@ export const clusterFields = {
     },
   ),
 
-  peering: group({ enabled: bool(true), test_allow_peer_registrations: inert(bool(false)) }),
+  peering: group({
+    enabled: bool(true),
+    allow_unencrypted: bool(false),
+    test_allow_peer_registrations: inert(bool(false)),
+  }),
 
   /** Not in Consul, where the edition decides. */
   tenancy: group({ enabled: bool(false) }),

@@ -63,7 +63,12 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
     ui: config.ui,
     blockEndpoints: httpConfig.block_endpoints,
     responseHeaders: httpConfig.response_headers,
-    peering: { ...catalogApiDefaults.peering, isEnabled: config.keys.peering.enabled, grpcPort: peeringPort(config) },
+    peering: {
+      ...catalogApiDefaults.peering,
+      isEnabled: config.keys.peering.enabled,
+      allowsUnencrypted: config.keys.peering.allow_unencrypted,
+      grpcPort: peeringPort(config),
+    },
     allowedHosts: httpConfig.allowed_hosts,
     allowWriteFrom: httpConfig.allow_write_http_from,
     checkNetworks: checkNetworksOf(config),

@@ -7,6 +7,7 @@ import {
   encodePeeringToken,
   certificateAdvice,
   exchangeSecret,
+  exposedAddress,
   peeringNamed,
   PeeringRows,
   statusOf,
@@ -52,6 +53,7 @@ export class PeeringService {
     checkMeta(meta);
     await caller.require(toWrite.peering(name));
     const own = await this.contact.own();
+    this.requireEncryption({ ...own, addresses: external.length > 0 ? external : own.addresses }, 'this cluster');
     const secret = randomBytes(32).toString('hex');
     const id = this.random.uuid();
     let peerId = id;
@@ -107,6 +109,7 @@ export class PeeringService {
       throw serverError(
         'PeerThroughMeshGateways needs ports.grpc_tls on the servers of the cluster that made the token',
       );
+    this.requireEncryption(contact, 'the cluster that made the token');
     // They must know the way to the peer before the first connection.
     if (gateways.length > 0 && !tables.entries.get(PEER_MESH, name))
       await this.rows.write([routeTo(name, Remote, contact)]);
@@ -128,6 +131,14 @@ export class PeeringService {
       // One that is open stays so. The next one begins with the new secret.
       stream: { server: before?.State === 'ACTIVE' ? before.stream?.server : undefined, peerId: PeerID, secret },
     }));
+  }
+
+  private requireEncryption(contact: PeerContact, acceptor: string): void {
+    const address = exposedAddress(contact);
+    if (address !== undefined && !this.options.peering.allowsUnencrypted)
+      throw serverError(
+        `TLS for gRPC must be enabled for a peering at ${address}: set ports.grpc_tls on the servers of ${acceptor}, or peering.allow_unencrypted on those of both clusters`,
+      );
   }
 
   private async read<T>(query: (tables: ReadTables) => T): Promise<T> {

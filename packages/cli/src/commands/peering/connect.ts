@@ -32,7 +32,7 @@ export const peeringGenerateToken = command({
   With a load balancer in front of the servers:
 
       $ tribune peering generate-token -name west-dc \\
-          -server-external-addresses lb.example.com:8502`,
+          -server-external-addresses lb.example.com:8503`,
   api: 'client',
   flags: {
     ...connectFlags,

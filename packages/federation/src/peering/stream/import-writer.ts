@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { sleep, type Clock, type Logger } from '@tribune/platform';
 import { PEER_MESH, type PeerMesh, type Trust } from '@tribune/model';
+import { usableAddresses } from '../encryption';
 import { peeringWithId, type Peering } from '../peering';
 import type { ImportChange } from './imports';
 import { importedMesh, importedNames, instanceEntries, serviceEntries } from './imported-rows';
@@ -101,11 +102,15 @@ export class ImportWriter {
   }
 
   /** The servers of the peer have changed. Addresses that an operator has given stay. */
-  private async renewServers(addresses: readonly string[]): Promise<void> {
-    const edit = (before: Peering): Peering | undefined =>
-      !before.contact || before.contact.isFixed || isDeepStrictEqual(before.contact.addresses, addresses)
+  private async renewServers(announced: readonly string[]): Promise<void> {
+    const edit = (before: Peering): Peering | undefined => {
+      const { contact } = before;
+      if (!contact || contact.isFixed) return undefined;
+      const addresses = usableAddresses(contact, announced);
+      return isDeepStrictEqual(contact.addresses, addresses)
         ? undefined
-        : { ...before, contact: { ...before.contact, addresses } };
+        : { ...before, contact: { ...contact, addresses } };
+    };
     await this.rows.change(this.peering.ID, edit, 'the servers of the peer have changed');
     await this.renewMesh();
   }

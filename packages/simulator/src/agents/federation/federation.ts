@@ -110,7 +110,12 @@ export class Federation {
 
   private place(number: number, own: Partial<ClusterOptions> = {}): Cluster {
     const { timeline, applications, options } = this;
-    const settings = { datacenter: `dc${number}`, ...options.settings, ...own.settings };
+    const settings = {
+      datacenter: `dc${number}`,
+      peering: { allow_unencrypted: true },
+      ...options.settings,
+      ...own.settings,
+    };
     const all = { clientAgents: 1, ...options, ...own, settings, hasTls: true };
     const cluster = new Cluster(timeline, all, { number, applications });
     if (options.hasGateways && number !== PEER_SITE) this.gateways.set(cluster, new MeshGateway(cluster));
