@@ -6,7 +6,7 @@ import { problemOf, isKnownCommand } from './command-shape';
 import { applyEntryDelete, applyEntrySet } from './entry';
 import { applyCoordinateUpdate } from './node';
 import { applyKv } from './kv';
-import { applyTombstoneReap } from './kv-delete';
+import { applyTombstoneReap } from './tombstone-reap';
 import { applyLeaseEnd } from './lease';
 import type { Outcome } from './outcome';
 import { applyOverride } from './override';

@@ -1,14 +1,10 @@
-import { CHANGE_TIMES } from '@tribune/model';
 import { DEFAULT_TENANT, QUALIFIED_RANGE, type StoredName } from '@tribune/tenancy';
-import { REAPED_INDEX } from '../tables/indexes';
 import { prefixRange, type KeyRange } from '../tables/row-tree';
 import { tenantRanges } from '../tables/tenant-ranges';
 import { isKeyUnder, namesOneTenant } from '../tenancy/stored-names';
 import type { Transaction } from '../transaction/transaction';
 import type { TombstoneRow } from '../view/delta';
-import type { TombstoneReapCommand } from './command';
-import { applyEntrySet } from './entry';
-import type { KvEffect, Outcome } from './outcome';
+import type { KvEffect } from './outcome';
 
 export function deleteEntry(txn: Transaction, key: StoredName, originalMs?: number): void {
   const existing = txn.read.kv.get(key);
@@ -55,22 +51,4 @@ function addTombstone(txn: Transaction, key: StoredName, tree: boolean, original
 function tombstoneOf(txn: Transaction, key: StoredName, tree: boolean, originalMs?: number): TombstoneRow {
   const changedMs = txn.timeOfChange(originalMs);
   return changedMs === undefined ? { key, index: txn.index, tree } : { key, index: txn.index, tree, changedMs };
-}
-
-/** Notes up to when the times of deletions are no longer known. */
-function forgetTimes(txn: Transaction, reaped: readonly TombstoneRow[]): void {
-  const newestMs = reaped.reduce((newest, { changedMs = 0 }) => Math.max(newest, changedMs), 0);
-  const since = txn.read.entries.get(CHANGE_TIMES.kind, CHANGE_TIMES.name);
-  if (since && newestMs > Number(since.value))
-    applyEntrySet(txn, { type: 'entry-set', ...CHANGE_TIMES, value: String(newestMs) });
-}
-
-export function applyTombstoneReap(txn: Transaction, { throughIndex, keepsIndexes }: TombstoneReapCommand): Outcome {
-  const old: TombstoneRow[] = [];
-  for (const row of txn.read.tombstones.rows()) if (row.index <= throughIndex) old.push(row);
-  for (const row of old) txn.remove('tombstones', row);
-  forgetTimes(txn, old);
-  const index = old.reduce((newest, row) => Math.max(newest, row.index), 0);
-  if (keepsIndexes && index > txn.read.indexes.get(REAPED_INDEX)) txn.put('indexes', { name: REAPED_INDEX, index });
-  return { kind: 'done', ok: true };
 }
