@@ -165,7 +165,7 @@ test('while a peer cannot be reached, its last answers stay valid', async () => 
 });
 
 test('a token has the WAN address of a server that has one', async () => {
-  const identity = async () => ({ authorities: [], serverName: '' });
+  const identity = async () => ({ authorities: ['a CA'], serverName: 'server.dc1.consul' });
   const harness = await startHarness({ datacenter: 'dc1', peering: { isEnabled: true, grpcPort: 8503, identity } });
   const ask = asking(harness);
   const [Address, port] = jsonOf<string[]>(await ask('GET /v1/status/peers'))[0].split(':');

@@ -78,14 +78,14 @@ test('without token replication, only known tokens are changed', () => {
 
 test('a root certificate of its own stays trusted, but no longer signs', () => {
   const [primary, secondary] = [new Datacenter(), new Datacenter()];
-  primary.put('connect-ca-root', 'new', { id: 'new', isActive: true });
+  primary.put('connect-ca-root', 'new', { id: 'new', clusterId: 'shared', isActive: true });
   secondary.put('connect-ca-root', 'old', { id: 'old', isActive: true });
   const changed = following(primary, secondary);
   expect(correct(primary, secondary, changed)).toBe(2);
   expect(correct(primary, secondary, changed)).toBe(0);
   const roots = secondary.tables.entries.ofKind('connect-ca-root').map(({ value }) => JSON.parse(value));
   expect(roots).toEqual([
-    { id: 'new', isActive: true },
+    { id: 'new', clusterId: 'shared', isActive: true },
     { id: 'old', isActive: false },
   ]);
 });
