@@ -3,6 +3,8 @@ import type { Command, ReadTables } from '@tribune/state-store';
 import { ANONYMOUS_ACCESSOR, ANONYMOUS_SECRET, BOOTSTRAP_SETTING } from '../kinds';
 import { bootstrapIndex } from './bootstrap-index';
 import { BUILTIN_POLICIES, MANAGEMENT_POLICY } from './builtin-policies';
+import { secretName } from './hash';
+import { INITIAL_DESCRIPTION, recordOf, usedSecrets } from './initial-secrets';
 import { policyEntry, tokenEntry, type ObjectEntry } from './entries';
 import type { Token } from './objects';
 
@@ -24,14 +26,16 @@ export function initialEntries(config: InitialConfig, tables: ReadTables): reado
   const CreateTime = formatTime(nowMs);
   const anonymous = { AccessorID: ANONYMOUS_ACCESSOR, SecretID: ANONYMOUS_SECRET, Description: 'Anonymous Token' };
   const tokens: Omit<Token, 'Hash'>[] = isSecondary ? [] : [{ ...anonymous, Local: false, CreateTime }];
-  if (managementSecret !== '')
-    tokens.push(managementToken(managementAccessor, managementSecret, 'Initial Management Token', CreateTime));
-  const missing = [
+  const used = usedSecrets(tables);
+  const isUnused = managementSecret !== '' && !used.includes(secretName(managementSecret));
+  if (isUnused) tokens.push(managementToken(managementAccessor, managementSecret, INITIAL_DESCRIPTION, CreateTime));
+  const objects = [
     ...BUILTIN_POLICIES.map((policy) => policyEntry(policy)),
     ...tokens.map((token) => tokenEntry(token)),
   ]
     .filter(({ kind, name }) => !tables.entries.get(kind, name))
     .map(creation);
+  const missing = [...objects, ...recordOf(isUnused ? [...used, secretName(managementSecret)] : used, tables)];
   if (isSecondary || tables.settings.get(BOOTSTRAP_SETTING)) return missing;
   // The record outlasts the tokens.
   const isBootstrapped = managementSecret !== '' || bootstrapIndex(tables) > 0;

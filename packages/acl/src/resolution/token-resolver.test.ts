@@ -1,4 +1,4 @@
-import { PRIMARY_STATUS } from '@tribune/model';
+import { INITIAL_MANAGEMENT_SETTING, PRIMARY_STATUS } from '@tribune/model';
 import { StateMachine, encodeCommand, type Command } from '@tribune/state-store';
 import { ANONYMOUS_ACCESSOR, ACL_KINDS } from '../kinds';
 import { policyEntry, roleEntry, tokenEntry } from '../objects/entries';
@@ -163,6 +163,26 @@ test('the first leader creates what always exists; a second one writes nothing',
   expect(() => scene.resolver.resolve(ACCESSOR)).toThrow(/^ACL not found$/);
   expect(initialEntries(config, scene.machine.view.tables)).toEqual([]);
 });
+
+test.each(['with', 'without'])(
+  'a deleted initial management token stays deleted, %s a record from its creation',
+  (how) => {
+    const scene = new Scene();
+    const lead = (managementSecret, wanted = (_command) => true) => {
+      const config = { managementSecret, managementAccessor: ACCESSOR, nowMs: scene.nowMs };
+      for (const command of initialEntries(config, scene.machine.view.tables).filter(wanted)) scene.apply(command);
+    };
+    lead(SECRET, ({ name }) => how === 'with' || name !== INITIAL_MANAGEMENT_SETTING);
+    lead('');
+    scene.apply({ type: 'entry-delete', kind: 'acl-token', name: secretName(SECRET) });
+    lead(SECRET);
+    expect(() => scene.resolver.resolve(SECRET)).toThrow('ACL not found');
+    lead('another secret');
+    lead(SECRET);
+    expect(scene.resolver.resolve('another secret').authorizer.isUnlimited).toBe(true);
+    expect(() => scene.resolver.resolve(SECRET)).toThrow('ACL not found');
+  },
+);
 
 test('a former secondary that had no tokens can be bootstrapped', () => {
   const scene = new Scene();
