@@ -17,6 +17,8 @@ export interface Operation<Response = unknown> {
   readonly tenant: Tenant;
   /** The request names its partition and its namespace, so that of its token does not matter. @default false */
   readonly namesTenant?: boolean;
+  /** @default false */
+  readonly namesNamespace?: boolean;
   /** Whether names are parsed with their tenants. If not, {@link tenant} is the default one, whatever the token. */
   readonly hasTenants: boolean;
   /** The decoded path of an HTTP request, and '' on other interfaces. */

@@ -18,7 +18,7 @@ import {
   type Wait,
 } from '@tribune/pipeline';
 import { announcesBody, inviteBody, type Query } from '@tribune/platform/http';
-import { badRequest } from '@tribune/platform/http-error';
+import { badRequest, serverError } from '@tribune/platform/http-error';
 import type { KeyLimits, Topic } from '@tribune/protocol';
 import {
   DEFAULT_TENANT,
@@ -199,10 +199,18 @@ export class Call implements Operation<Reply>, Demand {
     return !!partition && !!namespace;
   }
 
+  get namesNamespace(): boolean {
+    return !!namedTenant(this.reach, this.headers, this.query).namespace;
+  }
+
   /** Returns {@link tenant} for a request whose body can name a tenant, which takes precedence. */
   tenantWith(body: NamedTenant): Tenant {
     if (!this.hasTenants) return DEFAULT_TENANT;
     const { reach, headers, query } = this;
+    // No server will decide this request, and the token can belong to any namespace.
+    const isLocal = reach.answeredBy === 'agent' && reach.tenancy !== 'none';
+    if (isLocal && this.caller.isTenantUnknown && !body.namespace && !this.namesNamespace)
+      throw serverError('No server has told this agent the namespace of the token: name one with ?ns=, or try again');
     return chosenTenant([body, namedTenant(reach, headers, query)], () => this.caller.tenant, reach.hasAnyNamespace);
   }
 

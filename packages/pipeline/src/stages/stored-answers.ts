@@ -76,7 +76,10 @@ async function recall(asked: Recall): Promise<unknown> {
   const { query, question, stored } = asked;
   if (!(await stored.areNeeded(question))) return serve(asked);
   const found = stored.recall(question);
-  if (found && found.ageMs <= query.storedAgeMsMax) return respond(asked, found);
+  const { caller, namesNamespace } = asked.read.operation;
+  // The answer of the namespace `default` could be that of another team's service.
+  const isGuessed = caller.isTenantUnknown && !namesNamespace;
+  if (found && !isGuessed && found.ageMs <= query.storedAgeMsMax) return respond(asked, found);
   if (!found) return TO_SERVER;
   throw noServer();
 }

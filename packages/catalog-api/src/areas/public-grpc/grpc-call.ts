@@ -77,6 +77,10 @@ export class GrpcCall implements Operation {
     return !!named?.partition && !!named.namespace;
   }
 
+  get namesNamespace(): boolean {
+    return !!this.decoded.named?.namespace;
+  }
+
   /** Only watches of other datacenters are shared, and their keys have what they watch as the variant. */
   get subject(): string {
     return this.datacenter;

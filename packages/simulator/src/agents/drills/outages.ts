@@ -186,6 +186,8 @@ export const deniedAnswers: Drill = {
     await restartWith(cluster, agent, { acl: { ...acl, down_policy: 'allow' } });
     await cluster.timeline.sleep(1_500);
     await expectHttp(cluster, agent, secretOf(99), `${path}&ns=${NAMESPACE}`, server.address);
+    await expectHttp(cluster, agent, secretOf(99), `/agent/services?ns=${NAMESPACE}`, 200);
+    for (const guessed of [path, '/agent/services']) await expectHttp(cluster, agent, secretOf(99), guessed, 500);
   },
 };
 
