@@ -131,6 +131,17 @@ export {
   DEFAULT_VIRTUAL_NETWORK,
   VIRTUAL_ADDRESS_TAG,
 } from './virtual-address';
+export {
+  ACL_MODE_LEVEL,
+  ACL_MODES,
+  aclModeNamed,
+  aclModeOf,
+  isWeakerMode,
+  storedAclModeIn,
+  StrongerAclMode,
+  type AclMode,
+  type StoredAclMode,
+} from './acl-mode';
 export { CLUSTER_ID, CLUSTER_ID_FILE, CLUSTER_TAG, clusterIdIn, foundingIdOf } from './cluster-id';
 export { KEYRING_FILES } from './keyring-files';
 export { SAVED_SNAPSHOT } from './saved-snapshot';

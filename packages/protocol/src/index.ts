@@ -216,6 +216,7 @@ export {
   type KeyLimits,
 } from './client/key-limits';
 export { connectState, type StateClient } from './client/state-client';
+export { enforcedAclMode } from './client/enforced-acl-mode';
 export { statsOfServer } from './client/server-stats';
 export { connectMembership, type MembershipClient } from './client/membership-client';
 export { AgentService } from './grpc/agent-service';

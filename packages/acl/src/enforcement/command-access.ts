@@ -1,5 +1,5 @@
 import { quoteGo } from '@tribune/http-api';
-import { FEATURE_GATE_SETTING, PREPARED_QUERY, SAVED_SNAPSHOT, WRITE_FREEZE } from '@tribune/model';
+import { ACL_MODE_SETTING, FEATURE_GATE_SETTING, PREPARED_QUERY, SAVED_SNAPSHOT, WRITE_FREEZE } from '@tribune/model';
 import {
   changesNode,
   isReadOnlyTxn,
@@ -112,6 +112,7 @@ function enforceCommand(
     case 'setting':
       // Whoever may save a snapshot may say that he did.
       if (command.name === SAVED_SNAPSHOT) return enforce(grant, toWrite.acl());
+      if (command.name === ACL_MODE_SETTING) return enforce(grant, toWrite.acl());
       if (!OPERATOR_SETTINGS.has(command.name)) throw forbidden();
       return enforce(grant, toWrite.operator());
     case 'entry-delete':

@@ -4,7 +4,8 @@ export const securityTopics: readonly Topic[] = [
   {
     title: 'ACLs',
     meanings: {
-      'acl.enabled': 'Enables [access control](../concepts/acls.md). Set it on all agents.',
+      'acl.enabled':
+        'Enables [access control](../concepts/acls.md). Set it on all agents. A server enforces at least the [ACL mode](../guides/access-control.md#the-acl-mode) of its cluster.',
       'acl.default_policy': '`allow` or `deny` for requests that no rule matches.',
       'acl.down_policy':
         'What a client agent does with a token while no server responds: `extend-cache` and `async-cache` use its last known permissions, `allow` and `deny` decide for all. It also applies to a [secondary without its primary](../guides/datacenters.md#revocation).',
@@ -20,7 +21,7 @@ export const securityTopics: readonly Topic[] = [
       'acl.enable_token_replication':
         'Replicates all global tokens into this secondary datacenter, and allows local tokens there.',
       'acl.tokens.initial_management':
-        'The secret of a management token that the servers create, instead of `tribune acl bootstrap`.',
+        'The secret of a management token that the servers create, instead of `tribune acl bootstrap`. They do that once for each secret, so a deleted token stays deleted.',
       'acl.tokens.agent': "The token for the agent's own writes, such as registering its node.",
       'acl.tokens.default': 'The token for requests that have none; by default the anonymous token.',
       'acl.tokens.dns': 'The token for DNS queries. It must read services and nodes.',

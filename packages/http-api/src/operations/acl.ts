@@ -12,7 +12,7 @@ import {
   templateVariables,
   tokenRecord,
 } from '../records/acl';
-import { authorizationRequests, bootstrapRequest } from '../requests/acl';
+import { aclModeRequest, authorizationRequests, bootstrapRequest } from '../requests/acl';
 
 const token = tokenRecord.printedSchema();
 /** With `?last-use` or `?unused-for`. */
@@ -53,6 +53,11 @@ const template = schema.titled(
   }),
 );
 
+const mode = schema.extended(
+  schema.object({ Mode: schema.described('`disabled`, `allow` or `deny`; empty until one is stored', schema.string) }),
+  { WeakenedFrom: schema.described('The former mode, while all servers still enforce it', schema.string) },
+);
+
 const one = <T>(summary: string, of: JsonSchema<T>) =>
   ({ summary, needs: ['acl:read'], query: READ, answer: json(of) }) as const;
 const deletion = (summary: string) => ({ summary, needs: ['acl:write'], answer: json(schema.boolean) }) as const;
@@ -71,6 +76,20 @@ export const acl = operations(COMMON, {
     summary: 'Creates the bootstrap token, which may do everything. It needs no token, and works once',
     body: json(bootstrapRequest.schema()),
     answer: json(firstTokenRecord.printedSchema()),
+  },
+  'GET /v1/acl/mode': {
+    summary: 'The ACL mode that the cluster has stored, and that every server enforces',
+    tenancy: 'none',
+    needs: ['acl:read'],
+    query: READ,
+    answer: json(mode),
+  },
+  'PUT /v1/acl/mode': {
+    summary: 'Weakens the ACL mode, so that servers can be restarted with a weaker configuration',
+    tenancy: 'none',
+    needs: ['acl:write'],
+    body: json(aclModeRequest.schema()),
+    answer: json(mode),
   },
   'GET /v1/acl/replication': {
     acceptsDefaultTenant: true,

@@ -7,6 +7,8 @@ export const bootstrapRequest = record(
   { goName: 'api.BootstrapRequest' },
 );
 
+export const aclModeRequest = record('AclModeRequest', { Mode: text });
+
 /** `Segment` is the name of what is asked about, such as a key. */
 export const authorizationRequests = list(
   record('ACLAuthorizationRequest', { Resource: text, Segment: text, Access: text, ...owner }),

@@ -1,5 +1,7 @@
 import { loadConfig, parseFlags, type AgentConfig, type Flags } from '@tribune/config';
+import type { AclMode } from '@tribune/model';
 import { every, foregroundClock, systemClock, systemRandom } from '@tribune/platform';
+import { withAclMode } from '../access/cluster-acl-mode';
 import { withPeeringPort } from '../host/peering-port';
 import { reportFailedStart } from './failed-start';
 import type { ReceivedConfig } from '../options/received-config';
@@ -29,11 +31,14 @@ export async function runAgent(argv: readonly string[], startedUp: StartedUp = (
     const received = config.autoConfig.isEnabled ? await fromServers(config) : undefined;
     const complete = received ? loadConfig(flags, undefined, received.settings) : config;
     let former: FormerRun | undefined;
+    let aclMode: AclMode | undefined;
     for (let onStart = startedUp; ;) {
-      const run = new Run(flags, { ...complete, warnings: [...complete.warnings, ...exposures] }, received, former);
+      const configured = { ...complete, warnings: [...complete.warnings, ...exposures] };
+      const run = new Run(flags, withAclMode(configured, aclMode), received, former);
       const code = await run.untilStopped(sockets, onStart);
       if (run.hasStarted) onStart = () => undefined;
       former = run.asFormer;
+      aclMode = run.aclMode ?? aclMode;
       if (run.isOutdated) continue;
       if (run.serverWithoutTenancy === undefined) return code;
       const next = runInDefault(flags, complete.partition, run.serverWithoutTenancy, received);

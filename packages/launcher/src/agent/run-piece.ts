@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { StrongerAclMode } from '@tribune/model';
 import {
   boundSockets,
   createLogger,
@@ -130,7 +131,8 @@ class PieceRun {
         onJoined: () => channel.tell('joined'),
         onLeft: () => channel.tell('left'),
         onJoinFailed: ({ message }) => channel.tell('gaveUp', message),
-        onFatal: (reason) => this.fail(reason),
+        onFatal: (reason) =>
+          reason instanceof StrongerAclMode ? channel.tell('enforce', reason.mode) : this.fail(reason),
       },
       composeAgent,
     );

@@ -1,5 +1,6 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { loadConfig, takenOver, type AgentConfig, type Flags } from '@tribune/config';
+import { StrongerAclMode, type AclMode } from '@tribune/model';
 import {
   AdminServer,
   eventLoopLag,
@@ -66,6 +67,8 @@ export class Run {
   hasTimedOut = false;
   /** Defined if the run has ended because this server knows no partitions. */
   serverWithoutTenancy: string | undefined;
+  /** Defined if the run has ended because the cluster has this stronger ACL mode. */
+  aclMode: AclMode | undefined;
   private readonly log: NodeJS.WritableStream;
   private readonly logger: LogSource;
   private readonly ended: Promise<number>;
@@ -74,6 +77,7 @@ export class Run {
   private attachment: AttachmentModule.Attachment | undefined;
   private mustRestart = false;
   private latest: AgentConfig | undefined;
+  private starting: Promise<unknown> = Promise.resolve();
   private end!: (code: number) => void;
 
   constructor(
@@ -210,6 +214,7 @@ export class Run {
       const start = config.autoEncrypt.tls
         ? awaitServers(agent.start(), process.env, systemClock, logger)
         : agent.start();
+      this.starting = start.catch(() => undefined);
       // A signal ends the start, too.
       if (await Promise.race([start.then(() => true), this.ended.then(() => false)])) {
         this.hasStarted = true;
@@ -220,6 +225,7 @@ export class Run {
       }
       return await this.ended;
     } catch (error) {
+      if (this.aclMode) return await this.ended;
       // The reason is reported first, because a stop that hangs ends the process.
       reportFailedStart(this.flags, error);
       this.serverWithoutTenancy = undefined;
@@ -299,6 +305,11 @@ export class Run {
   }
 
   private fail(reason: Error): void {
+    if (reason instanceof StrongerAclMode) {
+      this.aclMode = reason.mode;
+      // A component that is stopped while it starts can keep its files and ports.
+      return void this.starting.then(() => this.startAgain(reason.message));
+    }
     if (reason instanceof TenancyOffError && !this.isSignalled) this.serverWithoutTenancy = reason.detail.server;
     else this.logger.error('the agent cannot continue', { reason: messageOf(reason) });
     this.end(1);

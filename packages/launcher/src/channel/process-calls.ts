@@ -1,5 +1,6 @@
 import type { Spent } from '@tribune/client-limits';
 import type { AgentConfig } from '@tribune/config';
+import type { AclMode } from '@tribune/model';
 import type { BoundSocket, Interval, LogLevel, LogRecord, MetricReading, Readiness } from '@tribune/platform';
 import type { ReceivedConfig } from '../options/received-config';
 import type { AgentIdentity } from '../options/identity';
@@ -35,6 +36,8 @@ export interface HeadCalls {
   joined(): void;
   left(): void;
   gaveUp(reason: string): void;
+  /** All programs must start again with this mode. */
+  enforce(mode: AclMode): void;
 
   /** Metrics of all processes. */
   readings(names?: readonly string[]): Promise<readonly MetricReading[]>;

@@ -20,6 +20,7 @@ export function raftOptionsOf(config: AgentConfig, { nodeId, dataPath }: AgentId
     dataDir: join(dataPath, 'raft'),
     identityDir: dataPath,
     bootstrap: config.bootstrap || config.isDev,
+    isTemporary: config.isDev,
     bootstrapExpect: config.bootstrapExpect,
     raftMultiplier: config.keys.performance.raft_multiplier,
     raft: {

@@ -20,12 +20,14 @@ import {
   unavailable,
   type PublicClient,
 } from '@tribune/protocol';
+import { aclModeOf } from '@tribune/model';
 import { Metrics, splice, type Security } from '@tribune/platform';
 import { needsNode } from '@tribune/platform/http-error';
 import { createReplica, TokenUseReport } from '@tribune/replica';
 import { holdBack } from '@tribune/state-store';
 import { type Tenant } from '@tribune/tenancy';
 import type { CompositionInput } from '../composition/composition';
+import { ServerAclMode } from '../access/cluster-acl-mode';
 import { heldAccess } from '../access/held-access';
 import type * as TokenFinderModule from '../access/token-finder';
 import { InlineComponent } from '../components/component';
@@ -81,7 +83,8 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const journal = connectJournal(toServer);
   const authority = connectAuthority(toServer);
   const topics = copy === 'all' ? 'all' : 'on-demand';
-  const feed = { feed: (signal: AbortSignal) => state.feed(signal, token) };
+  const serverMode = new ServerAclMode(aclModeOf(config.accessControl), client, input.onFatal);
+  const feed = { feed: (signal: AbortSignal) => serverMode.guarding(state.feed(signal, token)) };
   const isRead = here.includes('catalog-api') || here.includes('health-runner');
   // The metrics of a copy that nobody starts would say that it has lost its servers.
   const view = createReplica({ topics }, { ...ports, state: feed, ...(!isRead && { metrics: new Metrics() }) });
@@ -115,6 +118,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
     'replica',
     () => ({
       async start() {
+        await serverMode.beforeStart(ports.clock);
         await view.start();
         await uses.start();
         untrust = trustIssued(config, view, input.security);

@@ -3,6 +3,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClientLimits, Spent } from '@tribune/client-limits';
 import { planOf, type AgentConfig, type Invocation, type PieceName } from '@tribune/config';
+import { StrongerAclMode } from '@tribune/model';
 import {
   copyDescriptor,
   inheritedSockets,
@@ -186,6 +187,7 @@ export class Family implements PieceProcesses {
       joined: hooks.onJoined,
       left: hooks.onLeft,
       gaveUp: (reason) => hooks.onFatal(new Error(reason)),
+      enforce: (mode) => hooks.onFatal(new StrongerAclMode(mode)),
       readings: (names) => ports.metrics.read(names),
       interval: () => this.telemetry!.interval(),
       telemetry: () => this.telemetry!.expose(),

@@ -35,7 +35,7 @@ import type {
   WriteLatency,
 } from './outcomes';
 import type { Answer, CountOutcomes } from './pending-proposals';
-import type { PeerGate } from './peer-gate';
+import type { PeerGate, SenderFacts } from './peer-gate';
 import { ProposalIntake } from './proposal-intake';
 import { recover, refuseInvalidTerm, type RecoveredState } from './recovery';
 import { Replay } from './replay';
@@ -181,7 +181,7 @@ export class RaftNode implements Startable {
     const raft = new Raft(raftConfigOf(this.options), { ...state, isRestoring: true }, random);
     this.loop.begin(raft, this.workers());
     transport.attach({
-      message: (message, cluster) => this.receive(message, cluster),
+      message: (message, sender = {}) => this.receive(message, sender),
       peerClosed: (id) => this.ticker.inTime(() => this.input((raft) => raft.peerClosed(id))),
       snapshotProgress: (header) => this.snapshots.intake.progress(header),
       snapshot: (header, chunks) => this.receiveSnapshot(header, chunks),
@@ -399,19 +399,19 @@ export class RaftNode implements Startable {
 
   /** The gate is asked before the first chunk, because the next start would load a snapshot that has reached the disk. */
   private async receiveSnapshot(header: SnapshotHeader, chunks: AsyncIterable<Uint8Array>): Promise<void> {
-    const { from, term, cluster } = header;
+    const { from, term } = header;
     if (
       this.raft &&
-      this.collaborators.gate?.admits({ type: 'installSnapshot', from, term }, cluster, this.raft) === false
+      this.collaborators.gate?.admits({ type: 'installSnapshot', from, term }, header, this.raft) === false
     )
       throw new Error(`${from} is not known to be of this cluster`);
-    this.receive(await this.snapshotWork.receive(header, chunks), cluster);
+    this.receive(await this.snapshotWork.receive(header, chunks), header);
   }
 
-  private receive(message: Message, cluster: string | undefined): void {
+  private receive(message: Message, sender: SenderFacts): void {
     this.ticker.inTime(() =>
       this.input((raft) => {
-        if (this.collaborators.gate?.admits(message, cluster, raft) === false) return;
+        if (this.collaborators.gate?.admits(message, sender, raft) === false) return;
         raft.step(message);
         if (message.from !== raft.leaderId) return;
         this.leaderHeardMs = this.collaborators.clock.monotonicMs();

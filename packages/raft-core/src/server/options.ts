@@ -70,6 +70,8 @@ export interface RaftServerOptions {
   readonly virtualNetwork?: string;
   /** @default disabled: tokens are ignored, and everyone may do everything */
   readonly accessControl?: AccessControlOptions;
+  /** Its data ends with it, as that of a development agent does. @default false */
+  readonly isTemporary?: boolean;
   /** Configuration entries for a new datacenter. */
   readonly seedEntries?: readonly SeedEntry[];
   /** Limits for requests of clients, over all of them. @default none */

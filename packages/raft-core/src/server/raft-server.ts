@@ -26,6 +26,7 @@ import type { NodeStatus } from '../node/outcomes';
 import { GrpcPeerTransport } from '../transport/grpc-peer-transport';
 import { hashesAnswer } from '../leader-duties/audit-state';
 import type { CertificateAuthority, ServerAuthority } from '@tribune/authority';
+import { storedAclMode } from './acl-mode/server-modes';
 import { AwaitedServers } from './awaited-servers';
 import { CatchUp } from './catch-up';
 import { handleDivergence } from './divergence';
@@ -293,7 +294,7 @@ class Server implements RaftServer {
       { id: options.id, security: collaborators.security },
       {
         addressBook: (id) => this.addressOf(id),
-        cluster: () => this.identity?.id,
+        facts: () => ({ cluster: this.identity?.id, aclMode: storedAclMode(this.view.tables)?.Mode }),
         clock: collaborators.clock,
         logger: collaborators.logger.child('transport'),
       },
@@ -352,6 +353,8 @@ class Server implements RaftServer {
     void this.changes.start();
     const core = new ServerCore(parts);
     await core.start();
+    // A separate gossip has its own files.
+    if (this.access.isEnabled) this.tags.change('that this server has ACLs', (tags) => ({ ...tags, acls: '1' }));
     // Requests are accepted from now on: before, there is no state to answer from.
     this.core = core;
     this.serving = true;

@@ -12,6 +12,7 @@ import {
   type LocalAccessControl,
   type Requirement,
 } from '@tribune/acl';
+import { aclModeOf, type AclMode } from '@tribune/model';
 import { isSameSecret } from '@tribune/platform';
 import type { TokenDirectory } from '@tribune/client-limits';
 import { permissionDenied, RpcError, type ProposeResult } from '@tribune/protocol';
@@ -34,6 +35,10 @@ export class RequestAccess {
 
   get isEnabled(): boolean {
     return this.control.isEnabled;
+  }
+
+  get mode(): AclMode {
+    return aclModeOf(this.control);
   }
 
   get tokens(): TokenDirectory {

@@ -13,6 +13,8 @@ import { FileSnapshotStore } from '../storage/file-snapshot-store';
 import { headFileIn } from '../storage/head-file';
 import { LevelLogStore } from '../storage/level-log-store';
 import { AuditCollector } from '../leader-duties/audit-state';
+import { AclModeGate } from './acl-mode/acl-mode-gate';
+import { aclModeIn, askingForMode } from './acl-mode/server-modes';
 import { Admission } from './admission/admission';
 import { FairShare } from './admission/fair-share';
 import { MemoryGuard } from './admission/memory-guard';
@@ -49,6 +51,7 @@ export class ServerCore {
   readonly proposer: Proposer;
   readonly fence: ReadFence;
   readonly foreign: ForeignServers;
+  private readonly aclMode: AclModeGate;
   private readonly duties: ServerDuties;
   private readonly keyRules: KeyRulesCheck;
   private readonly bootstrap: ExpectBootstrap;
@@ -68,9 +71,16 @@ export class ServerCore {
       clock,
       logger: logger.child('raft'),
     });
+    this.aclMode = new AclModeGate(
+      { id: options.id, mode: aclModeIn(options) },
+      {
+        ...{ view: replicated.machine.view, members, ask: askingForMode(collaborators) },
+        stop: (reason) => collaborators.onFatal?.(reason),
+      },
+    );
     const node = (this.node = raftNode(
       parts,
-      new MessageGate(parts.identity, this.foreign, (id) => members.isRefused(id)),
+      new MessageGate(parts.identity, this.foreign, (id) => members.isRefused(id), this.aclMode),
     ));
     this.keyRules = new KeyRulesCheck(replicated.machine.view, parts.access);
     const addressOf = (id: string): string | undefined => members.serverById(id)?.rpcAddress;
@@ -92,7 +102,7 @@ export class ServerCore {
       changeMembership: (changes: readonly MembershipChange[]) => node.changeMembership(changes),
       transferLeadership: (to: string) => router.duringTransfer(() => node.transferLeadership(to)),
     };
-    this.duties = serverDuties(parts, control, this.proposer, level, this.keyRules.approvals);
+    this.duties = serverDuties(parts, control, this.proposer, level, this.keyRules.approvals, this.aclMode);
     this.bootstrap = expectBootstrap(parts, node);
     replicated.audit.onHashed = (hashes, elapsedMs) => void this.collectHashes(hashes, elapsedMs);
   }
@@ -154,6 +164,7 @@ export class ServerCore {
     await parts.identity.load();
     await node.start();
     this.foreign.start();
+    await this.checkAclMode();
     const { hasConfiguration, term } = node.status();
     // With a term but no configuration it was part of a cluster before, and waits for its leader.
     if (hasConfiguration || term > 0) return;
@@ -187,6 +198,16 @@ export class ServerCore {
     await this.keyRules.stop();
     await this.node.stop();
     await this.parts.identity.saved();
+  }
+
+  private async checkAclMode(): Promise<void> {
+    try {
+      await this.aclMode.checkFormerState(this.node.status().peers.filter(({ suffrage }) => suffrage === 'voter'));
+    } catch (error) {
+      await this.retire();
+      await this.stop();
+      throw error;
+    }
   }
 
   private admissionAt(level: ClusterLevel): Admission {

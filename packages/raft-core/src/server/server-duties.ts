@@ -26,6 +26,7 @@ import { DeleteTenants } from '../leader-duties/delete-tenants';
 import { DropStalledRestore } from '../leader-duties/drop-stalled-restore';
 import { LeadWithoutGossip } from '../leader-duties/lead-without-gossip';
 import { WhileCurrent } from '../leader-duties/while-current';
+import { KeepAclMode } from '../leader-duties/keep-acl-mode';
 import { KeepClusterId } from '../leader-duties/keep-cluster-id';
 import { KeepVirtualNetwork } from '../leader-duties/keep-virtual-network';
 import { LeaderDuties, type DutyCollaborators, type DutyProposal } from '../leader-duties/duty';
@@ -44,6 +45,8 @@ import { SeedEntries } from '../leader-duties/seed-entries';
 import { SeedSetting } from '../leader-duties/seed-setting';
 import { ServerHealthRecord } from '../leader-duties/server-health';
 import { ServerVotes } from '../leader-duties/server-votes';
+import type { AclModeGate } from './acl-mode/acl-mode-gate';
+import { aclModeIn, askingForMode } from './acl-mode/server-modes';
 import type { ClusterLevel } from './cluster-level';
 import type { Approvals } from './key-rules/approvals';
 import type { ServerParts } from './options';
@@ -66,6 +69,7 @@ export function serverDuties(
   proposer: Proposer,
   level: ClusterLevel,
   approvals: Approvals,
+  aclMode: Pick<AclModeGate, 'meet'>,
 ): ServerDuties {
   const duty: DutyCollaborators = {
     view: replicated.machine.view,
@@ -99,9 +103,20 @@ export function serverDuties(
     ...(configuration ? [{ ...AUTHORITY_CONFIGURATION, value: JSON.stringify(configuration) }] : []),
   ];
   const seeds = new SeedEntries(() => [...ownEntries, ...(isSecondary ? [] : (inForce().seedEntries ?? []))], duty);
+  const otherAddresses = (): readonly string[] =>
+    node
+      .status()
+      .peers.filter(({ id }) => id !== options.id)
+      .map(({ id, address }) => members.serverById(id, address)?.rpcAddress ?? address);
   const duties = [
     new RaiseLevel(level, duty),
     new KeepClusterId(identity, collaborators.random, duty),
+    new KeepAclMode(aclModeIn(options), {
+      ...{ ...duty, level },
+      otherModes: () => Promise.all(otherAddresses().map(askingForMode(collaborators))),
+      // It would lose its state by starting again.
+      meet: (mode) => options.isTemporary || aclMode.meet(mode),
+    }),
     ...(options.enablesTenancy && !isSecondary ? [new SeedEntries(() => [{ ...TENANCY, value: '{}' }], duty)] : []),
     new KeepVirtualNetwork(options.virtualNetwork ?? DEFAULT_VIRTUAL_NETWORK, duty),
     seeds,

@@ -250,7 +250,7 @@ export class StateBinding implements StateApi {
 
   async stats(): Promise<Readonly<Record<string, Readonly<Record<string, string>>>>> {
     const { node, access, datacenters } = this.parts;
-    const facts = { hasAccessControl: access.isEnabled, datacenters: await datacenters(), latency: node.latency() };
+    const facts = { aclMode: access.mode, datacenters: await datacenters(), latency: node.latency() };
     return serverStats(node.status(), facts);
   }
 

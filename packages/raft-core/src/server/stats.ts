@@ -1,5 +1,5 @@
 import { formatGoDuration } from '@tribune/http-api';
-import type { Member } from '@tribune/model';
+import type { AclMode, Member } from '@tribune/model';
 import type { NodeStatus, WriteLatency } from '../node/outcomes';
 
 const STATES = { follower: 'Follower', preCandidate: 'Candidate', candidate: 'Candidate', leader: 'Leader' } as const;
@@ -11,15 +11,15 @@ export function countDatacenters(own: string, wan: readonly Pick<Member, 'status
 }
 
 export interface ServerFacts {
-  readonly hasAccessControl: boolean;
+  readonly aclMode: AclMode;
   readonly datacenters: number;
   readonly latency: WriteLatency;
 }
 
-/** The groups `raft` and `consul` of `consul info`, `disk` and `latency`. Protocol versions are those of Consul. */
+/** The groups `raft` and `consul` of `consul info`, `acl`, `disk` and `latency`. Protocol versions are those of Consul. */
 export function serverStats(
   status: NodeStatus,
-  { hasAccessControl, datacenters, latency }: ServerFacts,
+  { aclMode, datacenters, latency }: ServerFacts,
 ): Readonly<Record<string, Readonly<Record<string, string>>>> {
   const { role, peers, lastContactMs, disk } = status;
   const servers = peers.map(
@@ -28,8 +28,9 @@ export function serverStats(
   );
   const others = peers.filter(({ id, suffrage }) => suffrage === 'voter' && id !== status.id).length;
   return {
+    acl: { mode: aclMode },
     consul: {
-      acl: hasAccessControl ? 'enabled' : 'disabled',
+      acl: aclMode === 'disabled' ? 'disabled' : 'enabled',
       bootstrap: String(peers.length === 1),
       known_datacenters: String(datacenters),
       leader: String(role === 'leader'),

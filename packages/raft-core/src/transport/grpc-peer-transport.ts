@@ -11,7 +11,8 @@ import {
 } from '@tribune/protocol';
 import type { Message, ServerId } from '../core/message';
 import { CommitNotices } from './commit-notices';
-import { messageFromWire } from './message-wire';
+import type { SenderFacts } from '../node/peer-gate';
+import { factsFromWire, messageFromWire } from './message-wire';
 import { Outage } from './outage';
 import { PeerIdentity } from './peer-identity';
 import { PACKED_METADATA, PeerLane, type Connection, type Lane } from './peer-lane';
@@ -42,8 +43,8 @@ export interface GrpcPeerTransportOptions {
 
 export interface GrpcPeerTransportCollaborators {
   readonly addressBook: AddressBook;
-  /** Returns the cluster ID that messages and snapshots carry. @default none */
-  readonly cluster?: () => string | undefined;
+  /** Returns what messages and snapshots say about this server. @default nothing */
+  readonly facts?: () => SenderFacts;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -136,7 +137,7 @@ export class GrpcPeerTransport implements PeerTransport {
   }
 
   async sendSnapshot(given: SnapshotHeader, chunks: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<void> {
-    const header = { ...given, cluster: this.collaborators.cluster?.() };
+    const header = { ...given, ...this.collaborators.facts?.() };
     const client = this.connect(header.to)?.client;
     if (!client) throw new Error(`the address of ${header.to} is not known`);
     try {
@@ -206,7 +207,7 @@ export class GrpcPeerTransport implements PeerTransport {
     const message = this.decode(from, wire, stream);
     if (!message) return;
     this.peers.get(from)?.outage.heard();
-    this.receiver?.message(message, wire.cluster || undefined);
+    this.receiver?.message(message, factsFromWire(wire));
   }
 
   /** An invalid message ends the call with a status, so that the sender opens a new one. */
@@ -284,8 +285,8 @@ export class GrpcPeerTransport implements PeerTransport {
     const { controlQueueMax = 4096, bulkQueueMax = 256, retryMs = 50 } = this.options;
     const metadata = this.identity.metadataFor(id);
     metadata.set('raft-lane', lane);
-    const { cluster = () => undefined } = this.collaborators;
-    const settings = { metadata, queueMax: lane === 'control' ? controlQueueMax : bulkQueueMax, retryMs, cluster };
+    const { facts = () => ({}) } = this.collaborators;
+    const settings = { metadata, queueMax: lane === 'control' ? controlQueueMax : bulkQueueMax, retryMs, facts };
     return new PeerLane(
       settings,
       this.collaborators.clock,

@@ -1,6 +1,8 @@
 /** Converts messages to `raft.v1` and back. Decoding validates every field and throws on invalid messages. */
+import { aclModeNamed } from '@tribune/model';
 import type { RaftProto, Received, Sent } from '@tribune/protocol';
 import type { Append, Entry, EntryKind, LogPosition, Message } from '../core/message';
+import type { SenderFacts } from '../node/peer-gate';
 import { packEntries, unpackEntries } from './packed-entries';
 import { integer, invalid, logIndex, term as termOf } from './wire-fields';
 
@@ -16,23 +18,23 @@ export type EntriesForm = 'packed' | 'messages';
 export function messageToWire(
   message: Message,
   form: EntriesForm = 'messages',
-  cluster = '',
+  { cluster = '', aclMode }: SenderFacts = {},
 ): Sent<RaftProto['PeerMessage']> {
   const { from, to, term } = message;
   switch (message.type) {
     case 'voteRequest':
-      return { from, to, term, cluster, voteRequest: message };
+      return { from, to, term, cluster, aclMode, voteRequest: message };
     case 'voteResponse':
-      return { from, to, term, cluster, voteResponse: message };
+      return { from, to, term, cluster, aclMode, voteResponse: message };
     case 'append': {
       const { previous, commitIndex, isNotice } = message;
       const { entries, packed } = entriesToWire(message.entries, form);
-      return { from, to, term, cluster, append: { previous, commitIndex, isNotice, entries, packed } };
+      return { from, to, term, cluster, aclMode, append: { previous, commitIndex, isNotice, entries, packed } };
     }
     case 'appendAccepted':
-      return { from, to, term, cluster, appendAccepted: message };
+      return { from, to, term, cluster, aclMode, appendAccepted: message };
     case 'appendRejected':
-      return { from, to, term, cluster, appendRejected: message };
+      return { from, to, term, cluster, aclMode, appendRejected: message };
     case 'heartbeat': {
       const {
         commitIndex,
@@ -44,18 +46,25 @@ export function messageToWire(
         isStalled,
       } = message;
       const heartbeat = { commitIndex, leaderCommitIndex, readToken, recovery, restTicks, answersReads, isStalled };
-      return { from, to, term, cluster, heartbeat };
+      return { from, to, term, cluster, aclMode, heartbeat };
     }
     case 'heartbeatResponse': {
       const { readToken, recoveryId, canQuiesce, isWriting } = message;
-      return { from, to, term, cluster, heartbeatResponse: { readToken, recoveryId, canRest: canQuiesce, isWriting } };
+      return {
+        from,
+        to,
+        term,
+        cluster,
+        aclMode,
+        heartbeatResponse: { readToken, recoveryId, canRest: canQuiesce, isWriting },
+      };
     }
     case 'readRequest':
-      return { from, to, term, cluster, readRequest: message };
+      return { from, to, term, cluster, aclMode, readRequest: message };
     case 'readAnswer':
-      return { from, to, term, cluster, readAnswer: message };
+      return { from, to, term, cluster, aclMode, readAnswer: message };
     case 'timeoutNow':
-      return { from, to, term, cluster, timeoutNow: {} };
+      return { from, to, term, cluster, aclMode, timeoutNow: {} };
     case 'installSnapshot':
       throw invalid('body', 'snapshots are sent on a separate stream');
   }
@@ -177,3 +186,8 @@ function entryFromWire({ term, kind, data }: Received<RaftProto['Entry']>, index
   if (!known) throw invalid('entries.kind', `${kind} is unknown`);
   return { index, term: termOf(term, 'entries.term'), kind: known, data };
 }
+
+export const factsFromWire = (wire: { readonly cluster: string; readonly aclMode: string }): SenderFacts => ({
+  cluster: wire.cluster || undefined,
+  aclMode: aclModeNamed(wire.aclMode),
+});

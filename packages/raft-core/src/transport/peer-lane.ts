@@ -2,6 +2,7 @@ import { Metadata, type Client, type ClientDuplexStream } from '@grpc/grpc-js';
 import type { Clock } from '@tribune/platform';
 import { callDirectly, type RaftProto, type Received, type Sent } from '@tribune/protocol';
 import type { Message } from '../core/message';
+import type { SenderFacts } from '../node/peer-gate';
 import { messageToWire } from './message-wire';
 
 export type Lane = 'control' | 'bulk';
@@ -17,8 +18,8 @@ export interface LaneSettings {
   /** Messages that were written and not yet sent; above it new ones are dropped. */
   readonly queueMax: number;
   readonly retryMs: number;
-  /** Returns the cluster ID that each message carries. */
-  readonly cluster: () => string | undefined;
+  /** Returns what each message says about this server. */
+  readonly facts: () => SenderFacts;
 }
 
 type Exchange = ClientDuplexStream<Sent<RaftProto['PeerMessage']>, Received<RaftProto['PeerMessage']>>;
@@ -57,7 +58,7 @@ export class PeerLane {
     if (!this.isUp && detour?.isUp && this.clock.monotonicMs() >= this.detourFromMs) return detour.send(message);
     if (!stream || this.queued >= this.settings.queueMax) return false;
     this.queued++;
-    stream.write(messageToWire(message, this.takesPacked ? 'packed' : 'messages', this.settings.cluster()), () => {
+    stream.write(messageToWire(message, this.takesPacked ? 'packed' : 'messages', this.settings.facts()), () => {
       if (stream === this.stream) this.queued--;
     });
     return true;

@@ -1,15 +1,15 @@
 import type { Startable } from '@tribune/platform';
 import type { Message, ServerId, SnapshotMeta, Term } from '../core/message';
+import type { SenderFacts } from '../node/peer-gate';
 
 /** Announces a snapshot; the chunks follow. */
-export interface SnapshotHeader {
+/** The transport adds the facts about the sender. */
+export interface SnapshotHeader extends SenderFacts {
   readonly from: ServerId;
   readonly to: ServerId;
   readonly term: Term;
   readonly meta: SnapshotMeta;
   readonly bytes: number;
-  /** The sender's cluster ID, which the transport adds. */
-  readonly cluster?: string | undefined;
   /**
    * The part that the receiver already has ({@link PeerReceiver.snapshotProgress}) and does not get again. @default
    * nothing
@@ -27,8 +27,7 @@ export interface SnapshotProgress {
 
 /** Receives the messages of peers. */
 export interface PeerReceiver {
-  /** `cluster` is the cluster ID that the sender has named. */
-  message(message: Message, cluster?: string): void;
+  message(message: Message, sender?: SenderFacts): void;
   /** The connection with a peer closed: detects a killed process long before any timeout (R24). */
   peerClosed(id: ServerId): void;
   /** The received part of this snapshot; undefined when there is none. */

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import type { RaftProto, Received, Sent } from '@tribune/protocol';
 import type { Server } from '../core/message';
-import { positionFromWire } from './message-wire';
+import { factsFromWire, positionFromWire } from './message-wire';
 import type { SnapshotHeader, SnapshotProgress } from './peer-transport';
 import { integer, invalid, term as termOf } from './wire-fields';
 
@@ -14,6 +14,7 @@ export function headerToWire({
   bytes,
   skipped,
   cluster = '',
+  aclMode,
 }: SnapshotHeader): Sent<RaftProto['SnapshotHeader']> {
   const { index, configuration } = meta;
   const position = { index, term: meta.term };
@@ -28,12 +29,13 @@ export function headerToWire({
     skipped: skipped?.chunks ?? 0,
     needsAllVotes,
     cluster,
+    aclMode,
   };
 }
 
 export function headerFromWire(wire: Received<RaftProto['SnapshotHeader']> | null | undefined): SnapshotHeader {
   if (!wire) throw invalid('header', 'the first part must be the header');
-  const { from, to, term, position, voters, outgoing, learners, bytes, needsAllVotes, cluster } = wire;
+  const { from, to, term, position, voters, outgoing, learners, bytes, needsAllVotes } = wire;
   const configuration = { ...mutable({ voters, outgoing, learners }), ...(needsAllVotes && { needsAllVotes }) };
   return {
     from,
@@ -41,7 +43,7 @@ export function headerFromWire(wire: Received<RaftProto['SnapshotHeader']> | nul
     term: termOf(term, 'header.term'),
     meta: { ...positionFromWire(position, 'header.position'), configuration },
     bytes: integer(bytes, 'header.bytes'),
-    cluster: cluster || undefined,
+    ...factsFromWire(wire),
   };
 }
 

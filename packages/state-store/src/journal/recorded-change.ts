@@ -1,4 +1,4 @@
-import { FEATURE_GATE_SETTING, SAVED_SNAPSHOT, WRITE_FREEZE } from '@tribune/model';
+import { ACL_MODE_SETTING, FEATURE_GATE_SETTING, SAVED_SNAPSHOT, WRITE_FREEZE } from '@tribune/model';
 import { unscoped } from '@tribune/tenancy';
 import { sameRow } from '../commands/same-row';
 import type { Delta, EntryRow } from '../view/delta';
@@ -12,6 +12,7 @@ const SECRET = /(?:secret|secretid|token|password|privatekey|pemkey|jwt)$/i;
 const TOKEN = 'acl-token';
 /** The other settings are notes of the servers, and the secret of their token. */
 const OPERATOR_SETTINGS: ReadonlySet<string> = new Set([
+  ACL_MODE_SETTING,
   'autopilot',
   FEATURE_GATE_SETTING,
   SAVED_SNAPSHOT,

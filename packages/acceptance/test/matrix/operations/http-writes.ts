@@ -227,6 +227,7 @@ const access: Samples = {
     status: 500,
   },
   'PUT /v1/acl/bootstrap': { status: 403 },
+  'PUT /v1/acl/mode': { body: constant({ Mode: 'deny' }) },
 };
 
 const namespace = { needs: ['operator:write'], shownBy: 'namespace/$' } as const;

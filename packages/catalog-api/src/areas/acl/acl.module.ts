@@ -9,6 +9,7 @@ import { Verifiers } from './login/auth-methods';
 import { BindingRuleController } from './login/binding-rule.controller';
 import { LoginController } from './login/login.controller';
 import { LoginService } from './login/login.service';
+import { ModeController } from './mode.controller';
 import { PolicyController } from './policy.controller';
 import { ResetFile } from './reset-file';
 import { RoleController } from './role.controller';
@@ -23,6 +24,7 @@ export const aclArea: ModuleMetadata = {
     BootstrapController,
     DecisionController,
     LoginController,
+    ModeController,
     PolicyController,
     RoleController,
     TemplatedPolicyController,

@@ -205,6 +205,7 @@ export const acl: Group = {
       'Explains whether a token may do something, and why',
       () => (require('./explain') as typeof import('./explain')).aclExplain,
     ),
+    mode: leaf("Shows or weakens the cluster's ACL mode", () => (require('./mode') as typeof import('./mode')).aclMode),
     policy,
     role,
     'set-agent-token': leaf(

@@ -60,6 +60,8 @@ const HABITS: readonly Habit[] = [
 
 /** No state shows whether a program relies on these differences. */
 export const UNSEEN_HABITS: readonly string[] = [
+  'once all servers enforce ACLs or default deny, their files cannot weaken that without "acl mode"',
+  'a deleted initial_management token is not created again',
   'DELETE /v1/kv with ?recurse=false deletes one key, and not the prefix',
   '"matches" in a filter is false for a key that a map lacks',
   'an SRV response that is cut for its size sets TC, so open the DNS port for TCP, or set dns_config.enable_truncate = false',

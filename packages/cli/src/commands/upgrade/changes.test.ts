@@ -33,6 +33,7 @@ test.each([
   [/^\[versions] held holds the cluster at level 7/, { members: [member('held', { role: 'consul', level: '7' })] }],
   [/^\[configuration] .*pieces\.owner/, { hcl: 'pieces { gossip { address = "10.0.0.1:8311" } }' }],
   [/^\[validation] /, { hcl: 'limits { kv_max_value_size = 52428800 }' }],
+  [/^\[acl-mode] server lacks/, { members: [member('strict', { role: 'consul', level: '8', acls: '1' })] }],
   [/^\[address] .*keep 127\.0\.0\.2/, { members: [member('client', {}, '127.0.0.2')] }],
   [/^\[volumes] The gossip of server/, { needingVolumes: ['gossip of server'] }],
   [/^\[peerings] The peering west/, { commands: [peering()] }],

@@ -21,6 +21,8 @@ export interface Change {
   readonly note?: (inspected: Inspected) => readonly string[];
 }
 
+const SAME_DEFAULT_POLICY = 'With ACLs, all servers need the same acl.default_policy. A weaker one refuses to start.';
+
 export const CHANGES: readonly Change[] = [
   {
     name: 'versions',
@@ -37,6 +39,7 @@ export const CHANGES: readonly Change[] = [
     name: 'validation',
     find: ({ local }) => local?.refusals.map((problem) => `"tribune validate" will fail: ${problem}`) ?? [],
   },
+  { name: 'acl-mode', find: serversWithoutAcls, note: () => [SAME_DEFAULT_POLICY] },
   { name: 'address', find: changedAddress },
   {
     name: 'volumes',
@@ -60,6 +63,15 @@ function risingLevel({ running }: Inspected): readonly string[] {
   const level = Math.min(...servers.map(({ tags }) => levelOf(tags)));
   const advice = `To be able to roll back, hold it with max_cluster_level = ${level}.`;
   return level < LEVEL ? [`The cluster level will rise to ${LEVEL}. ${advice}`] : [];
+}
+
+function serversWithoutAcls({ running }: Inspected): readonly string[] {
+  const servers = running.members.filter((member) => member.pool === 'lan' && isServer(member));
+  const open = servers.filter(({ tags }) => tags.acls !== '1');
+  const advice = 'Set acl.enabled there, or it will refuse to start';
+  return open.length === servers.length
+    ? []
+    : open.map(({ name }) => `${name} lacks the ACLs of other servers. ${advice}.`);
 }
 
 function changedAddress({ running, local }: Inspected): readonly string[] {

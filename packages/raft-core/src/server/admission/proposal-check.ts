@@ -1,7 +1,15 @@
 import { crc32 } from 'node:zlib';
 import { quoteGo } from '@tribune/http-api';
 import { BOOTSTRAP_SETTING, SERVER_TOKEN_SETTING } from '@tribune/acl';
-import { entryKind, FEATURE_GATE_SETTING, gateChoicesProblem, SAVED_SNAPSHOT, WRITE_FREEZE } from '@tribune/model';
+import {
+  ACL_MODE_SETTING,
+  entryKind,
+  FEATURE_GATE_SETTING,
+  gateChoicesProblem,
+  SAVED_SNAPSHOT,
+  storedAclModeIn,
+  WRITE_FREEZE,
+} from '@tribune/model';
 import { originProblem, type Origin } from '@tribune/protocol';
 import {
   readProposal,
@@ -72,6 +80,8 @@ function settingProblem({ name, value, cas }: SettingCommand, sender: Sender): s
   if (name === BOOTSTRAP_SETTING) return undefined;
   // A server may replace the servers' secret, but only the leader creates the first one.
   if (name === SERVER_TOKEN_SETTING && sender === 'server' && cas && /^"[\da-f-]{36}"$/.test(value)) return undefined;
+  // Only the leader stores the first mode, because that needs a cluster level.
+  if (name === ACL_MODE_SETTING && cas && storedAclModeIn(value)) return undefined;
   if (name === SAVED_SNAPSHOT)
     return /^\{"Size":\d{1,15},"AtMs":\d{1,15}\}$/.test(value)
       ? undefined

@@ -79,7 +79,7 @@ describe.each(['leader', 'follower', 'leaderless'] as const)('a server that is %
     for (const message of messagesFrom(from)) {
       const raft = serverAs(role);
       const before = raft.status();
-      if (gate.admits(message, cluster, raft)) raft.step(message);
+      if (gate.admits(message, { cluster }, raft)) raft.step(message);
       settle(raft);
       expect([message, raft.status()]).toEqual([message, before]);
     }
@@ -89,7 +89,7 @@ describe.each(['leader', 'follower', 'leaderless'] as const)('a server that is %
   test.each(['x', undefined])('breaks no invariant at any message of a voter that names the cluster %s', (cluster) => {
     for (const message of messagesFrom('c')) {
       const raft = serverAs(role);
-      if (gateOf('x', 'own').gate.admits(message, cluster, raft)) raft.step(message);
+      if (gateOf('x', 'own').gate.admits(message, { cluster }, raft)) raft.step(message);
       expect(() => settle(raft)).not.toThrow();
     }
   });
@@ -100,16 +100,16 @@ const heartbeatOf = (from: string) => ({ type: 'heartbeat', from, term: 3 }) as 
 test('a server follows a voter without a cluster ID at once, and a stranger after it has been asked', () => {
   const raft = serverAs('leaderless');
   const { gate, servers } = gateOf('x');
-  expect([gate.admits(heartbeatOf('c'), undefined, raft), gate.admits(heartbeatOf('s'), 'x', raft)]).toEqual([
-    true,
-    false,
-  ]);
+  expect([
+    gate.admits(heartbeatOf('c'), { cluster: undefined }, raft),
+    gate.admits(heartbeatOf('s'), { cluster: 'x' }, raft),
+  ]).toEqual([true, false]);
   expect(servers.doubt.mock.calls).toEqual([['s']]);
-  expect(gateOf('x', 'own').gate.admits(heartbeatOf('s'), 'x', raft)).toBe(true);
+  expect(gateOf('x', 'own').gate.admits(heartbeatOf('s'), { cluster: 'x' }, raft)).toBe(true);
 });
 
 test('a server without a cluster ID learns it from its leader', () => {
   const { gate, identity } = gateOf(undefined);
-  gate.admits(heartbeatOf('b'), 'x', serverAs('follower'));
+  gate.admits(heartbeatOf('b'), { cluster: 'x' }, serverAs('follower'));
   expect(identity.adopt.mock.calls).toEqual([['x']]);
 });

@@ -1,6 +1,6 @@
 import { isVoter } from '../../core/membership';
 import type { Configuration, ServerId } from '../../core/message';
-import type { GatedCore, GatedMessage, PeerGate } from '../../node/peer-gate';
+import type { GatedCore, GatedMessage, PeerGate, SenderFacts } from '../../node/peer-gate';
 import type { ClusterIdentity } from './cluster-identity';
 import type { ForeignServers } from './foreign-servers';
 
@@ -14,9 +14,12 @@ export class MessageGate implements PeerGate {
     private readonly servers: Pick<ForeignServers, 'standingOf' | 'doubt' | 'found'>,
     /** Whether a server is older than the oldest peer of this release. */
     private readonly isRefused: (id: ServerId) => boolean,
+    /** Judges the messages of this cluster. @default it admits them all */
+    private readonly next?: PeerGate,
   ) {}
 
-  admits(message: GatedMessage, cluster: string | undefined, core: GatedCore): boolean {
+  admits(message: GatedMessage, sender: SenderFacts, core: GatedCore): boolean {
+    const { cluster } = sender;
     const { identity, servers } = this;
     const { from } = message;
     if (this.isRefused(from)) return false;
@@ -28,6 +31,7 @@ export class MessageGate implements PeerGate {
       servers.doubt(from);
       return false;
     }
+    if (this.next?.admits(message, sender, core) === false) return false;
     if (cluster !== undefined && identity.id === undefined && isAuthority(message, core)) identity.adopt(cluster);
     return true;
   }
@@ -46,7 +50,7 @@ export class MessageGate implements PeerGate {
   }
 }
 
-const isFromLeader = ({ type }: GatedMessage): boolean =>
+export const isFromLeader = ({ type }: GatedMessage): boolean =>
   type === 'append' || type === 'heartbeat' || type === 'installSnapshot' || type === 'timeoutNow';
 
 const isRequest = (message: GatedMessage): boolean => isFromLeader(message) || message.type === 'voteRequest';

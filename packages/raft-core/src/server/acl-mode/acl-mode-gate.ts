@@ -1,0 +1,110 @@
+import { serverSecret } from '@tribune/acl';
+import { isWeakerMode, StrongerAclMode, type AclMode } from '@tribune/model';
+import { CodedError } from '@tribune/platform';
+import type { View } from '@tribune/state-store';
+import type { Configuration, ServerId } from '../../core/message';
+import type { GatedCore, GatedMessage, PeerGate, SenderFacts } from '../../node/peer-gate';
+import { isFromLeader } from '../identity/message-gate';
+import type { LanMembers } from '../lan-members';
+import { storedAclMode, type AskForMode } from './server-modes';
+
+class WeakerServerError extends CodedError<{ code: 'SERVER_ACL_MODE_WEAKER' }> {}
+
+export interface AclModeGateCollaborators {
+  readonly view: Pick<View, 'tables'>;
+  readonly members: Pick<LanMembers, 'servers' | 'serverById'>;
+  readonly ask: AskForMode;
+  /** Gets a `StrongerAclMode` if the server must start again, and another error if it must not join. */
+  readonly stop: (reason: Error) => void;
+}
+
+const SETTINGS: Readonly<Record<AclMode, string>> = {
+  disabled: 'acl { enabled = false }',
+  allow: 'acl { enabled = true }',
+  deny: 'acl { enabled = true, default_policy = "deny" }',
+};
+
+/**
+ * Keeps the log from a server that would serve it with a weaker ACL mode than the cluster's. Once rows have arrived it is too late,
+ * because requests that were admitted before can be waiting for them.
+ *
+ * A leader names the stored mode in each message. Until the cluster stores one, the server asks the others for theirs, and refuses to
+ * join if all that answer are stronger.
+ */
+export class AclModeGate implements PeerGate {
+  /** An error is the reason why the server stops. */
+  private state: 'unconfirmed' | 'asking' | 'confirmed' | Error;
+
+  constructor(
+    private readonly own: { readonly id: ServerId; readonly mode: AclMode },
+    private readonly collaborators: AclModeGateCollaborators,
+  ) {
+    this.state = own.mode === 'deny' ? 'confirmed' : 'unconfirmed';
+  }
+
+  admits(message: GatedMessage, { aclMode }: SenderFacts, { term, configuration }: GatedCore): boolean {
+    const isLeading = isFromLeader(message) && message.term >= term;
+    // A follower that replays the log names the modes of the past.
+    if (isLeading && aclMode) this.meet(aclMode);
+    else if (!aclMode) void this.compareWith(configuration.voters, message.from);
+    return this.state === 'confirmed' || (!this.hasStopped && !isLeading);
+  }
+
+  /** Judges the state on the disk before clients can read it. Rejects if the server must stop. */
+  async checkFormerState(voters: Configuration['voters']): Promise<void> {
+    const { tables } = this.collaborators.view;
+    const stored = storedAclMode(tables);
+    if (stored) this.meet(stored.Mode);
+    else if (serverSecret(tables) !== undefined) await this.compareWith(voters);
+    if (this.state instanceof Error) throw this.state;
+  }
+
+  /** The cluster has stored this mode. */
+  meet(mode: AclMode): void {
+    if (isWeakerMode(this.own.mode, mode)) this.stop(new StrongerAclMode(mode));
+    else if (!this.hasStopped) this.state = 'confirmed';
+  }
+
+  private get hasStopped(): boolean {
+    return this.state instanceof Error;
+  }
+
+  private async compareWith(voters: Configuration['voters'], sender?: ServerId): Promise<void> {
+    if (this.state !== 'unconfirmed') return;
+    const isAlone = voters.length === 1 && voters[0]!.id === this.own.id;
+    if (isAlone) return void (this.state = 'confirmed');
+    this.state = 'asking';
+    const answers = await Promise.all(this.addressesOf(voters, sender).map(this.collaborators.ask));
+    if (this.state !== 'asking') return;
+    const modes = answers.filter((mode) => mode !== undefined);
+    if (modes.length === 0) this.state = 'unconfirmed';
+    else if (modes.every((mode) => isWeakerMode(this.own.mode, mode))) this.stop(refusal(modes[0]!));
+    else this.state = 'confirmed';
+  }
+
+  /** A server that announces no cluster has not been admitted itself, so it vouches for nobody. */
+  private addressesOf(voters: Configuration['voters'], sender: ServerId | undefined): readonly string[] {
+    const { members } = this.collaborators;
+    const admitted = members.servers().filter(({ id, cluster, status }) => {
+      return id === sender || (cluster !== undefined && status === 'alive');
+    });
+    const addresses = new Map([
+      ...voters.map(({ id, address }) => [id, members.serverById(id, address)?.rpcAddress ?? address] as const),
+      ...admitted.map(({ id, rpcAddress }) => [id, rpcAddress] as const),
+    ]);
+    addresses.delete(this.own.id);
+    return [...addresses.values()];
+  }
+
+  private stop(reason: Error): void {
+    if (this.hasStopped) return;
+    this.state = reason;
+    this.collaborators.stop(reason);
+  }
+}
+
+const refusal = (mode: AclMode): Error =>
+  new WeakerServerError(
+    { code: 'SERVER_ACL_MODE_WEAKER' },
+    `this server does not join, because it would enforce less than the other servers: add ${SETTINGS[mode]} to its configuration`,
+  );
