@@ -1,4 +1,3 @@
-import type { AclMode } from '@tribune/model';
 import type { Message } from '../core/message';
 import type { Raft } from '../core/raft';
 
@@ -9,7 +8,7 @@ export type GatedCore = Pick<Raft, 'term' | 'leaderId' | 'configuration'>;
 export interface SenderFacts {
   readonly cluster?: string | undefined;
   /** The mode that is stored in its state. */
-  readonly aclMode?: AclMode | undefined;
+  readonly aclMode?: string | undefined;
 }
 
 /** Decides which messages and snapshots reach the core, which trusts every sender to have the same log. */

@@ -1,5 +1,4 @@
 /** Converts messages to `raft.v1` and back. Decoding validates every field and throws on invalid messages. */
-import { aclModeNamed } from '@tribune/model';
 import type { RaftProto, Received, Sent } from '@tribune/protocol';
 import type { Append, Entry, EntryKind, LogPosition, Message } from '../core/message';
 import type { SenderFacts } from '../node/peer-gate';
@@ -189,5 +188,5 @@ function entryFromWire({ term, kind, data }: Received<RaftProto['Entry']>, index
 
 export const factsFromWire = (wire: { readonly cluster: string; readonly aclMode: string }): SenderFacts => ({
   cluster: wire.cluster || undefined,
-  aclMode: aclModeNamed(wire.aclMode),
+  aclMode: wire.aclMode || undefined,
 });

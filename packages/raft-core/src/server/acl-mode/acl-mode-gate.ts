@@ -1,5 +1,5 @@
 import { serverSecret } from '@tribune/acl';
-import { isWeakerMode, StrongerAclMode, type AclMode } from '@tribune/model';
+import { aclModeNamed, isWeakerMode, StrongerAclMode, type AclMode } from '@tribune/model';
 import { CodedError } from '@tribune/platform';
 import type { View } from '@tribune/state-store';
 import type { Configuration, ServerId } from '../../core/message';
@@ -42,7 +42,8 @@ export class AclModeGate implements PeerGate {
     this.state = own.mode === 'deny' ? 'confirmed' : 'unconfirmed';
   }
 
-  admits(message: GatedMessage, { aclMode }: SenderFacts, { term, configuration }: GatedCore): boolean {
+  admits(message: GatedMessage, sender: SenderFacts, { term, configuration }: GatedCore): boolean {
+    const aclMode = aclModeNamed(sender.aclMode);
     const isLeading = isFromLeader(message) && message.term >= term;
     // A follower that replays the log names the modes of the past.
     if (isLeading && aclMode) this.meet(aclMode);

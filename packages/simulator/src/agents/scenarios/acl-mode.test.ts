@@ -28,15 +28,13 @@ async function restartInTurn(cluster, acl, servers = cluster.servers) {
 
 /** Asks in every way for 20 s, also with requests that wait for the rows, and returns the responses that have the secret. */
 async function leaksAt(cluster, server) {
-  const asked = [];
+  const asked: Promise<{ text: string }>[] = [];
   for (let round = 0; round < 400; round++) {
     const path = ['/kv/secret?raw', '/kv/secret?raw&stale', '/kv/secret?raw&stale&index=1&wait=5s'][round % 3];
     asked.push(anonymously(cluster, server, path));
     await cluster.timeline.sleep(round < 200 ? 10 : 90);
   }
-  const responses = [];
-  for (const one of asked) responses.push(await one);
-  return responses.filter(({ text }) => text.includes('the password'));
+  return (await Promise.all(asked)).filter(({ text }) => text.includes('the password'));
 }
 
 describe.each(Object.entries(WEAKER))('a server %s', (_name, acl) => {
