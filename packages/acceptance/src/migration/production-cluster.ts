@@ -57,7 +57,10 @@ export class ProductionCluster {
     await first.api('PUT', '/v1/acl/policy', { Name: 'application', Rules: APPLICATION_RULES });
     await first.api('PUT', '/v1/acl/token', { SecretID: APPLICATION, Policies: [{ Name: 'application' }] });
     await first.api('PUT', '/v1/config', { Kind: 'service-defaults', Name: 'web', Protocol: 'http' });
-    await first.api('PUT', '/v1/connect/intentions/exact?source=api&destination=web', { Action: 'allow' });
+    // A new cluster of Consul refuses intentions for a moment.
+    await eventually('an intention', () =>
+      first.api('PUT', '/v1/connect/intentions/exact?source=api&destination=web', { Action: 'allow' }),
+    );
     await first.api('POST', '/v1/query', { Name: 'nearest-web', Service: { Service: 'web' } });
     for (const client of this.clients) client.startConsul();
     await this.fill(keys);

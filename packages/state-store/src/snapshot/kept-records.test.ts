@@ -182,6 +182,7 @@ describe('access', () => {
     test.each([
       [model.ACL_MODE_SETTING, true],
       [model.BOOTSTRAP_SETTING, true],
+      [model.WRITE_FREEZE, true],
       [model.SERVER_TOKEN_SETTING, true],
       [model.INITIAL_MANAGEMENT_SETTING, !restoresAcls],
       ['autopilot', false],

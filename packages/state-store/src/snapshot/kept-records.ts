@@ -22,6 +22,7 @@ import {
   SERVER_TOKEN_SETTING,
   SIGNING_AUTHORITY,
   TOKEN_USES,
+  WRITE_FREEZE,
   type KvEntry,
 } from '@tribune/model';
 import { sameRow } from '../commands/same-row';
@@ -31,7 +32,12 @@ import { HeldRows } from './held-rows';
 import { isTenantEntry, KeptTenants } from './kept-tenants';
 
 /** These stay even if the ACL objects are restored. Without the record of the bootstrap, anybody could create a management token. */
-const KEPT_SETTINGS: ReadonlySet<string> = new Set([ACL_MODE_SETTING, BOOTSTRAP_SETTING, SERVER_TOKEN_SETTING]);
+const KEPT_SETTINGS: ReadonlySet<string> = new Set([
+  ACL_MODE_SETTING,
+  BOOTSTRAP_SETTING,
+  SERVER_TOKEN_SETTING,
+  WRITE_FREEZE,
+]);
 const KEPT_KINDS: ReadonlySet<string> = new Set([
   ...[CERTIFICATE_ROOT, SIGNING_AUTHORITY.kind],
   ...[PEERING, DELETED_PEERING, PEER_MESH, PEER_EXPORTS],
