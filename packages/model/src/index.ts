@@ -74,6 +74,7 @@ export {
   type LeaseKey,
   type LeaseRenewal,
 } from './lease';
+export { isNewerLease, isSingleUseLease, leaseAfter } from './lease-order';
 export {
   authorityProblem,
   authoritySettings,

@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream';
 import type { Client, ClientDuplexStream } from '@grpc/grpc-js';
+import { pause } from '../transport/backoff';
 import { resumed } from '../transport/follow';
 import { Attempts } from './attempts';
 import { type CallOptions, type Given, messagesOf, type Method } from './call';
@@ -7,6 +8,8 @@ import type { Connection } from './connection';
 import type { HoldRequest, Instance } from './proto/lease';
 
 type Request = Given<HoldRequest>;
+
+const HEARTBEATS_PER_TTL = 3;
 
 /** Holds a lease, and moves it to another agent when necessary. That also happens while the caller reads no responses. */
 export async function* held(
@@ -53,14 +56,19 @@ class Hold {
   async send(requests: AsyncIterable<Request>): Promise<void> {
     for await (const request of requests) {
       if (this.attempts.signal.aborted) return;
-      this.wanted = { ...request, registration: request.registration ?? this.wanted.registration };
+      this.wanted = { drainMs: request.drainMs, registration: request.registration ?? this.wanted.registration };
+      if (request.release) break;
       this.call?.write(request);
       if (request.registration) await new Promise<void>((resolve) => (this.confirm = resolve));
     }
     this.isReleased = true;
     // The lease ends with its TTL anyway, so a shutdown does not wait for an outage to end.
     this.attempts.limit();
-    this.call?.end();
+    this.release();
+  }
+
+  private release(): void {
+    this.call?.end({ release: true, drainMs: this.wanted.drainMs });
   }
 
   /** Opens one stream after another, until the instance is released. */
@@ -77,18 +85,30 @@ class Hold {
     const metadata = this.connection.metadataFor();
     const call = (this.call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, metadata));
     let isRepeated = this.instance !== undefined && !this.confirm;
-    call.write(this.firstRequest());
-    if (this.isReleased) call.end();
+    call.write({ ...this.firstRequest(), heartbeat: true });
+    if (this.isReleased) this.release();
+    let beating: AbortController | undefined;
     try {
       for await (const instance of messagesOf<Instance>(call, signal)) {
+        // Each response can have another TTL.
+        beating?.abort();
+        void this.beat(instance.ttlMs, (beating = new AbortController()).signal);
         this.received(instance, isRepeated);
         isRepeated = false;
         yield false;
       }
     } finally {
+      beating?.abort();
       this.call = undefined;
     }
     yield this.isReleased;
+  }
+
+  private async beat(ttlMs: number, signal: AbortSignal): Promise<void> {
+    while (!signal.aborted && !this.isReleased) {
+      this.call?.write({ heartbeat: true, drainMs: this.wanted.drainMs });
+      await pause(ttlMs / HEARTBEATS_PER_TTL, signal);
+    }
   }
 
   private firstRequest(): Request {

@@ -124,7 +124,7 @@ test('the watch of one key asks for no others', async () => {
   const connection = new Connection({ address: await agentOf('kv.v1.KV', { watch }) });
   closers.unshift(() => connection.agents.close());
   const lists = oneKeyCalls(new Calls(connection, 'kv')).watch('a')()[Symbol.asyncIterator]();
-  expect((await lists.next()).value).toMatchObject([{ key: 'a' }]);
+  expect((await lists.next()).value).toMatchObject({ rows: [{ key: 'a' }] });
   expect(watch.mock.calls[0][0].request).toMatchObject({ prefix: 'a', exact: true });
   await lists.return();
 });
@@ -165,7 +165,9 @@ test('a lease moves while nobody reads its responses', async () => {
     moved.push(...(await once(registrations, 'data')));
     requests.end();
   }
-  expect(moved).toEqual([{ registration: { service: 'web', id: 'web-1', lease: 'secret' }, drainMs: 5 }]);
+  expect(moved).toEqual([
+    { registration: { service: 'web', id: 'web-1', lease: 'secret' }, drainMs: 5, heartbeat: true },
+  ]);
 });
 
 test('the wait for a lock outlasts an outage of all agents, and a session is lost with its client', async () => {

@@ -1,10 +1,10 @@
-import { randomUUID } from 'node:crypto';
 import { TribuneError } from '../errors';
 import { pause } from '../transport/backoff';
 import { sendRenewal } from '../transport/renewal';
 import { isInDoubt, retried } from '../transport/retry';
 import type { LeasedInstance, Transport } from '../transport/transport';
 import type { ServiceDefinition } from './definition';
+import { orderedLease } from './ordered-lease';
 import type { Registrar } from './registrar';
 
 /**
@@ -25,7 +25,7 @@ export class Lease implements Registrar {
     id: string,
     private readonly ttlMs: number,
   ) {
-    this.held = { id, lease: randomUUID(), address: '' };
+    this.held = { id, lease: orderedLease(), address: '' };
   }
 
   get maintenance(): Registrar['maintenance'] {
@@ -34,19 +34,14 @@ export class Lease implements Registrar {
   }
 
   async register(definition: ServiceDefinition, signal?: AbortSignal): Promise<void> {
-    try {
-      await this.write(definition, this.held.lease, signal);
-    } catch (error) {
-      if (!isTaken(error)) throw error;
-      await this.takeOver(definition, signal);
-    }
+    await this.take(definition, this.held.lease, signal);
   }
 
   async update(definition: ServiceDefinition): Promise<void> {
     const isAtRisk = this.hasLateCopy && definition !== this.definition;
     if (!this.isDisplaced) await this.write(definition, this.held.lease);
     // A late copy would undo this change, unless the instance gets a new lease.
-    if (isAtRisk || this.isDisplaced) await this.takeOver(definition);
+    if (isAtRisk || this.isDisplaced) await this.take(definition, orderedLease(this.held.lease));
   }
 
   async renew(signal: AbortSignal): Promise<void> {
@@ -80,9 +75,21 @@ export class Lease implements Registrar {
     await pause(drainMs);
   }
 
-  private async takeOver(definition: ServiceDefinition, signal?: AbortSignal): Promise<void> {
-    await this.write(definition, undefined, signal);
-    this.hasLateCopy = this.isDisplaced = false;
+  /** Takes the instance with a new lease. If the present one is not older, for example because of its clock, the agent chooses. */
+  private async take(definition: ServiceDefinition, lease: string, signal?: AbortSignal): Promise<void> {
+    const wasAtRisk = this.hasLateCopy;
+    this.hasLateCopy = false;
+    try {
+      await this.write(definition, lease, signal).catch(async (error: unknown) => {
+        if (!isTaken(error)) throw error;
+        await this.write(definition, undefined, signal);
+        this.hasLateCopy = false;
+      });
+    } catch (error) {
+      this.hasLateCopy ||= wasAtRisk;
+      throw error;
+    }
+    this.isDisplaced = false;
   }
 
   private async write(definition: ServiceDefinition, lease: string | undefined, signal?: AbortSignal): Promise<void> {

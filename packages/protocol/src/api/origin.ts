@@ -30,6 +30,7 @@ export interface Sender extends Pick<Origin, 'node' | 'address'> {
 export interface ServedCall {
   readonly cancelled: boolean;
   once(event: 'cancelled', listener: () => void): unknown;
+  off(event: 'cancelled', listener: () => void): unknown;
 }
 
 /** Returns the stored name of the node of a sender's agent. */

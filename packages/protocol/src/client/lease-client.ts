@@ -1,5 +1,7 @@
+import { ApiError } from '../api/api-error';
 import { type LocalCalls } from '../api/catalog';
 import type { LeaseApi } from '../api/lease';
+import { isAwaited } from '../grpc/caller-presence';
 import { openClient } from '../grpc/channel';
 import * as wire from '../grpc/lease-wire';
 import type { LeaseProto } from '../grpc/messages';
@@ -12,6 +14,8 @@ export function connectLeases(settings: ApiClientSettings): LocalCalls<LeaseApi>
   return {
     async register(registration) {
       const request = wire.registrationToWire(registration);
+      // The other process can ping only this one. With UNAVAILABLE, the call would be repeated at another server.
+      if (!(await isAwaited(settings.sender?.call))) throw new ApiError({ code: 'UNKNOWN' }, 'the client has left');
       return wire.instanceFromWire(await caller.write('register', request));
     },
     async renew({ instance: id, lease, hold }) {

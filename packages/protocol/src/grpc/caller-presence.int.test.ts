@@ -55,6 +55,23 @@ test.each([
   clock.mockRestore();
 });
 
+test('an Unlock without a token names the acquisition of its connection, which needs no ping', async () => {
+  const stream = { session: {} };
+  const callOf = (key: string): any =>
+    Object.assign(new PassThrough(), {
+      request: { key, session: 's' },
+      stream,
+      cancelled: false,
+      metadata: new Metadata(),
+      getPeer: () => '127.0.0.1:1',
+    });
+  const api = { lock: async ({ key }) => Number(key), unlock: jest.fn(async () => true) };
+  const sessions = sessionService(() => api as any);
+  for (const key of ['1', '2']) await new Promise((resolve) => sessions.lock(callOf(key), resolve));
+  await new Promise((resolve) => sessions.unlock(callOf('1'), resolve));
+  expect(api.unlock.mock.calls).toEqual([[{ key: '1', session: 's', fencingToken: 1 }]]);
+});
+
 test('without the stream of a call, the calls that need the fence fail before they are executed', async () => {
   const warning = jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
   const api = { lock: jest.fn(), unlock: jest.fn(), register: jest.fn() };

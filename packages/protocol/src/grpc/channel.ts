@@ -110,12 +110,17 @@ export function callUnary<Request, Response>(
   return new Promise((resolve, reject) => {
     // grpc-js would still send a call that is cancelled in the turn in which it is made.
     if (serves?.cancelled) return reject(new RpcError(status.CANCELLED, 'the client has left'));
+    const cancel = (): void => own.cancel();
     const own = call(
       request,
       metadata,
       { deadline: timeoutMs === Infinity ? Infinity : systemClock.wallMs() + withinTimerRange(timeoutMs) },
-      (error, response) => (error ? reject(error) : resolve(response!)),
+      (error, response) => {
+        // A stream serves any number of calls.
+        serves?.off('cancelled', cancel);
+        return error ? reject(error) : resolve(response!);
+      },
     );
-    serves?.once('cancelled', () => own.cancel());
+    serves?.once('cancelled', cancel);
   });
 }

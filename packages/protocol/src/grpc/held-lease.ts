@@ -16,12 +16,14 @@ const FINAL: ReadonlySet<string> = new Set([
   ...['FAILED_PRECONDITION', 'INVALID_ARGUMENT', 'PERMISSION_DENIED', 'UNAUTHENTICATED'],
 ]);
 
+export type HoldApi = Omit<LocalCalls<LeaseApi>, 'suspend'>;
+
 /** The client of a stream. */
 export interface Holder {
   /** Resolves with whether it still has the stream open. */
   readonly isPresent: () => Promise<boolean>;
-  /** Returns the time since its last sign of life. */
-  readonly silenceMs: () => number;
+  /** Tells whether it has given a sign of life within this time, or else waits for the next one. */
+  readonly isAlive: (silenceMsMax: number) => boolean | Promise<boolean>;
   /** The instance has changed without the holder's doing. */
   readonly changed: (instance: LeasedInstance) => void;
   readonly lost: (error: unknown) => void;
@@ -40,7 +42,7 @@ export class HeldLease {
   private isOver = false;
 
   constructor(
-    private readonly api: LocalCalls<LeaseApi>,
+    private readonly api: HoldApi,
     private readonly holder: Holder,
   ) {}
 
@@ -48,7 +50,7 @@ export class HeldLease {
   async register(registration: Local<LeaseRegistration>): Promise<LeasedInstance> {
     const { held } = this;
     if (held) await this.claim(held);
-    const instance = await this.write(held ? ofHolder(registration, held) : registration);
+    const instance = await this.api.register(held ? ofHolder(registration, held) : registration);
     this.registration = registration;
     this.held = instance;
     if (!held && registration.lease !== undefined) await this.claim(instance);
@@ -75,11 +77,6 @@ export class HeldLease {
   private async claim(held: LeasedInstance): Promise<void> {
     await this.requireHolder();
     await this.renewed(held);
-  }
-
-  private async write(registration: Local<LeaseRegistration>): Promise<LeasedInstance> {
-    await this.requireHolder();
-    return this.api.register(registration);
   }
 
   private async requireHolder(): Promise<void> {
@@ -109,7 +106,7 @@ export class HeldLease {
         new ApiError({ code: 'UNAVAILABLE' }, 'this agent cannot renew the lease: hold it at another one'),
       );
     const held = this.held!;
-    const isAlive = this.holder.silenceMs() < held.ttlMs * SILENT_PART || (await this.holder.isPresent());
+    const isAlive = await this.holder.isAlive(held.ttlMs * SILENT_PART);
     if (!isAlive || !this.isCurrent(held)) return;
     this.isRenewing = true;
     this.schedule();
@@ -133,7 +130,10 @@ export class HeldLease {
   /** No server has heard of the lease for a whole TTL, but its holder may still be there. */
   private async again(held: LeasedInstance): Promise<LeasedInstance | undefined> {
     await this.requireHolder();
-    return this.isCurrent(held) ? this.api.register(ofHolder(this.registration!, held)) : undefined;
+    if (!this.isCurrent(held)) return undefined;
+    const instance = await this.api.register(ofHolder(this.registration!, held));
+    // The stream must not overtake a newer one of its lease. Only a rebuilt cluster has a lower revision.
+    return { ...instance, revision: Math.min(instance.revision ?? 0, held.revision ?? 0) };
   }
 
   private isCurrent(held: LeasedInstance): boolean {

@@ -1,13 +1,24 @@
+import { BoundedMap } from '@tribune/platform';
 import { ApiError } from '../api/api-error';
-import type { HeldKey, SessionApi, UnlockRequest } from '../api/session';
+import type { HeldKey, SessionApi } from '../api/session';
 import { apiUnary } from './api-unary';
 import type { CallSender } from './call-sender';
 import { connectionOf, requireStream, whileAwaited } from './caller-presence';
 import type { Implementation, SessionProto } from './messages';
 import { safeFromWire } from './wire-fields';
 
-/** The last lock that was granted on each connection. An `Unlock` that follows it there means that acquisition, and no later one. */
-const lastLocks = new WeakMap<object, UnlockRequest>();
+/** A connection remembers this many locks. An `Unlock` of an earlier one needs a ping. */
+const GRANTED_MAX = 256;
+
+/** The fencing tokens that each connection was granted. An `Unlock` that follows one there means that acquisition, and no later one. */
+const granted = new WeakMap<object, BoundedMap<string, number>>();
+
+function grantedOn(connection: object): BoundedMap<string, number> {
+  if (!granted.has(connection)) granted.set(connection, new BoundedMap({ sizeMax: GRANTED_MAX }));
+  return granted.get(connection)!;
+}
+
+const nameOf = ({ key, session }: HeldKey): string => `${session} ${key}`;
 
 /** Serves `session.v1` with the {@link SessionApi} of each caller's token. */
 export function sessionService(
@@ -27,15 +38,14 @@ export function sessionService(
     lock: apiUnary(async (request, token, sender) => {
       const fencingToken = await whileAwaited(sender.call!, (call) => apiFor(token, { ...sender, call }).lock(request));
       const connection = connectionOf(sender.call!);
-      if (connection && fencingToken)
-        lastLocks.set(connection, { key: request.key, session: request.session, fencingToken });
+      if (connection && fencingToken) grantedOn(connection).set(nameOf(request), fencingToken);
       return { acquired: fencingToken !== undefined, fencingToken };
     }),
     unlock: apiUnary(async ({ key, session, ...request }, token, sender) => {
       const fencingToken = safeFromWire(request.fencingToken ?? '0', 'fencing_token');
       if (fencingToken === 0) requireStream(sender.call!);
       const api = apiFor(token, sender);
-      const last = lastLocks.get(connectionOf(sender.call!) ?? {});
+      const last = granted.get(connectionOf(sender.call!) ?? {})?.get(nameOf({ key, session }));
       const unlocking =
         fencingToken > 0 ? api.unlock({ key, session, fencingToken }) : unlockUnnamed(api, { key, session }, last);
       return { released: await unlocking };
@@ -43,10 +53,10 @@ export function sessionService(
   };
 }
 
-/** The token of the connection's last lock mostly saves the read and the ping that an `Unlock` without one needs. */
-async function unlockUnnamed(api: SessionApi, held: HeldKey, last: UnlockRequest | undefined): Promise<boolean> {
+/** The token that the connection was granted mostly saves the read and the ping that an `Unlock` without one needs. */
+async function unlockUnnamed(api: SessionApi, held: HeldKey, last: number | undefined): Promise<boolean> {
   try {
-    if (last?.key === held.key && last.session === held.session) return await api.unlock(last);
+    if (last) return await api.unlock({ ...held, fencingToken: last });
   } catch (error) {
     if (!(error instanceof ApiError && error.code === 'FAILED_PRECONDITION')) throw error;
   }

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { declareSize, type Timer } from '@tribune/platform';
 import {
+  isNewerLease,
   LEASED_NODE,
   leasedNodeOf,
   PARTITION,
@@ -119,7 +120,8 @@ export class ExpireLeases implements Duty {
   private stateOf({ instance, lease }: LeaseKey): LeaseRenewal {
     const row = this.collaborators.view.tables.services.get(leasedNodeOf(instance), instance);
     if (!row || this.ending.get(keyOf(row)) === lease) return 'unknown';
-    if (row.lease?.id !== lease) return 'replaced';
+    // A restore or a rebuild can give the instance back to a predecessor, from which a registration takes it again.
+    if (row.lease?.id !== lease) return isNewerLease(lease, row.lease?.id) ? 'unknown' : 'replaced';
     // A registration makes it healthy again. A last renewal that arrives after the release must not lead to one.
     return this.isExpired(row) ? 'unknown' : 'renewed';
   }

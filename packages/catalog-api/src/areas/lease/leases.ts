@@ -1,16 +1,32 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { isLocalClient, type Random } from '@tribune/platform';
-import { leasedNodeOf, type LeaseKey, type LeaseRegistration, type ServiceInstance } from '@tribune/model';
-import { ApiError, invalidArgument, type LeasedInstance, type MembershipApi, type Sender } from '@tribune/protocol';
+import { isLocalClient, type Clock, type Random } from '@tribune/platform';
+import {
+  isNewerLease,
+  leaseAfter,
+  leasedNodeOf,
+  type LeaseKey,
+  type LeaseRegistration,
+  type ServiceInstance,
+} from '@tribune/model';
+import {
+  ApiError,
+  callerLeft,
+  invalidArgument,
+  type LeasedInstance,
+  type MembershipApi,
+  type Sender,
+} from '@tribune/protocol';
 import { Fence, succeeded, Writes, type Requester } from '@tribune/replica';
 import { hasTenants, overrideOf, type View } from '@tribune/state-store';
 import { inDefaultTenant, inPartition, localName, tenantOf, withSuffix, type StoredName } from '@tribune/tenancy';
-import { MEMBERSHIP, OPTIONS, RANDOM, VIEW } from '../../http/tokens';
+import { CLOCK, MEMBERSHIP, OPTIONS, RANDOM, VIEW } from '../../http/tokens';
 import { REASON_MAX } from '../override/override.json';
-import { leaseCommand, type LeaseOptions } from './registration';
+import { leaseCommand, type LeaseChoices, type LeaseOptions } from './registration';
 import { Renewals } from './renewals';
 
 const DRAIN_MAX_MS = 24 * 3_600_000;
+/** A registration is repeated if the instance has changed hands since it was read. */
+const ATTEMPTS_MAX = 8;
 const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 
 /** Registers instances that have no agent, for the processes that hold their leases. Failures are {@link ApiError}s or those of writes. */
@@ -21,26 +37,61 @@ export class Leases {
     private readonly renewals: Renewals,
     private readonly fence: Fence,
     @Inject(VIEW) private readonly view: View,
+    @Inject(CLOCK) private readonly clock: Clock,
     @Inject(RANDOM) private readonly random: Random,
     @Inject(OPTIONS) private readonly options: LeaseOptions,
     /** Knows the addresses of agents that are not in the catalog yet. @default nobody does */
     @Inject(MEMBERSHIP) private readonly membership?: Pick<MembershipApi, 'members'>,
   ) {}
 
-  async register(registration: LeaseRegistration, by: Requester): Promise<LeasedInstance> {
-    const { writes, random } = this;
-    const { service, lease = random.uuid() } = registration;
-    if (!UUID.test(lease)) throw invalidArgument('lease', `${lease} is not a UUID`);
-    if (registration.lease !== undefined && service.id === '')
-      throw invalidArgument('id', 'is empty: whose is the lease?');
-    const id = service.id || withSuffix(service.service, `-${random.uuid().slice(0, 8)}`);
+  /**
+   * A registration can arrive long after its client has given up. So it reads who holds the instance, then asks `isAwaited` whether
+   * the client still waits, and then writes on the condition that the holder is the same.
+   */
+  async register(
+    registration: LeaseRegistration,
+    by: Requester,
+    isAwaited: () => Promise<boolean>,
+  ): Promise<LeasedInstance> {
+    const { service, lease: own } = registration;
+    if (own !== undefined && !UUID.test(own)) throw invalidArgument('lease', `${own} is not a UUID`);
+    if (own !== undefined && service.id === '') throw invalidArgument('id', 'is empty: whose is the lease?');
+    const id = service.id || withSuffix(service.service, `-${this.random.uuid().slice(0, 8)}`);
     const address = await this.addressOf(by.origin, id);
-    const command = leaseCommand(registration, { id, lease, address }, this.options, hasTenants(this.view.tables));
-    const { revision, outcome } = await writes.commit(command, by);
-    if (!succeeded(outcome)) throw replaced(id);
-    // An update that changes nothing has no effect on the lease's time.
-    if (registration.lease !== undefined) return { ...(await this.renew({ instance: id, lease }, by)), revision };
-    return { instance: id, lease, ttlMs: command.service!.lease!.ttlMs, address: command.service!.address, revision };
+    for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
+      const { lease, heldBy } = this.claimOf(id, own);
+      const command = leaseCommand(
+        registration,
+        { id, lease, heldBy, address },
+        this.options,
+        hasTenants(this.view.tables),
+      );
+      if (!(await isAwaited())) throw callerLeft();
+      const { revision, outcome } = await this.writes.commit(command, by);
+      if (succeeded(outcome)) {
+        // An update that changes nothing has no effect on the lease's time.
+        if (own !== undefined) return { ...(await this.renew({ instance: id, lease }, by)), revision };
+        return {
+          instance: id,
+          lease,
+          ttlMs: command.service!.lease!.ttlMs,
+          address: command.service!.address,
+          revision,
+        };
+      }
+      await this.fence.pass();
+      if (own !== undefined && heldBy === this.claimOf(id, own).heldBy) break;
+    }
+    throw replaced(id);
+  }
+
+  /** Returns the lease of a registration, and the one that it may replace. Without a lease of its own, it may replace any. */
+  private claimOf(id: StoredName, own: string | undefined): Pick<LeaseChoices, 'lease' | 'heldBy'> {
+    const row = this.view.tables.services.get(leasedNodeOf(id), id);
+    const present = row?.lease?.id;
+    if (own !== undefined) return { lease: own, heldBy: isNewerLease(own, present) ? present : own };
+    const lease = leaseAfter(present, this.clock.wallMs(), this.random.uuid());
+    return { lease, heldBy: row ? present : lease };
   }
 
   async renew(key: LeaseKey, by: Requester): Promise<LeasedInstance> {

@@ -34,6 +34,8 @@ const PORT_MAX = 65_535;
 export interface LeaseChoices {
   readonly id: StoredName;
   readonly lease: string;
+  /** The registration fails if the instance has another lease than this. */
+  readonly heldBy: string | undefined;
   /** Of the connection. */
   readonly address: string;
 }
@@ -48,7 +50,7 @@ type Instance = Unindexed<ServiceInstance>;
 /** The registration as a command. Names of fields in errors are those of `lease.v1`. */
 export function leaseCommand(
   registration: LeaseRegistration,
-  { id, lease, address }: LeaseChoices,
+  { id, lease, heldBy, address }: LeaseChoices,
   { datacenter, checkNetworks = DEFAULT_ADDRESS_RULES }: LeaseOptions,
   hasTenants: boolean,
 ): RegisterCommand {
@@ -71,7 +73,7 @@ export function leaseCommand(
     node: leasedNode(datacenter, service.node),
     skipNodeUpdate: true,
     service,
-    ...(registration.lease !== undefined && { heldBy: registration.lease }),
+    ...(heldBy !== undefined && { heldBy }),
     checks: checks.map((check, at) => checkRow(check, service, { at, count: checks.length })),
   };
 }

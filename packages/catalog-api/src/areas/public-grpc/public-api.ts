@@ -114,7 +114,7 @@ export function createPublicApi(settings: PublicApiOptions, collaborators: Publi
   const { watches = new Watches(collaborators) } = collaborators;
   const history = new KeyHistory(fence, collaborators.journal);
   const renewals = new Renewals(state, clock);
-  const leases = new Leases(writes, renewals, fence, view, random, options, membership);
+  const leases = new Leases(writes, renewals, fence, view, clock, random, options, membership);
   const sessions = new SessionService(state, writes, fence, random, view, options);
   const pages = new Pages(clock);
   const pipeline = createPipeline({
@@ -195,7 +195,7 @@ export function createPublicApi(settings: PublicApiOptions, collaborators: Publi
     },
     leasesFor(...client) {
       const sources: Sources<LocalCalls<LeaseApi>> = {
-        here: (call) => inTenant(call, leasesInTenant, publicLeases(leases, call.caller)),
+        here: (call) => inTenant(call, leasesInTenant, publicLeases(leases, call.caller, client[1]?.call)),
         server: () => servers!.leasesFor(...client),
       };
       return pipedApi(LEASE_METHODS, sources, clientOf(...client), parts);

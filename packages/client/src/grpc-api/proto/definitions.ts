@@ -698,6 +698,8 @@ export const DEFINITIONS: object = {
                   fields: {
                     registration: { type: 'Registration', id: 1 },
                     drainMs: { type: 'uint32', id: 2, protoName: 'drain_ms' },
+                    heartbeat: { type: 'bool', id: 3 },
+                    release: { type: 'bool', id: 4 },
                   },
                 },
               },

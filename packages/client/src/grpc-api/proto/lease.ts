@@ -3,7 +3,10 @@
 import type { CallOptions, Given } from '../call';
 
 export interface Leases {
-  /** Registers an instance, or changes it. To make the first call safe to retry, choose its `id`, and a random UUID as `lease`. */
+  /**
+   * Registers an instance, or changes it. To make the first call safe to retry, choose its `id`, and a UUID as `lease`. The agent
+   * first pings the client, and drops a call that nobody waits for.
+   */
   register(request: Given<Registration>, options?: CallOptions): Promise<Instance>;
   /** Restarts the TTL. Call it after each third of the TTL. It is safe to retry. */
   renew(request: Given<Lease>, options?: CallOptions): Promise<Instance>;
@@ -13,9 +16,10 @@ export interface Leases {
   suspend(request: Given<SuspendRequest>, options?: CallOptions): Promise<SuspendResponse>;
   /**
    * The agent renews the lease for as long as the stream is open. The first message registers, and later ones change the
-   * registration. Each gets a response, and another one is sent when the instance has a new address. When the client closes the
-   * stream, the instance is removed. The instance of a client that answers no HTTP/2 pings is gone within twice the TTL, and returns
-   * with the next answer.
+   * registration. Each gets a response, and another one is sent when the instance has a new address. When the client sends
+   * `release` or closes the stream, the instance is removed. Send a `heartbeat` at once, and then after each third of the TTL. The
+   * instance of a silent client is gone within twice the TTL, and returns with its next message. Until the first heartbeat, answers to
+   * HTTP/2 pings count instead, which a proxy gives itself.
    *
    * An agent that cannot renew the lease ends the stream with UNAVAILABLE while a third of the TTL remains. Then, or when the
    * connection breaks, open a stream to another agent and send the registration with the `id` and `lease` of the last response.
@@ -137,8 +141,15 @@ export interface SuspendRequest {
 export interface SuspendResponse {}
 
 export interface HoldRequest {
-  /** Absent: only `drain_ms` changes. */
+  /** Absent: the registration stays as it is. */
   readonly registration: Registration | null;
-  /** For the time when the client closes the stream; as in ReleaseRequest. */
+  /** For the release; as in ReleaseRequest. The last message counts. */
   readonly drainMs: number;
+  /** The client is alive, and will send a message after each third of the TTL. */
+  readonly heartbeat: boolean;
+  /**
+   * Removes the instance and ends the stream. Unlike the end of the requests, it cannot be mistaken for a client that moves to
+   * another agent.
+   */
+  readonly release: boolean;
 }

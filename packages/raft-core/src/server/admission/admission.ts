@@ -4,12 +4,13 @@ import type { ProposeOutcome } from '../../node/outcomes';
 import type { RaftNode } from '../../node/raft-node';
 import type { Stamps } from '../stamps';
 import { CHECKS, type CheckParts } from './checks';
+import { ReleasedLeases } from './released-leases';
 import { sealedBatch } from './directory-records';
 import { returnedOutcome } from './txn-results';
 import { Write, type Finding, type Verdict } from './write';
 import { WriteOrder } from './write-order';
 
-export interface AdmissionParts extends Omit<CheckParts, 'order' | 'admitOwn'> {
+export interface AdmissionParts extends Omit<CheckParts, 'order' | 'released' | 'admitOwn'> {
   readonly node: Pick<RaftNode, 'proposeWithCallback'>;
   readonly stamps: Pick<Stamps, 'add'>;
   readonly revisionOf: (logIndex: number) => number;
@@ -28,6 +29,7 @@ export class Admission {
     this.parts = {
       ...parts,
       order: new WriteOrder(parts.keyRules.approvals),
+      released: new ReleasedLeases(),
       admitOwn: (entry) => this.admitOwn(entry),
     };
   }

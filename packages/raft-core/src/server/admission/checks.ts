@@ -23,6 +23,7 @@ import { loopbackCheckRefusal } from './loopback-checks';
 import type { MemoryGuard } from './memory-guard';
 import { serverAddressRefusal } from './server-addresses';
 import { checkedProposal } from './proposal-check';
+import type { ReleasedLeases } from './released-leases';
 import { tagCopiesRefusal } from './tag-copies';
 import type { TenantAdmission } from './tenancy/tenant-admission';
 import { largeResultsRefusal } from './txn-results';
@@ -38,6 +39,7 @@ export interface CheckParts {
   readonly leader: LeaderGate;
   readonly shares: Pick<FairShare, 'findingOn' | 'leave'>;
   readonly order: WriteOrder;
+  readonly released: ReleasedLeases;
   readonly keyRules: KeyRulesCheck;
   readonly tenants: TenantAdmission;
   readonly memory: Pick<MemoryGuard, 'isFull' | 'isFullForRestore' | 'hasRoomForBackup' | 'enter' | 'leave'>;
@@ -70,6 +72,7 @@ export const CHECKS: readonly Check[] = [
   order,
   keyRules,
   results,
+  releasedLease,
   records,
   tenants,
 ];
@@ -209,6 +212,10 @@ function keyRules(write: Write, parts: CheckParts): Finding {
 
 function results(write: Write, parts: CheckParts): Finding {
   return confirmed(largeResultsRefusal(write, parts.view.tables, parts.access), parts);
+}
+
+function releasedLease(write: Write, parts: CheckParts): Finding {
+  return parts.released.findingOn(write);
 }
 
 /** It follows `order`, because a restore can bring back a state without seals. */

@@ -36,7 +36,8 @@ function applicationAt({ clients }: Cluster, agent: SimAgent, token: string = TO
         stream.on('data', (message) => messages.push(message));
         if (isDuplex) stream.write(request);
       });
-      return { messages, ended, cancel: () => leaving.abort(), close: () => (opened.end(), ended) };
+      const send = (message: object) => opened.write(message);
+      return { messages, ended, send, cancel: () => leaving.abort(), close: () => (opened.end(), ended) };
     },
   };
 }
@@ -118,6 +119,36 @@ async function checkLateRequests(cluster: Cluster, agent: SimAgent): Promise<voi
   expect(await state()).toEqual(before);
 }
 
+/** A process has given up on registrations at a stalled agent, and its successor has the instances when they arrive. */
+async function checkLateRegistrations(cluster: Cluster, agent: SimAgent): Promise<void> {
+  const [stalled, other] = [applicationAt(cluster, agent), applicationAt(cluster, await cluster.leader())];
+  const service = `taken-${agent.name}`;
+  const [taken, ordered, released] = ['taken', 'ordered', 'released'].map((name) => ({
+    service,
+    id: `${service}-${name}`,
+    ttlMs: HOUR_MS,
+  }));
+  const lease = '00000000-0001-8001-8000-000000000001';
+  await stalled.call('catalog.Instances', { service });
+  agent.process.pause();
+  await stalled.call('leases.Register', { ...taken, port: 1 });
+  for (const one of [ordered, released]) await other.call('leases.Register', { ...one, lease, port: 1 });
+  await other.call('leases.Release', { ...released, lease });
+  await other.call('leases.Register', { ...taken, port: 2 });
+  await other.call('leases.Register', { ...ordered, lease: lease.replace('0001', '0002'), port: 2 });
+  agent.process.resume();
+  await cluster.timeline.sleep(10_000);
+  // An ordered lease is also fenced if its client seems to wait, as it does behind a proxy.
+  expect(await stalled.call('leases.Register', { ...ordered, lease })).toMatchObject({
+    code: status.FAILED_PRECONDITION,
+  });
+  expect(await stalled.call('leases.Register', { ...released, lease })).toMatchObject({
+    text: expect.stringContaining('released'),
+  });
+  const { instances } = await other.call('catalog.Instances', { service });
+  expect(instances.map((one) => one.service.port)).toEqual([2, 2]);
+}
+
 async function checkHolds(cluster: Cluster): Promise<void> {
   const { network, applications, timeline } = cluster;
   const [agent, server] = [cluster.clientAgents[0], cluster.servers[0]];
@@ -146,6 +177,17 @@ async function checkHolds(cluster: Cluster): Promise<void> {
   repair();
   await cluster.until('its return', async () => (await count()) === 1);
   expect(await silent.close()).toMatchObject({ code: status.OK });
+
+  // Behind a proxy, pings are answered for a dead holder.
+  const beating = await hold(a);
+  for (let beats = 0; beats < 9; beats++, await timeline.sleep(1_000)) beating.send({ heartbeat: true });
+  expect(await count()).toBe(1);
+  await timeline.sleep(2 * registration.ttlMs);
+  expect(await count()).toBe(0);
+  beating.send({ heartbeat: true });
+  await cluster.until('its return', async () => (await count()) === 1);
+  beating.send({ release: true });
+  expect([await beating.ended, await count()]).toMatchObject([{ code: status.OK }, 0]);
 }
 
 /** The lost cluster has given out tokens after its backups. So has the first cluster that replaced it, with the older one. */
@@ -268,8 +310,26 @@ test.each([{}, { layout: 'apart' }] as const)('an application needs only gRPC: %
     for (const agent of [cluster.clientAgents[0], follower]) {
       await checkOutage(cluster, agent, () => cutOff(cluster, agent));
       await checkLateRequests(cluster, agent);
+      await checkLateRegistrations(cluster, agent);
     }
     await checkRebuilds(cluster);
+  }),
+);
+
+test.each(['restore', 'rebuild'])('a Hold keeps its instance when a %s gives that to its predecessor', (event) =>
+  withCluster({ seed: 1, clientAgents: 1 }, async (cluster) => {
+    const { call, open } = applicationAt(cluster, cluster.clientAgents[0]);
+    const registration = { service: 'web', id: 'web-1', ttlMs: 300_000 };
+    const predecessor = await call('leases.Register', { ...registration, ttlMs: HOUR_MS, port: 1 });
+    const { text } = await cluster.insist({ path: '/snapshot', token: TOKENS.operator, encoding: 'latin1' });
+    const hold = open('leases.Hold', { registration: { ...registration, port: 2 } });
+    await cluster.until('the takeover', () => hold.messages.length > 0);
+    if (event === 'rebuild') await startEmpty(cluster);
+    await cluster.insist(restoreOf(Buffer.from(text, 'latin1')), cluster.servers[0]);
+    await cluster.timeline.sleep(registration.ttlMs / 2);
+    expect(await call('catalog.Instances', registration)).toMatchObject({ instances: [{ service: { port: 2 } }] });
+    expect(await call('leases.Renew', predecessor)).toMatchObject({ code: status.FAILED_PRECONDITION });
+    expect(await hold.close()).toMatchObject({ code: status.OK });
   }),
 );
 
