@@ -252,6 +252,7 @@ const operator: Samples = {
   'DELETE /v1/operator/raft/peer': { query: `id=${UNKNOWN_ID}`, status: 500 },
   'POST /v1/operator/raft/transfer-leader': { query: `id=${UNKNOWN_ID}`, status: 500 },
   'PUT /v1/snapshot': { body: constant('no snapshot'), needs: ['operator:write'], status: 500 },
+  'POST /v1/snapshot/plan': { body: constant('no snapshot'), needs: ['operator:write'], status: 500 },
   'PUT /v1/snapshot/stored': { query: 'size=1', needs: ['operator:write'] },
 };
 
