@@ -32,7 +32,7 @@ export function testAdmission({ clock, schemas, ...parts }: TestAdmissionParts):
     access,
     limits: { refusalOfWrite: () => undefined },
     revisionOf: (logIndex) => logIndex,
-    level: { raising: () => undefined },
+    level: { raising: () => undefined, isTooLowForRestore: false },
     leader: new LeaderGate(node),
     keyRules: new KeyRulesCheck(view, access, schemas),
     tenants: new TenantAdmission({

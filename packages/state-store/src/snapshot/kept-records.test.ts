@@ -32,6 +32,7 @@ function cluster(level = model.KEPT_ACCESS_LEVEL) {
     restore(chunks, restoresAcls?) {
       h.apply({ type: 'restore-begin', id: 'r' });
       chunks.forEach((rows, sequence) => h.apply({ type: 'restore-chunk', id: 'r', sequence, rows }));
+      expect(h.machine.isRestoringOwnBackup).toBe(this.plan(chunks).isOwn);
       return h.apply({ type: 'restore-commit', id: 'r', chunks: chunks.length, restoresAcls });
     },
     plan(chunks, restoresAcls = false) {

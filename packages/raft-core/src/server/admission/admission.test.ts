@@ -292,3 +292,10 @@ test('a backup that cannot fit stays out of the log, and only a permitted one ma
   void admit({ type: 'restore-begin', id: 'of an earlier release' });
   expect(log).toHaveLength(2);
 });
+
+test('the leader refuses the end of a restore that would bring back former locks and tokens', async () => {
+  const { admit, log } = leader({ level: { raising: () => undefined, isTooLowForRestore: true } });
+  const refusal = { retryable: false, reason: expect.stringContaining('below cluster level 9') };
+  expect(await admit({ type: 'restore-commit', id: 'r', chunks: 1 })).toMatchObject(refusal);
+  expect(log).toHaveLength(0);
+});

@@ -4,6 +4,7 @@ import { quoteGo } from '@tribune/http-api';
 import {
   adds,
   isKnownCommand,
+  RESTORE_BELOW_LEVEL,
   type EntryCommand,
   type EntrySetCommand,
   type ReadTables,
@@ -35,7 +36,7 @@ export interface CheckParts {
   readonly view: View;
   readonly limits: Pick<ServerLimits, 'refusalOfWrite'>;
   readonly access: RequestAccess;
-  readonly level: Pick<ClusterLevel, 'raising'>;
+  readonly level: Pick<ClusterLevel, 'raising' | 'isTooLowForRestore'>;
   readonly leader: LeaderGate;
   readonly shares: Pick<FairShare, 'findingOn' | 'leave'>;
   readonly order: WriteOrder;
@@ -65,6 +66,7 @@ export const CHECKS: readonly Check[] = [
   access,
   freeze,
   backupSize,
+  ownBackup,
   loopback,
   serverAddress,
   tagCopies,
@@ -187,6 +189,12 @@ function backupSize(write: Write, parts: CheckParts): Finding {
 
 function serverAddress(write: Write, parts: CheckParts): Finding {
   return confirmed(serverAddressRefusal(write, parts.view.tables), parts);
+}
+
+/** The agent that has read the file asks for the level, too, but it can be of an older version. */
+function ownBackup({ kind }: Write, parts: CheckParts): Finding {
+  const isRefused = kind === 'restore-commit' && parts.level.isTooLowForRestore;
+  return isRefused ? confirmed(refused(RESTORE_BELOW_LEVEL, false), parts) : undefined;
 }
 
 function loopback(write: Write, parts: CheckParts): Finding {
