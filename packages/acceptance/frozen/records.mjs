@@ -120,6 +120,10 @@ const OPERATOR = [
     'PUT operator/autopilot/configuration',
     { MaxTrailingLogs: 300, LastContactThreshold: '1s', ServerStabilizationTime: '5s' },
   ],
+  [
+    'PUT connect/ca/configuration',
+    { Provider: 'consul', Config: { PrivateKeyBits: 384 }, ForceWithoutCrossSigning: true },
+  ],
   ['PUT operator/feature/localized-dns', { Enabled: false }],
   ['PUT operator/write-freeze', { Enabled: true }],
   ['PUT operator/write-freeze', { Enabled: false }],

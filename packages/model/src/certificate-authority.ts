@@ -26,6 +26,8 @@ export interface CertificateRoot {
   readonly rotatedOutAt?: string;
   /** In a secondary datacenter: since when the primary does not have it. */
   readonly formerSince?: string;
+  /** The generation of the last rotation that was forced without cross-signing. Later roots inherit it. */
+  readonly forcedGeneration?: number;
   readonly keyType: string;
   readonly keyBits: number;
 }

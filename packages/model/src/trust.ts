@@ -6,6 +6,8 @@ export interface Trust {
   readonly trustDomain: string;
   /** Certificates in PEM. */
   readonly roots: readonly string[];
+  /** It changes when a forced rotation has removed the former roots, and with no other rotation. */
+  readonly forcedGeneration?: number;
 }
 
 interface Row {
@@ -17,7 +19,13 @@ interface Row {
 export function ownTrust(rows: readonly Row[]): Trust {
   const roots = rows.map(({ value }) => JSON.parse(value) as CertificateRoot);
   const active = roots.find(({ isActive }) => isActive);
-  return { trustDomain: active ? trustDomainOf(active) : '', roots: roots.map(({ certificate }) => certificate) };
+  const own = roots.filter(({ clusterId }) => clusterId === active?.clusterId);
+  const forcedGeneration = active && Math.min(...own.map((root) => root.forcedGeneration ?? 0));
+  return {
+    trustDomain: active ? trustDomainOf(active) : '',
+    roots: roots.map(({ certificate }) => certificate),
+    ...(forcedGeneration ? { forcedGeneration } : {}),
+  };
 }
 
 /**

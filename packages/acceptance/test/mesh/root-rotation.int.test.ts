@@ -16,10 +16,12 @@ describe('the root certificate is replaced three times', () => {
   let mesh: Mesh;
   let requests: Requests;
   let connection: LastingConnection;
+  let toDb: number;
 
   beforeAll(async () => {
     mesh = await Mesh.start();
-    const [toApi, toDb] = [await freePort(), await freePort()];
+    const toApi = await freePort();
+    toDb = await freePort();
     requests = new Requests(toApi);
     await mesh.entry({ Kind: 'proxy-defaults', Name: 'global', Config: { protocol: 'http' } });
     await mesh.entry({ Kind: 'service-defaults', Name: 'db', Protocol: 'tcp' });
@@ -63,5 +65,18 @@ describe('the root certificate is replaced three times', () => {
     expect([...(await counted).keys()]).toEqual(['api']);
     const { Roots } = await mesh.agent.http.json<{ readonly Roots: readonly object[] }>('/v1/connect/ca/roots');
     expect(Roots).toHaveLength(4);
+  });
+
+  it('and then by force, which ends the connection, unlike the next rotation', async () => {
+    const { http } = mesh.agent;
+    const Config = { PrivateKeyType: 'ec', PrivateKeyBits: 256 };
+    await http.put('/v1/connect/ca/configuration', { Provider: 'consul', Config, ForceWithoutCrossSigning: true });
+    expect((await http.json<{ readonly Roots: readonly object[] }>('/v1/connect/ca/roots')).Roots).toHaveLength(1);
+    await eventually('the end of the connection', async () => (await connection.ask()) !== 'HTTP/1.1 200 OK');
+    await mesh.answers(requests, 'api');
+    await mesh.answers(new Requests(toDb), 'db');
+    connection.close();
+    connection = await LastingConnection.open(toDb);
+    await replaceRoot(384);
   });
 });

@@ -137,7 +137,15 @@ function* authorityRecords({ entries }: ReadTables): Generator<ComparedRecord> {
     // In a secondary datacenter, Consul also lists the signing certificate and its key with the root.
     const root = JSON.parse(row.value) as CertificateRoot;
     const intermediates = root.intermediates?.filter((certificate) => certificate.trim() !== own);
-    yield compared('CA root', row.name, row, { ...root, intermediates }, 'formerSince', 'signingKeyId');
+    yield compared(
+      'CA root',
+      row.name,
+      row,
+      { ...root, intermediates },
+      'formerSince',
+      'forcedGeneration',
+      'signingKeyId',
+    );
   }
   if (!signer) return;
   const stored = entries.get(AUTHORITY_CONFIGURATION.kind, AUTHORITY_CONFIGURATION.name);

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { connect as connectPlainly } from 'node:net';
 import { connect } from 'node:tls';
 import type { Client } from '@grpc/grpc-js';
@@ -231,6 +232,47 @@ describe('gRPC with TLS', () => {
     const forged = await security(otherCa, SERVER, { ...STRICT, caFile: ca.caFile });
     await expect(ask(forged)).resolves.toEqual(serving);
     await expect(askMetrics(forged)).rejects.toThrow(/only for servers/);
+  });
+
+  test("a client agent takes no certificate of the mesh's CA for a server's", async () => {
+    await listen(await security(otherCa, SERVER));
+    const [own, mesh] = [ca, otherCa].map(({ issuer }) => issuer.certificate);
+    const agentWith = async (serverAuthorities: string[]) => {
+      const agent = await security(ca, CLIENT, STRICT);
+      agent.useIssued({
+        ...agent.dialedKeyPair,
+        authorities: [own, mesh],
+        serverAuthorities,
+        verifyServerHostname: true,
+      });
+      return agent;
+    };
+    await expect(ask(await agentWith([own]))).rejects.toThrow(/certificate/);
+    await expect(ask(await agentWith([own, mesh]))).resolves.toEqual(serving);
+  });
+
+  test('open connections end with the trust in their authority, and others stay', async () => {
+    const own = await security(ca, SERVER, STRICT);
+    own.trust([otherCa.issuer.certificate]);
+    await listen(own);
+    const open = async (from: TestAuthority) => {
+      const options = (await security(from, CLIENT)).clientOptions();
+      const socket = connect({
+        ...options,
+        host: '127.0.0.1',
+        port: server.port,
+        rejectUnauthorized: false,
+        ALPNProtocols: ['h2'],
+      });
+      await once(socket, 'data');
+      return socket;
+    };
+    const [staying, ending] = [await open(ca), await open(otherCa)];
+    own.trust([]);
+    own.connections.closeUntrusted();
+    await once(ending, 'close');
+    expect(staying.readyState).toBe('open');
+    staying.destroy();
   });
 
   test('clients without a certificate reach only what is for strangers', async () => {

@@ -3,6 +3,7 @@ import { systemRandom } from '@tribune/platform';
 import {
   AUTHORITY_CONFIGURATION,
   CERTIFICATE_ROOT,
+  LEVEL_SETTING,
   type AuthorityConfiguration,
   type CertificateRoot,
 } from '@tribune/model';
@@ -70,6 +71,20 @@ describe('the certificate authority', () => {
     configure({ config: { PrivateKeyBits: 384 }, generation: 2, isCrossSigned: false });
     await ready(2);
     expect(roots()).toMatchObject([{ keyBits: 384, intermediates: [] }]);
+  });
+
+  it.each([
+    [8, undefined],
+    [9, 1],
+  ])('at level %i, later roots have %s as the generation that was forced', async (level, forced) => {
+    world.apply({ type: 'setting', name: LEVEL_SETTING, value: String(level) });
+    duty.begin();
+    await ready(0);
+    configure({ generation: 1, isCrossSigned: false });
+    await ready(1);
+    configure({ generation: 2 });
+    await ready(2);
+    expect(roots().map(({ forcedGeneration }) => forcedGeneration)).toEqual([forced, forced]);
   });
 
   describe('shortly before its root expires', () => {

@@ -21,6 +21,7 @@ import {
 } from '@tribune/authority';
 import type { NewAuthority } from '@tribune/authority/root';
 import { unscoped } from '@tribune/tenancy';
+import { storedLevel } from '../server/cluster-level';
 import type { DutyCollaborators } from './duty';
 import { RetriedDuty } from './retried-duty';
 import { VaultToken } from './vault-token';
@@ -34,6 +35,8 @@ export interface MaintainAuthorityOptions {
 const WATCHED = [SIGNING_AUTHORITY.kind, CERTIFICATE_ROOT].map((kind) => `entries/${kind}`);
 /** The part of its time after which a root is replaced. Certificates of other datacenters and peers that were away for long still follow. */
 const ROOT_PART = 0.9;
+/** Below this level, roots have no `forcedGeneration`. */
+const FORCED_GENERATION_LEVEL = 9;
 
 /** These are loaded only on a leader. */
 const x509 = () => require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
@@ -149,7 +152,12 @@ export class MaintainCertificateAuthority extends RetriedDuty {
     if (!isOver()) this.vaultToken.stop();
     // The operator has forced one change, and not the renewals that follow it.
     const isForced = !configuration.isCrossSigned && (present?.generation ?? 0) !== configuration.generation;
-    const reason = await this.announce(next, isForced ? undefined : present, isOver);
+    const marks = isForced && storedLevel(view.tables) >= FORCED_GENERATION_LEVEL;
+    const forcedGeneration = marks
+      ? configuration.generation
+      : this.roots.find(({ isActive }) => isActive)?.forcedGeneration;
+    const root = { ...next.root, ...(forcedGeneration ? { forcedGeneration } : {}) };
+    const reason = await this.announce({ ...next, root }, isForced ? undefined : present, isOver);
     if (reason !== undefined || isOver()) return reason;
     this.renewal = { certificate: next.authority.certificate, atMs: clock.wallMs() };
     const value = JSON.stringify(next.authority);

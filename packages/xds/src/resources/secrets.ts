@@ -19,9 +19,12 @@ export const secretNamed = (name: string, state: CommonState): Message => ({
   sdsConfig: adsSource(state),
 });
 
-/** Envoy treats a secret with another fetch timeout as a new one, but asks for it only if its name is new, too. */
-const suffixOf = ({ settings: { XdsFetchTimeoutMs: timeout } }: CommonState): string =>
-  timeout !== null && timeout >= 0 ? `~${timeout}ms` : '';
+/**
+ * Envoy treats a secret with another fetch timeout as a new one, but asks for it only if its name is new, too. After a forced rotation,
+ * new names make it end the connections that a former root has admitted.
+ */
+const suffixOf = ({ settings: { XdsFetchTimeoutMs: timeout }, forcedGeneration }: CommonState): string =>
+  (timeout !== null && timeout >= 0 ? `~${timeout}ms` : '') + (forcedGeneration ? `~g${forcedGeneration}` : '');
 
 /** Gives the secrets the names that {@link secretNamed} refers to. */
 export function asReferenced(all: readonly Message[], state: CommonState): readonly Message[] {

@@ -76,17 +76,18 @@ test('without token replication, only known tokens are changed', () => {
   expect(tokens).toEqual([expect.objectContaining({ AccessorID: 'known', Description: 'new' })]);
 });
 
-test('a root certificate of its own stays trusted, but no longer signs', () => {
+test('a root certificate of its own stays trusted, but no longer signs, and one that the primary has dropped goes', () => {
   const [primary, secondary] = [new Datacenter(), new Datacenter()];
-  primary.put('connect-ca-root', 'new', { id: 'new', clusterId: 'shared', isActive: true });
-  secondary.put('connect-ca-root', 'old', { id: 'old', isActive: true });
+  primary.put('connect-ca-root', 'new', { id: 'new', isActive: true, clusterId: 'a' });
+  secondary.put('connect-ca-root', 'old', { id: 'old', isActive: true, clusterId: 'b' });
+  secondary.put('connect-ca-root', 'leaked', { id: 'leaked', isActive: true, clusterId: 'a' });
   const changed = following(primary, secondary);
-  expect(correct(primary, secondary, changed)).toBe(2);
+  expect(correct(primary, secondary, changed)).toBe(3);
   expect(correct(primary, secondary, changed)).toBe(0);
   const roots = secondary.tables.entries.ofKind('connect-ca-root').map(({ value }) => JSON.parse(value));
   expect(roots).toEqual([
-    { id: 'new', clusterId: 'shared', isActive: true },
-    { id: 'old', isActive: false },
+    { id: 'new', isActive: true, clusterId: 'a' },
+    { id: 'old', isActive: false, clusterId: 'b' },
   ]);
 });
 
