@@ -11,7 +11,8 @@
  *      expectations and start periods in the checks of leased instances; batches; compressed values in the log and the journal
  *   7  removals that end when their instance recovers; commands above 1.5 MiB, for large values
  *   8  removals that keep what operators have set
- *   9  the ACL mode of the cluster; restores that keep access and locks; the freeze of writes; the times of changed and deleted keys
+ *   9  the ACL mode of the cluster; restores that keep access and locks; the freeze of writes; the times of changed and deleted keys;
+ *      the last forced rotation in the CA's roots
  *
  * A release that stores something new adds a line here, and writes it only once the cluster has that level.
  */

@@ -13,6 +13,10 @@ const policy = (word: string) => entry(ACL_KINDS.policy, 'ops', { Rules: `operat
 const router = (HTTP: object) =>
   entry('service-router', 'web', { Routes: [{ Match: { HTTP }, Destination: { PrefixRewrite: '/' } }] });
 const resolver = (Filter: string) => entry('service-resolver', 'web', { Subsets: { v2: { Filter } } });
+const intention = (HTTP: object) =>
+  entry('service-intentions', 'web', { Sources: [{ Name: 'a', Permissions: [{ Action: 'deny', HTTP }] }] });
+const route = (Value: string) =>
+  entry('http-route', 'door', { Rules: [{ Matches: [{ Path: { Match: 'prefix', Value } }] }] });
 const instance = (fields: object, check: object = {}) => ({
   type: 'register',
   skipNodeUpdate: false,
@@ -36,6 +40,8 @@ test.each([
   [/capitals.*: ops$/, [policy('Deny')]],
   [/rewrite.*: web$/, [router({ PathExact: '/a' })]],
   [/subset.*: web$/, [resolver('"env" in Service.Meta and Service.Meta.version matches "^2"')]],
+  [/%2F.*: web, door$/, [intention({ PathPrefix: '/admin' }), route('/public')]],
+  [/inverted.*: web$/, [intention({ Header: [{ Name: 'a', Exact: 'b', Invert: true }] })]],
   [/alias.*: c$/, [instance({}, { type: 'alias', output: 'No checks found.' })]],
   [/maintenance: c$/, [instance({}, { type: 'maintenance', serviceId: 'web' })]],
 ])('warns of %s', (warning, commands) => {
@@ -49,6 +55,8 @@ test('similar objects that keep working get no warning', () => {
       router({ PathPrefix: '/a' }),
       resolver('v in Service.Meta and Service.Meta.v matches `2`'),
       resolver('Service.Meta.v not matches `2`'),
+      intention({ PathPrefix: '/', Header: [{ Name: 'a', Present: true, Invert: true }] }),
+      route('/'),
       ...proxies(100),
     ]),
   ).toEqual([]);

@@ -4,6 +4,7 @@ import type { HealthCheck } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import { readable } from '@tribune/tenancy';
 import { resolversThatMatchMeta } from './matching-subsets';
+import { guardedPaths, invertedDenials } from './request-rules';
 
 /** Something that works with Consul, and that a deliberate difference can turn into an outage. */
 interface Habit {
@@ -48,6 +49,8 @@ const HABITS: readonly Habit[] = [
         .map(({ name }) => name),
   },
   { effect: '"matches" in a subset is false for the instances that lack its key', find: resolversThatMatchMeta },
+  { effect: 'rules for paths make proxies change "//" and "%2F" in a path to "/"', find: guardedPaths },
+  { effect: 'a denial with an inverted header also denies requests without that header', find: invertedDenials },
   {
     effect: 'an alias check turns critical if its node does not exist',
     find: checksWhere(({ type, output }) => type === 'alias' && output === 'No checks found.'),
@@ -69,6 +72,7 @@ export const UNSEEN_HABITS: readonly string[] = [
   'an SRV response that is cut for its size sets TC, so open the DNS port for TCP, or set dns_config.enable_truncate = false',
   'tokens from "acl set-agent-token" outlast restarts and reloads, unless acl.enable_token_persistence is false',
   '"kv export" fails if ACLs hide some of the keys, unless it gets -allow-partial',
+  'a rotation of the root with -force-without-cross-signing ends the trust in all former roots at once',
   'a browser without a token needs the public name of an HTTP port in http_config.allowed_hosts',
 ];
 

@@ -63,6 +63,15 @@ test("a cluster of the previous release with Consul's agents and a peering is re
   expect(findings({ members, commands: [peering({ stream: { secret: 's' } })] })).toEqual([]);
 });
 
+test.each([
+  ['', 0],
+  ['dns_config { allow_stale = false }', 1],
+  ['dns_config { max_stale = "5s" }', 1],
+])('the configuration %j gets %i notes on the age of DNS answers', (hcl, count) => {
+  const local = inspectUpgrade(['-node=client', '-bind=127.0.0.1', '-data-dir=unused', `-hcl=${hcl}`]);
+  expect(CHANGES.find(({ name }) => name === 'staleness').note({ local })).toHaveLength(count);
+});
+
 test('each upgrade step of the newest section of the changelog has a rule, or a reason', () => {
   const changelog = readFileSync(join(__dirname, '../../../../../CHANGELOG.md'), 'utf8');
   const REASON = /\(No check: .{20,}\)$/m;

@@ -4,6 +4,7 @@ import { LEVEL, levelOf, memberRefusal, PEERING } from '@tribune/model';
 import type { View } from '@tribune/state-store';
 import { displayName } from '@tribune/tenancy';
 import { resolversThatMatchMeta } from '../migrate/matching-subsets';
+import { guardedPaths, invertedDenials } from '../migrate/request-rules';
 import { isServer, type Running } from './running';
 
 export interface Inspected {
@@ -22,6 +23,8 @@ export interface Change {
 }
 
 const SAME_DEFAULT_POLICY = 'With ACLs, all servers need the same acl.default_policy. A weaker one refuses to start.';
+
+const YEAR_MS = 365 * 86_400_000;
 
 export const CHANGES: readonly Change[] = [
   {
@@ -46,6 +49,8 @@ export const CHANGES: readonly Change[] = [
     find: ({ running }) =>
       running.needingVolumes.map((one) => `The ${one} needs its volume. Move its files to the owner with 0.6.0.`),
   },
+  { name: 'requests', note: stricterRequests },
+  { name: 'staleness', note: limitedDns },
   { name: 'peerings', find: peeringsWithoutStream },
   {
     name: 'subsets',
@@ -72,6 +77,24 @@ function serversWithoutAcls({ running }: Inspected): readonly string[] {
   return open.length === servers.length
     ? []
     : open.map(({ name }) => `${name} lacks the ACLs of other servers. ${advice}.`);
+}
+
+function stricterRequests({ view: { tables } }: Inspected): readonly string[] {
+  const about = (names: readonly string[], effect: string): readonly string[] =>
+    names.length === 0 ? [] : [`${effect}: ${[...new Set(names)].map(displayName).join(', ')}.`];
+  return [
+    ...about(guardedPaths(tables), 'Proxies will change "//" and "%2F" in a path to "/" for'),
+    ...about(
+      invertedDenials(tables),
+      'A denial with an inverted header will also deny requests without that header for',
+    ),
+  ];
+}
+
+function limitedDns({ local }: Inspected): readonly string[] {
+  const { allow_stale = true, max_stale = Infinity } = local?.config?.keys.dns_config ?? {};
+  const effect = 'DNS will fail without a leader, because dns_config.allow_stale and max_stale take effect.';
+  return allow_stale && max_stale >= YEAR_MS ? [] : [effect];
 }
 
 function changedAddress({ running, local }: Inspected): readonly string[] {
