@@ -413,7 +413,9 @@ export class RaftNode implements Startable {
       this.input((raft) => {
         if (this.collaborators.gate?.admits(message, sender, raft) === false) return;
         raft.step(message);
-        if (message.from !== raft.leaderId) return;
+        // A leader that steps down was current until its last follower answered.
+        const confirmsOffice = message.type === 'heartbeatResponse' && raft.leaderId === this.options.id;
+        if (message.from !== raft.leaderId && !confirmsOffice) return;
         this.leaderHeardMs = this.collaborators.clock.monotonicMs();
         if (message.type === 'heartbeat') this.lag.heard(message, raft.appliedIndex, this.leaderHeardMs);
       }),

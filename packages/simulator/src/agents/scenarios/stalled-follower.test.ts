@@ -36,6 +36,16 @@ test('a follower that gets heartbeats but no entries fails waiting and new reads
     expect(Number(current.headers!['x-consul-lastcontact'])).toBeLessThan(2_000);
   }));
 
+test('a leader that has lost its followers reports the time since they answered', () =>
+  withCluster({ seed: 1, clientAgents: 0, hasAcls: false }, async (cluster) => {
+    await cluster.timeline.sleep(60_000);
+    const leader = await cluster.leader();
+    for (const server of cluster.servers) if (server !== leader) server.machine.losePower();
+    await cluster.timeline.sleep(10_000);
+    const { headers } = await cluster.ask(leader, 'GET /catalog/nodes?stale');
+    expect(Math.round(Number(headers!['x-consul-lastcontact']) / 2_000)).toBe(5);
+  }));
+
 test('a read fails in time although each of its attempts reaches a server, which is then lost', () =>
   withCluster({ seed: 1, servers: 1 }, async (cluster) => {
     const { network, timeline } = cluster;
