@@ -21,7 +21,7 @@ test.each([
   ['any name over TLS', sent('GET', PUBLIC, { encrypted: true })],
   ["Node's fetch", sent('GET', { ...DISGUISED, 'sec-fetch-mode': 'cors' })],
   ['PowerShell', sent('GET', { ...PROGRAM, 'user-agent': 'Mozilla/5.0 (Windows NT 10.0) PowerShell/7.5.0' })],
-  ["a program with a browser's User-Agent", sent('GET', PROGRAM)],
+  ['a monitor', sent('GET', { ...PROGRAM, 'user-agent': 'Mozilla/5.0 (compatible; Monitor/2.0)' })],
   [
     'any name at a proxy with TLS',
     sent('GET', { ...PUBLIC, 'sec-fetch-mode': 'cors', 'sec-fetch-site': 'same-origin' }),
@@ -41,6 +41,7 @@ test.each([
   ['a page that sets the header of a proxy', sent('GET', { ...PUBLIC, 'x-real-ip': '1' })],
   ['a page that replaces its User-Agent', sent('GET', { ...DISGUISED, connection: 'keep-alive' })],
   ['the same behind a proxy', sent('GET', DISGUISED)],
+  ['a browser behind a proxy that drops its language', sent('GET', PROGRAM)],
   ['a page that empties its headers', sent('GET', { ...PUBLIC, 'user-agent': '', 'accept-language': '' })],
 ])('%s is refused', (_name, request) => {
   expect(rules.refusal(request)?.reply.status).toBe(403);

@@ -7,13 +7,18 @@ import { text, type Reply } from './reply';
 /** Nobody can register these names on the internet. */
 const PRIVATE_NAME = /^[^.]*$|\.(consul|svc|localhost|localdomain|local|internal|lan|corp|home|test|home\.arpa)$/;
 
+/** Programs that begin with a browser's name, such as PowerShell, add their own. */
+const BROWSER_NAME = /^Mozilla\/(?!.*(?:PowerShell|compatible;))/;
+
 /**
  * A page can give `Accept-Language` any value, but cannot remove it, and cannot set `Sec-Fetch-*`. Browsers send both of those headers or
- * neither, whereas Node's `fetch` sends only the mode. `User-Agent` tells nothing: pages can replace it, and programs imitate it.
+ * neither, whereas Node's `fetch` sends only the mode. A page can replace `User-Agent`, which matters only behind a proxy that drops
+ * the language.
  */
 const isBrowser = (headers: IncomingHttpHeaders): boolean =>
-  headers['accept-language'] !== undefined &&
-  (headers['sec-fetch-mode'] === undefined || headers['sec-fetch-site'] !== undefined);
+  headers['accept-language'] === undefined
+    ? BROWSER_NAME.test(headers['user-agent'] ?? '')
+    : headers['sec-fetch-mode'] === undefined || headers['sec-fetch-site'] !== undefined;
 
 export interface BrowserRefusal {
   readonly reply: Reply;
