@@ -12,8 +12,8 @@ const FROZEN = join(__dirname, '../frozen');
 const FORMATS = [...readFileSync(join(FROZEN, 'README.md'), 'utf8').matchAll(/^\| `(\w{8})`/gm)].map(
   ([, name]) => name,
 );
-/** A leader ends these entries when their time or their cause has passed. */
-const PASSING = /^(protection\/|deleted-peering)/;
+/** The servers end these entries when their time or their cause has passed, and the estimated times of 0.6.0 at level 9. */
+const PASSING = /^(change-times kv|protection\/|deleted-peering)/;
 /** Nothing writes these entries any more. The older archives have them. */
 const ONLY_IN_OLDER_DATA = ['obeyed-entries'];
 
