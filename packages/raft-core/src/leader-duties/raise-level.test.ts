@@ -1,12 +1,12 @@
-import { LEVEL, LEVEL_SETTING } from '@tribune/model';
+import { LEVEL, LEVEL_SETTING, OLDEST_PEER } from '@tribune/model';
 import { unscoped } from '@tribune/tenancy';
 import { ClusterLevel } from '../server/cluster-level';
 import { DutyWorld } from '../testing/duty-world';
 import { RaiseLevel } from './raise-level';
 
-function cluster() {
+function cluster(unknownPeers: string[] = []) {
   const world = new DutyWorld();
-  const level = new ClusterLevel(world.machine, world.members, () => ['a', 'b']);
+  const level = new ClusterLevel(world.machine, world.members, () => unknownPeers);
   const info = jest.fn();
   const duty = new RaiseLevel(level, { ...world.collaborators, logger: { ...world.collaborators.logger, info } });
   const store = (value: number) => world.apply({ type: 'setting', name: unscoped(LEVEL_SETTING), value: `${value}` });
@@ -14,14 +14,14 @@ function cluster() {
 }
 
 it('a state without a level gets the marks and then the number, although gossip knows no other server', async () => {
-  const { world, level, duty } = cluster();
+  const { world, level, duty } = cluster(['a', 'b']);
   const raising = level.raising();
   duty.begin();
   await world.settle();
   await raising;
   const names = world.proposed.map((command) => ('name' in command ? command.name : command.type));
   expect(names).toEqual(['any-case', 'consul', 'cluster-level']);
-  expect([level.reached, level.raising()]).toEqual([LEVEL, undefined]);
+  expect([level.reached, level.raising()]).toEqual([OLDEST_PEER.level, undefined]);
 });
 
 it.each([5, LEVEL])('a backup that names level %i does not replace the enforced level', async (named) => {
