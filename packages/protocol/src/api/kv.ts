@@ -60,6 +60,8 @@ export interface KvHistory {
   readonly versions: readonly KvVersion[];
   /** For `before`, to get older ones; undefined after the last. */
   readonly next: number | undefined;
+  /** The list ends before older versions, whose values the token may not read. @default false */
+  readonly isFiltered?: boolean;
 }
 
 export interface KvList extends ReadOptions, PageOptions {

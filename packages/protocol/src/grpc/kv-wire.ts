@@ -72,7 +72,7 @@ export function historyRequestFromWire({
 }
 
 export const historyToWire = (
-  { versions, next = 0 }: KvHistory,
+  { versions, next = 0, isFiltered = false }: KvHistory,
   hasTenants: boolean,
 ): Sent<KvProto['HistoryResponse']> => ({
   versions: versions.map(({ revision, timeMs, entry, ...version }) => ({
@@ -82,11 +82,17 @@ export const historyToWire = (
     entry: entry ? entryToWire(entry, hasTenants) : null,
   })),
   next: String(next),
+  filteredByAcls: isFiltered,
 });
 
-export const historyFromWire = ({ versions, next }: Received<KvProto['HistoryResponse']>): KvHistory => ({
+export const historyFromWire = ({
+  versions,
+  next,
+  filteredByAcls,
+}: Received<KvProto['HistoryResponse']>): KvHistory => ({
   versions: versions.map(versionFromWire),
   next: safeFromWire(next, 'next') || undefined,
+  ...(filteredByAcls && { isFiltered: true }),
 });
 
 const versionFromWire = ({ revision, timeMs, author, entry, ...version }: Received<KvProto['Version']>): KvVersion => ({

@@ -73,10 +73,10 @@ export class PublicKv implements KvApi {
     checkKey('key', key);
     if (limit < 1 || limit > VERSIONS_MAX)
       throw invalidArgument('limit', `${limit} is not between 1 and ${VERSIONS_MAX}`);
-    const { versions, next } = await this.withHistory(key, (history, reader) =>
+    const { versions, next, isFiltered } = await this.withHistory(key, (history, reader) =>
       history.versions(key, { before, limit }, reader),
     );
-    return { versions: versions.map(publicVersion), next };
+    return { versions: versions.map(publicVersion), next, ...(isFiltered && { isFiltered }) };
   }
 
   async put(request: KvPut): Promise<{ readonly revision: number; readonly written: boolean }> {

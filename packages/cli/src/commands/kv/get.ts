@@ -104,6 +104,10 @@ export function queryKv<const Given extends ParametersOf<'GET /v1/kv/{key}'>>(
     const missing = headers['x-tribune-keys-not-kept'];
     if (missing !== undefined)
       terminal?.printError(`Keys whose versions of that time are not known any more, and are left out: ${missing}`);
+    if ('history' in asked && headers['x-consul-results-filtered-by-acls'] === 'true')
+      terminal?.printError(
+        'Older versions are left out: they need key:write, because the token got its permissions later.',
+      );
     return status === 404 ? null : (parseJson(body.toString()) as AnswerOf<HttpApi['GET /v1/kv/{key}'], Given>);
   });
 }

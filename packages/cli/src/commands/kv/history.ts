@@ -34,7 +34,7 @@ export const kvHistory = command({
     if (key === '') throw new CommandError('Error! Missing KEY argument');
     const wantsJson = isJson(flags.format);
     const before = flags.before === undefined ? undefined : String(flags.before);
-    const history = await queryKv(client(), { key, history: true, limit: flags.limit, before });
+    const history = await queryKv(client(), { key, history: true, limit: flags.limit, before }, terminal);
     const versions = history?.Versions ?? [];
     const rows = [...versions, ...(history?.Steps ?? [])].sort((a, b) => b.Revision - a.Revision);
     if (wantsJson) terminal.print(printJson(versions as unknown as Json, '    '));

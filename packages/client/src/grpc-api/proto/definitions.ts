@@ -411,7 +411,11 @@ export const DEFINITIONS: object = {
                   },
                 },
                 HistoryResponse: {
-                  fields: { versions: { rule: 'repeated', type: 'Version', id: 1 }, next: { type: 'uint64', id: 2 } },
+                  fields: {
+                    versions: { rule: 'repeated', type: 'Version', id: 1 },
+                    next: { type: 'uint64', id: 2 },
+                    filteredByAcls: { type: 'bool', id: 3, protoName: 'filtered_by_acls' },
+                  },
                 },
                 Version: {
                   fields: {

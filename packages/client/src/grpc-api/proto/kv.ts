@@ -62,6 +62,8 @@ export interface HistoryResponse {
   readonly versions: readonly Version[];
   /** For `before`, to get older versions; 0: there are none. */
   readonly next: string;
+  /** The list ends before older versions, whose values need `key:write` for this token. */
+  readonly filteredByAcls: boolean;
 }
 
 export interface Version {

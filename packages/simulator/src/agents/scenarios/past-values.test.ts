@@ -58,7 +58,8 @@ test.each(['combined', 'apart'] as const)(
       await write(cluster, 'app/api', 'new');
 
       for (const agent of [cluster.servers[1], cluster.clientAgents[0]]) {
-        const showing = (past: object) => Object.keys(past).filter((way) => FORMER.test(inspect(past[way], { depth: 9 })));
+        const showing = (past: object) =>
+          Object.keys(past).filter((way) => FORMER.test(inspect(past[way], { depth: 9 })));
         for (const token of [EARLY, WRITER]) {
           const past = await pastOf(cluster, agent, token, revision);
           expect(showing(past)).toEqual(Object.keys(past));
@@ -69,6 +70,8 @@ test.each(['combined', 'apart'] as const)(
         expect([past.prefix.status, past.get.code]).toEqual([403, status.PERMISSION_DENIED]);
         expect(JSON.parse(past.overwritten.text).Versions.map(({ Value }) => atob(Value))).toEqual(['new', 'kept']);
         expect(past.overwritten.headers['x-consul-results-filtered-by-acls']).toBe('true');
+        expect(past.history.response.filteredByAcls).toBe(true);
+        expect((await cluster.command(agent, 'kv history app/api', LATE)).printed).toContain('need key:write');
         expect(past.watched).toHaveLength(1);
 
         const read = async (path: string) => (await cluster.insist({ path, token: LATE }, agent)).text;

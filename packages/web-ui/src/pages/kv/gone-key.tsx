@@ -65,7 +65,7 @@ export function GoneKey({ name, history }: { readonly name: string; readonly his
       <p class={styles.bar}>
         <span>
           Deleted by {authorOf(deletion)} <Since at={deletion.Time} /> ago
-          {deletion.Message && `: ${deletion.Message}`}. This was its last value.
+          {deletion.Message && `: ${deletion.Message}`}.{before && ' This was its last value.'}
         </span>
       </p>
       {before && (
