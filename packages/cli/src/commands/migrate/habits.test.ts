@@ -42,6 +42,7 @@ test.each([
   [/subset.*: web$/, [resolver('"env" in Service.Meta and Service.Meta.version matches "^2"')]],
   [/%2F.*: web, door$/, [intention({ PathPrefix: '/admin' }), route('/public')]],
   [/inverted.*: web$/, [intention({ Header: [{ Name: 'a', Exact: 'b', Invert: true }] })]],
+  [/masked.*: c$/, [instance({}, { definition: { HTTP: 'http://db/', Header: { Authorization: ['Basic abc'] } } })]],
   [/alias.*: c$/, [instance({}, { type: 'alias', output: 'No checks found.' })]],
   [/maintenance: c$/, [instance({}, { type: 'maintenance', serviceId: 'web' })]],
 ])('warns of %s', (warning, commands) => {

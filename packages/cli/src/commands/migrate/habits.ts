@@ -1,6 +1,6 @@
 import { ACL_KINDS, envoyCodeIn, policyOf } from '@tribune/acl';
 import { entryOf, serviceDefaults, serviceRouter } from '@tribune/config-entry';
-import type { HealthCheck } from '@tribune/model';
+import { withoutCredentials, type HealthCheck } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
 import { readable } from '@tribune/tenancy';
 import { resolversThatMatchMeta } from './matching-subsets';
@@ -52,6 +52,10 @@ const HABITS: readonly Habit[] = [
   { effect: 'rules for paths make proxies change "//" and "%2F" in a path to "/"', find: guardedPaths },
   { effect: 'a denial with an inverted header also denies requests without that header', find: invertedDenials },
   {
+    effect: "a check's headers, body and credentials in its URL are masked for tokens that may not write it",
+    find: checksWhere((check) => withoutCredentials(check) !== check),
+  },
+  {
     effect: 'an alias check turns critical if its node does not exist',
     find: checksWhere(({ type, output }) => type === 'alias' && output === 'No checks found.'),
   },
@@ -73,6 +77,7 @@ export const UNSEEN_HABITS: readonly string[] = [
   'tokens from "acl set-agent-token" outlast restarts and reloads, unless acl.enable_token_persistence is false',
   '"kv export" fails if ACLs hide some of the keys, unless it gets -allow-partial',
   'a rotation of the root with -force-without-cross-signing ends the trust in all former roots at once',
+  'with ACLs, a check that another machine or a pod registers reaches loopback and link-local addresses only if external_checks.allowed_networks lists them',
   'a browser without a token needs the public name of an HTTP port in http_config.allowed_hosts',
 ];
 
