@@ -296,6 +296,13 @@ export class Call implements Operation<Reply>, Demand {
     return this.response.closed || this.request.socket.destroyed;
   }
 
+  /** Resolves with whether the client still waits. After a stall, the end of a connection is read one turn after its request. */
+  async isAwaited(): Promise<boolean> {
+    await new Promise(setImmediate);
+    await new Promise(setImmediate);
+    return !this.isOver && !this.request.socket.readableEnded;
+  }
+
   /** Calls `listener` when the request has ended, with or without an answer. */
   onClose(listener: () => void): void {
     if (this.isOver) listener();

@@ -265,7 +265,10 @@ export class Dispatcher {
   }
 
   private settle(exchange: Exchange, call: Call, outcome: Answering): void {
-    if (outcome instanceof Forward) return this.forward(exchange, call, outcome);
+    if (outcome instanceof Forward)
+      return call.reach.mustBeAwaited
+        ? this.forwardIfAwaited(exchange, call, outcome)
+        : this.forward(exchange, call, outcome);
     this.collaborators.deadlines.end(call.response);
     if (outcome instanceof Waiting) this.wait(exchange, call, outcome);
     else {
@@ -298,6 +301,15 @@ export class Dispatcher {
   private readAgain({ request, response, url }: Call): void {
     request.url = url.replace('?', '?index=0&');
     this.find(request, response);
+  }
+
+  private forwardIfAwaited(exchange: Exchange, call: Call, destination: Forward): void {
+    call
+      .isAwaited()
+      .then((isAwaited) =>
+        isAwaited ? this.forward(exchange, call, destination) : this.responses.answer(exchange, CLIENT_HAS_LEFT),
+      )
+      .catch((error: unknown) => this.refuse(exchange, call, error));
   }
 
   private forward(exchange: Exchange, call: Call, destination: Forward): void {

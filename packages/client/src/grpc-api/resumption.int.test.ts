@@ -170,6 +170,25 @@ test('a lease moves while nobody reads its responses', async () => {
   ]);
 });
 
+test('a lease has heartbeats and an explicit release, which all keep its drain time', async () => {
+  const [requests, received] = [new PassThrough({ objectMode: true }), [] as object[]];
+  const { leases } = await clientOf('lease.v1.Leases', {
+    hold(call) {
+      call.on('end', () => call.end());
+      call.on('data', (request) => {
+        if (request.registration) call.write({ id: 'web-1', ttlMs: 30 });
+        else if (received.push(request) === 3) requests.end();
+      });
+    },
+  });
+  requests.write({ registration: { service: 'web' }, drainMs: 5 });
+  await Array.fromAsync(leases.hold(requests));
+  expect(received.slice(-2)).toEqual([
+    { heartbeat: true, drainMs: 5 },
+    { release: true, drainMs: 5 },
+  ]);
+});
+
 test('the wait for a lock outlasts an outage of all agents, and a session is lost with its client', async () => {
   const fail = (_, respond) => respond(UNAVAILABLE);
   const grpc = await clientOf('session.v1.Sessions', {

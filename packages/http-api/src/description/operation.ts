@@ -49,6 +49,8 @@ export interface Reach {
   readonly standsFor?: readonly string[];
   /** Whether it keeps something alive, and so never waits for its client's share. Neither do requests without a limit. */
   readonly isRenewal?: boolean;
+  /** Whether a late copy would do harm, so that an agent passes it on only while its client waits. */
+  readonly mustBeAwaited?: boolean;
   /** Whether `?message=` gives the reason for the change. @default for all but reads */
   readonly hasHistory?: boolean;
   /**

@@ -31,6 +31,7 @@ export function reachOf(method: Method, operation: Operation): KnownReach {
     hasWatchers: operation.hasWatchers ?? false,
     refusesWithoutIndex: operation.refusesWithoutIndex ?? false,
     isRenewal: operation.isRenewal ?? false,
+    mustBeAwaited: operation.mustBeAwaited ?? false,
     hasHistory: operation.hasHistory ?? method !== 'GET',
     parameters: query.map((one) => (typeof one === 'string' ? one : one.name)),
     askedOfServers: query.flatMap((one) => (typeof one !== 'string' && one.askedOfServers ? [one.name] : [])),

@@ -45,6 +45,7 @@ export const lease = operations(COMMON, {
   'PUT /v1/lease/register': {
     summary: 'Registers an instance without an agent; it is removed when its lease is not renewed',
     needs: ['service:write'],
+    mustBeAwaited: true,
     query: ['dc'],
     body: json(schema.record('LeaseRegistration')),
     answer,

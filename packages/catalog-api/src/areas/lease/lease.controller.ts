@@ -40,7 +40,7 @@ export class LeaseController {
     );
     refuseMarkedNames(call, definition.service);
     const registration = leaseRegistrationIn(call.tenantWith(tenant), definition);
-    const isAwaited = (): Promise<boolean> => isStillOpen(call);
+    const isAwaited = (): Promise<boolean> => call.isAwaited();
     return answered(async () => leasedInstanceJson(await this.leases.register(registration, call.caller, isAwaited)));
   }
 
@@ -74,13 +74,6 @@ export class LeaseController {
         leasesOf(service === '' ? allOf(tables, node) : ofService(tables, service), call.hasTenants),
     });
   }
-}
-
-/** After a stall, the end of a connection is read in the turn of the event loop that follows its request. */
-async function isStillOpen(call: Call): Promise<boolean> {
-  await new Promise(setImmediate);
-  await new Promise(setImmediate);
-  return !call.isOver && !call.request.socket.readableEnded;
 }
 
 function leasesOf({ index, watch, value }: Indexed<readonly ServiceInstance[]>, hasTenants: boolean): Evaluated {

@@ -132,6 +132,8 @@ async function checkLateRegistrations(cluster: Cluster, agent: SimAgent): Promis
   await stalled.call('catalog.Instances', { service });
   agent.process.pause();
   await stalled.call('leases.Register', { ...taken, port: 1 });
+  const body = JSON.stringify({ Name: service, ID: taken.id, Port: 1, TTL: '1h' });
+  await cluster.clients.http(agent, { method: 'PUT', path: '/lease/register', token: TOKENS.application, body });
   for (const one of [ordered, released]) await other.call('leases.Register', { ...one, lease, port: 1 });
   await other.call('leases.Release', { ...released, lease });
   await other.call('leases.Register', { ...taken, port: 2 });
