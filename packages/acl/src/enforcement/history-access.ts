@@ -1,6 +1,6 @@
 import { entryKind, isKeyChange, keyChangeIn, NAMESPACE, PARTITION, type KvEntry } from '@tribune/model';
 import type { Change, EntryRow } from '@tribune/state-store';
-import { qualify } from '@tribune/tenancy';
+import { qualify, type StoredName } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
 import type { Grant } from '../grant';
 import { tenantOfEntry } from '../objects/ownership';
@@ -46,8 +46,12 @@ export const visiblePerson = <P extends Person>(authorizer: Authorizer, person: 
   authorizer.allows('acl', 'read') ? person : { ...person, address: '', description: '' };
 
 /** Whether a token may read what its keys were at a revision: it has had its present permissions since then. */
-export const hasHadPermissions = ({ changedAt = 0 }: Pick<Grant, 'changedAt'>, revision: number): boolean =>
+const hasHadPermissions = ({ changedAt = 0 }: Pick<Grant, 'changedAt'>, revision: number): boolean =>
   changedAt <= revision;
+
+/** Whether a token may follow the keys below a prefix from a revision on. Their changes have past values. */
+export const mayResumeKeys = (grant: Grant, prefix: StoredName, revision: number): boolean =>
+  hasHadPermissions(grant, revision) || grant.authorizer.allowsKeyTree(prefix);
 
 /**
  * Returns a change of a key without its values, if the token may not write the key and got its permissions only afterwards.

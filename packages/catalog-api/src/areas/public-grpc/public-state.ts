@@ -1,4 +1,4 @@
-import { hasHadPermissions, missingFor, type Authorizer, type Grant, type Requirement } from '@tribune/acl';
+import { mayResumeKeys, missingFor, type Authorizer, type Grant, type Requirement } from '@tribune/acl';
 import {
   hasHiddenRows,
   LINEARIZABLE,
@@ -281,8 +281,7 @@ export class PublicState {
     const history = authorizer.isUnlimited ? common : `${common}@${authorizer.id}`;
     const isKnown = (options.history ?? history) === history;
     const { fromRevision = 0 } = options;
-    // The changes of keys have their past values.
-    const mayResume = keys === undefined || hasHadPermissions(grant, fromRevision) || authorizer.allowsKeyTree(keys);
+    const mayResume = keys === undefined || mayResumeKeys(grant, keys, fromRevision);
     const asked = isKnown && mayResume ? fromRevision : 0;
     await watches.catchUp(asked, signal);
     return { history, fromRevision: asked < resumptionStart(watches.view.tables, tenant) ? 0 : asked };
