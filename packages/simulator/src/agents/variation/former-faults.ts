@@ -23,8 +23,8 @@ export const VARIED_FAULTS: Readonly<Record<string, FormerFault>> = {
     builds: {},
     edits: [
       [`${ACL_COPIES}/copy-comparison.js`, 'internal/acl/compare', 'none'],
-      [`${ACL_COPIES}/copy-review.js`, 'async repair(found) {', 'async repair(found) { return found;'],
-      [`${ACL_COPIES}/copy-trust.js`, 'get isReplicationBroken() {', 'get isReplicationBroken() { return true;'],
+      [`${ACL_COPIES}/copy-review.js`, 'async copyRules() {', 'async copyRules() { return false;'],
+      [`${ACL_COPIES}/copy-trust.js`, '{ deadlineMs, isRefused: false }', '{ deadlineMs, isRefused: true }'],
     ],
     switches: ['short-ttls'],
     events: ['degraded'],
