@@ -246,7 +246,7 @@ test('the anonymous token learns what it lacks, but not whether keys are hidden'
   await as(root)('PUT /v1/kv/present/a', 'x');
   for (const prefix of ['present/', 'absent/']) {
     const [listed, streamed] = await Promise.all(
-      ['', '&stream'].map((more) => ask(`GET /v1/kv/${prefix}?recurse${more}`)),
+      ['&missing-permission', '&stream'].map((more) => ask(`GET /v1/kv/${prefix}?recurse${more}`)),
     );
     expect(listed.headers['x-tribune-missing-permission']).toBe('key:read');
     expect([listed, streamed].map(({ headers }) => headers['x-consul-results-filtered-by-acls'])).toEqual([
@@ -254,5 +254,6 @@ test('the anonymous token learns what it lacks, but not whether keys are hidden'
       'true',
     ]);
   }
-  expect((await as(root)('GET /v1/kv/present/?recurse')).headers['x-tribune-missing-permission']).toBeUndefined();
+  const others = [as(root)('GET /v1/kv/present/?recurse&missing-permission'), ask('GET /v1/kv/present/?recurse')];
+  for (const { headers } of await Promise.all(others)) expect(headers['x-tribune-missing-permission']).toBeUndefined();
 });

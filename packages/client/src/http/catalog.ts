@@ -15,7 +15,10 @@ export const catalogCalls = (requests: Requests): CatalogCalls => ({
 function instancesRequest(name: string, query: InstanceQuery): [path: ApiPath, request: Request] {
   const { passing = true, tags: tag, near, datacenter: dc, namespace: ns, partition, signal } = query;
   const place = { ...(dc && { dc }), ...(ns && { ns }), ...(partition && { partition }) };
-  return [`/v1/health/service/${pathOf(name)}`, { query: { passing, tag, near, ...place }, signal }];
+  return [
+    `/v1/health/service/${pathOf(name)}`,
+    { query: { passing, tag, near, 'missing-permission': true, ...place }, signal },
+  ];
 }
 
 const instancesFrom = (answer: Answer): Listing<Instance> =>

@@ -13,7 +13,7 @@ interface TxnResponse {
   readonly Errors: readonly { readonly OpIndex: number; readonly What: string }[] | null;
 }
 
-const ALL = { query: { recurse: true }, accepts: [404] } as const;
+const ALL = { query: { recurse: true, 'missing-permission': true }, accepts: [404] } as const;
 
 export const keyCalls = (requests: Requests): KeyCalls => ({
   get: async (key, signal) => entriesFrom(await requests.send(keyPath(key), { signal, accepts: [404] }))[0],

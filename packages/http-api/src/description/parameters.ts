@@ -44,6 +44,11 @@ const SHARED = {
     'Instances of this zone come first, then those of its region: `<region>/<zone>` or `<region>`. `_agent`: the locality of the queried agent',
   ),
   max_stale: parameter('max_stale', 'As `stale`, unless the state of the server is older than this, such as `10s`'),
+  'missing-permission': parameter(
+    'missing-permission',
+    'With a list: the header `X-Tribune-Missing-Permission` names what the token lacks to see every possible row',
+    flag,
+  ),
   'merge-central-config': parameter(
     'merge-central-config',
     'Adds the settings of `proxy-defaults` and `service-defaults` to proxies',

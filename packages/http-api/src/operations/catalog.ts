@@ -8,7 +8,16 @@ const ofNode = <T>(services: JsonSchema<T>) =>
   schema.nullable(
     schema.object({ Node: schema.nullable(nodeRecord.printedSchema()), Services: schema.nullable(services) }),
   );
-const INSTANCES = [...READ, 'tag', 'node-meta', 'near', 'locality', 'filter', 'merge-central-config'] as const;
+const INSTANCES = [
+  ...READ,
+  'tag',
+  'node-meta',
+  'near',
+  'locality',
+  'filter',
+  'merge-central-config',
+  'missing-permission',
+] as const;
 
 const COMMON = { limitedAs: 'Catalog', isDiscovery: true } as const;
 

@@ -16,7 +16,17 @@ const INSTANCES = {
   hasSamenessGroups: true,
   hasAddresses: true,
   refusesWithoutIndex: true,
-  query: [...READ, 'passing', 'tag', 'node-meta', 'near', 'locality', 'filter', 'merge-central-config'],
+  query: [
+    ...READ,
+    'passing',
+    'tag',
+    'node-meta',
+    'near',
+    'locality',
+    'filter',
+    'merge-central-config',
+    'missing-permission',
+  ],
   answer: json(schema.list(serviceHealthRecord.printedSchema())),
 } as const;
 const checks = json(schema.list(checkRecord.printedSchema()));

@@ -21,6 +21,7 @@ export const kv = operations(COMMON, {
       ...READ,
       parameter('raw', 'Returns the value alone', flag),
       parameter('recurse', 'Returns all entries whose keys begin with this key', flag),
+      'missing-permission',
       ofServers(
         parameter(
           'stream',

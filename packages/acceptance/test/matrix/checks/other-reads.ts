@@ -4,6 +4,7 @@ import type { World } from '../fixture/world';
 import { OTHER_READS, type OtherRead } from '../operations/other-reads';
 import type { HttpConnections } from '../transports/http';
 import type { Response } from '../transports/messages';
+import { filled } from '../operations/routes';
 import { inClients } from './clients';
 import { waysToName } from './http-paths';
 import { checkPermissions, who, type Cell } from './permissions';
@@ -54,7 +55,10 @@ async function compareWithHttp(
   cell: Cell,
   response: Response,
 ): Promise<void> {
-  const overHttp = await sendRead(http, world.cluster.leader, read.like!, cell.subject, cell.caller);
+  const { sample } = read.like!;
+  const query = `${filled(sample.query ?? '', cell.subject)}&missing-permission`;
+  const like = NAMES_MISSING.test(read.name) ? { ...read.like!, sample: { ...sample, query } } : read.like!;
+  const overHttp = await sendRead(http, world.cluster.leader, like, cell.subject, cell.caller);
   const [here, there] = [objectsIn(world, response), objectsIn(world, overHttp)];
   if (here !== there || (response.status === 403) !== (overHttp.status === 403))
     report.add(

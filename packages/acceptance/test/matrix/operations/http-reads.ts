@@ -25,7 +25,7 @@ const queries = (...all: readonly string[]): readonly Sample[] => all.map((query
 /** A GET route without a row here is read once, with the subject's name in its path. Other methods with a row here are reads too. */
 const SAMPLES: Partial<Record<OperationName, readonly Sample[]>> = {
   'GET /v1/kv/{key}': [
-    ...queries('', 'raw', 'recurse', 'keys', 'history', 'at=0s&recurse'),
+    ...queries('', 'raw', 'recurse', 'recurse&missing-permission', 'keys', 'history', 'at=0s&recurse'),
     { parts: { key: '$/missing' }, status: 404 },
     { parts: { key: '$/canary' } },
     { parts: { key: '$/old' }, query: 'history' },
@@ -38,7 +38,7 @@ const SAMPLES: Partial<Record<OperationName, readonly Sample[]>> = {
   'GET /v1/key-change/nodes/{key}': [{ parts: { key: '$/canary' } }],
   'GET /v1/key-rules/{key}': [{ parts: { key: '$/ruled' } }],
   'PUT /v1/txn': [{ body: (subject) => keyOperation(subject, 'get-tree'), needs: KEY }],
-  'GET /v1/health/service/{service}': queries('', 'explain'),
+  'GET /v1/health/service/{service}': queries('', 'explain', 'missing-permission'),
   'GET /v1/health/services': queries('', 'service=$&since=1-0'),
   'GET /v1/health/state/{state}': [{ parts: { state: 'any' } }],
   'GET /v1/catalog/gateway-services/{gateway}': [{ parts: { gateway: '$-in' } }, { parts: { gateway: '$-out' } }],

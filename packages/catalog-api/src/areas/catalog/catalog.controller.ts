@@ -114,6 +114,7 @@ export class CatalogController {
       this.reads,
       call,
       aboutService(
+        call.query,
         name,
         onNodesWith(instances.nodeMeta, (tables) => this.catalog.instances(tables, name, instances, selection())),
       ),

@@ -1,4 +1,5 @@
 import { missingFor } from '@tribune/acl';
+import type { Query } from '@tribune/platform/http';
 import type { StoredName } from '@tribune/tenancy';
 import { namingMissing, type Evaluate, type FindMissing } from '../../http/answers/read-access';
 import { importing, mayImport } from './imports';
@@ -10,5 +11,5 @@ export const missingOf =
     mayImport(grant, service) ? undefined : missingFor.instances(grant.authorizer, service);
 
 /** Makes a query about one service follow the exports, and name the permission that its token lacks. */
-export const aboutService = (service: StoredName, evaluate: Evaluate): Evaluate =>
-  namingMissing(missingOf(service), importing(service, evaluate));
+export const aboutService = (query: Query, service: StoredName, evaluate: Evaluate): Evaluate =>
+  namingMissing(query, missingOf(service), importing(service, evaluate));

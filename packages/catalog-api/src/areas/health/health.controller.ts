@@ -83,6 +83,7 @@ export class HealthController {
     const group = groupOf(call);
     if (group === '') {
       const evaluate = aboutService(
+        call.query,
         name,
         onNodesWith(instances.nodeMeta, (tables) => this.health.instances(tables, name, instances, selection())),
       );

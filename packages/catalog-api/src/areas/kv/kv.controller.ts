@@ -109,10 +109,12 @@ export class KvController {
   private readOf({ query, hasTenants }: Call, key: StoredName): KeyRead {
     if (query.has('keys')) {
       const separator = query.get('separator') || query.get('seperator');
-      return listing(key, (tables, { authorizer }) => this.kv.keys(tables, key, separator, authorizer, hasTenants));
+      return listing(query, key, (tables, { authorizer }) =>
+        this.kv.keys(tables, key, separator, authorizer, hasTenants),
+      );
     }
     if (query.has('recurse'))
-      return listing(key, (tables, { authorizer }) => this.kv.list(tables, key, authorizer, hasTenants));
+      return listing(query, key, (tables, { authorizer }) => this.kv.list(tables, key, authorizer, hasTenants));
     requireKey(key);
     const show = formOf(query, hasTenants);
     return { access: needs(toRead.key(key)), isPrefix: false, evaluate: (tables) => show(kvGet(tables, key)) };
@@ -142,10 +144,10 @@ const formOf = (query: Query, hasTenants: boolean): typeof asRaw =>
   query.has('raw') ? asRaw : (found) => asEntry(found, hasTenants);
 
 /** The right to list is needed only with `enable_key_list_policy`. For `?ns=*` it is checked in each namespace. */
-function listing(prefix: StoredName, evaluate: KeyRead['evaluate']): KeyRead {
+function listing(query: Query, prefix: StoredName, evaluate: KeyRead['evaluate']): KeyRead {
   const access = spansNamespaces(prefix) ? FILTERED : { ...needs(toList.keys(prefix)), isFiltered: true };
   const findMissing: FindMissing = ({ authorizer }) => missingFor.keys(authorizer, prefix);
-  return { access, isPrefix: true, evaluate: namingMissing(findMissing, evaluate) };
+  return { access, isPrefix: true, evaluate: namingMissing(query, findMissing, evaluate) };
 }
 
 function requireListing(query: Query): void {

@@ -5,7 +5,7 @@ import { hasHiddenRows, rowsFor, type DirectQuery, type GrantedRead } from '@tri
 import { declareSize, noteBuffer } from '@tribune/platform';
 import { coversKey, frozenTables, spansNamespaces, type ReadTables, type View } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
-import { HIDDEN_ROWS, isToldOfHidden, missingHeaders, PUBLIC } from '../../http/answers/read-access';
+import { HIDDEN_ROWS, isToldOfHidden, PUBLIC } from '../../http/answers/read-access';
 import type { Call } from '../../http/call';
 import { indexHeaders } from '../../http/index-headers';
 import { readOptions } from '../../http/read-options';
@@ -36,11 +36,7 @@ export class StreamedLists {
       const missing = missingFor.keys(read.grant.authorizer, prefix);
       // An export must not pass for complete, so a caller that may not learn of hidden keys is told that there can be some.
       const isFiltered = isToldOfHidden(read.grant) ? hasHidden : missing !== undefined;
-      const headers = [
-        ...indexHeaders(revision, read.freshness),
-        ...missingHeaders(missing),
-        ...(isFiltered ? HIDDEN_ROWS : []),
-      ];
+      const headers = [...indexHeaders(revision, read.freshness), ...(isFiltered ? HIDDEN_ROWS : [])];
       if (entries.length === 0) return empty(404, headers);
       return stream('application/json', guard.download(call.signal, piecesOf(entries, call.hasTenants)), headers);
     };

@@ -1,5 +1,6 @@
 import { ANONYMOUS_ACCESSOR, type Grant, type MissingPermission, type Requirement } from '@tribune/acl';
 import type { ReadAccess } from '@tribune/pipeline';
+import type { Query } from '@tribune/platform/http';
 import type { ReadTables } from '@tribune/state-store';
 import type { Evaluated } from './content';
 
@@ -22,13 +23,12 @@ export type Evaluate = (tables: ReadTables, grant: Grant) => Evaluated;
 /** Returns the permission that a token lacks for the whole of a list. */
 export type FindMissing = (grant: Grant) => MissingPermission;
 
-/** Every caller gets this header, because it depends only on the caller's own rules. */
-export const missingHeaders = (missing: MissingPermission): readonly string[] =>
-  missing ? ['X-Tribune-Missing-Permission', missing] : [];
-
-export const namingMissing =
-  (findMissing: FindMissing, evaluate: Evaluate): Evaluate =>
-  (tables, grant) => {
+/** Every caller may ask for this header, because it depends only on the caller's own rules. Other responses stay Consul's. */
+export function namingMissing(query: Query, findMissing: FindMissing, evaluate: Evaluate): Evaluate {
+  if (!query.has('missing-permission')) return evaluate;
+  return (tables, grant) => {
     const [found, missing] = [evaluate(tables, grant), findMissing(grant)];
-    return missing ? { ...found, headers: [...(found.headers ?? []), ...missingHeaders(missing)] } : found;
+    if (!missing) return found;
+    return { ...found, headers: [...(found.headers ?? []), 'X-Tribune-Missing-Permission', missing] };
   };
+}
