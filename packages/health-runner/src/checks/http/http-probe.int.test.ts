@@ -244,3 +244,16 @@ test.each(['http://probe:made-up@127.0.0.1:0/?key=made-up', 'http://probe:made/u
     expect(await run({ url })).toEqual({ status: 'critical', output: expect.not.stringContaining('made') });
   },
 );
+
+test.each([
+  ['PUT', '/v1/agent/check/register', 0],
+  ['put', '/v1/x/../agent/service/%72egister?a=b', 0],
+  ['PUT', '/moved', 1],
+])('a guarded check registers no further one with %s %s', async (method, path, requests) => {
+  answer = ({ url }, response) =>
+    response.writeHead(url === '/moved' ? 307 : 200, { location: '/v1/agent/check/register' }).end();
+  const check = { method, url: base + path, body: '{}' };
+  const { output } = await run({ ...check, guard: async (host) => host });
+  expect([output, seen.length]).toEqual([expect.stringContaining('may not send a registration'), requests]);
+  expect((await run(check)).status).toBe('passing');
+});

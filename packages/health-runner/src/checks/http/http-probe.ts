@@ -1,4 +1,5 @@
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
+import { unescape } from 'node:querystring';
 import { urlToHttpOptions } from 'node:url';
 import { maskedUrl } from '@tribune/model';
 import { dialErrorText, joinHostPort, messageOf, tlsReason, withTimeLimit, type AddressGuard } from '@tribune/platform';
@@ -112,6 +113,7 @@ async function send(hop: Hop, options: HttpProbeOptions, signal: AbortSignal): P
   const { url, method, header, body } = hop;
   if (url.protocol !== 'http:' && url.protocol !== 'https:')
     throw new Error(`unsupported protocol scheme "${url.protocol.slice(0, -1)}"`);
+  if (options.guard && registers(hop)) throw new Error('this check may not send a registration');
   const target = urlToHttpOptions(url);
   const address = options.guard && (await options.guard(target.hostname!));
   return new Promise((resolve, reject) => {
@@ -128,6 +130,10 @@ async function send(hop: Hop, options: HttpProbeOptions, signal: AbortSignal): P
     acceptSloppyAnswer(sendRequest(asked, body, resolve)).on('error', reject);
   });
 }
+
+/** An agent would take the check for a caller on its own machine, whose checks pass no guard. */
+const registers = ({ method, url }: Hop): boolean =>
+  method.toUpperCase() === 'PUT' && /\/v1\/agent\/\w+\/register/.test(unescape(url.pathname));
 
 /** The first bytes of the body, so that an endless one costs no more than a short one. */
 async function readHead(response: IncomingMessage, bytesMax: number): Promise<Buffer> {
