@@ -295,6 +295,22 @@ test('a snapshot that has waited for its turn follows the permissions of that ti
   expect(rows.flatMap((delta) => (delta.table === 'kv' ? delta.row.key : []))).toEqual(['app/a']);
 });
 
+test("a feed continues only from a revision at which its token had today's permissions", async () => {
+  const { hub, access, put, setPolicy } = await scene();
+  const firstEvent = async (fromRevision) => {
+    const stream = hub.open(new AbortController().signal, access.visibilityOf(APP));
+    stream.send({ kind: 'subscribe', id: 1, topic: { kind: 'all' }, fromRevision });
+    return (await stream[Symbol.asyncIterator]().next()).value.kind;
+  };
+  const before = hub.revision;
+  await put('app/secret', 'former');
+  await put('app/secret', 'present');
+  await setPolicy('key_prefix "app/" { policy = "read" }');
+  const granted = hub.revision;
+  await put('app/b');
+  expect([await firstEvent(before), await firstEvent(granted)]).toEqual(['snapshot', 'deltas']);
+});
+
 describe('a second token', () => {
   const SECOND = '22222222-aaaa-4bbb-8ccc-000000000009';
   async function withLender() {

@@ -207,7 +207,8 @@ export class FeedSubscriber implements FeedStream {
     }
     const fromRevision = this.hasFormerRows ? 0 : knownRevision;
     // Only `all` can be continued: other topics have no history without a subscriber.
-    const continues = key === ALL && fromRevision > 0 && this.hub.history.reaches(fromRevision);
+    const isKept = key === ALL && fromRevision > 0 && this.hub.history.reaches(fromRevision);
+    const continues = isKept && this.visibility?.mayContinueFrom(fromRevision) !== false;
     const subscription: Subscription = {
       id,
       topic,

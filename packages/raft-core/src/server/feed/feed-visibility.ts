@@ -1,4 +1,4 @@
-import { may, toWrite, visibleDeltas, visibleRows, type Grant } from '@tribune/acl';
+import { hasHadPermissions, may, toWrite, visibleDeltas, visibleRows, type Grant } from '@tribune/acl';
 import type { Delta } from '@tribune/state-store';
 
 /** What the token of a feed may read. */
@@ -19,6 +19,11 @@ export class FeedVisibility {
     const { id } = this.grant.authorizer;
     this.grant = this.resolve();
     return this.grant.authorizer.id !== id;
+  }
+
+  /** Whether the token may get the changes after this revision, which have the past values of keys. */
+  mayContinueFrom(revision: number): boolean {
+    return this.includesAll || hasHadPermissions(this.grant, revision);
   }
 
   /** Equal for equal permissions. */
