@@ -22,7 +22,9 @@ export class RequestTokens {
     const secret = Query.parse(rawQuery)?.get('token') || headerToken(headers);
     if (!this.access.isEnabled || secret === '') return false;
     try {
-      return (await this.access.resolve(secret)).accessor !== ANONYMOUS_ACCESSOR;
+      const { accessor } = await this.access.resolve(secret);
+      // A client agent gives any secret a grant without an accessor if its servers are away, or have no ACLs.
+      return accessor !== '' && accessor !== ANONYMOUS_ACCESSOR;
     } catch {
       return false;
     }
