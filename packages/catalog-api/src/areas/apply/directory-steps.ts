@@ -4,8 +4,9 @@ import { isObject } from '@tribune/http-api';
 import { ACL_KINDS } from '@tribune/model';
 import { DECLARATIONS } from './declarations';
 import type { Draft } from './draft';
+import { isExportId } from './export-id';
 import { checkIdentity, checkSameDirectory, isRecognizable } from './identity';
-import { idText, isBuiltInRow, type ObjectId } from './objects';
+import { idText, isBuiltInRow, isLeftOutOfExports, type ObjectId } from './objects';
 import { claimsOn } from './ownership';
 import { checkSecrets } from './secrets';
 
@@ -78,6 +79,8 @@ function* leftBehind(draft: Draft, managed: readonly ObjectId[], prunes: boolean
     const row = draft.find(id);
     yield;
     if (!row || draft.steps.has(idText(id)) || isBuiltInRow(row)) continue;
+    // Nobody has removed the file of such an object, so the directory gives it up.
+    if (isExportId(draft.surroundings.id) && isLeftOutOfExports(row)) continue;
     const claim = claims.get(idText(id));
     if (claim) draft.handedOver.push(claim);
     else if (prunes) draft.set(id, undefined);

@@ -25,7 +25,7 @@ import { hasTenants, recordedChange, type EntryRow, type ReadTables } from '@tri
 import { isTemplate, stored } from '@tribune/state-store/prepared-queries';
 import { displayName, qualify, tenantOf, unscoped } from '@tribune/tenancy';
 import { preparedQueryJson } from '../prepared-query/definition';
-import { declaredForm, isBuiltIn } from './declared-form';
+import { declaredForm, isBuiltIn, whyNotDeclared } from './declared-form';
 
 export { KEY, type ObjectId };
 
@@ -49,6 +49,10 @@ export function idOf(row: Row): ObjectId {
 
 export const isBuiltInRow = (row: Row): boolean =>
   !isKey(row) && row.kind === ACL_KINDS.policy && isBuiltIn(row.kind, policyOf(row));
+
+/** An export leaves out locked keys, and the queries that have a token or a session. */
+export const isLeftOutOfExports = (row: Row): boolean =>
+  isKey(row) ? row.session !== '' : row.kind === PREPARED_QUERY && whyNotDeclared(stored(row).query) !== undefined;
 
 export function enforceRead(grant: Grant, id: ObjectId): void {
   const { kind, name } = id;

@@ -2,6 +2,7 @@ import { policyEntry, tokenEntry, TokenResolver, UNLIMITED_GRANT } from '@tribun
 import { printJson, type Json } from '@tribune/http-api/exact-json';
 import { NAMESPACE, namespaceEntryName, TENANCY } from '@tribune/model';
 import { encodeCommand, StateMachine, type Command } from '@tribune/state-store';
+import { aNode, aSession } from '@tribune/state-store/testing';
 import { DEFAULT_TENANT } from '@tribune/tenancy';
 import { directorySteps } from './directory-steps';
 import { Draft, type Surroundings } from './draft';
@@ -156,6 +157,21 @@ describe('two directories with one name', () => {
     expect(apply(keys({ 'a/y': '1' }))).toMatchObject(problem('set its id'));
     expect(apply(keys({ other: '1' }), { id: 'one' }).Changes).toHaveLength(2);
   });
+});
+
+test.each([
+  ['an export', exportId(['kv', 'queries'], ''), ['a/z', 'plain']],
+  ['any other directory', 'one', ['a/locked', 'a/z', 'plain', 'secret']],
+])('a prune of %s deletes only what that could have held', (_, id, deleted) => {
+  const { write, apply } = cluster();
+  const query = (Name: string, Token = '') => ({ Name, Token, Service: { Service: 'web' } });
+  const Queries = [query('plain'), query('secret', RANDOM)];
+  apply({ ...keys({ 'a/x': '1', 'a/z': '1', 'a/locked': '1' }), Queries }, { id });
+  write({ type: 'register', node: aNode(), skipNodeUpdate: false, checks: [] });
+  write({ type: 'session-create', session: aSession({ id: RANDOM, node: 'n1', nodeChecks: [] }) });
+  write({ type: 'kv', operation: { ...setKey('a/locked').operation, verb: 'lock', session: RANDOM } });
+  const { Changes } = apply(keys({ 'a/x': '1' }), { id });
+  expect(Changes.map(({ Name }) => Name).toSorted()).toEqual(deleted);
 });
 
 describe('an object of another directory', () => {
