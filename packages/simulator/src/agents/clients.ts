@@ -21,6 +21,7 @@ export interface Request {
   /** @default that of the HTTP API */
   readonly port?: number;
   readonly token: string;
+  readonly headers?: Http.OutgoingHttpHeaders;
   /** An object is sent as JSON, unless it is a `Buffer`. */
   readonly body?: string | object;
   /** Of the response. @default 'utf8' */
@@ -77,7 +78,7 @@ export class Clients {
     };
     const sent = this.own
       .require<typeof Http>('node:http')
-      .request({ ...target, agent: false, headers: { 'X-Consul-Token': token } });
+      .request({ ...target, agent: false, headers: { 'X-Consul-Token': token, ...request.headers } });
     return this.guarded<Response>(
       agent,
       () => sent.destroy(),

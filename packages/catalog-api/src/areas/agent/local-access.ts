@@ -59,11 +59,12 @@ export class LocalAccess {
 
   /**
    * Whether the checks that a request registers must stay away from what only this machine can reach. A client on this machine
-   * that connects to one of its addresses comes from that same address.
+   * that connects to one of its addresses comes from that same address. So does a reverse proxy, which says that it speaks for another.
    */
-  guardsChecksOf({ caller, request: { socket } }: Call): boolean {
-    if (!this.control.isEnabled || isLocalClient(caller.origin.address)) return false;
-    return socket.remoteAddress !== socket.localAddress;
+  guardsChecksOf({ caller, request: { socket, headers } }: Call): boolean {
+    if (!this.control.isEnabled) return false;
+    if (['x-forwarded-for', 'x-real-ip', 'forwarded'].some((name) => name in headers)) return true;
+    return !isLocalClient(caller.origin.address) && socket.remoteAddress !== socket.localAddress;
   }
 
   /** Calls `register` if the token may register the service. */

@@ -19,15 +19,16 @@ test.each(['combined', 'all-apart'] as const)(
           .createServer({})
           .on('request', (_request, response) => response.end('private page'))
           .listen({ port: PORT, host: '127.0.0.1' });
-      async function register(clients: typeof cluster.clients, Name: string): Promise<void> {
+      async function register(clients: typeof cluster.clients, Name: string, headers = {}): Promise<void> {
         const body = { Name, Check: { HTTP: `http://127.0.0.1:${PORT}/`, Interval: '1s' } };
         expect(
-          (await clients.http(agent, { method: 'PUT', path: '/agent/service/register', token, body })).status,
+          (await clients.http(agent, { method: 'PUT', path: '/agent/service/register', token, body, headers })).status,
         ).toBe(200);
       }
       async function outputs(): Promise<Record<string, string>> {
         await cluster.timeline.sleep(10_000);
         const checks = JSON.parse((await cluster.insist({ path: '/agent/checks', token }, agent)).text);
+        expect(checks['service:proxied'].Output).toBe(checks['service:far'].Output);
         return { near: checks['service:near'].Output, far: checks['service:far'].Output };
       }
       async function restart(settings: object): Promise<void> {
@@ -40,6 +41,7 @@ test.each(['combined', 'all-apart'] as const)(
       serve();
       await register(cluster.clientsOn(agent), 'near');
       await register(cluster.clients, 'far');
+      await register(cluster.clientsOn(agent), 'proxied', { 'X-Forwarded-For': '192.0.2.1' });
       // This check exists already.
       await register(cluster.clients, 'near');
       expect(await outputs()).toEqual({ near: SHOWN, far: CLOSED });
