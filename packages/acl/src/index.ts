@@ -38,7 +38,13 @@ export {
 export { AccessError, denied, forbidden, unknownToken, type AccessErrorDetail } from './access-error';
 export { vetCommand } from './enforcement/command-access';
 export { canReadEntry, enforceEntry, enforceEntryRead } from './enforcement/entry-access';
-export { mayResumeKeys, visibleChange, visiblePerson, withoutPastValues } from './enforcement/history-access';
+export {
+  hasHadPermissions,
+  mayResumeKeys,
+  visibleChange,
+  visiblePerson,
+  withoutPastValues,
+} from './enforcement/history-access';
 export { enforceEnvoyCode, envoyCodeIn } from './enforcement/envoy-code';
 export { enforceKeyWrite } from './enforcement/key-writes';
 export {

@@ -46,7 +46,7 @@ export const visiblePerson = <P extends Person>(authorizer: Authorizer, person: 
   authorizer.allows('acl', 'read') ? person : { ...person, address: '', description: '' };
 
 /** Whether a token may read what its keys were at a revision: it has had its present permissions since then. */
-const hasHadPermissions = ({ changedAt = 0 }: Pick<Grant, 'changedAt'>, revision: number): boolean =>
+export const hasHadPermissions = ({ changedAt = 0 }: Pick<Grant, 'changedAt'>, revision: number): boolean =>
   changedAt <= revision;
 
 /** Whether a token may follow the keys below a prefix from a revision on. Their changes have past values. */
