@@ -13,6 +13,7 @@ import { intentionRecord } from '@tribune/http-api';
 import { namedPort, partitionOfName, partitionWildcard, wildcardsOf } from '@tribune/model';
 import { NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { Configuration } from './configuration';
+import { peersOfOtherPorts } from './peering/calling-peers';
 import type { Surroundings } from './surroundings';
 
 /** Who may connect to a service. The first one that matches decides. */
@@ -24,7 +25,11 @@ export function intentionsFor(
     const entries = [...withService(service), ...wildcardsOf(service)].flatMap(
       (name) => configuration.storedNamed(serviceIntentions, name) ?? [],
     );
-    return matchIntentions([...new Set(entries)], 'destination', service, groupsIn(configuration));
+    const matching = matchIntentions([...new Set(entries)], 'destination', service, groupsIn(configuration));
+    const peers = peersOfOtherPorts(service, { configuration, sources }).map(({ name }) => name);
+    if (peers.length === 0) return matching;
+    const denials = peers.map((SourcePeer) => ({ ...denialOf(configuration.partition), SourcePeer }));
+    return [...denials, ...matching.filter(({ SourcePeer }) => !peers.includes(SourcePeer))];
   });
   // Another partition needs an export, whatever the intentions and their default say.
   const closed = configuration.otherPartitions.filter((one) => !isUsableIn(configuration.entries, service, one));

@@ -38,15 +38,22 @@ test('a port can be exported to a peered cluster without its service', () => {
   });
 });
 
-test('the sidecar trusts a peer that may only use one port', () => {
+test.each([
+  ['api:admin', ['deny'], []],
+  ['api:main', [], ['deny']],
+  ['api', [], []],
+])('the sidecar trusts a peer to which %s is exported, and denies it the other ports', (Name, atDefault, atAdmin) => {
   const consumers = [{ Peer: 'east' }];
   const exported = {
     Kind: 'exported-services',
     Name: 'default',
-    Services: [{ Name: 'api:admin', Consumers: consumers }],
+    Services: [{ Name, Consumers: consumers }],
   };
   const mesh = new TestMesh().sidecar('api', { LocalServicePorts: PORTS }).peer('east').entry(exported);
-  expect(mesh.sidecarState('api-sidecar-proxy').callingPeers).toMatchObject([{ name: 'east' }]);
+  const { callingPeers, intentions, ports } = mesh.sidecarState('api-sidecar-proxy');
+  const forPeer = (all) => all.filter(({ SourcePeer }) => SourcePeer === 'east').map(({ Action }) => Action);
+  expect(callingPeers).toMatchObject([{ name: 'east' }]);
+  expect([forPeer(intentions), forPeer(ports[0].intentions)]).toEqual([atDefault, atAdmin]);
 });
 
 test.each([

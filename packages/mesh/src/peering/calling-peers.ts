@@ -12,23 +12,44 @@ import type { StoredName } from '@tribune/tenancy';
 import type { Surroundings } from '../surroundings';
 import { recognizedPeersIn, type Peer } from './peers';
 
+type Exporting = Pick<Surroundings, 'configuration' | 'sources'>;
+
 const NONE: readonly never[] = [];
 
 /** Peered clusters whose services may call this one: those that it is exported to, or another one that leads to it. */
-export function callingPeers(service: StoredName, { configuration, sources }: Surroundings): readonly Peer[] {
+export function callingPeers(service: StoredName, surroundings: Exporting): readonly Peer[] {
+  const { configuration } = surroundings;
   const { entries, partition } = configuration;
   if (!exportsOf(entries, partition)) return NONE;
   return configuration.once(`peers that call ${service}`, () => {
-    const exported = exportsOf(entries, partition)!;
-    const names = servicesLinkedTo(service, entries).filter(
-      (name) => isSameName(name, service) || reaches(name, service, sources.datacenter, entries),
-    );
-    const ports = (exported.Services ?? []).map(({ Name }) => Name).filter((name) => isPortOf(name, names));
-    return recognizedPeersIn(configuration).filter((peer) =>
-      [...names, ...ports].some((name) => configuration.isOwn(name) && isExported(entries, name, { peer: peer.name })),
-    );
+    const names = leadingTo(service, surroundings);
+    const ports = (exportsOf(entries, partition)!.Services ?? []).filter(({ Name }) => isPortOf(Name, names));
+    return peersOf([...names, ...ports.map(({ Name }) => Name)], configuration);
   });
 }
+
+/** Returns the peers that a sidecar trusts only for other ports of this port's service. A caller over TCP chooses the port itself. */
+export function peersOfOtherPorts(port: StoredName, surroundings: Exporting): readonly Peer[] {
+  const service = namedPort(port)?.service ?? port;
+  const calling = callingPeers(service, surroundings);
+  if (calling.length === 0) return NONE;
+  const names = leadingTo(service, surroundings);
+  const entitled = peersOf([...names, ...leadingTo(port, surroundings)], surroundings.configuration);
+  // The ports of a name that leads to this service can have other names here.
+  const throughOthers = (peer: Peer): boolean =>
+    names.some((name) => !isSameName(name, service) && callingPeers(name, surroundings).includes(peer));
+  return calling.filter((peer) => !entitled.includes(peer) && !throughOthers(peer));
+}
+
+const leadingTo = (service: StoredName, { configuration: { entries }, sources }: Exporting): readonly StoredName[] =>
+  servicesLinkedTo(service, entries).filter(
+    (name) => isSameName(name, service) || reaches(name, service, sources.datacenter, entries),
+  );
+
+const peersOf = (names: readonly StoredName[], configuration: Exporting['configuration']): readonly Peer[] =>
+  recognizedPeersIn(configuration).filter((peer) =>
+    names.some((name) => configuration.isOwn(name) && isExported(configuration.entries, name, { peer: peer.name })),
+  );
 
 /** Whether this is a named port of one of the services. */
 const isPortOf = (name: StoredName, services: readonly string[]): boolean =>
