@@ -1,3 +1,4 @@
+import { CLUSTER_ID } from '@tribune/model';
 import { silentLogger } from '@tribune/platform';
 import { GrpcServer, PEER_STREAM_SERVICE, peerStreamService } from '@tribune/protocol';
 import { startHarness, type Harness } from './agent-harness';
@@ -26,6 +27,7 @@ export class Cluster {
       identity: async () => ({ authorities: [], serverName: '' }),
     };
     const harness = await startHarness({ datacenter, peering, nodeId: SERVER_ID });
+    harness.state.apply({ type: 'entry-set', ...CLUSTER_ID, value: JSON.stringify(SERVER_ID) });
     return new Cluster(harness, grpc, asking(harness));
   }
 

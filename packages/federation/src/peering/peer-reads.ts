@@ -4,6 +4,7 @@ import { inPartitionOf, type CheckServiceNode } from '@tribune/model';
 import type { View } from '@tribune/state-store';
 import { ANY_NAMESPACE, DEFAULT_TENANT, localName, tenantOf, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { RemoteCatalogs } from '../datacenters/remote-catalogs';
+import { requireImports } from './migrated-imports';
 import { importedInstances, importedNames } from './stream/imported-rows';
 import { storedSidecarOf } from './stream/imports';
 
@@ -23,7 +24,10 @@ export class PeerReads {
     const peer = inPartitionOf(service, localName(given));
     const servers = this.remote.peersFor?.(() => caller.token);
     if (servers) return (await servers.instances({ peer: localName(peer), service, connect })).value;
-    if (!importedNames(this.view.tables, peer)) return [];
+    if (!importedNames(this.view.tables, peer)) {
+      requireImports(this.view.tables, peer);
+      return [];
+    }
     const { authorizer } = await caller.grant();
     if (!mayReadImported(authorizer, tenantOf(service))) throw forbidden();
     return importedInstances(this.view.tables, peer, connect ? storedSidecarOf(service) : service);

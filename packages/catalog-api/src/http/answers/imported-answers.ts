@@ -1,5 +1,5 @@
 import { forbidden, UNLIMITED, type Grant } from '@tribune/acl';
-import { importedNames, importedTables, mayReadImported, ofPeer } from '@tribune/federation';
+import { importedNames, importedTables, mayReadImported, ofPeer, requireImports } from '@tribune/federation';
 import { encodeJson, parseJson, writeIndented } from '@tribune/http-api';
 import { PEER_EXPORTS } from '@tribune/model';
 import { chain } from '@tribune/pipeline';
@@ -23,6 +23,7 @@ const queryOfPeer =
   (tables, grant): Evaluated => {
     const peer = peerOf(call);
     if (!importedNames(tables, peer)) {
+      requireImports(tables, peer);
       const index = latestEntryIndex(tables, [PEER_EXPORTS]);
       return { index, watch: [`entries/${PEER_EXPORTS}`], content: { kind: 'json', value: [] } };
     }
