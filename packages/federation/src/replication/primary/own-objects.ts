@@ -1,5 +1,5 @@
 /** Finds what replication would take from a datacenter that has had shared objects of its own. */
-import { ACL_KINDS, ANONYMOUS_ACCESSOR, builtinPolicy, tokenOf } from '@tribune/acl';
+import { ACL_KINDS, ANONYMOUS_ACCESSOR, BOOTSTRAP_SETTING, builtinPolicy, tokenOf } from '@tribune/acl';
 import { activeRoot } from '@tribune/mesh';
 import {
   CERTIFICATE_ROOT,
@@ -30,14 +30,19 @@ export function labelOf(row: EntryRow): string {
   return `${row.kind} ${AccessorID ?? Name ?? displayName(row.name)}`;
 }
 
-/** Whether an object with a random name is on both sides. Nothing else shows that Consul has replicated from this primary. */
-export function sharesObjects(primary: ReadTables, own: ReadTables): boolean {
-  const isShared = (row: EntryRow): boolean => !isBuiltIn(row) && primary.entries.get(row.kind, row.name) !== undefined;
+/**
+ * Whether the objects that were created up to this index are copies that Consul has made of this primary's. Only an object with a
+ * random name on both sides shows that. A former primary can have such objects beside its own.
+ */
+export function areConsulsCopies(primary: ReadTables, own: ReadTables, untilIndex: number): boolean {
+  if (signsWithRoot(own) || own.settings.get(BOOTSTRAP_SETTING)) return false;
+  const isShared = (row: EntryRow): boolean =>
+    row.createIndex <= untilIndex && !isBuiltIn(row) && primary.entries.get(row.kind, row.name) !== undefined;
   return [CERTIFICATE_ROOT, ACL_KINDS.policy, ACL_KINDS.role].some((kind) => own.entries.ofKind(kind).some(isShared));
 }
 
 /** Only a primary signs with the root itself. */
-export function signsWithRoot({ entries }: ReadTables): boolean {
+function signsWithRoot({ entries }: ReadTables): boolean {
   const row = entries.get(SIGNING_AUTHORITY.kind, SIGNING_AUTHORITY.name);
   const root = activeRoot(entries.ofKind(CERTIFICATE_ROOT));
   return row !== undefined && (JSON.parse(row.value) as SigningAuthority).certificate === root?.certificate;

@@ -3,7 +3,7 @@ import { PRIMARY_STATUS } from '@tribune/model';
 import type { Fence } from '@tribune/replica';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { ReplicationPaused, Source, type SourcePorts } from '../source/source';
-import { isBuiltIn, labelOf, sharesObjects, signsWithRoot, wouldBeLost } from './own-objects';
+import { areConsulsCopies, isBuiltIn, labelOf, wouldBeLost } from './own-objects';
 import { OWNERSHIP, ownershipIn, type Ownership } from './ownership';
 
 /** The reason for a pause names this many objects. */
@@ -56,7 +56,7 @@ export class PrimarySource extends Source {
     const own = this.ports.view.tables;
     const present = ownershipIn(own);
     if (present.ownUntil === 0) return;
-    const areCopies = !present.wasPrimary && !signsWithRoot(own) && sharesObjects(primary, own);
+    const areCopies = !present.wasPrimary && areConsulsCopies(primary, own, present.ownUntil ?? Infinity);
     const rows = areCopies ? [] : [...kinds].flatMap((kind) => own.entries.ofKind(kind));
     const lost = rows.filter((row) => this.isOwn(row) && wouldBeLost(row, primary, own));
     if (lost.length === 0) return void (await this.store({ ownUntil: 0 }));

@@ -186,9 +186,15 @@ async function restartUnder({ secondary, timeline }, primary_datacenter, replica
 const replicationIn = async (cluster) => (await jsonAt(cluster)('GET /internal/replication'))[0];
 const resume = (cluster, name) => cluster.command(cluster.servers[0], `operator replication resume ${name}`);
 
+/** Only the indexes then tell its own objects from copies, as in a datacenter that has neither a mesh nor a bootstrap. */
+const SIGNS_WITH_INTERMEDIATE = [
+  ['federation/dist/replication/primary/own-objects.js', 'if (signsWithRoot(own) ||', 'if (false &&'],
+];
+
 test.each([
   ['a datacenter of its own', true, 'combined', []],
   ['a datacenter under a primary that cannot compare copies', true, 'combined', CANNOT_COMPARE],
+  ['a datacenter that does not sign with its root', true, 'combined', SIGNS_WITH_INTERMEDIATE],
   ['a promoted secondary', false, 'apart', []],
 ])('%s keeps its objects as a secondary, until an operator resumes replication', (_name, isNew, layout, edits) =>
   withFormerFault({ edits }, () =>
@@ -215,6 +221,7 @@ test.each([
       await jsonAt(primary)(`DELETE /acl/token/a${FIRST.slice(1)}`);
       await timeline.sleep(30_000);
       expect(await statusOf(secondary, FIRST)).toBe(403);
+      expect(await effects()).toEqual([200, 'deny']);
       expect((await resume(secondary, 'dc1')).code).toBe(0);
       await timeline.sleep(5_000);
       expect(await effects()).toEqual([403, 'allow']);
