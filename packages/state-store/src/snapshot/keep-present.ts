@@ -31,6 +31,10 @@ export function keepPresent(staged: Tables, present: Tables, choice: RestoreChoi
     settle(table, present.table(table).rows());
   }
   keepCatalog(txn, kept.held);
+  for (const instance of present.services.rows()) {
+    const before = instance.enableTagOverride ? saved.services.find(instance) : undefined;
+    if (before) ensureService(txn, kept.rowAfter('services', before, instance)!);
+  }
   for (const session of present.sessions.rows()) staged.sessions.put(session);
   for (const { id } of saved.sessions.rows()) settle('kv', saved.kv.heldBy(id));
   settle('kv', kept.held.keys);

@@ -141,6 +141,20 @@ describe('locks', () => {
     ]);
   });
 
+  test.each([
+    [true, 'replica', { kept: 1 }],
+    [false, 'primary', { changed: 1 }],
+  ])('with enableTagOverride %s, a former primary has the tag %s', (enableTagOverride, tag, effect) => {
+    const h = cluster();
+    const register = (one) => h.register('n1', { service: { id: 'db', tags: [one], enableTagOverride } });
+    register('primary');
+    const backup = h.save();
+    register('replica');
+    expect(h.plan(backup).effects).toEqual({ 'service instances': effect });
+    h.restore(backup);
+    expect(h.tables.services.get('n1', 'db').tags).toEqual([tag]);
+  });
+
   test('a session keeps its node and its checks, which can still end it', () => {
     const h = cluster();
     h.register('former', { node: { id: OTHER } });

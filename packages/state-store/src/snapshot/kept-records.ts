@@ -24,6 +24,7 @@ import {
   TOKEN_USES,
   WRITE_FREEZE,
   type KvEntry,
+  type ServiceInstance,
 } from '@tribune/model';
 import { sameRow } from '../commands/same-row';
 import type { ReadTables } from '../tables/tables';
@@ -47,6 +48,10 @@ const ACL_ENTRY_KINDS: ReadonlySet<string> = new Set([...Object.values(ACL_KINDS
 
 const isAclEntry = ({ kind, name }: EntryRow): boolean =>
   ACL_ENTRY_KINDS.has(kind) || [ACL_CONFIRMATION, ACL_DISTRUST].some((one) => one.kind === kind && one.name === name);
+
+/** With `enableTagOverride`, an agent adopts the catalog's tags instead of correcting them. Patroni's say who holds its lock. */
+const withPresentTags = (saved?: ServiceInstance, present?: ServiceInstance): ServiceInstance | undefined =>
+  saved && present?.enableTagOverride ? { ...saved, tags: present.tags } : saved;
 
 /** A recovery of the quorum changes the cluster's ID, but not its applications. */
 export function isOwnClusterId({ entries }: ReadTables, saved: EntryRow | undefined): boolean {
@@ -82,7 +87,7 @@ export class KeptRecords {
     sessions: (_saved, present) => present,
     lockDelays: (_saved, present) => present,
     nodes: (saved, present) => this.unlessHeld(saved, present),
-    services: (saved, present) => this.unlessHeld(saved, present),
+    services: (saved, present) => this.unlessHeld(withPresentTags(saved, present), present),
     checks: (saved, present) => this.unlessHeld(saved, present),
     settings: (saved, present) => (this.keepsSetting((saved ?? present)!) ? present : saved),
     entries: (saved, present) => this.entryAfter(saved, present),
