@@ -84,6 +84,15 @@ test('a period that has more events than the limit says so', async () => {
   expect([await remark(1), await remark(2)]).toEqual([expect.stringContaining('Raise -limit'), '']);
 });
 
+test('a period that begins before the history says so', async () => {
+  await agent.run('kv', 'put', 'purged/a', '1');
+  await agent.run('kv', 'purge', 'purged/');
+  await agent.run('kv', 'put', 'purged/a', '2');
+  const remark = async (since: string) => (await agent.run('events', '-subject=key/purged/', `-since=${since}`)).stderr;
+  await eventually(async () => (await remark('1h')).includes('no longer has all changes from before'));
+  expect(await remark(new Date(Date.now() + 1_000).toISOString())).not.toContain('no longer');
+});
+
 test('events as JSON, and the reason for finding none', async () => {
   await agent.run('kv', 'put', 'json/1', '');
   const { stdout } = await agent.run('events', '-format=json', '-kind=kv', '-limit=1');

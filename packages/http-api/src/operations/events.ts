@@ -32,7 +32,7 @@ export const events = operations(COMMON, {
         { Events: list(eventSchema) },
         {
           Next: described('For the next page; absent after the last one', string),
-          CompleteSince: described('Earlier changes are no longer known; absent if all are', time),
+          CompleteSince: described('Earlier changes are no longer known; absent if all of the period are', time),
         },
       ),
     ),

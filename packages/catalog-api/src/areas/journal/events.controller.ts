@@ -55,19 +55,23 @@ export class EventsController {
     const { revision } = this.view;
     const page = await this.search(query, call.caller.token);
     const newest = Math.max(1, revision, page.entries[0]?.revision ?? 0);
-    const { status, headers, body } = await this.encode(page, call);
+    const { status, headers, body } = await this.encode(page, query, call);
     return { status, headers: [...headers, ...indexHeaders(newest, FRESH)], body: { kind: 'bytes', bytes: body } };
   }
 
   /** In time slices: a thousand changes take a while. */
-  private async encode({ entries, next, completeAfterMs }: JournalPage, call: Call): Promise<Encoded> {
+  private async encode(
+    { entries, next, completeAfterMs }: JournalPage,
+    { sinceMs = 0 }: JournalQuery,
+    call: Call,
+  ): Promise<Encoded> {
     const run = QueryRun.of(this.resources, call);
     const events: object[] = [];
     await run.each(entries, (entry) => void events.push(eventJson(entry, decodeChange(entry.change), call.hasTenants)));
     const members = {
       Events: events,
       ...(next !== undefined && { Next: next }),
-      ...(completeAfterMs > 0 && { CompleteSince: timeJson(completeAfterMs) }),
+      ...(completeAfterMs > Math.max(0, sinceMs) && { CompleteSince: timeJson(completeAfterMs) }),
     };
     return encodeContent({ kind: 'members', members }, call.layout, run);
   }

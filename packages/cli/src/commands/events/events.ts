@@ -53,7 +53,7 @@ export const events = command({
     };
     const print = isJson(flags.format) ? jsonPrinter(terminal) : tablePrinter(terminal, client().tenancy);
     // One more shows whether the period has further ones.
-    const found = await withContext('Error reading events', () =>
+    const { found, completeSince } = await withContext('Error reading events', () =>
       newestEvents(client(), query, flags.limit + (since ? 1 : 0)),
     );
     const earlier = found.slice(-flags.limit);
@@ -62,6 +62,8 @@ export const events = command({
       terminal.printError(
         `These are only the newest ${flags.limit} changes of the period. Raise -limit to see the rest.`,
       );
+    else if (since && completeSince)
+      terminal.printError(`The history no longer has all changes from before ${completeSince}.`);
     if (flags.follow) await printFurther(client(), query, earlier.at(-1)?.Revision ?? 0, print, terminal);
     else if (earlier.length === 0) terminal.printError('No changes match the given query - try expanding your search.');
     return 0;

@@ -8,14 +8,20 @@ export type EventQuery = ParametersOf<'GET /v1/events'>;
 /** Of one request. */
 export const PAGE_MAX = 1_000;
 
+export interface FoundEvents {
+  readonly found: readonly Event[];
+  /** The history lacks the period's changes before this time. */
+  readonly completeSince: string | undefined;
+}
+
 /** The newest `limit` events from the oldest to the newest. */
-export async function newestEvents(client: HttpClient, query: EventQuery, limit: number): Promise<readonly Event[]> {
+export async function newestEvents(client: HttpClient, query: EventQuery, limit: number): Promise<FoundEvents> {
   const found: Event[] = [];
   for (let cursor: string | undefined; ;) {
     const asked = { ...query, cursor, limit: Math.min(limit - found.length, PAGE_MAX) };
-    const { Events, Next } = await client.ask('GET /v1/events', asked);
+    const { Events, Next, CompleteSince } = await client.ask('GET /v1/events', asked);
     found.push(...Events);
-    if (Next === undefined || found.length >= limit) return found.reverse();
+    if (Next === undefined || found.length >= limit) return { found: found.reverse(), completeSince: CompleteSince };
     cursor = Next;
   }
 }
