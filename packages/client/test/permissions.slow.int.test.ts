@@ -64,11 +64,8 @@ describe.each(SERVERS)('a missing permission at %s', (name, chosen) => {
     balancer.close();
   });
 
-  for (const [rules, run] of [
-    [`${reading('key_prefix "app/"')}\nkey_prefix "app/secret/" { policy = "deny" }`, test],
-    [undefined, atTribune],
-  ] as const)
-    run(`a configuration is not loaded with the rules ${JSON.stringify(rules)}`, async () => {
+  for (const rules of [`${reading('key_prefix "app/"')}\nkey_prefix "app/secret/" { policy = "deny" }`, undefined])
+    test(`a configuration is not loaded with the rules ${JSON.stringify(rules)}`, async () => {
       const { tribune } = await clientWith(rules);
       await expect(tribune.config({ schema, prefixes: ['app/'] })).rejects.toMatchObject(forbidden('"app/"'));
       expect(await tribune.kv.list('app/')).toEqual([]);

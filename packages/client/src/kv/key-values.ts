@@ -70,7 +70,9 @@ export class KeyValues {
   }
 
   async list(prefix: string, { signal, whole }: ListOptions = {}): Promise<Entry[]> {
-    return entriesOf(await this.read(() => this.transport.kv.list(prefix, signal), signal), prefix, whole);
+    const entries = entriesOf(await this.read(() => this.transport.kv.list(prefix, signal), signal), prefix, whole);
+    if (whole && entries.length === 0) await this.requireAccess(prefix, signal);
+    return entries;
   }
 
   keys(prefix: string, { signal }: Cancellable = {}): Promise<string[]> {
@@ -89,6 +91,13 @@ export class KeyValues {
     return resultsOf(await this.write(() => this.transport.kv.transact(operations, signal), signal));
   }
 
+  /** Consul does not tell the anonymous token of hidden keys, but it refuses a single one. No key has the empty name. */
+  private async requireAccess(prefix: string, signal: AbortSignal | undefined): Promise<void> {
+    await this.get(prefix || '_', { signal }).catch((error: unknown) => {
+      throw error instanceof TribuneError && error.code === 'FORBIDDEN' ? partlyHidden(prefix) : error;
+    });
+  }
+
   private read<T>(attempt: () => Promise<T>, signal: AbortSignal | undefined): Promise<T> {
     return retried(this.transport.settings, attempt, { isRepeatable: true, signal });
   }
@@ -100,6 +109,10 @@ export class KeyValues {
 
 function entriesOf({ rows, isFiltered, missingPermission }: Listing<Entry>, prefix: string, whole = false): Entry[] {
   if (!whole || !(isFiltered || missingPermission)) return rows;
+  throw partlyHidden(prefix);
+}
+
+function partlyHidden(prefix: string): TribuneError {
   const rule = `key_prefix "${prefix}" { policy = "read" }, and no rule that denies a part of it`;
-  throw new TribuneError('FORBIDDEN', `The token may not read all keys below "${prefix}": it needs ${rule}`);
+  return new TribuneError('FORBIDDEN', `The token may not read all keys below "${prefix}": it needs ${rule}`);
 }
