@@ -52,6 +52,24 @@ test('the token and basic authentication are sent', async () => {
   });
 });
 
+test.each([
+  [403, 1, ''],
+  [404, 0, '[]\n'],
+])('an export without a token asks Consul for a single key, and gets %i', async (status, code, stdout) => {
+  server = http.createServer(({ url }, response) =>
+    response.writeHead(url!.includes('recurse') ? 404 : status, { 'X-Consul-Default-ACL-Policy': 'deny' }).end(),
+  );
+  const terminal = new FakeTerminal({ env: { CONSUL_HTTP_ADDR: `127.0.0.1:${await listen(0)}` } });
+  expect([await run(['kv', 'export', 'app/'], terminal), terminal.stdout]).toEqual([code, stdout]);
+});
+
+test('Consul ignores the request for an explanation', async () => {
+  server = http.createServer((_request, response) => response.end('[]'));
+  const terminal = new FakeTerminal({ env: { CONSUL_HTTP_ADDR: `127.0.0.1:${await listen(0)}` } });
+  expect(await run(['health', 'explain', 'web'], terminal)).toBe(1);
+  expect(terminal.stderr).toContain('cannot explain');
+});
+
 describe('TLS', () => {
   const serve = async (): Promise<string> => {
     const options = {

@@ -105,6 +105,10 @@ export class HttpClient {
     return new HttpClient(this.settings, connectionsMax);
   }
 
+  get hasToken(): boolean {
+    return this.settings.token !== '';
+  }
+
   /** The same API for somebody else; '' is the anonymous token. */
   withToken(token: string): HttpClient {
     return new HttpClient({ ...this.settings, token });

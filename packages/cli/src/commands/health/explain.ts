@@ -1,4 +1,4 @@
-import { usageError, withContext } from '../../errors/command-error';
+import { CommandError, usageError, withContext } from '../../errors/command-error';
 import { text, texts, toggle } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
@@ -51,6 +51,7 @@ export const healthExplain = command({
     const found = await withContext('Error explaining the service', () =>
       client().ask('GET /v1/health/service/{service}', { service, ...query }),
     );
+    if (Array.isArray(found)) throw new CommandError('Error: this agent is Consul, which cannot explain a service');
     if (wantsJson) terminal.print(printJson(found, '    '));
     else terminal.print(textFor(found));
     return 0;

@@ -1,3 +1,4 @@
+import type { IncomingHttpHeaders } from 'node:http';
 import { addressOf } from '@tribune/http-api/address';
 import { CommandError } from '../../errors/command-error';
 import { unexpectedStatus } from '../../http/failure';
@@ -22,7 +23,7 @@ export async function* streamedPairs(
   const request = addressOf('GET /v1/kv/{key}', { key: prefix, recurse: true, stream: true });
   const message = await client.stream(request);
   const { statusCode = 0 } = message;
-  if (!allowsPart && message.headers['x-consul-results-filtered-by-acls'] === 'true') {
+  if (!allowsPart && (await isPartial(client, prefix, message.headers))) {
     message.destroy();
     throw new CommandError(HIDDEN);
   }
@@ -41,4 +42,12 @@ export async function* streamedPairs(
   }
   if (statusCode === 200) yield parseJson(rest + unfinished) as unknown as readonly KvPair[];
   else if (statusCode !== 404) throw unexpectedStatus(statusCode, rest + unfinished);
+}
+
+/** Consul does not tell the anonymous token of hidden keys, but it refuses a single one. No key has the empty name. */
+async function isPartial(client: HttpClient, prefix: string, headers: IncomingHttpHeaders): Promise<boolean> {
+  if (headers['x-consul-results-filtered-by-acls'] === 'true') return true;
+  if (client.hasToken || headers['x-consul-default-acl-policy'] !== 'deny') return false;
+  const message = await client.stream(addressOf('GET /v1/kv/{key}', { key: prefix || '_' }));
+  return message.resume().statusCode === 403;
 }
