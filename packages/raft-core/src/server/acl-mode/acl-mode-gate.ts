@@ -34,6 +34,7 @@ const SETTINGS: Readonly<Record<AclMode, string>> = {
 export class AclModeGate implements PeerGate {
   /** An error is the reason why the server stops. */
   private state: 'unconfirmed' | 'asking' | 'confirmed' | Error;
+  private comparison = Promise.resolve();
 
   constructor(
     private readonly own: { readonly id: ServerId; readonly mode: AclMode },
@@ -70,8 +71,13 @@ export class AclModeGate implements PeerGate {
     return this.state instanceof Error;
   }
 
-  private async compareWith(voters: Configuration['voters'], sender?: ServerId): Promise<void> {
-    if (this.state !== 'unconfirmed') return;
+  /** A message can have begun the comparison while the server loaded its state. Then this waits for that one. */
+  private compareWith(voters: Configuration['voters'], sender?: ServerId): Promise<void> {
+    if (this.state === 'unconfirmed') this.comparison = this.compare(voters, sender);
+    return this.comparison;
+  }
+
+  private async compare(voters: Configuration['voters'], sender: ServerId | undefined): Promise<void> {
     const isAlone = voters.length === 1 && voters[0]!.id === this.own.id;
     if (isAlone) return void (this.state = 'confirmed');
     this.state = 'asking';

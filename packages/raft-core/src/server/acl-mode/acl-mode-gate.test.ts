@@ -1,0 +1,25 @@
+import { serverTokenCommand } from '@tribune/acl';
+import { encodeCommand, StateMachine } from '@tribune/state-store';
+import { AclModeGate } from './acl-mode-gate';
+
+const voters = ['own', 'leader'].map((id) => ({ id, address: `${id}:8300` }));
+
+test.each([false, true])(
+  'a weaker server does not serve its former state; a heartbeat came first: %s',
+  async (isFirst) => {
+    const machine = new StateMachine();
+    machine.apply(1, encodeCommand(serverTokenCommand('11111111-1111-4111-8111-111111111111')));
+    const gate = new AclModeGate(
+      { id: 'own', mode: 'disabled' },
+      {
+        view: machine.view,
+        members: { servers: () => [], serverById: () => undefined },
+        ask: () => new Promise((resolve) => setImmediate(resolve, 'deny')),
+        stop: () => undefined,
+      },
+    );
+    if (isFirst)
+      gate.admits({ type: 'heartbeat', from: 'leader', term: 1 }, {}, { term: 1, configuration: { voters } });
+    await expect(gate.checkFormerState(voters)).rejects.toThrow('would enforce less');
+  },
+);
