@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { OLDEST_PEER, VERSION_TAG } from '@tribune/model';
 import { eventually, freePort } from '@tribune/testkit';
 import type { Gossip } from '../src';
 import { hasStockConsul, StockConsul, type ConsulMember } from '../src/testing/stock-consul';
@@ -26,6 +27,7 @@ const tags = (id: string) => ({
   vsn_min: '2',
   vsn_max: '3',
   build: '1.8.7:tribune',
+  [VERSION_TAG]: OLDEST_PEER.version,
 });
 
 const story = (key: string | undefined) => async (): Promise<void> => {
