@@ -1,6 +1,6 @@
 import type { ReplicationRule } from '@tribune/federation';
 import { keyRule as rule } from '@tribune/federation/testing';
-import { CHANGE_TIMES } from '@tribune/model';
+import { CHANGE_TIMES, LEVEL } from '@tribune/model';
 import { stampCommand } from '@tribune/state-store';
 import { eventually } from '@tribune/testkit';
 import { jsonOf, textOf } from './harness/ask';
@@ -39,6 +39,7 @@ function storeTimes({ state }: FederatedDatacenter): void {
   const author = { accessor: '', description: '', node: '', address: '' };
   state.machine.apply = (index, command) =>
     apply(index, stampCommand(command, { timeMs: ++nowMs, author, message: '' }));
+  state.apply({ type: 'cluster-level', level: LEVEL });
   state.apply({ type: 'entry-set', ...CHANGE_TIMES, value: String(nowMs) });
 }
 

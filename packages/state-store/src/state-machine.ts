@@ -1,4 +1,4 @@
-import { CHANGE_TIMES, ENFORCED_LEVEL, LEVEL_SETTING } from '@tribune/model';
+import { CHANGE_TIMES, CHANGE_TIMES_LEVEL, ENFORCED_LEVEL, LEVEL_SETTING } from '@tribune/model';
 import { assert } from '@tribune/platform';
 import { unscoped } from '@tribune/tenancy';
 import { applyCommand } from './commands/apply';
@@ -168,7 +168,8 @@ export class StateMachine {
 
   /** `stamp` begins with the stamp of the command. */
   private applyCommand(index: number, command: Uint8Array, stamp?: Uint8Array): Applied {
-    const changedMs = this.storesTimes && stamp ? stampTimeMs(stamp) : undefined;
+    const changedMs =
+      this.storesTimes && this.mark.level >= CHANGE_TIMES_LEVEL && stamp ? stampTimeMs(stamp) : undefined;
     // The most frequent command; this decoder accepts only valid ones.
     const set = readKvSet(command);
     if (set) return this.applyAlone(index, setEntryAlone(this.tables, set, index, changedMs));

@@ -1,9 +1,10 @@
-import { LEVEL, LEVEL_SETTING } from '@tribune/model';
+import { CHANGE_TIMES, LEVEL, LEVEL_SETTING } from '@tribune/model';
 import { inDefaultTenant } from '@tribune/tenancy';
 import type { Command } from '../commands/command';
 import { encodeCommand } from '../encoding/command-codec';
 import { decodeDeltas } from '../encoding/delta-codec';
 import { encodeLevelMark } from '../encoding/level-codec';
+import { stampCommand } from '../encoding/stamp';
 import { StateMachine } from '../state-machine';
 
 const KEY = inDefaultTenant('a');
@@ -45,6 +46,26 @@ it('a snapshot is readable as rows, as older releases read it, only until the le
   expect(readAsRows).toThrow('written by a newer version');
   expect(machine.view.tables.settings.get(LEVEL_SETTING)?.value).toBe(String(LEVEL));
   expect(copyOf(machine).enforcedLevel).toBe(LEVEL);
+});
+
+it.each([
+  [8, undefined],
+  [LEVEL, 7],
+])('at level %i, a restored key and a later one have the time %s', (level, changedMs) => {
+  const author = { accessor: '', description: '', node: '', address: '' };
+  const write = (machine: StateMachine, command: Command) =>
+    machine.apply(machine.revision + 1, stampCommand(encodeCommand(command), { timeMs: 7, author, message: '' }));
+  const saved = applied([RAISE, { type: 'entry-set', ...CHANGE_TIMES, value: '1' }]);
+  write(saved, SET);
+  const chunks = [...saved.snapshot().chunks()].slice(1);
+  const machine = applied([
+    { type: 'cluster-level', level },
+    { type: 'restore-begin', id: 'r' },
+    ...chunks.map((rows, sequence) => ({ type: 'restore-chunk', id: 'r', sequence, rows }) as const),
+    { type: 'restore-commit', id: 'r', chunks: chunks.length },
+  ]);
+  write(machine, { ...SET, operation: { ...SET.operation, key: 'b' } });
+  expect([...machine.view.tables.kv.rows()].map((row) => row.changedMs)).toEqual([changedMs, changedMs]);
 });
 
 it('a later level is refused in the log and in a snapshot', () => {

@@ -1,4 +1,4 @@
-import { KEPT_ACCESS_LEVEL } from '@tribune/model';
+import { CHANGE_TIMES_LEVEL, KEPT_ACCESS_LEVEL } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import type { RestoreCommand } from '../commands/command';
 import type { Outcome } from '../commands/outcome';
@@ -34,9 +34,9 @@ export class Staging implements StagingMark {
     return new Staging(this.id, this.indexMax, this.next, this.tables.clone());
   }
 
-  add(chunk: Uint8Array, current: Tables): void {
+  add(chunk: Uint8Array, current: Tables, level: number): void {
     for (const { table, row } of decodeDeltas(chunk)) {
-      const delta = { table, op: 'put', row: withIndexesUpTo(this.indexMax, row) } as Delta;
+      const delta = { table, op: 'put', row: withIndexesUpTo(this.indexMax, atLevel(level, row)) } as Delta;
       const isShared = putShared(this.tables, delta, current);
       this.addedBytes += (table === 'kv' ? KEY_PLACE_BYTES : PLACES_BYTES) + (isShared ? 0 : mostBytesOf(delta));
     }
@@ -75,7 +75,7 @@ export function restoreStep(
     case 'restore-abort':
       return { outcome: DONE };
     case 'restore-chunk':
-      return addChunk(command, staging, current);
+      return addChunk(command, staging, current, level);
     case 'restore-commit':
       if (staging.next !== command.chunks) return failed(`chunk ${staging.next} of ${command.chunks} is missing`);
       return commit(staging.tables, current, { index, restoresAcls: command.restoresAcls ?? false }, level);
@@ -95,12 +95,13 @@ function addChunk(
   { sequence, rows }: Extract<RestoreCommand, { type: 'restore-chunk' }>,
   staging: Staging,
   current: Tables,
+  level: number,
 ): RestoreStep {
   // Sent again because the answer was lost.
   if (sequence < staging.next) return { outcome: DONE, staging };
   if (sequence !== staging.next) return failed(`received chunk ${sequence} instead of chunk ${staging.next}`);
   try {
-    staging.add(rows, current);
+    staging.add(rows, current, level);
   } catch (error) {
     // Whatever the error is: the current tables are unchanged, and the result is the same on every server.
     return failed(`chunk ${sequence} cannot be read: ${messageOf(error)}`);
@@ -113,6 +114,13 @@ const failed = (message: string, staging?: Staging): RestoreStep => ({
   outcome: { kind: 'error', message },
   staging,
 });
+
+/** A server of a lower level would drop the time of a change, and so have other tables than the rest. */
+function atLevel<Row extends object>(level: number, row: Row): Row {
+  if (level >= CHANGE_TIMES_LEVEL || !('changedMs' in row)) return row;
+  const { changedMs: _time, ...rest } = row;
+  return rest as Row;
+}
 
 const INDEX_FIELDS = ['createIndex', 'modifyIndex', 'index'] as const;
 type Indexes = { [F in (typeof INDEX_FIELDS)[number]]?: number };
