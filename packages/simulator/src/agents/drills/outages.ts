@@ -186,8 +186,10 @@ export const deniedAnswers: Drill = {
     await restartWith(cluster, agent, { acl: { ...acl, down_policy: 'allow' } });
     await cluster.timeline.sleep(1_500);
     await expectHttp(cluster, agent, secretOf(99), `${path}&ns=${NAMESPACE}`, server.address);
-    await expectHttp(cluster, agent, secretOf(99), `/agent/services?ns=${NAMESPACE}`, 200);
-    for (const guessed of [path, '/agent/services']) await expectHttp(cluster, agent, secretOf(99), guessed, 500);
+    // The agent first tries to ask a server about this token.
+    const statusOf = async (path: string) => (await cluster.clients.http(agent, { path, token: secretOf(99) })).status;
+    equal(await statusOf(`/agent/services?ns=${NAMESPACE}`), 200);
+    for (const guessed of [path, '/agent/services']) equal(await statusOf(guessed), 500);
   },
 };
 
