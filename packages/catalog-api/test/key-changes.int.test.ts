@@ -41,7 +41,7 @@ test('a check-and-set that is based on a canary value fails, also after the roll
   expect([during, await edit(), await color()]).toEqual([false, false, 'blue']);
 });
 
-test.each(['false', 'False', '0'])('a deletion with recurse=%s leaves the keys below', async (value) => {
+test.each(['false', 'False', '0', 'no', 'off'])('a deletion with recurse=%s leaves the keys below', async (value) => {
   await ask('PUT /v1/kv/app', 'x');
   await ask(`DELETE /v1/kv/app?recurse=${value}`);
   expect([(await ask('GET /v1/kv/app')).status, await color()]).toEqual([404, 'blue']);

@@ -47,9 +47,9 @@ export class Query {
     return '';
   }
 
-  /** Leaves out a switch whose value Go's `ParseBool` reads as false. Consul takes its mere presence for true. */
+  /** Leaves out a switch whose value says no. Consul takes its mere presence for true. */
   withoutIfOff(key: string): Query {
-    return /^(0|f|false)$/i.test(this.get(key)) ? this.without(new Set([key])) : this;
+    return /^(0|f|false|n|no|off)$/i.test(this.get(key)) ? this.without(new Set([key])) : this;
   }
 
   all(key: string): string[] {
