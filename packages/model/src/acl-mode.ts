@@ -29,6 +29,21 @@ export function storedAclModeIn(text = ''): StoredAclMode | undefined {
   return Mode && { Mode, WeakenedFrom: aclModeNamed(former) };
 }
 
+const SETTINGS: Readonly<Record<AclMode, string>> = {
+  disabled: 'acl { enabled = false }',
+  allow: 'acl { enabled = true }',
+  deny: 'acl { enabled = true, default_policy = "deny" }',
+};
+
+/** The cluster has stored no mode, and the other servers enforce this stronger one. Starting again would not help. */
+export class WeakerServer extends Error {
+  constructor(mode: AclMode) {
+    super(
+      `this server does not join, because it would enforce less than the other servers: add ${SETTINGS[mode]} to its configuration`,
+    );
+  }
+}
+
 /** A program of a server has found that it must enforce a stronger mode than that of its files, so it starts again with this one. */
 export class StrongerAclMode extends Error {
   constructor(readonly mode: AclMode) {

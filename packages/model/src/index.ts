@@ -140,6 +140,7 @@ export {
   isWeakerMode,
   storedAclModeIn,
   StrongerAclMode,
+  WeakerServer,
   type AclMode,
   type StoredAclMode,
 } from './acl-mode';

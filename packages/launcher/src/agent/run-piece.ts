@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { StrongerAclMode } from '@tribune/model';
+import { StrongerAclMode, WeakerServer } from '@tribune/model';
 import {
   boundSockets,
   createLogger,
@@ -131,13 +131,19 @@ class PieceRun {
         onJoined: () => channel.tell('joined'),
         onLeft: () => channel.tell('left'),
         onJoinFailed: ({ message }) => channel.tell('gaveUp', message),
-        onFatal: (reason) =>
-          reason instanceof StrongerAclMode ? channel.tell('enforce', reason.mode) : this.fail(reason),
+        onFatal: (reason) => this.end(reason),
       },
       composeAgent,
     );
     metrics.widen((names) => channel.theirs.readings(names));
     return agent;
+  }
+
+  /** The ACL mode concerns the whole agent, so its head must not just start this program again. */
+  private end(reason: Error): void {
+    if (reason instanceof StrongerAclMode) this.channel.tell('enforce', reason.mode);
+    else if (reason instanceof WeakerServer) this.channel.tell('gaveUp', reason.message);
+    else this.fail(reason);
   }
 
   /** Ends at once: acknowledged writes are durable, and nothing may be sent after a failed write. */

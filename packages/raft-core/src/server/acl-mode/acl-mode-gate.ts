@@ -1,6 +1,5 @@
 import { serverSecret } from '@tribune/acl';
-import { aclModeNamed, isWeakerMode, StrongerAclMode, type AclMode } from '@tribune/model';
-import { CodedError } from '@tribune/platform';
+import { aclModeNamed, isWeakerMode, StrongerAclMode, WeakerServer, type AclMode } from '@tribune/model';
 import type { View } from '@tribune/state-store';
 import type { Configuration, ServerId } from '../../core/message';
 import type { GatedCore, GatedMessage, PeerGate, SenderFacts } from '../../node/peer-gate';
@@ -8,21 +7,13 @@ import { isFromLeader } from '../identity/message-gate';
 import type { LanMembers } from '../lan-members';
 import { storedAclMode, type AskForMode } from './server-modes';
 
-class WeakerServerError extends CodedError<{ code: 'SERVER_ACL_MODE_WEAKER' }> {}
-
 export interface AclModeGateCollaborators {
   readonly view: Pick<View, 'tables'>;
   readonly members: Pick<LanMembers, 'servers' | 'serverById'>;
   readonly ask: AskForMode;
-  /** Gets a `StrongerAclMode` if the server must start again, and another error if it must not join. */
+  /** Gets a `StrongerAclMode` if the server must start again, and a `WeakerServer` if it must not join. */
   readonly stop: (reason: Error) => void;
 }
-
-const SETTINGS: Readonly<Record<AclMode, string>> = {
-  disabled: 'acl { enabled = false }',
-  allow: 'acl { enabled = true }',
-  deny: 'acl { enabled = true, default_policy = "deny" }',
-};
 
 /**
  * Keeps the log from a server that would serve it with a weaker ACL mode than the cluster's. Once rows have arrived it is too late,
@@ -85,7 +76,7 @@ export class AclModeGate implements PeerGate {
     if (this.state !== 'asking') return;
     const modes = answers.filter((mode) => mode !== undefined);
     if (modes.length === 0) this.state = 'unconfirmed';
-    else if (modes.every((mode) => isWeakerMode(this.own.mode, mode))) this.stop(refusal(modes[0]!));
+    else if (modes.every((mode) => isWeakerMode(this.own.mode, mode))) this.stop(new WeakerServer(modes[0]!));
     else this.state = 'confirmed';
   }
 
@@ -109,9 +100,3 @@ export class AclModeGate implements PeerGate {
     this.collaborators.stop(reason);
   }
 }
-
-const refusal = (mode: AclMode): Error =>
-  new WeakerServerError(
-    { code: 'SERVER_ACL_MODE_WEAKER' },
-    `this server does not join, because it would enforce less than the other servers: add ${SETTINGS[mode]} to its configuration`,
-  );
