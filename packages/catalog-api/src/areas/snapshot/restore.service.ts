@@ -46,7 +46,8 @@ interface Validated extends RestoreReport {
 /** Restores snapshot archives. */
 @Injectable()
 export class RestoreService {
-  private restoring = false;
+  /** One restore and one dry run can be under way, so that a preview never keeps a restore waiting. */
+  private readonly running = new Set<'restored' | 'previewed'>();
   private readonly logger: Logger;
 
   constructor(
@@ -65,8 +66,9 @@ export class RestoreService {
    * state atomically at one revision. The report compares them with the state before that replication.
    */
   async restore(upload: AsyncIterable<Uint8Array>, request: RestoreRequest, by: Requester): Promise<RestoreReport> {
-    if (this.restoring) throw new HttpError(503, 'another snapshot is being restored', { retryAfterS: 5 });
-    this.restoring = true;
+    const action = request.isDryRun ? 'previewed' : 'restored';
+    if (this.running.has(action)) throw new HttpError(503, `another snapshot is being ${action}`, { retryAfterS: 5 });
+    this.running.add(action);
     let spool: Spool | undefined;
     try {
       spool = await Spool.create(this.options.dataDir);
@@ -87,7 +89,7 @@ export class RestoreService {
         this.logger.warn('tenants were inferred from their objects, and have no ACL defaults', { inferred });
       return backup;
     } finally {
-      this.restoring = false;
+      this.running.delete(action);
       await spool?.close();
     }
   }
