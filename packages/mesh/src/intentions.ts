@@ -28,7 +28,11 @@ export function intentionsFor(
     const matching = matchIntentions([...new Set(entries)], 'destination', service, groupsIn(configuration));
     const peers = peersOfOtherPorts(service, { configuration, sources }).map(({ name }) => name);
     if (peers.length === 0) return matching;
-    const denials = peers.map((SourcePeer) => ({ ...denialOf(configuration.partition), SourcePeer }));
+    const denials = peers.map((SourcePeer) => ({
+      ...denialOf(configuration.partition),
+      DestinationName: service,
+      SourcePeer,
+    }));
     return [...denials, ...matching.filter(({ SourcePeer }) => !peers.includes(SourcePeer))];
   });
   // Another partition needs an export, whatever the intentions and their default say.

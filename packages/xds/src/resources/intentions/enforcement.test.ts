@@ -171,3 +171,36 @@ describe.each(['Web', 'web'])('intentions for Web protect a service that is regi
     ]);
   });
 });
+
+describe.each([true, false])(
+  'a peer that has come through a TCP port, with default allow: %s',
+  (isAllowedByDefault) => {
+    const LocalServicePorts = [
+      { Name: 'main', Port: 8080, Default: true },
+      { Name: 'admin', Port: 9000 },
+    ];
+    const direct = { identity: serviceIdentity('west.domain', 'dc1', 'front') };
+
+    function chainsWith(Name, Protocol, ...entries) {
+      const mesh = new TestMesh({ isAllowedByDefault })
+        .entry({ Kind: 'service-defaults', Name: 'api:admin', Protocol })
+        .entry({ Kind: 'exported-services', Name: 'default', Services: [{ Name, Consumers: [PEER] }] })
+        .entry(intentions('api', allow('front', PEER), allow('web')))
+        .peer('west')
+        .sidecar('api', { LocalServicePorts });
+      for (const entry of entries) mesh.entry(entry);
+      return testResources(mesh, 'api-sidecar-proxy').listeners.get('public_listener:0.0.0.0:21000').filterChains;
+    }
+
+    test.each(['tcp', 'http'])('does not reach a %s port that is not exported', (protocol) => {
+      const [admin, main] = chainsWith('api:main', protocol);
+      expect([direct, { identity: from('web') }].map((call) => letsPass(admin, call))).toEqual([false, true]);
+      expect(letsPass(main, direct)).toBe(true);
+    });
+
+    test.each(['tcp', 'http'])('does not reach a %s port that an intention denies', (protocol) => {
+      const [admin] = chainsWith('api', protocol, intentions('api:admin', deny('front', PEER)));
+      expect(letsPass(admin, direct)).toBe(false);
+    });
+  },
+);

@@ -7,6 +7,8 @@ import { tokenConditions } from './jwt-conditions';
 
 /** By which certificates callers are recognized. */
 export interface Callers extends Pick<CommonState, 'trustDomain'> {
+  /** Then the rules name those who are denied. */
+  readonly isAllowedByDefault: boolean;
   /** Peered clusters whose services may call. */
   readonly callingPeers: readonly Peer[];
 }
@@ -25,8 +27,14 @@ export function requestPrincipal(one: DecidingIntention, callers: Callers, provi
   return allOf([principal, tokens.length === 1 ? tokens[0]! : { orIds: { ids: tokens } }]);
 }
 
-/** Requests from a peered cluster come through a mesh gateway of this one, which says in a header who has sent them. */
+/** A peer that may call a TCP port connects with its own certificate, and can then name an HTTP port. A denial covers that way, too. */
 const principalOfPeer = (one: DecidingIntention, callers: Callers): Message =>
+  callers.isAllowedByDefault
+    ? { orIds: { ids: [throughGateway(one, callers), principalOf(one, callers)] } }
+    : throughGateway(one, callers);
+
+/** Requests from a peered cluster come through a mesh gateway of this one, which says in a header who has sent them. */
+const throughGateway = (one: DecidingIntention, callers: Callers): Message =>
   allOf([
     certificate(gatewayPattern(callers.trustDomain, partitionOfName(one.intention.DestinationName))),
     sources(one, (source) => {
