@@ -42,6 +42,10 @@ test.each([
   ['api:admin', ['deny'], []],
   ['api:main', [], ['deny']],
   ['api', [], []],
+  ['former:admin', ['deny'], []],
+  ['former:main', [], ['deny']],
+  ['former:renamed', ['deny'], []],
+  ['former', [], []],
 ])('the sidecar trusts a peer to which %s is exported, and denies it the other ports', (Name, atDefault, atAdmin) => {
   const consumers = [{ Peer: 'east' }];
   const exported = {
@@ -50,6 +54,8 @@ test.each([
     Services: [{ Name, Consumers: consumers }],
   };
   const mesh = new TestMesh().sidecar('api', { LocalServicePorts: PORTS }).peer('east').entry(exported);
+  mesh.entry({ Kind: 'service-resolver', Name: 'former', Redirect: { Service: 'api' } });
+  mesh.entry({ Kind: 'service-resolver', Name: 'former:renamed', Redirect: { Service: 'api:admin' } });
   const { callingPeers, intentions, ports } = mesh.sidecarState('api-sidecar-proxy');
   const forPeer = (all) => all.filter(({ SourcePeer }) => SourcePeer === 'east').map(({ Action }) => Action);
   expect(callingPeers).toMatchObject([{ name: 'east' }]);

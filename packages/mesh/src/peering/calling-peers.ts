@@ -23,8 +23,7 @@ export function callingPeers(service: StoredName, surroundings: Exporting): read
   if (!exportsOf(entries, partition)) return NONE;
   return configuration.once(`peers that call ${service}`, () => {
     const names = leadingTo(service, surroundings);
-    const ports = (exportsOf(entries, partition)!.Services ?? []).filter(({ Name }) => isPortOf(Name, names));
-    return peersOf([...names, ...ports.map(({ Name }) => Name)], configuration);
+    return peersOf([...names, ...exportedPortsOf(names, configuration)], configuration);
   });
 }
 
@@ -33,13 +32,21 @@ export function peersOfOtherPorts(port: StoredName, surroundings: Exporting): re
   const service = namedPort(port)?.service ?? port;
   const calling = callingPeers(service, surroundings);
   if (calling.length === 0) return NONE;
-  const names = leadingTo(service, surroundings);
-  const entitled = peersOf([...names, ...leadingTo(port, surroundings)], surroundings.configuration);
-  // The ports of a name that leads to this service can have other names here.
-  const throughOthers = (peer: Peer): boolean =>
-    names.some((name) => !isSameName(name, service) && callingPeers(name, surroundings).includes(peer));
-  return calling.filter((peer) => !entitled.includes(peer) && !throughOthers(peer));
+  const { configuration, sources } = surroundings;
+  const names = [...leadingTo(service, surroundings), ...leadingTo(port, surroundings)];
+  // A port without a resolver follows that of its service, so no entry links it to this one.
+  const ports = exportedPortsOf(names, configuration).filter((name) =>
+    reaches(name, port, sources.datacenter, configuration.entries),
+  );
+  const entitled = peersOf([...names, ...ports], configuration);
+  return calling.filter((peer) => !entitled.includes(peer));
 }
+
+const exportedPortsOf = (
+  services: readonly StoredName[],
+  { entries, partition }: Exporting['configuration'],
+): readonly StoredName[] =>
+  (exportsOf(entries, partition)?.Services ?? []).map(({ Name }) => Name).filter((name) => isPortOf(name, services));
 
 const leadingTo = (service: StoredName, { configuration: { entries }, sources }: Exporting): readonly StoredName[] =>
   servicesLinkedTo(service, entries).filter(
