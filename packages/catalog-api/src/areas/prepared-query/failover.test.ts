@@ -1,8 +1,8 @@
 import { serviceQuery } from '@tribune/http-api';
 import type { CheckServiceNode } from '@tribune/model';
-import type { CatalogApi, QueryExecution } from '@tribune/protocol';
+import { unavailable, type CatalogApi, type QueryExecution } from '@tribune/protocol';
 import { RecordingLogger, SimClock } from '@tribune/testkit';
-import { QueryFailover, type FailoverRequest, type Located } from './failover';
+import { QueryFailover, searchGroup, type FailoverRequest, type Located } from './failover';
 
 /** What a datacenter answers: the names of its instances (`!`: only protected), an error, or nothing. */
 type Behaviour = readonly string[] | Error | 'silence';
@@ -10,6 +10,21 @@ type Behaviour = readonly string[] | Error | 'silence';
 const instances = (...nodes: readonly string[]) =>
   nodes.map((node) => ({ node: { node }, service: { isProtected: node.endsWith('!') } }) as CheckServiceNode);
 const HERE: Located = { instances: [], datacenter: 'dc1', peer: '', failovers: 0 };
+
+test('a sameness group passes over a peer whose services are unknown, but does not take them for none', async () => {
+  const selectHere = async ({ Peer }) => {
+    if (Peer === 'migrated') throw unavailable('it has not sent its services');
+    return Peer === 'good' ? instances('n1') : [];
+  };
+  const search = (...peers) =>
+    searchGroup(
+      { service: serviceQuery.zero, selectHere },
+      peers.map((peer) => ({ service: 'web', peer })),
+      'dc1',
+    );
+  expect(await search('migrated', 'good')).toMatchObject({ peer: 'good', failovers: 1 });
+  await expect(search('migrated', 'empty')).rejects.toThrow('has not sent');
+});
 
 describe('failover of a prepared query', () => {
   let clock: SimClock;

@@ -2,7 +2,7 @@ import type { RemoteCatalogs } from '@tribune/federation';
 import type { ServiceQuery } from '@tribune/http-api';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import { partitionOfName, type CheckServiceNode } from '@tribune/model';
-import { ApiError, type CatalogApi, type ReadConsistency } from '@tribune/protocol';
+import { ApiError, RpcError, type CatalogApi, type ReadConsistency } from '@tribune/protocol';
 import { hasHealthy } from './execution';
 import { failoverTargets, type FailoverTarget } from './failover-targets';
 import { tenantOfQuery } from './definition';
@@ -33,19 +33,30 @@ const PATIENCE_MS = 1_500;
 /** It is then asked by one query in this time, so that the others need not wait for it. Milliseconds. */
 const SILENCE_MS = 5_000;
 
-/** Returns the first member of a sameness group with healthy instances, or else the first with protected ones. */
+/**
+ * Returns the first member of a sameness group with healthy instances, or else the first with protected ones. If a member
+ * cannot be read, the search goes on, and fails only where it would otherwise report no instances.
+ */
 export async function searchGroup(
   { service, selectHere }: FailoverRequest,
   places: readonly GroupPlace[],
   own: string,
 ): Promise<Located> {
   let best: Omit<Located, 'failovers'> = { instances: [], datacenter: own, peer: '' };
+  let failure: Error | undefined;
+  const passOver = (error: unknown): readonly CheckServiceNode[] => {
+    if (!(error instanceof RpcError || (error instanceof ApiError && error.code === 'UNAVAILABLE'))) throw error;
+    failure ??= error;
+    return [];
+  };
   for (const [failovers, { service: name, peer }] of places.entries()) {
-    const instances = await selectHere({ ...service, Partition: partitionOfName(name), Peer: peer });
+    const selecting = selectHere({ ...service, Partition: partitionOfName(name), Peer: peer });
+    const instances = await (peer === '' ? selecting : selecting.catch(passOver));
     const found = { instances, datacenter: peer === '' ? own : '', peer };
     if (hasHealthy(instances)) return { ...found, failovers };
     if (best.instances.length === 0 && instances.length > 0) best = found;
   }
+  if (failure && best.instances.length === 0) throw failure;
   return { ...best, failovers: Math.max(0, places.length - 1) };
 }
 
