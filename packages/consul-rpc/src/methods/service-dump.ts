@@ -1,6 +1,6 @@
 import { apiGateway, ingressGateway, terminatingGateway } from '@tribune/config-entry';
 import { type Read, healthRecord, namesOtherTenant, nodeRecord } from '@tribune/consul-data/forms';
-import { PEERING } from '@tribune/model';
+import { PEER_EXPORTS } from '@tribune/model';
 import { instanceHealth } from '@tribune/state-store';
 import { indexedNodesWithGateways, serviceDumpRequest } from '../structures/mesh';
 import { instancesOf } from './instances';
@@ -46,7 +46,8 @@ export const serviceDump = method(serviceDumpRequest, indexedNodesWithGateways, 
   if (NodesOnly) return { Nodes: value.map(({ node }) => ({ Node: nodeRecord(node) })), ...meta };
   const Nodes = PeerName !== '' ? [] : Filter === '' ? value.map(healthRecord) : await listed(request, call);
   if (isKind) return { Nodes, ...meta };
-  const peers = PeerName === '' ? entriesOfKind(call.state.tables, PEERING).map(({ name }) => name) : [PeerName];
+  // A read of a migrated peer fails until it has sent its services, and must not take the whole list with it.
+  const peers = PeerName === '' ? entriesOfKind(call.state.tables, PEER_EXPORTS).map(({ name }) => name) : [PeerName];
   const imported = await Promise.all(peers.map((peer) => listed(request, call, peer)));
   const Gateways = PeerName === '' ? await links(request, call) : [];
   return { Nodes, ImportedNodes: imported.flat(), Gateways, ...meta };
