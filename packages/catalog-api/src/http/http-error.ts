@@ -1,4 +1,5 @@
 import { AccessError, ObjectError, RulesError } from '@tribune/acl';
+import { ImportsUnknown } from '@tribune/federation';
 import { QUOTA_RATE_EXCEEDED } from '@tribune/model';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import { ABOVE_SHARE, COMMAND_TOO_LARGE, httpErrorOfRpc, RETRY_ELSEWHERE } from '@tribune/protocol';
@@ -18,7 +19,8 @@ const isAboveRate = (reason: string): boolean =>
 /** The answer to a failed request; undefined for an internal error, which must be logged. */
 export function httpErrorOf(thrown: unknown): HttpError | undefined {
   if (thrown instanceof AccessError) return new HttpError(thrown.code === 'DISABLED' ? 401 : 403, thrown.message);
-  if (thrown instanceof ObjectError || thrown instanceof RulesError) return serverError(thrown.message);
+  if (thrown instanceof ObjectError || thrown instanceof RulesError || thrown instanceof ImportsUnknown)
+    return serverError(thrown.message);
   if (thrown instanceof HistoryError) return new HttpError(HISTORY_STATUS[thrown.code], thrown.message);
   // A client agent or a separate front end that cannot reach a server.
   if (thrown instanceof ReplicaError) return new HttpError(500, 'No known Consul servers', { cause: thrown });
