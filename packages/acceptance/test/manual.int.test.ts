@@ -237,6 +237,7 @@ describe('the commands of the manual, on an agent with ACLs', () => {
 
   test.each([
     ["an agent's tokens", blocks.claim('access-control', 'set-agent-token'), /"agent" set.*"dns" set/s],
+    ['the ACL mode', blocks.claim('access-control', 'tribune acl mode'), /is "deny".*is "allow"/s],
     ["Nomad's token", blocks.claim('nomad'), /SecretID.* - nomad$/ms],
     ["Vault's token", blocks.claim('vault'), /SecretID.* - vault$/ms],
     [
