@@ -1,6 +1,6 @@
 import type { Clock, Logger } from '@tribune/platform';
 import type { CatalogApi } from '@tribune/protocol';
-import { decodedName, type StoredName } from '@tribune/tenancy';
+import type { StoredName } from '@tribune/tenancy';
 import { CatalogFetch } from '../cache/catalog-fetch';
 import type { CatalogReader, Lookup } from './catalog-reader';
 
@@ -22,9 +22,11 @@ export function directReader(
   const { catalog } = collaborators;
   const where = { consistency: 'linearizable', ...(datacenter && { datacenter }) } as const;
   const reader = <T>(read: (name: StoredName) => Promise<T>): ((name: StoredName) => Lookup<T>) => {
-    const ask = async (name: string) => ({ value: await read(decodedName(name)) });
+    const names = new Map<string, StoredName>();
+    const ask = async (key: string) => ({ value: await read(names.get(key)!) });
     const { lookup } = new CatalogFetch(ask, collaborators, OF_ONE_QUERY);
     return (name) => {
+      names.set(name, name);
       const found = lookup(name);
       if (found.kind === 'known') return { ...found, sources: [] };
       return found.kind === 'awaited' ? found : { kind: 'unreachable' };

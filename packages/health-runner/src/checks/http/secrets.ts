@@ -13,7 +13,9 @@ interface Request {
 
 /** Returns a function that masks the credentials of a request where a response repeats them, as error pages and redirects do. */
 export function secretMasker({ url, header, body }: Request): (text: string) => string {
-  const values = Object.entries(header).flatMap(([name, given]) => (isPublicHeader(name) ? [] : given)).slice(0, VALUES_MAX);
+  const values = Object.entries(header)
+    .flatMap(([name, given]) => (isPublicHeader(name) ? [] : given))
+    .slice(0, VALUES_MAX);
   // The last word of `Bearer abc` is a secret by itself.
   const words = values.map((value) => value.slice(value.lastIndexOf(' ') + 1));
   const all = new Set([...secretsOfUrl(url), ...values, ...words, body]);
