@@ -5,6 +5,8 @@ import { harness } from '../testing/harness';
 import { LeastMemory } from './least-memory';
 
 const ROWS = 10_000;
+/** V8 can hold on to a state for a while, and would then free it in the middle of a measurement. */
+const kept: unknown[] = [];
 
 async function usedBytes() {
   for (let round = 0; round < 3; round++) await new Promise(setImmediate).then(collectGarbage);
@@ -13,6 +15,7 @@ async function usedBytes() {
 
 function backupOf(registration) {
   const state = harness();
+  kept.push(state);
   for (let at = 0; at < ROWS; at++)
     state.apply({
       type: 'register',
@@ -31,6 +34,7 @@ test.each([
 ])('the estimate for %s is more than half of their real size, and never above it', async (_, registration) => {
   const [chunks, needs, empty] = [backupOf(registration), new LeastMemory(), harness()];
   for (const chunk of chunks) needs.add(viewDeltas(chunk), empty.machine.view.tables);
+  kept.push(chunks, empty);
   const before = await usedBytes();
   empty.apply({ type: 'restore-begin', id: 'r' });
   chunks.forEach((rows, sequence) => empty.apply({ type: 'restore-chunk', id: 'r', sequence, rows }));
