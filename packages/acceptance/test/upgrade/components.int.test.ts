@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { join } from 'node:path';
+import { OLDEST_PEER } from '@tribune/model';
 import { eventually, freshResolver, HttpClient, ROOT, TRIBUNE } from '@tribune/testkit';
 import { PREVIOUS } from '../../src/previous-release';
 import { SERVICES, ServiceProcesses } from '../../src/service-processes';
@@ -9,6 +10,7 @@ const ROOT_TOKEN = randomUUID();
 const HEADERS = { 'X-Consul-Token': ROOT_TOKEN };
 const newKey = () => randomBytes(32).toString('base64');
 const SETTINGS = `encrypt = "${newKey()}" pieces { token = "${randomUUID()}" }
+  max_cluster_level = ${OLDEST_PEER.level}
   acl { enabled = true default_policy = "deny" enable_token_persistence = true
     tokens { initial_management = "${ROOT_TOKEN}" agent = "${ROOT_TOKEN}" } }`;
 const FIXED_PORTS = [8311, 8309, 8321, 8504, 8602];
