@@ -44,8 +44,8 @@ test('dials no peer, takes no write, and leaves no file', async () => {
   const agent = { Config: { Datacenter: 'dc1', NodeName: 's1' }, DebugConfig: null };
   const options = { view: state.view, agent, managementToken: '', dnsToken: '' };
   const directory = await withRehearsalServer(options, async ({ socketPath }) => {
-    expect(await send(socketPath, 'GET', '/v1/health/service/web?peer=other')).toBe('200 []');
-    expect(await send(socketPath, 'GET', `/v1/query/${QUERY}/execute`)).toMatch(/^200 /);
+    for (const path of ['/v1/health/service/web?peer=other', `/v1/query/${QUERY}/execute`])
+      expect(await send(socketPath, 'GET', path)).toMatch(/^500 the peer other has not sent its services/);
     expect(await send(socketPath, 'PUT', '/v1/kv/a')).toMatch(/^5\d\d /);
     return dirname(socketPath);
   }).finally(() => {

@@ -12,7 +12,7 @@ export interface Round {
   readonly mismatches: readonly Mismatch[];
   /** The questions in whose answers each explanation has applied. */
   readonly explained: ReadonlyMap<Explanation, ReadonlySet<Question>>;
-  /** Consul has answered these from another datacenter or a peer, which a rehearsal does not reach. */
+  /** The results of these come from another datacenter or a peer, which a rehearsal does not reach. */
   readonly failedOver: readonly Question[];
 }
 
@@ -52,10 +52,15 @@ export async function askBoth(questions: readonly Question[], { consul, tribune,
   return round;
 }
 
-/** An HTTP response says where its instances are. A DNS response does not, so there Tribune's lack of instances must tell. */
+/**
+ * An HTTP response says where its instances are. A DNS response does not, so there Tribune's lack of instances must tell. A query
+ * of a peer fails in a rehearsal, where no peer sends its services, even if Consul has found no instance.
+ */
 function hasFailedOver(question: Question, consul: Answer, tribune: Answer): boolean {
   if (!question.mayFailOver) return false;
-  if (question.kind === 'dns') return consul.records.size > 0 && tribune.records.size === 0;
+  if (question.kind === 'dns')
+    return tribune.status === 'SERVFAIL' || (consul.records.size > 0 && tribune.records.size === 0);
+  if (tribune.error?.includes('has not sent its services')) return true;
   return Boolean(consul.records.get('Failovers')) || [...consul.records.values()].some(isOfPeer);
 }
 
