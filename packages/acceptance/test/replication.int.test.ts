@@ -93,12 +93,15 @@ describe('a secondary datacenter', () => {
   });
 
   test('works without the primary, also after a restart', async () => {
+    // The status is written at most once a second, so it can be behind the copies.
+    type Status = { readonly Enabled: boolean; readonly ReplicatedIndex: number };
+    const before = await secondary.http.until<Status>('/v1/acl/replication', (one) => one.ReplicatedIndex > 0);
     await primary.kill();
     await secondary.kill();
     await secondary.start().ready();
     await eventually('the token', async () => (await status(secondary, as(USER, '/v1/kv/app/color'))) === 200);
-    const replication = await secondary.http.json<{ Enabled: boolean; ReplicatedIndex: number }>('/v1/acl/replication');
+    const replication = await secondary.http.json<Status>('/v1/acl/replication');
     expect(replication).toMatchObject({ Enabled: true, SourceDatacenter: 'dc1', ReplicationType: 'policies' });
-    expect(replication.ReplicatedIndex).toBeGreaterThan(0);
+    expect(replication.ReplicatedIndex).toBeGreaterThanOrEqual(before.ReplicatedIndex);
   });
 });
