@@ -1,4 +1,5 @@
-import { maskedOutput, maskedUrl, withoutCredentials } from './check-credentials';
+import { maskedOutput, withoutCredentials } from './check-credentials';
+import { maskedUrl } from './masked-request';
 
 test.each([
   ['http://host:80/users/@me', 'http://host:80/users/@me'],
@@ -28,4 +29,20 @@ test('a check without credentials is the same object, and so is each masked copy
   expect(withoutCredentials(secret).definition).toEqual({
     ...{ HTTP: 'http://host/', Header: { Host: ['a'], 'X-Key': ['***'] }, Body: '***' },
   });
+});
+
+test.each([
+  ['its URL', 'http://probe:of-the-user@host/?key=of-the-query', {}, 'of-the-query Basic cHJvYmU6b2YtdGhlLXVzZXI='],
+  ['a relative URL', 'http://host/', { HTTP: '/?key=of-the-query' }, '/?key=of-the-query'],
+  [
+    'its headers and body',
+    'http://host/',
+    { Header: { A: ['Bearer of-the-header'] }, Body: 'of-the-body' },
+    'of-the-header of-the-body',
+  ],
+])('an output that an earlier release has stored loses what the response repeats of %s', (_, url, definition, echo) => {
+  const masked = withoutCredentials({ type: 'http', output: `HTTP GET ${url}: 200 OK Output: <${echo}>`, definition });
+  expect(masked.output).toMatch(/^HTTP GET http:\S+: 200 OK Output: <.*\*{3}>$/);
+  expect(masked.output).not.toMatch(/of-the-|cHJvYmU6/);
+  expect(withoutCredentials(masked)).toBe(masked);
 });

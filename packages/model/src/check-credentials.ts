@@ -1,35 +1,20 @@
-/**
- * Nothing says which part of a request is a credential. So all parts count that can carry one: the user information and the query
- * of the URL, the values of headers, and the body.
- */
 import type { HealthCheck, JsonObject, JsonValue } from './catalog';
+import { secretMasker } from './echoed-secrets';
+import { isPublicHeader, MASK, maskedUrl } from './masked-request';
 
-/** This stands in the place of a credential. */
-export const MASK = '***';
-
-const PUBLIC_HEADERS: ReadonlySet<string> = new Set(['host', 'accept', 'content-type', 'user-agent']);
-
-export const isPublicHeader = (name: string): boolean => PUBLIC_HEADERS.has(name.toLowerCase());
-
-const USER = /^([a-z][a-z\d+.-]*:\/\/)?[^/?#]*@/i;
-/** A password with an unescaped `/`, `?` or `#` makes a URL invalid. */
-const USER_OF_INVALID_URL = /^([a-z][a-z\d+.-]*:\/\/)?.*@/is;
-
-/** Returns the URL as in `http://***@host/path?key=***`. */
-export function maskedUrl(url: string): string {
-  return url
-    .replace(URL.canParse(url) ? USER : USER_OF_INVALID_URL, `$1${MASK}@`)
-    .replace(/(?<=[?#]).+/s, (query) => query.split('&').map(maskedParameter).join('&'));
-}
-
-/** A word without a value can be a credential itself, and one in Base64 can end with `=`. */
-const maskedParameter = (parameter: string): string => (/^[^=]+=(?!=*$)/.exec(parameter)?.[0] ?? '') + MASK;
-
-/** Consul and earlier releases begin the output of an HTTP check with its whole URL. */
+/** Consul and earlier releases begin the output of an HTTP check with its whole URL, and keep the response as it is. */
 const URL_IN_OUTPUT = /^(HTTP \S+ |\w+ ")(https?:\/\/[^\s@?#]*[@?#].*?)(?="?: )/i;
 
-export const maskedOutput = (output: string): string =>
-  output.replace(URL_IN_OUTPUT, (_all, start: string, url: string) => start + maskedUrl(url));
+/** Masks the URL, and what the response repeats of it and of the definition. The catalog has none for the checks of agents. */
+export function maskedOutput(output: string, definition: JsonObject = {}): string {
+  const [head = '', start = '', url = ''] = URL_IN_OUTPUT.exec(output) ?? [];
+  const { HTTP, Header, Body } = definition;
+  const header = Object.entries(Header ?? {}).map(([name, values]) => [name, [values].flat().map(textOf)] as const);
+  const request = { url: url || textOf(HTTP), header: Object.fromEntries(header), body: textOf(Body) };
+  return start + maskedUrl(url) + secretMasker(request)(output.slice(head.length));
+}
+
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
 
 function maskedHeaders(headers: JsonValue): JsonValue {
   const masked = ([name, values]: [string, JsonValue]) => [name, isPublicHeader(name) ? values : [MASK]] as const;
@@ -55,7 +40,7 @@ export function withoutCredentials(check: HealthCheck): HealthCheck {
 }
 
 function maskedCheck(check: HealthCheck): HealthCheck {
-  const [output, definition] = [maskedOutput(check.output), maskedDefinition(check.definition)];
+  const [output, definition] = [maskedOutput(check.output, check.definition), maskedDefinition(check.definition)];
   const isSame = output === check.output && JSON.stringify(definition) === JSON.stringify(check.definition);
   return isSame ? check : { ...check, output, definition };
 }

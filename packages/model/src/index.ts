@@ -252,14 +252,9 @@ export {
   type LeaseRegistration,
 } from './lease-registration';
 export { type CheckDefinition, type ServiceDefinition } from './service-definition';
-export {
-  instanceWithoutCredentials,
-  isPublicHeader,
-  MASK,
-  maskedOutput,
-  maskedUrl,
-  withoutCredentials,
-} from './check-credentials';
+export { instanceWithoutCredentials, maskedOutput, withoutCredentials } from './check-credentials';
+export { secretMasker } from './echoed-secrets';
+export { isPublicHeader, MASK, maskedUrl } from './masked-request';
 export {
   checkDefinitionIn,
   checkIn,

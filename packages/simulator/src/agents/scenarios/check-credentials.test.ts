@@ -9,6 +9,7 @@ const SECRET = /secret-of-/;
 const request = { Header: { Authorization: ['Bearer secret-of-header'] }, Body: 'secret-of-body', Method: 'POST' };
 const URL = `http://probe:secret-of-user@${HOST}:${PORT}/health?key=secret-of-query`;
 const Interval = '1s';
+const Output = `HTTP GET ${URL}: 200 OK Output: secret-of-query secret-of-user secret-of-header secret-of-body`;
 
 const PATHS = [
   ...['/health/service/api', '/health/service/api?stale', '/health/service/api?cached', '/health/checks/api'],
@@ -27,9 +28,9 @@ async function register(cluster: Cluster, Status = 'passing'): Promise<void> {
   await put('/lease/register', { ...own, ID: 'leased', TTL: '1h', Check: leased });
   await cluster.json(server, 'PUT /catalog/register', {
     ...{ Node: 'outside', Address: HOST, NodeMeta: { 'external-node': 'true' }, Service: { ID: 'x', Service: 'api' } },
-    // Consul's agents and `consul-esm` write such outputs.
+    // Earlier releases, Consul's agents and `consul-esm` write such outputs.
     Checks: ['x', ''].map((ServiceID) => ({
-      ...{ CheckID: `check-${ServiceID}`, Name: 'check', ServiceID, Status, Output: `HTTP GET ${URL}: 200 OK` },
+      ...{ CheckID: `check-${ServiceID}`, Name: 'check', ServiceID, Status, Output },
       Definition: { ...request, HTTP: URL, Interval },
     })),
   });
