@@ -4,6 +4,7 @@ import { certificatesIn, messageOf, sleep, type Clock, type Random } from '@trib
 import {
   AUTHORITY_CONFIGURATION,
   AUTHORITY_PROVIDERS,
+  authorityKeyProblem,
   authorityProblem,
   authoritySettings,
   awsAuthoritySettings,
@@ -66,6 +67,7 @@ export class ConfigurationChanges {
     const config = restoreSecrets(given.config, present.config);
     const wanted = { ...given, config };
     checkProvider(wanted);
+    checkKeys(wanted, present);
     const hasNewRoot = !this.options.isSecondary && (await this.prove(wanted));
     if (!hasNewRoot && given.provider === present.provider && isDeepStrictEqual(config, present.config)) return;
     const next = this.next(wanted, present, hasNewRoot);
@@ -194,6 +196,15 @@ function checkProvider({ provider, config }: GivenConfiguration): void {
     throw refused(`could not initialize provider: unknown CA provider ${quoteGo(provider)}`);
   const problem = authorityProblem({ provider, config });
   if (problem !== undefined) throw refused(`error configuring provider: ${problem}`);
+}
+
+/** A client that reads, changes and writes the configuration repeats what Consul, an earlier release or another provider has left in it. */
+function checkKeys({ provider, config }: GivenConfiguration, present: AuthorityConfiguration): void {
+  for (const [name, value] of Object.entries(config)) {
+    const problem = authorityKeyProblem(provider, name, value);
+    if (problem !== undefined && !isDeepStrictEqual(value, present.config[name]))
+      throw refused(`error configuring provider: ${quoteGo(name)} ${problem}`);
+  }
 }
 
 const refused = (sentence: string): ApiError => new ApiError({ code: 'FAILED_PRECONDITION' }, sentence);

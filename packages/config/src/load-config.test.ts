@@ -362,6 +362,13 @@ describe('loading the configuration', () => {
     ]);
   });
 
+  test("the CA gets its settings in each of Consul's spellings", () => {
+    const settings = 'leafcertttl = "2h" SkipValidate = true root_cert_ttl = "9000h" token = "" rotation_period = "1h"';
+    const { certificateAuthority, warnings } = loadHcl(`connect { ca_config { ${settings} } }`);
+    expect(certificateAuthority.config).toMatchObject({ leafcertttl: '2h', SkipValidate: true, RootCertTTL: '9000h' });
+    expect(warnings).toEqual([expect.stringMatching(/^connect.ca_config.rotation_period: ignored/)]);
+  });
+
   test('configuration entries for a new datacenter are read with the rules of the API', () => {
     const { configEntries } = loadHcl(`
       config_entries { bootstrap {
@@ -504,6 +511,22 @@ describe('each problem names its key', () => {
     [
       'connect { enabled = true ca_config { private_key_type = "rsa" private_key_bits = 256 } }',
       'connect.ca_config: RSA key length must be 2048 or 4096 bits',
+    ],
+    [
+      'connect { ca_config { leaf_cert_tll = "2h" } }',
+      'connect.ca_config.leaf_cert_tll: is no setting of a certificate authority',
+    ],
+    [
+      'connect { ca_config { root_pki_path = "root" } }',
+      'connect.ca_config.root_pki_path: belongs to the provider vault, but the provider is consul',
+    ],
+    [
+      'connect { ca_provider = "aws-pca" ca_config { delete_on_exit = true } }',
+      'connect.ca_config.delete_on_exit: is not supported, because the servers never delete a private CA',
+    ],
+    [
+      'connect { ca_provider = "vault" ca_config { root_pki_path = "r" auth_method { type = "jwt" mount = "a" } } }',
+      'connect.ca_config.auth_method: has the unknown member "mount"',
     ],
     ['services { port = 1 }', 'services[0].name: Missing service name'],
     ['services { name = "x" prot = 1 }', 'services[0].prot: invalid config key'],

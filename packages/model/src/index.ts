@@ -81,6 +81,7 @@ export {
   type AuthoritySettings,
   type SigningRates,
 } from './definitions/authority-settings';
+export { authorityKeyProblem } from './definitions/authority-keys';
 export { awsAuthoritySettings, type AwsAuthoritySettings } from './definitions/aws-settings';
 export { loginFilesOf, vaultSettings, type VaultLogin, type VaultSettings } from './definitions/vault-settings';
 export { RPC_METHODS } from './rpc-methods';

@@ -1,5 +1,5 @@
 import type { PlainObject } from '@tribune/platform';
-import { AUTHORITY_PROVIDERS, authorityProblem, type AuthorityProvider } from '@tribune/model';
+import { AUTHORITY_PROVIDERS, authorityKeyProblem, authorityProblem, type AuthorityProvider } from '@tribune/model';
 import type { AgentConfig } from '../agent-config';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { isObject } from '../schema/kinds';
@@ -8,7 +8,7 @@ import type { Report } from './addresses';
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 /** What the configuration files call the settings of the HTTP API. Both spellings are accepted, as in Consul. */
-const NAMES = {
+const NAMES: Readonly<Record<string, string>> = {
   private_key: 'PrivateKey',
   root_cert: 'RootCert',
   private_key_type: 'PrivateKeyType',
@@ -33,7 +33,9 @@ const NAMES = {
   tls_server_name: 'TLSServerName',
   tls_skip_verify: 'TLSSkipVerify',
   existing_arn: 'ExistingARN',
-} as const;
+  delete_on_exit: 'DeleteOnExit',
+  rotation_period: 'RotationPeriod',
+};
 
 /** As in Consul, the service mesh is on unless it is switched off. */
 export const isConnectEnabled = (given: DecodedAgent): boolean =>
@@ -43,8 +45,9 @@ export const isConnectEnabled = (given: DecodedAgent): boolean =>
 export function readCertificateAuthority(given: DecodedAgent, report: Report): AgentConfig['certificateAuthority'] {
   // Certificates for agents come from the same authority.
   const isNeeded = given.auto_encrypt.allow_tls || given.auto_config.authorization.enabled;
-  if (!isNeeded && !isConnectEnabled(given)) return undefined;
   const authority = authorityIn(given);
+  if (isNeeded || given.connect.enabled !== false) reportKeys(given, authority.provider, report);
+  if (!isNeeded && !isConnectEnabled(given)) return undefined;
   const problem = problemOf(authority);
   if (problem !== undefined) report(...problem);
   return isNeeded ? { ...authority, signsAgents: true } : authority;
@@ -53,7 +56,18 @@ export function readCertificateAuthority(given: DecodedAgent, report: Report): A
 /** Nobody has asked for the mesh, so that an authority that cannot work is no reason to refuse the configuration. */
 export function authorityWarnings(given: DecodedAgent): readonly string[] {
   const problem = given.connect.enabled === undefined ? problemOf(authorityIn(given)) : undefined;
-  return problem === undefined ? [] : [`the service mesh is off: ${problem.join(': ')}`];
+  const obsolete = keysIn(given).filter(({ apiName }) => apiName === 'RotationPeriod');
+  return [
+    ...(problem === undefined ? [] : [`the service mesh is off: ${problem.join(': ')}`]),
+    ...obsolete.map(({ name }) => `connect.ca_config.${name}: ignored, Consul has dropped it, too`),
+  ];
+}
+
+function reportKeys(given: DecodedAgent, provider: AuthorityProvider, report: Report): void {
+  for (const { name, apiName, value } of keysIn(given)) {
+    const problem = authorityKeyProblem(provider, apiName, value);
+    if (problem !== undefined) report(`connect.ca_config.${name}`, problem);
+  }
 }
 
 interface GivenAuthority {
@@ -68,7 +82,7 @@ function authorityIn(given: DecodedAgent): GivenAuthority {
   return {
     clusterId,
     provider: AUTHORITY_PROVIDERS.find((one) => one === given.connect.ca_provider.toLowerCase()) ?? 'consul',
-    config: configOf(given),
+    config: Object.fromEntries(keysIn(given).map(({ apiName, value }) => [apiName, value])),
   };
 }
 
@@ -81,12 +95,8 @@ function problemOf({ clusterId, ...authority }: GivenAuthority): readonly [key: 
 
 const settingsIn = ({ connect }: DecodedAgent): PlainObject => (isObject(connect.ca_config) ? connect.ca_config : {});
 
-/** Settings of other providers are left out. */
-function configOf(given: DecodedAgent): PlainObject {
-  const settings = settingsIn(given);
-  const known = Object.entries(NAMES).flatMap(([name, apiName]) => {
-    const value = settings[name] ?? settings[apiName];
-    return value === undefined || value === null ? [] : [[apiName, value] as const];
-  });
-  return Object.fromEntries(known);
-}
+/** The cluster ID is no setting of the provider. */
+const keysIn = (given: DecodedAgent): readonly { name: string; apiName: string; value: PlainObject[string] }[] =>
+  Object.entries(settingsIn(given))
+    .filter(([name, value]) => value !== null && name !== 'cluster_id' && name !== 'ClusterID')
+    .map(([name, value]) => ({ name, apiName: Object.hasOwn(NAMES, name) ? NAMES[name]! : name, value }));
