@@ -1,7 +1,7 @@
 import { TokenResolver } from '@tribune/acl';
-import { NAMESPACE, namespaceEntryName, PARTITION, TENANCY } from '@tribune/model';
+import { NAMESPACE, namespaceEntryName, PARTITION, PEERING, TENANCY } from '@tribune/model';
 import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platform';
-import { qualify, tenant } from '@tribune/tenancy';
+import { inPartition, qualify, tenant } from '@tribune/tenancy';
 import { publicApiDefaults } from '../src/areas/public-grpc/options';
 import { createPublicApi } from '../src/areas/public-grpc/public-api';
 import { startGuarded } from './harness/access';
@@ -137,6 +137,21 @@ test('gRPC, on which DNS relies, passes over a member without healthy instances'
   expect(await portsOf({ service: dbIn('eu'), exportedTo: 'eu' })).toEqual([1]);
   expect(await portsOf({ service: dbIn('eu'), exportedTo: 'us' })).toEqual([]);
   await expect(portsOf({ service: dbIn('eu'), samenessGroup: 'none' })).rejects.toMatchObject({ code: 'NOT_FOUND' });
+});
+
+test('a group passes over a migrated peer, and does not take its unknown services for none', async () => {
+  const value = JSON.stringify({ State: 'ACTIVE' });
+  harness.state.apply({ type: 'entry-set', kind: PEERING, name: inPartition('eu', 'migrated'), value });
+  const group = { Kind: 'sameness-group', Name: 'all', Partition: 'eu', DefaultForFailover: true };
+  await ok(root, 'PUT /v1/config', { ...group, Members: [{ Peer: 'migrated' }, { Partition: 'us' }] });
+  const query = { service: qualify(tenant('eu', 'a'), 'db'), samenessGroup: 'all' };
+  const overGrpc = () => api.catalogFor(() => secret).instances(query);
+  expect([await portsAt('health/service/db?sg=all'), (await overGrpc()).value.length]).toEqual([[2], 1]);
+  await exportFrom('us', 'asia');
+  expect(textOf(await web('GET /v1/health/service/db?sg=all'))).toContain('has not sent its services');
+  await expect(overGrpc()).rejects.toThrow('has not sent its services');
+  harness.state.apply({ type: 'entry-delete', kind: PEERING, name: inPartition('eu', 'migrated') });
+  expect(await portsAt('health/service/db?sg=all')).toEqual([]);
 });
 
 test('a prepared query fails over in its group, which need not be the default', async () => {

@@ -11,7 +11,7 @@ export { SharedWatches } from './datacenters/shared-watches';
 export { roundTrip } from './datacenters/distances';
 export { GatewayDialer } from './datacenters/gateway-dialer';
 export { GatewayRoutes } from './datacenters/gateway-routes';
-export { ImportsUnknown, requireImports } from './peering/migrated-imports';
+export { ImportsUnknown, requireImports, unknownImports } from './peering/migrated-imports';
 export { mayReadImported, ofPeer, PeerReads } from './peering/peer-reads';
 export { PeerAcceptor } from './peering/stream/acceptor';
 export { PeerDialer } from './peering/stream/dialer';

@@ -98,6 +98,7 @@ export {
 } from './federation-state';
 export {
   DELETED_PEERING,
+  IMPORTS_UNKNOWN,
   isOfPeer,
   PEER_EXPORTS,
   PEER_INSTANCES,

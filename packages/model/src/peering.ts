@@ -74,3 +74,6 @@ export interface PeerService {
   /** None of its instances can answer now, though its gateways can. */
   readonly isDown?: boolean;
 }
+
+/** This follows the name of a peer in the error of a read of its services. */
+export const IMPORTS_UNKNOWN = 'has not sent its services since the migration';

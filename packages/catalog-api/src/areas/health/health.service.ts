@@ -19,7 +19,7 @@ import { selectRows, type RowForm, type RowSelection } from '../catalog/row-sele
 import { mergeCentralConfig } from '../config-entry/central-config';
 import { healthJson, healthRows } from './health.json';
 import { gatewaysTo, ingressLinksIndex } from '../config-entry/gateways';
-import type { ReadablePlace } from './sameness';
+import { requireKnown, type ReadablePlace } from './sameness';
 import { namedByPeer } from '../../http/answers/imported-answers';
 import type { QueryRun } from '../../http/queries/query-run';
 
@@ -64,6 +64,7 @@ export class HealthService {
         const content = selectRows(tables, rows, unfiltered, INSTANCE_FORM);
         return peer === '' ? content : namedByPeer(content, peer);
       }
+      requireKnown(places);
       return { kind: 'json', value: [] };
     };
     return {

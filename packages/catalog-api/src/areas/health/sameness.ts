@@ -1,6 +1,6 @@
 import { canReadImports, type Grant } from '@tribune/acl';
 import { EXPORT_KINDS, isExportedTo, samenessMembers } from '@tribune/config-entry/stored-entries';
-import { importedTables } from '@tribune/federation';
+import { importedTables, unknownImports } from '@tribune/federation';
 import { movedTo } from '@tribune/model';
 import { latestEntryIndex, type Indexed, type ReadTables } from '@tribune/state-store';
 import { inPartition, isQualified, tenantOf, type StoredName } from '@tribune/tenancy';
@@ -15,6 +15,13 @@ export interface GroupPlace {
 
 export interface ReadablePlace extends GroupPlace {
   readonly tables: ReadTables;
+  /** The peer's instances are unknown for this reason. */
+  readonly failure?: Error | undefined;
+}
+
+/** Call this when no place has instances. It throws if one of them may have some. */
+export function requireKnown(places: readonly ReadablePlace[]): void {
+  for (const { failure } of places) if (failure) throw failure;
 }
 
 export const NO_GROUP = 'Sameness Group not found';
@@ -49,6 +56,7 @@ export function failoverPlaces(
     .filter(({ peer }) => peer === '' || readsPeers)
     .map((place) => ({
       ...place,
+      failure: place.peer === '' ? undefined : unknownImports(tables, inPartition(partition, place.peer)),
       ...(place.peer === ''
         ? { tables: tablesWith(place.service, tables, grant), index: 0, watch: [] }
         : importedTables(tables, inPartition(partition, place.peer), service)),

@@ -90,6 +90,21 @@ describe('failover of a prepared query', () => {
     expect(found).toMatchObject({ peer: 'partner', datacenter: '', failovers: 1, instances: [{}] });
   });
 
+  test('a peer whose services are unknown is passed over, and fails a search that finds nothing else', async () => {
+    const Targets = [
+      { Peer: 'migrated', Datacenter: '' },
+      { Peer: '', Datacenter: 'other' },
+    ];
+    const service = { ...request.service, Failover: { NearestN: 0, Datacenters: null, Targets } };
+    const selectHere = () => Promise.reject(unavailable('it has not sent its services'));
+    const search = (here = HERE) => failover.search({ ...request, service, selectHere }, here);
+    behaviour.set('other', ['n1']);
+    expect(await search()).toMatchObject({ datacenter: 'other', failovers: 2 });
+    behaviour.set('other', []);
+    await expect(search()).rejects.toThrow('has not sent');
+    expect(await search({ ...HERE, instances: instances('n0!') })).toMatchObject({ datacenter: 'dc1' });
+  });
+
   test('a silent datacenter costs one query a short time, and the others none', async () => {
     behaviour.set('silent', 'silence').set('good', ['n1']);
     const first = failover.search(request, HERE);

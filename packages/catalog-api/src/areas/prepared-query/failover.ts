@@ -45,7 +45,7 @@ export async function searchGroup(
   let best: Omit<Located, 'failovers'> = { instances: [], datacenter: own, peer: '' };
   let failure: Error | undefined;
   const passOver = (error: unknown): readonly CheckServiceNode[] => {
-    if (!(error instanceof RpcError || (error instanceof ApiError && error.code === 'UNAVAILABLE'))) throw error;
+    if (!isOutage(error)) throw error;
     failure ??= error;
     return [];
   };
@@ -72,24 +72,31 @@ export class QueryFailover {
     private readonly collaborators: { readonly clock: Clock; readonly logger: Logger },
   ) {}
 
-  /** The first place with healthy instances. Without any: `here` if it has protected ones, or the last one that answered. */
+  /**
+   * The first place with healthy instances. Without any: `here` if it has protected ones, or the last one that answered. It fails
+   * instead of reporting no instances if those of a peer are unknown.
+   */
   async search(request: FailoverRequest, here: Located): Promise<Located> {
     if (!hasFailover(request.service)) return here;
     const [, ...others] = await this.remote.names();
     let found = here;
     let failovers = 0;
+    let failure: Error | undefined;
     for (const target of failoverTargets(request.service.Failover, others)) {
       failovers++;
       if ('datacenter' in target && !this.mayAsk(target.datacenter)) continue;
       try {
         found = { ...(await this.ask(request, target, here.datacenter)), failovers };
       } catch (error) {
+        if ('peer' in target && isOutage(error)) failure ??= error;
         const { Service: service } = request.service;
         this.collaborators.logger.warn('failed querying for service', { service, ...target, error: messageOf(error) });
       }
       if (hasHealthy(found.instances)) return found;
     }
-    return { ...(here.instances.length > 0 ? here : found), failovers };
+    const best = here.instances.length > 0 ? here : found;
+    if (failure && best.instances.length === 0) throw failure;
+    return { ...best, failovers };
   }
 
   private async ask(
@@ -160,5 +167,8 @@ async function selectedBy(
   });
   return value?.instances ?? [];
 }
+
+const isOutage = (error: unknown): error is Error =>
+  error instanceof RpcError || (error instanceof ApiError && error.code === 'UNAVAILABLE');
 
 const unavailable = (reason: string): ApiError => new ApiError({ code: 'UNAVAILABLE' }, reason);

@@ -8,7 +8,7 @@ import { instanceProjection } from '../../watch/projections/instances';
 import { watchedBy, type Projection } from '../../watch/projections/projection';
 import { EXPORT_TOPICS, EXPORT_WATCHES, isImported, mayImport, tablesWith } from '../catalog/imports';
 import { instancesOf } from '../health/instances';
-import { failoverPlaces, type ReadablePlace } from '../health/sameness';
+import { failoverPlaces, requireKnown, type ReadablePlace } from '../health/sameness';
 
 /** Finds the instances of a service that may be of another partition, or of the first healthy member of a sameness group. */
 export function sharedInstances(tables: ReadTables, grant: Grant, query: InstancesQuery): readonly CheckServiceNode[] {
@@ -17,11 +17,13 @@ export function sharedInstances(tables: ReadTables, grant: Grant, query: Instanc
     exportedTo === undefined ||
     (peer === '' ? isExportedTo(tables, service, exportedTo) : partitionOfName(service) === exportedTo);
   let unhealthy: readonly CheckServiceNode[] = [];
-  for (const place of placesOf(tables, grant, query).filter(isUsable)) {
+  const places = placesOf(tables, grant, query).filter(isUsable);
+  for (const place of places) {
     const found = instancesOf(place.tables, place.service, query);
     if (found.some((instance) => isAnswered(instance, passingOnly))) return found;
     if (unhealthy.length === 0) unhealthy = found;
   }
+  if (unhealthy.length === 0) requireKnown(places);
   return unhealthy;
 }
 

@@ -22,6 +22,25 @@ test('services that arrive before the list are stored with it, and the list last
   expect(imports.take(service('web', 'n2'))).toMatchObject([{ service: 'web', instances: [{ Node: { Node: 'n2' } }] }]);
 });
 
+describe('the first list of a migrated peer', () => {
+  const kinds = (changes) => changes.map(({ kind }) => kind);
+
+  test('waits for the instances that Consul sends after it, and later ones do not', () => {
+    const imports = new Imports(true);
+    expect(imports.take(list('web', 'api'))).toEqual([]);
+    expect(kinds(imports.take(service('web', 'n1')))).toEqual(['instances']);
+    expect(kinds(imports.take(service('api')))).toEqual(['instances', 'services']);
+    expect(kinds(imports.take(list('web', 'new')))).toEqual(['services']);
+  });
+
+  test('stops waiting for a service that never arrives', () => {
+    const imports = new Imports(true);
+    imports.take(list('too-large'));
+    expect(imports.stopWaiting()).toEqual([{ kind: 'services', names: ['too-large'] }]);
+    expect(imports.stopWaiting()).toEqual([]);
+  });
+});
+
 test('a service that is exported no more is not stored, even if it arrives late', () => {
   const imports = new Imports();
   imports.take(list('web', 'api'));

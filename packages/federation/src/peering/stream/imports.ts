@@ -28,13 +28,18 @@ export const storedSidecarOf = (service: StoredName): StoredName => withSuffix(s
 
 /**
  * What one stream brings, in an order in which it can be stored. Only services in the list of exported services count, and those that arrive before the list are
- * kept until it names them. So the list never names a service whose instances are missing.
+ * kept until it names them.
  */
 export class Imports {
   private names: ReadonlySet<string> = new Set();
   private readonly unlisted = new Map<string, Instances>();
   /** Instances by service. */
   private readonly counts = new Map<string, number>();
+  /** It has arrived, and is not stored yet. */
+  private list: ImportChange | undefined;
+
+  /** `isWaiting`: reads fail until a list is stored. It then waits for its services, which Consul sends after it, or they would look empty. */
+  constructor(private isWaiting = false) {}
 
   take({ type, id, value }: OwnResource): readonly ImportChange[] {
     switch (type) {
@@ -65,11 +70,24 @@ export class Imports {
     }
   }
 
+  /** Returns the list if it has waited. A peer sends no service that is too large. */
+  stopWaiting(): readonly ImportChange[] {
+    const { list } = this;
+    this.list = undefined;
+    if (list) this.isWaiting = false;
+    return list ? [list] : [];
+  }
+
+  private dueList(): readonly ImportChange[] {
+    if (!this.list || (this.isWaiting && this.names.values().some((name) => !this.counts.has(name)))) return [];
+    return this.stopWaiting();
+  }
+
   private takeService(service: string, instances: readonly InstanceRecord[]): readonly ImportChange[] {
     this.counts.set(service, instances.length);
     if (this.total > INSTANCES_MAX) throw new Error(`the peer exports more than ${INSTANCES_MAX} instances`);
     const change = { kind: 'instances', service, instances } as const;
-    if (this.isListed(service)) return [change];
+    if (this.isListed(service)) return [change, ...this.dueList()];
     this.unlisted.set(service, change);
     return [];
   }
@@ -78,7 +96,8 @@ export class Imports {
     this.names = new Set(names);
     const listed = [...this.unlisted.values()].filter(({ service }) => this.isListed(service));
     for (const { service } of listed) this.unlisted.delete(service);
-    return [...listed, { kind: 'services', names }];
+    this.list = { kind: 'services', names };
+    return [...listed, ...this.dueList()];
   }
 
   private get total(): number {

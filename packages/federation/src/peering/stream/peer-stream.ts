@@ -15,6 +15,8 @@ const EXPORT_PAUSE_MS = 200;
 const SERVERS_MS = 15_000;
 /** For the other side to read that the peering is deleted. */
 const FAREWELL_MS = 2_000;
+/** A listed service that a stream has not brought after this time will not come. */
+const COMPLETE_MS = 30_000;
 
 export interface StreamPorts {
   readonly view: View;
@@ -23,6 +25,8 @@ export interface StreamPorts {
   readonly exports: () => OwnExports;
   /** Further resources, for which no rows tell when they change. */
   readonly servers: () => Promise<readonly OwnResource[]>;
+  /** The peer's services were not migrated, and it has not sent them since. */
+  readonly areImportsUnknown?: boolean;
   /** Rejects if it was not stored. */
   readonly store: (change: ImportChange) => Promise<void>;
   /** The other side has accepted the stream. */
@@ -39,7 +43,8 @@ export class PeerStream {
   /** When the other side last said something. Milliseconds since the Unix epoch; 0: never. */
   heardMs = 0;
   private readonly closing = new AbortController();
-  private readonly imports = new Imports();
+  private readonly imports: Imports;
+  private readonly openedMs: number;
   private readonly session: PeerSession;
   private exported: readonly OwnResource[] = [];
   private isDeleted = false;
@@ -51,7 +56,9 @@ export class PeerStream {
     role: Role,
     private readonly ports: StreamPorts,
   ) {
-    this.session = new PeerSession(role, ports.clock.monotonicMs());
+    this.openedMs = ports.clock.monotonicMs();
+    this.imports = new Imports(ports.areImportsUnknown);
+    this.session = new PeerSession(role, this.openedMs);
   }
 
   /** Until the stream ends. Rejects if it fails. */
@@ -111,6 +118,8 @@ export class PeerStream {
     if (violation !== undefined) throw new Error(violation);
     if (refusal !== undefined) refused(refusal);
     if (resource) await this.take(resource);
+    if (!isTerminated && clock.monotonicMs() - this.openedMs > COMPLETE_MS)
+      for (const change of this.imports.stopWaiting()) await this.ports.store(change);
     this.send(answers);
     return isTerminated === true;
   }

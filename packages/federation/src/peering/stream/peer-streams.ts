@@ -3,6 +3,7 @@ import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import { DELETED_PEERING, PEERING } from '@tribune/model';
 import type { PeerCall } from '@tribune/protocol';
 import { displayName, unscoped } from '@tribune/tenancy';
+import { unknownImports } from '../migrated-imports';
 import { peeringOf, peeringWithId, type Peering, type PeerStatus } from '../peering';
 import { ImportWriter } from './import-writer';
 import { importedNames } from './imported-rows';
@@ -64,6 +65,7 @@ export class PeerStreams {
       ...{ view, clock },
       exports: () => exporter.in(view.tables),
       servers: async () => (role.kind === 'acceptor' ? [await this.ports.ownServers()] : []),
+      areImportsUnknown: unknownImports(view.tables, Name) !== undefined,
       store: (change) => writer.store(change),
       opened: () => void this.opened(peering).catch((error: unknown) => stream.fail(error as Error)),
       refused: (reason) => logger.warn('the peer has not stored a resource', { reason }),
