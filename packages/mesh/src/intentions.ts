@@ -20,13 +20,14 @@ import type { Surroundings } from './surroundings';
 export function intentionsFor(
   service: StoredName,
   { configuration, sources }: Pick<Surroundings, 'configuration' | 'sources'>,
+  isDefaultPort = true,
 ): readonly Intention[] {
-  const intentions = configuration.once(`intentions for ${service}`, () => {
+  const intentions = configuration.once(`intentions for ${isDefaultPort} ${service}`, () => {
     const entries = [...withService(service), ...wildcardsOf(service)].flatMap(
       (name) => configuration.storedNamed(serviceIntentions, name) ?? [],
     );
     const matching = matchIntentions([...new Set(entries)], 'destination', service, groupsIn(configuration));
-    const peers = peersOfOtherPorts(service, { configuration, sources }).map(({ name }) => name);
+    const peers = peersOfOtherPorts(service, isDefaultPort, { configuration, sources }).map(({ name }) => name);
     if (peers.length === 0) return matching;
     const denials = peers.map((SourcePeer) => ({
       ...denialOf(configuration.partition),

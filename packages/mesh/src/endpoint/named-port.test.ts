@@ -46,6 +46,9 @@ test.each([
   ['former:main', [], ['deny']],
   ['former:renamed', ['deny'], []],
   ['former', [], []],
+  ['former:plain', [], ['deny']],
+  ['moved', [], ['deny']],
+  ['routed', [], ['deny']],
 ])('the sidecar trusts a peer to which %s is exported, and denies it the other ports', (Name, atDefault, atAdmin) => {
   const consumers = [{ Peer: 'east' }];
   const exported = {
@@ -56,6 +59,11 @@ test.each([
   const mesh = new TestMesh().sidecar('api', { LocalServicePorts: PORTS }).peer('east').entry(exported);
   mesh.entry({ Kind: 'service-resolver', Name: 'former', Redirect: { Service: 'api' } });
   mesh.entry({ Kind: 'service-resolver', Name: 'former:renamed', Redirect: { Service: 'api:admin' } });
+  mesh.entry({ Kind: 'service-resolver', Name: 'former:plain', Redirect: { Service: 'api' } });
+  mesh.entry({ Kind: 'service-resolver', Name: 'moved', Redirect: { Service: 'api' } });
+  mesh.entry({ Kind: 'service-resolver', Name: 'moved:admin', Redirect: { Service: 'other' } });
+  mesh.entry({ Kind: 'proxy-defaults', Name: 'global', Config: { protocol: 'http' } });
+  mesh.entry({ Kind: 'service-router', Name: 'routed', Routes: [{ Destination: { Service: 'api' } }] });
   const { callingPeers, intentions, ports } = mesh.sidecarState('api-sidecar-proxy');
   const forPeer = (all) => all.filter(({ SourcePeer }) => SourcePeer === 'east').map(({ Action }) => Action);
   expect(callingPeers).toMatchObject([{ name: 'east' }]);

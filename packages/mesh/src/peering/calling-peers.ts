@@ -7,7 +7,7 @@ import {
   servicesLinkedTo,
   type Entries,
 } from '@tribune/config-entry';
-import { namedPort } from '@tribune/model';
+import { namedPort, portNameOf } from '@tribune/model';
 import type { StoredName } from '@tribune/tenancy';
 import type { Surroundings } from '../surroundings';
 import { recognizedPeersIn, type Peer } from './peers';
@@ -28,17 +28,20 @@ export function callingPeers(service: StoredName, surroundings: Exporting): read
 }
 
 /** Returns the peers that a sidecar trusts only for other ports of this port's service. A caller over TCP chooses the port itself. */
-export function peersOfOtherPorts(port: StoredName, surroundings: Exporting): readonly Peer[] {
-  const service = namedPort(port)?.service ?? port;
+export function peersOfOtherPorts(port: StoredName, isDefault: boolean, surroundings: Exporting): readonly Peer[] {
+  const { service = port, port: portName = '' } = namedPort(port) ?? {};
   const calling = callingPeers(service, surroundings);
   if (calling.length === 0) return NONE;
   const { configuration, sources } = surroundings;
-  const names = [...leadingTo(service, surroundings), ...leadingTo(port, surroundings)];
-  // A port without a resolver follows that of its service, so no entry links it to this one.
-  const ports = exportedPortsOf(names, configuration).filter((name) =>
-    reaches(name, port, sources.datacenter, configuration.entries),
+  const leadsHere = (name: StoredName): boolean =>
+    reaches(name, port, sources.datacenter, configuration.entries) ||
+    (isDefault && reaches(name, service, sources.datacenter, configuration.entries));
+  const linked = [...leadingTo(service, surroundings), ...leadingTo(port, surroundings)];
+  // A port without a resolver follows that of its service, so no entry links it to this one. The export of a service includes its ports.
+  const names = [...linked, ...exportedPortsOf(linked, configuration)].filter(
+    (name) => leadsHere(name) || (!namedPort(name) && leadsHere(portNameOf(name, portName))),
   );
-  const entitled = peersOf([...names, ...ports], configuration);
+  const entitled = peersOf([service, port, ...names], configuration);
   return calling.filter((peer) => !entitled.includes(peer));
 }
 

@@ -30,7 +30,7 @@ export const localPorts = (
         name: Name.toLowerCase(),
         port: Port,
         protocol: protocolOf(configuration.entries, name),
-        intentions: intentionsFor(name, { configuration, sources }),
+        intentions: intentionsFor(name, { configuration, sources }, false),
         rateLimits: rateLimitsOf(name, configuration.entries),
       };
     });

@@ -104,7 +104,7 @@ function terminatedService(
   return {
     ...{ service, identity, port, link, resolver },
     protocol: protocolOf(entries, service),
-    intentions: intentionsFor(portNameOf(identity, port || defaultPortName(all)), surroundings),
+    intentions: intentionsFor(portNameOf(identity, port || defaultPortName(all)), surroundings, port === ''),
     callingPeers: callingPeers(service, surroundings),
     function: functionOf(service, surroundings),
     maxRequestHeadersKb: defaults?.MaxRequestHeadersKB ?? null,
