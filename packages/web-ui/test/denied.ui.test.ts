@@ -56,3 +56,19 @@ test.each(PAGES)(
     expect(shop.errors).toEqual([]);
   },
 );
+
+test('a history says that it ends where the permissions of the token begin', async () => {
+  for (const key of ['past/changed', 'past/deleted'])
+    for (const value of ['first', 'second']) await shop.call(`PUT /v1/kv/${key}`, value);
+  await shop.call('DELETE /v1/kv/past/deleted');
+  const late = await shop.call<{ SecretID: string }>('PUT /v1/acl/token', { Policies: [{ ID: id }] });
+  await shop.call('PUT /v1/kv/past/new', 'first');
+  for (const key of ['changed', 'deleted']) {
+    const page = await shop.tab(`kv/past/${key}/edit`, late.SecretID);
+    await page.getByText('Older versions are left out.').waitFor();
+  }
+  const page = await shop.tab('kv/past/new/edit', late.SecretID);
+  await page.getByText('current, created').waitFor();
+  expect(await page.getByText('Older versions are left out.').count()).toBe(0);
+  expect(shop.errors).toEqual([]);
+});

@@ -39,7 +39,7 @@ export function GoneKey({ name, history }: { readonly name: string; readonly his
         <SheetHead name={name} />
         <div class={styles.padded}>
           <Empty title="There is no such key">
-            <p>{history.data ? 'The history does not have one either.' : ''}</p>
+            <p>{history.data && !history.isFiltered ? 'The history does not have one either.' : ''}</p>
             <ButtonLink to={`${createHref(folderOf(name))}?key=${encodeURIComponent(name)}`} icon="plus">
               Create it
             </ButtonLink>

@@ -17,12 +17,12 @@ interface HistoryProps {
 }
 
 /** Who has changed a key or entry, when and why. Each version can be compared. */
-export const History = ({ useOlder, answer: { data, problem }, chosen }: HistoryProps) => (
+export const History = ({ useOlder, answer: { data, problem, isFiltered }, chosen }: HistoryProps) => (
   <aside class={styles.history} aria-labelledby="history">
     <h2 id="history" tabIndex={-1}>
       History
     </h2>
-    {data && <VersionList useOlder={useOlder} page={data} isFirst chosen={chosen} />}
+    {data && <VersionList useOlder={useOlder} page={data} isShortened={isFiltered} isFirst chosen={chosen} />}
     {!data && problem && <p class="note">{problem.message}</p>}
   </aside>
 );
@@ -30,6 +30,8 @@ export const History = ({ useOlder, answer: { data, problem }, chosen }: History
 interface VersionsProps {
   readonly useOlder: HistoryProps['useOlder'];
   readonly page: Versions;
+  /** The versions end here because the token may not read the earlier ones. */
+  readonly isShortened: boolean;
   readonly isFirst: boolean;
   readonly chosen: number | undefined;
 }
@@ -37,6 +39,7 @@ interface VersionsProps {
 function VersionList({
   useOlder,
   page: { Versions: versions, Steps: steps = [], Next },
+  isShortened,
   isFirst,
   chosen,
 }: VersionsProps) {
@@ -53,6 +56,11 @@ function VersionList({
           return <VersionItem key={version.Revision} {...{ version, day, isCurrent, isChosen }} />;
         })}
       </ol>
+      {isShortened && (
+        <p class={`note ${styles.shortened}`}>
+          Older versions are left out. They need <code>key:write</code>, because your token got its permissions later.
+        </p>
+      )}
       {Next !== undefined && !hasMore && (
         <Button look="quiet" onClick={() => setMore(true)}>
           Older versions
@@ -63,9 +71,11 @@ function VersionList({
   );
 }
 
-function Older({ useOlder, before, chosen }: Omit<VersionsProps, 'page' | 'isFirst'> & { readonly before: number }) {
-  const { data } = useOlder(before);
-  return data ? <VersionList useOlder={useOlder} page={data} isFirst={false} chosen={chosen} /> : null;
+function Older({ useOlder, before, chosen }: Pick<VersionsProps, 'useOlder' | 'chosen'> & { readonly before: number }) {
+  const { data, isFiltered } = useOlder(before);
+  return data ? (
+    <VersionList useOlder={useOlder} page={data} isShortened={isFiltered} isFirst={false} chosen={chosen} />
+  ) : null;
 }
 
 interface VersionItemProps {
