@@ -6,8 +6,8 @@ import { Fetched } from './fetched';
 const KEEP_MS = 200;
 const NAMES_MAX = 1_024;
 
-export type FetchLookup<T> = (
-  name: string,
+export type FetchLookup<T, Name extends string = string> = (
+  name: Name,
 ) =>
   | { readonly kind: 'known'; readonly value: T }
   | { readonly kind: 'awaited'; readonly until: Promise<void> }
@@ -16,29 +16,29 @@ export type FetchLookup<T> = (
 type Answer<T> = { readonly value: T } | { readonly failed: string };
 
 /** What only the catalog can tell, such as the result of a prepared query. */
-export class CatalogFetch<T> {
+export class CatalogFetch<T, Name extends string = string> {
   private readonly fetched: Fetched<Answer<T>>;
 
   constructor(
-    private readonly ask: (name: string) => Promise<{ readonly value: T }>,
+    private readonly ask: (name: Name) => Promise<{ readonly value: T }>,
     private readonly collaborators: { readonly clock: Clock; readonly logger: Logger },
     limits = { keepMs: KEEP_MS, entriesMax: NAMES_MAX },
   ) {
     this.fetched = new Fetched(limits, collaborators.clock);
   }
 
-  readonly lookup: FetchLookup<T> = (name) => {
+  readonly lookup: FetchLookup<T, Name> = (name) => {
     const fetch = this.fetched.get(name, () => this.load(name));
     if (fetch.kind === 'awaited') return fetch;
     if (fetch.kind === 'refused') return { kind: 'failed', reason: 'too many pending requests to the catalog' };
     return 'failed' in fetch.value ? { kind: 'failed', reason: fetch.value.failed } : { kind: 'known', ...fetch.value };
   };
 
-  forget(name: string): void {
+  forget(name: Name): void {
     this.fetched.forget(name);
   }
 
-  private async load(name: string): Promise<Answer<T>> {
+  private async load(name: Name): Promise<Answer<T>> {
     try {
       return { value: (await this.ask(name)).value };
     } catch (thrown) {

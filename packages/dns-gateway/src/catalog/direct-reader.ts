@@ -22,11 +22,9 @@ export function directReader(
   const { catalog } = collaborators;
   const where = { consistency: 'linearizable', ...(datacenter && { datacenter }) } as const;
   const reader = <T>(read: (name: StoredName) => Promise<T>): ((name: StoredName) => Lookup<T>) => {
-    const names = new Map<string, StoredName>();
-    const ask = async (key: string) => ({ value: await read(names.get(key)!) });
+    const ask = async (name: StoredName) => ({ value: await read(name) });
     const { lookup } = new CatalogFetch(ask, collaborators, OF_ONE_QUERY);
     return (name) => {
-      names.set(name, name);
       const found = lookup(name);
       if (found.kind === 'known') return { ...found, sources: [] };
       return found.kind === 'awaited' ? found : { kind: 'unreachable' };
