@@ -24,8 +24,8 @@ export function dnsQuestions(
       ...ask(`${service}.virtual.${domain}`, 'A'),
       ...(hasIngress ? ask(`${service}.ingress.${domain}`, 'SRV') : []),
     ]),
-    ...queries.flatMap(({ name, mayFailOver }) =>
-      ask(`${name}.query.${domain}`, 'A', 'SRV').map((question) => ({ ...question, mayFailOver })),
+    ...queries.flatMap(({ name, ...reach }) =>
+      ask(`${name}.query.${domain}`, 'A', 'SRV').map((question) => ({ ...question, ...reach })),
     ),
   ];
 }

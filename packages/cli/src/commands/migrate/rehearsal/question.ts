@@ -21,6 +21,8 @@ export interface DnsQuestion {
   readonly name: string;
   readonly type: 'A' | 'AAAA' | 'SRV' | 'TXT' | 'PTR';
   readonly mayFailOver?: boolean;
+  /** It is a prepared query that may read the services of a peer. */
+  readonly readsPeer?: boolean;
 }
 
 export type Question = HttpQuestion | DnsQuestion;

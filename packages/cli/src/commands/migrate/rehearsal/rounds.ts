@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { IMPORTS_UNKNOWN } from '@tribune/model';
 import { explanationOf, type Explanation } from './explanations';
 import { mismatchesOf, type Mismatch } from './mismatches';
 import type { Answer, Question, Respondent } from './question';
@@ -59,8 +60,10 @@ export async function askBoth(questions: readonly Question[], { consul, tribune,
 function hasFailedOver(question: Question, consul: Answer, tribune: Answer): boolean {
   if (!question.mayFailOver) return false;
   if (question.kind === 'dns')
-    return tribune.status === 'SERVFAIL' || (consul.records.size > 0 && tribune.records.size === 0);
-  if (tribune.error?.includes('has not sent its services')) return true;
+    return tribune.status === 'SERVFAIL'
+      ? question.readsPeer === true
+      : consul.records.size > 0 && tribune.records.size === 0;
+  if (tribune.error?.includes(IMPORTS_UNKNOWN)) return true;
   return Boolean(consul.records.get('Failovers')) || [...consul.records.values()].some(isOfPeer);
 }
 

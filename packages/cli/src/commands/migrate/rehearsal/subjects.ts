@@ -1,7 +1,8 @@
+import { samenessMembers } from '@tribune/config-entry/stored-entries';
 import type { PreparedQuery } from '@tribune/http-api';
 import { CONFIG_ENTRY_KINDS, PREPARED_QUERY, proxyDestination } from '@tribune/model';
 import { hasTenants, type ReadTables } from '@tribune/state-store';
-import { isQualified } from '@tribune/tenancy';
+import { DEFAULT_NAME, isQualified } from '@tribune/tenancy';
 
 /** The names in the default tenant of a state that applications can ask about. */
 export interface Subjects {
@@ -18,7 +19,7 @@ export interface Subjects {
   readonly entryKinds: readonly string[];
   readonly intentions: readonly { readonly source: string; readonly destination: string }[];
   /** The names under which prepared queries run. A template has one for each service. */
-  readonly queries: readonly { readonly name: string; readonly mayFailOver: boolean }[];
+  readonly queries: readonly { readonly name: string; readonly mayFailOver: boolean; readonly readsPeer: boolean }[];
 }
 
 const ENTRIES_OF_SERVICES = /^service-(defaults|router|splitter|resolver|intentions)$/;
@@ -77,14 +78,16 @@ function intentionsOf({ entries }: ReadTables): Subjects['intentions'] {
   });
 }
 
-function queriesOf({ entries }: ReadTables, services: readonly string[]): Subjects['queries'] {
-  return entries.ofKind(PREPARED_QUERY).flatMap(({ value }) => {
+function queriesOf(tables: ReadTables, services: readonly string[]): Subjects['queries'] {
+  return tables.entries.ofKind(PREPARED_QUERY).flatMap(({ value }) => {
     const { ID, Name, Template, Service } = JSON.parse(value) as PreparedQuery;
     const { NearestN, Datacenters, Targets } = Service.Failover;
     const mayFailOver = Boolean(
       NearestN || Datacenters?.length || Targets?.length || Service.Peer || Service.SamenessGroup,
     );
+    const members = samenessMembers(tables, DEFAULT_NAME, Service.SamenessGroup)?.members ?? [];
+    const readsPeer = Boolean(Service.Peer || Targets?.some(({ Peer }) => Peer) || members.some(({ peer }) => peer));
     const names = Template.Type ? services.map((service) => Name + service) : [Name || ID];
-    return names.map((name) => ({ name, mayFailOver }));
+    return names.map((name) => ({ name, mayFailOver, readsPeer }));
   });
 }
