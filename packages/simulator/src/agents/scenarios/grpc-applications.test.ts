@@ -49,6 +49,18 @@ async function temporaryToken(cluster: Cluster): Promise<{ secret: string; revok
   return { secret: SecretID, revoke: () => cluster.json(server, `DELETE /acl/token/${AccessorID}?ns=${NAMESPACE}`) };
 }
 
+/** An `Unlock` without a fencing token frees the lock at any agent, also where its connection was granted an earlier one. */
+async function checkUnlocksElsewhere(cluster: Cluster): Promise<void> {
+  const all = [...cluster.servers.slice(0, 2), cluster.clientAgents[0]].map((agent) => applicationAt(cluster, agent));
+  const held = { key: 'jobs/elsewhere', session: (await all[0].call('sessions.Create', { ttlMs: HOUR_MS })).id };
+  for (const locking of all)
+    for (const unlocking of all) {
+      expect(await locking.call('sessions.Lock', held)).toMatchObject({ acquired: true });
+      expect(await unlocking.call('sessions.Unlock', held)).toEqual({ released: true });
+      expect((await locking.call('kv.Get', { key: held.key })).entry.session).toBe('');
+    }
+}
+
 async function checkLocks(cluster: Cluster): Promise<void> {
   const { timeline, servers, clientAgents } = cluster;
   const [a, b] = [applicationAt(cluster, servers[0]), applicationAt(cluster, clientAgents[0])];
@@ -303,6 +315,7 @@ function killRaftCore({ network, agents }: Cluster, server): () => unknown {
 test.each([{}, { layout: 'apart' }] as const)('an application needs only gRPC: %j', (options) =>
   withCluster({ seed: 1, clientAgents: 1, ...options }, async (cluster) => {
     await checkLocks(cluster);
+    await checkUnlocksElsewhere(cluster);
     await checkPages(cluster);
     await checkMissingPermissions(cluster);
     const leader = await cluster.leader();
