@@ -22,12 +22,14 @@ const AFTERMATH_MS = 10_000;
 const OBSERVATION_MS = 10_000;
 /** Agents drop a subscription a minute after its last use, at one of their sweeps, which are 15 s apart. */
 const IDLE_MS = 95_000;
+/** One whose blocking queries count for a rate limit is kept for eleven minutes, because those wait at a server. */
+export const LIMITED_IDLE_MS = IDLE_MS + 600_000;
 
 /** Injects faults. It can return further checks, which run once the cluster must have recovered. */
 type Disturb = (workload: Workload) => Promise<(() => Promise<void>) | void>;
 
 /** Runs all workloads while `disturb` injects faults, and on until the cluster must have recovered. */
-export async function exercise(cluster: Deployment, disturb: Disturb): Promise<History> {
+export async function exercise(cluster: Deployment, disturb: Disturb, idleMs = IDLE_MS): Promise<History> {
   const { timeline, servers, agents, clients } = cluster;
   const history = new History(namesOf(servers), namesOf(agents));
   const workload = new Workload(cluster, history);
@@ -47,7 +49,7 @@ export async function exercise(cluster: Deployment, disturb: Disturb): Promise<H
   if (review) await review();
   if (cluster.hasAcls) await revokeDnsToken(workload);
   for (const agent of agents) clients.disconnect(agent);
-  await timeline.sleep(IDLE_MS);
+  await timeline.sleep(idleMs);
   resourcesOf(agents).forEach((after, at) =>
     history.resources.push({ agent: agents[at]!.name, before: before[at]!, after }),
   );

@@ -2,7 +2,7 @@ import { messageOf } from '@tribune/platform';
 import { check } from './checkers';
 import { withCluster, type Cluster } from './cluster';
 import { DISASTER_NAMES, injectDisasters, without, type DisasterName } from './disasters';
-import { exercise } from './exercise';
+import { exercise, LIMITED_IDLE_MS } from './exercise';
 import { FAULT_NAMES, injectFaults, isOfComponent, stallsWrites, type FaultName } from './faults';
 import type { History } from './history';
 import { useLibrary } from './library';
@@ -71,14 +71,15 @@ async function exerciseWithRoutine(
   run: AgentsRun,
 ): Promise<{ history: History; findings: string[] }> {
   const findings: string[] = [];
-  const history = await exercise(cluster, async (workload) => {
+  const act = async (workload: Workload): Promise<() => Promise<void>> => {
     const routine = new Routine(cluster, run.switches, {
       report: (one) => void findings.push(`${one}, at ${(workload.nowMs / 1000).toFixed(3)} s`),
       tolerate: (act, restarted) => without(restarted ? [restarted] : [], 'down', workload, act),
     });
     await disturb(cluster, workload, routine, run);
     return () => routine.review().then(() => routine.end());
-  });
+  };
+  const history = await exercise(cluster, act, run.switches?.includes('rate-limits') ? LIMITED_IDLE_MS : undefined);
   // Memory is counted by lines of code, and those differ between releases.
   if (cluster.rollout.hasPrevious) history.resources.length = 0;
   return { history, findings: findings.slice(0, 3) };
