@@ -32,6 +32,18 @@ describe('text in headers', () => {
     }
   });
 
+  test.each([
+    ['/v1/agent/health/service/id/none', 404],
+    ['/v1/agent/health/service/name/none', 404],
+    ['/readyz', 200],
+    ['/healthz', 200],
+  ])('%s gives a load balancer %i for each method, and a browser its preflight', async (path, status) => {
+    const answers = await Promise.all(['GET', 'HEAD', 'OPTIONS'].map((method) => ask(path, method)));
+    expect(answers.map((one) => [one.status, one.headers.allow])).toEqual(answers.map(() => [status, undefined]));
+    const preflight = `OPTIONS ${path} HTTP/1.1\r\nHost: x\r\nAccess-Control-Request-Method: GET\r\nConnection: close\r\n\r\n`;
+    expect(await rawExchange(agent.port, preflight)).toMatchObject({ status: 200, headers: { allow: 'OPTIONS,GET' } });
+  });
+
   test.each(['id', 'name'])('can be the %s of a service that does not exist', async (by) => {
     const answer = await ask(`/v1/agent/health/service/${by}/%C5%81%C3%B3d%C5%BA`);
     expect(answer.status).toBe(404);

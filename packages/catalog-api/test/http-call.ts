@@ -25,6 +25,7 @@ export function httpCall(operation, query, handler, { token = '', address = '10.
     request,
     { once: () => undefined },
     {
+      method: route.method,
       route: { ...route, handler },
       path: route.pattern,
       tail: '',

@@ -1,8 +1,19 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { eventually, freePorts, HttpClient, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
+import {
+  AS_OPERATOR,
+  eventually,
+  freePorts,
+  HttpClient,
+  ProcessCluster,
+  AgentProcess,
+  freePort,
+  ROOT,
+  UNSECURED,
+  UNVARIED,
+} from '@tribune/testkit';
 import { debianProgram, describeClient, RunningClient } from '../../src/client-program';
 
 const configuration = (port: number, dns: number): string => `
@@ -71,5 +82,53 @@ describeClient('HAProxy (Debian)', ['haproxy', 'apt-get'], () => {
     await reaches('one', 'two');
     await cluster.servers[0]!.http.put('/v1/agent/check/fail/service:one');
     await reaches('two');
+  });
+});
+
+describeClient("HAProxy's health checks, as in the guide (Debian)", ['haproxy', 'apt-get'], () => {
+  const TOKEN = '11111111-2222-3333-4444-555555555555';
+  const guide = /```text\n(backend web\n.*?)```/s.exec(readFileSync(join(ROOT, 'docs/guides/monitor.md'), 'utf8'))![1]!;
+  const backend = createServer((_, response) => response.end());
+  let cluster: ProcessCluster;
+
+  beforeAll(async () => {
+    const portsOf = async () => ({ ...(await AgentProcess.choosePorts()), https: await freePort(), grpc_tls: -1 });
+    cluster = await ProcessCluster.start({ servers: 1, clientAgents: 0, hasPublicTls: true, portsOf });
+    const { http } = cluster.servers[0]!;
+    await http.put('/v1/acl/policy', { Name: 'web', Rules: 'service "web" { policy = "read" }' }, AS_OPERATOR);
+    await http.put('/v1/acl/token', { SecretID: TOKEN, Policies: [{ Name: 'web' }] }, AS_OPERATOR);
+    await http.put('/v1/agent/service/register', { Name: 'web', Check: { TTL: '10m' } }, AS_OPERATOR);
+  });
+  afterAll(() => cluster.dispose());
+
+  test.each(['', 'meth HEAD', 'meth GET'])('follow the status with the method "%s"', async (method) => {
+    const agent = cluster.servers[0]!;
+    const [port, own] = await freePorts(2);
+    const text = guide
+      .replace('send', `send ${method}`)
+      .replace('10.0.0.21:80 check port 8501', `127.0.0.1:${own} check inter 100ms port ${agent.ports.https}`);
+    writeFileSync(
+      join(cluster.directory, 'haproxy.cfg'),
+      `${configuration(port!, 53).replace(/resolvers.*(?=frontend)|backend web\n  balance.*/gs, '')}${text}`,
+    );
+    const environment = { ...(await debianProgram('haproxy')), TOKEN };
+    backend.listen(own, '127.0.0.1');
+    const haproxy = new RunningClient('haproxy', ['-f', 'haproxy.cfg'], { cwd: cluster.directory, environment });
+    const http = new HttpClient(port!);
+    try {
+      for (const [verb, status] of [
+        ['fail', 503],
+        ['pass', 200],
+        ['fail', 503],
+      ] as const) {
+        await agent.http.put(`/v1/agent/check/${verb}/service:web`, undefined, AS_OPERATOR);
+        const hasStatus = async () => (await http.send('GET', '/')).status === status;
+        await eventually(`status ${status}`, hasStatus, { details: () => haproxy.output });
+      }
+    } finally {
+      http.close();
+      await haproxy.stop();
+      await new Promise((resolve) => backend.close(resolve));
+    }
   });
 });

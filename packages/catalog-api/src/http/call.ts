@@ -47,6 +47,7 @@ const TRANSPORT_PARAMETERS: ReadonlySet<string> = new Set([
 
 /** What the dispatcher has decoded of a request. */
 export interface Decoded {
+  readonly method: string;
   readonly route: ServedRoute;
   /** Percent-decoded once. */
   readonly path: string;
@@ -94,7 +95,7 @@ export class Call implements Operation<Reply>, Demand {
     readonly response: ServerResponse,
     private readonly decoded: Decoded,
   ) {
-    this.method = request.method ?? 'GET';
+    this.method = decoded.method;
     this.reach = decoded.route.reach;
     this.path = decoded.path;
     this.tail = decoded.tail;

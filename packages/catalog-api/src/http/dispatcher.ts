@@ -166,7 +166,8 @@ export class Dispatcher {
     path: string,
     rawQuery: string,
   ): void {
-    const { method = 'GET', headers } = request;
+    const { headers } = request;
+    const method = endpoint.methodFor(request);
     const { tokens, senderOf, audit, tenancy } = this.collaborators;
     const { datacenter: here, primaryDatacenter = here, dev } = this.options;
     const route = endpoint.route(method);
@@ -203,7 +204,19 @@ export class Dispatcher {
       (hasTenants ? undefined : enterpriseRefusal(route.reach, headers, query)) ??
       ('problem' in reason ? text(400, `message ${reason.problem}`) : undefined);
     const keyLimits = this.keyLimitsFor(request);
-    const decoded = { route, path, tail, query, layout, caller, keyLimits, hasTenants, rejection, here } as const;
+    const decoded = {
+      method,
+      route,
+      path,
+      tail,
+      query,
+      layout,
+      caller,
+      keyLimits,
+      hasTenants,
+      rejection,
+      here,
+    } as const;
     this.run(exchange, new Call(request, response, decoded));
   }
 
@@ -259,7 +272,7 @@ export class Dispatcher {
   private resumeFailed(exchange: Exchange, call: Call, error: unknown): void {
     const { request, response } = call;
     if (call.isOverdue) return;
-    if (this.isOutdated(call) && request.method === 'GET' && !call.isOver)
+    if (this.isOutdated(call) && call.isRead && !call.isOver)
       this.responses.guarded(request, response, () => this.find(request, response));
     else this.refuse(exchange, call, error);
   }

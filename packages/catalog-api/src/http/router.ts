@@ -1,3 +1,4 @@
+import type { IncomingMessage } from 'node:http';
 import type { KnownReach, Method } from '@tribune/http-api';
 import { assert } from '@tribune/platform';
 import { percentDecode } from '@tribune/platform/http';
@@ -23,6 +24,12 @@ export class Endpoint {
 
   handler(method: string): Handler | undefined {
     return this.served.get(method as Method)?.handler;
+  }
+
+  /** Load balancers also probe with HEAD and OPTIONS, which then count as GET. A browser's preflight does not. */
+  methodFor({ method = 'GET', headers }: Pick<IncomingMessage, 'method' | 'headers'>): string {
+    const isLikeGet = method === 'HEAD' || (method === 'OPTIONS' && !headers['access-control-request-method']);
+    return isLikeGet && this.served.get('GET')?.reach.isProbe ? 'GET' : method;
   }
 
   /** For a method without a handler: another route with the same pattern. */

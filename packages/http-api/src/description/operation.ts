@@ -51,6 +51,8 @@ export interface Reach {
   readonly isRenewal?: boolean;
   /** Whether a late copy would do harm, so that an agent passes it on only while its client waits. */
   readonly mustBeAwaited?: boolean;
+  /** Whether its status code tells a load balancer about health, so that HEAD and OPTIONS get it, too. */
+  readonly isProbe?: boolean;
   /** Whether `?message=` gives the reason for the change. @default for all but reads */
   readonly hasHistory?: boolean;
   /**

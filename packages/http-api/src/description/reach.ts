@@ -32,6 +32,7 @@ export function reachOf(method: Method, operation: Operation): KnownReach {
     refusesWithoutIndex: operation.refusesWithoutIndex ?? false,
     isRenewal: operation.isRenewal ?? false,
     mustBeAwaited: operation.mustBeAwaited ?? false,
+    isProbe: operation.isProbe ?? false,
     hasHistory: operation.hasHistory ?? method !== 'GET',
     parameters: query.map((one) => (typeof one === 'string' ? one : one.name)),
     askedOfServers: query.flatMap((one) => (typeof one !== 'string' && one.askedOfServers ? [one.name] : [])),

@@ -83,6 +83,7 @@ const health = object({
 const healthOf = <T>(of: JsonSchema<T>) => {
   const content = { ...json(of), ...text };
   return {
+    isProbe: true,
     query: [parameter('format', '`text`: the status alone')],
     answer: content,
     others: {

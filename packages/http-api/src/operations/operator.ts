@@ -175,6 +175,7 @@ const autopilot = operations(COMMON, {
   },
   'GET /v1/operator/autopilot/health': {
     summary: 'Whether all servers are healthy',
+    isProbe: true,
     needs: ['operator:read'],
     query: CONSISTENCY,
     answer: health,

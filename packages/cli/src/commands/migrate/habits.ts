@@ -83,6 +83,7 @@ export const UNSEEN_HABITS: readonly string[] = [
   '"kv export" fails if ACLs hide some of the keys, unless it gets -allow-partial',
   'a rotation of the root with -force-without-cross-signing ends the trust in all former roots at once',
   'with ACLs, a check that another machine or a pod registers reaches loopback and link-local addresses only if external_checks.allowed_networks lists them',
+  "a load balancer's OPTIONS check gets the health's status instead of 200, and with ACLs needs a token",
   'a browser without a token needs the public name of an HTTP port in http_config.allowed_hosts',
 ];
 
