@@ -129,9 +129,12 @@ describe('metrics', () => {
     expect(metrics.Gauges).toContainEqual({ Name: 'tribune_health_runner_services', Value: 0, Labels: {} });
   });
 
-  test('are returned in Prometheus format if a retention time is set', async () => {
+  test.each([
+    ['?format=prometheus', '*/*'],
+    ['', 'application/vnd.google.protobuf;encoding=delimited,application/openmetrics-text;q=0.8'],
+  ])('are returned in Prometheus format for "%s" and %s, if a retention time is set', async (query, accept) => {
     agent = await AgentFixture.start({ telemetry: { ...TELEMETRY_DEFAULTS, retentionMs: 60_000 } });
-    const response = await fetch(url('/v1/agent/metrics?format=prometheus'));
+    const response = await fetch(url(`/v1/agent/metrics${query}`), { headers: { accept } });
     expect(response.headers.get('content-type')).toMatch(/^text\/plain; version=0\.0\.4/);
     expect(await response.text()).toContain('# TYPE tribune_health_runner_services gauge');
   });

@@ -68,13 +68,18 @@ test('DogStatsD gets tags, and durations in milliseconds', async () => {
   receiver.close();
 });
 
-test("Consul's names are sent, too: a duration as often as it was observed", async () => {
+test.each([
+  [4, '0.25'],
+  [6, '0.166666666666'],
+  [3_000, '0.000333333333'],
+])("Consul's names are sent, too: a duration as often as it was observed, such as %i times", async (times, rate) => {
   const receiver = await udpReceiver();
   const seconds = metrics.latency('tribune_raft_commit_seconds', 'x');
   await start({ statsd: receiver.to });
-  for (let commit = 0; commit < 4; commit++) seconds.observe(0.002);
+  for (let commit = 0; commit < times; commit++) seconds.observe(0.002);
   const [text] = await Promise.all([receiver.next(), clock.advance(10_000)]);
-  expect(text).toBe('consul.raft.commitTime:2|ms|@0.25\n');
+  expect(text).toBe(`consul.raft.commitTime:2|ms|@${rate}\n`);
+  expect(Math.trunc(1 / Number(rate))).toBe(times);
   receiver.close();
 });
 

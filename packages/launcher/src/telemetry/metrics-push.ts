@@ -81,9 +81,12 @@ const escaped = (text: string | number): string => String(text).replace(/[:|@#,\
 /** Without exponents. */
 const printed = (value: number): string => String(Number(value.toFixed(6)));
 
+/** Receivers truncate its inverse, so it is rounded down. */
+const rateOf = (times: number): string => (Math.floor(1e12 / times) / 1e12).toFixed(12).replace(/0+$/, '');
+
 /** A mean stands for several observations: the receiver counts it as often. */
 const valueOf = ({ value, type, times = 1 }: Measurement): string =>
-  `${printed(value)}|${type}${times > 1 ? `|@${printed(1 / times)}` : ''}`;
+  `${printed(value)}|${type}${times > 1 ? `|@${rateOf(times)}` : ''}`;
 
 /** Values of labels are parts of the name. */
 function statsdLine(one: Measurement): string {

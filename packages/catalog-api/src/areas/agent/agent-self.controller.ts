@@ -55,7 +55,7 @@ export class AgentSelfController {
   async readMetrics(call: Call): Promise<Reply> {
     await this.access.require(call.caller, 'read');
     const isShown = await shownMetrics(call);
-    const wantsOpenMetrics = (call.header('accept') ?? '').startsWith('application/openmetrics-text');
+    const wantsOpenMetrics = (call.header('accept') ?? '').includes('application/openmetrics-text');
     if (call.query.get('format') !== 'prometheus' && !wantsOpenMetrics) {
       return json(await agentMetricsJson(this.metrics, this.telemetry, isShown));
     }
