@@ -188,6 +188,7 @@ export {
   type GrpcServerOptions,
   type TakeConsul,
 } from './grpc/server';
+export { CallMetrics } from './grpc/call-metrics';
 export { CANCELLATIONS_OF_AGENTS } from './grpc/http2-sessions';
 export { openHealthProbe, type HealthProbeClient } from './grpc/probe-client';
 export { callUnary, openClient, unreachableReason } from './grpc/channel';

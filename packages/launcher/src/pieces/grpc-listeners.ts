@@ -14,7 +14,7 @@ export interface PublicGrpcListener {
 
 export interface PublicGrpcOptions extends Pick<
   GrpcServerOptions,
-  'keepalive' | 'interceptors' | 'connectionsPerClientMax' | 'otherConnections' | 'peers' | 'isStarting'
+  'keepalive' | 'interceptors' | 'connectionsPerClientMax' | 'otherConnections' | 'peers' | 'isStarting' | 'calls'
 > {
   readonly logger: Logger;
   readonly valueBytesMax: number;

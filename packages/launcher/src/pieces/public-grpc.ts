@@ -11,6 +11,7 @@ import { sizeLimitsOf, type ListenAddress } from '@tribune/config';
 import { defaultIntentionOf } from '@tribune/model';
 import {
   DNS_SERVICE,
+  CallMetrics,
   dnsService,
   MembershipService,
   PEER_STREAM_SERVICE,
@@ -85,6 +86,7 @@ export function publicGrpc(
     {
       ...{ logger, keepalive: config.grpcKeepalive, interceptors, peers: security.peering },
       connectionsPerClientMax: connectionsMax,
+      calls: new CallMetrics(ports.metrics),
       valueBytesMax: sizeLimitsOf(config.keys.limits).kvMaxValueSize,
       isStarting: state.clients.isStarting,
       otherConnections: head?.connections('grpc'),

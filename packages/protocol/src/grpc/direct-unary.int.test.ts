@@ -1,10 +1,12 @@
 import { once } from 'node:events';
-import { connect } from 'node:http2';
+import { connect, constants } from 'node:http2';
 import { gzipSync } from 'node:zlib';
 import { ServerInterceptingCall, status } from '@grpc/grpc-js';
-import { silentLogger } from '@tribune/platform';
+import { Metrics, silentLogger } from '@tribune/platform';
+import { eventually } from '../../../testkit/src/eventually';
 import { invalidArgument } from '../api/api-error';
 import { apiUnary } from './api-unary';
+import { CallMetrics } from './call-metrics';
 import { framed } from './message-frames';
 import { GrpcServer } from './server';
 
@@ -21,10 +23,21 @@ describe.each([
   ['the fast path', []],
   ['grpc-js', [(_, call) => new ServerInterceptingCall(call)]],
 ])('%s', (_name, interceptors) => {
-  const options = { interceptors, messageBytesMax: 64, connectionsPerClientMax: () => 0 };
+  const metrics = new Metrics();
+  const options = {
+    calls: new CallMetrics(metrics),
+    interceptors,
+    messageBytesMax: 64,
+    connectionsPerClientMax: () => 0,
+  };
   const server = new GrpcServer({ ...options, address: '127.0.0.1:0', security: 'plain' }, silentLogger);
   beforeAll(() => server.add('tribune.kv.v1.KV', { get }).start());
   afterAll(() => server.stop());
+
+  async function count(method: string, code: status): Promise<number> {
+    const { values } = (await metrics.readOne('tribune_catalog_api_grpc_calls_total'))!;
+    return values.find(({ labels }) => labels.method === method && labels.status === status[code])?.value ?? 0;
+  }
 
   test.each([
     ['a request', framed(keyed('a')), {}, status.OK],
@@ -35,7 +48,10 @@ describe.each([
     ['a malformed request', framed(Buffer.of(0xff)), {}, status.INTERNAL],
     ['half a request', Buffer.of(0, 0), {}, status.UNIMPLEMENTED],
     ['two requests', Buffer.concat([framed(keyed('a')), framed(keyed('b'))]), {}, status.UNIMPLEMENTED],
+    ['an unknown method', framed(keyed('a')), { ':path': '/a/b' }, status.UNIMPLEMENTED],
   ])('%s', async (_what, body, own, code) => {
+    const method = own[':path'] ? 'unknown' : 'Get';
+    const before = await count(method, code);
     const session = connect(`http://127.0.0.1:${server.port}`);
     const usual = { ':method': 'POST', ':path': '/tribune.kv.v1.KV/Get', 'content-type': 'application/grpc' };
     const stream = session.request({ ...usual, ...own, 'x-consul-token': 'secret' }).end(body);
@@ -49,5 +65,21 @@ describe.each([
     expect(seen['grpc-status']).toBe(String(code));
     expect(seen['tribune-field']).toBe(code === status.INVALID_ARGUMENT ? 'key' : undefined);
     expect(seen.text.includes('a secret 127.0.0.1')).toBe(code === status.OK);
+    await eventually('the call is counted', async () => (await count(method, code)) === before + 1);
+  });
+
+  test('a call that its client gives up is counted and timed', async () => {
+    const session = connect(`http://127.0.0.1:${server.port}`);
+    const stream = session.request({
+      ':method': 'POST',
+      ':path': '/tribune.kv.v1.KV/Get',
+      'content-type': 'application/grpc',
+    });
+    stream.on('error', () => undefined).end(framed(keyed('wait')), () => stream.close(constants.NGHTTP2_CANCEL));
+    await eventually('the call is counted', async () => (await count('Get', status.CANCELLED)) === 1);
+    session.close();
+    expect(await metrics.expose()).toMatch(
+      /^tribune_catalog_api_grpc_call_seconds_count\{service="tribune.kv.v1.KV",method="Get"\} [1-9]/m,
+    );
   });
 });

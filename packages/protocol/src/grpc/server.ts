@@ -26,6 +26,7 @@ import {
   type Startable,
   type TransportSecurity,
 } from '@tribune/platform';
+import type { CallMetrics } from './call-metrics';
 import { ConnectionGate, type Caller } from './connection-gate';
 import type { Keepalive } from './channel';
 import { serveUnaryDirectly, type UnaryMethod } from './direct-unary';
@@ -72,6 +73,8 @@ export interface GrpcServerOptions {
   readonly otherConnections?: OtherConnections;
   /** Counts the connections that are accepted, if there is a limit for each client. */
   readonly accepted?: FastCounter;
+  /** Measures the calls, if there is a limit for each client. */
+  readonly calls?: CallMetrics;
   /** Without TLS, requests without an authority are answered, too: `consul-dataplane` sends them. @default false */
   readonly acceptsEmptyAuthority?: boolean;
   /** Connections whose client does not answer are closed. Milliseconds. @default every 30000, after 20000 */
@@ -296,6 +299,8 @@ export class GrpcServer implements Startable {
     const { windowBytes, interceptors = [], messageBytesMax = MESSAGE_BYTES_MAX } = this.options;
     if (interceptors.length === 0 && isOfCluster(caller))
       serveUnaryDirectly(server, this.publicUnaryMethods(caller), messageBytesMax);
+    const methods = (name: ServiceName) => Object.values(loadService(name).definition);
+    this.options.calls?.follow(server, [...this.services[caller].keys()].flatMap(methods));
     if (windowBytes && isOfCluster(caller)) widenConnections(server, windowBytes);
     return injector;
   }
