@@ -1,6 +1,6 @@
 # promtool test rules alerts.test.yaml
 rule_files: [alerts.yaml]
-evaluation_interval: 30s
+evaluation_interval: 10s
 tests:
   - name: a healthy cluster raises nothing
     interval: 30s
@@ -9,7 +9,11 @@ tests:
       - { series: 'tribune_raft_is_leader{job="t", instance="b"}', values: "0x200" }
       - { series: 'tribune_raft_core_voters{job="t", instance="a"}', values: "2x200" }
       - { series: 'tribune_raft_core_voters{job="t", instance="b"}', values: "2x200" }
-      - { series: 'tribune_raft_core_unhealthy_servers{job="t", instance="a"}', values: "0x200" }
+      - { series: 'tribune_raft_core_peer_healthy{job="t", instance="a", node="a"}', values: "1x200" }
+      - { series: 'tribune_raft_core_standby{job="t", instance="a"}', values: "0x200" }
+      - { series: 'tribune_raft_core_peer_votes{job="t", instance="a", node="a", self="true"}', values: "1x200" }
+      - { series: 'tribune_raft_core_peer_votes{job="t", instance="a", node="b", self="false"}', values: "1x200" }
+      - { series: 'tribune_raft_core_peer_votes{job="t", instance="b", node="b", self="true"}', values: "1x200" }
       - { series: 'tribune_raft_core_protected_services{job="t", instance="a"}', values: "0x200" }
       - { series: 'tribune_raft_core_authority_expiry_timestamp_seconds{job="t", instance="a"}', values: "9000000x200" }
       - { series: 'tribune_launcher_certificate_source_expiry_timestamp_seconds{job="t", instance="a", source="ca_file"}', values: "9000000x200" }
@@ -20,7 +24,6 @@ tests:
       - { series: 'tribune_raft_persist_seconds_bucket{job="t", instance="a", le="0.01"}', values: "0+100x200" }
       - { series: 'tribune_raft_persist_seconds_bucket{job="t", instance="a", le="+Inf"}', values: "0+100x200" }
       - { series: 'tribune_raft_leader_changes_total{job="t", instance="a"}', values: "1x200" }
-      - { series: 'tribune_gossip_members_count{job="t", instance="a", pool="lan", status="failed"}', values: "0x200" }
       - { series: 'tribune_gossip_probe_failures_total{job="t", instance="a", pool="lan"}', values: "5x200" }
       - { series: 'tribune_event_loop_lag_seconds{job="t", instance="a", service="agent", quantile="0.99"}', values: "0.01x200" }
     promql_expr_test:
@@ -31,7 +34,11 @@ tests:
     input_series:
       - { series: 'tribune_raft_is_leader{job="t", instance="a"}', values: "0x200" }
       - { series: 'tribune_raft_core_voters{job="t", instance="a"}', values: "3x200" }
-      - { series: 'tribune_raft_core_unhealthy_servers{job="t", instance="a"}', values: "1x200" }
+      - { series: 'tribune_raft_core_peer_healthy{job="t", instance="a", node="b"}', values: "0x200" }
+      - { series: 'tribune_raft_core_peer_votes{job="t", instance="a", node="a", self="true"}', values: "1x200" }
+      - { series: 'tribune_raft_core_peer_votes{job="t", instance="a", node="b", self="false"}', values: "1x200" }
+      - { series: 'tribune_launcher_certificate_problem{job="t", instance="a", problem="files_refused"}', values: "1x200" }
+      - { series: 'tribune_raft_core_snapshot_checks{job="t", instance="a", node="b", status="critical"}', values: "1x200" }
       - { series: 'tribune_raft_core_protected_services{job="t", instance="a"}', values: "1x200" }
       - { series: 'tribune_raft_core_authority_expiry_timestamp_seconds{job="t", instance="a"}', values: "86400x200" }
       - { series: 'tribune_raft_core_authority_expiry_timestamp_seconds{job="t", instance="b"}', values: "9000000x200" }
@@ -46,7 +53,7 @@ tests:
       - { series: 'tribune_raft_persist_seconds_bucket{job="t", instance="a", le="0.25"}', values: "0+100x200" }
       - { series: 'tribune_raft_persist_seconds_bucket{job="t", instance="a", le="+Inf"}', values: "0+100x200" }
       - { series: 'tribune_raft_leader_changes_total{job="t", instance="a"}', values: "0+1x200" }
-      - { series: 'tribune_gossip_members_count{job="t", instance="a", pool="lan", status="failed"}', values: "1x200" }
+      - { series: 'tribune_gossip_failed_member{job="t", instance="a", pool="lan", node="b"}', values: "1x200" }
       - { series: 'tribune_gossip_probe_failures_total{job="t", instance="a", pool="lan"}', values: "0+10x200" }
       - { series: 'tribune_event_loop_lag_seconds{job="t", instance="a", service="agent", quantile="0.99"}', values: "0.5x200" }
     promql_expr_test:
@@ -59,6 +66,8 @@ tests:
           - { labels: '{alertname="TribuneCertificateAuthorityExpires"}', value: 1 }
           - { labels: '{alertname="TribuneCertificateExpires"}', value: 1 }
           - { labels: '{alertname="TribuneCertificateNotRenewed"}', value: 1 }
+          - { labels: '{alertname="TribuneCertificateWrong"}', value: 1 }
+          - { labels: '{alertname="TribuneSnapshotsFail"}', value: 1 }
           - { labels: '{alertname="TribuneVoterMissing"}', value: 1 }
           - { labels: '{alertname="TribuneLogIncomplete"}', value: 1 }
           - { labels: '{alertname="TribuneStateDivergence"}', value: 1 }
@@ -70,36 +79,42 @@ tests:
           - { labels: '{alertname="TribuneMembersFailed"}', value: 1 }
           - { labels: '{alertname="TribuneGossipProbesFail"}', value: 1 }
           - { labels: '{alertname="TribuneEventLoopLag"}', value: 1 }
+      # Each alert names a machine.
+      - { expr: 'ALERTS{instance="", node="", server=""}', eval_time: 30m }
 
   - name: a server without a vote
     interval: 30s
     input_series:
-      - { series: 'tribune_raft_core_voters{job="t", instance="a"}', values: "1x60" }
-      - { series: 'tribune_raft_core_voters{job="t", instance="b"}', values: "1x60" }
+      - { series: 'tribune_raft_core_standby{job="t", instance="a"}', values: "0x60" }
+      - { series: 'tribune_raft_core_standby{job="t", instance="b"}', values: "0x60" }
+      - { series: 'tribune_raft_core_peer_votes{job="t", instance="a", node="a", self="true"}', values: "1x60" }
+      - { series: 'tribune_raft_core_peer_votes{job="t", instance="b", node="b", self="true"}', values: "0x60" }
     alert_rule_test:
       - alertname: TribuneServerWithoutVote
         eval_time: 5m
       - alertname: TribuneServerWithoutVote
         eval_time: 15m
         exp_alerts:
-          - exp_labels: { severity: warning, job: t }
+          - exp_labels: { severity: warning, job: t, instance: b }
             exp_annotations:
-              summary: t has 2 servers, but not all of them are voters
+              summary: The server b of t is no voter
               description: "A new server votes after it has been healthy for ServerStabilizationTime. Compare with: tribune operator raft list-peers"
+              runbook_url: docs/guides/monitor.md#tribuneserverwithoutvote
 
   - name: a node without its health-runner
     interval: 30s
     input_series:
-      - { series: 'tribune_raft_core_missing_components{job="t", instance="a", component="health-runner"}', values: "1x10" }
-      - { series: 'tribune_raft_core_missing_components{job="t", instance="b", component="health-runner"}', values: "1x10" }
+      - { series: 'tribune_raft_core_missing_components{job="t", instance="a", node="c", component="health-runner"}', values: "1x10" }
+      - { series: 'tribune_raft_core_missing_components{job="t", instance="b", node="c", component="health-runner"}', values: "1x10" }
     alert_rule_test:
       - alertname: TribuneComponentMissing
         eval_time: 2m
         exp_alerts:
-          - exp_labels: { severity: warning, job: t, component: health-runner }
+          - exp_labels: { severity: warning, job: t, node: c, component: health-runner }
             exp_annotations:
-              summary: 1 nodes of t have no health-runner
+              summary: c of t has no health-runner
               description: The command "tribune operator components" shows the state and the version of each component.
+              runbook_url: docs/guides/monitor.md#tribunecomponentmissing
 
   - name: a primary that has started empty
     interval: 30s
@@ -110,10 +125,11 @@ tests:
       - alertname: TribuneReplicationPaused
         eval_time: 2m
         exp_alerts:
-          - exp_labels: { severity: critical, job: t, source: dc1 }
+          - exp_labels: { severity: critical, job: t, instance: a, source: dc1 }
             exp_annotations:
-              summary: t has paused replication from dc1
-              description: GET /v1/internal/replication tells why, and how to go on. See "Losing the primary" and "Turn a datacenter into a secondary" in docs/guides/datacenters.md.
+              summary: a of t has paused replication from dc1
+              description: GET /v1/internal/replication tells why, and how to go on.
+              runbook_url: docs/guides/monitor.md#tribunereplicationpaused
 
   - name: leaders that commit nothing, and a lost quorum
     interval: 10s
@@ -127,11 +143,26 @@ tests:
       - { series: 'tribune_raft_is_leader{job="minority", instance="a"}', values: "1x9" }
       - { series: 'tribune_raft_stalled_seconds{job="minority", instance="a"}', values: "0x9" }
       - { series: 'tribune_raft_stalled_seconds{job="minority", instance="b"}', values: "0+10x9" }
-    alert_rule_test:
-      - alertname: TribuneCommitsStalled
+    promql_expr_test:
+      - expr: 'count by (alertname, job, instance) (ALERTS{alertstate="firing"})'
         eval_time: 1m
-        exp_alerts:
-          - exp_labels: { severity: critical, job: t }
-            exp_annotations:
-              summary: t has a leader, but has committed nothing for 1m 0s
-              description: Writes fail. See "Writes time out" in docs/guides/troubleshoot.md.
+        exp_samples:
+          - { labels: '{alertname="TribuneCommitsStalled", job="t", instance="a"}', value: 1 }
+          - { labels: '{alertname="TribuneCommitsStalled", job="t", instance="b"}', value: 1 }
+          - { labels: '{alertname="TribuneNoLeader", job="lost", instance="a"}', value: 1 }
+
+  - name: a running server that cannot check the token of a scrape, beside a failed one
+    interval: 30s
+    input_series:
+      - { series: 'tribune_raft_is_leader{job="t", instance="a"}', values: "0x10" }
+      - { series: 'tribune_raft_core_members{job="t", instance="a", role="server"}', values: "2x10" }
+      - { series: 'tribune_raft_core_voters{job="t", instance="a"}', values: "3x10" }
+      - { series: 'tribune_raft_core_peers{job="t", instance="a"}', values: "3x10" }
+      - { series: 'tribune_raft_core_peer_votes{job="t", instance="a", node="a", self="true"}', values: "1x10" }
+      - { series: 'tribune_raft_core_peer_votes{job="t", instance="a", node="b", self="false"}', values: "1x10" }
+      - { series: 'tribune_raft_core_peer_votes{job="t", instance="a", node="c", self="false"}', values: "1x10" }
+      - { series: 'tribune_gossip_failed_member{job="t", instance="a", pool="lan", node="c"}', values: "1x10" }
+    promql_expr_test:
+      - expr: 'count by (node) (ALERTS{alertstate="firing", alertname="TribuneLogIncomplete"})'
+        eval_time: 3m
+        exp_samples: [{ labels: '{node="b"}', value: 1 }]

@@ -52,6 +52,19 @@ describe('alert rules and dashboard', () => {
     },
   );
 
+  it('each alert names a machine, and links to its own row in the guide', () => {
+    const rules = readFileSync(join(FOLDER, 'alerts.yaml'), 'utf8').split('- alert: ').slice(1);
+    const names = rules.map((rule) => rule.split('\n')[0]);
+    const guide = readFileSync(join(FOLDER, '../../docs/guides/monitor.md'), 'utf8');
+    const rows = Array.from(guide.matchAll(/^\| <a id="(\w+)"><\/a>`(\w+)`/gm), ([, id, name]) => `${name} ${id}`);
+    const links = rules.map(
+      (rule, at) => `${names[at]} ${/runbook_url: docs\/guides\/monitor\.md#(\w+)/.exec(rule)?.[1]}`,
+    );
+    expect(rows.sort()).toEqual(links.sort());
+    const summaries = rules.map((rule) => /summary:([^]*?)description:/.exec(rule)[1]);
+    expect(summaries.filter((summary) => !/\$labels\.(instance|node|server)/.test(summary))).toEqual([]);
+  });
+
   it('has the standard process metrics, with plausible values', async () => {
     const { text } = await agent.http.send('GET', '/metrics');
     const valueOf = (name) => Number(new RegExp(`^process_${name} (.+)$`, 'm').exec(text)?.[1]);

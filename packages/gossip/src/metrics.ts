@@ -10,6 +10,7 @@ interface Level<L extends string> {
 
 export interface GossipMetrics {
   readonly members: Level<'pool' | 'status'>;
+  readonly failedMember: Level<'pool' | 'node'> & { reset(): void };
   readonly healthScore: Level<'pool'>;
   readonly broadcastsQueued: Level<'pool'>;
   readonly packetsSent: FastCounterVec<'pool'>;
@@ -33,6 +34,10 @@ export interface GossipMetrics {
 export function gossipMetrics(metrics: Metrics): GossipMetrics {
   return {
     members: metrics.gauge('tribune_gossip_members_count', 'Members by status', ['pool', 'status']),
+    failedMember: metrics.gauge('tribune_gossip_failed_member', '1 for each of the first 20 failed members', [
+      'pool',
+      'node',
+    ]),
     healthScore: metrics.gauge('tribune_gossip_health_score', 'Local health awareness: 0 is healthy', ['pool']),
     broadcastsQueued: metrics.gauge('tribune_gossip_broadcasts_queued_count', 'Broadcasts waiting to be sent', [
       'pool',

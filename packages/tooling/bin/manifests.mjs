@@ -150,7 +150,7 @@ function checkKubernetes(folder) {
 function checkMonitoring() {
   const command = promtool();
   const cwd = join(root, 'deploy', 'monitoring');
-  run(command, ['check', 'rules', 'alerts.yaml'], { cwd });
+  run(command, ['check', 'rules', '--lint-fatal', 'alerts.yaml'], { cwd });
   run(command, ['test', 'rules', 'alerts.test.yaml'], { cwd });
   console.log('valid: alert rules');
 }

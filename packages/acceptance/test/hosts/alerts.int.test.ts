@@ -201,6 +201,7 @@ situation('a server runs without its health-runner', ['TribuneComponentMissing']
 const MISTAKES = [
   'TribuneServiceProtected',
   'TribuneCertificateExpires',
+  'TribuneCertificateWrong',
   'TribuneCertificateAuthorityExpires',
   'TribuneForeignServer',
   'TribuneStateDivergence',
@@ -224,6 +225,10 @@ situation(
     await first.write('ca.json', { Provider: 'consul', Config });
     await first.run(`tribune connect ca set-config -config-file=ca.json
     cd certificates; rm dc1-*; tribune tls cert create -server -days=5; cp dc1-* /etc/tribune.d/; systemctl reload tribune`);
+    await first.run(
+      'cp /etc/tribune.d/dc1-server-consul-0.pem own.pem; echo wrong > /etc/tribune.d/dc1-server-consul-0.pem; tribune reload || true',
+    );
+    await first.run('cp own.pem /etc/tribune.d/dc1-server-consul-0.pem');
     const stray = await addServer(cluster, 4, { bootstrap_expect: 1 });
     await prints(stray, 'tribune members', /alive/);
     await stray.run(`tribune join ${first.address}`);

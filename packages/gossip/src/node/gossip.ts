@@ -387,6 +387,7 @@ export class Gossip implements MembershipApi, Startable {
 
   private recordLevels(): void {
     if (this.stopping.signal.aborted) return;
+    this.metrics.failedMember.reset();
     for (const { node } of this.pools) node.recordLevels();
     const { clock } = this.collaborators;
     clock.setTimer(untilBeat(clock, LEVELS_INTERVAL_MS), () => this.recordLevels());

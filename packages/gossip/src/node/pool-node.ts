@@ -224,6 +224,7 @@ export class PoolNode implements Startable {
     for (const status of ['alive', 'leaving', 'left', 'failed'] as const) {
       metrics.members.set({ pool, status }, this.serf.members.names(status).length);
     }
+    for (const node of this.serf.members.names('failed').slice(0, 20)) metrics.failedMember.set({ pool, node }, 1);
     metrics.healthScore.set({ pool }, this.swim?.health.score ?? 0);
     metrics.broadcastsQueued.set({ pool }, this.swim?.health.queued ?? 0);
   }

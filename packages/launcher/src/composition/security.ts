@@ -13,6 +13,7 @@ import {
   type Security,
   type TlsSettings,
 } from '@tribune/platform';
+import { FailingPeers, type CertificateProblem } from './certificate-problems';
 import { hasServerCertificate } from './server-trust';
 
 type Tls = AgentConfig['tls'];
@@ -43,6 +44,9 @@ export class AgentSecurity {
   private readonly hasServerCertificate: boolean;
   private warnings: Settings['telemetry']['expiryWarnings'];
   private failure: (HandshakeFailure & { readonly atMs: number }) | undefined;
+  private readonly failingPeers: FailingPeers;
+  /** The last reload has refused the files, with which the next start would then fail or be cut off. */
+  private areFilesRefused = false;
   private readonly loggedAtMs = { own: -Infinity, server: -Infinity };
 
   /** Throws when a file is missing or wrong. */
@@ -51,6 +55,7 @@ export class AgentSecurity {
     private readonly logger: Logger,
     private readonly clock: Clock = systemClock,
   ) {
+    this.failingPeers = new FailingPeers(clock);
     this.internalRpc = securityOf('internalRpc', tls);
     this.https = https.length > 0 ? securityOf('https', tls) : 'plain';
     this.grpc = grpcTls.length > 0 ? securityOf('grpc', tls) : 'plain';
@@ -74,12 +79,14 @@ export class AgentSecurity {
       ...(https.length > 0 ? ['https' as const] : []),
       ...(grpcTls.length > 0 ? ['grpc' as const] : []),
     ];
+    this.areFilesRefused = true;
     const changes = names.map((name) => {
       const security = this[name];
       return security === 'plain'
         ? () => undefined
         : security.prepareReload(tls[name], name === 'internalRpc' && this.hasServerCertificate);
     });
+    this.areFilesRefused = false;
     return () => {
       for (const apply of changes) apply();
       for (const name of names) this.warnOfRestart(name, tls[name]);
@@ -100,6 +107,11 @@ export class AgentSecurity {
   /** For each protocol and source, the certificate that expires first. */
   get certificates(): readonly (HeldCertificate & { readonly protocol: string })[] {
     return this.all().flatMap(({ protocol, certificates }) => certificates.map((one) => ({ protocol, ...one })));
+  }
+
+  get problems(): readonly CertificateProblem[] {
+    const own = [this.areFilesRefused && 'files_refused', this.distrust !== undefined && 'not_trusted'] as const;
+    return [...own.flatMap((problem) => (problem ? [{ problem, peer: '' }] : [])), ...this.failingPeers.problems];
   }
 
   /**
@@ -161,15 +173,20 @@ export class AgentSecurity {
     }
   }
 
+  private get distrust(): string | undefined {
+    return this.hasServerCertificate && this.internalRpc !== 'plain' ? this.internalRpc.distrust : undefined;
+  }
+
   /** The server starts nevertheless, because it may be the only one, or the others may trust more authorities. */
   private warnOfDistrust(): void {
-    const reason = this.hasServerCertificate && this.internalRpc !== 'plain' ? this.internalRpc.distrust : undefined;
+    const reason = this.distrust;
     if (reason !== undefined)
       this.logger.error('the certificate is not trusted', { protocol: PROTOCOLS.internalRpc, reason });
   }
 
   /** Listeners log the clients that they refuse. */
   private noteFailure(protocol: string, failure: HandshakeFailure): void {
+    this.failingPeers.note(failure);
     const { refused, peer, reason } = failure;
     const atMs = this.clock.monotonicMs();
     const known = this.failure;

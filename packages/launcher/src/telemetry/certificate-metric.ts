@@ -2,7 +2,10 @@ import type { Metrics } from '@tribune/platform';
 import type { AgentSecurity } from '../composition/security';
 
 /** The series are absent without a certificate. */
-export function certificateMetric(metrics: Metrics, security: Pick<AgentSecurity, 'expiryMs' | 'certificates'>): void {
+export function certificateMetric(
+  metrics: Metrics,
+  security: Pick<AgentSecurity, 'expiryMs' | 'certificates' | 'problems'>,
+): void {
   metrics.computed(
     'tribune_launcher_certificate_expiry_timestamp_seconds',
     'When the certificate of this agent expires',
@@ -13,5 +16,11 @@ export function certificateMetric(metrics: Metrics, security: Pick<AgentSecurity
     'When the first certificate of a source expires: cert_file, ca_file, or issued by the servers',
     () => security.certificates.map(({ expiryMs, ...labels }) => [labels, expiryMs / 1000] as const),
     ['protocol', 'source', 'subject'],
+  );
+  metrics.computed(
+    'tribune_launcher_certificate_problem',
+    '1 for each reason why a certificate of this agent, or of a server that it dials, is not accepted',
+    () => security.problems.map((labels) => [labels, 1] as const),
+    ['problem', 'peer'],
   );
 }

@@ -2,11 +2,16 @@ import { KIND_NAMES } from '@tribune/config-entry';
 import type { Metrics } from '@tribune/platform';
 import { missingComponents, PEERING, SAVED_SNAPSHOT } from '@tribune/model';
 import { usageOf, type Usage, type View } from '@tribune/state-store';
-import { inDefaultTenant } from '@tribune/tenancy';
+import { displayName, inDefaultTenant, type StoredName } from '@tribune/tenancy';
 import type { LanMembers } from './lan-members';
 
 /** What `tribune snapshot agent` registers, if it is given no other name. */
 const SNAPSHOT_SERVICE = 'consul-snapshot';
+
+/** An outage of a zone must not flood Prometheus with series. */
+const NAMED_NODES_MAX = 20;
+
+type Series<L extends string> = readonly (readonly [Record<L | 'node', string>, number])[];
 
 /** How much there is. Everything is counted when somebody asks. */
 export function catalogMetrics(metrics: Metrics, view: View, members: LanMembers): void {
@@ -38,14 +43,18 @@ export function catalogMetrics(metrics: Metrics, view: View, members: LanMembers
   );
   metrics.computed(
     'tribune_raft_core_snapshot_checks',
-    'Checks of the service consul-snapshot; one that is critical means that a snapshot is missing',
-    () =>
-      ['passing', 'critical'].map((status) => [
-        { status },
-        view.tables.checks.ofService(inDefaultTenant(SNAPSHOT_SERVICE)).filter((check) => check.status === status)
-          .length,
-      ]),
-    ['status'],
+    'Checks of the service consul-snapshot by node; one that is critical means that a snapshot is missing',
+    () => {
+      const checks = view.tables.checks.ofService(inDefaultTenant(SNAPSHOT_SERVICE));
+      const statuses = ['passing', 'critical'];
+      return statuses.flatMap((status) =>
+        byNode(
+          { status },
+          checks.filter((check) => check.status === status).map(({ node }) => node),
+        ),
+      );
+    },
+    ['status', 'node'],
   );
   metrics.computed(
     'tribune_raft_core_snapshot_saved_timestamp_seconds',
@@ -55,15 +64,24 @@ export function catalogMetrics(metrics: Metrics, view: View, members: LanMembers
       return AtMs / 1000;
     },
   );
-  const missing = (): (readonly [{ component: string }, number])[] => {
-    const all = members.all().flatMap(({ status, tags }) => (status === 'alive' ? missingComponents(tags) : []));
-    return [...new Set(all)].map((component) => [{ component }, all.filter((one) => one === component).length]);
+  const missing = (): Series<'component'> => {
+    const all = members
+      .all()
+      .flatMap(({ name, status, tags }) =>
+        (status === 'alive' ? missingComponents(tags) : []).map((component) => ({ name, component })),
+      );
+    return [...Map.groupBy(all, ({ component }) => component)].flatMap(([component, nodes]) =>
+      byNode(
+        { component },
+        nodes.map(({ name }) => name),
+      ),
+    );
   };
   metrics.computed(
     'tribune_raft_core_missing_components',
     'Nodes whose component has been away for longer than the grace period',
     missing,
-    ['component'],
+    ['component', 'node'],
   );
   const alive = (role: string): number =>
     members.all().filter(({ status, tags }) => status === 'alive' && tags.role === role).length;
@@ -76,6 +94,14 @@ export function catalogMetrics(metrics: Metrics, view: View, members: LanMembers
     ],
     ['role'],
   );
+}
+
+/** Counts for each of the first nodes, and for all others together under the empty name. Without any node, that series is 0. */
+function byNode<L extends string>(labels: Record<L, string>, nodes: readonly StoredName[]): Series<L> {
+  const named = [...Map.groupBy(nodes.toSorted(), displayName)].slice(0, NAMED_NODES_MAX);
+  const rest = named.reduce((count, [, own]) => count - own.length, nodes.length);
+  const series = named.map(([node, own]) => [{ ...labels, node }, own.length] as const);
+  return rest > 0 || named.length === 0 ? [...series, [{ ...labels, node: '' }, rest]] : series;
 }
 
 /** Counting takes a look at each instance. */

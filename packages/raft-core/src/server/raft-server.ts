@@ -41,6 +41,7 @@ import { namespaceMetrics } from './namespace-metrics';
 import { catalogMetrics } from './catalog-metrics';
 import { ReplicatedState } from './replicated-state';
 import { ServedPartitions } from './served-partitions';
+import { peerGauges } from './peer-gauges';
 import { serverGauges } from './server-gauges';
 import { RequestAccess } from './request-access';
 import { privateFolder } from '../storage/private-folder';
@@ -187,10 +188,10 @@ class Server implements RaftServer {
     const parts = this.parts();
     this.state = new StateBinding(parts);
     this.service = this.stateService(parts);
-    serverGauges(collaborators.metrics, {
-      ...{ replicated: this.replicated, authority: this.authority, clock: collaborators.clock, core: () => this.core },
-      followedContactMs: parts.followedContactMs,
-    });
+    const gauged = { core: () => this.core, followedContactMs: parts.followedContactMs, members: this.members };
+    const { replicated, authority } = this;
+    serverGauges(collaborators.metrics, { ...gauged, replicated, authority, clock: collaborators.clock });
+    peerGauges(collaborators.metrics, gauged);
     catalogMetrics(collaborators.metrics, this.view, this.members);
     namespaceMetrics(collaborators.metrics, this.view, () => this.options.hasNamespaceMetrics ?? true);
   }

@@ -1,7 +1,6 @@
 import type { Clock, Metrics } from '@tribune/platform';
 import { protectedServices } from '@tribune/state-store';
 import type { CertificateAuthority } from '@tribune/authority';
-import { STALL_MS } from '../node/core-config';
 import type { NodeStatus } from '../node/outcomes';
 import { storedLevel } from './cluster-level';
 import type { ReplicatedState } from './replicated-state';
@@ -22,10 +21,6 @@ export function serverGauges(metrics: Metrics, gauged: Gauged): void {
   const { replicated, authority, clock, core, followedContactMs } = gauged;
   const status = (): NodeStatus | undefined => core()?.node.status();
   const stalledMs = (): number => Math.min(status()?.stalledMs ?? 0, followedContactMs());
-  const voters = (): readonly string[] =>
-    (status()?.peers ?? []).flatMap(({ id, suffrage }) => (suffrage === 'voter' ? [id] : []));
-  const isHealthy = (id: string): boolean => core()?.health.of(id)?.healthy === true;
-  const unhealthy = (): number => (status()?.peers ?? []).filter(({ id }) => !isHealthy(id)).length;
   const gauge = (name: string, help: string, read: () => number): void =>
     metrics.computed(`tribune_raft_core_${name}`, help, read);
   gauge('proposals_waiting', 'Commands without a result', () => core()?.proposer.depth ?? 0);
@@ -33,13 +28,8 @@ export function serverGauges(metrics: Metrics, gauged: Gauged): void {
   gauge('session_ttls', 'Sessions whose TTL runs on this leader', () => core()?.sessions.active ?? 0);
   gauge('leases', 'Leases of instances whose time runs on this leader', () => core()?.leases.active ?? 0);
   gauge('cluster_level', 'The level that all servers have reached', () => storedLevel(replicated.machine.view.tables));
-  gauge('peers', 'Servers in the Raft configuration of this server', () => status()?.peers.length ?? 0);
-  gauge('voters', 'Voters in the Raft configuration of this server', () => voters().length);
   gauge('standby', '1 on a read replica, and on a server of a redundancy zone that has no vote', () =>
     core()?.isStandby ? 1 : 0,
-  );
-  gauge('unhealthy_servers', 'Servers that the leader considers unhealthy; 0 on the others', () =>
-    status()?.role === 'leader' ? unhealthy() : 0,
   );
   gauge(
     'protected_services',
@@ -70,20 +60,5 @@ export function serverGauges(metrics: Metrics, gauged: Gauged): void {
     'tribune_raft_stalled_seconds',
     'Time for which this server has known no leader that commits; 0 while it knows one',
     () => stalledMs() / 1000,
-  );
-  /** A follower leaves the verdict to its leader for as long as that one commits. */
-  const verdict = (read: () => number) => () => {
-    if (stalledMs() >= STALL_MS) return [[{}, 0] as const];
-    return status()?.role === 'leader' ? [[{}, read()] as const] : [];
-  };
-  metrics.computed(
-    'tribune_raft_core_healthy',
-    '1 on the leader if all servers are healthy; 0 on every server while no leader commits',
-    verdict(() => (unhealthy() === 0 ? 1 : 0)),
-  );
-  metrics.computed(
-    'tribune_raft_core_failure_tolerance',
-    'Voters that can fail without loss of quorum, on the leader; 0 on every server while no leader commits',
-    verdict(() => Math.max(0, voters().filter(isHealthy).length - Math.floor(voters().length / 2) - 1)),
   );
 }

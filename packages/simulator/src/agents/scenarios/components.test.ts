@@ -65,7 +65,7 @@ test('a node without its health-runner is critical, also without gossip and afte
       token: TOKENS.operator,
       isOutsideApi: true,
     });
-    expect(text).toContain('tribune_raft_core_missing_components{component="gossip"} 1');
+    expect(text).toMatch(/^tribune_raft_core_missing_components\{component="gossip",node="[\w-]+"\} 1$/m);
     expect(text).toMatch(/tribune_launcher_components\{component="dns-gateway",state="ready",version="\d.*"\} 1/);
     server.replace('gossip');
     await replace(cluster, server, 'raft-core');
