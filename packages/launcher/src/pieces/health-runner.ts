@@ -8,6 +8,7 @@ import { failOn, type CompositionInput, type DataPlane } from '../composition/co
 import { healthOptionsOf } from '../options/health-options';
 import { InlineComponent } from '../components/component';
 import { ComponentProxy } from '../components/component-proxy';
+import { checkTlsOf } from './check-tls';
 import type { HealthPiece } from './piece';
 import type * as RoutesModule from './piece-routes';
 
@@ -16,16 +17,14 @@ const AGENT = 'tribune.agent.v1.Agent';
 /** The services of this node, their checks, and their rows in the catalog. Needs the state. Provides `AgentApi`. */
 export function healthRunnerPiece(input: CompositionInput, data: DataPlane): HealthPiece {
   const { config, identity, ports, security, tokens, node } = input;
-  const { internalRpc } = security;
-  const agentTls =
-    config.keys.enable_agent_tls_for_checks && internalRpc !== 'plain' ? () => internalRpc.clientOptions() : undefined;
+  const checkTls = checkTlsOf(config, security.internalRpc, ports.logger);
   const proxy = new ComponentProxy<AgentApi>('health-runner');
   /** What is in force; a component that is restarted begins with it. */
   let current = config;
   let runner: HealthRunner | undefined;
   const component = new InlineComponent('health-runner', () => {
     runner = createHealthRunner(healthOptionsOf(current, { ...identity, dataPath: node.directory }), {
-      ...{ ...ports, ...data, agentTls, tokens },
+      ...{ ...ports, ...data, agentTls: checkTls?.current, tokens },
       files: node.files,
       state: fenced(data.state, node),
       viewOfToken: tokenViews(input, data),
@@ -42,8 +41,10 @@ export function healthRunnerPiece(input: CompositionInput, data: DataPlane): Hea
     },
     reload(next) {
       failOn(runner?.mistakesIn(next) ?? []);
+      const renewTls = checkTls?.prepareReload(next);
       return async () => {
         current = next;
+        renewTls?.();
         if (!runner) return;
         runner.discardsOutput = next.keys.discard_check_output;
         const outcome = await runner.commitReload(next, next.nodeMeta);
