@@ -45,13 +45,16 @@ test.each(Object.keys(PROBES))('a check of kind %s can be stopped at each step o
   await close(server);
 });
 
-test.each(['https', 'tls', 'h2ping'])('a check of kind %s closes a connection whose handshake hangs', async (kind) => {
-  const server = createServer((socket) => socket.on('error', () => undefined));
-  const stop = new AbortController();
-  const observed = PROBES[kind](await addressOf(server)).run(stop.signal);
-  const [socket] = await once(server, 'connection');
-  await once(socket, 'data');
-  stop.abort();
-  expect((await observed).status).toBe('critical');
-  await close(server);
-});
+test.each(['https', 'tls', 'h2ping', 'grpc'])(
+  'a check of kind %s closes a connection whose handshake hangs',
+  async (kind) => {
+    const server = createServer((socket) => socket.on('error', () => undefined));
+    const stop = new AbortController();
+    const observed = PROBES[kind](await addressOf(server)).run(stop.signal);
+    const [socket] = await once(server, 'connection');
+    await once(socket, 'data');
+    stop.abort();
+    expect((await observed).status).toBe('critical');
+    await close(server);
+  },
+);

@@ -58,13 +58,17 @@ export const outputBytesMaxOf = (check: CheckDefinition, agentMax = OUTPUT_BYTES
 /** The probe of a definition that runs at intervals; undefined for `ttl` and `alias`. */
 export function probeOf(check: CheckDefinition, limits: ProbeLimits): Probe | undefined {
   const kind = kindOf(check);
-  if (!limits.guard || kind === 'http') return directProbeOf(check, limits);
+  if (!limits.guard || kind === 'http') return directProbeOf(check, limits, grpcAuthorityOf(check));
   if (kind !== 'tcp' && kind !== 'udp' && kind !== 'grpc' && kind !== 'h2ping') return undefined;
   return guardedProbe(check[kind], limits.guard, ({ target, host, authority }) => {
     const resolved = { ...check, [kind]: target, tlsServerName: check.tlsServerName || host };
-    return directProbeOf(resolved, limits, authority)!;
+    return directProbeOf(resolved, limits, grpcAuthorityOf(check, authority))!;
   });
 }
+
+/** As in grpc-go, the name that is expected in the certificate comes first. */
+const grpcAuthorityOf = ({ grpcUseTls, tlsServerName }: CheckDefinition, named?: string): string | undefined =>
+  (grpcUseTls && tlsServerName) || named;
 
 function directProbeOf(check: CheckDefinition, limits: ProbeLimits, authority?: string): Probe | undefined {
   const timeoutMs = timeoutMsOf(check.timeoutNs);

@@ -1,165 +1,65 @@
-import { createSocket } from 'node:dgram';
+// The statuses are in `targets.slow.int.test.ts`. These tests have the exact outputs, and the targets that cannot be dialled.
+import { Socket as UdpSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { createServer as createHttp2Server } from 'node:http2';
-import { createServer, type AddressInfo, type Socket } from 'node:net';
+import { createServer } from 'node:net';
 import { silentLogger } from '@tribune/platform';
 import { GrpcServer } from '@tribune/protocol';
 import { freePort } from '@tribune/testkit';
-import { grpcProbe } from './grpc/grpc-probe';
-import { h2pingProbe } from './h2ping/h2ping-probe';
-import type { Probe } from './probe';
-import { tcpProbe } from './tcp/tcp-probe';
-import { udpProbe } from './udp/udp-probe';
+import { check } from '../testing/runner-fixture';
+import { probeOf } from './probe-of';
 
-const plainTcp = { useTls: false, tlsServerName: '', tlsSkipVerify: false, timeoutMs: 5000 };
-const run = (probe: Probe) => probe.run(new AbortController().signal);
+const run = (given) => probeOf(check(given), { outputBytesMax: 4096 }).run(new AbortController().signal);
 
-describe('tcp', () => {
-  test('a connection is passing', async () => {
-    const server = createServer((socket) => socket.on('error', () => undefined)).listen(0, '127.0.0.1');
-    await once(server, 'listening');
-    const target = `127.0.0.1:${(server.address() as AddressInfo).port}`;
-    expect(await run(tcpProbe({ target, ...plainTcp }))).toEqual({
-      status: 'passing',
-      output: `TCP connect ${target}: Success`,
-    });
-    await new Promise((resolve) => server.close(resolve));
-  });
+const grpc = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
+const closing = createServer((socket) => socket.resume().end());
+const silent = createServer((socket) => socket.resume());
+const ports = {};
 
-  test('a refused connection is critical', async () => {
-    const target = `127.0.0.1:${await freePort()}`;
-    expect(await run(tcpProbe({ target, ...plainTcp }))).toEqual({
-      status: 'critical',
-      output: `dial tcp ${target}: connect: connection refused`,
-    });
-  });
+beforeAll(async () => {
+  await grpc.start();
+  grpc.health.set('web', 'NOT_SERVING');
+  for (const server of [closing, silent]) await once(server.listen(0, '127.0.0.1'), 'listening');
+  Object.assign(ports, { OPEN: grpc.port, CLOSED: await freePort() });
+  Object.assign(ports, { CLOSING: closing.address().port, SILENT: silent.address().port });
+});
+afterAll(() => Promise.all([grpc.stop(), ...[closing, silent].map((one) => new Promise((done) => one.close(done)))]));
 
-  test.each([
-    ['host', 'dial tcp: address host: missing port in address'],
-    ['host:99999', 'dial tcp: address 99999: invalid port'],
-    ['::1', 'dial tcp: address ::1: too many colons in address'],
-  ])('the target %s is critical', async (target, output) => {
-    expect(await run(tcpProbe({ target, ...plainTcp }))).toEqual({ status: 'critical', output });
-  });
+const filled = (text) => text.replace(/OPEN|CLOSED|CLOSING|SILENT/g, (name) => `127.0.0.1:${ports[name]}`);
+const REFUSED = 'dial tcp CLOSED: connect: connection refused';
+
+test.each([
+  ['tcp', 'OPEN', 'TCP connect OPEN: Success'],
+  ['tcp', 'CLOSED', REFUSED],
+  ['tcp', 'host', 'dial tcp: address host: missing port in address'],
+  ['tcp', 'host:99999', 'dial tcp: address 99999: invalid port'],
+  ['tcp', '::1', 'dial tcp: address ::1: too many colons in address'],
+  ['udp', 'CLOSED', 'read udp CLOSED: read: connection refused'],
+  ['grpc', 'OPEN', 'gRPC check OPEN: success'],
+  ['grpc', 'OPEN/web', 'gRPC OPEN/web serving status: NOT_SERVING'],
+  ['grpc', 'OPEN/nope', 'rpc error: code = NotFound desc = unknown service nope'],
+  [
+    'grpc',
+    'CLOSED',
+    `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing ${REFUSED}"`,
+  ],
+  ['grpc', 'CLOSING', 'rpc error: code = Unavailable desc = connection closed'],
+  ['grpc', 'SILENT', 'rpc error: code = DeadlineExceeded desc = context deadline exceeded'],
+  ['h2ping', 'OPEN', 'HTTP2 ping was successful'],
+  ['h2ping', 'CLOSED', `Failed to dial to CLOSED: ${REFUSED}`],
+  ['h2ping', 'SILENT', 'HTTP2 ping failed: context deadline exceeded'],
+])('a %s check of %s says: %s', async (kind, target, output) => {
+  const timeoutNs = target === 'SILENT' ? 50e6 : 3600e9;
+  expect((await run({ [kind]: filled(target), h2pingUseTls: false, timeoutNs })).output).toBe(filled(output));
 });
 
-describe('udp', () => {
-  test('an answer is passing', async () => {
-    const server = createSocket('udp4');
-    server.on('message', (_message, { port, address }) => server.send('pong', port, address));
-    await new Promise<void>((resolve) => server.bind(0, '127.0.0.1', resolve));
-    const target = `127.0.0.1:${server.address().port}`;
-    expect((await run(udpProbe({ target, timeoutMs: 60_000 }))).status).toBe('passing');
-    server.close();
-  });
-
-  test('a missing answer is passing', async () => {
-    const server = createSocket('udp4');
-    await new Promise<void>((resolve) => server.bind(0, '127.0.0.1', resolve));
-    const target = `127.0.0.1:${server.address().port}`;
-    expect(await run(udpProbe({ target, timeoutMs: 50 }))).toEqual({
-      status: 'passing',
-      output: `UDP connect ${target}: Success`,
-    });
-    server.close();
-  });
-
-  test('a closed port is critical', async () => {
-    const target = `127.0.0.1:${await freePort()}`;
-    expect((await run(udpProbe({ target, timeoutMs: 60_000 }))).output).toBe(
-      `read udp ${target}: read: connection refused`,
-    );
-  });
+test.each(['tcp', 'udp', 'grpc', 'h2ping'])('a %s check of port 0 is critical', async (kind) => {
+  expect((await run({ [kind]: '127.0.0.1:0' })).status).toBe('critical');
 });
 
-describe('grpc', () => {
-  const tls = { useTls: false, tlsServerName: '', tlsSkipVerify: false, timeoutMs: 5000 };
-  let server: GrpcServer;
-  beforeEach(async () => {
-    server = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
-    await server.start();
-  });
-  afterEach(() => server.stop());
-
-  async function look(path: string) {
-    const probe = grpcProbe({ ...tls, target: `127.0.0.1:${server.port}${path}` });
-    const seen = await run(probe);
-    probe.close?.();
-    return seen;
-  }
-
-  test('a serving server is passing', async () => {
-    expect(await look('')).toEqual({ status: 'passing', output: `gRPC check 127.0.0.1:${server.port}: success` });
-  });
-
-  test('a service that is not serving is critical', async () => {
-    server.health.set('web', 'NOT_SERVING');
-    expect(await look('/web')).toEqual({
-      status: 'critical',
-      output: "gRPC application didn't report service healthy",
-    });
-  });
-
-  test('a refused connection is critical, with an error that does not change', async () => {
-    const target = `127.0.0.1:${await freePort()}`;
-    const probe = grpcProbe({ ...tls, target });
-    const dialing = `transport: Error while dialing dial tcp ${target}: connect: connection refused`;
-    const expected = {
-      status: 'critical',
-      output: `rpc error: code = Unavailable desc = connection error: desc = "${dialing}"`,
-    };
-    expect(await run(probe)).toEqual(expected);
-    expect(await run(probe)).toEqual(expected);
-    probe.close?.();
-  });
-
-  test('a closed connection is critical, with an error that does not change', async () => {
-    const other = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
-    await once(other, 'listening');
-    const probe = grpcProbe({ ...tls, target: `127.0.0.1:${(other.address() as AddressInfo).port}` });
-    expect((await run(probe)).output).toBe('rpc error: code = Unavailable desc = connection closed');
-    probe.close?.();
-    await new Promise((resolve) => other.close(resolve));
-  });
-
-  test('a service that hangs is critical, and the next run replaces the connection', async () => {
-    const silent = createServer((socket) => socket.resume()).listen(0, '127.0.0.1');
-    await once(silent, 'listening');
-    const probe = grpcProbe({ ...tls, timeoutMs: 100, target: `127.0.0.1:${silent.address().port}` });
-    for (let attempt = 0; attempt < 2; attempt++) {
-      const closed = once(silent, 'connection').then(([socket]) => once(socket, 'close'));
-      expect((await run(probe)).output).toBe('rpc error: code = DeadlineExceeded desc = context deadline exceeded');
-      await closed;
-    }
-    await new Promise((resolve) => silent.close(resolve));
-  });
-
-  test('an unknown service is critical', async () => {
-    expect((await look('/nope')).output).toBe('rpc error: code = NotFound desc = unknown service nope');
-  });
-});
-
-describe('h2ping', () => {
-  test('an answered ping is passing', async () => {
-    const server = createHttp2Server().listen(0, '127.0.0.1');
-    await once(server, 'listening');
-    const target = `127.0.0.1:${(server.address() as AddressInfo).port}`;
-    const options = { target, useTls: false, tlsServerName: '', tlsSkipVerify: false, timeoutMs: 5000 };
-    expect(await run(h2pingProbe(options))).toEqual({ status: 'passing', output: 'HTTP2 ping was successful' });
-    await new Promise((resolve) => server.close(resolve));
-  });
-
-  test('a ping without an answer is critical after the timeout', async () => {
-    const sockets = new Set<Socket>();
-    const server = createServer((socket) => sockets.add(socket.on('error', () => undefined))).listen(0, '127.0.0.1');
-    await once(server, 'listening');
-    const target = `127.0.0.1:${(server.address() as AddressInfo).port}`;
-    const options = { target, useTls: false, tlsServerName: '', tlsSkipVerify: false, timeoutMs: 1_000 };
-    expect(await run(h2pingProbe(options))).toEqual({
-      status: 'critical',
-      output: 'Failed to send HTTP2 ping: context deadline exceeded',
-    });
-    for (const socket of sockets) socket.destroy();
-    await new Promise((resolve) => server.close(resolve));
-  });
+test('a UDP check without a route is critical', async () => {
+  const failure = Object.assign(new Error('no route'), { code: 'ENETUNREACH' });
+  const connect = jest.spyOn(UdpSocket.prototype, 'connect').mockImplementation((_port, _host, done) => done(failure));
+  const result = await run({ udp: filled('CLOSED') });
+  connect.mockRestore();
+  expect(result).toEqual({ status: 'critical', output: filled('dial udp CLOSED: connect: network is unreachable') });
 });

@@ -25,3 +25,12 @@ test('a short stream is complete', () => {
   tail.write(Buffer.from('abcd'));
   expect([tail.isEmpty, tail.toString()]).toEqual([false, 'abcd']);
 });
+
+test('the end of a stream begins with a whole character, in whatever pieces it arrives', () => {
+  const bytes = Buffer.from(`${'é'.repeat(50)}end`);
+  for (const size of [1, 2, 7, 200]) {
+    const tail = new TailBuffer(40);
+    for (let at = 0; at < bytes.length; at += size) tail.write(bytes.subarray(at, at + size));
+    expect(tail.text).toBe(`${'é'.repeat(18)}end`);
+  }
+});

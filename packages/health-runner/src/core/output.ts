@@ -1,5 +1,7 @@
 /** Default limit for the output of a check in bytes (Consul: `check_output_max_size`). */
 export const OUTPUT_BYTES_MAX = 4096;
+/** A small chunk can keep a large buffer in memory. */
+const CHUNKS_MAX = 16;
 
 /** The first bytes, cut between characters, with the original length, in Consul's format for long TTL notes. */
 export function truncateHead(output: string, bytesMax: number): string {
@@ -17,25 +19,49 @@ export function cutHead(bytes: Buffer, bytesMax: number): Buffer {
 
 /** Stores the newest bytes of a stream of any length in constant memory, as Consul does with the output of scripts. */
 export class TailBuffer {
-  private kept = Buffer.alloc(0);
+  private chunks: Buffer[] = [];
+  private held = 0;
   private written = 0;
 
   constructor(private readonly bytesMax: number) {}
 
   write(chunk: Buffer): void {
+    this.chunks.push(chunk);
+    this.held += chunk.length;
     this.written += chunk.length;
-    const joined = chunk.length >= this.bytesMax ? chunk : Buffer.concat([this.kept, chunk]);
-    this.kept = Buffer.from(joined.subarray(Math.max(0, joined.length - this.bytesMax)));
+    if (this.held <= 2 * this.bytesMax && this.chunks.length <= CHUNKS_MAX) return;
+    this.chunks = [Buffer.from(this.newest())];
+    this.held = this.chunks[0]!.length;
+  }
+
+  /** The number of all bytes that were written. */
+  get length(): number {
+    return this.written;
   }
 
   get isEmpty(): boolean {
     return this.written === 0;
   }
 
+  get isCut(): boolean {
+    return this.written > this.bytesMax;
+  }
+
+  /** The newest bytes, without the rest of a character that was cut. */
+  get text(): string {
+    const bytes = this.newest();
+    let start = 0;
+    while (this.isCut && start < 3 && ((bytes[start] ?? 0) & 0xc0) === 0x80) start++;
+    return bytes.toString('utf8', start);
+  }
+
   toString(): string {
-    const text = this.kept.toString();
-    return this.written > this.kept.length
-      ? `Captured ${this.kept.length} of ${this.written} bytes\n...\n${text}`
-      : text;
+    return this.isCut ? `Captured ${this.bytesMax} of ${this.written} bytes\n...\n${this.text}` : this.text;
+  }
+
+  private newest(): Buffer {
+    const last = this.chunks.at(-1);
+    const all = last && last.length >= Math.min(this.held, this.bytesMax) ? last : Buffer.concat(this.chunks);
+    return all.subarray(Math.max(0, all.length - this.bytesMax));
   }
 }

@@ -1,6 +1,6 @@
 /** Requests to other programs: what Node does differently than Go's clients is mended here. */
 export { arePlain, headerText, headerValue, validHeaders } from './header-text';
-export { proxyOf, throughProxy } from './through-proxy';
+export { proxyOf, throughProxy, tunnelThrough } from './through-proxy';
 export { announcesBody, inviteBody } from './body';
 export { cutOffWhenStalled, endBody, STALLED_READER_MS, UnsentBodies } from './unread-answers';
 export { percentDecode, Query } from './query';

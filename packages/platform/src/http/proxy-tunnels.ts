@@ -4,7 +4,7 @@ import { connect, type ConnectionOptions } from 'node:tls';
 import { timeoutSignal } from '../clock/clock';
 import { joinHostPort } from '../errors/dial-error';
 import { openRequest, type Asked } from './send-request';
-import { addressOf, isSocks, proxyHeaders } from './through-proxy';
+import { addressOf, isSocks, proxyHeaders, type Destination } from './through-proxy';
 
 type Connected = (error: Error | null, connection: Duplex) => void;
 
@@ -26,10 +26,7 @@ export class ProxyTunnels extends Agent {
 
   override createConnection(options: ConnectionOptions, connected?: Connected): undefined {
     const { host = '', port = 0 } = options;
-    const opened = isSocks(this.proxy)
-      ? dialSocks(this.proxy, { host, port: Number(port) })
-      : openTunnel(this.proxy, joinHostPort(host, Number(port)), timeoutSignal(TUNNEL_MS));
-    opened.then(
+    tunnelTo(this.proxy, { host, port: Number(port) }, timeoutSignal(TUNNEL_MS)).then(
       (socket) => connected!(null, this.isTls ? connect({ ...options, socket }) : socket),
       // Without a connection, as Node's own agent.
       (error: Error) => connected!(error, undefined as never),
@@ -37,8 +34,11 @@ export class ProxyTunnels extends Agent {
   }
 }
 
+export const tunnelTo = (proxy: URL, to: Destination, signal: AbortSignal): Promise<Duplex> =>
+  isSocks(proxy) ? dialSocks(proxy, to) : openTunnel(proxy, joinHostPort(to.host, to.port), signal);
+
 /** The proxy also looks up the name. */
-async function dialSocks(proxy: URL, destination: { readonly host: string; readonly port: number }): Promise<Duplex> {
+async function dialSocks(proxy: URL, destination: Destination): Promise<Duplex> {
   const { SocksClient } = require('socks') as typeof import('socks');
   const [userId, password] = [decodeURIComponent(proxy.username), decodeURIComponent(proxy.password)];
   const address = { host: proxy.hostname.replace(/^\[|\]$/g, ''), port: Number(proxy.port) || 1080 };

@@ -22,6 +22,7 @@ export function acceptSloppyAnswer(request: ClientRequest): ClientRequest {
     };
     let unread = '';
     const take = (bytes: Buffer): void => {
+      if (socket.destroyed) return;
       unread += bytes.toString('latin1');
       const end = /\n\r?\n/.exec(unread);
       const isHttp = 'HTTP/'.startsWith(unread.slice(0, 5));

@@ -1,3 +1,4 @@
+import type { Duplex } from 'node:stream';
 import { joinHostPort } from '../errors/dial-error';
 import { proxyFor } from './proxy-choice';
 import type { Asked } from './send-request';
@@ -19,15 +20,22 @@ export function throughProxy(asked: Asked, environment?: Environment): Asked {
   return { ...asked, ...addressOf(proxy), headers, path: `http://${authority}${asked.path ?? '/'}` };
 }
 
+export interface Destination {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** Opens a connection through the proxy, for a caller that begins TLS itself. */
+export function tunnelThrough(proxy: URL, to: Destination, signal: AbortSignal): Promise<Duplex> {
+  return (require('./proxy-tunnels') as typeof import('./proxy-tunnels')).tunnelTo(proxy, to, signal);
+}
+
 /** Undefined: the host is asked directly. */
 export function proxyOf(asked: Omit<Asked, 'headers'>, environment?: Environment): URL | undefined {
   return asked.socketPath ? undefined : proxyFor({ isTls: asked.protocol === 'https:', ...hostOf(asked) }, environment);
 }
 
-function hostOf({ protocol, hostname, host, port }: Omit<Asked, 'headers'>): {
-  readonly host: string;
-  readonly port: number;
-} {
+function hostOf({ protocol, hostname, host, port }: Omit<Asked, 'headers'>): Destination {
   const name = (hostname ?? host ?? 'localhost').replace(/^\[|\]$/g, '');
   return { host: name, port: Number(port) || (protocol === 'https:' ? 443 : 80) };
 }

@@ -1,16 +1,19 @@
 import { status, type Client, type ServiceError } from '@grpc/grpc-js';
 import { callUnary, openClient } from './channel';
 import type { Ask, HealthProto } from './messages';
-import { probeCredentials, type ProbeTls } from './probe-credentials';
+import { ProbeCredentials, type ProbeConnection } from './probe-credentials';
 
-export interface HealthProbeSettings extends ProbeTls {
-  readonly useTls: boolean;
-  /** The `host:port` that the address was resolved from. */
-  readonly authority?: string | undefined;
+export interface HealthProbeSettings extends ProbeConnection {
+  /** `host:port` */
+  readonly address: string;
+  readonly authority: string;
 }
 
+/** A response has two bytes. */
+const RESPONSE_BYTES_MAX = 64 << 10;
+
 export type HealthProbeResult =
-  | { readonly kind: 'answered'; readonly serving: boolean }
+  | { readonly kind: 'answered'; readonly status: string }
   /** `code` as Go prints it (`DeadlineExceeded`). */
   | { readonly kind: 'failed'; readonly code: string; readonly details: string };
 
@@ -24,7 +27,9 @@ export function openHealthProbe(settings: HealthProbeSettings): HealthProbeClien
   const client: Client = openClient('grpc.health.v1.Health', {
     address: settings.address,
     authority: settings.authority,
-    security: settings.useTls ? probeCredentials(settings) : 'plain',
+    security: new ProbeCredentials(settings),
+    messageBytesMax: RESPONSE_BYTES_MAX,
+    options: { 'grpc.enable_retries': 0 },
   });
   const ask: Ask<HealthProto['Health'], [timeoutMs: number]> = (method, request, timeoutMs) =>
     callUnary(client, method, request, timeoutMs);
@@ -32,7 +37,7 @@ export function openHealthProbe(settings: HealthProbeSettings): HealthProbeClien
     async check(service, timeoutMs) {
       try {
         const answer = await ask('check', { service }, timeoutMs);
-        return { kind: 'answered', serving: answer.status === 'SERVING' };
+        return { kind: 'answered', status: String(answer.status) };
       } catch (thrown) {
         const { code, details } = thrown as ServiceError;
         return { kind: 'failed', code: goCode(code), details };

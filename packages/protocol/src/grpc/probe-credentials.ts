@@ -1,24 +1,28 @@
-import type { SecureContextOptions } from 'node:tls';
-import { splitHostPort, withTrust } from '@tribune/platform';
-import { expectedServer } from '@tribune/platform/http';
+import type { Socket } from 'node:net';
+import type { ConnectionOptions } from 'node:tls';
+import type { ConnectionAttempt } from './abortable-credentials';
 import { TlsCredentials } from './tls-credentials';
 
-export interface ProbeTls {
-  /** `host:port` */
-  readonly address: string;
-  /** Name to expect in the certificate; '' for the host's. */
-  readonly tlsServerName: string;
-  readonly tlsSkipVerify: boolean;
-  /** Authorities and a certificate to use; otherwise those of the system, and none. */
-  readonly agentTls?: SecureContextOptions;
+export interface ProbeConnection {
+  /** Without them, the connection is not encrypted. */
+  readonly tls: ConnectionOptions | undefined;
+  /** Gets each socket, because grpc-js hides why one has failed, and waits for ever for a target to close it. */
+  readonly opened: (socket: Socket) => void;
 }
 
-/** Returns the credentials for TLS to a service of a user. */
-export function probeCredentials({ address, tlsServerName, tlsSkipVerify, agentTls }: ProbeTls): TlsCredentials {
-  const options = withTrust({
-    ...expectedServer(tlsServerName, splitHostPort(address)?.host),
-    ...agentTls,
-    rejectUnauthorized: !tlsSkipVerify,
-  });
-  return new TlsCredentials(() => options);
+/** Connects to a service of a user. */
+export class ProbeCredentials extends TlsCredentials {
+  constructor(private readonly connection: ProbeConnection) {
+    super(() => connection.tls!);
+  }
+
+  override _isSecure(): boolean {
+    return this.connection.tls !== undefined;
+  }
+
+  protected override begin(connection: Socket): ConnectionAttempt {
+    const attempt = super.begin(connection);
+    this.connection.opened(attempt.socket);
+    return attempt;
+  }
 }

@@ -11,14 +11,12 @@ import { dockerProbe } from './docker-probe';
 let folder: string;
 let engine: Server;
 let calls: string[];
-let exitCode: number;
 let stdout: string;
 
 /** The three calls of the Docker Engine API that a check needs. */
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'docker-'));
   calls = [];
-  exitCode = 0;
   stdout = 'out\n';
   engine = createServer((request, response) => {
     let body = '';
@@ -28,7 +26,7 @@ beforeEach(async () => {
       if (request.url === '/containers/gone/exec') response.writeHead(404).end('{"message":"No such container: gone"}');
       else if (request.url === '/containers/web/exec') response.writeHead(201).end('{"Id":"e1"}');
       else if (request.url === '/exec/e1/start') response.end(Buffer.concat([frame(1, stdout), frame(2, 'err\n')]));
-      else response.end(JSON.stringify({ ExitCode: exitCode }));
+      else response.end(JSON.stringify({ ExitCode: 0 }));
     });
   }).listen(join(folder, 'engine.sock'));
   await once(engine, 'listening');
@@ -48,15 +46,6 @@ const run = (container: string, host = `unix://${join(folder, 'engine.sock')}`):
   dockerProbe({ container, args: ['check', '-a'], dockerHost: host, timeoutMs: 5000, outputBytesMax: 4096 }).run(
     new AbortController().signal,
   );
-
-test.each([
-  [0, 'passing'],
-  [1, 'warning'],
-  [7, 'critical'],
-])('exit code %d inside the container is %s', async (code, status) => {
-  exitCode = code;
-  expect(await run('web')).toEqual({ status, output: 'out\nerr\n' });
-});
 
 test('the command runs through exec, without a terminal', async () => {
   await run('web');

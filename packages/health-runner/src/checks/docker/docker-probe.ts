@@ -1,9 +1,11 @@
 import type { IncomingMessage } from 'node:http';
-import { messageOf, readLimited, withTimeLimit } from '@tribune/platform';
-import { sendRequest, type Asked } from '@tribune/platform/http';
+import { messageOf, readLimited } from '@tribune/platform';
+import type { Asked } from '@tribune/platform/http';
 import { SYSTEM } from '@tribune/platform/system';
 import type { Observation } from '../../core/check-state';
 import { TailBuffer } from '../../core/output';
+import { Attempt } from '../connection/attempt';
+import { http1Request } from '../connection/http1-request';
 import { critical, passing, warning, type Probe } from '../probe';
 
 export interface DockerProbeOptions {
@@ -23,9 +25,9 @@ export function dockerProbe(options: DockerProbeOptions): Probe {
   const { container, args, outputBytesMax } = options;
   return {
     async run(signal) {
-      const limit = withTimeLimit(signal, options.timeoutMs);
+      const attempt = new Attempt(signal, options.timeoutMs);
       const engine = (method: string, path: string, body?: unknown): Promise<IncomingMessage> =>
-        callEngine(options.dockerHost, { method, path, body, signal: limit });
+        callEngine(attempt, options.dockerHost, { method, path, body });
       let step = 'create';
       try {
         const path = `/containers/${encodeURIComponent(container)}/exec`;
@@ -40,10 +42,14 @@ export function dockerProbe(options: DockerProbeOptions): Probe {
         const output = await outputOf(started, outputBytesMax);
         step = 'inspect';
         const inspected = await textOf(await engine('GET', `/exec/${id}/json`), 200);
-        return observationOf((JSON.parse(inspected) as { ExitCode: number }).ExitCode, output);
+        const { Running: isRunning, ExitCode: code } = JSON.parse(inspected) as { Running?: boolean; ExitCode: number };
+        if (isRunning) throw new Error('the output broke off while the command was running');
+        return observationOf(code, output);
       } catch (thrown) {
-        const reason = limit.aborted ? 'context deadline exceeded' : messageOf(thrown);
+        const reason = attempt.isOverdue ? 'context deadline exceeded' : messageOf(thrown);
         return critical(`${step} exec failed for container ${container}: ${reason}`);
+      } finally {
+        attempt.end();
       }
     },
   };
@@ -58,15 +64,16 @@ interface EngineCall {
   readonly method: string;
   readonly path: string;
   readonly body: unknown;
-  readonly signal: AbortSignal;
 }
 
-function callEngine(dockerHost: string, { method, path, body, signal }: EngineCall): Promise<IncomingMessage> {
-  return new Promise((resolve, reject) => {
-    const headers = { 'content-type': 'application/json' };
-    const asked = { ...placeOf(dockerHost, path), method, headers, agent: false, signal };
-    sendRequest(asked, body === undefined ? '' : JSON.stringify(body), resolve).on('error', reject);
-  });
+function callEngine(
+  attempt: Attempt,
+  dockerHost: string,
+  { method, path, body }: EngineCall,
+): Promise<IncomingMessage> {
+  const headers = { 'content-type': 'application/json' };
+  const asked = { ...placeOf(dockerHost, path), method, headers, agent: false };
+  return http1Request(attempt, asked, body === undefined ? '' : JSON.stringify(body));
 }
 
 function placeOf(dockerHost: string, path: string): Asked {

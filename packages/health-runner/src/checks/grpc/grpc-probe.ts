@@ -1,61 +1,75 @@
-import { isDeepStrictEqual } from 'node:util';
+import type { Socket } from 'node:net';
+import { dialErrorText, messageOf, splitHostPort } from '@tribune/platform';
 import { openHealthProbe, type HealthProbeClient } from '@tribune/protocol';
-import { critical, passing, withLocalHost, type AgentTls, type Probe } from '../probe';
+import { Attempt } from '../connection/attempt';
+import { tlsOptionsOf, type TlsChoices } from '../connection/dial';
+import { critical, passing, withLocalHost, type Probe } from '../probe';
 
-export interface GrpcProbeOptions {
+export interface GrpcProbeOptions extends TlsChoices {
   /** `host:port`, or `host:port/service`. */
   readonly target: string;
-  /** The `host:port` that the target was resolved from. */
+  /** @default the `host:port` of the target */
   readonly authority?: string | undefined;
   readonly useTls: boolean;
-  readonly tlsServerName: string;
-  readonly tlsSkipVerify: boolean;
-  /** `enable_agent_tls_for_checks` */
-  readonly agentTls?: AgentTls;
   readonly timeoutMs: number;
 }
 
-/** Calls `grpc.health.v1.Health/Check`; only SERVING is passing. The channel is reused between runs. */
+type Result = Awaited<ReturnType<HealthProbeClient['check']>>;
+
+/** Calls `grpc.health.v1.Health/Check`; only SERVING is passing. Each run connects anew, because an old connection proves nothing. */
 export function grpcProbe(options: GrpcProbeOptions): Probe {
   const { target, timeoutMs } = options;
-  const [address, ...service] = withLocalHost(target).split('/');
-  let client: HealthProbeClient | undefined;
-  let agentTls: ReturnType<AgentTls> | undefined;
-  const close = (): void => {
-    client?.close();
-    client = undefined;
-  };
+  const [address = '', ...path] = withLocalHost(target).split('/');
+  const { authority = address } = options;
+  const host = splitHostPort(address)?.host ?? address;
   return {
-    async run() {
-      const currentTls = options.agentTls?.();
-      // A channel keeps the certificates that it was opened with.
-      if (!isDeepStrictEqual(currentTls, agentTls)) close();
-      agentTls = currentTls;
-      client ??= openHealthProbe({ ...options, address: address!, agentTls });
-      const result = await client.check(service.join('/'), timeoutMs);
-      // The service may be back at the same address while the connection is still waiting for its predecessor.
-      if (result.kind === 'failed' && result.code === 'DeadlineExceeded') close();
-      if (result.kind === 'failed')
-        return critical(`rpc error: code = ${result.code} desc = ${describe(result.details)}`);
-      return result.serving
-        ? passing(`gRPC check ${target}: success`)
-        : critical("gRPC application didn't report service healthy");
+    async run(signal) {
+      const attempt = new Attempt(signal, timeoutMs);
+      let client: HealthProbeClient | undefined;
+      let refusal: string | undefined;
+      const opened = (socket: Socket): void => {
+        attempt.hold(socket, () => undefined).on('error', (error) => (refusal ??= handshakeFailure(address, error)));
+      };
+      try {
+        const result = await attempt.step<Result>((resolve, reject) => {
+          const tls = options.useTls ? tlsOptionsOf(options, host) : undefined;
+          client = openHealthProbe({ address, authority, tls, opened });
+          client.check(path.join('/'), timeoutMs).then(resolve, reject);
+        });
+        if (result.kind === 'failed') return failed(result.code, describe(result.details, refusal));
+        if (result.status === 'SERVING') return passing(`gRPC check ${target}: success`);
+        return critical(`gRPC ${target} serving status: ${result.status}`);
+      } catch (thrown) {
+        return failed(attempt.isOverdue ? 'DeadlineExceeded' : 'Canceled', messageOf(thrown));
+      } finally {
+        // This sends GOAWAY.
+        client?.close();
+        attempt.end();
+      }
     },
-    close,
   };
+}
+
+const failed = (code: string, reason: string): ReturnType<typeof critical> =>
+  critical(`rpc error: code = ${code} desc = ${reason}`);
+
+/** Returns nothing for an error of the system, which tells only that the connection has ended. */
+function handshakeFailure(address: string, error: NodeJS.ErrnoException): string | undefined {
+  if (error.code === undefined || /^E[A-Z]+$/.test(error.code)) return undefined;
+  return `connection error: desc = "transport: authentication handshake failed: ${dialErrorText('tcp', address, error)}"`;
 }
 
 /**
  * Errors of grpc-js for failed connections contain the time of the last attempt, so that each text would be written to
  * the catalog as a change. These are the texts of grpc-go, which do not change.
  */
-function describe(details: string): string {
+function describe(details: string, refusal: string | undefined): string {
   if (details.startsWith('Deadline exceeded after')) return 'context deadline exceeded';
   const unresolved = /^Name resolution failed for target dns:(.+):\d+/.exec(details);
   if (unresolved) return dialing(`dial tcp: lookup ${unresolved[1]}: no such host`);
   const refused = /connect ECONNREFUSED (\S+?)\.? /.exec(details);
   if (refused) return dialing(`dial tcp ${refused[1]}: connect: connection refused`);
-  return details.startsWith('No connection established') ? 'connection closed' : details;
+  return details.startsWith('No connection established') ? (refusal ?? 'connection closed') : details;
 }
 
 const dialing = (failure: string): string => `connection error: desc = "transport: Error while dialing ${failure}"`;

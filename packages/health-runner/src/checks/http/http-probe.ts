@@ -1,196 +1,117 @@
-import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
-import { unescape } from 'node:querystring';
-import { urlToHttpOptions } from 'node:url';
-import { maskedUrl } from '@tribune/model';
-import { dialErrorText, joinHostPort, messageOf, tlsReason, withTimeLimit, type AddressGuard } from '@tribune/platform';
-import {
-  acceptSloppyAnswer,
-  expectedServer,
-  proxyOf,
-  redirectOf,
-  REQUESTS_MAX,
-  sendRequest,
-  throughProxy,
-} from '@tribune/platform/http';
-import { cutHead } from '../../core/output';
-import { critical, passing, type AgentTls, type Probe, warning, withLocalHost } from '../probe';
+import { maskedUrl, secretMasker } from '@tribune/model';
+import { dialErrorText, joinHostPort, messageOf, tlsReason } from '@tribune/platform';
+import { REQUESTS_MAX } from '@tribune/platform/http';
+import type { Observation } from '../../core/check-state';
+import { Attempt } from '../connection/attempt';
+import { critical, passing, type Probe, warning, withLocalHost } from '../probe';
+import { Body } from './body';
 import { Expectations, type ExpectationOptions } from './expectations';
-import { secretMasker } from './secrets';
+import { firstHop, hopAfter, type Hop, type HopOptions } from './hop';
+import { proxyFor, sendHop, type Route } from './send-hop';
 import { urlProblem } from './url-problem';
 
-export interface HttpProbeOptions extends ExpectationOptions {
-  readonly url: string;
-  /** '' means GET. */
-  readonly method: string;
-  readonly header: Readonly<Record<string, readonly string[]>>;
-  readonly body: string;
+export interface HttpProbeOptions extends ExpectationOptions, HopOptions, Route {
   readonly disableRedirects: boolean;
-  readonly tlsServerName: string;
-  readonly tlsSkipVerify: boolean;
-  /** `enable_agent_tls_for_checks` */
-  readonly agentTls?: AgentTls;
-  /** It is asked before each request, also after a redirect. No proxy is used then, because that would resolve the host again. */
-  readonly guard?: AddressGuard | undefined;
   readonly timeoutMs: number;
-  /** Bytes of the body that are stored; then the connection is closed. */
+  /** So many bytes at the end of the body are stored. */
   readonly outputBytesMax: number;
+}
+
+/** The response that decides the result. */
+interface Final {
+  readonly status: number;
+  readonly reason: string;
+  readonly body: Body;
+  /** Why it fails, whatever its status is. */
+  readonly flaw: string | undefined;
 }
 
 /** The expected response is passing, 429 warning, everything else critical. Every run uses a new connection (no keep-alive). */
 export function httpProbe(options: HttpProbeOptions): Probe {
-  const method = options.method || 'GET';
   const url = options.url.startsWith(':') ? options.url : withLocalHost(options.url);
   const shownUrl = maskedUrl(options.url);
   // The problem can quote a part of the URL.
   const problem = urlProblem(url) && (urlProblem(maskedUrl(url)) ?? 'invalid URL');
-  const masked = secretMasker({ ...options, url });
-  const expected = new Expectations(options);
-  return {
-    async run(signal) {
-      if (problem !== undefined) return critical(`parse "${shownUrl}": ${problem}`);
-      const limit = withTimeLimit(signal, options.timeoutMs);
-      try {
-        const response = await follow(options, firstHop({ ...options, url }, method), expected, limit);
-        const body = await readHead(response, Math.max(options.outputBytesMax, expected.bodyBytes));
-        const code = response.statusCode!;
-        const unmet = await expected.unmetBy(code, body, signal);
-        const status = `${code} ${masked(response.statusMessage ?? '')}${unmet ? ` (${unmet})` : ''}`;
-        const shown = cutHead(maskedBody(body, masked), options.outputBytesMax).toString();
-        const output = `HTTP ${method} ${shownUrl}: ${status} Output: ${shown}`;
-        if (expected.accepts(code)) return unmet ? critical(output) : passing(output);
-        return code === 429 ? warning(output) : critical(output);
-      } catch (thrown) {
-        const reason = masked(reasonOf(thrown, url, limit, !options.guard));
-        return critical(`${goMethod(method)} "${shownUrl}": ${reason}`);
+  if (problem !== undefined) return { run: async () => critical(`parse "${shownUrl}": ${problem}`) };
+  return new HttpProbe({ ...options, url, method: options.method || 'GET' }, shownUrl);
+}
+
+class HttpProbe implements Probe {
+  private readonly masked: ReturnType<typeof secretMasker>;
+  private readonly expected: Expectations;
+  private first: Hop | undefined;
+
+  constructor(
+    private readonly options: HttpProbeOptions,
+    private readonly shownUrl: string,
+  ) {
+    this.masked = secretMasker(options);
+    this.expected = new Expectations(options);
+  }
+
+  async run(signal: AbortSignal): Promise<Observation> {
+    const { options } = this;
+    const attempt = new Attempt(signal, options.timeoutMs);
+    let hop: Hop | undefined;
+    let final: Final;
+    try {
+      const first = (hop = this.first ??= firstHop(options));
+      for (let requests = 1; ; requests++) {
+        const next: Hop | Final = await this.ask(attempt, first, hop);
+        if ('status' in next) {
+          final = next;
+          break;
+        }
+        if (requests === REQUESTS_MAX) throw new Error(`stopped after ${REQUESTS_MAX} redirects`);
+        hop = next;
       }
-    },
-  };
-}
-
-/** This precedes the cut, which could leave the start of a secret. A body without secrets keeps its bytes. */
-function maskedBody(body: Buffer, masked: (text: string) => string): Buffer {
-  const text = body.toString();
-  const shown = masked(text);
-  return shown === text ? body : Buffer.from(shown);
-}
-
-function firstHop({ url, header, body }: HttpProbeOptions, method: string): Hop {
-  const given = Object.fromEntries(Object.entries(header).map(([name, values]) => [name.toLowerCase(), [...values]]));
-  return {
-    url: new URL(url),
-    method,
-    header: {
-      'user-agent': 'Consul Health Check',
-      accept: 'text/plain, text/*, */*',
-      ...given,
-      // Node would send a list for Host, which servers reject.
-      ...(given.host ? { host: given.host[0] } : {}),
-      connection: 'close',
-    },
-    body,
-  };
-}
-
-async function follow(
-  options: HttpProbeOptions,
-  first: Hop,
-  expected: Expectations,
-  signal: AbortSignal,
-): Promise<IncomingMessage> {
-  let hop = first;
-  for (let requests = 1; ; requests++) {
-    const response = await send(hop, options, signal);
-    const isFinal = options.disableRedirects || expected.accepts(response.statusCode!);
-    const next = isFinal ? undefined : hopAfter(hop, response);
-    if (!next) return response;
-    response.destroy();
-    if (requests === REQUESTS_MAX) throw new Error(`stopped after ${REQUESTS_MAX} redirects`);
-    hop = next;
-  }
-}
-
-async function send(hop: Hop, options: HttpProbeOptions, signal: AbortSignal): Promise<IncomingMessage> {
-  const { url, method, header, body } = hop;
-  if (url.protocol !== 'http:' && url.protocol !== 'https:')
-    throw new Error(`unsupported protocol scheme "${url.protocol.slice(0, -1)}"`);
-  if (options.guard && registers(hop)) throw new Error('this check may not send a registration');
-  const target = urlToHttpOptions(url);
-  const address = options.guard && (await options.guard(target.hostname!));
-  return new Promise((resolve, reject) => {
-    const tls = url.protocol === 'https:' && {
-      ...options.agentTls?.(),
-      ...expectedServer(options.tlsServerName, url.hostname),
-      rejectUnauthorized: !options.tlsSkipVerify,
-    };
-    const settings = { method, headers: header, agent: false, signal, maxHeaderSize: 64 << 10 } as const;
-    const named = { ...target, ...tls, ...settings };
-    const asked = address
-      ? { ...named, hostname: address, headers: { host: url.host, ...header } }
-      : throughProxy(named);
-    acceptSloppyAnswer(sendRequest(asked, body, resolve)).on('error', reject);
-  });
-}
-
-/** An agent would take the check for a caller on its own machine, whose checks pass no guard. */
-const registers = ({ method, url }: Hop): boolean =>
-  method.toUpperCase() === 'PUT' && /\/v1\/agent\/\w+\/register/.test(unescape(url.pathname));
-
-/** The first bytes of the body, so that an endless one costs no more than a short one. */
-async function readHead(response: IncomingMessage, bytesMax: number): Promise<Buffer> {
-  const chunks: Buffer[] = [];
-  let length = 0;
-  try {
-    for await (const chunk of response as AsyncIterable<Buffer>) {
-      chunks.push(chunk);
-      length += chunk.length;
-      if (length >= bytesMax) break;
+    } catch (thrown) {
+      const reason = attempt.isOverdue ? OVERDUE : reasonOf(thrown, hop, options);
+      return critical(`${goMethod(options.method)} "${this.shownUrl}": ${this.masked(reason)}`);
+    } finally {
+      attempt.end();
     }
-  } catch {
-    // The status line determines the result; the body received so far is the output.
+    return this.judge(final, signal);
   }
-  response.destroy();
-  return Buffer.concat(chunks);
+
+  /** Returns the next request after a redirect. */
+  private async ask(attempt: Attempt, first: Hop, hop: Hop): Promise<Hop | Final> {
+    const { options, expected } = this;
+    const head = await sendHop(attempt, hop, options);
+    const body = new Body({ startBytes: expected.bodyBytes, endBytes: options.outputBytesMax });
+    await body.read(attempt, head);
+    attempt.hangUp();
+    const { status, reason } = head;
+    // A stream that has filled the output need not end.
+    const flaw = body.end.length < options.outputBytesMax ? body.flaw : undefined;
+    const isFinal = flaw !== undefined || options.disableRedirects || expected.accepts(status);
+    return (
+      (isFinal ? undefined : hopAfter(first, hop, status, head.headers.location)) ?? { status, reason, body, flaw }
+    );
+  }
+
+  private async judge({ status, reason, body, flaw }: Final, signal: AbortSignal): Promise<Observation> {
+    const { expected, masked } = this;
+    const unmet = flaw ?? (await expected.unmetBy(status, body.start, signal));
+    const line = `${status} ${masked(reason)}${unmet ? ` (${unmet})` : ''}`;
+    const shown = masked(body.end.text, { lacksStart: body.end.isCut, lacksEnd: body.flaw !== undefined });
+    const output = `HTTP ${this.options.method} ${this.shownUrl}: ${line} Output: ${shown}`;
+    if (expected.accepts(status)) return unmet ? critical(output) : passing(output);
+    return status === 429 && !flaw ? warning(output) : critical(output);
+  }
 }
 
-function reasonOf(thrown: unknown, url: string, limit: AbortSignal, mayUseProxy: boolean): string {
-  if (limit.aborted) return 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
+const OVERDUE = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
+
+function reasonOf(thrown: unknown, hop: Hop | undefined, route: Route): string {
   const { code } = thrown as { code?: string };
   if (code === 'ERR_INVALID_URL') return `unsupported protocol scheme ""`;
   if (code?.startsWith('HPE_')) return `net/http: HTTP/1.x transport connection broken: ${messageOf(thrown)}`;
-  if (code === 'EPROTO' && tlsReason(thrown) === 'wrong version number')
-    return 'http: server gave HTTP response to HTTPS client';
-  if (code === undefined || code.startsWith('ERR_')) return messageOf(thrown);
-  const failed = dialErrorText('tcp', targetOf(url), thrown);
-  return mayUseProxy && proxyOf(urlToHttpOptions(new URL(url))) ? `proxyconnect tcp: ${failed}` : failed;
-}
-
-function targetOf(url: string): string {
-  const { hostname, port, protocol } = new URL(url);
-  return joinHostPort(hostname.replace(/^\[|\]$/g, ''), Number(port) || (protocol === 'https:' ? 443 : 80));
+  if (tlsReason(thrown) === 'wrong version number') return 'http: server gave HTTP response to HTTPS client';
+  if (!hop || code === undefined || /^ERR_(?!SSL_)/.test(code)) return messageOf(thrown);
+  const failed = dialErrorText('tcp', joinHostPort(hop.address.host, hop.address.port), thrown);
+  return proxyFor(hop, route) ? `proxyconnect tcp: ${failed}` : failed;
 }
 
 /** Go formats the method as in `Get "http://…": …`. */
 const goMethod = (method: string): string => method.slice(0, 1).toUpperCase() + method.slice(1).toLowerCase();
-
-/** One request in a chain of redirects. */
-export interface Hop {
-  readonly url: URL;
-  readonly method: string;
-  readonly header: OutgoingHttpHeaders;
-  readonly body: string;
-}
-
-/** Not sent to another host after a redirect (CVE-2024-45336). */
-const SECRET_HEADERS = ['authorization', 'cookie', 'www-authenticate', 'proxy-authorization'];
-
-function hopAfter(hop: Hop, response: IncomingMessage): Hop | undefined {
-  const next = redirectOf(hop, response);
-  if (!next) return undefined;
-  const { url, method, keepsBody } = next;
-  const header = without(hop.header, url.host === hop.url.host ? ['host'] : ['host', ...SECRET_HEADERS]);
-  return { url, method, header, body: keepsBody ? hop.body : '' };
-}
-
-function without(header: Hop['header'], names: readonly string[]): Hop['header'] {
-  return Object.fromEntries(Object.entries(header).filter(([name]) => !names.includes(name.toLowerCase())));
-}

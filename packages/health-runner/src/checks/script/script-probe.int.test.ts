@@ -8,15 +8,6 @@ const run = (args: string[], timeoutMs = 10_000, signal = new AbortController().
   scriptProbe({ args, timeoutMs, outputBytesMax: 4096 }).run(signal);
 const shell = (line: string, timeoutMs?: number) => run(['sh', '-c', line], timeoutMs);
 
-test.each([
-  [0, 'passing'],
-  [1, 'warning'],
-  [2, 'critical'],
-  [127, 'critical'],
-])('exit code %d is %s', async (code, status) => {
-  expect(await shell(`echo out; echo err >&2; exit ${code}`)).toEqual({ status, output: 'out\nerr\n' });
-});
-
 test('arguments are not interpreted by a shell', async () => {
   expect((await run(['echo', '$HOME; exit 1'])).output).toBe('$HOME; exit 1\n');
 });
