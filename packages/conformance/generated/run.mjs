@@ -3,6 +3,7 @@
 import { parseArgs } from 'node:util';
 import { TRIBUNE } from '@tribune/testkit';
 import { letterCase, repetitions, zeroValues } from './bodies.mjs';
+import { checkResults } from './checks.mjs';
 import { flagPairs } from './commands.mjs';
 import { INTENDED } from './intended.mjs';
 import { Pair } from './pair.mjs';
@@ -16,6 +17,7 @@ const KINDS = {
   errors: competingErrors,
   repeats: repetitions,
   flags: flagPairs,
+  checks: checkResults,
 };
 
 const { values, positionals } = parseArgs({
@@ -26,11 +28,14 @@ const consul = process.env.CONSUL_BINARY ?? 'consul';
 
 async function compare(kind, pair) {
   const counts = { same: 0, intended: 0, failed: 0 };
-  for await (const { name, differences } of KINDS[kind](pair, { consul, only: new RegExp(values.commands) })) {
+  for await (const { name, differences, isIntended } of KINDS[kind](pair, {
+    consul,
+    only: new RegExp(values.commands),
+  })) {
     const lines = differences.map((difference) => `${kind}: ${name}: ${difference}`);
     const unexpected = lines.filter((line) => !INTENDED.some((pattern) => pattern.test(line)));
     for (const line of unexpected) console.log(line);
-    counts[unexpected.length > 0 ? 'failed' : lines.length > 0 ? 'intended' : 'same']++;
+    counts[unexpected.length > 0 ? 'failed' : lines.length > 0 || isIntended ? 'intended' : 'same']++;
   }
   const { same, intended, failed } = counts;
   console.log(`${kind}: ${intended} cases differ on purpose\n${same + intended} passed, ${failed} failed, 0 skipped`);

@@ -80,7 +80,7 @@ export function portsFrom(base) {
   };
 }
 
-export function startAgent({ bin, profile, base, label, upstream, keep, settings }) {
+export function startAgent({ bin, profile, base, label, upstream, keep, settings, env }) {
   const p = profiles[profile];
   if (!p) throw new Error(`unknown profile ${profile}`);
   const dir = fs.mkdtempSync(path.join(os.tmpdir(), `conf-${profile}-${label}-`));
@@ -103,7 +103,7 @@ export function startAgent({ bin, profile, base, label, upstream, keep, settings
   const log = fs.openSync(path.join(dir, 'log'), 'w');
   // A path can contain spaces.
   const [cmd, ...pre] = fs.existsSync(bin) ? [bin] : bin.split(' ');
-  const proc = spawn(cmd, [...pre, ...args], { stdio: ['ignore', log, log] });
+  const proc = spawn(cmd, [...pre, ...args], { stdio: ['ignore', log, log], env: { ...process.env, ...env } });
   const exited = new Promise((r) => {
     proc.on('exit', r);
     proc.on('error', (e) => {
