@@ -75,13 +75,13 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
   const drain = new LeaderlessDrain({ ...ports, status: () => state.status(), logger: ports.logger.child('xds') });
   const discovery = xds.relay && drain.covering(xds.relay);
   const tables = {
-    isCurrent: () => server.canCheckTokens,
+    isCurrent: () => (access.isEnabled ? server.canCheckTokens : !server.withholdsState),
     isInOutage: () => server.isInOutage,
   };
   const held = heldAccess(access, tables, config.keys.performance.rpc_hold_timeout, ports.clock);
   const clients = {
     ...data,
-    access: access.isEnabled ? withRecoveryToken(held, tokens, config.nodeName) : access,
+    access: access.isEnabled ? withRecoveryToken(held, tokens, config.nodeName) : held,
     discovery,
     isStarting: () => !server.readiness().ready,
     gateways: federation?.routes,

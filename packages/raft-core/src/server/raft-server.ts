@@ -75,6 +75,8 @@ export interface RaftServer extends Startable, ServerStanding {
   readonly canCheckTokens: boolean;
   /** It has the state with which it stopped, and has known no leader for longer than an election takes. */
   readonly isInOutage: boolean;
+  /** ACLs have protected its state, and its own ACL mode may be weaker than that of the other servers. */
+  readonly withholdsState: boolean;
   /** True only if current tables have no tenancy, and the configuration is not about to enable it. */
   readonly isTenancyOff: boolean;
   /** The port of server RPC; 0 before `start`. */
@@ -224,7 +226,11 @@ class Server implements RaftServer {
   }
 
   private get isWhole(): boolean {
-    return this.core?.node.hasFormerState ?? false;
+    return this.core?.node.hasFormerState === true && !this.withholdsState;
+  }
+
+  get withholdsState(): boolean {
+    return this.core?.aclMode.withholdsState ?? false;
   }
 
   get isTenancyOff(): boolean {
@@ -252,7 +258,7 @@ class Server implements RaftServer {
   }
 
   async whenCurrent(token: string): Promise<void> {
-    if (!this.access.isEnabled) return;
+    if (!this.access.isEnabled) return this.refuseIfWithheld();
     const revision = this.core && (await indexOf(this.core.fence.get()));
     if (revision === undefined) throw unavailable('No cluster leader');
     await this.view.atLeast(revision);
@@ -395,6 +401,11 @@ class Server implements RaftServer {
     throw unavailable('the server has not started yet');
   }
 
+  /** Without ACLs, anybody would otherwise get the feed, the history and certificates, for which no leader is needed. */
+  private refuseIfWithheld(): void {
+    if (this.withholdsState) throw unavailable('no other server has confirmed the ACL mode of this one');
+  }
+
   private otherServers(): readonly string[] {
     const { peers } = this.started().node.status();
     return peers.flatMap(({ id, address }) => (id === this.options.id ? [] : [this.addressOf(id) ?? address]));
@@ -402,6 +413,7 @@ class Server implements RaftServer {
 
   private async readJournal(...[query, token = '', signal]: Parameters<JournalApi['read']>): Promise<JournalPage> {
     if (!this.serving || !this.dataDir) throw unavailable('the server is starting or stopping');
+    this.refuseIfWithheld();
     await this.requestAccess.lookUp(token);
     await waitUntilApplied(query.throughRevision ?? 0, this.view, this.collaborators.clock);
     return this.changes.read(query, token, signal);
@@ -451,6 +463,7 @@ class Server implements RaftServer {
         return core().fence;
       },
       feed: this.replicated.feed,
+      refuseIfWithheld: () => this.refuseIfWithheld(),
       access: this.requestAccess,
       view: this.view,
       renewalSeconds: this.metrics.renewalSeconds,

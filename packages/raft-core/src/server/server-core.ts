@@ -51,7 +51,7 @@ export class ServerCore {
   readonly proposer: Proposer;
   readonly fence: ReadFence;
   readonly foreign: ForeignServers;
-  private readonly aclMode: AclModeGate;
+  readonly aclMode: AclModeGate;
   private readonly duties: ServerDuties;
   private readonly keyRules: KeyRulesCheck;
   private readonly bootstrap: ExpectBootstrap;

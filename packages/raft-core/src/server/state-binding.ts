@@ -50,6 +50,7 @@ export interface StateBindingParts extends ConfirmationParts {
   readonly router: LeaderRouter;
   readonly proposer: Proposer;
   readonly feed: FeedHub;
+  readonly refuseIfWithheld: () => void;
   readonly charge: Charge;
   /** Undefined: no quorum confirms that this server leads. */
   readonly renewLeases: (leases: readonly LeaseKey[]) => Promise<readonly LeaseRenewal[] | undefined>;
@@ -98,7 +99,8 @@ export class StateBinding implements StateApi {
   }
 
   feed(signal: AbortSignal, token = '', address?: string): ReturnType<StateApi['feed']> {
-    const { feed, access, limits } = this.parts;
+    const { feed, access, limits, refuseIfWithheld } = this.parts;
+    refuseIfWithheld();
     return feed.open(
       signal,
       access.visibilityOf(token),

@@ -26,6 +26,7 @@ export class AclModeGate implements PeerGate {
   /** An error is the reason why the server stops. */
   private state: 'unconfirmed' | 'asking' | 'confirmed' | Error;
   private comparison = Promise.resolve();
+  private hadAcls = false;
 
   constructor(
     private readonly own: { readonly id: ServerId; readonly mode: AclMode },
@@ -39,17 +40,24 @@ export class AclModeGate implements PeerGate {
     const isLeading = isFromLeader(message) && message.term >= term;
     // A follower that replays the log names the modes of the past.
     if (isLeading && aclMode) this.meet(aclMode);
-    else if (!aclMode) void this.compareWith(configuration.voters, message.from);
-    return this.state === 'confirmed' || (!this.hasStopped && !isLeading);
+    else if (!aclMode || this.withholdsState) void this.compareWith(configuration.voters, message.from);
+    // A server that was elected meanwhile would serve its state.
+    return this.state === 'confirmed' || (!this.hasStopped && !isLeading && !this.withholdsState);
   }
 
   /** Judges the state on the disk before clients can read it. Rejects if the server must stop. */
   async checkFormerState(voters: Configuration['voters']): Promise<void> {
     const { tables } = this.collaborators.view;
     const stored = storedAclMode(tables);
+    this.hadAcls = serverSecret(tables) !== undefined;
     if (stored) this.meet(stored.Mode);
-    else if (serverSecret(tables) !== undefined) await this.compareWith(voters);
+    else if (this.hadAcls) await this.compareWith(voters);
     if (this.state instanceof Error) throw this.state;
+  }
+
+  /** ACLs have protected the state on the disk, and no other server has yet confirmed that this one's mode is strong enough. */
+  get withholdsState(): boolean {
+    return this.hadAcls && this.state !== 'confirmed';
   }
 
   /** The cluster has stored this mode. */

@@ -37,6 +37,34 @@ async function leaksAt(cluster, server) {
   return (await Promise.all(asked)).filter(({ text }) => text.includes('the password'));
 }
 
+const STALE_READS = [
+  ...['/kv/secret?raw', '/kv/?recurse', '/kv/?recurse&stream', '/kv/secret?history', '/events?', '/search?q=pass'],
+  ...['/catalog/services?', '/catalog/nodes?', '/health/state/any?', '/internal/ui/nodes?', '/health/services?'],
+  ...[
+    '/config/service-defaults?',
+    '/query?',
+    '/query/q/execute?',
+    '/session/list?',
+    '/health/timeline/service/password?',
+  ],
+].map((path) => `${path}&stale`);
+
+/** Returns a server that has protected rows on its disk, and has started with these settings while the others are down. */
+async function restartInOutage(cluster, acl) {
+  const [server, ...others] = cluster.servers;
+  const Service = { Service: 'password' };
+  await cluster.json(server, 'PUT /kv/secret', 'the password');
+  await cluster.json(server, 'PUT /catalog/register', { Node: 'password', Address: '10.0.9.1', Service });
+  await cluster.json(server, 'PUT /config', { Kind: 'service-defaults', Name: 'password' });
+  await cluster.json(server, 'PUT /session/create', { Name: 'password', NodeChecks: [] });
+  await cluster.json(server, 'POST /query', { Name: 'q', Service });
+  await cluster.timeline.sleep(3_000);
+  for (const other of others) await other.stop('SIGQUIT');
+  await restart(cluster, server, acl);
+  await cluster.timeline.sleep(20_000);
+  return server;
+}
+
 describe.each(Object.entries(WEAKER))('a server %s', (_name, acl) => {
   test('enforces the mode of the cluster that it joins, also as its leader', () =>
     withCluster({ seed: 1, ...SHAPE }, async (cluster) => {
@@ -79,6 +107,22 @@ describe.each(Object.entries(WEAKER))('a server %s', (_name, acl) => {
       }
       expect(await cluster.command(first, 'acl mode allow')).toMatchObject({ code: 1, printed: /level 9/ });
     }));
+
+  test.each(['combined', 'apart'])('serves nothing in an outage at level 8, with the layout %s', (layout) =>
+    withCluster({ seed: 1, ...SHAPE, layout, serverSettings: { max_cluster_level: 8 } }, async (cluster) => {
+      const server = await restartInOutage(cluster, acl);
+      const answers = await Promise.all(STALE_READS.map((path) => anonymously(cluster, server, path)));
+      expect(STALE_READS.filter((_, at) => /password|cGFzc3dvcmQ/.test(answers[at].text))).toEqual([]);
+      const paths = ['/snapshot?stale', '/agent/connect/ca/leaf/web', '/connect/ca/configuration'];
+      for (const path of layout === 'apart' ? paths : [...paths, '/operator/keyring', '/agent/self'])
+        expect([path, (await anonymously(cluster, server, path)).status]).not.toEqual([path, 200]);
+      expect((await cluster.clients.resolve(server, 'password.service.consul')).addresses).toEqual([]);
+      for (const other of cluster.servers.slice(1)) other.start();
+      await cluster.until('the refusal', () => server.hasPrinted(/would enforce less/));
+      await server.stop('SIGQUIT');
+      server.failures.length = 0;
+    }),
+  );
 });
 
 test('a component with weaker files than its raft-core enforces the mode of that one', () =>
@@ -122,3 +166,15 @@ test.each([8, 9])('ACLs can be enabled one server at a time at level %i', (max_c
     expect(JSON.parse(text)).toEqual({ Mode: max_cluster_level === 8 ? '' : 'allow' });
   }),
 );
+
+test('servers that all allow by default return from an outage at level 8', () =>
+  withCluster({ seed: 1, ...SHAPE, hasAcls: false, serverSettings: { max_cluster_level: 8 } }, async (cluster) => {
+    await restartInTurn(cluster, { enabled: true });
+    await cluster.insist({ method: 'PUT', path: '/kv/secret', body: 'the password', token: '' }, cluster.servers[0]);
+    for (const server of cluster.servers) await server.stop('SIGQUIT');
+    for (const server of cluster.servers.slice(0, 2)) {
+      server.start();
+      await cluster.timeline.sleep(10_000);
+    }
+    expect((await cluster.insist({ path: '/kv/secret?raw', token: '' }, cluster.servers[0])).text).toBe('the password');
+  }));
