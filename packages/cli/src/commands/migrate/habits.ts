@@ -81,6 +81,7 @@ export const UNSEEN_HABITS: readonly string[] = [
   'an SRV response that is cut for its size sets TC, so open the DNS port for TCP, or set dns_config.enable_truncate = false',
   'tokens from "acl set-agent-token" outlast restarts and reloads, unless acl.enable_token_persistence is false',
   '"kv export" fails if ACLs hide some of the keys, unless it gets -allow-partial',
+  '"connect ca set-config" refuses unknown keys, and those of another provider',
   'a rotation of the root with -force-without-cross-signing ends the trust in all former roots at once',
   'with ACLs, a check that another machine or a pod registers reaches loopback and link-local addresses only if external_checks.allowed_networks lists them',
   "a load balancer's OPTIONS check gets the health's status instead of 200, and with ACLs needs a token",
