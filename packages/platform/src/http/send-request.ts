@@ -42,8 +42,11 @@ export function openRequest(asked: Asked, answered?: (response: IncomingMessage)
   return (require('node:https') as typeof import('node:https')).request(withTrust(asked), answered);
 }
 
-const encoded = (headers: OutgoingHttpHeaders): OutgoingHttpHeaders =>
-  Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, encodedValue(value)]));
+function encoded(headers: OutgoingHttpHeaders): OutgoingHttpHeaders {
+  const copy = { ...headers };
+  for (const name in copy) copy[name] = encodedValue(copy[name]);
+  return copy;
+}
 
 function encodedValue(value: OutgoingHttpHeaders[string]): OutgoingHttpHeaders[string] {
   if (typeof value === 'string') return headerValue(value);

@@ -26,6 +26,7 @@ async function ask(pieces) {
 }
 
 test.each([
+  ['HTTP/1.1 200 OK\r\nX-Note: a\r\nContent-Length: 4\r\n\r\nfine', '200 a fine'],
   ['HTTP/1.1 200 OK\nX-Note: a\n\nfine\n', '200 a fine\n'],
   ['HTTP/1.1 503 No\r\nX-Note: a\r\n\nfine', '503 a fine'],
   ['HTTP/1.1 200 OK\r\nContent-Length: 4\r\ncontent-length:4\r\n\r\nfine', '200 - fine'],
