@@ -13,8 +13,8 @@ export interface Cluster {
   readonly leader: AgentUnderTest;
   readonly follower: AgentUnderTest;
   currentLeader(): Promise<AgentUnderTest>;
-  /** Starts a further client agent. */
-  addClient(): Promise<AgentUnderTest>;
+  /** Starts a further client agent, which also has these settings. */
+  addClient(settings?: object): Promise<AgentUnderTest>;
 }
 
 export interface ClusterPlace {
@@ -68,7 +68,8 @@ export async function startCluster(
   const currentLeader = async (): Promise<AgentUnderTest> => all[cluster.indexOf(await cluster.leader())]!;
   const leader = await currentLeader();
   const follower = all.find((one) => one !== leader)!;
-  const addClient = async (): Promise<AgentUnderTest> => measured((await cluster.addClientAgent()).start());
+  const addClient = async (own?: object): Promise<AgentUnderTest> =>
+    measured((await cluster.addClientAgent(own)).start());
   return { directory, servers, clients, all, leader, follower, currentLeader, addClient };
 }
 
