@@ -39,6 +39,7 @@ import {
   type HealthRunnerSettings,
 } from './options';
 import { openAgentStore, type AgentStore } from './persistence/agent-store';
+import { createSchedule, type Schedule } from './schedule/schedule';
 import { CheckScheduler } from './server-checks/check-scheduler';
 import { externalChecks } from './server-checks/external-checks';
 import { leasedChecks } from './server-checks/leased-checks';
@@ -57,6 +58,7 @@ export class HealthRunner implements AgentApi, Startable {
   private readonly logger: Logger;
   private readonly metrics: HealthRunnerMetrics;
   private readonly store: AgentStore;
+  private readonly schedule: Schedule;
   private readonly runners: CheckRunners;
   private readonly aliases: AliasWatcher;
   private readonly exposingProxies: ExposingProxies;
@@ -87,19 +89,21 @@ export class HealthRunner implements AgentApi, Startable {
     const { clock, random, view, state } = collaborators;
     const { local, settings } = this;
     const logger = (this.logger = readableLog(collaborators.logger));
-    const externalCount = (): number => this.externalChecks?.size ?? 0;
-    const metrics = (this.metrics = healthRunnerMetrics(collaborators.metrics, local, externalCount));
+    const schedule = (this.schedule = createSchedule(clock, random, logger));
+    const metrics = (this.metrics = healthRunnerMetrics(collaborators.metrics, local, {
+      externalChecks: () => this.externalChecks?.size ?? 0,
+      overdueChecks: () => schedule.overdue.count,
+    }));
     const report: CheckRegistry['report'] = (...seen) => this.registry.report(...seen);
     this.store = openAgentStore(settings.dataDir, logger, collaborators.files);
     this.runners = new CheckRunners(
       {
-        probesMax: settings.probesMax,
         outputBytesMax: settings.checkOutputMaxSize,
         dockerHost: settings.dockerHost,
         agentTls: collaborators.agentTls,
         remoteGuard: remoteGuard(settings.checkNetworks),
       },
-      { clock, random, logger, metrics, report },
+      { schedule, metrics, report },
     );
     this.leasedChecks = this.createLeasedChecks(collaborators);
     this.externalChecks = this.createExternalChecks(collaborators);
@@ -115,7 +119,7 @@ export class HealthRunner implements AgentApi, Startable {
     });
     const reroute = (serviceId: StoredName): void => this.registry.reroute(serviceId);
     this.exposingProxies = new ExposingProxies({ local, view, clock, logger, reroute });
-    this.results = new LastResults(this.store.results, local, clock);
+    this.results = new LastResults({ store: this.store, local, runners: this.runners, clock });
     this.registry = new CheckRegistry({
       local,
       runners: this.runners,
@@ -172,14 +176,14 @@ export class HealthRunner implements AgentApi, Startable {
 
   /** With runners of their own: their ids are those of another node, and the agent's certificate is not for them. */
   private forServerChecks(collaborators: HealthRunnerCollaborators): ServerChecksCollaborators {
-    const { state, view, serverToken: token = () => '', clock, random } = collaborators;
-    const { logger, metrics } = this;
-    const { probesMax, checkOutputMaxSize: outputBytesMax, dockerHost } = this.settings;
+    const { state, view, serverToken: token = () => '', clock } = collaborators;
+    const { logger, metrics, schedule } = this;
+    const { checkOutputMaxSize: outputBytesMax, dockerHost } = this.settings;
     return {
       node: () => this.localNode.node,
       discardsOutput: () => this.discardsOutput,
       createRunners: (guard, report) =>
-        new CheckRunners({ probesMax, outputBytesMax, dockerHost, guard }, { clock, random, logger, metrics, report }),
+        new CheckRunners({ outputBytesMax, dockerHost, guard }, { schedule, metrics, report }),
       state,
       view,
       token,
@@ -210,7 +214,7 @@ export class HealthRunner implements AgentApi, Startable {
   }
 
   private async restore(): Promise<void> {
-    await this.registry.load(this.settings.restartMs);
+    await this.results.load(this.settings.restartMs);
     await loadDefinitions(this.restoring, this.settings.services, this.settings.checks);
     await restoreStored(this.restoring);
     await this.formerTenants.start();
@@ -233,10 +237,14 @@ export class HealthRunner implements AgentApi, Startable {
     this.exposingProxies.stop();
     this.leasedChecks?.stop();
     this.externalChecks?.stop();
+    // It reads the runners' schedules.
+    const saved = this.results.stop();
     this.runners.stopAll();
+    this.schedule.timers.stop();
+    this.schedule.overdue.stop();
     this.aliases.stop();
     await this.syncer.stop();
-    await this.results.stop();
+    await saved;
     await Promise.all([
       this.store.services.settled(),
       this.store.checks.settled(),

@@ -1,7 +1,8 @@
 import { LATENCY_BUCKETS, type Metrics } from '@tribune/platform';
 
 export interface HealthRunnerMetrics {
-  probed(type: string, status: string): void;
+  /** Returns a function that counts the results of probes of this type. */
+  probesOf(type: string): (status: string) => void;
   synced(kind: 'full' | 'changes', ok: boolean, seconds: number): void;
   blocked(object: string, action: string): void;
 }
@@ -16,12 +17,17 @@ export interface LocalCounts {
 export function healthRunnerMetrics(
   metrics: Metrics,
   local: LocalCounts,
-  externalChecks: () => number,
+  { externalChecks, overdueChecks }: Readonly<Record<'externalChecks' | 'overdueChecks', () => number>>,
 ): HealthRunnerMetrics {
-  const probes = metrics.counter('tribune_health_runner_probes_total', 'Probes by type and status.', [
-    'type',
-    'status',
-  ]);
+  const probes = metrics.fastCounterVec<'type' | 'status'>(
+    'tribune_health_runner_probes_total',
+    'Probes by type and status.',
+  );
+  const probeCounts = new Map<string, (status: string) => void>();
+  const probeCount = (type: string): ((status: string) => void) => {
+    const series: Record<string, { count: number }> = {};
+    return (status) => void (series[status] ??= probes.of({ type, status })).count++;
+  };
   const syncs = metrics.counter('tribune_health_runner_syncs_total', 'Anti-entropy runs by kind and result.', [
     'kind',
     'result',
@@ -42,6 +48,7 @@ export function healthRunnerMetrics(
     'Checks of external nodes that this server runs.',
     externalChecks,
   );
+  metrics.computed('tribune_health_runner_overdue_checks', 'Checks whose result is overdue.', overdueChecks);
   metrics.computed(
     'tribune_health_runner_checks',
     'Checks of this agent by status.',
@@ -53,7 +60,7 @@ export function healthRunnerMetrics(
     ['status'],
   );
   return {
-    probed: (type, status) => probes.inc({ type, status }),
+    probesOf: (type) => probeCounts.get(type) ?? probeCounts.set(type, probeCount(type)).get(type)!,
     synced(kind, ok, seconds) {
       syncs.inc({ kind, result: ok ? 'ok' : 'failed' });
       duration.observe(seconds);

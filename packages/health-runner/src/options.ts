@@ -31,7 +31,7 @@ export interface HealthRunnerOptions {
   readonly enableScriptChecks?: boolean;
   /** Scripts from configuration files only. @default false */
   readonly enableLocalScriptChecks?: boolean;
-  /** Maximum delay of a change of output alone, in nanoseconds; 0 syncs it at once. @default 5 min */
+  /** Maximum delay of a new output of a passing check, in nanoseconds; 0 syncs it at once. @default 5 min */
   readonly checkUpdateIntervalNs?: number;
   /** Maximum output of a check in bytes. @default 4096 */
   readonly checkOutputMaxSize?: number;
@@ -43,8 +43,6 @@ export interface HealthRunnerOptions {
   readonly syncRetryMaxMs?: number;
   /** How long the response to a change waits for its sync, in milliseconds. 0 does not wait. @default 3 s */
   readonly syncWaitMs?: number;
-  /** Maximum number of concurrent probes. @default 512 */
-  readonly probesMax?: number;
   /** Ports for sidecars without one, inclusive. @default 21000 to 21255 */
   readonly sidecarPorts?: PortRange;
   /** Where proxies pass on the checks of their service, inclusive. @default 21500 to 21755 */
@@ -106,7 +104,6 @@ const DEFAULTS: Omit<HealthRunnerSettings, 'node' | 'dataDir'> = {
   syncIntervalMs: 60_000,
   syncRetryMaxMs: 15_000,
   syncWaitMs: 3_000,
-  probesMax: 512,
   sidecarPorts: { min: 21_000, max: 21_255 },
   exposePorts: { min: 21_500, max: 21_755 },
   checkNetworks: DEFAULT_ADDRESS_RULES,

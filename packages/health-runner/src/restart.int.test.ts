@@ -44,21 +44,19 @@ test('registrations, TTL states and maintenance survive a restart', async () => 
   });
 });
 
-test('the time of an announced restart does not count for a TTL', async () => {
+test.each([
+  ['an announced restart', 20_000, 'beat passing'],
+  ['another stop', 0, 'beat critical TTL expired'],
+])('without saved results, a TTL pauses only for an announced restart: %s', async (_, restartMs, expected) => {
   await withAgent({}, async (agent) => {
     await agent.runner.registerCheck(check({ name: 'beat', ttlNs: 10e9 }));
     await agent.runner.updateTtl('beat', 'passing', '');
   });
-  const checksAfter = async (awayMs: number, restartMs: number): Promise<string[]> => {
-    const agent = new RunnerFixture({ dataDir, restartMs });
-    await agent.clock.elapse(awayMs);
-    await agent.start();
-    return agent.localChecks().finally(() => agent.stop());
-  };
-  expect([await checksAfter(20_000, 20_000), await checksAfter(20_000, 0)]).toEqual([
-    ['beat passing'],
-    ['beat critical'],
-  ]);
+  await rm(join(dataDir, 'checks', 'results'), { recursive: true });
+  const agent = new RunnerFixture({ dataDir, restartMs });
+  await agent.clock.elapse(20_000);
+  await agent.start();
+  expect(await agent.localChecks().finally(() => agent.stop())).toEqual([expected]);
 });
 
 test('a definition in a file has precedence over a stored one and is not stored itself', async () => {

@@ -59,7 +59,7 @@ export {
 export { inheritedSockets, isSocketFor, passedDescriptors, streamName } from './network/inherited-sockets';
 export { listenDualStack, unmappedAddress } from './network/dual-stack';
 export { CAN_SHARE_PORTS } from './network/shared-ports';
-export { takesReservedDescriptor } from './network/spare-descriptors';
+export { lacksDescriptors, openFilesMax, takesReservedDescriptor } from './network/spare-descriptors';
 export {
   addressGuard,
   addressTest,

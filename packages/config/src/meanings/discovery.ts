@@ -31,8 +31,7 @@ export const discoveryTopics: readonly Topic[] = [
       'check.start_period': 'Failures before the first success do not count for this long.',
       'check.deregister_critical_service_after': 'Deregisters the instance when it has been critical for this long.',
       checks: 'Several health checks.',
-      check_update_interval:
-        "How long a changed output may wait for its sync to the catalog, if the check's status is unchanged.",
+      check_update_interval: 'How long the changed output of a passing check may wait for its sync to the catalog.',
       check_output_max_size: "The number of bytes of a check's output that are kept.",
       discard_check_output: "Keeps the checks' output out of the catalog, which saves writes.",
       enable_local_script_checks: 'Allows script and Docker checks in configuration files.',

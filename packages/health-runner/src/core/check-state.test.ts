@@ -30,7 +30,13 @@ function published(
 
 test.each<[string, Thresholds, string, string]>([
   ['without thresholds every result counts', NO_THRESHOLDS, 'pcwpc', 'pcwpc'],
-  ['the first result is published at once', { ...NO_THRESHOLDS, successBeforePassing: 3 }, 'p', 'p'],
+  ['thresholds count from the first result', { ...NO_THRESHOLDS, successBeforePassing: 3 }, 'ppp', 'ccp'],
+  [
+    'a failure never improves a status',
+    { successBeforePassing: 2, failuresBeforeWarning: 1, failuresBeforeCritical: 3 },
+    'cpcppcc',
+    'ccccpww',
+  ],
   ['three successive failures are critical', { ...NO_THRESHOLDS, failuresBeforeCritical: 3 }, 'pccpccc', 'ppppppc'],
   ['two successive successes are passing', { ...NO_THRESHOLDS, successBeforePassing: 2 }, 'cpcpp', 'ccccp'],
   ['warnings count as successes', { ...NO_THRESHOLDS, successBeforePassing: 2 }, 'cwp', 'ccp'],
@@ -48,6 +54,16 @@ test.each<[string, Thresholds, string, string]>([
   ],
 ])('%s', (_, thresholds, observations, expected) => {
   expect(published(thresholds, observations)).toBe(expected);
+});
+
+test('a check that begins as passing gets all its failures', () => {
+  const thresholds = { ...NO_THRESHOLDS, failuresBeforeCritical: 3 };
+  expect(published(thresholds, 'ccc', initialState({ status: 'passing', output: '' }, thresholds, 0))).toBe('ppc');
+});
+
+test('a critical check shows the reason of its first failure', () => {
+  const thresholds = { ...NO_THRESHOLDS, failuresBeforeCritical: 3 };
+  expect(observe(initialState(fresh, thresholds, 0), thresholds, critical, 0)).toMatchObject(critical);
 });
 
 test('a result below its threshold does not change the published output', () => {

@@ -5,8 +5,8 @@
  *     result critical        ──► failures+1, successes=0 ──► published when failures ≥ failuresBeforeCritical,
  *                                                            as `warning` when failures ≥ failuresBeforeWarning
  *
- * So a check that flaps faster than its thresholds keeps its state. The first result is published at once, so that a
- * healthy service need not wait for its thresholds (Consul, "Success/Failures before passing/warning/critical").
+ * So a check that flaps faster than its thresholds keeps its state. They count from the first result, and a failure never improves
+ * a status. A result that confirms the status changes the output at once.
  *
  * `criticalSinceMs` is the time since which the published status is critical; the reaper compares it with
  * `deregister_critical_service_after`. A change of output does not reset it.
@@ -27,9 +27,11 @@ export interface Thresholds {
 export interface CheckState {
   readonly status: string;
   readonly output: string;
-  /** Successive results of the same kind. */
+  /** Successive results of the same kind, up to their threshold. */
   readonly successes: number;
   readonly failures: number;
+  /** A success has been published since the check was registered or changed. */
+  readonly hasSucceeded: boolean;
   /** Monotonic milliseconds; undefined while the status is not critical. */
   readonly criticalSinceMs: number | undefined;
   /** The end of the start period; undefined without one, and after the first result that counts. */
@@ -68,41 +70,49 @@ export function initialState(
   return {
     status,
     output,
-    successes: thresholds.successBeforePassing,
-    failures: thresholds.failuresBeforeCritical,
+    successes: 0,
+    failures: 0,
+    hasSucceeded,
     criticalSinceMs: status === 'critical' ? (startsUntilMs ?? nowMs) : undefined,
     startsUntilMs,
   };
 }
 
-/**
- * Continues a status from before a restart or a handover: it changes only after as many results as its thresholds ask for. A critical
- * check keeps its failures, or it would pass through `warning` again.
- */
-export function resumed(state: CheckState): CheckState {
-  if (isStarting(state.output)) return state;
-  return { ...state, successes: 0, failures: state.status === 'critical' ? state.failures : 0 };
+/** Returns the state of a check whose probe has changed. It keeps its status and its counters. */
+export function redefined(state: CheckState, thresholds: Thresholds, nowMs: number): CheckState {
+  const { startsUntilMs } = initialState(state, thresholds, nowMs, state.startsUntilMs === undefined);
+  const criticalSinceMs = state.status === 'critical' ? (startsUntilMs ?? state.criticalSinceMs) : undefined;
+  return { ...state, hasSucceeded: false, startsUntilMs, criticalSinceMs };
 }
 
-/** Applies the result of a probe. If the published status and output stay the same, the catalog is not updated. */
+/** Whether an early run could end a slow start. A passing check has nothing to gain, and would only use up its thresholds. */
+export const isRetriedSooner = ({ hasSucceeded, status }: CheckState): boolean => !hasSucceeded && status !== 'passing';
+
+/** Applies the result of a probe. Returns the same object for a further success that changes nothing. */
 export function observe(state: CheckState, thresholds: Thresholds, seen: Observation, nowMs: number): CheckState {
   const isFailure = seen.status === 'critical';
   if (isFailure && nowMs < (state.startsUntilMs ?? -Infinity))
     return { ...state, output: seen.output && STARTING + seen.output };
-  return (isFailure ? fail : succeed)({ ...state, startsUntilMs: undefined }, thresholds, seen, nowMs);
+  return (isFailure ? fail : succeed)(state, thresholds, seen, nowMs);
 }
 
 function succeed(state: CheckState, thresholds: Thresholds, seen: Observation, nowMs: number): CheckState {
-  const counted = { ...state, successes: state.successes + 1, failures: 0 };
-  return counted.successes >= thresholds.successBeforePassing ? publish(counted, seen, nowMs) : counted;
+  const needed = thresholds.successBeforePassing || 1;
+  const successes = Math.min(state.successes + 1, needed);
+  const isConfirmed = seen.status === state.status;
+  if (isConfirmed && state.hasSucceeded && successes === state.successes && seen.output === state.output) return state;
+  const counted = { ...state, successes, failures: 0, startsUntilMs: undefined };
+  return successes === needed || isConfirmed ? publish({ ...counted, hasSucceeded: true }, seen, nowMs) : counted;
 }
 
 function fail(state: CheckState, thresholds: Thresholds, seen: Observation, nowMs: number): CheckState {
-  const counted = { ...state, failures: state.failures + 1, successes: 0 };
-  if (counted.failures >= thresholds.failuresBeforeCritical) return publish(counted, seen, nowMs);
+  const needed = thresholds.failuresBeforeCritical || 1;
+  const failures = Math.min(state.failures + 1, needed);
+  const counted = { ...state, failures, successes: 0, startsUntilMs: undefined };
+  if (failures === needed || state.status === 'critical') return publish(counted, seen, nowMs);
   // The default warning threshold is the critical one, so that there is no warning before critical.
-  const warningAt = thresholds.failuresBeforeWarning || thresholds.failuresBeforeCritical;
-  return counted.failures >= warningAt ? publish(counted, { ...seen, status: 'warning' }, nowMs) : counted;
+  const warningAt = thresholds.failuresBeforeWarning || needed;
+  return failures >= warningAt ? publish(counted, { ...seen, status: 'warning' }, nowMs) : counted;
 }
 
 /** Sets the status without thresholds: TTL updates, expiry, aliases, maintenance. */

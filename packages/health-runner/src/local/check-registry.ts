@@ -1,24 +1,26 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Clock, Logger } from '@tribune/platform';
+import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import { EMPTY_CHECK_DEFINITION, type CheckDefinition } from '@tribune/model';
 import type { AgentOutcome } from '@tribune/protocol';
 import { localName, NO_NAME, type StoredName } from '@tribune/tenancy';
 import type { AliasWatcher } from '../checks/alias/alias-watcher';
-import type { CheckRunners } from '../checks/check-runners';
+import { CheckLog } from '../checks/check-log';
+import { runsAlike, type CheckRunners } from '../checks/check-runners';
 import { kindOf } from '../checks/probe-of';
 import {
   initialState,
+  isRetriedSooner,
   NO_THRESHOLDS,
   observe,
   publish,
-  resumed,
+  redefined,
   type CheckState,
   type Observation,
 } from '../core/check-state';
-import type { AgentStore, StoredTtl } from '../persistence/agent-store';
+import type { AgentStore } from '../persistence/agent-store';
 import type { PortRange } from '../options';
 import { ExposedChecks } from './exposed-checks';
-import type { LastResults } from './last-results';
+import type { KnownResult, LastResults } from './last-results';
 import type { LocalCheckRecord, LocalServiceRecord } from './local-records';
 import type { LocalState } from './local-state';
 import { DONE, failed, notFound, unknownCheck } from './outcomes';
@@ -47,32 +49,26 @@ export type FixedCheck = Omit<
 export interface CheckOrigin {
   readonly fromFile: boolean;
   readonly isPartOfService: boolean;
-  /** Keeps the status of a check that is registered again (with its service), instead of its initial status. */
-  readonly keepState: boolean;
 }
 
 /** Adds and removes checks, with their runners and files. */
 export class CheckRegistry {
-  /** The last updates of TTL checks before this agent started. */
-  private storedTtls = new Map<string, StoredTtl>();
-
   private readonly exposed: ExposedChecks;
+  private readonly log: CheckLog;
 
   constructor(private readonly collaborators: CheckRegistryCollaborators) {
     this.exposed = new ExposedChecks(collaborators.exposePorts);
+    this.log = new CheckLog(collaborators.logger, collaborators.clock);
   }
 
-  /** Stored TTLs last longer by `restartMs`. */
-  async load(restartMs: number): Promise<void> {
-    const stored = [...(await this.collaborators.store.ttls.load())];
-    this.storedTtls = new Map(stored.map(([id, ttl]) => [id, { ...ttl, expiresAtMs: ttl.expiresAtMs + restartMs }]));
-    await this.collaborators.results.load();
-  }
-
-  /** `definition` has an id and a name; its service, if any, is registered. */
+  /**
+   * `definition` has an id and a name; its service, if any, is registered. A check that exists keeps its state, so the definition's
+   * status only counts for a new one.
+   */
   add(definition: CheckDefinition, origin: CheckOrigin): void {
     const { local, aliases, runners, results, exposingProxy } = this.collaborators;
     const before = local.check(definition.checkId);
+    const known = before ? undefined : results.of(definition);
     const owner = local.service(definition.serviceId);
     const service = owner?.service;
     const route = this.exposed.route(definition, exposingProxy(definition.serviceId));
@@ -86,7 +82,9 @@ export class CheckRegistry {
       serviceTags: service?.tags ?? null,
       type: kindOf(definition),
       token: definition.token || (origin.isPartOfService ? (owner?.token ?? '') : ''),
-      state: this.startingState(definition, origin.keepState ? before : undefined),
+      state: before?.definition
+        ? this.stateAfterEdit(before.state, before.definition, definition)
+        : this.firstState(definition, known),
       exposedPort: route.exposedPort,
       fromFile: origin.fromFile,
       isPartOfService: origin.isPartOfService,
@@ -94,12 +92,22 @@ export class CheckRegistry {
     local.putCheck(record);
     if (record.type === 'alias') {
       runners.stop(record.id);
-      aliases.add(record.id, { node: definition.aliasNode, serviceId: definition.aliasService });
-    } else if (!before || !isSameRun(before, record) || record.type === 'ttl' || !origin.keepState) {
-      aliases.remove(record.id);
-      const known = before ? undefined : results.of(definition);
-      runners.start(route.definition, record.state.output, known?.withinMs);
+      return aliases.add(record.id, { node: definition.aliasNode, serviceId: definition.aliasService });
     }
+    aliases.remove(record.id);
+    if (record.type !== 'ttl') return runners.start(route.definition, known?.dueInMs);
+    if (!origin.fromFile) runners.ttl(record.id)?.renew();
+    runners.startTtl(definition, record.state.output, known?.dueInMs);
+  }
+
+  /** Stores the deadline that a registration or a restart has given a TTL. That of a critical check changes no status. */
+  async storeDeadline(checkId: string): Promise<void> {
+    const { local, runners, store, logger } = this.collaborators;
+    const [ttl, state] = [runners.ttl(checkId), local.check(checkId)?.state];
+    if (!ttl || !state || state.status === 'critical') return;
+    await store.ttls
+      .put(checkId, { status: state.status, output: state.output, expiresAtMs: ttl.expiresAtMs }, { durable: false })
+      .catch((thrown: unknown) => logger.warn('could not update a file', { check: checkId, error: messageOf(thrown) }));
   }
 
   /** After a change of the proxy that passes on the checks of a service, or does so no longer. */
@@ -110,7 +118,7 @@ export class CheckRegistry {
       const { exposedPort, definition } = this.exposed.route(record.definition, exposingProxy(serviceId));
       if (exposedPort === record.exposedPort) continue;
       local.putCheck({ ...record, exposedPort });
-      runners.start(definition, record.state.output);
+      runners.start(definition);
     }
   }
 
@@ -128,10 +136,8 @@ export class CheckRegistry {
   }
 
   async remove(checkId: StoredName): Promise<void> {
-    const { local, runners, aliases, store, results } = this.collaborators;
-    // A later check with this ID is a new one, and must not begin with a status from before the agent's start.
-    this.storedTtls.delete(checkId);
-    results.forget(checkId);
+    const { local, runners, aliases, store } = this.collaborators;
+    this.log.forget(checkId);
     runners.stop(checkId);
     aliases.remove(checkId);
     local.removeCheck(checkId);
@@ -139,54 +145,48 @@ export class CheckRegistry {
     await Promise.all([store.checks.remove(checkId), store.ttls.remove(checkId)]);
   }
 
-  /** The result of a runner. Late results of removed checks are ignored. */
-  report(checkId: string, seen: Observation, direct: boolean): void {
-    const { local, discardOutput } = this.collaborators;
+  /** Takes the result of a runner, and returns whether it should retry sooner. Late results of removed checks are ignored. */
+  report(checkId: string, seen: Observation, direct: boolean): boolean {
+    const { local, results, discardOutput } = this.collaborators;
     const record = local.check(checkId);
-    if (!record?.definition) return;
+    if (!record?.definition) return false;
+    const before = record.state;
     const observation = discardOutput() ? { ...seen, output: '' } : seen;
     const state = direct
-      ? publish(record.state, observation, this.nowMs)
-      : observe(record.state, record.definition, observation, this.nowMs);
+      ? publish(before, observation, this.nowMs)
+      : observe(before, record.definition, observation, this.nowMs);
+    if (state === before) return false;
     local.putCheck({ ...record, state });
-    if (state.status !== record.state.status) this.logStatus(checkId, state.status);
-  }
-
-  private logStatus(check: string, status: string): void {
-    const { logger } = this.collaborators;
-    if (status === 'passing') logger.info('Check is now passing', { check });
-    else logger.warn(status === 'critical' ? 'Check is now critical' : 'Check is now warning', { check });
+    if (state.successes !== before.successes || state.failures !== before.failures) results.saveSoon();
+    // An alias begins as critical like its target, which has a line of its own.
+    if (record.type !== 'alias' || state.status !== before.status)
+      this.log.note(checkId, { seen, before: before.status, after: state.status });
+    return isRetriedSooner(state);
   }
 
   async updateTtl(checkId: string, status: string, output: string): Promise<AgentOutcome> {
-    const { local, runners, store, clock } = this.collaborators;
+    const { local, runners, store } = this.collaborators;
     const ttl = runners.ttl(checkId);
     const record = local.check(checkId);
     if (!record) return notFound(unknownCheck(checkId));
-    const { definition } = record;
-    if (!ttl || !definition)
-      return failed(`CheckID ${JSON.stringify(localName(checkId))} does not have associated TTL`);
+    if (!ttl) return failed(`CheckID ${JSON.stringify(localName(checkId))} does not have associated TTL`);
     const isRenewal = record.state.status === status;
-    const stored = { ...ttl.set(status, output), expiresAtMs: clock.wallMs() + definition.ttlNs / 1e6 };
+    const stored = { ...ttl.set(status, output), expiresAtMs: ttl.expiresAtMs };
     // Not synced to disk: after a crash the check is critical until its next update. Only a new status is worth a wait.
     if (isRenewal) store.ttls.putSoon(checkId, stored);
     else await store.ttls.put(checkId, stored, { durable: false });
     return DONE;
   }
 
-  private startingState(definition: CheckDefinition, before: LocalCheckRecord | undefined): CheckState {
-    if (before && isSame(before.definition, definition)) return before.state;
-    if (before) {
-      const fresh = initialState(before.state, definition, this.nowMs, before.state.startsUntilMs === undefined);
-      if (fresh.startsUntilMs !== undefined) return fresh;
-      return { ...fresh, criticalSinceMs: before.state.criticalSinceMs };
-    }
-    const stored = definition.ttlNs > 0 ? this.storedTtls.get(definition.checkId) : undefined;
-    const isFresh = stored !== undefined && stored.expiresAtMs > this.collaborators.clock.wallMs();
-    const last = isFresh ? stored : this.collaborators.results.of(definition)?.result;
-    const start = last ?? { status: definition.status || 'critical', output: '' };
-    const state = initialState(start, definition, this.nowMs, last !== undefined);
-    return last && (last.output || this.collaborators.discardOutput()) ? resumed(state) : state;
+  private stateAfterEdit(state: CheckState, former: CheckDefinition, definition: CheckDefinition): CheckState {
+    return runsAlike(former, definition) ? state : redefined(state, definition, this.nowMs);
+  }
+
+  private firstState(definition: CheckDefinition, known: KnownResult | undefined): CheckState {
+    if (!known) return initialState({ status: definition.status || 'critical', output: '' }, definition, this.nowMs);
+    const state = initialState(known, definition, this.nowMs, known.hasSucceeded !== false || known.output !== '');
+    const { successes = 0, failures = 0, hasSucceeded = state.hasSucceeded } = known;
+    return { ...state, successes, failures, hasSucceeded };
   }
 
   private get nowMs(): number {
@@ -197,6 +197,3 @@ export class CheckRegistry {
 /** A stored definition lacks the members that are undefined. */
 export const isSame = (a: CheckDefinition | undefined, b: CheckDefinition): boolean =>
   a !== undefined && isDeepStrictEqual({ ...EMPTY_CHECK_DEFINITION, ...a }, { ...EMPTY_CHECK_DEFINITION, ...b });
-
-const isSameRun = (a: LocalCheckRecord, b: LocalCheckRecord): boolean =>
-  a.definition === b.definition && a.exposedPort === b.exposedPort;

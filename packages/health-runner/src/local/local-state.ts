@@ -37,6 +37,10 @@ export class LocalState {
     return this.currentVersion;
   }
 
+  get checkCount(): number {
+    return this.checkRecords.size;
+  }
+
   services(): readonly LocalServiceRecord[] {
     return [...this.serviceRecords.values()];
   }

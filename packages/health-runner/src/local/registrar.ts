@@ -28,8 +28,6 @@ export interface ServiceOrigin {
   readonly replaceExistingChecks: boolean;
 }
 
-export type CheckSource = Pick<CheckOrigin, 'fromFile' | 'isPartOfService'>;
-
 /** Registers services with their checks and sidecars, and single checks: validation, defaults and storage. */
 export class Registrar {
   private defined = { services: new Set<string>(), checks: new Set<string>() };
@@ -71,12 +69,12 @@ export class Registrar {
     return !isDeepStrictEqual(before, definition);
   }
 
-  async registerCheck(given: CheckDefinition, { fromFile, isPartOfService }: CheckSource): Promise<AgentOutcome> {
+  async registerCheck(given: CheckDefinition, { fromFile, isPartOfService }: CheckOrigin): Promise<AgentOutcome> {
     const { local, registry } = this.collaborators;
     const definition = this.guardedIf(given.isGuarded, { ...given, checkId: given.checkId || unscoped(given.name) });
     const refusal = examineCheck(definition, fromFile, (id) => local.service(id) !== undefined, this.options);
     if (refusal) return refusal;
-    registry.add(definition, { fromFile, isPartOfService, keepState: fromFile });
+    registry.add(definition, { fromFile, isPartOfService });
     await this.storeCheck(definition, { fromFile, isPartOfService });
     return DONE;
   }
@@ -109,7 +107,7 @@ export class Registrar {
     this.rerouteChecks(record);
     if (fromFile) this.defined.services.add(service.id);
     const source = { fromFile, isPartOfService: true };
-    for (const check of checks) registry.add(check, { ...source, keepState: true });
+    for (const check of checks) registry.add(check, source);
     if (origin.replaceExistingChecks) {
       const kept = new Set(checks.map(({ checkId }) => checkId));
       const gone = before.filter(({ id, type }) => !kept.has(id) && type !== 'maintenance');
@@ -130,7 +128,7 @@ export class Registrar {
     return continues ? check : { ...check, isGuarded: true };
   }
 
-  private async storeCheck(definition: CheckDefinition, { fromFile, isPartOfService }: CheckSource): Promise<void> {
+  private async storeCheck(definition: CheckDefinition, { fromFile, isPartOfService }: CheckOrigin): Promise<void> {
     const { checks } = this.collaborators.store;
     if (fromFile) this.defined.checks.add(definition.checkId);
     const { checkId, name, notes, serviceId } = definition;
@@ -138,6 +136,7 @@ export class Registrar {
     await (fromFile
       ? checks.remove(checkId)
       : checks.put(checkId, { definition, name, notes, serviceId, type: '', isPartOfService, token }));
+    await this.collaborators.registry.storeDeadline(checkId);
   }
 
   /** Of the service behind a proxy. */

@@ -37,6 +37,11 @@ export interface StoredResult {
   readonly status: string;
   readonly output: string;
   readonly definition: string;
+  /** Earlier versions store none of these. The next run is due on the wall clock. */
+  readonly successes?: number;
+  readonly failures?: number;
+  readonly hasSucceeded?: boolean;
+  readonly dueAtMs?: number | undefined;
 }
 
 /** All of them, by check id, when the agent was last running (wall clock, milliseconds). */

@@ -102,8 +102,10 @@ export class RecordFolder<T> {
   /** Earlier versions wrote files that the other program cannot read, and it may have used another name for a file. */
   private async update(path: string, text: string, id: string, value: T): Promise<void> {
     const isRenamed = path !== this.pathOf(id);
+    const isOwn = text.startsWith(OWN_START);
     try {
-      if (isRenamed || (text.startsWith(OWN_START) && text !== this.textOf(id, value))) await this.put(id, value);
+      if (isOwn && !isRenamed) this.written.set(id, sha256(text));
+      if (isOwn || isRenamed) await this.put(id, value);
       if (isRenamed) await this.files.remove(path);
     } catch (thrown) {
       this.logger.warn('could not update a file', { path, error: messageOf(thrown) });

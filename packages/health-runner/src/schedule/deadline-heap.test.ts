@@ -15,7 +15,7 @@ test('due callbacks are taken once', () => {
   const heap = new DeadlineHeap();
   heap.add(10, () => undefined);
   heap.add(20, () => undefined);
-  expect([heap.takeDue(10).length, heap.takeDue(10).length, heap.nextMs(), heap.size]).toEqual([1, 0, 20, 1]);
+  expect([[...heap.takeDue(10)].length, [...heap.takeDue(10)].length, heap.nextMs(), heap.size]).toEqual([1, 0, 20, 1]);
 });
 
 test('a cancelled callback is not taken', () => {

@@ -45,16 +45,15 @@ export class DeadlineHeap {
     return this.heap[0]?.dueMs;
   }
 
-  /** Removes and returns the due callbacks, earliest first. */
-  takeDue(nowMs: number): (() => void)[] {
-    const due: (() => void)[] = [];
+  /** Removes and yields the due callbacks, earliest first. One of them can still cancel the later ones. */
+  *takeDue(nowMs: number): Generator<() => void> {
     for (let next = this.nextMs(); next !== undefined && next <= nowMs; next = this.nextMs()) {
       const entry = this.heap[0]!;
-      due.push(entry.run!);
+      const run = entry.run!;
       entry.run = undefined;
       this.removeFirst();
+      yield run;
     }
-    return due;
   }
 
   private compact(): void {

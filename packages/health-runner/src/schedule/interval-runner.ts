@@ -1,51 +1,84 @@
-import { messageOf, type Logger, type Random } from '@tribune/platform';
+import { messageOf } from '@tribune/platform';
 import type { Observation } from '../core/check-state';
 import { critical, type Probe } from '../checks/probe';
-import type { TimerQueue } from './timer-queue';
 import type { Deadline } from './deadline-heap';
-import type { Slots } from './slots';
+import type { FirstRun } from './first-runs';
+import type { Place } from './places';
+import type { Schedule } from './schedule';
 
 /** Consul's minimum interval. */
-const INTERVAL_MS_MIN = 1000;
+const INTERVAL_MS_MIN = 1_000;
+/** A run that lasts longer needs a place among the slow ones. */
+const SLOW_MS = 500;
+/** After its timeout a probe gets this long to say at which stage it has failed. */
+const GRACE_MS = 2_000;
+/** Before its first success, a check waits for this share of its age, and at least for this time. */
+const RETRY = { share: 1 / 4, minMs: 5_000 };
+/** Without descriptors a failure says nothing about the target. It still counts in the end, or a dead one could stay passing. */
+const SHORTAGE = { retryMs: 1_000, patienceMs: 60_000 };
+/** Runs begin on multiples of this time, because waking the process costs about as much as a run. */
+const BEAT_MS = 100;
+
+const NO_DESCRIPTORS = 'the agent has too few open files; raise the limit (LimitNOFILE, ulimit -n)';
+const NO_RESULT = 'the check gave no result within its timeout';
 
 export interface IntervalRunnerOptions {
+  /** Its name in the log. */
   readonly checkId: string;
   readonly intervalMs: number;
-  /** @default the interval */
-  readonly firstWithinMs?: number | undefined;
-}
-
-export interface IntervalRunnerCollaborators {
-  readonly timers: TimerQueue;
-  readonly slots: Slots;
-  readonly random: Random;
-  readonly logger: Logger;
+  readonly timeoutMs: number;
   readonly probe: Probe;
-  readonly report: (observation: Observation) => void;
+  /** Receives each result, and returns whether the check should be retried sooner than its interval says. */
+  readonly report: (observation: Observation) => boolean;
 }
 
 /**
- * Runs a probe repeatedly: the first time after a random part of the interval, or of `firstWithinMs` (so that checks that were registered
- * together do not run together), then one interval after the end of each run, so that runs never overlap.
+ * Runs a probe repeatedly, one interval after the end of each run, so that runs never overlap. Each run ends in time, even if its
+ * probe never settles.
+ *
+ *     due ──► place ──► running ──► after SLOW_MS: a slow place, or begin again when there is one
+ *                          │                 │ after the timeout and the grace: cut off
+ *                          └──► result ◄─────┘
  */
 export class IntervalRunner {
-  private readonly stopped = new AbortController();
-  private next: Deadline | undefined;
+  /** The next run, or the next step of the present one. */
+  private timer: Deadline | undefined;
+  private first: FirstRun | undefined;
+  private place: Place | undefined;
+  private running: AbortController | undefined;
+  private isSlow = false;
+  private isInCrowd = false;
+  private isStopped = false;
+  private shortSinceMs: number | undefined;
+  private readonly startedMs: number;
+  /** The monotonic time of the next run, or of the present one. */
+  dueMs = 0;
 
   constructor(
     private readonly options: IntervalRunnerOptions,
-    private readonly collaborators: IntervalRunnerCollaborators,
-  ) {}
+    private readonly schedule: Schedule,
+  ) {
+    this.startedMs = schedule.clock.monotonicMs();
+  }
 
-  start(): void {
-    const { firstWithinMs = Infinity } = this.options;
-    this.plan(this.collaborators.random.next() * Math.min(firstWithinMs, this.intervalMs));
+  /** Runs the check within a few seconds, and within `limitMs` if that is sooner. */
+  start(limitMs = Infinity): void {
+    this.first = this.schedule.firstRuns.add(this.intervalMs);
+    this.isInCrowd = this.first.isInCrowd;
+    this.plan(Math.min(this.first.delayMs, limitMs));
+  }
+
+  /** Continues the schedule of an earlier process. */
+  resume(delayMs: number): void {
+    this.plan(Math.min(delayMs, this.intervalMs));
   }
 
   stop(): void {
-    this.next?.cancel();
-    this.stopped.abort();
-    this.collaborators.probe.close?.();
+    this.isStopped = true;
+    this.first?.end();
+    this.abandon();
+    this.schedule.overdue.clear(this);
+    this.options.probe.close?.();
   }
 
   private get intervalMs(): number {
@@ -53,25 +86,107 @@ export class IntervalRunner {
   }
 
   private plan(delayMs: number): void {
-    this.next = this.collaborators.timers.after(delayMs, () => void this.turn());
+    this.dueMs = this.schedule.clock.monotonicMs() + delayMs;
+    this.timer = this.schedule.timers.at(this.dueMs, () => this.enter());
   }
 
-  private async turn(): Promise<void> {
-    const { slots, report } = this.collaborators;
-    const observation = await slots.use(() => this.look());
-    if (this.stopped.signal.aborted) return;
-    report(observation);
-    this.plan(this.intervalMs);
+  private enter(): void {
+    const { places, overdue } = this.schedule;
+    this.first?.end();
+    this.first = undefined;
+    const lane = this.isSlow ? places.slow : places.quick;
+    this.place = lane.take();
+    if (this.place) return this.run();
+    overdue.note(this, this.options.checkId, NO_DESCRIPTORS, this.dueMs);
+    this.place = lane.await(() => {
+      overdue.clear(this);
+      this.run();
+    });
   }
 
-  private async look(): Promise<Observation> {
-    const { probe, logger } = this.collaborators;
-    if (this.stopped.signal.aborted) return critical('check stopped');
+  private run(): void {
+    const running = (this.running = new AbortController());
+    const { timers, clock } = this.schedule;
+    const beganMs = clock.monotonicMs();
+    this.timer = timers.after(SLOW_MS, () => this.slowDown(beganMs));
+    void this.look(running.signal).then((observation) => {
+      if (this.running !== running) return;
+      this.isSlow = clock.monotonicMs() - beganMs >= SLOW_MS;
+      this.settle(observation);
+    });
+  }
+
+  private async look(signal: AbortSignal): Promise<Observation> {
     try {
-      return await probe.run(this.stopped.signal);
+      return await this.options.probe.run(signal);
     } catch (thrown) {
-      logger.warn('check failed to run', { check: this.options.checkId, error: messageOf(thrown) });
       return critical(messageOf(thrown));
     }
+  }
+
+  private slowDown(beganMs: number): void {
+    const { places, timers } = this.schedule;
+    if (!this.isSlow) {
+      this.isSlow = true;
+      const place = places.slow.take();
+      if (!place) {
+        this.abandon();
+        return this.enter();
+      }
+      this.place?.leave();
+      this.place = place;
+    }
+    // The grace has a timer of its own, so that after a pause of the process the probe's timer still comes first.
+    this.timer = timers.at(beganMs + this.options.timeoutMs, () => {
+      this.timer = timers.after(GRACE_MS, () => this.cutOff());
+    });
+  }
+
+  private cutOff(): void {
+    this.abandon();
+    this.schedule.overdue.note(this, this.options.checkId, NO_RESULT, this.dueMs);
+    this.publish(critical(NO_RESULT));
+  }
+
+  private settle(observation: Observation): void {
+    const { overdue, clock, lacksDescriptors } = this.schedule;
+    const isShort = observation.status === 'critical' && lacksDescriptors();
+    this.running = undefined;
+    this.abandon();
+    this.shortSinceMs = isShort ? (this.shortSinceMs ?? clock.monotonicMs()) : undefined;
+    if (this.shortSinceMs === undefined) overdue.clear(this);
+    else {
+      overdue.note(this, this.options.checkId, NO_DESCRIPTORS, this.shortSinceMs);
+      if (clock.monotonicMs() - this.shortSinceMs < SHORTAGE.patienceMs) return this.plan(SHORTAGE.retryMs);
+    }
+    this.publish(observation);
+  }
+
+  /** Ends the present run or wait. A later result of its probe is ignored. */
+  private abandon(): void {
+    const { running, place } = this;
+    this.running = this.place = undefined;
+    this.timer?.cancel();
+    running?.abort();
+    place?.leave();
+  }
+
+  private publish(observation: Observation): void {
+    const isRetried = this.options.report(observation);
+    if (this.isStopped) return;
+    const nowMs = this.schedule.clock.monotonicMs();
+    const dueMs = nowMs + (isRetried ? this.retryMs(nowMs) : this.regularMs());
+    this.plan(Math.floor(dueMs / BEAT_MS) * BEAT_MS - nowMs);
+  }
+
+  private retryMs(nowMs: number): number {
+    return Math.min(this.intervalMs, Math.max(RETRY.minMs, RETRY.share * (nowMs - this.startedMs)));
+  }
+
+  /** Checks that began in a crowd spread out over their interval once, or they would stay together. */
+  private regularMs(): number {
+    if (!this.isInCrowd) return this.intervalMs;
+    this.isInCrowd = false;
+    return INTERVAL_MS_MIN + this.schedule.random.next() * (this.intervalMs - INTERVAL_MS_MIN);
   }
 }

@@ -11,7 +11,12 @@ export class TimerQueue {
 
   /** Runs `callback` once after `delayMs`. It must not throw. */
   after(delayMs: number, callback: () => void): Deadline {
-    const deadline = this.deadlines.add(this.clock.monotonicMs() + Math.max(0, delayMs), callback);
+    return this.at(this.clock.monotonicMs() + Math.max(0, delayMs), callback);
+  }
+
+  /** The same at a time of the monotonic clock. */
+  at(dueMs: number, callback: () => void): Deadline {
+    const deadline = this.deadlines.add(dueMs, callback);
     if (deadline.dueMs < this.timerDueMs) this.arm(deadline.dueMs);
     return deadline;
   }
@@ -20,16 +25,18 @@ export class TimerQueue {
     this.timer?.cancel();
     this.timerDueMs = dueMs;
     // If the timer fires early, nothing is due, and it is set again.
-    const delayMs = Math.max(0, dueMs - this.clock.monotonicMs());
+    const delayMs = Math.max(0, Math.ceil(dueMs - this.clock.monotonicMs()));
     this.timer = this.clock.setTimer(delayMs, () => this.turn());
   }
 
   private turn(): void {
     this.timer = undefined;
-    this.timerDueMs = Infinity;
+    // The timer is set once for all that the callbacks add.
+    this.timerDueMs = -Infinity;
     for (const callback of this.deadlines.takeDue(this.clock.monotonicMs())) callback();
+    this.timerDueMs = Infinity;
     const next = this.deadlines.nextMs();
-    if (next !== undefined && next < this.timerDueMs) this.arm(next);
+    if (next !== undefined) this.arm(next);
   }
 
   /** Cancels the timer; nothing runs until the next `after`. */

@@ -164,5 +164,6 @@ function isResult(delta: Delta): boolean {
   if (delta.table !== 'checks' || delta.op !== 'put' || !delta.before) return false;
   const { row, before } = delta;
   const isSame = before.serviceId === row.serviceId && isDeepStrictEqual(before.definition, row.definition);
-  return isSame && row.checkId !== SERF_HEALTH_CHECK_ID;
+  const isOverwritten = row.output === '' && before.output !== '';
+  return isSame && !isOverwritten && row.checkId !== SERF_HEALTH_CHECK_ID;
 }

@@ -103,3 +103,36 @@ test('an instance is removed after its start period and its time as critical, bu
   const { services } = server.state.view.tables;
   expect(services.named('db').map(({ node }) => node)).toEqual(['refused']);
 });
+
+test('the results of many hourly checks reach the catalog within seconds, also after their writes have failed', async () => {
+  await start(ENABLED);
+  const nodes = Array.from({ length: 200 }, (_, at) => `db${at}`);
+  for (const node of nodes) register(node, { ...FAILING, Interval: '1h' });
+  const slowly = async (...request) => {
+    await new Promise((resolve) => server.clock.setTimer(1_000, resolve));
+    return server.clock.monotonicMs() < 3_000 ? { kind: 'noLeader' } : propose(...request);
+  };
+  const propose = server.state.propose.bind(server.state);
+  server.state.propose = slowly;
+  await server.clock.elapse(10_000);
+  expect(new Set(nodes.map(statusOf))).toEqual(new Set(['critical']));
+  expect(server.logger.records.find(({ message }) => message === 'Check is now critical').fields).toMatchObject({
+    check: 'c',
+    reason: expect.stringContaining('missing port'),
+  });
+});
+
+test('an edit keeps the count of failures, and a result that a registration has overwritten returns', async () => {
+  await start(ENABLED);
+  const definition = { ...FAILING, Interval: '10s', FailuresBeforeCritical: 3 };
+  register('db1', definition);
+  await server.clock.elapse(15_000);
+  register('db1', { ...definition, DeregisterCriticalServiceAfter: '1h' });
+  await server.clock.elapse(5_000);
+  expect(statusOf('db1')).toBe('passing');
+  await server.clock.elapse(3_000);
+  expect(statusOf('db1')).toBe('critical');
+  register('db1', { ...definition, DeregisterCriticalServiceAfter: '1h' });
+  await server.clock.elapse(100);
+  expect(statusOf('db1')).toBe('critical');
+});

@@ -1,43 +1,37 @@
 import { isDeepStrictEqual } from 'node:util';
-import { messageOf, type AddressGuard, type Clock, type Logger } from '@tribune/platform';
+import type { AddressGuard } from '@tribune/platform';
 import type { CheckDefinition, HealthCheck } from '@tribune/model';
-import { ownChange, type StateApi } from '@tribune/protocol';
-import { encodeCommand, type TxnOperation, type View } from '@tribune/state-store';
+import type { TxnOperation, View } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
-import type { CheckRunners, Report } from '../checks/check-runners';
+import { CheckLog } from '../checks/check-log';
+import { runsAlike, type CheckRunners, type Report } from '../checks/check-runners';
 import type { Probe } from '../checks/probe';
 import {
   initialState,
   isOverdue,
+  isRetriedSooner,
   isStarting,
   observe,
-  resumed,
+  redefined,
   type CheckState,
   type Observation,
 } from '../core/check-state';
+import { paceAfterWrite, reasonDelayMs, type ReasonPace } from '../core/reason-pace';
 import { isRefusal, withoutResponse } from './refusal';
+import { ResultWriter, type ResultWriterCollaborators } from './result-writer';
 
-/** Results that are being written. The others are written with the next run of their check. */
-const WRITES_MAX = 64;
-
-export interface ServerChecksCollaborators {
-  readonly node: () => string;
+export interface ServerChecksCollaborators extends ResultWriterCollaborators {
   /** Creates runners that no other checks use. */
   readonly createRunners: (guard: AddressGuard, report: Report) => CheckRunners;
   /** Whether only the status is written. */
   readonly discardsOutput: () => boolean;
-  readonly state: StateApi;
   readonly view: View;
-  /** With which servers write what no client has asked for. */
-  readonly token: () => string;
-  readonly clock: Clock;
-  readonly logger: Logger;
 }
 
 export interface RunningOptions {
   /** Every connection of a check passes it. */
   readonly guard: AddressGuard;
-  /** A change of the output alone is written at most this often. @default never */
+  /** A new output of a passing check is written at most this often. @default never */
   readonly outputIntervalMs?: number;
   /** Whether an instance is removed when its check has failed for `DeregisterCriticalServiceAfter`. @default false */
   readonly deregisters?: boolean;
@@ -54,27 +48,32 @@ export interface Assignment {
 
 interface Running {
   readonly row: HealthCheck;
-  /** The row had this index at the last result. */
-  seenIndex: number;
-  readonly definition: CheckDefinition;
+  /** The row had this status when it was last read. */
+  rowStatus: string;
+  definition: CheckDefinition;
   state: CheckState;
   /** The last result that this server has found in the catalog or written to it. */
   knownStatus?: string;
+  /** The result of this server's last run, unless the catalog has a later one. */
+  seen?: Observation | undefined;
   writtenAtMs: number;
-  isWriting: boolean;
+  pace?: ReasonPace | undefined;
 }
 
 /** Runs checks that belong to no agent, and writes their results to the catalog. */
 export class RunningChecks {
   private readonly running = new Map<StoredName, Running>();
   private readonly runners: CheckRunners;
-  private writes = 0;
+  private readonly writer: ResultWriter;
+  private readonly log: CheckLog;
 
   constructor(
     private readonly options: RunningOptions,
     private readonly collaborators: ServerChecksCollaborators,
   ) {
     this.runners = collaborators.createRunners(options.guard, (key, seen) => this.report(key, seen));
+    this.writer = new ResultWriter(collaborators, (key) => this.missing(key));
+    this.log = new CheckLog(collaborators.logger, collaborators.clock);
   }
 
   get size(): number {
@@ -83,41 +82,55 @@ export class RunningChecks {
 
   /** Starts or changes the check with this key, or stops it if there is no assignment. */
   assign(key: StoredName, assignment: Assignment | undefined): void {
-    const definition = assignment && { ...assignment.definition, checkId: key };
-    if (isDeepStrictEqual(this.running.get(key)?.definition, definition)) return;
-    if (!assignment || !definition) {
+    if (!assignment) {
       this.runners.stop(key);
       this.running.delete(key);
-      return;
+      return this.log.forget(key);
     }
     const { row, probe } = assignment;
-    this.running.set(key, {
-      row,
-      seenIndex: row.modifyIndex,
-      definition,
-      ...this.continuing(row, definition),
-      writtenAtMs: -Infinity,
-      isWriting: false,
-    });
+    const definition = { ...assignment.definition, checkId: key };
+    const before = this.running.get(key);
+    // A registration can have overwritten the result.
+    if (before && isDeepStrictEqual(before.definition, definition)) return this.writer.review(key);
+    if (before && this.isSameCheck(before, assignment)) this.edit(before, definition);
+    else
+      this.running.set(key, {
+        ...{ row, rowStatus: row.status, definition, writtenAtMs: -Infinity },
+        ...this.continuing(row, definition),
+      });
     if (probe) this.runners.startProbe(definition, probe.create(), probe.type);
     else this.runners.start(definition);
+  }
+
+  private isSameCheck(before: Running, { row, probe }: Assignment): boolean {
+    return !probe && before.row.createIndex === row.createIndex;
+  }
+
+  private edit(running: Running, definition: CheckDefinition): void {
+    if (!runsAlike(running.definition, definition)) {
+      running.state = redefined(running.state, definition, this.collaborators.clock.monotonicMs());
+      running.seen = undefined;
+    }
+    running.definition = definition;
   }
 
   stop(): void {
     this.runners.stopAll();
     this.running.clear();
+    this.writer.stop();
   }
 
-  private continuing(row: HealthCheck, definition: CheckDefinition): Pick<Running, 'state' | 'knownStatus'> {
+  private continuing(row: HealthCheck, definition: CheckDefinition): Pick<Running, 'state' | 'knownStatus' | 'seen'> {
     const state = initialState(row, definition, this.collaborators.clock.monotonicMs());
-    return this.hasResult(row) ? { state: resumed(state), knownStatus: row.status } : { state };
+    return this.hasResult(row) ? { state, knownStatus: row.status, seen: undefined } : { state };
   }
 
   /** A server that replays its log starts a check from an old row, and learns only later of the results that have followed. */
   private catchUp(running: Running, row: HealthCheck): void {
-    const isNews = row.modifyIndex !== running.seenIndex && row.status !== running.knownStatus;
+    const { knownStatus, rowStatus } = running;
+    const isNews = knownStatus === undefined || (row.status !== rowStatus && row.status !== knownStatus);
     if (isNews && this.hasResult(row)) Object.assign(running, this.continuing(row, running.definition));
-    running.seenIndex = row.modifyIndex;
+    running.rowStatus = row.status;
   }
 
   /** Without outputs, only a critical check that was never written is certain to have none. */
@@ -126,34 +139,52 @@ export class RunningChecks {
     return this.collaborators.discardsOutput() && (status !== 'critical' || modifyIndex > createIndex);
   }
 
-  private report(key: StoredName, seen: Observation): void {
-    const running = this.running.get(key);
-    if (!running) return;
-    const { view, clock, discardsOutput } = this.collaborators;
-    const first = running.row;
-    const row = view.tables.checks.get(first.node, first.checkId) ?? (first.modifyIndex === 0 ? first : undefined);
-    if (!row) return;
-    this.catchUp(running, row);
-    const nowMs = clock.monotonicMs();
-    const observation = discardsOutput() ? { ...seen, output: withoutResponse(seen.output) } : seen;
-    running.state = observe(running.state, running.definition, observation, nowMs);
-    if (running.isWriting || this.writes >= WRITES_MAX) return;
-    const removal = this.removalOf(running, row, seen, nowMs);
-    if (!removal && !this.isWorthWriting(running, row, nowMs)) return;
-    const { createIndex: _created, modifyIndex: index, ...check } = row;
-    const { status, output } = running.state;
-    // If somebody has changed the check meanwhile, the next result is written.
-    const update = { kind: 'check', verb: 'cas', check: { ...check, status, output }, index } as const;
-    running.writtenAtMs = nowMs;
-    running.knownStatus = status;
-    void this.write(running, removal ? [update, removal] : [update]);
+  private rowOf({ row }: Running): HealthCheck | undefined {
+    return (
+      this.collaborators.view.tables.checks.get(row.node, row.checkId) ?? (row.modifyIndex === 0 ? row : undefined)
+    );
   }
 
-  /** A change of the output alone is rarely worth an entry in the log, except for the first, the end of the start period, and a refusal. */
-  private isWorthWriting({ state, writtenAtMs }: Running, row: HealthCheck, nowMs: number): boolean {
+  private report(key: StoredName, seen: Observation): boolean {
+    const running = this.running.get(key);
+    const row = running && this.rowOf(running);
+    if (!row) return false;
+    const { clock, discardsOutput } = this.collaborators;
+    this.catchUp(running, row);
+    const before = running.state.status;
+    const observation = discardsOutput() ? { ...seen, output: withoutResponse(seen.output) } : seen;
+    running.state = observe(running.state, running.definition, observation, clock.monotonicMs());
+    running.seen = seen;
+    this.log.note(key, { seen, before, after: running.state.status }, { node: row.node, check: row.checkId });
+    this.writer.review(key);
+    return isRetriedSooner(running.state);
+  }
+
+  /** Returns the operations that bring the catalog up to date, and notes them as written. */
+  private missing(key: StoredName): readonly TxnOperation[] {
+    const running = this.running.get(key);
+    const row = running && this.rowOf(running);
+    if (!row) return [];
+    this.catchUp(running, row);
+    if (!running.seen) return [];
+    const nowMs = this.collaborators.clock.monotonicMs();
+    const removal = this.removalOf(running, row, running.seen, nowMs);
+    if (!removal && !this.isWorthWriting(running, row, nowMs)) return [];
+    const { createIndex: _created, modifyIndex: index, ...check } = row;
+    const { status, output } = running.state;
+    const update = { kind: 'check', verb: 'cas', check: { ...check, status, output }, index } as const;
+    running.writtenAtMs = nowMs;
+    running.pace = status === row.status ? paceAfterWrite(running.pace, nowMs) : undefined;
+    running.knownStatus = status;
+    return removal ? [update, removal] : [update];
+  }
+
+  /** A new output of a passing check is rarely worth an entry in the log, except for the first, and the end of the start period. */
+  private isWorthWriting({ state, writtenAtMs, pace }: Running, row: HealthCheck, nowMs: number): boolean {
     if (state.status !== row.status || row.modifyIndex === 0) return true;
     if (state.output === row.output) return false;
     if (isRefusal(state.output) || isRefusal(row.output)) return true;
+    if (state.status !== 'passing' && reasonDelayMs(pace, nowMs) === 0) return true;
     const { outputIntervalMs } = this.options;
     const isDue = outputIntervalMs !== undefined && nowMs - writtenAtMs >= outputIntervalMs;
     return isDue || row.output === '' || isStarting(state.output) !== isStarting(row.output);
@@ -166,20 +197,5 @@ export class RunningChecks {
     if (!isFailing || !mayRemove || !isOverdue(running.state, afterMs, nowMs)) return undefined;
     const service = this.collaborators.view.tables.services.get(row.node, row.serviceId);
     return service && { kind: 'service', verb: 'delete-cas', node: row.node, service, index: service.modifyIndex };
-  }
-
-  private async write(running: Running, operations: readonly TxnOperation[]): Promise<void> {
-    const { state, token, node, logger } = this.collaborators;
-    const origin = ownChange(node(), operations.length > 1 ? 'critical for too long' : 'check by a server');
-    this.writes++;
-    running.isWriting = true;
-    try {
-      await state.propose(encodeCommand({ type: 'txn', operations }), token(), origin);
-    } catch (thrown) {
-      logger.debug('the result of a check was not written', { check: running.row.checkId, error: messageOf(thrown) });
-    } finally {
-      this.writes--;
-      running.isWriting = false;
-    }
   }
 }

@@ -2,6 +2,7 @@ import { type Clock, type Logger, messageOf, type Random, type Timer } from '@tr
 import type { AgentOutcome, StateApi } from '@tribune/protocol';
 import { registeredCheck, type Command, type View } from '@tribune/state-store';
 import type { StoredName, Tenancy } from '@tribune/tenancy';
+import { paceAfterWrite, reasonDelayMs, type ReasonPace } from '../core/reason-pace';
 import type { LocalChange, LocalState } from '../local/local-state';
 import { DONE, failed } from '../local/outcomes';
 import type { Recoveries } from '../local/recoveries';
@@ -55,6 +56,8 @@ export class Syncer {
   private dirtyServices = new Set<StoredName>();
   private dirtyChecks = new Set<StoredName>();
   private readonly delayed = new Map<string, Timer>();
+  /** These belong to the checks that are not passing, and whose output has changed. */
+  private readonly paces = new Map<string, ReasonPace>();
   private fullWanted = true;
   /** Monotonic time of the next full sync. */
   private nextFullMs = 0;
@@ -156,6 +159,7 @@ export class Syncer {
     else if (change.what === 'output' && this.options.checkUpdateIntervalMs > 0) return this.delayOutput(change.id);
     else {
       this.cancelDelay(change.id);
+      this.paces.delete(change.id);
       this.dirtyChecks.add(change.id);
     }
     // Without servers only the retry timer starts a sync; changes are added to it.
@@ -164,10 +168,13 @@ export class Syncer {
 
   private delayOutput(checkId: StoredName): void {
     if (this.delayed.has(checkId)) return;
-    const { clock, random } = this.collaborators;
-    const delayMs = outputDelayMs(this.options.checkUpdateIntervalMs, random);
+    const { clock, random, local } = this.collaborators;
+    const isReason = local.check(checkId)?.state.status !== 'passing';
+    const reasonMs = isReason ? reasonDelayMs(this.paces.get(checkId), clock.monotonicMs()) : Infinity;
+    const delayMs = Math.min(reasonMs, outputDelayMs(this.options.checkUpdateIntervalMs, random));
     const timer = clock.setTimer(delayMs, () => {
       this.delayed.delete(checkId);
+      if (isReason) this.paces.set(checkId, paceAfterWrite(this.paces.get(checkId), clock.monotonicMs()));
       this.dirtyChecks.add(checkId);
       if (this.failures === 0) this.plan(0);
     });

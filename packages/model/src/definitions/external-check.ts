@@ -9,7 +9,7 @@ export const EXTERNAL_CHECKS_TAG = 'ext_checks';
 
 /** As in `consul-esm`. */
 const DEFAULT_INTERVAL = '30s';
-/** A run occupies one of a server's slots for so long at most. */
+/** A run holds one of a server's sockets for so long at most. */
 const TIMEOUT_NS_MAX = 60e9;
 
 const TARGETS = ['HTTP', 'TCP', 'UDP', 'GRPC', 'H2PING'];

@@ -125,7 +125,7 @@ function checkRow(
     node: instance.node,
     checkId: derivedCheckId('service:', instance.id, own && `:${own}`),
     name: check.name || `Service '${localName(instance.service)}' check`,
-    // None: that of the same check before.
+    // It only counts for a new check.
     status: check.status,
     notes: check.notes,
     output: '',

@@ -1,5 +1,6 @@
 import { JsonReading, proxyRecord } from '@tribune/http-api';
 import {
+  externalDefinitionFrom,
   instanceProblems,
   isAnyAddress,
   nodeIdProblem,
@@ -86,5 +87,7 @@ function completeCheck(check: Check, field: string, node: StoredName, service: I
   if (!STATUSES.has(status))
     throw invalidArgument(`${field}.status`, `must be passing, warning or critical, got ${status}`);
   const isOfService = service !== undefined && check.serviceId === service.id;
-  return { ...check, node, checkId, status, serviceName: isOfService ? service.service : check.serviceName };
+  // The leader lets a check that servers run keep its status, unless one is given.
+  const kept = typeof externalDefinitionFrom(check.definition) === 'object' ? check.status : status;
+  return { ...check, node, checkId, status: kept, serviceName: isOfService ? service.service : check.serviceName };
 }

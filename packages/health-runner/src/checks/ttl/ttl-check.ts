@@ -1,56 +1,77 @@
 import type { Observation } from '../../core/check-state';
 import { truncateHead } from '../../core/output';
 import { critical } from '../probe';
-import type { TimerQueue } from '../../schedule/timer-queue';
 import type { Deadline } from '../../schedule/deadline-heap';
+import type { Schedule } from '../../schedule/schedule';
 
 export interface TtlCheckOptions {
   readonly ttlMs: number;
   readonly outputBytesMax: number;
 }
 
+const EXPIRED = 'TTL expired';
+const LAST_OUTPUT = ' (last output before timeout follows): ';
+
 /** A check whose status is set by updates; it becomes critical when none arrives within the TTL. */
 export class TtlCheck {
   private deadline: Deadline | undefined;
   private lastOutput = '';
-  private isStopped = false;
+  /** When the TTL began, on the monotonic clock and on the wall clock. */
+  private since = { monotonicMs: 0, wallMs: 0 };
 
   constructor(
-    private readonly options: TtlCheckOptions,
-    private readonly collaborators: {
-      readonly timers: TimerQueue;
-      readonly report: (observation: Observation) => void;
-    },
+    private options: TtlCheckOptions,
+    private readonly schedule: Pick<Schedule, 'timers' | 'clock'>,
+    private readonly report: (observation: Observation) => void,
   ) {}
 
+  /** The deadline on the wall clock, for the next process. */
+  get expiresAtMs(): number {
+    return this.since.wallMs + this.options.ttlMs;
+  }
+
   /** `lastOutput` from before a restart is included in the output after the TTL has expired. */
-  start(lastOutput = ''): void {
+  start(lastOutput: string, leftMs = Infinity): void {
     this.lastOutput = lastOutput;
-    this.renew();
+    this.renew(Math.max(0, this.options.ttlMs - leftMs));
   }
 
   stop(): void {
-    this.isStopped = true;
     this.deadline?.cancel();
+  }
+
+  /** A new TTL counts from the last heartbeat. */
+  redefine(options: TtlCheckOptions): void {
+    const isSame = options.ttlMs === this.options.ttlMs;
+    this.options = options;
+    if (!isSame) this.arm();
   }
 
   /** Sets the status and restarts the TTL; returns the published result. */
   set(status: string, output: string): Observation {
     this.lastOutput = truncateHead(output, this.options.outputBytesMax);
     const observation = { status, output: this.lastOutput };
-    this.collaborators.report(observation);
+    this.report(observation);
     this.renew();
     return observation;
   }
 
-  private renew(): void {
+  /** Restarts the TTL, of which `usedMs` have passed. */
+  renew(usedMs = 0): void {
+    const { clock } = this.schedule;
+    this.since = { monotonicMs: clock.monotonicMs() - usedMs, wallMs: Math.round(clock.wallMs() - usedMs) };
+    this.arm();
+  }
+
+  private arm(): void {
+    const { timers, clock } = this.schedule;
+    const dueMs = this.since.monotonicMs + this.options.ttlMs;
     this.deadline?.cancel();
-    this.deadline = this.collaborators.timers.after(this.options.ttlMs, () => this.expire());
+    if (dueMs <= clock.monotonicMs()) this.expire();
+    else this.deadline = timers.at(dueMs, () => this.expire());
   }
 
   private expire(): void {
-    if (this.isStopped) return;
-    const before = this.lastOutput === '' ? '' : ` (last output before timeout follows): ${this.lastOutput}`;
-    this.collaborators.report(critical(`TTL expired${before}`));
+    this.report(critical(this.lastOutput === '' ? EXPIRED : EXPIRED + LAST_OUTPUT + this.lastOutput));
   }
 }

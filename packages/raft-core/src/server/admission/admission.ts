@@ -4,6 +4,7 @@ import type { ProposeOutcome } from '../../node/outcomes';
 import type { RaftNode } from '../../node/raft-node';
 import type { Stamps } from '../stamps';
 import { CHECKS, type CheckParts } from './checks';
+import { withKeptResults } from './kept-results';
 import { ReleasedLeases } from './released-leases';
 import { sealedBatch } from './directory-records';
 import { returnedOutcome } from './txn-results';
@@ -43,7 +44,7 @@ export class Admission {
     if (finding instanceof Promise) return void this.admitAfter(finding, write, answer);
     if (finding !== undefined) return this.end(write, answer, finding, 0);
     const { node, stamps, view } = this.parts;
-    const bytes = write.kind === 'batch' ? sealedBatch(write, view.tables) : write.bytes;
+    const bytes = write.kind === 'batch' ? sealedBatch(write, view.tables) : withKeptResults(write, view.tables);
     node.proposeWithCallback(stamps.add(bytes, write.by), (outcome, waitedMs) =>
       this.end(write, answer, this.verdictOf(outcome, write), waitedMs),
     );

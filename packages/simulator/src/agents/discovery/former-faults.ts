@@ -46,11 +46,15 @@ export const DISCOVERY_FAULTS: Readonly<Record<string, FormerFault>> = {
   },
   'skipped-threshold': {
     ...{ isDiscovery, incidents: ['rolling-restart'], seconds: 3, shows: /^trueAnswers: .* omits patient/ },
+    edits: [['health-runner/dist/core/check-state.js', '        failures: 0,', 'failures: Infinity,']],
+  },
+  'forgetful-registration': {
+    ...{ isDiscovery, incidents: [], seconds: 60, shows: /^(trueAnswers|regularProbes): / },
     edits: [
       [
-        'health-runner/dist/core/check-state.js',
-        'function resumed(state) {',
-        'function resumed(state) { return state;',
+        'health-runner/dist/local/registrar.js',
+        'registry.add(definition, {',
+        'if (!fromFile) await registry.remove(definition.checkId); registry.add(definition, {',
       ],
     ],
   },

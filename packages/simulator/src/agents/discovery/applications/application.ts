@@ -28,6 +28,8 @@ export abstract class Application {
   isRunning = false;
   private readonly cleanups: (() => void)[] = [];
   private isClosed = false;
+  /** What it has last registered. */
+  private sent: { readonly service: { readonly Name: string }; readonly check: object } | undefined;
   private turn: Promise<unknown> = Promise.resolve();
 
   /** @param agent the agent that owns it, unless the servers do */
@@ -64,9 +66,33 @@ export abstract class Application {
     const Address = this.model.addresses.at(-1)!;
     const service = { ID: this.id, Name, Address, Port: this.port, Tags: [Address], Weights: WEIGHTS, ...fields };
     await this.changeAddress(Address, () =>
-      this.health.register(Address, async (own) => void (await this.sendRegistration(service, { ...own, ...check }))),
+      this.health.register(Address, async (own) => {
+        this.sent = { service, check: { ...own, ...check } };
+        await this.sendRegistration(service, this.sent.check);
+      }),
     );
     this.isRunning = true;
+  }
+
+  /** Repeats its registration, at times with new notes. The model is not told, because nothing may change but a TTL's deadline. */
+  repeat(): Promise<void> {
+    const { world, model, node, health } = this;
+    const repeat = async (): Promise<void> => {
+      // After a fault the instance can be gone, and this would be a new registration.
+      const isThere =
+        world.disturbances.isCalm(world.since(), node.agent) && model.verdict('registered', world.since());
+      if (isThere !== 'must') return;
+      const { service, check } = this.sent!;
+      const send = (): Promise<unknown> =>
+        this.sendRepetition(service, { ...check, Notes: world.timeline.pick(['', 'edited']) });
+      world.timeline.log('world', `${this.id} registers again`);
+      await (health.repeat?.(send) ?? send());
+    };
+    return this.inTurn(() => (this.agent ? repeat() : world.atServers(repeat)));
+  }
+
+  protected sendRepetition(service: { readonly Name: string }, check: object): Promise<unknown> {
+    return this.sendRegistration(service, check);
   }
 
   async stop(): Promise<void> {

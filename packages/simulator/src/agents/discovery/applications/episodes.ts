@@ -38,6 +38,16 @@ export const flap: Episode = async (application) => {
   }
 };
 
+/** A registrar repeats the registration more often than the check runs, while the application works, hangs, and works again. */
+export const nag: Episode = async (application) => {
+  const { world } = application;
+  for (const condition of ['works', 'hangs', 'works'] as const) {
+    application.become(condition);
+    const endMs = world.nowMs + world.timeline.between(4_000, 10_000);
+    while (world.nowMs < endMs) await application.repeat().then(() => world.pause(300, 1_500));
+  }
+};
+
 export const move: Episode = (application) => application.start();
 
 /** The override outlasts a new registration. */

@@ -11,6 +11,8 @@ export interface Health {
   readonly status: Knowledge<Status>;
   /** Registers the check, by passing its definition to `send`. */
   register(address: string, send: (definition: object) => Promise<void>): Promise<void>;
+  /** Repeats the registration with `send`. Most kinds of checks do not notice that. */
+  repeat?(send: () => Promise<unknown>): Promise<void>;
   become(condition: Condition): void;
   close(): void;
 }

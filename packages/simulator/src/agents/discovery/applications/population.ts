@@ -15,6 +15,7 @@ import {
   maintain,
   maintainAtAgent,
   move,
+  nag,
   reaches,
   remove,
   weigh,
@@ -42,6 +43,7 @@ const OWN = [ail, move, flap];
 const OF_LOCAL = [
   cleanUp,
   ail,
+  nag,
   drain,
   remove,
   flap,
@@ -53,9 +55,9 @@ const OF_LOCAL = [
   failSecondCheck,
   maintain,
 ];
-const OF_HEARTBEATS = [cleanUp, ail, move, cleanUpWithheld, ail];
-const OF_EXTERNAL = [ail, flap, drainBriefly, move, ail, drain];
-const OF_LEASED = [ail, move, flap];
+const OF_HEARTBEATS = [cleanUp, ail, nag, move, cleanUpWithheld, ail];
+const OF_EXTERNAL = [ail, nag, flap, drainBriefly, move, ail, drain];
+const OF_LEASED = [ail, nag, move, flap];
 const LEASE_ENDS: readonly ((application: LeasedApplication) => Promise<void>)[] = [
   (application) => application.abandon(),
   (application) => application.drainAway(5_000),

@@ -28,6 +28,7 @@ const httpWith = ({ fields, path = '/', passingCode = 200, expects = 'GET' }: Ht
   definition: (address, port) => ({ HTTP: `http://${address}:${port}${path}`, ExpectedBody: 'UP', ...fields }),
   serve(host, port, probed) {
     const codes = { works: passingCode, lies: passingCode, struggles: 429, fails: 503 };
+    let hangs = 0;
     const respond = async (request: Http.IncomingMessage, response: Http.ServerResponse): Promise<unknown> => {
       const { url, method, headers, socket } = request;
       const body = await text(request).catch(() => '');
@@ -35,7 +36,9 @@ const httpWith = ({ fields, path = '/', passingCode = 200, expects = 'GET' }: Ht
       if (`${method}${headers.authorization ?? ''}${body}` !== expects) return response.writeHead(400).end();
       const condition = probed(socket.remoteAddress);
       if (condition === 'dead') return socket.destroy();
-      return condition === 'hangs' || response.writeHead(codes[condition]).end(condition === 'lies' ? 'DOWN' : 'UP');
+      // It hangs before its response, or in the middle of it.
+      if (condition === 'hangs') return hangs++ % 2 === 0 || response.writeHead(passingCode).write('U');
+      return response.writeHead(codes[condition]).end(condition === 'lies' ? 'DOWN' : 'UP');
     };
     const server = host.require<typeof Http>('node:http').createServer({});
     return server.on('request', (request, response) => void respond(request, response)).listen({ port });

@@ -1,6 +1,6 @@
 import type { Agent } from '../../deployment';
 import { TOKENS } from '../../settings';
-import { BOUNDS, isCertain } from '../model';
+import { BOUNDS, isCertain, STATUSES } from '../model';
 import { Tenure } from '../tenure';
 import type { World, Write } from '../world';
 import { Application, type Blueprint } from './application';
@@ -31,6 +31,15 @@ export class LocalApplication extends Application {
     });
   }
 
+  /** Like Nomad, it also registers the check alone. */
+  protected override sendRepetition(service: object, check: object): Promise<unknown> {
+    const { world, id, agent, blueprint } = this;
+    if (world.timeline.random.next() < 0.5) return this.sendRegistration(service, check);
+    const body = { Status: world.timeline.pick(STATUSES), ...check, ID: `service:${id}`, Name: 'up', ServiceID: id };
+    const line = `PUT /agent/check/register?ns=${world.cluster.namespace}`;
+    return world.insist({ line, body, agent, token: blueprint.token });
+  }
+
   protected sendDeregistration(): Promise<unknown> {
     return this.world.insist({
       line: `PUT /agent/service/deregister/${this.id}?ns=${this.world.cluster.namespace}`,
@@ -50,6 +59,10 @@ export class ConfiguredApplication extends LocalApplication {
     };
     const inSnakeCase = (key: string): string => key.replace(/(?<=[a-z])(?=[A-Z])/g, '_').toLowerCase();
     return this.reloadWith([JSON.parse(JSON.stringify(definition).replace(/"\w+":/g, inSnakeCase)) as object]);
+  }
+
+  protected override sendRepetition(service: object, check: object): Promise<unknown> {
+    return this.sendRegistration(service, check);
   }
 
   protected override sendDeregistration(): Promise<unknown> {
@@ -73,14 +86,19 @@ export class ExternalApplication extends Application {
 
   protected sendRegistration(
     { Name, ...service }: { readonly Name: string },
-    { Status, ...Definition }: { readonly Status?: string },
+    { Status, Notes, ...Definition }: { readonly Notes?: string; readonly Status?: string | undefined },
   ): Promise<unknown> {
     const body = {
       ...{ Node: this.node.name, Address: this.nodeAddress, NodeMeta: { 'external-node': 'true' } },
       Service: { ...NATIVE, ...service, Service: Name, Namespace: this.world.cluster.namespace || undefined },
-      Check: { Name: 'up', ServiceID: this.id, Status, Definition },
+      Check: { Name: 'up', ServiceID: this.id, Status, Notes, Definition },
     };
     return this.world.insist({ line: 'PUT /catalog/register', body, token: TOKENS.operator });
+  }
+
+  /** In the catalog, a given status is a report. */
+  protected override sendRepetition(service: { readonly Name: string }, check: object): Promise<unknown> {
+    return this.sendRegistration(service, { ...check, Status: undefined });
   }
 
   protected sendDeregistration(): Promise<unknown> {

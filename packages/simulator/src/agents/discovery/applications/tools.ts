@@ -4,7 +4,7 @@ import { BOUNDS, InstanceModel, STATUSES } from '../model';
 import { createToken } from '../tokens';
 import type { World } from '../world';
 import type { Application, Blueprint } from './application';
-import { linger, reaches } from './episodes';
+import { linger, nag, reaches } from './episodes';
 import type { Condition } from './health';
 import { H2PING, PortHealth, UDP, type Port } from './port-health';
 import { ProbedHealth } from './probed-health';
@@ -42,7 +42,7 @@ export function populateTools(world: World): void {
     world.repeat(() => passThrough(local(blueprint), CONDITIONS));
   world.repeat(async () => {
     const configured = new ConfiguredApplication(world, probedBy('file', HTTP), world.rotate(cluster.clientAgents));
-    await configured.start().then(() => linger(configured));
+    await configured.start().then(() => nag(configured));
     await passThrough(configured, ['works', 'fails']);
   });
 }

@@ -25,6 +25,17 @@ export class TtlHealth implements Health {
     await send({ TTL: `${TTL_MS}ms` });
   }
 
+  /** The status stays, and the TTL begins again. */
+  async repeat(send: () => Promise<unknown>): Promise<void> {
+    const { status } = this;
+    const { world } = this.application;
+    const sentMs = world.nowMs;
+    await send();
+    const values = [...status.during(world.since(sentMs))];
+    status.confirm(status.add({ values, fromMs: sentMs, withinMs: BOUNDS.sync }), world.nowMs);
+    status.add({ values: ['critical'], fromMs: sentMs + TTL_MS, doneMs: world.nowMs + TTL_MS, withinMs: BOUNDS.sync });
+  }
+
   become(condition: Condition): void {
     this.condition = condition;
   }

@@ -60,10 +60,11 @@ describe('a probed check', () => {
   }
 
   test('changes exactly at its thresholds', () =>
-    expect(statusesAfter('a+ a+ a- a+ a- a- a- a+ a+')).toBe('pc p p p p w c c p'));
+    expect(statusesAfter('a+ a+ a- a+ a- a- a- a+ a+')).toBe('c p p p p w c c p'));
 
-  test('counts from the start on another server', () =>
-    expect(statusesAfter('a+ a+ a- b- b- b-')).toBe('pc p p p w c'));
+  test('does not improve through a failure', () => expect(statusesAfter('a- a- a+ a- a-')).toBe('c c c c c'));
+
+  test('counts from the start on another server', () => expect(statusesAfter('a+ a+ a- b- b- b-')).toBe('c p p p w c'));
 
   test('ignores failures until the end of its start period, or its first success', () => {
     const rules = {

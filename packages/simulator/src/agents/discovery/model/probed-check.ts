@@ -32,8 +32,10 @@ const both = (count: Count): Counts => ({ successes: count, failures: count });
 export class ProbedCheck {
   readonly status: Fact<Status>;
   private readonly counts = new Map<string, Counts>();
-  /** Until then the check may count as new, so that a single result decides. */
-  private newUntilMs = Infinity;
+  /** The counts without each prober's last probe, whose result a restart can have lost. */
+  private readonly formerCounts = new Map<string, Counts>();
+  /** Until then the counts are unknown, because a change or a crash may have kept them, and may have lost results. */
+  private unknownUntilMs = -Infinity;
   private isRegistering = false;
   /** The start period lasts at least and at most until these times. */
   private start = { minMs: 0, maxMs: 0 };
@@ -63,8 +65,8 @@ export class ProbedCheck {
   /** Its state may be lost, as in a crash of its agent. */
   mayBeginAgain(nowMs: number): void {
     this.status.add({ values: [this.rules.initial], fromMs: nowMs });
+    if (this.counts.size > 0) this.unknownUntilMs = Infinity;
     this.counts.clear();
-    this.newUntilMs = Infinity;
     this.extendStart(nowMs);
   }
 
@@ -72,7 +74,7 @@ export class ProbedCheck {
     const { prober, result, fromMs, doneMs } = probe;
     const span = { fromMs: this.lastMs ?? fromMs, toMs: doneMs };
     const isSteady = !this.isRegistering && this.disturbances.isCalm(span, this.agent);
-    const wasNew = this.isRegistering || !this.hasResult(fromMs);
+    const isUnknown = this.isUnknown(fromMs);
     this.lastMs = fromMs;
     if (!isSteady) this.extendStart(doneMs);
     const isFailure = result === 'critical';
@@ -80,33 +82,40 @@ export class ProbedCheck {
     if (!isFailure) this.start = { minMs: 0, maxMs: isSteady ? 0 : this.start.maxMs };
     const mayNotCount = isFailure && fromMs < this.start.maxMs;
     const kind = isFailure ? 'failures' : 'successes';
-    const before = this.countsOf(prober, isSteady, wasNew);
+    const before = this.countsOf(prober, isSteady, isUnknown);
+    this.formerCounts.set(prober, before);
     const count: Count = [mayNotCount ? 0 : before[kind][0] + 1, before[kind][1] + 1];
     this.counts.set(prober, { ...(mayNotCount ? before : both(NONE)), [kind]: count });
     this.publish(probe, count, isSteady);
   }
 
-  private hasResult(nowMs: number): boolean {
-    const span = { fromMs: this.newUntilMs - BOUNDS.sync, toMs: this.newUntilMs };
-    if (!this.disturbances.isCalm(span, this.agent)) this.newUntilMs = Infinity;
-    return this.newUntilMs <= nowMs;
+  private isUnknown(nowMs: number): boolean {
+    const span = { fromMs: this.unknownUntilMs - BOUNDS.sync, toMs: this.unknownUntilMs };
+    if (!this.disturbances.isCalm(span, this.agent)) this.unknownUntilMs = Infinity;
+    return this.unknownUntilMs > nowMs;
   }
 
-  /** A restart, or the move to another server, starts the count again. It never skips a threshold. */
-  private countsOf(prober: string, isSteady: boolean, wasNew: boolean): Counts {
+  /** A new check counts from zero. A restart, or the move to another server, may start the count again, but skips no threshold. */
+  private countsOf(prober: string, isSteady: boolean, isUnknown: boolean): Counts {
     const known = this.counts.get(prober);
     if (known && isSteady) return known;
-    if (wasNew) return both([0, Infinity]);
-    return known ? { successes: [0, known.successes[1]], failures: [0, known.failures[1]] } : both(NONE);
+    if (isUnknown) return both([0, Infinity]);
+    if (!known) return both(NONE);
+    const most = (kind: keyof Counts): Count => [0, Math.max(known[kind][1], this.formerCounts.get(prober)![kind][1])];
+    return { successes: most('successes'), failures: most('failures') };
   }
 
   private publish({ result, fromMs, doneMs }: Probe, [min, max]: Count, isSteady: boolean): void {
     const between = Math.min(max, Math.max(min, this.rules.failuresBeforeWarning));
     const outcomes = [min, between, max].map((count) => this.statusAfter(result, count));
-    const values = outcomes.filter((status) => status !== undefined);
+    // A failure never improves a status.
+    const present = result === 'critical' ? [...this.status.during({ fromMs, toMs: fromMs })] : [];
+    const worst = (status: Status): Status[] =>
+      status === 'warning' && present.length > 0 ? present.map((one) => (one === 'critical' ? one : status)) : [status];
+    const values = outcomes.filter((status) => status !== undefined).flatMap(worst);
     if (!isSteady || outcomes.includes(undefined)) return void this.status.add({ values, fromMs });
     this.status.add({ values, fromMs, doneMs, withinMs: BOUNDS.sync, isVolatile: true });
-    this.newUntilMs = Math.min(this.newUntilMs, doneMs + BOUNDS.sync);
+    this.unknownUntilMs = Math.min(this.unknownUntilMs, doneMs + BOUNDS.sync);
   }
 
   /** Returns nothing if so many results in a row leave the status as it is. */
