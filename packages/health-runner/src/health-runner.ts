@@ -257,18 +257,24 @@ export class HealthRunner implements AgentApi, Startable {
     return Promise.resolve(this.localNode);
   }
 
-  async services(wanted: ServiceSelector = () => true): Promise<readonly LocalService[]> {
+  async services(wanted?: ServiceSelector | readonly string[]): Promise<readonly LocalService[]> {
     await this.formerTenants.settled();
-    const records = this.local.services().filter(({ service }) => wanted(service));
+    const records =
+      typeof wanted === 'function'
+        ? this.local.services().filter(({ service }) => wanted(service))
+        : this.local.services(wanted);
     return records.map(({ service, fromFile }) => ({
       service: listedService(service, this.overrides.weights(service.id, service.weights)),
       fromFile,
     }));
   }
 
-  async checks(wanted: CheckSelector = () => true): Promise<readonly HealthCheck[]> {
+  async checks(wanted?: CheckSelector | readonly string[]): Promise<readonly HealthCheck[]> {
     await this.formerTenants.settled();
-    const records = this.local.checks().filter(({ id, serviceId }) => wanted({ checkId: id, serviceId }));
+    const records =
+      typeof wanted === 'function'
+        ? this.local.checks().filter(({ id, serviceId }) => wanted({ checkId: id, serviceId }))
+        : this.local.checks(wanted);
     const own = records.map((record) => checkRow(record, this.storedName));
     return this.overrides.adopt(own);
   }

@@ -25,7 +25,7 @@ export function examineService(
   rules: DefinitionRules,
 ): { readonly refusal: AgentOutcome | undefined; readonly sidecar?: ServiceDefinition } {
   if (definition.service.id === '') return { refusal: failed('ServiceID missing') };
-  const sidecar = definition.sidecar ? expandSidecar(definition, registered(), rules) : undefined;
+  const sidecar = definition.sidecar ? expandSidecar(definition, registered, rules) : undefined;
   if (sidecar && 'problem' in sidecar) return { refusal: failed(sidecar.problem) };
   const wanted = [...definition.checks, ...(sidecar?.definition.checks ?? [])];
   const refusal = wanted.map((check) => refusalOf(check, fromFile, rules)).find(Boolean);

@@ -37,6 +37,8 @@ export class FormerTenants {
   private readonly ids = new Map<StoredName, string | undefined>();
   /** These services were registered after the last confirmation of the IDs, and without one of their own. */
   private readonly unconfirmed = new Set<StoredName>();
+  /** For each prefix, the ID of a registration that had it. While that one exists, no other needs to be searched. */
+  private witnesses = new Map<StoredName, StoredName>();
   private running = new AbortController();
   private isWatching = false;
   private isRetrying = false;
@@ -252,10 +254,15 @@ export class FormerTenants {
 
   private prefixesInUse(): ReadonlySet<StoredName> {
     const { local } = this.collaborators;
-    const registered = [...local.services(), ...local.checks()].filter(
-      ({ id, fromFile }) => !fromFile && isQualified(id),
-    );
-    return new Set(registered.map(({ id }) => qualifyLike(id, '')));
+    const isRegistered = (id: StoredName | undefined): boolean =>
+      id !== undefined && [local.service(id), local.check(id)].some((record) => record?.fromFile === false);
+    if (this.ids.size === 0 || ![...this.ids.keys()].every((prefix) => isRegistered(this.witnesses.get(prefix)))) {
+      const registered = [...local.services(), ...local.checks()].filter(
+        ({ id, fromFile }) => !fromFile && isQualified(id),
+      );
+      this.witnesses = new Map(registered.map(({ id }) => [qualifyLike(id, ''), id]));
+    }
+    return new Set(this.witnesses.keys());
   }
 
   private async forgetUnused(): Promise<void> {

@@ -1,5 +1,6 @@
 import { proxyDestinationId } from '@tribune/model';
 import type { StoredName } from '@tribune/tenancy';
+import { IdMap } from './id-map';
 import type { LocalCheckRecord, LocalServiceRecord } from './local-records';
 
 /** What decides the token of a service or check. */
@@ -20,10 +21,10 @@ export type LocalChange =
 
 /** The services and checks of this agent, which anti-entropy writes to the catalog. */
 export class LocalState {
-  private readonly serviceRecords = new Map<string, LocalServiceRecord>();
+  private readonly serviceRecords = new IdMap<LocalServiceRecord>();
   /** Ids of sidecar proxies, by the id of their service. */
   private readonly proxyIds = new Map<StoredName, Set<string>>();
-  private readonly checkRecords = new Map<string, LocalCheckRecord>();
+  private readonly checkRecords = new IdMap<LocalCheckRecord>();
   /** Check ids by service id; '' for checks of the node. */
   private readonly checkIds = new Map<string, Set<string>>();
   private readonly listeners = new Set<(change: LocalChange) => void>();
@@ -41,12 +42,13 @@ export class LocalState {
     return this.checkRecords.size;
   }
 
-  services(): readonly LocalServiceRecord[] {
-    return [...this.serviceRecords.values()];
+  /** With `ids`, only those that have one of them in any letter case. */
+  services(ids?: readonly string[]): readonly LocalServiceRecord[] {
+    return ids ? this.serviceRecords.inAnyCase(ids) : [...this.serviceRecords.values()];
   }
 
-  checks(): readonly LocalCheckRecord[] {
-    return [...this.checkRecords.values()];
+  checks(ids?: readonly string[]): readonly LocalCheckRecord[] {
+    return ids ? this.checkRecords.inAnyCase(ids) : [...this.checkRecords.values()];
   }
 
   service(id: string): LocalServiceRecord | undefined {

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import {
   embeddedCheckIds,
   proxyDestinationId,
+  sidecarIdOf,
   type CheckDefinition,
   type ServiceAddress,
   type ServiceDefinition,
@@ -84,8 +85,7 @@ export class Registrar {
     const { local } = this.collaborators;
     if (!local.service(id)) return notFound(unknownService(id));
     await this.removeService(id);
-    for (const { id: sidecar } of local.services().filter(({ sidecarOf }) => sidecarOf === id))
-      await this.removeService(sidecar);
+    if (local.service(sidecarIdOf(id))?.sidecarOf === id) await this.removeService(sidecarIdOf(id));
     return DONE;
   }
 

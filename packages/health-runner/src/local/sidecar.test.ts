@@ -10,7 +10,7 @@ test.each([
   ['10.0.0.1', '127.0.0.1', '127.0.0.1:21000'],
   ['fd00::1', '::1', '[::1]:21000'],
 ])('on an agent at %s, a sidecar finds its service at %s', (address, local, checked) => {
-  const expanded = expandSidecar(parent, [], { sidecarPorts: { min: 21_000, max: 21_255 }, node: { address } });
+  const expanded = expandSidecar(parent, () => [], { sidecarPorts: { min: 21_000, max: 21_255 }, node: { address } });
   expect(expanded).toMatchObject({
     definition: { service: { proxy: { LocalServiceAddress: local } }, checks: [{ tcp: checked }, {}] },
   });

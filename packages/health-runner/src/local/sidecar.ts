@@ -25,13 +25,13 @@ export interface SidecarOptions {
  */
 export function expandSidecar(
   parent: ServiceDefinition,
-  registered: readonly Registered[],
+  registered: () => readonly Registered[],
   { sidecarPorts: ports, node }: SidecarOptions,
 ): { readonly definition: ServiceDefinition } | { readonly problem: string } {
   const given = parent.sidecar!;
   const owner = parent.service;
   const id = sidecarIdOf(owner.id);
-  const port = given.service.port || freePort(id, registered, ports);
+  const port = given.service.port || freePort(id, registered(), ports);
   if (port === undefined) {
     const reason =
       ports.max > 0

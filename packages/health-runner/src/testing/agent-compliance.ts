@@ -53,6 +53,15 @@ export function agentApiCompliance(binding: string, current: () => AgentUnderTes
       ]);
     });
 
+    test('services and checks are found by their IDs in any letter case', async () => {
+      const { api } = current();
+      for (const id of ['Ab', 'aB', 'AB', 'other'])
+        await api.registerService(service({ id, name: 'web', check: { ttl: '1h' } }), { replaceExistingChecks: false });
+      await api.deregisterService(inDefaultTenant('AB'));
+      expect((await api.services(['ab', 'AB'])).map(({ service: { id } }) => id)).toEqual(['Ab', 'aB']);
+      expect((await api.checks(['service:ab'])).map(({ serviceId }) => serviceId)).toEqual(['Ab', 'aB']);
+    });
+
     test('the node has its id, name and address', async () => {
       expect(await current().api.node()).toMatchObject({ node: 'n1', meta: { 'consul-network-segment': '' } });
     });

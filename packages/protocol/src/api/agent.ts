@@ -42,10 +42,10 @@ export type CheckSelector = (check: Pick<HealthCheck, 'checkId' | 'serviceId'>) 
 /** `agent.v1`: this agent's own services and checks. In-process object or {@link connectAgent}. */
 export interface AgentApi {
   node(): Promise<LocalNode>;
-  /** The selector only saves work: the result may have other services, too. */
-  services(wanted?: ServiceSelector): Promise<readonly LocalService[]>;
-  /** The selector only saves work: the result may have other checks, too. */
-  checks(wanted?: CheckSelector): Promise<readonly HealthCheck[]>;
+  /** `wanted` can list IDs, which match in any letter case. It only saves work: the result may have other services, too. */
+  services(wanted?: ServiceSelector | readonly string[]): Promise<readonly LocalService[]>;
+  /** The same for checks. */
+  checks(wanted?: CheckSelector | readonly string[]): Promise<readonly HealthCheck[]>;
   /** Resolves when `services` or `checks` changed after `version` (0 returns at once); gives the new version. */
   changed(version: number, signal: AbortSignal): Promise<number>;
   registerService(

@@ -20,11 +20,11 @@ export function connectAgent(settings: ChannelSettings): AgentClient {
     wire.outcomeFromWire(await answer);
   return {
     node: async () => wire.nodeFromWire(await ask('node', {})),
-    services: async () => {
-      const { services } = await ask('services', {});
+    services: async (wanted) => {
+      const { services } = await ask('services', { ids: idsIn(wanted) });
       return services.map(wire.localServiceFromWire);
     },
-    checks: async () => (await ask('checks', {})).checks.map(wire.checkFromWire),
+    checks: async (wanted) => (await ask('checks', { ids: idsIn(wanted) })).checks.map(wire.checkFromWire),
     changed: (version, signal) =>
       changed(
         async () => {
@@ -51,6 +51,9 @@ export function connectAgent(settings: ChannelSettings): AgentClient {
     close: () => client.close(),
   };
 }
+
+/** A function cannot be sent, so it gets everything. */
+const idsIn = (wanted: unknown): string[] => (Array.isArray(wanted) ? (wanted as string[]) : []);
 
 /** Repeats the call until the version has changed; resolves immediately when `signal` aborts. */
 async function changed(ask: () => Promise<number>, version: number, signal: AbortSignal): Promise<number> {

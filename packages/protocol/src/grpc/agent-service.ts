@@ -15,6 +15,8 @@ export interface AgentServiceCollaborators {
 /** A waiting `Changed` call is answered after this long at the latest, so that lost connections do not pile up. */
 const CHANGED_WAIT_MS = 30_000;
 
+const unlessEmpty = (ids: readonly string[]): readonly string[] | undefined => (ids.length > 0 ? ids : undefined);
+
 /** `agent.v1` over gRPC: converts requests, calls the {@link AgentApi}, converts results. */
 export class AgentService {
   constructor(private readonly collaborators: AgentServiceCollaborators) {}
@@ -23,8 +25,10 @@ export class AgentService {
     const { api } = this.collaborators;
     return {
       node: checked(() => api.node()),
-      services: checked(async () => ({ services: (await api.services()).map(wire.localServiceToWire) })),
-      checks: checked(async () => ({ checks: (await api.checks()).map(wire.checkToWire) })),
+      services: checked(async ({ ids }) => ({
+        services: (await api.services(unlessEmpty(ids))).map(wire.localServiceToWire),
+      })),
+      checks: checked(async ({ ids }) => ({ checks: (await api.checks(unlessEmpty(ids))).map(wire.checkToWire) })),
       changed: unary((request, call) => this.changed(Number(request.version), call)),
       registerService: outcome((request) =>
         api.registerService(wire.serviceDefinitionFromWire(request.definition), {

@@ -99,7 +99,7 @@ export class AgentChecksController {
   private async checkIdOf(call: Call): Promise<StoredName> {
     const id = storedTail(call, this.options);
     if (!isQualified(id)) return id;
-    const checks = await this.agent.checks(({ checkId }) => checkId === id || checkId === call.tail);
+    const checks = await this.agent.checks([id, call.tail]);
     if (checks.some(({ checkId }) => checkId === id)) return id;
     return checks.some(({ checkId, serviceId }) => checkId === call.tail && serviceId === '')
       ? unscoped(call.tail)

@@ -109,18 +109,18 @@ export class LocalAccess {
   private async instance(caller: Caller, { id, service, kind, proxy }: GivenInstance): Promise<void> {
     await caller.require(toWrite.service(service));
     enforceEnvoyCode(await caller.grant(), proxy, service);
-    await this.services(caller, inAnyCase([id]));
+    await this.services(caller, [id]);
     if (kind === 'connect-proxy') await caller.require(toWrite.service(proxyDestination({ service, proxy })));
   }
 
   /** A change of a service. The agent itself refuses unknown ones. */
   service(caller: Caller, id: string): Promise<void> {
-    return this.services(caller, (one) => one === id);
+    return this.services(caller, [id], (one) => one === id);
   }
 
-  private async services(caller: Caller, isMeant: (id: string) => boolean): Promise<void> {
+  private async services(caller: Caller, ids: readonly string[], isMeant = inAnyCase(ids)): Promise<void> {
     if ((await caller.grant()).authorizer.isUnlimited) return;
-    for (const { service } of await this.agent.services(({ id }) => isMeant(id)))
+    for (const { service } of await this.agent.services(ids))
       if (isMeant(service.id)) await caller.require(toWrite.instance(service));
   }
 
@@ -137,18 +137,18 @@ export class LocalAccess {
     const isTaken = inAnyCase(ids);
     if (OF_THE_NODE.some(isTaken)) await this.requireNode(caller);
     const maintained = ids.flatMap((id) => maintainedInstance(id) ?? []);
-    if (maintained.length > 0) await this.services(caller, inAnyCase(maintained));
-    await this.checks(caller, isTaken);
+    if (maintained.length > 0) await this.services(caller, maintained);
+    await this.checks(caller, ids, isTaken);
   }
 
   /** A change of a check. */
   check(caller: Caller, id: string): Promise<void> {
-    return this.checks(caller, (one) => one === id);
+    return this.checks(caller, [id], (one) => one === id);
   }
 
-  private async checks(caller: Caller, isMeant: (id: string) => boolean): Promise<void> {
+  private async checks(caller: Caller, ids: readonly string[], isMeant: (id: string) => boolean): Promise<void> {
     if ((await caller.grant()).authorizer.isUnlimited) return;
-    for (const check of await this.agent.checks(({ checkId }) => isMeant(checkId)))
+    for (const check of await this.agent.checks(ids))
       if (isMeant(check.checkId)) await caller.require(toWrite.check({ ...check, node: this.node }));
   }
 

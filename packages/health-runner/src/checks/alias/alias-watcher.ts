@@ -32,6 +32,8 @@ const RETRY_MS = 5_000;
  */
 export class AliasWatcher {
   private readonly aliases = new Map<StoredName, AliasTarget>();
+  /** The aliases of this node, by the service that they follow. */
+  private readonly followers = new Map<string, Set<StoredName>>();
   private readonly releases = new Map<string, () => void>();
   /** Of aliases of other nodes. */
   private readonly paces = new Map<string, Pace>();
@@ -53,10 +55,17 @@ export class AliasWatcher {
     if (this.isRemote(target)) {
       this.paces.set(checkId, new Pace(this.collaborators.random));
       void this.watchRemote(checkId, target);
-    } else this.scheduleEvaluation(target.serviceId);
+    } else {
+      this.followers.set(target.serviceId, (this.followers.get(target.serviceId) ?? new Set()).add(checkId));
+      this.scheduleEvaluation(target.serviceId);
+    }
   }
 
   remove(checkId: StoredName): void {
+    const serviceId = this.aliases.get(checkId)?.serviceId;
+    if (serviceId === undefined) return;
+    this.followers.get(serviceId)?.delete(checkId);
+    if (this.followers.get(serviceId)?.size === 0) this.followers.delete(serviceId);
     this.aliases.delete(checkId);
     this.paces.delete(checkId);
     this.releases.get(checkId)?.();
@@ -88,12 +97,11 @@ export class AliasWatcher {
     this.pending.add(serviceId);
     if (this.pending.size > 1) return;
     queueMicrotask(() => {
-      const services = new Set(this.pending);
+      const services = [...(this.pending.has('') ? this.followers.keys() : this.pending)];
       this.pending.clear();
-      for (const [checkId, target] of this.aliases) {
-        const isAffected = services.has('') || services.has(target.serviceId);
-        if (isAffected && !this.isRemote(target)) this.evaluateLocal(checkId, target);
-      }
+      for (const service of services)
+        for (const checkId of this.followers.get(service) ?? [])
+          this.evaluateLocal(checkId, this.aliases.get(checkId)!);
     });
   }
 
