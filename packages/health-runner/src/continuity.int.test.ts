@@ -159,7 +159,7 @@ describe('the reason for a failure', () => {
     for (let second = 12; second < 600; second++) {
       target.output = `${second}`;
       await until(second * 1_000);
-      expect(second - (Number(agent.catalogChecks()[0].split(' ')[2]) || 11)).toBeLessThanOrEqual(62);
+      expect(second - (Number(agent.catalogChecks()[0].split(' ')[2]) || 11)).toBeLessThanOrEqual(61);
     }
     expect(agent.revision - before).toBeLessThan(16);
   });

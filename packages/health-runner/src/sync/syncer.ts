@@ -55,6 +55,8 @@ export interface SyncerCollaborators {
 export class Syncer {
   private dirtyServices = new Set<StoredName>();
   private dirtyChecks = new Set<StoredName>();
+  /** The checks that were dirty when the last sync began. It writes their outputs, even if those have changed again. */
+  private dueChecks: ReadonlySet<string> = new Set();
   private readonly delayed = new Map<string, Timer>();
   /** These belong to the checks that are not passing, and whose output has changed. */
   private readonly paces = new Map<string, ReasonPace>();
@@ -256,6 +258,7 @@ export class Syncer {
     const scope = this.fullWanted ? undefined : { services: this.dirtyServices, checks: this.dirtyChecks };
     this.fullWanted = false;
     this.dirtyServices = new Set();
+    this.dueChecks = this.dirtyChecks;
     this.dirtyChecks = new Set();
     return scope;
   }
@@ -312,7 +315,7 @@ export class Syncer {
       checks: present([...scope.checks].map((id) => local.check(id))).filter(
         ({ serviceId }) => !removals.has(serviceId),
       ),
-      isOutputDelayed: (id: string) => this.delayed.has(id),
+      isOutputDelayed: (id: string) => this.delayed.has(id) && !this.dueChecks.has(id),
       tokens,
     };
     return this.link.send(planRows(mine, catalog));

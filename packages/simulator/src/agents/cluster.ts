@@ -88,6 +88,7 @@ export class Cluster extends Deployment<SimAgent> {
     this.description = description;
     this.commonSettings = settings;
     this.rollout = new Rollout(timeline, options.builds);
+    this.hasFormerChecks = this.rollout.beginsOn('0.6.0');
     this.sizes = new SizeChoice(seed, sizes, this.rollout.hasPrevious);
     this.applications = site?.applications ?? applicationsOn(timeline);
     this.network = this.applications.machine.network;

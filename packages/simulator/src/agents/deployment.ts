@@ -36,6 +36,8 @@ export abstract class Deployment<A extends Agent = Agent> {
   operatorToken: string = TOKENS.operator;
   /** Client agents keep answering during an outage. Some settings give that up. */
   servesStoredAnswers = true;
+  /** Some agents may run 0.6.0, whose checks skip their thresholds at first, and forget their state in a registration. */
+  hasFormerChecks = false;
 
   constructor(
     readonly timeline: Timeline,

@@ -46,8 +46,12 @@ export class Rollout {
 
   /** Whether a program is of this release. A defect that is avoided by the release's number is tested again once the next one is out. */
   runs(version: string, { launch: { checkout } }: SimProcess): boolean {
-    if (checkout !== this.builds.previous) return false;
-    return (require(join(checkout, 'package.json')) as { readonly version: string }).version === version;
+    return checkout === this.builds.previous && this.beginsOn(version);
+  }
+
+  beginsOn(version: string): boolean {
+    const { previous } = this.builds;
+    return !!previous && (require(join(previous, 'package.json')) as { readonly version: string }).version === version;
   }
 
   nextCheckout(agent: string): string {

@@ -94,7 +94,8 @@ test.each([false, true])("thresholds outlast a server's restart, with discard_ch
         Check: { Name: 'up', Definition },
       });
 
-      expect(await statusAfter(5_000)).toBe('passing');
+      expect(await statusAfter(5_000)).toBe('critical');
+      expect(await statusAfter(30_000)).toBe('passing');
       expect(await statusAfterRestart('DOWN')).toBe('warning');
       expect(await statusAfter(25_000)).toBe('critical');
       expect(await statusAfterRestart('DOWN')).toBe('critical');

@@ -81,7 +81,7 @@ export abstract class Application {
       // After a fault the instance can be gone, and this would be a new registration.
       const isThere =
         world.disturbances.isCalm(world.since(), node.agent) && model.verdict('registered', world.since());
-      if (isThere !== 'must') return;
+      if (isThere !== 'must' || world.cluster.hasFormerChecks) return;
       const { service, check } = this.sent!;
       const send = (): Promise<unknown> =>
         this.sendRepetition(service, { ...check, Notes: world.timeline.pick(['', 'edited']) });

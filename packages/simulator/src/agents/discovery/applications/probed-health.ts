@@ -29,7 +29,7 @@ export class ProbedHealth implements Health {
     private readonly protocol = HTTP,
   ) {
     const { world, port, node } = application;
-    this.rules = { ...PLAIN, ...rules };
+    this.rules = { ...PLAIN, ...rules, isFormer: world.cluster.hasFormerChecks };
     this.check = new ProbedCheck(world.disturbances, this.rules, node.agent);
     this.status = this.check.status;
     this.server = protocol.serve(world.host, port, (prober) => this.answer(prober));

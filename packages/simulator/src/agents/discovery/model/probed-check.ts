@@ -9,6 +9,8 @@ export interface CheckRules {
   readonly failuresBeforeWarning: number;
   readonly failuresBeforeCritical: number;
   readonly startPeriodMs: number;
+  /** An agent of 0.6.0 may run it. There the first result decides, and a failure can turn critical into warning. */
+  readonly isFormer?: boolean;
 }
 
 /** One run of a check, as its target has seen it. */
@@ -65,7 +67,7 @@ export class ProbedCheck {
   /** Its state may be lost, as in a crash of its agent. */
   mayBeginAgain(nowMs: number): void {
     this.status.add({ values: [this.rules.initial], fromMs: nowMs });
-    if (this.counts.size > 0) this.unknownUntilMs = Infinity;
+    if (this.counts.size > 0 || this.rules.isFormer) this.unknownUntilMs = Infinity;
     this.counts.clear();
     this.extendStart(nowMs);
   }
@@ -110,6 +112,7 @@ export class ProbedCheck {
     const outcomes = [min, between, max].map((count) => this.statusAfter(result, count));
     // A failure never improves a status.
     const present = result === 'critical' ? [...this.status.during({ fromMs, toMs: fromMs })] : [];
+    if (this.rules.isFormer) present.push('warning');
     const worst = (status: Status): Status[] =>
       status === 'warning' && present.length > 0 ? present.map((one) => (one === 'critical' ? one : status)) : [status];
     const values = outcomes.filter((status) => status !== undefined).flatMap(worst);
