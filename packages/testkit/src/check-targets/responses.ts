@@ -76,7 +76,7 @@ const PAGES: readonly (readonly [string, Verdict, Page])[] = [
   ],
   [
     'floods a compressed body that has no content',
-    { ...FAILS, output: '(the body is too long)', consul: ignoresBody() },
+    { ...FAILS, output: '(the body ', consul: ignoresBody() },
     (_, response) => flood(response.writeHead(200, GZIP), gzipSync('')),
   ],
 ];
