@@ -37,7 +37,8 @@ export const discoveryTopics: readonly Topic[] = [
       enable_local_script_checks: 'Allows script and Docker checks in configuration files.',
       enable_script_checks:
         'Also allows them in HTTP registrations, which [lets API clients run commands](../concepts/security.md#script-checks-and-remote-execution).',
-      enable_agent_tls_for_checks: "Checks use the agent's CA and client certificate.",
+      enable_agent_tls_for_checks:
+        "Checks use the agent's CA and client certificate: those of `tls.internal_rpc`, or else of `tls.https`.",
       'external_checks.enabled':
         'This server runs its share of the [checks of external nodes](../guides/health-checks.md#external-nodes).',
       'external_checks.node_meta':

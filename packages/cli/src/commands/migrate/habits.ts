@@ -56,6 +56,10 @@ const HABITS: readonly Habit[] = [
     find: checksWhere((check) => withoutCredentials(check) !== check),
   },
   {
+    effect: 'a Docker check turns critical after its timeout, which is 30 s by default',
+    find: checksWhere(({ type }) => type === 'docker'),
+  },
+  {
     effect: 'an alias check turns critical if its node does not exist',
     find: checksWhere(({ type, output }) => type === 'alias' && output === 'No checks found.'),
   },
@@ -85,6 +89,8 @@ export const UNSEEN_HABITS: readonly string[] = [
   'a rotation of the root with -force-without-cross-signing ends the trust in all former roots at once',
   'with ACLs, a check that another machine or a pod registers reaches loopback and link-local addresses only if external_checks.allowed_networks lists them',
   "a load balancer's OPTIONS check gets the health's status instead of 200, and with ACLs needs a token",
+  'an HTTP check is critical if the body of its response hangs or breaks off before it has filled the output',
+  'with enable_agent_tls_for_checks, checks use the files of tls.https if tls.internal_rpc has no certificate',
   'a browser without a token needs the public name of an HTTP port in http_config.allowed_hosts',
 ];
 
