@@ -69,6 +69,14 @@ test('the next run begins one interval after the end of the last one, which is a
   expect(gapsOf(check).slice(1)).toEqual([4_000, 4_000]);
 });
 
+test('the runs of a few hundred checks share one wake-up a second, and are never late for it', async () => {
+  const { clock, many } = anAgent();
+  const checks = many(300, { answer: () => UP });
+  await clock.elapse(60_000);
+  expect(checks.flatMap(({ startedAt }) => startedAt.slice(1)).filter((ms) => ms % 1_000 !== 0)).toEqual([]);
+  expect(Math.max(...checks.flatMap(gapsOf))).toBe(10_000);
+});
+
 test('a check is retried sooner until its first success', async () => {
   const { clock, add } = anAgent();
   const check = add({ intervalMs: HOUR_MS, answer: () => (clock.monotonicMs() < 120_000 ? DOWN : UP) });

@@ -16,8 +16,11 @@ const GRACE_MS = 2_000;
 const RETRY = { share: 1 / 4, minMs: 5_000 };
 /** Without descriptors a failure says nothing about the target. It still counts in the end, or a dead one could stay passing. */
 const SHORTAGE = { retryMs: 1_000, patienceMs: 60_000 };
-/** Runs begin on multiples of this time, because waking the process costs about as much as a run. */
-const BEAT_MS = 100;
+/**
+ * Runs begin on multiples of a beat, because waking the process costs more than a run. A long beat must be a small part of the
+ * interval, and have so few runs that they do not hold up requests.
+ */
+const BEAT = { shortMs: 100, longMs: [1_000, 500], shareMax: 1 / 10, runsMax: 50 };
 
 const NO_DESCRIPTORS = 'the agent has too few open files; raise the limit (LimitNOFILE, ulimit -n)';
 const NO_RESULT = 'the check gave no result within its timeout';
@@ -176,7 +179,13 @@ export class IntervalRunner {
     if (this.isStopped) return;
     const nowMs = this.schedule.clock.monotonicMs();
     const dueMs = nowMs + (isRetried ? this.retryMs(nowMs) : this.regularMs());
-    this.plan(Math.floor(dueMs / BEAT_MS) * BEAT_MS - nowMs);
+    const beatMs = this.beatMs();
+    this.plan(Math.floor(dueMs / beatMs) * beatMs - nowMs);
+  }
+
+  private beatMs(): number {
+    const share = Math.min(BEAT.shareMax, BEAT.runsMax / this.schedule.timers.size);
+    return BEAT.longMs.find((ms) => ms <= share * this.intervalMs) ?? BEAT.shortMs;
   }
 
   private retryMs(nowMs: number): number {

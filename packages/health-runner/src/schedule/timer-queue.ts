@@ -9,6 +9,10 @@ export class TimerQueue {
 
   constructor(private readonly clock: Clock) {}
 
+  get size(): number {
+    return this.deadlines.size;
+  }
+
   /** Runs `callback` once after `delayMs`. It must not throw. */
   after(delayMs: number, callback: () => void): Deadline {
     return this.at(this.clock.monotonicMs() + Math.max(0, delayMs), callback);
