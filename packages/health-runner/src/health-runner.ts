@@ -288,9 +288,11 @@ export class HealthRunner implements AgentApi, Startable {
     { replaceExistingChecks, origin }: { readonly replaceExistingChecks: boolean; readonly origin?: Origin },
   ): Promise<AgentOutcome> {
     return this.asked(serviceSubject(definition.service.id), origin, () =>
-      this.formerTenants.registerService(definition.service.id, () =>
-        this.registrar.registerService(definition, { replaceExistingChecks, fromFile: false }),
-      ),
+      this.formerTenants.registerService(definition.service.id, async () => {
+        const outcome = await this.registrar.registerService(definition, { replaceExistingChecks, fromFile: false });
+        if (outcome.ok) this.recoveries.noteRegistration(definition.service.id);
+        return outcome;
+      }),
     );
   }
 

@@ -21,7 +21,7 @@ interface Course {
   hasStarted: boolean;
   recoveredMs: number;
   /** `index` tells it from the next one. */
-  removal?: { readonly index: number; hasEnded: boolean } | undefined;
+  removal?: { readonly index: number; hasEnded: boolean; isRegistered?: boolean } | undefined;
 }
 
 /** A clean-up job reads the health first, and the instance can recover before its removal arrives. */
@@ -41,7 +41,14 @@ export class Recoveries {
 
   /** Returns whether the instance is removed until it recovers. */
   isAwaited(id: StoredName): boolean {
-    return this.courses.get(id)?.removal?.hasEnded === false;
+    const removal = this.courses.get(id)?.removal;
+    return removal?.hasEnded === false && !removal.isRegistered;
+  }
+
+  /** A registration ends a removal, but its first heartbeat can arrive before the view shows that. */
+  noteRegistration(id: StoredName): void {
+    const removal = this.courses.get(id)?.removal;
+    if (removal) removal.isRegistered = true;
   }
 
   /** Returns whether the catalog still has a removal that the instance has recovered from. */

@@ -50,7 +50,7 @@ async function outputsOf(kind: string, hosts: readonly string[]): Promise<string
   const rows = hosts.flatMap((address, at) => {
     const id = `${kind}-${at}`;
     const target = `${kind === 'HTTP' ? 'http://' : ''}${joinHostPort(address, port)}`;
-    const definition: JsonObject = { [kind]: target, Interval: '1m' };
+    const definition: JsonObject = { [kind]: target, Interval: '1m', Timeout: '1m' };
     const external = aNode({ node: id, meta: { 'external-node': 'true' } });
     return [leasedNode('dc1'), external].map((node) => {
       const lease = node === external ? {} : { lease: { id, ttlMs: 86_400_000 } };
@@ -61,8 +61,10 @@ async function outputsOf(kind: string, hosts: readonly string[]): Promise<string
     });
   });
   const outputs = () => rows.map(({ node, checkId }) => server.state.view.tables.checks.get(node, checkId).output);
+  // The probes take real time, so the clock must not reach their deadline meanwhile.
+  await server.clock.elapse(5_100);
   await eventually('every check has a result', async () => {
-    await server.clock.elapse(30_000);
+    await server.clock.elapse(10);
     return !outputs().includes('');
   });
   return outputs();
