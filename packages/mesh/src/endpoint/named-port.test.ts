@@ -4,6 +4,7 @@ const PORTS = [
   { Name: 'main', Port: 8080, Default: true },
   { Name: 'admin', Port: 9000 },
 ];
+const INSTANCE_PORTS = PORTS.map(({ Name, Port, Default = false }) => ({ name: Name, port: Port, isDefault: Default }));
 const upstream = (more = {}) => ({
   Upstreams: [{ DestinationName: 'api', DestinationPort: 'admin', LocalBindPort: 9191, ...more }],
 });
@@ -49,6 +50,10 @@ test.each([
   ['former:plain', [], ['deny']],
   ['moved', [], ['deny']],
   ['routed', [], ['deny']],
+  ['routed-to-port', ['deny'], []],
+  ['routed-to-former-port', ['deny'], []],
+  ['routed-to-default-port', [], ['deny']],
+  ['alias-of-port', ['deny'], []],
 ])('the sidecar trusts a peer to which %s is exported, and denies it the other ports', (Name, atDefault, atAdmin) => {
   const consumers = [{ Peer: 'east' }];
   const exported = {
@@ -64,10 +69,24 @@ test.each([
   mesh.entry({ Kind: 'service-resolver', Name: 'moved:admin', Redirect: { Service: 'other' } });
   mesh.entry({ Kind: 'proxy-defaults', Name: 'global', Config: { protocol: 'http' } });
   mesh.entry({ Kind: 'service-router', Name: 'routed', Routes: [{ Destination: { Service: 'api' } }] });
+  for (const [Name, Service] of [
+    ['routed-to-port', 'api:admin'],
+    ['routed-to-former-port', 'former:admin'],
+    ['routed-to-default-port', 'api:main'],
+  ])
+    mesh.entry({ Kind: 'service-router', Name, Routes: [{ Destination: { Service } }] });
+  mesh.entry({ Kind: 'service-resolver', Name: 'alias-of-port', Redirect: { Service: 'api:admin' } });
   const { callingPeers, intentions, ports } = mesh.sidecarState('api-sidecar-proxy');
   const forPeer = (all) => all.filter(({ SourcePeer }) => SourcePeer === 'east').map(({ Action }) => Action);
   expect(callingPeers).toMatchObject([{ name: 'east' }]);
   expect([forPeer(intentions), forPeer(ports[0].intentions)]).toEqual([atDefault, atAdmin]);
+
+  mesh.entry({ Kind: 'terminating-gateway', Name: 'exit', Services: [{ Name: 'api' }] });
+  mesh.register({ service: 'api', id: 'outside', port: 8080, ports: INSTANCE_PORTS });
+  mesh.register({ service: 'exit', kind: 'terminating-gateway', port: 8443 });
+  const atGateway = ['', 'admin'].map((name) => mesh.state('exit').services.find(({ port }) => port === name));
+  expect(atGateway.map((one) => one.callingPeers.length)).toEqual([1, 1]);
+  expect(atGateway.map((one) => forPeer(one.intentions))).toEqual([atDefault, atAdmin]);
 });
 
 test.each([
@@ -77,11 +96,10 @@ test.each([
   ['api:main', 'admin', []],
   ['api', 'unknown', []],
 ])('a terminating gateway that leads to %s, and the port %s', (Name, DestinationPort, endpoints) => {
-  const ports = PORTS.map(({ Name, Port, Default = false }) => ({ name: Name, port: Port, isDefault: Default }));
   const mesh = new TestMesh()
     .sidecar('web', upstream({ DestinationPort }))
     .entry({ Kind: 'terminating-gateway', Name: 'exit', Services: [{ Name }] })
-    .register({ service: 'api', port: 8080, ports })
+    .register({ service: 'api', port: 8080, ports: INSTANCE_PORTS })
     .register({ service: 'exit', kind: 'terminating-gateway', port: 8443 });
   expect(targetOf(mesh)).toMatchObject({ port: DestinationPort, endpoints });
 });

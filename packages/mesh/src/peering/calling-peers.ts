@@ -4,6 +4,7 @@ import {
   isExported,
   isSameName,
   leadsTo,
+  ROUTING_KINDS,
   servicesLinkedTo,
   type Entries,
 } from '@tribune/config-entry';
@@ -16,7 +17,7 @@ type Exporting = Pick<Surroundings, 'configuration' | 'sources'>;
 
 const NONE: readonly never[] = [];
 
-/** Peered clusters whose services may call this one: those that it is exported to, or another one that leads to it. */
+/** Peered clusters whose services may call this one: those that it is exported to, or another one that leads to it or to a port of it. */
 export function callingPeers(service: StoredName, surroundings: Exporting): readonly Peer[] {
   const { configuration } = surroundings;
   const { entries, partition } = configuration;
@@ -36,7 +37,7 @@ export function peersOfOtherPorts(port: StoredName, isDefault: boolean, surround
   const leadsHere = (name: StoredName): boolean =>
     reaches(name, port, sources.datacenter, configuration.entries) ||
     (isDefault && reaches(name, service, sources.datacenter, configuration.entries));
-  const linked = [...leadingTo(service, surroundings), ...leadingTo(port, surroundings)];
+  const linked = leadingTo(service, surroundings);
   // A port without a resolver follows that of its service, so no entry links it to this one. The export of a service includes its ports.
   const names = [...linked, ...exportedPortsOf(linked, configuration)].filter(
     (name) => leadsHere(name) || (!namedPort(name) && leadsHere(portNameOf(name, portName))),
@@ -51,10 +52,20 @@ const exportedPortsOf = (
 ): readonly StoredName[] =>
   (exportsOf(entries, partition)?.Services ?? []).map(({ Name }) => Name).filter((name) => isPortOf(name, services));
 
-const leadingTo = (service: StoredName, { configuration: { entries }, sources }: Exporting): readonly StoredName[] =>
-  servicesLinkedTo(service, entries).filter(
-    (name) => isSameName(name, service) || reaches(name, service, sources.datacenter, entries),
+/** Returns the service, and the names whose chains lead to it or to one of its ports. */
+function leadingTo(service: StoredName, { configuration: { entries }, sources }: Exporting): readonly StoredName[] {
+  const linked = servicesLinkedTo(service, entries);
+  const ports = mentionedPortsOf(linked, entries);
+  const targets = [...new Set([service, ...ports.map((name) => portNameOf(service, namedPort(name)!.port))])];
+  return [...new Set([...linked, ...ports.flatMap((name) => servicesLinkedTo(name, entries))])].filter(
+    (name) => isSameName(name, service) || targets.some((target) => reaches(name, target, sources.datacenter, entries)),
   );
+}
+
+function mentionedPortsOf(services: readonly StoredName[], entries: Entries): readonly StoredName[] {
+  const mentioned = ROUTING_KINDS.flatMap((kind) => entries.ofKind(kind).flatMap((one) => kind.relatedServices!(one)));
+  return [...new Set(mentioned)].filter((name) => isPortOf(name, services));
+}
 
 const peersOf = (names: readonly StoredName[], configuration: Exporting['configuration']): readonly Peer[] =>
   recognizedPeersIn(configuration).filter((peer) =>

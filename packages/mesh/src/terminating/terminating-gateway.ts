@@ -105,7 +105,7 @@ function terminatedService(
     ...{ service, identity, port, link, resolver },
     protocol: protocolOf(entries, service),
     intentions: intentionsFor(portNameOf(identity, port || defaultPortName(all)), surroundings, port === ''),
-    callingPeers: callingPeers(service, surroundings),
+    callingPeers: callingPeers(identity, surroundings),
     function: functionOf(service, surroundings),
     maxRequestHeadersKb: defaults?.MaxRequestHeadersKB ?? null,
     subsets: outside ? [] : instanceSubsets(port === '' ? all : instancesAt(port, all), resolver, surroundings),
