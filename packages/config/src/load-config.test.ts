@@ -168,6 +168,16 @@ describe('loading the configuration', () => {
     ]);
   });
 
+  test.each([
+    ['connect.ca_config', 'connect { ca_config { %s } }', 'root_cert_ttl = "9000h"', 'leaf_cert_ttl = "2h"'],
+    ['snapshot_agent', 'snapshot_agent { %s }', 'encryption { recipients = ["age1"] }', 'snapshot { retain = 3 }'],
+    ['audit.sink', 'audit { sink %s }', '"a" { path = "/a" }', '"b" { path = "/b" }'],
+  ])('a later file keeps the other members of %s', (key, block, ...members) => {
+    const files = members.map((one, at) => `-config-file=${file(`${at}.hcl`, block.replace('%s', one))}`);
+    const united = key.split('.').reduce((tree, name) => tree[name], load('-data-dir=/d', ...files).keys);
+    expect(Object.keys(united)).toHaveLength(2);
+  });
+
   test('a problem of merged files names the file, the key and the line there', () => {
     const web = file('1.json', '{"services": [{"name": "web"}]}');
     const db = file('2.json', '{\n  "service": {\n    "name": "db",\n    "port": "5432"\n  }\n}');

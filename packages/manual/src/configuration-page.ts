@@ -2,7 +2,7 @@ import { formatGoDuration } from '@tribune/http-api';
 import { keyReference, type KeyReference, type KeyRow } from '@tribune/config/key-reference';
 import { code, groupBy, page, prose, sentence, table } from './markdown';
 
-const INTRODUCTION = `An agent reads HCL and JSON files from \`-config-file\` and \`-config-dir\`, the latter in alphabetical order. A later file overrides single values and extends lists, and flags override all files. \`tribune validate DIRECTORY\` checks them.
+const INTRODUCTION = `An agent reads HCL and JSON files from \`-config-file\` and \`-config-dir\`, the latter in alphabetical order. A later file overrides single values and extends lists and objects, and flags override all files. \`tribune validate DIRECTORY\` checks them.
 
 A key such as \`ports.http\` is written \`ports { http = 8500 }\`, and a duration like \`"1m30s"\`. \`tribune reload\` applies the keys marked ↻; the others need a restart.`;
 

@@ -1,4 +1,5 @@
 import type { Decoded, Fields, Given } from './field';
+import { isObject } from './kinds';
 
 type Tree = Readonly<Record<string, unknown>>;
 
@@ -15,7 +16,8 @@ function combineTrees(earlier: Tree, later: Tree, fields: Fields): Tree {
     if (before === undefined) result[key] = value;
     else if (field.kind === 'group') result[key] = combineTrees(before as Tree, value as Tree, field.fields);
     else if (field.merge === 'append') result[key] = [...(before as unknown[]), ...(value as unknown[])];
-    else if (field.merge === 'union') result[key] = { ...(before as Tree), ...(value as Tree) };
+    else if (field.merge === 'union' || (isObject(before) && isObject(value)))
+      result[key] = { ...(before as Tree), ...(value as Tree) };
     else result[key] = value;
   }
   return result;
