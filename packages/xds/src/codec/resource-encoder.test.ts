@@ -1,4 +1,5 @@
 import type { Resources } from '../resources/resources';
+import { clientTls } from '../resources/tls';
 import { ResourceEncoder } from './resource-encoder';
 
 const resources = (given: { readonly [name: string]: Record<string, unknown> }, kind = 'clusters'): Resources => ({
@@ -33,4 +34,14 @@ test('parts: the endpoints of a cluster, and the routes of a listener', () => {
   const listener = { name: 'l', filterChains: [{ filters: [{ name: 'http', typedConfig }] }] };
   const { listeners } = new ResourceEncoder().encode(resources({ l: listener }, 'listeners')).resources;
   expect(listeners.get('l')!.parts).toEqual(['r']);
+});
+
+test("a cluster's version says which names its secrets have", () => {
+  const versionWith = (name) => {
+    const transportSocket = clientTls({ tlsCertificateSdsSecretConfigs: [{ name }] }, 'a');
+    return new ResourceEncoder().encode(resources({ a: { name: 'a', transportSocket } })).resources.clusters.get('a')
+      .version;
+  };
+  const versions = ['leaf~web', 'leaf~web~g2', 'leaf~web~15000ms~g2'].map(versionWith);
+  expect(versions.map((one) => one.split('#')[1])).toEqual([undefined, '~g2', '~15000ms~g2']);
 });

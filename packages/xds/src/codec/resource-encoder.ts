@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto';
 import { messageOf, ownedBuffer } from '@tribune/platform';
 import { TYPE_NAMES, type Kind, type Resource, type ResourceSet } from '../delta/messages';
-import { withTarget } from '../delta/versions';
+import { withSuffix, withTarget } from '../delta/versions';
 import { FAILOVER_PREFIX } from '../resources/cluster/chain-clusters';
 import type { Message } from '../resources/message';
 import type { Resources } from '../resources/resources';
+import { suffixIn } from '../resources/secrets';
 import { encode } from './encode';
 
 export interface Encoded extends Resource {
@@ -78,8 +79,7 @@ function isSameValue(a: unknown, b: unknown): boolean {
 export function resourceOf(kind: Kind, message: Message): Encoded | string {
   try {
     const bytes = ownedBuffer(encode(TYPE_NAMES[kind], message));
-    const target = kind === 'clusters' ? failoverTargetOf(message) : undefined;
-    const version = target ? withTarget(hashOf(bytes), hashOf(target)) : hashOf(bytes);
+    const version = kind === 'clusters' ? clusterVersion(message, hashOf(bytes)) : hashOf(bytes);
     return { message, version, bytes, parts: partsOf(kind, message) };
   } catch (error) {
     return messageOf(error);
@@ -89,9 +89,16 @@ export function resourceOf(kind: Kind, message: Message): Encoded | string {
 const hashOf = (content: Uint8Array | string): string =>
   createHash('sha256').update(content).digest('hex').slice(0, 16);
 
-function failoverTargetOf({ name, transportSocket }: Message): string | undefined {
-  const socket = transportSocket as { readonly typedConfig?: { readonly sni?: string } } | undefined;
-  return String(name).startsWith(FAILOVER_PREFIX) ? socket?.typedConfig?.sni : undefined;
+interface UpstreamTls {
+  readonly sni?: string;
+  readonly commonTlsContext?: { readonly tlsCertificateSdsSecretConfigs?: readonly { readonly name?: string }[] };
+}
+
+function clusterVersion({ name, transportSocket }: Message, hash: string): string {
+  const { sni, commonTlsContext } =
+    (transportSocket as { readonly typedConfig?: UpstreamTls } | undefined)?.typedConfig ?? {};
+  const version = sni && String(name).startsWith(FAILOVER_PREFIX) ? withTarget(hash, hashOf(sni)) : hash;
+  return withSuffix(version, suffixIn(commonTlsContext?.tlsCertificateSdsSecretConfigs?.[0]?.name ?? ''));
 }
 
 /** The endpoints of a cluster have its name. Routes are named somewhere inside of their listener. */

@@ -214,11 +214,14 @@ test('a provisional resource does not replace what Envoy has from an earlier str
 });
 
 test.each([
-  ['dc2', 0],
-  ['dc3', 1],
-])('a failover that had the target %s gets %i provisional clusters for dc2', (target, count) => {
+  ['dc2', '', 0],
+  ['dc3', '', 1],
+  ['dc2', '#~g2', 1],
+  ['dc2#~g1', '#~g2', 1],
+  ['dc2#~g2', '#~g2', 0],
+])('a failover that had the target %s gets, for dc2%s, %i provisional clusters', (target, suffix, count) => {
   const envoy = new Envoy().ask('clusters', [], { initialVersions: new Map([['second', `1@${target}`]]) });
-  const guess = { version: 'guess-2@dc2', bytes: new Uint8Array(), parts: [], isProvisional: true };
+  const guess = { version: `guess-2@dc2${suffix}`, bytes: new Uint8Array(), parts: [], isProvisional: true };
   envoy.stream.replace({ ...set({}), clusters: new Map([['second', guess]]) });
   expect(envoy.stream.next()!.changed.size).toBe(count);
 });

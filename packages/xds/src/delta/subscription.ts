@@ -1,5 +1,5 @@
 import type { DeltaRequest, Resource } from './messages';
-import { haveSameTarget } from './versions';
+import { canStandIn } from './versions';
 
 /** In place of a version: Envoy has asked for the name and has no answer yet. */
 const UNANSWERED = '';
@@ -101,8 +101,7 @@ export class Subscription {
     if (!inherited) return;
     for (const name of inherited) {
       const resource = resources.get(name);
-      if (!resource?.isProvisional || !haveSameTarget(resource.version, this.versions.get(name)!))
-        inherited.delete(name);
+      if (!resource?.isProvisional || !canStandIn(this.versions.get(name)!, resource.version)) inherited.delete(name);
     }
     if (inherited.size === 0) this.inherited = undefined;
   }

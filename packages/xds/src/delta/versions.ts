@@ -1,4 +1,4 @@
-/** A version is all that a reconnecting proxy reports of a resource. It has the form `[mark-]hash[@target]`. */
+/** A version is all that a reconnecting proxy reports of a resource. It has the form `[mark-]hash[@target][#suffix]`. */
 const GUESS = 'guess-';
 
 /** Marks a resource whose input has not answered. */
@@ -15,7 +15,11 @@ export const salvaged = (version: string): string => `salvaged-${version}`;
 /** The clusters of a failover are named by their position, so one name can lead to different targets over time. */
 export const withTarget = (hash: string, target: string): string => `${hash}@${target}`;
 
-export function haveSameTarget(a: string, b: string): boolean {
-  const [one, other] = [a.split('@')[1], b.split('@')[1]];
-  return one === undefined || other === undefined || one === other;
+/** A cluster whose secrets have a former suffix gets no new certificates or roots. */
+export const withSuffix = (version: string, suffix: string): string => (suffix ? `${version}#${suffix}` : version);
+
+/** Whether a proxy's version can stand in for another one: it has the same target, and the same secrets. */
+export function canStandIn(had: string, wanted: string): boolean {
+  const [one, other] = [had, wanted].map((version) => /@([^#]*)/.exec(version)?.[1]);
+  return had.split('#')[1] === wanted.split('#')[1] && (one === undefined || other === undefined || one === other);
 }

@@ -6,7 +6,7 @@ import {
   type Resource,
   type ResourceSet,
 } from '../delta/messages';
-import { haveSameTarget, isGuess } from '../delta/versions';
+import { canStandIn, isGuess } from '../delta/versions';
 
 type Kept = readonly [name: string, version: string, base64: string];
 type Resources = Record<Kind, Map<string, Kept>>;
@@ -61,8 +61,7 @@ export class AppliedResources {
     const better = guesses.flatMap(([name, guess]): [string, Resource][] => {
       const had = earlier?.get(name);
       if (!had || isGuess(had.version)) return [];
-      const fits =
-        given.kind === 'clusters' ? haveSameTarget(had.version, guess.version) : !this.isClusterGuessed(name);
+      const fits = given.kind === 'clusters' ? canStandIn(had.version, guess.version) : !this.isClusterGuessed(name);
       return fits ? [[name, had]] : [];
     });
     const response = better.length > 0 ? { ...given, changed: new Map([...given.changed, ...better]) } : given;

@@ -26,6 +26,9 @@ export const secretNamed = (name: string, state: CommonState): Message => ({
 const suffixOf = ({ settings: { XdsFetchTimeoutMs: timeout }, forcedGeneration }: CommonState): string =>
   (timeout !== null && timeout >= 0 ? `~${timeout}ms` : '') + (forcedGeneration ? `~g${forcedGeneration}` : '');
 
+/** Returns that suffix of a secret's name. */
+export const suffixIn = (name: string): string => /(~\d+ms)?(~g\d+)?$/.exec(name)![0];
+
 /** Gives the secrets the names that {@link secretNamed} refers to. */
 export function asReferenced(all: readonly Message[], state: CommonState): readonly Message[] {
   const suffix = suffixOf(state);
