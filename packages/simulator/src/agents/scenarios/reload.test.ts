@@ -417,6 +417,14 @@ async function furnish(cluster: Cluster): Promise<void> {
 
 type Start = <T>(options: ClusterOptions, version: Version, use: (cluster: Cluster) => Promise<T>) => Promise<T>;
 
+/** A sync that came just before the service's token existed is only made up for by the next full one. */
+async function awaitService(cluster: Cluster, name: string): Promise<void> {
+  for (const agent of [cluster.servers[0], cluster.clientAgents[0]]) {
+    const isSynced = async () => Boolean(await isInCatalog('service', name)({ cluster, log: [] }, agent));
+    await cluster.until(`${agent.name} has synced ${name}`, isSynced, 130_000);
+  }
+}
+
 const startWith =
   (probes: Probes, own: Partial<ClusterOptions>): Start =>
   (options, version, use) =>
@@ -426,6 +434,7 @@ const startWith =
         agent.start();
       }
       if (cluster.hasAcls) await provision(cluster).then(() => furnish(cluster));
+      if (probes.service) await awaitService(cluster, version === 'after' ? 'renamed' : 'removed');
       return use(cluster);
     });
 
