@@ -26,6 +26,9 @@ export function withAclMode(config: AgentConfig, mode: AclMode | undefined): Age
 
 /** A component gets all rows with its own token, and checks those of its clients itself. So it must not be weaker than its server. */
 export class ServerAclMode {
+  /** The server has last said that its own mode may be weaker than that of the other servers. */
+  isUnconfirmed = false;
+
   constructor(
     private readonly own: AclMode,
     private readonly server: Pick<StateApi, 'stats' | 'feed'>,
@@ -41,8 +44,9 @@ export class ServerAclMode {
 
   /** Rejects if the server is stronger, or does not answer. */
   private async confirm(): Promise<void> {
-    const mode = await enforcedAclMode(this.server);
-    if (!isWeakerMode(this.own, mode)) return;
+    const stats = await this.server.stats();
+    const mode = await enforcedAclMode({ stats: async () => stats, feed: (signal) => this.server.feed(signal) });
+    if (!isWeakerMode(this.own, mode)) return void (this.isUnconfirmed = stats.acl?.mode_unconfirmed === 'true');
     const reason = new StrongerAclMode(mode);
     this.startAgain(reason);
     throw reason;

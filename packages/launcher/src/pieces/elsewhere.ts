@@ -103,7 +103,8 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
     ? new TokenResolver(view, { ...rules, requireCurrent }, () => ports.clock.wallMs())
     : NO_ACCESS_CONTROL;
   const tables = {
-    isCurrent: () => view.hasCaughtUp && (view.revision > 0 || view.readiness().ready),
+    isCurrent: () =>
+      access.isEnabled ? view.hasCaughtUp && (view.revision > 0 || view.readiness().ready) : !serverMode.isUnconfirmed,
     // With ACLs, a restarted server sends its rows only once it has waited in vain for a leader.
     isInOutage: () => view.revision > 0 && view.isWhole,
   };
@@ -136,7 +137,7 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
     data,
     clients: {
       ...{ ...data, discovery: xds.relay },
-      access: access.isEnabled ? withRecoveryToken(held, tokens, config.nodeName) : access,
+      access: access.isEnabled ? withRecoveryToken(held, tokens, config.nodeName) : held,
     },
     transferLeadership: () => state.transferLeadership(undefined, token),
     isCutOff: () => here.includes('catalog-api') && !view.readiness().ready,

@@ -463,6 +463,7 @@ class Server implements RaftServer {
         return core().fence;
       },
       feed: this.replicated.feed,
+      withholdsState: () => this.withholdsState,
       refuseIfWithheld: () => this.refuseIfWithheld(),
       access: this.requestAccess,
       view: this.view,

@@ -50,6 +50,7 @@ export interface StateBindingParts extends ConfirmationParts {
   readonly router: LeaderRouter;
   readonly proposer: Proposer;
   readonly feed: FeedHub;
+  readonly withholdsState: () => boolean;
   readonly refuseIfWithheld: () => void;
   readonly charge: Charge;
   /** Undefined: no quorum confirms that this server leads. */
@@ -251,9 +252,9 @@ export class StateBinding implements StateApi {
   }
 
   async stats(): Promise<Readonly<Record<string, Readonly<Record<string, string>>>>> {
-    const { node, access, datacenters } = this.parts;
+    const { node, access, withholdsState, datacenters } = this.parts;
     const facts = { aclMode: access.mode, datacenters: await datacenters(), latency: node.latency() };
-    return serverStats(node.status(), facts);
+    return serverStats(node.status(), { ...facts, withholdsState: withholdsState() });
   }
 
   /** Undefined when this server does not lead. */

@@ -12,6 +12,8 @@ export function countDatacenters(own: string, wan: readonly Pick<Member, 'status
 
 export interface ServerFacts {
   readonly aclMode: AclMode;
+  /** No other server has confirmed that mode yet. */
+  readonly withholdsState: boolean;
   readonly datacenters: number;
   readonly latency: WriteLatency;
 }
@@ -19,7 +21,7 @@ export interface ServerFacts {
 /** The groups `raft` and `consul` of `consul info`, `acl`, `disk` and `latency`. Protocol versions are those of Consul. */
 export function serverStats(
   status: NodeStatus,
-  { aclMode, datacenters, latency }: ServerFacts,
+  { aclMode, withholdsState, datacenters, latency }: ServerFacts,
 ): Readonly<Record<string, Readonly<Record<string, string>>>> {
   const { role, peers, lastContactMs, disk } = status;
   const servers = peers.map(
@@ -28,7 +30,7 @@ export function serverStats(
   );
   const others = peers.filter(({ id, suffrage }) => suffrage === 'voter' && id !== status.id).length;
   return {
-    acl: { mode: aclMode },
+    acl: { mode: aclMode, ...(withholdsState && { mode_unconfirmed: 'true' }) },
     consul: {
       acl: aclMode === 'disabled' ? 'disabled' : 'enabled',
       bootstrap: String(peers.length === 1),

@@ -114,7 +114,7 @@ describe.each(Object.entries(WEAKER))('a server %s', (_name, acl) => {
       const answers = await Promise.all(STALE_READS.map((path) => anonymously(cluster, server, path)));
       expect(STALE_READS.filter((_, at) => /password|cGFzc3dvcmQ/.test(answers[at].text))).toEqual([]);
       const paths = ['/snapshot?stale', '/agent/connect/ca/leaf/web', '/connect/ca/configuration'];
-      for (const path of layout === 'apart' ? paths : [...paths, '/operator/keyring', '/agent/self'])
+      for (const path of [...paths, '/operator/keyring', '/agent/self'])
         expect([path, (await anonymously(cluster, server, path)).status]).not.toEqual([path, 200]);
       expect((await cluster.clients.resolve(server, 'password.service.consul')).addresses).toEqual([]);
       for (const other of cluster.servers.slice(1)) other.start();
@@ -178,3 +178,19 @@ test('servers that all allow by default return from an outage at level 8', () =>
     }
     expect((await cluster.insist({ path: '/kv/secret?raw', token: '' }, cluster.servers[0])).text).toBe('the password');
   }));
+
+test.each(['combined', 'apart'])(
+  'servers that have all given up ACLs return at level 8, with the layout %s',
+  (layout) =>
+    withCluster({ seed: 1, ...SHAPE, layout, serverSettings: { max_cluster_level: 8 } }, async (cluster) => {
+      const [first, second, third] = cluster.servers;
+      await cluster.json(first, 'PUT /kv/secret', 'the password');
+      await cluster.timeline.sleep(3_000);
+      for (const server of [second, third]) await server.stop('SIGQUIT');
+      await restart(cluster, first, { enabled: false });
+      await cluster.timeline.sleep(20_000);
+      await restart(cluster, second, { enabled: false });
+      expect((await cluster.insist({ path: '/kv/secret?raw', token: '' }, first)).text).toBe('the password');
+      expect((await anonymously(cluster, first, '/agent/self')).status).toBe(200);
+    }),
+);
