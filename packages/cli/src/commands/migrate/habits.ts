@@ -91,6 +91,9 @@ export const UNSEEN_HABITS: readonly string[] = [
   "a load balancer's OPTIONS check gets the health's status instead of 200, and with ACLs needs a token",
   'an HTTP check is critical if the body of its response hangs or breaks off before it has filled the output',
   'with enable_agent_tls_for_checks, checks use the files of tls.https if tls.internal_rpc has no certificate',
+  "a check's thresholds count from its first result and for a script's timeout, so a new instance needs all of success_before_passing",
+  'a reload or a restart gives a TTL check no new TTL',
+  'a new check runs within five seconds, and more often than its interval until it succeeds',
   'a browser without a token needs the public name of an HTTP port in http_config.allowed_hosts',
 ];
 
