@@ -29,9 +29,18 @@ export function isInstalled(program: string): boolean {
   return spawnSync('sh', ['-c', `command -v ${program}`]).status === 0;
 }
 
+type Install = (folder: string) => Promise<unknown>;
+
+/** Concurrent tests ask for the same client. */
+const installations = new Map<string, Promise<string>>();
+
 /** The folder with this version of a client. `install` fills it, unless an earlier run did. */
-export async function installed(name: string, install: (folder: string) => Promise<unknown>): Promise<string> {
-  const folder = join(INSTALLED, name);
+export function installed(name: string, install: Install): Promise<string> {
+  if (!installations.has(name)) installations.set(name, filled(join(INSTALLED, name), install));
+  return installations.get(name)!;
+}
+
+async function filled(folder: string, install: Install): Promise<string> {
   if (existsSync(folder)) return folder;
   const unfinished = `${folder}.unfinished`;
   rmSync(unfinished, { recursive: true, force: true });
