@@ -169,13 +169,22 @@ describe('loading the configuration', () => {
   });
 
   test.each([
-    ['connect.ca_config', 'connect { ca_config { %s } }', 'root_cert_ttl = "9000h"', 'leaf_cert_ttl = "2h"'],
-    ['snapshot_agent', 'snapshot_agent { %s }', 'encryption { recipients = ["age1"] }', 'snapshot { retain = 3 }'],
-    ['audit.sink', 'audit { sink %s }', '"a" { path = "/a" }', '"b" { path = "/b" }'],
-  ])('a later file keeps the other members of %s', (key, block, ...members) => {
-    const files = members.map((one, at) => `-config-file=${file(`${at}.hcl`, block.replace('%s', one))}`);
-    const united = key.split('.').reduce((tree, name) => tree[name], load('-data-dir=/d', ...files).keys);
-    expect(Object.keys(united)).toHaveLength(2);
+    ['connect.ca_config', 'a = 1 login { b = 1 }', 'login { c = 2 }', { a: 1, login: { c: 2 } }],
+    ['feature_gates.bootstrap', 'a = true', 'b = false', { a: true, b: false }],
+    ['snapshot_agent', 'a { b = 1 c = ["x"] } d = 1', 'a { c = ["y"] }', { a: { b: 1, c: ['y'] }, d: 1 }],
+    ['audit.sink', 'a { x = 1 } } sink { b { x = 1 }', 'b { y = 2 }', { a: { x: 1 }, b: { y: 2 } }],
+    [
+      'auto_config.authorization.static',
+      'claim_assertions = ["x"] claim_mappings { a = "a" } bound_issuer = "x"',
+      'claim_assertions = ["y"] claim_mappings { b = "b" } bound_issuer = "y"',
+      { claim_assertions: ['x', 'y'], claim_mappings: { a: 'a', b: 'b' }, bound_issuer: 'y' },
+    ],
+  ])('a later file adds to %s', (key, earlier, later, united) => {
+    const names = key.split('.');
+    const nested = (members) => names.reduceRight((inner, name) => `${name} { ${inner} }`, members);
+    const files = [earlier, later].map((one, at) => `-config-file=${file(`${at}.hcl`, nested(one))}`);
+    const { keys } = load('-data-dir=/d', '-hcl=connect { enabled = false }', ...files);
+    expect(names.reduce((tree, name) => tree[name], keys)).toEqual(united);
   });
 
   test('a problem of merged files names the file, the key and the line there', () => {

@@ -2,6 +2,7 @@ import { bool, choice, duration, objects, onlyFalse, opaque, optionalBool, secre
 import { group, ignored, reloadable, retired } from './field';
 import { ENTERPRISE, GONE } from './unsupported-fields';
 import type { GivenAgent } from './agent-fields';
+import { byMember, united } from './unite';
 
 const lacking = (why: string) => ignored(onlyFalse(why), `${why}, so an agent does not start if it is true`);
 
@@ -44,7 +45,7 @@ export const accessControlFields = {
   /** As in Consul Enterprise. */
   audit: group({
     enabled: bool(false),
-    sink: opaque(),
+    sink: united(byMember),
     rpc_enabled: lacking('calls between agents are not in the audit log'),
   }),
   acl_datacenter: retired(text(''), 'primary_datacenter'),

@@ -1,6 +1,7 @@
 import { LEVEL, OLDEST_PEER } from '@tribune/model';
 import { bool, duration, int, objects, opaque, optionalBool, secret, size, text, texts } from './kinds';
 import { group, ignored, inert, reloadable, retired } from './field';
+import { byMember, united } from './unite';
 
 const OWN_LOG = 'the log of the servers has a format of its own';
 
@@ -68,7 +69,7 @@ export const clusterFields = {
   /** Not in Consul, where the edition decides. */
   tenancy: group({ enabled: bool(false) }),
 
-  feature_gates: group({ bootstrap: opaque() }),
+  feature_gates: group({ bootstrap: united(byMember) }),
 
   /** Not in Consul, whose users run consul-replicate. */
   kv_replication: objects(),

@@ -1,5 +1,4 @@
 import type { Decoded, Fields, Given } from './field';
-import { isObject } from './kinds';
 
 type Tree = Readonly<Record<string, unknown>>;
 
@@ -15,9 +14,9 @@ function combineTrees(earlier: Tree, later: Tree, fields: Fields): Tree {
     const before = result[key];
     if (before === undefined) result[key] = value;
     else if (field.kind === 'group') result[key] = combineTrees(before as Tree, value as Tree, field.fields);
+    else if (field.unite) result[key] = field.unite(before, value);
     else if (field.merge === 'append') result[key] = [...(before as unknown[]), ...(value as unknown[])];
-    else if (field.merge === 'union' || (isObject(before) && isObject(value)))
-      result[key] = { ...(before as Tree), ...(value as Tree) };
+    else if (field.merge === 'union') result[key] = { ...(before as Tree), ...(value as Tree) };
     else result[key] = value;
   }
   return result;

@@ -22,6 +22,8 @@ export interface Leaf<T> {
   /** Reads the text of a flag; undefined when there is no flag for the key. */
   readText?(text: string): Reading<T>;
   readonly merge: 'replace' | 'append' | 'union';
+  /** Takes the place of `merge` when two sources have the key. */
+  unite?(earlier: T, later: T): T;
   readonly default: T;
   readonly flag?: string;
   readonly help?: string;

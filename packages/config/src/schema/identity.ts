@@ -1,6 +1,7 @@
 import { bool, choice, duration, int, objects, opaque, optionalBool, positive, text, textMap, texts } from './kinds';
 import { group, ignored, inert, reloadable } from './field';
 import { GONE } from './unsupported-fields';
+import { byPlace, united } from './unite';
 
 const noUpdateCheck = ignored(bool(false), 'an agent never checks for updates', true);
 
@@ -118,7 +119,7 @@ export const identityFields = {
   disable_anonymous_signature: noUpdateCheck,
   enable_debug: reloadable(bool(false)),
   experiments: ignored(texts(), 'there are no experiments'),
-  snapshot_agent: opaque(),
+  snapshot_agent: united(byPlace),
   follow_consul: optionalBool(),
   import_consul_state: bool(true),
   import_partial: bool(false),

@@ -1,5 +1,6 @@
 import { group, ignored, reloadable, retired } from './field';
 import { bool, opaque, optionalBool, optionalText, secret, text, texts } from './kinds';
+import { asGroup, united } from './unite';
 
 const files = () => ({
   ca_file: optionalText(),
@@ -39,7 +40,7 @@ export const tlsFields = {
     server_addresses: texts(),
     dns_sans: texts(),
     ip_sans: texts(),
-    authorization: group({ enabled: bool(false), static: opaque() }),
+    authorization: group({ enabled: bool(false), static: united(asGroup) }),
   }),
   server_name: ignored(text(''), 'servers are verified as server.DATACENTER.DOMAIN'),
   tls_prefer_server_cipher_suites: opaque(),

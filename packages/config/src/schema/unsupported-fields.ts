@@ -1,6 +1,7 @@
 import { AUTHORITY_PROVIDERS } from '@tribune/model';
 import { bool, choice, duration, float, objects, opaque, optionalBool, text, texts } from './kinds';
 import { group, ignored, inert, reloadable } from './field';
+import { byMember, united } from './unite';
 
 export const ENTERPRISE = 'this is a feature of Consul Enterprise';
 export const GONE = 'later versions of Consul do not have it and reject it';
@@ -10,7 +11,7 @@ export const unsupportedFields = {
   connect: group({
     enabled: optionalBool(),
     ca_provider: choice('', [...AUTHORITY_PROVIDERS, '']),
-    ca_config: opaque(),
+    ca_config: united(byMember),
     enable_mesh_gateway_wan_federation: bool(false),
     enable_serverless_plugin: ignored(bool(false), 'the extension builtin/aws/lambda needs none'),
     test_ca_leaf_root_change_spread: inert(opaque()),
