@@ -163,6 +163,7 @@ export class CheckScheduler {
 function isResult(delta: Delta): boolean {
   if (delta.table !== 'checks' || delta.op !== 'put' || !delta.before) return false;
   const { row, before } = delta;
+  if (before.createIndex !== row.createIndex) return false;
   const isSame = before.serviceId === row.serviceId && isDeepStrictEqual(before.definition, row.definition);
   const isOverwritten = row.output === '' && before.output !== '';
   return isSame && !isOverwritten && row.checkId !== SERF_HEALTH_CHECK_ID;

@@ -136,3 +136,19 @@ test('an edit keeps the count of failures, and a result that a registration has 
   await server.clock.elapse(100);
   expect(statusOf('db1')).toBe('critical');
 });
+
+test.each([
+  ['the same definition', {}],
+  ['a new threshold', { SuccessBeforePassing: 2 }],
+])('a check that is removed and at once registered with %s begins again', async (_, edit) => {
+  await start(ENABLED);
+  const definition = { ...FAILING, Interval: '1h', DeregisterCriticalServiceAfter: '1h' };
+  register('db1', definition);
+  await server.clock.elapse(600_000);
+  server.state.apply({ type: 'deregister', node: 'db1', serviceId: '', checkId: '' });
+  register('db1', { ...definition, ...edit });
+  await server.clock.elapse(500);
+  expect(statusOf('db1')).toBe('passing');
+  await server.clock.elapse(4_500);
+  expect(statusOf('db1')).toBe('critical');
+});

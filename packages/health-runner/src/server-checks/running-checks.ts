@@ -82,17 +82,15 @@ export class RunningChecks {
 
   /** Starts or changes the check with this key, or stops it if there is no assignment. */
   assign(key: StoredName, assignment: Assignment | undefined): void {
-    if (!assignment) {
-      this.runners.stop(key);
-      this.running.delete(key);
-      return this.log.forget(key);
-    }
+    if (!assignment) return this.end(key);
     const { row, probe } = assignment;
+    // A check that was removed and registered again since the last review is a new one.
+    if ((this.running.get(key)?.row ?? row).createIndex !== row.createIndex) this.end(key);
     const definition = { ...assignment.definition, checkId: key };
     const before = this.running.get(key);
     // A registration can have overwritten the result.
     if (before && isDeepStrictEqual(before.definition, definition)) return this.writer.review(key);
-    if (before && this.isSameCheck(before, assignment)) this.edit(before, definition);
+    if (before && !probe) this.edit(before, definition);
     else
       this.running.set(key, {
         ...{ row, rowStatus: row.status, definition, writtenAtMs: -Infinity },
@@ -102,8 +100,10 @@ export class RunningChecks {
     else this.runners.start(definition);
   }
 
-  private isSameCheck(before: Running, { row, probe }: Assignment): boolean {
-    return !probe && before.row.createIndex === row.createIndex;
+  private end(key: StoredName): void {
+    this.runners.stop(key);
+    this.running.delete(key);
+    this.log.forget(key);
   }
 
   private edit(running: Running, definition: CheckDefinition): void {
