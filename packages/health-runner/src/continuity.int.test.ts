@@ -3,6 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CheckRunners } from './checks/check-runners';
+import { FormerTenants } from './local/former-tenants';
 import { check, RunnerFixture } from './testing/runner-fixture';
 
 let dataDir, agent, definition, isInFile, target;
@@ -115,6 +116,29 @@ describe.each(['heartbeat', 'initial status'])('a TTL that began with its %s', (
     await beginTtl(place);
     for (const ms of [5_000, 10_000]) await until(ms).then(repeat);
     expect([await statusAt(endMs - 1), await statusAt(endMs)]).toEqual(['passing', 'critical']);
+  });
+
+  test.each(['file', 'api'])(
+    'waits while a restarted agent restores other checks, if it is in the %s',
+    async (place) => {
+      await beginTtl(place);
+      await until(15_000);
+      const { start: startTenants } = FormerTenants.prototype;
+      jest.spyOn(FormerTenants.prototype, 'start').mockImplementationOnce(function () {
+        return agent.clock.elapse(10_000).then(() => startTenants.call(this));
+      });
+      await restart();
+      await restart();
+      expect([await statusAt(29_999), await statusAt(30_000)]).toEqual(['passing', 'critical']);
+    },
+  );
+
+  test('stays expired after a reload has shortened it, and the agent restarts', async () => {
+    await beginTtl('file');
+    await until(10_000);
+    await reload({ ttlNs: 5e9 });
+    await restart();
+    expect(await agent.localChecks()).toEqual(['c critical TTL expired']);
   });
 
   test.each(REPETITIONS)('stays expired after %s', async (_, place, repeat) => {

@@ -81,6 +81,7 @@ export class HealthRunner implements AgentApi, Startable {
   discardsOutput: boolean;
   private localNode: LocalNode;
   private started: Promise<void> | undefined;
+  private deadlinesStored: Promise<void> | undefined;
 
   constructor(options: HealthRunnerOptions, collaborators: HealthRunnerCollaborators) {
     this.settings = settingsOf(options);
@@ -215,9 +216,11 @@ export class HealthRunner implements AgentApi, Startable {
 
   private async restore(): Promise<void> {
     await this.results.load(this.settings.restartMs);
+    this.registry.pauseTtls();
     await loadDefinitions(this.restoring, this.settings.services, this.settings.checks);
     await restoreStored(this.restoring);
     await this.formerTenants.start();
+    this.deadlinesStored = this.registry.resumeTtls();
     this.results.start();
     this.reaper.start();
     this.overrides.start();
@@ -231,6 +234,7 @@ export class HealthRunner implements AgentApi, Startable {
     if (!this.started) return;
     await this.started;
     this.started = undefined;
+    await this.deadlinesStored;
     this.formerTenants.stop();
     this.reaper.stop();
     this.overrides.stop();

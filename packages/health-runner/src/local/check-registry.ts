@@ -55,6 +55,8 @@ export interface CheckOrigin {
 export class CheckRegistry {
   private readonly exposed: ExposedChecks;
   private readonly log: CheckLog;
+  /** While the agent starts, this has what is left of each TTL. */
+  private pausedTtls: Map<StoredName, number | undefined> | undefined;
 
   constructor(private readonly collaborators: CheckRegistryCollaborators) {
     this.exposed = new ExposedChecks(collaborators.exposePorts);
@@ -96,17 +98,40 @@ export class CheckRegistry {
     }
     aliases.remove(record.id);
     if (record.type !== 'ttl') return runners.start(route.definition, known?.dueInMs);
+    if (this.pausedTtls) return void this.pausedTtls.set(record.id, this.pausedTtls.get(record.id) ?? known?.dueInMs);
     if (!origin.fromFile) runners.ttl(record.id)?.renew();
-    runners.startTtl(definition, record.state.output, known?.dueInMs);
+    runners.startTtl(definition, record.state.output);
   }
 
-  /** Stores the deadline that a registration or a restart has given a TTL. That of a critical check changes no status. */
+  /** The TTLs of the checks that are added from now on do not run, because no heartbeat can arrive yet. */
+  pauseTtls(): void {
+    this.pausedTtls = new Map();
+  }
+
+  /** Starts the paused TTLs at once, and resolves when their new deadlines are stored. */
+  async resumeTtls(): Promise<void> {
+    const { local, runners } = this.collaborators;
+    const paused = [...(this.pausedTtls ?? [])];
+    this.pausedTtls = undefined;
+    for (const [id, leftMs] of paused) {
+      const record = local.check(id);
+      if (record?.type === 'ttl') runners.startTtl(record.definition!, record.state.output, leftMs);
+    }
+    for (const [id] of paused) await this.storeDeadline(id);
+  }
+
+  /**
+   * Stores the deadline that a registration, a reload or a restart has given a TTL. That of a critical check matters only if it has
+   * passed, because the file may have a later one.
+   */
   async storeDeadline(checkId: string): Promise<void> {
     const { local, runners, store, logger } = this.collaborators;
     const [ttl, state] = [runners.ttl(checkId), local.check(checkId)?.state];
-    if (!ttl || !state || state.status === 'critical') return;
+    if (!ttl || !state) return;
+    const output = state.status === 'critical' ? ttl.outputBeforeExpiry : state.output;
+    if (output === undefined) return;
     await store.ttls
-      .put(checkId, { status: state.status, output: state.output, expiresAtMs: ttl.expiresAtMs }, { durable: false })
+      .put(checkId, { status: state.status, output, expiresAtMs: ttl.expiresAtMs }, { durable: false })
       .catch((thrown: unknown) => logger.warn('could not update a file', { check: checkId, error: messageOf(thrown) }));
   }
 

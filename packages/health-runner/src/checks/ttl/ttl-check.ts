@@ -30,6 +30,15 @@ export class TtlCheck {
     return this.since.wallMs + this.options.ttlMs;
   }
 
+  /** Returns the output of the last heartbeat once the TTL has expired, and undefined before. */
+  get outputBeforeExpiry(): string | undefined {
+    return this.dueMs <= this.schedule.clock.monotonicMs() ? this.lastOutput : undefined;
+  }
+
+  private get dueMs(): number {
+    return this.since.monotonicMs + this.options.ttlMs;
+  }
+
   /** `lastOutput` from before a restart is included in the output after the TTL has expired. */
   start(lastOutput: string, leftMs = Infinity): void {
     this.lastOutput = lastOutput;
@@ -65,7 +74,7 @@ export class TtlCheck {
 
   private arm(): void {
     const { timers, clock } = this.schedule;
-    const dueMs = this.since.monotonicMs + this.options.ttlMs;
+    const { dueMs } = this;
     this.deadline?.cancel();
     if (dueMs <= clock.monotonicMs()) this.expire();
     else this.deadline = timers.at(dueMs, () => this.expire());
