@@ -243,6 +243,7 @@ export {
   catalogDefinitionProblem,
   EXTERNAL_CHECKS_TAG,
   externalDefinitionFrom,
+  externalNodeMeta,
   hasOwnCheckFields,
 } from './definitions/external-check';
 export { bodyPattern, expectationProblems, statusTest, type BodyPattern } from './definitions/check-expectations';

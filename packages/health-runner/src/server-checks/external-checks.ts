@@ -2,6 +2,7 @@ import {
   EMPTY_CHECK_DEFINITION,
   EXTERNAL_CHECKS_TAG,
   externalDefinitionFrom,
+  externalNodeMeta,
   indexedCheck,
   isLeasedNode,
   SERF_HEALTH_CHECK_ID,
@@ -17,7 +18,6 @@ import type { Candidate, CheckSource } from './check-scheduler';
 import type { Assignment } from './running-checks';
 
 /** These names and the interval are those of `consul-esm`, whose registrations therefore work unchanged. */
-const EXTERNAL_NODE: Meta = { 'external-node': 'true' };
 const PING_META = 'external-probe';
 const PING_CHECK_ID = unscoped('externalNodeHealth');
 const PING_INTERVAL_NS = 10e9;
@@ -31,7 +31,7 @@ export interface ExternalChecksOptions {
 
 /** The checks of nodes without an agent. A subject is a node. */
 export function externalChecks({ nodeMeta, networks, outputIntervalMs }: ExternalChecksOptions): CheckSource {
-  const hasMeta = metaTest(Object.keys(nodeMeta).length > 0 ? nodeMeta : EXTERNAL_NODE);
+  const hasMeta = metaTest(externalNodeMeta(nodeMeta));
   const guard = addressGuard(networks);
   return {
     kind: 'an external node',

@@ -28,6 +28,7 @@ export function raftOptionsOf(config: AgentConfig, { nodeId, dataPath }: AgentId
       ...(snapshotThreshold > 0 ? { snapshotThreshold } : {}),
       ...(trailingLogs > 0 ? { trailingLogs } : {}),
     },
+    externalNodeMeta: config.keys.external_checks.node_meta,
     journal: config.journal,
     autopilot: config.autopilot,
     featureGates: config.featureGates,

@@ -7,6 +7,10 @@ import { checkDefinitionFromJson } from './check-definition-json';
 /** A server that runs checks of external nodes has this gossip tag, and the leader copies it to the metadata of its service. */
 export const EXTERNAL_CHECKS_TAG = 'ext_checks';
 
+/** Returns what the metadata of an external node has. The default is that of `consul-esm`. */
+export const externalNodeMeta = (configured: Readonly<Record<string, string>> = {}): Readonly<Record<string, string>> =>
+  Object.keys(configured).length > 0 ? configured : { 'external-node': 'true' };
+
 /** As in `consul-esm`. */
 const DEFAULT_INTERVAL = '30s';
 /** A run holds one of a server's sockets for so long at most. */

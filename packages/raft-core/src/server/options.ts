@@ -40,6 +40,8 @@ export interface RaftServerOptions {
    * older copy while this folder remains, the server notices and does not vote until its log is restored. @default `dataDir`
    */
   readonly identityDir?: string;
+  /** `external_checks.node_meta` */
+  readonly externalNodeMeta?: Readonly<Record<string, string>>;
   /** Bootstrap a new cluster with this server alone. */
   readonly bootstrap: boolean;
   /** Bootstrap a new cluster when this many servers with the same number are alive; 0: never. */

@@ -239,6 +239,7 @@ export class ServerCore {
         members.servers().flatMap(({ status, memory }) => (status !== 'left' && memory ? [memory] : [])),
       ),
       isOnOneMachine: isLoopback(splitHostPort(options.advertiseAddress)?.host ?? options.advertiseAddress),
+      externalNodeMeta: options.externalNodeMeta,
       isHandingOver: () => this.isStopping || this.router.isTransferring,
     });
   }

@@ -3,7 +3,6 @@ import {
   catalogDefinitionProblem,
   checkIn,
   defaultPortOf,
-  externalDefinitionFrom,
   indexedCheck,
   indexedNode,
   indexedService,
@@ -52,14 +51,8 @@ export function registerCommand(
     node: nodeOf(request, datacenter),
     skipNodeUpdate: request.skipNodeUpdate,
     ...(service ? { service: completeInstance(service) } : {}),
-    checks: checks.map((one) => registeredCheckOf(one, request.node)),
+    checks: checks.map((one) => checkOf(one, request.node)),
   };
-}
-
-/** A check that servers may run gets no default status here, because the leader then lets it keep its present one. */
-function registeredCheckOf(given: GivenCheck, node: string): Local<Unindexed<HealthCheck>> {
-  const check = checkOf(given, node);
-  return typeof externalDefinitionFrom(check.definition) === 'object' ? { ...check, status: given.status } : check;
 }
 
 /** Records with a peer name can only be created by cluster peering. */

@@ -1,6 +1,5 @@
 import { JsonReading, proxyRecord } from '@tribune/http-api';
 import {
-  externalDefinitionFrom,
   instanceProblems,
   isAnyAddress,
   nodeIdProblem,
@@ -87,7 +86,5 @@ function completeCheck(check: Check, field: string, node: StoredName, service: I
   if (!STATUSES.has(status))
     throw invalidArgument(`${field}.status`, `must be passing, warning or critical, got ${status}`);
   const isOfService = service !== undefined && check.serviceId === service.id;
-  // The leader lets a check that servers run keep its status, unless one is given.
-  const kept = typeof externalDefinitionFrom(check.definition) === 'object' ? check.status : status;
-  return { ...check, node, checkId, status: kept, serviceName: isOfService ? service.service : check.serviceName };
+  return { ...check, node, checkId, status, serviceName: isOfService ? service.service : check.serviceName };
 }

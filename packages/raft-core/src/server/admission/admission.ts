@@ -17,6 +17,8 @@ export interface AdmissionParts extends Omit<CheckParts, 'order' | 'released' | 
   readonly revisionOf: (logIndex: number) => number;
   /** Whether this server is handing its leadership over. The next leader then accepts what this one refuses. */
   readonly isHandingOver: () => boolean;
+  /** `external_checks.node_meta` */
+  readonly externalNodeMeta?: Readonly<Record<string, string>> | undefined;
 }
 
 /** It is called once. `waitedMs` is the time that the write spent in the log. A rejected promise stands for a defect. */
@@ -43,8 +45,9 @@ export class Admission {
     const finding = this.findingOn(write);
     if (finding instanceof Promise) return void this.admitAfter(finding, write, answer);
     if (finding !== undefined) return this.end(write, answer, finding, 0);
-    const { node, stamps, view } = this.parts;
-    const bytes = write.kind === 'batch' ? sealedBatch(write, view.tables) : withKeptResults(write, view.tables);
+    const { node, stamps, view, externalNodeMeta } = this.parts;
+    const bytes =
+      write.kind === 'batch' ? sealedBatch(write, view.tables) : withKeptResults(write, view.tables, externalNodeMeta);
     node.proposeWithCallback(stamps.add(bytes, write.by), (outcome, waitedMs) =>
       this.end(write, answer, this.verdictOf(outcome, write), waitedMs),
     );

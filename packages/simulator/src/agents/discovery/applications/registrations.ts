@@ -96,9 +96,8 @@ export class ExternalApplication extends Application {
     return this.world.insist({ line: 'PUT /catalog/register', body, token: TOKENS.operator });
   }
 
-  /** In the catalog, a given status is a report. */
   protected override sendRepetition(service: { readonly Name: string }, check: object): Promise<unknown> {
-    return this.sendRegistration(service, { ...check, Status: undefined });
+    return this.sendRegistration(service, { ...check, Status: this.world.timeline.pick(STATUSES) });
   }
 
   protected sendDeregistration(): Promise<unknown> {
