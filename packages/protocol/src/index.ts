@@ -190,7 +190,6 @@ export {
 } from './grpc/server';
 export { CallMetrics } from './grpc/call-metrics';
 export { CANCELLATIONS_OF_AGENTS } from './grpc/http2-sessions';
-export { openHealthProbe, type HealthProbeClient } from './grpc/probe-client';
 export { callUnary, openClient, unreachableReason } from './grpc/channel';
 export { RefusalLog } from './grpc/refusal-log';
 export { senderOf, vouchedSender, type Callers, type CallSender } from './grpc/call-sender';

@@ -83,7 +83,7 @@ function directProbeOf(check: CheckDefinition, limits: ProbeLimits, authority?: 
     case 'udp':
       return udpProbe({ target: check.udp, timeoutMs });
     case 'grpc':
-      return grpcProbe({ ...tls, target: check.grpc, authority, useTls: check.grpcUseTls, timeoutMs });
+      return grpcProbe({ ...tls, target: check.grpc, authority, useTls: check.grpcUseTls, timeoutMs, outputBytesMax });
     case 'h2ping':
       return h2pingProbe({ ...tls, target: check.h2ping, useTls: check.h2pingUseTls, timeoutMs });
     case 'script':

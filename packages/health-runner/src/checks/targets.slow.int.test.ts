@@ -28,8 +28,8 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   unsubscribe('net.client.socket', noteSocket);
-  // The targets still hold their side. grpc-js cannot abort a connection that has not been accepted yet.
-  const isClosed = (socket) => socket.destroyed || socket.connecting || targets.some((target) => target.has(socket));
+  // The targets still hold their side.
+  const isClosed = (socket) => socket.destroyed || targets.some((target) => target.has(socket));
   await eventually('the end of all connections of the probes', () => sockets.every(isClosed)).finally(() =>
     Promise.all(targets.map((target) => target.close())),
   );

@@ -24,8 +24,6 @@ export interface ChannelSettings {
   readonly address: string;
   /** Own credentials are for clients of services that are not Tribune's. */
   readonly security: Security | ChannelCredentials;
-  /** The `:authority` of its calls. @default the address */
-  readonly authority?: string | undefined;
   readonly keepalive?: Keepalive;
   /** A server calls another one of its datacenter. @default false */
   readonly isAmongServers?: boolean;
@@ -66,7 +64,6 @@ export function openClient<Stub extends Client>(name: ServiceName, settings: Cha
     ...(channel && { channelOverride: channel }),
     ...CHANNEL_OPTIONS,
     ...settings.options,
-    ...(settings.authority !== undefined && { 'grpc.default_authority': settings.authority }),
     ...(messageBytesMax !== undefined && { 'grpc.max_receive_message_length': messageBytesMax }),
     ...(keepalive && {
       'grpc.keepalive_time_ms': withinTimerRange(keepalive.timeMs),

@@ -1,5 +1,6 @@
 /** How a call of gRPC's health service can go wrong. */
 import { constants } from 'node:http2';
+import { gzipSync } from 'node:zlib';
 import { calls, GRPC_HEAD, healthMessage, listenFor, respond, type Call, type Kind } from './kinds';
 import { flood, type TargetCase, type Verdict } from './target';
 
@@ -14,6 +15,14 @@ const after =
     stream.write(bytes, () => next(stream, ...rest));
   };
 const breaks: Call = (_, __, cut) => cut();
+const failsWith =
+  (message: string): Call =>
+  (stream) =>
+    stream.respond({ ...GRPC_HEAD, 'grpc-status': 14, 'grpc-message': message }, { endStream: true });
+const compresses: Call = (stream) => {
+  const packed = gzipSync(healthMessage(1).subarray(5));
+  respond(stream, Buffer.concat([Buffer.of(1, 0, 0, 0, packed.length), packed]), 0, { 'grpc-encoding': 'gzip' });
+};
 
 const STAGES: Readonly<Record<string, (next?: Call) => Call>> = {
   'before the head': (next = () => undefined) => next,
@@ -38,12 +47,31 @@ const CALLS: readonly (readonly [string, Verdict, Call])[] = [
     { ...FAILS, output: 'code = Internal' },
     (stream) => respond(stream, healthMessage(1), 13),
   ],
+  [
+    'fails with a text',
+    { ...FAILS, output: 'code = Unavailable desc = 100% voll: ü' },
+    failsWith('100%25 voll: %C3%BC'),
+  ],
+  ['fails with a long text', { ...FAILS, output: 'desc = xxx' }, failsWith('x'.repeat(8_000))],
+  [
+    'is behind a proxy without a backend',
+    { ...FAILS, output: 'code = Unavailable desc = unexpected HTTP status code received from server: 503' },
+    (stream) => (stream.respond({ ':status': 503 }), stream.end('<html>')),
+  ],
+  ['ends without a status', FAILS, (stream) => (stream.respond(GRPC_HEAD), stream.end(healthMessage(1)))],
+  ['sends an invalid message', FAILS, (stream) => respond(stream, Buffer.of(0, 0, 0, 0, 2, 8, 255))],
+  ['sends two messages', FAILS, (stream) => respond(stream, Buffer.concat([healthMessage(1), healthMessage(1)]))],
+  [
+    'compresses its message',
+    { status: 'passing', consul: { ...FAILS, reason: 'Consul has no decompressor' } },
+    compresses,
+  ],
   ['sends no message', FAILS, (stream) => respond(stream, Buffer.alloc(0))],
   ['refuses the call', FAILS, (stream) => stream.close(constants.NGHTTP2_REFUSED_STREAM)],
   ['redirects', FAILS, (stream) => stream.respond({ ':status': 302, location: '/' }, { endStream: true })],
   ['responds with a page', FAILS, (stream) => (stream.respond({ 'content-type': 'text/html' }), stream.end('<html>'))],
   ['floods one message', FAILS, after(Buffer.of(0, 127, 255, 255, 255), (stream) => flood(stream, 'x'))],
-  ['floods messages', LATE, after(healthMessage(1), (stream) => flood(stream, healthMessage(1)))],
+  ['floods messages', FAILS, after(healthMessage(1), (stream) => flood(stream, healthMessage(1)))],
 ];
 
 export function* callCases(kind: Kind): Generator<TargetCase> {

@@ -64,8 +64,8 @@ export const GRPC_HEAD = { 'content-type': 'application/grpc' };
 /** A `HealthCheckResponse` in its frame. 1 is SERVING. */
 export const healthMessage = (status: number): Buffer => Buffer.of(0, 0, 0, 0, 2, 8, status);
 
-export function respond(stream: ServerHttp2Stream, message = healthMessage(1), code = 0): void {
-  stream.respond(GRPC_HEAD, { waitForTrailers: true });
+export function respond(stream: ServerHttp2Stream, message = healthMessage(1), code = 0, head = {}): void {
+  stream.respond({ ...GRPC_HEAD, ...head }, { waitForTrailers: true });
   stream.once('wantTrailers', () => stream.sendTrailers({ 'grpc-status': code })).end(message);
 }
 

@@ -1,9 +1,13 @@
 import type { Socket } from 'node:net';
-import { dialErrorText, messageOf, splitHostPort } from '@tribune/platform';
-import { openHealthProbe, type HealthProbeClient } from '@tribune/protocol';
+import { addressProblem, dialErrorText, messageOf, splitHostPort } from '@tribune/platform';
+import { RpcStatus } from '@tribune/protocol';
+import type { Observation } from '../../core/check-state';
+import { truncateHead } from '../../core/output';
 import { Attempt } from '../connection/attempt';
-import { tlsOptionsOf, type TlsChoices } from '../connection/dial';
+import { dial, dialTls, tlsOptionsOf, type TlsChoices } from '../connection/dial';
+import { CLOSED } from '../connection/http2-session';
 import { critical, passing, withLocalHost, type Probe } from '../probe';
+import { callHealth } from './health-call';
 
 export interface GrpcProbeOptions extends TlsChoices {
   /** `host:port`, or `host:port/service`. */
@@ -12,64 +16,59 @@ export interface GrpcProbeOptions extends TlsChoices {
   readonly authority?: string | undefined;
   readonly useTls: boolean;
   readonly timeoutMs: number;
+  /** So many bytes of an error's message are stored. */
+  readonly outputBytesMax: number;
 }
-
-type Result = Awaited<ReturnType<HealthProbeClient['check']>>;
 
 /** Calls `grpc.health.v1.Health/Check`; only SERVING is passing. Each run connects anew, because an old connection proves nothing. */
 export function grpcProbe(options: GrpcProbeOptions): Probe {
-  const { target, timeoutMs } = options;
-  const [address = '', ...path] = withLocalHost(target).split('/');
-  const { authority = address } = options;
-  const host = splitHostPort(address)?.host ?? address;
+  const { target, useTls, timeoutMs } = options;
+  const [named = '', ...path] = withLocalHost(target).split('/');
+  const address = splitHostPort(named) ?? splitHostPort(`${named}:443`);
+  const call = { service: path.join('/'), authority: options.authority ?? named, useTls, timeoutMs };
   return {
     async run(signal) {
+      if (!address) return failed(RpcStatus.UNAVAILABLE, dialing(addressProblem('tcp', named)!));
       const attempt = new Attempt(signal, timeoutMs);
-      let client: HealthProbeClient | undefined;
-      let refusal: string | undefined;
-      const opened = (socket: Socket): void => {
-        attempt.hold(socket, () => undefined).on('error', (error) => (refusal ??= handshakeFailure(address, error)));
-      };
+      let socket: Socket | undefined;
       try {
-        const result = await attempt.step<Result>((resolve, reject) => {
-          const tls = options.useTls ? tlsOptionsOf(options, host) : undefined;
-          client = openHealthProbe({ address, authority, tls, opened });
-          client.check(path.join('/'), timeoutMs).then(resolve, reject);
-        });
-        if (result.kind === 'failed') return failed(result.code, describe(result.details, refusal));
-        if (result.status === 'SERVING') return passing(`gRPC check ${target}: success`);
-        return critical(`gRPC ${target} serving status: ${result.status}`);
+        socket = await (useTls
+          ? dialTls(attempt, address, { ...tlsOptionsOf(options, address.host), ALPNProtocols: ['h2'] })
+          : dial(attempt, address));
+        const outcome = await callHealth(attempt, socket, call);
+        if ('code' in outcome) return failed(outcome.code, truncateHead(outcome.details, options.outputBytesMax));
+        if (outcome.serving === 'SERVING') return passing(`gRPC check ${target}: success`);
+        return critical(`gRPC ${target} serving status: ${outcome.serving}`);
       } catch (thrown) {
-        return failed(attempt.isOverdue ? 'DeadlineExceeded' : 'Canceled', messageOf(thrown));
+        if (attempt.isOverdue) return failed(RpcStatus.DEADLINE_EXCEEDED, messageOf(thrown));
+        return failed(RpcStatus.UNAVAILABLE, reasonOf(thrown, named, socket !== undefined));
       } finally {
-        // This sends GOAWAY.
-        client?.close();
         attempt.end();
       }
     },
   };
 }
 
-const failed = (code: string, reason: string): ReturnType<typeof critical> =>
-  critical(`rpc error: code = ${code} desc = ${reason}`);
-
-/** Returns nothing for an error of the system, which tells only that the connection has ended. */
-function handshakeFailure(address: string, error: NodeJS.ErrnoException): string | undefined {
-  if (error.code === undefined || /^E[A-Z]+$/.test(error.code)) return undefined;
-  return `connection error: desc = "transport: authentication handshake failed: ${dialErrorText('tcp', address, error)}"`;
+/** These are the texts of grpc-go. They must not change from run to run, because each change is written to the catalog. */
+function reasonOf(thrown: unknown, address: string, wasConnected: boolean): string {
+  const { code = '' } = thrown as NodeJS.ErrnoException;
+  const text = dialErrorText('tcp', address, thrown);
+  const isOfSystem = /^E(?!RR_)/.test(code);
+  // With TLS 1.3, a server refuses the client's certificate after the handshake.
+  if (wasConnected ? code.startsWith('ERR_SSL_') : !isOfSystem)
+    return transport(`authentication handshake failed: ${text}`);
+  if (!wasConnected) return dialing(text);
+  return code === 'ERR_HTTP2_STREAM_ERROR' ? messageOf(thrown) : CLOSED.message;
 }
 
-/**
- * Errors of grpc-js for failed connections contain the time of the last attempt, so that each text would be written to
- * the catalog as a change. These are the texts of grpc-go, which do not change.
- */
-function describe(details: string, refusal: string | undefined): string {
-  if (details.startsWith('Deadline exceeded after')) return 'context deadline exceeded';
-  const unresolved = /^Name resolution failed for target dns:(.+):\d+/.exec(details);
-  if (unresolved) return dialing(`dial tcp: lookup ${unresolved[1]}: no such host`);
-  const refused = /connect ECONNREFUSED (\S+?)\.? /.exec(details);
-  if (refused) return dialing(`dial tcp ${refused[1]}: connect: connection refused`);
-  return details.startsWith('No connection established') ? (refusal ?? 'connection closed') : details;
-}
+const transport = (failure: string): string => `connection error: desc = "transport: ${failure}"`;
+const dialing = (failure: string): string => transport(`Error while dialing ${failure}`);
 
-const dialing = (failure: string): string => `connection error: desc = "transport: Error while dialing ${failure}"`;
+const failed = (code: RpcStatus, reason: string): Observation =>
+  critical(`rpc error: code = ${goCode(code)} desc = ${reason}`);
+
+/** `DEADLINE_EXCEEDED` → `DeadlineExceeded`. */
+function goCode(code: RpcStatus): string {
+  const name = RpcStatus[code] ?? 'UNKNOWN';
+  return name.toLowerCase().replace(/(^|_)([a-z])/g, (_all, _bar, letter: string) => letter.toUpperCase());
+}
