@@ -1,7 +1,7 @@
 import type { Agent } from 'node:http';
 import { withRecoveryToken, type AccessControl } from '@tribune/acl';
 import { sleep } from '@tribune/platform';
-import type { LinkState, StateApi } from '@tribune/protocol';
+import { LEADERLESS_MS, type LinkState, type StateApi } from '@tribune/protocol';
 import type { Permits } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { CompositionInput } from '../composition/composition';
@@ -12,7 +12,7 @@ interface LinkParts {
   readonly servers: Agent;
   readonly linkState: LinkState;
   readonly state: Pick<StateApi, 'readFence'>;
-  readonly view: Pick<View, 'atLeast'> & { readonly permits?: Permits | undefined };
+  readonly view: Pick<View, 'atLeast' | 'lastProgress'> & { readonly permits?: Permits | undefined };
 }
 
 /** A request with a new token waits at most this long for the replica. */
@@ -26,7 +26,8 @@ export function agentAccess(
   const { accessControl, datacenter, nodeName } = config;
   if (!accessControl.isEnabled) return undefined;
   const ask = (secret: string) => askForToken(servers, datacenter, secret);
-  const isCutOff = (): boolean => !linkState.expectsServerAt(ports.clock.monotonicMs());
+  const lacksLeader = (): boolean => linkState.hasFeed && (view.lastProgress?.lastContactMs ?? 0) >= LEADERLESS_MS;
+  const isCutOff = (): boolean => lacksLeader() || !linkState.expectsServerAt(ports.clock.monotonicMs());
   const origin = { node: nodeName, address: '' };
   const follow = async (token: string) => {
     const { permits } = view;

@@ -29,7 +29,7 @@ export const NOT_CONTROLLED = 'not controlled';
 export interface RemoteAccessCollaborators {
   /** Asks a server. Rejects with an `AccessError` for an unknown token, and with anything else if no server answers. */
   readonly ask: (secret: string) => Promise<KnownToken | typeof NOT_CONTROLLED>;
-  /** Returns whether the link expects no server to respond. @default never */
+  /** Returns whether no server is expected to respond, or the one that does has no leader. @default never */
   readonly isCutOff?: () => boolean;
   /** Subscribes to the token: the result is current until it changes, or undefined if no server reports that. @default none does */
   readonly follow?: (secret: string) => Promise<Pick<Grant, 'isCurrent'> | undefined>;

@@ -171,3 +171,19 @@ test.each([
     expect(await keysAt(two)).toEqual(keys);
   }),
 );
+
+test('without a quorum, a client agent serves load balancers and Prometheus without a wait for their token', () =>
+  withCluster({ seed: 1, layout: 'combined', clientAgents: 1 }, async (cluster) => {
+    const [agent] = cluster.clientAgents;
+    const { timeline } = cluster;
+    const expectPrompt = async (): Promise<void> => {
+      for (const path of ['/agent/health/service/name/web', '/agent/metrics']) {
+        const sentMs = timeline.nowMs;
+        expect(await cluster.ask(agent, `GET ${path}`)).toMatchObject({ status: 200 });
+        expect(timeline.nowMs - sentMs).toBeLessThan(1_000);
+      }
+    };
+    await cluster.json(agent, 'PUT /agent/service/register', { Name: 'web' });
+    for (const { process } of cluster.servers.slice(1)) process.kill();
+    for (let round = 0; round < 8; round++) await timeline.sleep(10_000).then(expectPrompt);
+  }));
