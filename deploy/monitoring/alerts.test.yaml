@@ -166,3 +166,28 @@ tests:
       - expr: 'count by (node) (ALERTS{alertstate="firing", alertname="TribuneLogIncomplete"})'
         eval_time: 3m
         exp_samples: [{ labels: '{node="b"}', value: 1 }]
+
+  - name: all servers are down, beside a client agent
+    interval: 30s
+    input_series:
+      - { series: 'up{job="tribune", instance="server"}', values: "1 0x9" }
+      - { series: 'up{job="tribune", instance="client"}', values: "1x10" }
+      - { series: 'tribune_raft_is_leader{job="tribune", instance="server"}', values: "1 stale" }
+    promql_expr_test:
+      - expr: 'count by (alertname, instance) (ALERTS{alertstate="firing"})'
+        eval_time: 2m
+        exp_samples: [{ labels: '{alertname="TribuneServersUnreachable", instance="server"}', value: 1 }]
+
+  - name: a client agent that cannot check the token of a scrape, beside a server that is down and an agent that restarts
+    interval: 10s
+    input_series:
+      - { series: 'up{job="t", instance="client"}', values: "1 0x9" }
+      - { series: 'up{job="t", instance="restarted"}', values: "1 1 1 0 0 1x5" }
+      - { series: 'up{job="t", instance="server"}', values: "1 0x9" }
+      - { series: 'up{job="other", instance="program"}', values: "0x10" }
+      - { series: 'tribune_raft_is_leader{job="t", instance="server"}', values: "0 stale" }
+      - { series: 'tribune_raft_is_leader{job="t", instance="leader"}', values: "1x10" }
+    promql_expr_test:
+      - expr: 'count by (alertname, instance) (last_over_time(ALERTS{alertstate="firing"}[1m]))'
+        eval_time: 1m
+        exp_samples: [{ labels: '{alertname="TribuneAgentUnreachable", instance="client"}', value: 1 }]

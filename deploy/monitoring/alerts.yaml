@@ -7,7 +7,7 @@ groups:
       # Without a scraped server, the other rules have no data. A job with another name is recognized by its samples of the last day.
       - alert: TribuneServersUnreachable
         expr: >
-          count by (job, instance) (up{job="tribune"} or last_over_time(tribune_raft_is_leader[1d]))
+          count by (job, instance) (last_over_time(tribune_raft_is_leader[1d]) or on (job) up{job="tribune"})
           unless on (job) tribune_raft_is_leader
         for: 30s
         labels: { severity: critical }
@@ -15,6 +15,19 @@ groups:
           summary: "Neither {{ $labels.instance }} nor any other server of {{ $labels.job }} answers Prometheus"
           description: All servers are down, or the scrapes fail, for example because their token has expired. Prometheus' page of targets has the reason.
           runbook_url: docs/guides/monitor.md#tribuneserversunreachable
+
+      # With ACLs, an agent that reaches no server cannot check the token of a scrape, and so cannot report that itself.
+      - alert: TribuneAgentUnreachable
+        expr: >
+          up == 0
+          and on (job) tribune_raft_is_leader == 1
+          unless on (job, instance) last_over_time(tribune_raft_is_leader[1d])
+        for: 30s
+        labels: { severity: warning }
+        annotations:
+          summary: "The agent {{ $labels.instance }} of {{ $labels.job }} gives Prometheus no metrics"
+          description: It is down, or reaches no server, for example because its certificate is wrong. Its /readyz has the reason.
+          runbook_url: docs/guides/monitor.md#tribuneagentunreachable
 
       - alert: TribuneNoLeader
         expr: tribune_raft_is_leader unless on (job) tribune_raft_is_leader == 1

@@ -192,11 +192,16 @@ situation(
   },
 );
 
-situation('a server runs without its health-runner', ['TribuneComponentMissing'], async ({ servers: [, second] }) => {
-  const run = ['gossip', 'raft-core', 'catalog-api', 'dns-gateway'];
-  await second.write('/etc/tribune.d/pieces.json', { pieces: { run, owner: '127.0.0.1:8309', token: randomUUID() } });
-  await second.run('systemctl restart tribune');
-});
+situation(
+  'a client agent is down, and a server runs without its health-runner',
+  ['TribuneAgentUnreachable', 'TribuneComponentMissing'],
+  async ({ servers: [, second], web }) => {
+    await web.run('systemctl stop tribune');
+    const run = ['gossip', 'raft-core', 'catalog-api', 'dns-gateway'];
+    await second.write('/etc/tribune.d/pieces.json', { pieces: { run, owner: '127.0.0.1:8309', token: randomUUID() } });
+    await second.run('systemctl restart tribune');
+  },
+);
 
 const MISTAKES = [
   'TribuneServiceProtected',
