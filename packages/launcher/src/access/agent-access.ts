@@ -27,7 +27,7 @@ export function agentAccess(
   if (!accessControl.isEnabled) return undefined;
   const ask = (secret: string) => askForToken(servers, datacenter, secret);
   const lacksLeader = (): boolean => linkState.hasFeed && (view.lastProgress?.lastContactMs ?? 0) >= LEADERLESS_MS;
-  const isCutOff = (): boolean => lacksLeader() || !linkState.expectsServerAt(ports.clock.monotonicMs());
+  const isCutOff = (): boolean => !linkState.expectsServerAt(ports.clock.monotonicMs());
   const origin = { node: nodeName, address: '' };
   const follow = async (token: string) => {
     const { permits } = view;
@@ -54,6 +54,7 @@ export function agentAccess(
     follow,
     followed,
     isCutOff,
+    lacksLeader,
     catchUp,
   });
   return withRecoveryToken(access, tokens, nodeName);

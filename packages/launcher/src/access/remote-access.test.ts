@@ -17,6 +17,7 @@ class World {
   readonly clock = new SimClock();
   readonly access: RemoteAccess;
   questions = 0;
+  lacksLeader = false;
   follow = async (): Promise<{ isCurrent: boolean } | undefined> => undefined;
   answer: () => KnownToken = () => World.token('key "a" { policy = "read" }');
 
@@ -28,6 +29,7 @@ class World {
     this.access = new RemoteAccess(configOf(...config), {
       ask,
       follow: () => this.follow(),
+      lacksLeader: () => this.lacksLeader,
       clock: this.clock,
       logger: silentLogger,
     });
@@ -81,6 +83,20 @@ test.each([
   const world = new World('extend-cache');
   world.follow = follow;
   expect([await world.reads('a'), await world.reads('a'), world.questions]).toEqual([true, true, 1]);
+});
+
+test.each([
+  ['is unchanged is used at once', { isCurrent: true }, true],
+  ['has changed waits for the next leader', { isCurrent: false }, false],
+  ['is not followed waits for the next leader', undefined, false],
+])('during an election, a token that %s', async (_, followed, hasFormerRights) => {
+  const world = new World('extend-cache');
+  world.follow = async () => followed;
+  await world.reads('a');
+  await world.clock.elapse(30_000);
+  world.lacksLeader = true;
+  world.answer = () => World.token('');
+  expect(await world.reads('a')).toBe(hasFormerRights);
 });
 
 test('a token that was deleted is refused, and one that has expired, too', async () => {

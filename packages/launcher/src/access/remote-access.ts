@@ -29,8 +29,10 @@ export const NOT_CONTROLLED = 'not controlled';
 export interface RemoteAccessCollaborators {
   /** Asks a server. Rejects with an `AccessError` for an unknown token, and with anything else if no server answers. */
   readonly ask: (secret: string) => Promise<KnownToken | typeof NOT_CONTROLLED>;
-  /** Returns whether no server is expected to respond, or the one that does has no leader. @default never */
+  /** Returns whether the link expects no server to respond. @default never */
   readonly isCutOff?: () => boolean;
+  /** Returns whether the agent's server has had no leader for some seconds. @default never */
+  readonly lacksLeader?: () => boolean;
   /** Subscribes to the token: the result is current until it changes, or undefined if no server reports that. @default none does */
   readonly follow?: (secret: string) => Promise<Pick<Grant, 'isCurrent'> | undefined>;
   /** Returns the permissions of a token that the agent already follows, such as a proxy's. @default none */
@@ -43,6 +45,8 @@ export interface RemoteAccessCollaborators {
 
 interface KnownGrant extends Grant {
   readonly hasExpired: boolean;
+  /** The agent has been subscribed to the token ever since, and no server has reported a change. */
+  readonly isUnchanged: boolean;
 }
 
 /** Tokens that are remembered. */
@@ -74,7 +78,7 @@ export class RemoteAccess implements AccessControl {
     const known = this.known.get(secret);
     if (known?.isCurrent) return known;
     const asked = this.ask(secret);
-    if (!known || known.hasExpired || !this.answersFirst) return asked;
+    if (!known || known.hasExpired || !this.answersFirst(known)) return asked;
     // The next request gets the new answer, or the refusal.
     asked.catch(() => undefined);
     return known;
@@ -84,10 +88,15 @@ export class RemoteAccess implements AccessControl {
     return this.known.has(secret);
   }
 
-  /** During an outage, `extend-cache` would give the same result after a wait of several seconds. */
-  private get answersFirst(): boolean {
+  /**
+   * During an outage, `extend-cache` would give the same result after a wait of several seconds. An election can end within that
+   * wait, so a token that may have been revoked still waits for it.
+   */
+  private answersFirst(known: KnownGrant): boolean {
     const { downPolicy } = this.config;
-    return downPolicy === 'async-cache' || (downPolicy === 'extend-cache' && this.collaborators.isCutOff?.() === true);
+    if (downPolicy !== 'extend-cache') return downPolicy === 'async-cache';
+    const { isCutOff, lacksLeader } = this.collaborators;
+    return isCutOff?.() === true || (lacksLeader?.() === true && known.isUnchanged);
   }
 
   /** One question for all requests with the same token. */
@@ -162,6 +171,9 @@ export class RemoteAccess implements AccessControl {
       authorizer: this.authorizer(policies, this.defaultPolicy),
       get isCurrent() {
         return clock.monotonicMs() < untilMs && !this.hasExpired && followed?.isCurrent !== false;
+      },
+      get isUnchanged() {
+        return followed?.isCurrent === true;
       },
       get hasExpired() {
         return clock.wallMs() >= expiresMs;
