@@ -229,7 +229,7 @@ situation(
     const Config = { PrivateKeyBits: 384, IntermediateCertTTL: '240h', RootCertTTL: '240h' };
     await first.write('ca.json', { Provider: 'consul', Config });
     await first.run(`tribune connect ca set-config -config-file=ca.json
-    cd certificates; rm dc1-*; tribune tls cert create -server -days=5; cp dc1-* /etc/tribune.d/; systemctl reload tribune`);
+    cd certificates; rm dc1-*; tribune tls cert create -server -days=5; cp dc1-* /etc/tribune.d/; tribune reload`);
     await first.run(
       'cp /etc/tribune.d/dc1-server-consul-0.pem own.pem; echo wrong > /etc/tribune.d/dc1-server-consul-0.pem; tribune reload || true',
     );
