@@ -325,8 +325,10 @@ test('among three servers, the others stand in for a missing component, and repl
     const leader = await cluster.leader();
     const [other, third] = servers.filter((one) => one !== leader);
     await resolves(cluster, client);
-    const states = await cluster.json(client, 'GET /operator/components');
-    expect(states.map(({ State }) => State)).toEqual(Array(15).fill('ready'));
+    await cluster.until('all components have reported that they are ready', async () => {
+      const states = await cluster.json(client, 'GET /operator/components');
+      return states.length === 15 && states.every(({ State }) => State === 'ready');
+    });
     const listed = await cluster.json(other, 'GET /catalog/service/consul');
     expect(listed.map(({ ServiceAddress }) => ServiceAddress)).toEqual(servers.map(({ apiAddress }) => apiAddress));
 
