@@ -1,4 +1,5 @@
 import { CodedError } from '@tribune/platform';
+import type { ErrorCode } from '@tribune/platform/http-error';
 import { localName, tenantOf } from '@tribune/tenancy';
 import type { Requirement } from './authorizer';
 import type { Grant } from './grant';
@@ -13,7 +14,7 @@ export type AccessErrorDetail =
   | { readonly code: 'DISABLED' };
 
 /** A request is refused. The texts are Consul's. */
-export class AccessError extends CodedError<AccessErrorDetail> {}
+export class AccessError extends CodedError<AccessErrorDetail & { readonly errorCode?: ErrorCode }> {}
 
 export function unknownToken(isBootstrapped = true): AccessError {
   const hint = isBootstrapped

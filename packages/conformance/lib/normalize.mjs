@@ -141,7 +141,8 @@ export function shapeOf(v) {
   return typeof v;
 }
 
-const SKIP_HEADERS = new Set(['date', 'content-length', 'connection', 'keep-alive', 'transfer-encoding']);
+// Tribune adds `x-tribune-error` to Consul's errors.
+const SKIP_HEADERS = new Set(['date', 'content-length', 'connection', 'keep-alive', 'transfer-encoding', 'x-tribune-error']);
 
 export function normalizeResponse(side, resp, opts) {
   if (resp.error) return { error: resp.error };

@@ -1,5 +1,6 @@
 import type { Content, JsonSchema, Operations, Parameter } from '@tribune/http-api';
 import { httpApi } from '@tribune/http-api/operations';
+import { ERROR_CODE_HEADER, ERROR_CODES } from '@tribune/platform/http-error';
 import { anchorOf, code, groupBy, page, prose, sentence, table } from './markdown';
 import { recordsIn, schemaBlock, schemaText } from './schema-text';
 
@@ -32,6 +33,9 @@ export function httpApiPage({ paths, components }: OpenApi): string {
     INTRODUCTION,
     '## Common parameters',
     parameterTable(Object.values(components.parameters)),
+    '## Error codes',
+    `Where the status does not tell why a request failed, the header ${code(ERROR_CODE_HEADER)} does. Codes are stable, and later releases may add more.`,
+    table(['code', 'meaning'], Object.entries(ERROR_CODES).map(([name, meaning]) => [code(name), meaning])),
     ...groupBy(operations, ({ operation }) => operation.tags[0]!).flatMap(([area, members]) => [
       `## ${area}`,
       ...members.flatMap(({ name, operation }) => section(name, operation)),

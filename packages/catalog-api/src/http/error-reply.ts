@@ -1,9 +1,11 @@
 import { NO_PATH } from '@tribune/pipeline';
 import { messageOf, type Logger } from '@tribune/platform';
+import { ERROR_CODE_HEADER, type HttpError } from '@tribune/platform/http-error';
 import { unknownOutcome } from '@tribune/protocol';
 import { readable, withLocalNames } from '@tribune/tenancy';
 import { readOptions } from './read-options';
 import type { Call } from './call';
+import { errorCodeOf } from './error-code';
 import { httpErrorOf } from './http-error';
 import { readError } from './index-headers';
 import { text, type Reply } from './reply';
@@ -16,14 +18,7 @@ export function errorReply(error: unknown, call: Call, logger: Logger): Reply {
   const known = httpErrorOf(call.isRead && messageOf(error) === NO_PATH ? withoutPath(error, call) : error);
   if (known && call.caller.hasWritten && NOT_EXECUTED.test(known.message))
     return text(500, unknownOutcome('the servers were lost before the response was complete'));
-  if (known) {
-    const { retryAfterS, headers = [] } = known.detail;
-    return text(
-      known.status,
-      call.hasTenants ? withLocalNames(known.message) : known.message,
-      retryAfterS === undefined ? headers : [...headers, 'Retry-After', String(retryAfterS)],
-    );
-  }
+  if (known) return text(known.status, call.hasTenants ? withLocalNames(known.message) : known.message, headersOf(known));
   const message = readable(messageOf(error));
   logger.error('request failed', {
     method: call.method,
@@ -32,6 +27,16 @@ export function errorReply(error: unknown, call: Call, logger: Logger): Reply {
     stack: (error as Error)?.stack,
   });
   return text(500, message);
+}
+
+function headersOf(error: HttpError): readonly string[] {
+  const { retryAfterS, headers = [] } = error.detail;
+  const code = errorCodeOf(error);
+  return [
+    ...headers,
+    ...(retryAfterS === undefined ? [] : ['Retry-After', String(retryAfterS)]),
+    ...(code === undefined ? [] : [ERROR_CODE_HEADER, code]),
+  ];
 }
 
 /** The pipeline refuses an unknown datacenter before the handler, which checks a query's options and adds the index headers. */

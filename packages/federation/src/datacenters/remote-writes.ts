@@ -10,7 +10,7 @@ import {
   type PassedAnswer,
   type PassedCall,
 } from '@tribune/pipeline/forwarding';
-import { serverError } from '@tribune/platform/http-error';
+import { ERROR_CODE_HEADER, serverError } from '@tribune/platform/http-error';
 import { httpErrorOfRpc } from '@tribune/protocol';
 
 const TENANT_HEADERS = ['x-consul-namespace', 'x-consul-partition'];
@@ -50,7 +50,7 @@ export class RemoteWrites {
       const answer = await askForWhole(agent, question, ANSWER_BYTES_MAX);
       if (!answer.body) throw new Error('the answer is too long or incomplete');
       const type = answer.headers['content-type'] ?? 'text/plain; charset=utf-8';
-      const kept = chosenHeaders(answer.headers, INDEX_HEADERS);
+      const kept = chosenHeaders(answer.headers, [...INDEX_HEADERS, ERROR_CODE_HEADER]);
       return {
         status: answer.status,
         headers: ['Content-Type', type, ...kept],

@@ -1,8 +1,13 @@
 import { CodedError } from '../errors/coded-error';
+import type { ErrorCode } from './error-codes';
+
+export { ERROR_CODE_HEADER, ERROR_CODES, type ErrorCode } from './error-codes';
 
 export type HttpErrorDetail = {
   readonly code: 'HTTP_ANSWER';
   readonly status: number;
+  /** Why it failed, where the status does not say so. */
+  readonly errorCode?: ErrorCode;
   /** Seconds for `Retry-After`, if a retry can succeed. */
   readonly retryAfterS?: number;
   /** Further headers: names and values alternate. */
@@ -10,6 +15,7 @@ export type HttpErrorDetail = {
 };
 
 export interface HttpErrorOptions {
+  readonly errorCode?: ErrorCode;
   readonly retryAfterS?: number;
   readonly headers?: readonly string[];
   readonly cause?: unknown;
@@ -18,8 +24,8 @@ export interface HttpErrorOptions {
 /** An error answer: a status and one sentence, sent as `text/plain` as Consul does. */
 export class HttpError extends CodedError<HttpErrorDetail> {
   constructor(status: number, sentence: string, options: HttpErrorOptions = {}) {
-    const { retryAfterS, headers } = options;
-    super({ code: 'HTTP_ANSWER', status, retryAfterS, headers }, sentence, { cause: options.cause });
+    const { errorCode, retryAfterS, headers } = options;
+    super({ code: 'HTTP_ANSWER', status, errorCode, retryAfterS, headers }, sentence, { cause: options.cause });
   }
 
   get status(): number {

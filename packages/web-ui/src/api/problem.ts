@@ -1,3 +1,5 @@
+import { ERROR_CODE_HEADER, type ErrorCode } from '../../../platform/src/http/error-codes';
+
 /**
  * Why there is no answer, as the pages show it.
  * - `denied`: the token lacks a permission.
@@ -11,6 +13,8 @@ export type ProblemKind = 'denied' | 'token' | 'missing' | 'conflict' | 'offline
 
 export interface Problem {
   readonly kind: ProblemKind;
+  /** The server's reason, where the status does not tell it. Pages decide by this and by `kind`, never by the message. */
+  readonly code?: ErrorCode | undefined;
   readonly message: string;
   /** `GET /v1/…` */
   readonly request: string;
@@ -39,10 +43,18 @@ export function problemOf(error: unknown): Problem {
   return { kind: 'failed', message: error instanceof Error ? error.message : String(error), request: '', status: 0 };
 }
 
-export function kindOf(status: number, message: string): ProblemKind {
-  // What was asked for is not there; nothing is wrong with the token of who asks.
-  if (/^Requested .* does not exist/.test(message)) return 'missing';
-  if (/ACL not found|token does not exist|token.*expired/i.test(message)) return 'token';
+/** Reads a response that is no success. */
+export async function problemIn(response: Response, request: string): Promise<Problem> {
+  const { status, statusText, headers } = response;
+  const code = (headers.get(ERROR_CODE_HEADER) ?? undefined) as ErrorCode | undefined;
+  // A proxy's own errors are whole pages.
+  const text = headers.get('content-type')?.startsWith('text/html') ? '' : await response.text().catch(() => '');
+  return { kind: kindOf(status, code), code, message: text.trim() || `${status} ${statusText}`, request, status };
+}
+
+export function kindOf(status: number, code?: ErrorCode): ProblemKind {
+  if (code === 'unknown-token') return 'token';
+  if (code === 'not-found') return 'missing';
   if (status === 403 || status === 401) return 'denied';
   if (status === 404) return 'missing';
   if (status === 409) return 'conflict';

@@ -4,7 +4,7 @@ import type { HttpApi, OperationName } from '../../../http-api/src/operations';
 import { datacenter } from '../shell/router';
 import { settings } from '../settings';
 import { parseJson } from './json';
-import { kindOf, RequestError } from './problem';
+import { problemIn, RequestError } from './problem';
 import { tenantParameters } from './tenancy';
 import { token } from './token';
 
@@ -88,6 +88,5 @@ export async function respond(address: Address, { body, secret }: Sent = {}): Pr
     throw new RequestError({ kind: 'offline', message: 'The agent is not responding.', request, status: 0 });
   });
   if (response.ok) return response;
-  const message = (await response.text()).trim() || `${response.status} ${response.statusText}`;
-  throw new RequestError({ kind: kindOf(response.status, message), message, request, status: response.status });
+  throw new RequestError(await problemIn(response, request));
 }

@@ -93,7 +93,7 @@ class LiveAnswer {
     try {
       return await send(address);
     } catch (error) {
-      if (problemOf(error).message.includes('No cluster leader')) return old();
+      if (problemOf(error).code === 'no-leader') return old();
       throw error;
     }
   }

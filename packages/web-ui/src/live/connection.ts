@@ -1,4 +1,5 @@
 import { batch, computed, effect, signal } from '@preact/signals';
+import type { Problem } from '../api/problem';
 import { tenantParameters } from '../api/tenancy';
 import { token } from '../api/token';
 import { settings } from '../settings';
@@ -22,7 +23,7 @@ const lastBeat = signal(Date.now());
 const now = signal(Date.now());
 export const revision = signal(0);
 /** The stream was refused: with which status, and why. */
-export const refusal = signal<{ readonly status: number; readonly message: string } | undefined>(undefined);
+export const refusal = signal<Problem | undefined>(undefined);
 
 /** Milliseconds since the agent has last been heard. Counts in whole seconds. */
 export const ageMs = computed(() => Math.max(0, now.value - lastBeat.value));
@@ -107,7 +108,7 @@ function openHub(onMessage: (message: ToTab) => void): (message: FromTab) => voi
 }
 
 function receive(message: ToTab): void {
-  if (message.type === 'trouble') return void (refusal.value = message);
+  if (message.type === 'trouble') return void (refusal.value = message.problem);
   if (message.type === 'rows') return collect(message);
   batch(() => {
     refusal.value = undefined;

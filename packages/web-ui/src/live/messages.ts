@@ -1,3 +1,5 @@
+import type { Problem } from '../api/problem';
+
 /** What tabs tell the {@link Hub}. */
 export type FromTab =
   | {
@@ -15,7 +17,7 @@ export type FromTab =
 export type ToTab =
   | RowsMessage
   | { readonly type: 'beat'; readonly revision: number; readonly atMs: number }
-  | { readonly type: 'trouble'; readonly status: number; readonly message: string };
+  | { readonly type: 'trouble'; readonly problem: Problem };
 
 /** All rows of a topic, or those that have changed. */
 export interface RowsMessage {

@@ -36,6 +36,11 @@ export function Button(props: ButtonProps) {
     opens,
   } = props;
   const reason = isOff || (writes && connection.value === 'lost' ? 'The agent is not responding.' : undefined);
+  const click = (event: TargetedMouseEvent<HTMLButtonElement>): void => {
+    // The second click of a double click would act again, or confirm the next question unread.
+    if (event.detail > 1 && (writes || type === 'submit')) event.preventDefault();
+    else onClick?.(event);
+  };
   return (
     <button
       type={type}
@@ -45,7 +50,7 @@ export function Button(props: ButtonProps) {
       disabled={reason !== undefined}
       value={value}
       autofocus={autofocus}
-      onClick={onClick}
+      onClick={click}
       popovertarget={opens}
     >
       {icon && <Icon name={icon} />}

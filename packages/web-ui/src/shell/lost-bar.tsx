@@ -1,4 +1,3 @@
-import { kindOf } from '../api/problem';
 import { ageMs, connection, currentAt, reconnect, refusal } from '../live/connection';
 import { Health } from '../parts/health';
 import { clockText, spanText } from '../parts/time';
@@ -8,7 +7,7 @@ import styles from './lost-bar.module.css';
 /** Old data stays readable, with its time; what writes is off. */
 export function LostBar() {
   const refused = refusal.value;
-  const isExpired = refused && kindOf(refused.status, refused.message) === 'token';
+  const isExpired = refused?.kind === 'token';
   if (refused)
     return (
       <p class={styles.bar} role="alert">

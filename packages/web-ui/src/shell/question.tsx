@@ -43,11 +43,12 @@ const asked = signal<
 export const ask = (question: Question): void => void (asked.value = question);
 export const explain = (explanation: Explanation): void => void (asked.value = explanation);
 
-export const QuestionDialog = () => (asked.value ? <Open key={asked.value.title} question={asked.value} /> : null);
+export const QuestionDialog = () => (asked.value ? <Open key={asked.value} question={asked.value} /> : null);
 
 function Open({ question }: { readonly question: NonNullable<typeof asked.value> }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const next = useRef<Question | undefined>(undefined);
+  const hasBegun = useRef(false);
   const [problem, setProblem] = useState('');
   const [isBusy, setBusy] = useState(false);
   // The browser gives the focus back when the dialog is closed.
@@ -55,6 +56,9 @@ function Open({ question }: { readonly question: NonNullable<typeof asked.value>
   const act = async (event: Event): Promise<void> => {
     event.preventDefault();
     if (!question.act) return dialog.current?.close();
+    if (hasBegun.current) return;
+    hasBegun.current = true;
+    setProblem('');
     setBusy(true);
     try {
       const result = await question.act();
@@ -64,8 +68,9 @@ function Open({ question }: { readonly question: NonNullable<typeof asked.value>
       if (typeof result === 'string') say(result);
     } catch (error) {
       setProblem(problemOf(error).message);
+      hasBegun.current = false;
+      setBusy(false);
     }
-    setBusy(false);
   };
   return (
     <dialog

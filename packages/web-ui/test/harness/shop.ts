@@ -19,21 +19,20 @@ export class Shop {
     readonly dnsPort: number,
     readonly tokens: Readonly<Record<TokenName, string>>,
     private readonly agent: ChildProcess,
-    private readonly browser: TestBrowser,
+    readonly browser: TestBrowser,
   ) {}
 
   /**
    * @param hcl further configuration of the agent
-   * @param data `large`: instead of the shop, a cluster of 1,500 services and 800 nodes
+   * @param data `large`: instead of the shop, a cluster of 1,500 services and 800 nodes. `none`: only the management token
    */
-  static async open(hcl = '', data: 'shop' | 'large' = 'shop'): Promise<Shop> {
+  static async open(hcl = '', data: 'shop' | 'large' | 'none' = 'shop'): Promise<Shop> {
     const ports = await Promise.all(Array.from({ length: 6 }, () => freePort()));
     const start = join(__dirname, '../seed/start.mjs');
     // The pipe ends it with this process.
     const args = ['--require', join(__dirname, '../../../../dist/end-with-parent.cjs'), start, ports.join(), hcl, data];
     const agent = spawn(process.execPath, args, { stdio: ['pipe', 'pipe', 'inherit'] });
-    const { url, dnsPort, tokens } = await started(agent);
-    const browser = await TestBrowser.launch();
+    const [{ url, dnsPort, tokens }, browser] = await Promise.all([started(agent), TestBrowser.launch()]);
     return new Shop(url.replace(/\/ui\/$/, ''), dnsPort, tokens, agent, browser);
   }
 
@@ -84,8 +83,7 @@ export class Shop {
   }
 
   async close(): Promise<void> {
-    await this.browser.close();
-    await this.killAgent();
+    await this.browser.close().finally(() => this.killAgent());
   }
 }
 

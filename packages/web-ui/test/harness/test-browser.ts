@@ -1,6 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, firefox, type Browser, type BrowserContext, type BrowserContextOptions } from 'playwright-core';
+import { watchDialogs } from './dialog-check';
+import { recordWrites } from './written-calls';
 
 interface Known {
   readonly programs: readonly string[];
@@ -20,8 +22,8 @@ export const browserProgram = [process.env[browserName.toUpperCase()] ?? '', ...
   existsSync(path),
 );
 
-/** Only for what never comes: an overloaded machine can take ten times as long. */
-const WAIT_MS = 120_000;
+/** Only for what never comes: an overloaded machine can take ten times as long. `TRIBUNE_UI_WAIT_MS` shortens it. */
+const WAIT_MS = Number(process.env.TRIBUNE_UI_WAIT_MS ?? 120_000);
 
 interface Window {
   readonly context: BrowserContext;
@@ -66,6 +68,7 @@ async function launchFirefox(options: object): Promise<Browser> {
 
 /** Chromium or Firefox without a window on the screen. */
 export class TestBrowser {
+  private readonly dialogFaults = new Set<string>();
   private windows: readonly Window[] = [];
 
   private constructor(private readonly browser: Browser) {}
@@ -84,9 +87,21 @@ export class TestBrowser {
     await Promise.all(old.map(({ context }) => context.close()));
     const context = await this.browser.newContext(options);
     context.setDefaultTimeout(WAIT_MS);
+    recordWrites(context);
+    await watchDialogs(context, (fault) => this.dialogFaults.add(fault));
     this.windows = [...this.windows, { context, test }];
     return context;
   }
 
-  close = (): Promise<void> => this.browser.close();
+  /** Throws if a dialog has had a button out of sight since the last call. */
+  checkDialogs(): void {
+    const faults = [...this.dialogFaults];
+    this.dialogFaults.clear();
+    if (faults.length > 0) throw new Error(faults.join('\n'));
+  }
+
+  async close(): Promise<void> {
+    await this.browser.close();
+    this.checkDialogs();
+  }
 }

@@ -68,6 +68,7 @@ export const COMPARED_HEADERS = [
   'x-consul-results-filtered-by-acls',
   'x-consul-default-acl-policy',
   'x-tribune-missing-permission',
+  'x-tribune-error',
 ];
 
 /** As in Consul, cached reads of a service's health do not report hidden rows. */

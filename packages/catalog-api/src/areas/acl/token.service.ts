@@ -103,8 +103,8 @@ export class TokenService {
     const malformed = malformedUuid(accessor);
     if (malformed !== undefined) throw serverError(`failed acl token lookup: ${malformed}`);
     const row = ifOwnedBy(where.tenant, tokenWithAccessor(tables, accessor));
-    if (!row) throw new HttpError(403, missing(where, 'token'));
-    if (this.isExpired(row)) throw new HttpError(403, 'token has expired: ACL not found');
+    if (!row) throw new HttpError(403, missing(where, 'token'), { errorCode: 'not-found' });
+    if (this.isExpired(row)) throw new HttpError(403, 'token has expired: ACL not found', { errorCode: 'not-found' });
     return row;
   }
 

@@ -44,7 +44,7 @@ export class Follower {
         this.waitMs = RETRY_MS.first;
         this.events.beat(revision);
       },
-      trouble: (status, message) => this.events.trouble(status, message),
+      trouble: (problem) => this.events.trouble(problem),
     };
     const stream = new StreamSource(this.request, events);
     while (!signal.aborted) {

@@ -1,3 +1,4 @@
+import type { Problem } from '../../api/problem';
 import { Follower } from './follower';
 import { LISTS, type FromTab, type RowsMessage, type ToTab } from '../messages';
 import type { SourceRequest } from './source';
@@ -117,7 +118,7 @@ export class Hub {
         if (known) known.beat = beat;
         toAll(beat);
       },
-      trouble: (status: number, message: string) => toAll({ type: 'trouble', status, message }),
+      trouble: (problem: Problem) => toAll({ type: 'trouble', problem }),
     };
   }
 

@@ -1,3 +1,4 @@
+import { problemIn } from '../../api/problem';
 import { PolledRows, polledTopic } from './polled-topic';
 import { headersOf, parametersOf, type SourceEnd, type SourceEvents, type SourceRequest } from './source';
 
@@ -27,7 +28,7 @@ export async function pollingSource(
     const place = parameters.size === 0 ? '' : `${url.includes('?') ? '&' : '?'}${parameters}`;
     const response = await fetch(url + place, { headers: headersOf(request), signal: either, cache: 'no-store' });
     if (response.ok || response.status === 404) return response;
-    events.trouble(response.status, (await response.text()).trim());
+    events.trouble(await problemIn(response, `GET ${url}`));
     throw new Error(response.statusText);
   };
   const follow = async (topic: string, at: number): Promise<void> => {

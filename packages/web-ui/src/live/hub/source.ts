@@ -1,3 +1,4 @@
+import type { Problem } from '../../api/problem';
 import type { RowsMessage } from '../messages';
 
 /** Whom a {@link Source} asks, and for what. */
@@ -14,7 +15,7 @@ export interface SourceEvents {
   changed(message: RowsMessage): void;
   /** The agent answers; `revision` is that of the newest data. */
   beat(revision: number): void;
-  trouble(status: number, message: string): void;
+  trouble(problem: Problem): void;
 }
 
 /** Follows topics until the signal aborts or the connection ends. */

@@ -1,3 +1,4 @@
+import { problemIn } from '../../api/problem';
 import { EventReader, type ServerEvent } from './event-reader';
 import type { ChangedRows } from '../messages';
 import { headersOf, parametersOf, type SourceEnd, type SourceEvents, type SourceRequest } from './source';
@@ -53,7 +54,7 @@ export class StreamSource {
 
   private async refused(response: Response): Promise<SourceEnd> {
     if (response.status === 404 || response.status === 405) return 'unsupported';
-    this.events.trouble(response.status, (await response.text()).trim());
+    this.events.trouble(await problemIn(response, 'GET /v1/watch'));
     return 'ended';
   }
 

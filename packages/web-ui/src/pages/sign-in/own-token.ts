@@ -24,5 +24,7 @@ export const keep = (secret: string, own: OwnToken, isRemembered: boolean): void
 
 /** Throws if the agent does not know the token. */
 export async function signInWith(secret: string, isRemembered: boolean): Promise<void> {
+  const [foreign] = /[^ -~]/u.exec(secret) ?? [];
+  if (foreign) throw new Error(`it contains the character ${foreign}, which no token has. Copy it again.`);
   keep(secret, await call('GET /v1/acl/token/self', {}, undefined, secret), isRemembered);
 }

@@ -192,7 +192,7 @@ export class LoginService {
       const rules = rulesOf(tables, row.name).map(ruleOf);
       return boundTo(rules, identity, verifier, { tables, tenant, datacenter: this.options.datacenter });
     });
-    if (!bound) throw forbidden();
+    if (!bound) throw new AccessError({ code: 'DENIED', errorCode: 'no-binding-rule' }, 'Permission denied');
     const hasMeta = Object.keys(meta).length > 0;
     const token = await this.tokens.login({ caller: server, hasTenants }, tenant, {
       ...bound,
@@ -208,7 +208,7 @@ export class LoginService {
 
   private async method(name: StoredName): Promise<Method> {
     const row = await this.methodRow(name);
-    if (!row) throw new AccessError({ code: 'UNKNOWN_TOKEN' }, `ACL not found: auth method "${name}" not found`);
+    if (!row) throw new AccessError({ code: 'UNKNOWN_TOKEN', errorCode: 'not-found' }, `ACL not found: auth method "${name}" not found`);
     return { row, method: methodOf(row), verifier: await this.verifiers.of(row) };
   }
 

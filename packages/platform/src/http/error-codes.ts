@@ -1,0 +1,13 @@
+/** The response header that says why a request failed. The status and the text stay those of Consul. */
+export const ERROR_CODE_HEADER = 'X-Tribune-Error';
+
+/** The reasons that a status does not tell apart, with their meanings for the manual. Codes are stable. */
+export const ERROR_CODES = {
+  'unknown-token': 'The token of the request does not exist, or has expired.',
+  'not-found': 'The object that the request names does not exist, although the status is not 404.',
+  'no-binding-rule': 'The login was verified, but no binding rule of the auth method gives it any permissions.',
+  'no-leader': 'The servers have no leader. The request was not executed.',
+  'no-servers': 'The agent reaches no server. The request was not executed.',
+} as const;
+
+export type ErrorCode = keyof typeof ERROR_CODES;
