@@ -1,6 +1,7 @@
 import './styles/tokens.css';
 import './styles/base.css';
 import { render } from 'preact';
+import { followSignOut } from './api/sign-out';
 import { startConnection } from './live/connection';
 import { startTables } from './live/tables';
 import { App } from './shell/app';
@@ -13,6 +14,7 @@ import { address, startRouter } from './shell/router';
 
 offerRegistration();
 startRouter();
+followSignOut();
 startConnection();
 startTables();
 startKeyboard();

@@ -84,9 +84,14 @@ export class Watches {
    * view has its own, because it sees the changes of other servers late and together.
    */
   get history(): string {
+    return this.clusterHistory ?? this.processId;
+  }
+
+  /** Undefined for a partial view, and until the cluster has an ID. */
+  get clusterHistory(): string | undefined {
     const { isPartial, tables } = this.view;
     const cluster = isPartial ? undefined : tables.entries.get(CLUSTER_ID.kind, CLUSTER_ID.name);
-    return cluster ? `${JSON.parse(cluster.value) as string}.${tables.indexes.floor}` : this.processId;
+    return cluster && `${JSON.parse(cluster.value) as string}.${tables.indexes.floor}`;
   }
 
   /** Counts a watcher, until the returned function is called. */

@@ -34,6 +34,18 @@ export class RequestError extends Error {
   }
 }
 
+/** The tab changed its token, datacenter or tenant while a request was under way. Whatever waited for the response must not go on. */
+export class SenderChanged extends Error {
+  constructor() {
+    super('This tab changed its token, namespace or datacenter during the action, which may be incomplete.');
+  }
+}
+
+export const notResponding = (request: string): Problem => ({ kind: 'offline', message: 'The agent is not responding.', request, status: 0 });
+
+/** Whether the agent has answered that the token may not see it. */
+export const isRefusal = (problem: Problem | undefined): boolean => problem?.kind === 'token' || problem?.kind === 'denied';
+
 /** For a condition that did not hold. */
 export const conflict = (message: string): RequestError =>
   new RequestError({ kind: 'conflict', message, request: '', status: 409 });
@@ -58,6 +70,8 @@ export function kindOf(status: number, code?: ErrorCode): ProblemKind {
   if (status === 403 || status === 401) return 'denied';
   if (status === 404) return 'missing';
   if (status === 409) return 'conflict';
+  // A proxy cannot reach the agent.
+  if (status === 502 || status === 504) return 'offline';
   return 'failed';
 }
 

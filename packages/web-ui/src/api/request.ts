@@ -4,7 +4,8 @@ import type { HttpApi, OperationName } from '../../../http-api/src/operations';
 import { datacenter } from '../shell/router';
 import { settings } from '../settings';
 import { parseJson } from './json';
-import { problemIn, RequestError } from './problem';
+import { notResponding, problemIn, RequestError, SenderChanged } from './problem';
+import { sender } from './scope';
 import { tenantParameters } from './tenancy';
 import { token } from './token';
 
@@ -35,12 +36,16 @@ interface Sent {
   readonly secret?: string;
 }
 
+/** Returns the parameters that name the datacenter and the tenant of this tab. */
+export function placeParameters(): Readonly<Record<string, string>> {
+  const dc = datacenter.peek();
+  return { ...(dc !== settings.datacenter && { dc }), ...tenantParameters() };
+}
+
 /** `false` and undefined are left out. */
 export function urlOf({ path, query }: Pick<Address, 'path' | 'query'>): string {
   const parameters = new URLSearchParams();
-  const dc = datacenter.peek();
-  if (dc !== settings.datacenter) parameters.set('dc', dc);
-  for (const [name, value] of Object.entries({ ...tenantParameters(), ...query })) {
+  for (const [name, value] of Object.entries({ ...placeParameters(), ...query })) {
     if (value === undefined || value === false) continue;
     for (const one of [value].flat()) parameters.append(name, String(one));
   }
@@ -63,9 +68,14 @@ export async function call<Name extends OperationName, const Given extends Param
 }
 
 export async function send(address: Address, sent?: Sent): Promise<Reply<unknown>> {
-  const response = await respond(address, sent);
-  const text = await response.text();
-  const { headers } = response;
+  const before = sender.peek();
+  const read = async (response: Response) => ({ headers: response.headers, text: await response.text() });
+  const { headers, text } = await respond(address, sent)
+    .then(read)
+    .finally(() => {
+      // The next step of an action would go to another tenant.
+      if (sent?.secret === undefined && sender.peek() !== before) throw new SenderChanged();
+    });
   const isJson = headers.get('content-type')?.startsWith('application/json');
   return {
     data: isJson && text !== '' ? parseJson(text) : text,
@@ -85,7 +95,7 @@ export async function respond(address: Address, { body, secret }: Sent = {}): Pr
     headers: { ...(used !== '' && { 'X-Consul-Token': used }) },
     ...(body !== undefined && { body: isRaw ? (body as BodyInit) : JSON.stringify(body) }),
   }).catch(() => {
-    throw new RequestError({ kind: 'offline', message: 'The agent is not responding.', request, status: 0 });
+    throw new RequestError(notResponding(request));
   });
   if (response.ok) return response;
   throw new RequestError(await problemIn(response, request));

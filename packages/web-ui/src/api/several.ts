@@ -1,4 +1,6 @@
-/** Requests at the same time. Browsers have six connections to an agent, and the event stream needs one. */
+import { SenderChanged } from './problem';
+
+/** Requests at the same time. Browsers have six connections to an agent, and the event streams need two. */
 const PARALLEL = 4;
 
 /** Does something for each item. A refusal does not stop the others; it is told at the end. */
@@ -14,6 +16,7 @@ export async function several<Item, Result>(
       try {
         results[at] = await act(item);
       } catch (error) {
+        if (error instanceof SenderChanged) throw error;
         failures.push(error);
       }
   };

@@ -1,12 +1,27 @@
 import { call } from './request';
-import { forgetToken, token } from './token';
+import { forgetToken, forgetTokensOfAllTabs, isSignedOut, token, type Token } from './token';
 
-/** The next request has no token. One that a login has created ends everywhere, and with it the session at the identity provider. */
+/** No tab of this browser has a token afterwards. One that a login has created ends, and with it the session at the identity provider. */
 export async function signOut(): Promise<void> {
   const before = token.peek();
-  forgetToken();
-  if (before?.isFromLogin)
-    // It may have ended by itself.
-    await call('POST /v1/acl/logout', {}, undefined, before.secret).catch(() => undefined);
+  forgetTokensOfAllTabs();
+  await endLogin(before);
   if (before?.logoutPage) location.assign(before.logoutPage);
+}
+
+/** Signs this tab out when another one does. A page that returns from the browser's cache has missed the event. */
+export function followSignOut(): void {
+  const check = (): void => {
+    const own = token.peek();
+    if (!own || !isSignedOut(own)) return;
+    forgetToken();
+    void endLogin(own);
+  };
+  addEventListener('storage', check);
+  addEventListener('pageshow', check);
+}
+
+async function endLogin(ended: Token | undefined): Promise<void> {
+  // It may have ended by itself, or in another tab.
+  if (ended?.isFromLogin) await call('POST /v1/acl/logout', {}, undefined, ended.secret).catch(() => undefined);
 }

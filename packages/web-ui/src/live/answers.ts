@@ -12,9 +12,7 @@ import {
   type ParametersOf,
   type Reply,
 } from '../api/request';
-import { tenantParameters } from '../api/tenancy';
-import { token } from '../api/token';
-import { tenant } from '../shell/router';
+import { onScopeEnd, scope } from '../api/scope';
 import { connection, revision } from './connection';
 
 /** The answer of a call, kept up to date. `data` is the last one: it stays while a newer one is loading or fails. */
@@ -129,9 +127,10 @@ class LiveAnswer {
 }
 
 const known = new Map<string, LiveAnswer>();
+onScopeEnd(() => known.clear());
 
 function answerOf(address: Address, options: AnswerOptions): LiveAnswer {
-  const name = `${token.peek()?.secret ?? ''} ${urlOf(address)}`;
+  const name = urlOf(address);
   let one = known.get(name);
   if (!one) known.set(name, (one = new LiveAnswer(address, options)));
   for (const [other, { users }] of known)
@@ -148,11 +147,8 @@ export function useAnswer<Name extends ReadName, const Given extends ParametersO
   given: Known<Name, Given> | undefined,
   options: AnswerOptions = {},
 ): ReadonlySignal<Answer<AnswerTo<Name, Given>>> {
-  const secret = token.value?.secret;
-  // An answer stays with its tenant, also when it is loaded again after the user has left that.
-  void tenant.value;
-  const address = given && inTenant(addressOf(name, given));
-  const one = useMemo(() => address && answerOf(address, options), [address && urlOf(address), secret]);
+  const address = given && addressOf(name, given);
+  const one = useMemo(() => address && answerOf(address, options), [address && urlOf(address), scope.value]);
   useLayoutEffect(() => {
     if (!one) return undefined;
     if (one.users++ === 0) one.begin();
@@ -162,8 +158,6 @@ export function useAnswer<Name extends ReadName, const Given extends ParametersO
   }, [one]);
   return (one?.answer ?? NOTHING) as ReadonlySignal<Answer<AnswerTo<Name, Given>>>;
 }
-
-const inTenant = (address: Address): Address => ({ ...address, query: { ...tenantParameters(), ...address.query } });
 
 const NOTHING: ReadonlySignal<Answer<unknown>> = signal({ isFiltered: false });
 

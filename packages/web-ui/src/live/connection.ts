@@ -1,18 +1,11 @@
-import { batch, computed, effect, signal } from '@preact/signals';
-import type { Problem } from '../api/problem';
-import { tenantParameters } from '../api/tenancy';
+import { batch, computed, effect, signal, untracked } from '@preact/signals';
+import { isRefusal, type Problem } from '../api/problem';
+import { placeParameters } from '../api/request';
+import { endScope, onScopeEnd, sender } from '../api/scope';
 import { token } from '../api/token';
-import { settings } from '../settings';
-import { datacenter, tenant } from '../shell/router';
-import type { FromTab, RowsMessage, ToTab } from './messages';
+import { openHub, type HubLink } from './hub-link';
+import type { RowsMessage, StateMessage, ToTab } from './messages';
 import { RowChanges } from './row-changes';
-
-declare global {
-  interface WorkerOptions {
-    /** Chromium since 2026; others end a shared thread with its last tab. */
-    readonly extendedLifetime?: boolean;
-  }
-}
 
 const ALIVE_MS = 60_000;
 /** After this time the sidebar says how old the data is; after the second one, nothing can be changed. Milliseconds. */
@@ -22,8 +15,12 @@ const LOST_MS = 10_000;
 const lastBeat = signal(Date.now());
 const now = signal(Date.now());
 export const revision = signal(0);
-/** The stream was refused: with which status, and why. */
-export const refusal = signal<Problem | undefined>(undefined);
+/** Why the rows cannot be followed. */
+export const failure = signal<Problem | undefined>(undefined);
+/** The token may see nothing. */
+export const isRefused = computed(() => isRefusal(failure.value));
+/** Undefined until the agent has named it. */
+let history: string | undefined;
 
 /** Milliseconds since the agent has last been heard. Counts in whole seconds. */
 export const ageMs = computed(() => Math.max(0, now.value - lastBeat.value));
@@ -40,7 +37,10 @@ const listeners = new Set<Listener>();
 /** Changes since the last frame. A hidden tab has no frames, so they are kept as rows, not as messages. */
 const waiting = new Map<string, RowChanges>();
 let frame = 0;
-let send: (message: FromTab) => void = () => undefined;
+let hub: HubLink | undefined;
+/** The page was left. The browser may keep it for the back button. */
+let hasLeft = false;
+let attendedMs = Date.now();
 
 /** @param apply gets the rows that are known, then all changes, at most once a frame */
 export function follow(topic: string, apply: (changes: RowChanges) => void): () => void {
@@ -55,67 +55,70 @@ export function follow(topic: string, apply: (changes: RowChanges) => void): () 
 }
 
 /** Tries to connect at once. */
-export const reconnect = (): void => send({ type: 'alive' });
+export const reconnect = (): void => hub?.send({ type: 'hurry' });
 
 export function startConnection(): void {
-  send = openHub(receive);
-  effect(() => {
-    void [token.value, datacenter.value, tenant.value];
-    refusal.value = undefined;
-    revision.value = 0;
-    waiting.clear();
+  openHub(receive, (link) => {
+    hub = link;
     tellTopics();
   });
+  onScopeEnd(() => waiting.clear());
+  effect(() => {
+    void sender.value;
+    untracked(beginAnew);
+  });
+  const attend = (): void => {
+    attendedMs = Date.now();
+    tellTopics();
+  };
   setInterval(() => (now.value = Date.now()), 1_000);
-  setInterval(() => send({ type: 'alive' }), ALIVE_MS);
-  addEventListener('pagehide', () => send({ type: 'leave' }));
-  addEventListener('pageshow', ({ persisted }) => persisted && tellTopics());
+  setInterval(tellTopics, ALIVE_MS);
+  addEventListener('focus', attend);
+  document.addEventListener('visibilitychange', attend);
+  addEventListener('pagehide', () => {
+    hasLeft = true;
+    tellTopics();
+  });
+  addEventListener('pageshow', () => {
+    hasLeft = false;
+    attend();
+  });
+}
+
+function beginAnew(): void {
+  history = undefined;
+  failure.value = undefined;
+  revision.value = 0;
+  attendedMs = Date.now();
+  tellTopics();
 }
 
 function tellTopics(): void {
-  const dc = datacenter.peek();
-  const topics = [...new Set(Array.from(listeners, ({ topic }) => topic))].filter((topic) => topic.includes(':'));
-  send({
+  // Six tabs with a hub each would take all connections that a browser has.
+  if (hasLeft || (document.hidden && !hub?.isShared)) return hub?.send({ type: 'leave' });
+  hub?.send({
     type: 'follow',
-    secret: token.peek()?.secret ?? '',
-    datacenter: dc === settings.datacenter ? '' : dc,
-    tenant: tenantParameters(),
-    topics,
+    name: sender.peek(),
+    sender: { secret: token.peek()?.secret ?? '', place: placeParameters() },
+    topics: [...new Set(Array.from(listeners, ({ topic }) => topic))].filter((topic) => topic.includes(':')),
+    attendedMs: document.hidden ? 0 : attendedMs,
   });
-}
-
-/** One for all tabs; where a browser has none, one for this tab. */
-function openHub(onMessage: (message: ToTab) => void): (message: FromTab) => void {
-  if (typeof SharedWorker === 'function') {
-    // The only tab that is loaded again finds it as it was, with the lists.
-    const { port } = new SharedWorker(new URL('./hub/shared.ts', import.meta.url), {
-      type: 'module',
-      name: 'tribune',
-      extendedLifetime: true,
-    });
-    port.onmessage = ({ data }: MessageEvent<ToTab>) => onMessage(data);
-    return (message) => port.postMessage(message);
-  }
-  const early: FromTab[] = [];
-  let receive = (message: FromTab): void => void early.push(message);
-  void import('./hub/hub').then(({ Hub }) => {
-    receive = new Hub().join({ postMessage: (message: ToTab) => onMessage(message) });
-    early.forEach(receive);
-  });
-  // Six tabs with a connection each would take all that a browser has.
-  document.addEventListener('visibilitychange', () => (document.hidden ? receive({ type: 'leave' }) : tellTopics()));
-  return (message) => receive(message);
 }
 
 function receive(message: ToTab): void {
-  if (message.type === 'trouble') return void (refusal.value = message.problem);
-  if (message.type === 'rows') return collect(message);
-  batch(() => {
-    refusal.value = undefined;
-    lastBeat.value = message.atMs;
-    now.value = Math.max(now.peek(), message.atMs);
-    revision.value = Math.max(revision.peek(), message.revision);
-  });
+  if (message.name !== sender.peek()) return;
+  if (message.type === 'rows') collect(message);
+  else batch(() => takeState(message));
+}
+
+function takeState(state: StateMessage): void {
+  const isOtherHistory = history !== undefined && state.history !== undefined && history !== state.history;
+  if (isOtherHistory || (isRefusal(state.problem) && !isRefused.peek())) endScope();
+  history = state.history ?? history;
+  failure.value = state.problem;
+  lastBeat.value = state.currentMs;
+  now.value = Math.max(now.peek(), state.currentMs);
+  revision.value = state.revision;
 }
 
 function collect(message: RowsMessage): void {

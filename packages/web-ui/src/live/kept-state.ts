@@ -1,20 +1,18 @@
 import { useState } from 'preact/hooks';
-import { datacenter, tenant } from '../shell/router';
+import { onScopeEnd } from '../api/scope';
 
 const KEPT_MAX = 50;
 
-/** What the user has typed and not saved stays while he looks at other pages, or signs in again. */
+/** What the user has typed and not saved stays during visits to other pages. */
 const kept = new Map<string, unknown>();
+onScopeEnd(() => kept.clear());
 
-const keyOf = (name: string): string => JSON.stringify([datacenter.peek(), tenant.peek(), name]);
-
-export const keptState = <State>(name: string): State | undefined => kept.get(keyOf(name)) as State | undefined;
+export const keptState = <State>(name: string): State | undefined => kept.get(name) as State | undefined;
 
 /** @param state undefined: there is nothing to keep */
 export function keepState<State>(name: string, state: State | undefined): void {
-  const key = keyOf(name);
-  kept.delete(key);
-  if (state !== undefined) kept.set(key, state);
+  kept.delete(name);
+  if (state !== undefined) kept.set(name, state);
   if (kept.size > KEPT_MAX) kept.delete(kept.keys().next().value!);
 }
 

@@ -1,23 +1,40 @@
 import type { Problem } from '../api/problem';
 
-/** What tabs tell the {@link Hub}. */
-export type FromTab =
-  | {
-      readonly type: 'follow';
-      readonly secret: string;
-      readonly datacenter: string;
-      /** The parameters that name the partition and the namespace. */
-      readonly tenant: Readonly<Record<string, string>>;
-      readonly topics: readonly string[];
-    }
-  | { readonly type: 'alive' }
-  | { readonly type: 'leave' };
+/** With which token a tab asks, and about what. */
+export interface Sender {
+  readonly secret: string;
+  /** The parameters that name the datacenter, the partition and the namespace. */
+  readonly place: Readonly<Record<string, string>>;
+}
 
-/** What it tells them. */
-export type ToTab =
-  | RowsMessage
-  | { readonly type: 'beat'; readonly revision: number; readonly atMs: number }
-  | { readonly type: 'trouble'; readonly problem: Problem };
+/** What tabs tell the {@link Hub}. */
+export type FromTab = FollowMessage | { readonly type: 'hurry' } | { readonly type: 'leave' };
+
+/** A tab repeats it each minute, as a sign of life. */
+export interface FollowMessage {
+  readonly type: 'follow';
+  /** Tabs with the same sender have the same name for it. */
+  readonly name: string;
+  readonly sender: Sender;
+  readonly topics: readonly string[];
+  /** When the user last turned to this tab; 0 while it is hidden. */
+  readonly attendedMs: number;
+}
+
+/** What it tells them. A message can arrive after the tab has changed its sender, so it has the name of that. */
+export type ToTab = (RowsMessage | StateMessage) & { readonly name: string };
+
+/** How current the rows are. */
+export interface StateMessage {
+  readonly type: 'state';
+  /** Undefined until the agent has named it. Revisions and rows count only within one history. */
+  readonly history: string | undefined;
+  readonly revision: number;
+  /** When all topics were last known to be current. */
+  readonly currentMs: number;
+  /** Why the last request has failed. */
+  readonly problem: Problem | undefined;
+}
 
 /** All rows of a topic, or those that have changed. */
 export interface RowsMessage {

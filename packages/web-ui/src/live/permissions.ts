@@ -1,9 +1,8 @@
-import { effect, signal, type Signal } from '@preact/signals';
+import { signal, type Signal } from '@preact/signals';
 import { call } from '../api/request';
+import { onScopeEnd, scope } from '../api/scope';
 import { tenantMembers } from '../api/tenancy';
-import { token } from '../api/token';
 import { settings } from '../settings';
-import { tenant } from '../shell/router';
 
 interface Question {
   readonly Resource: string;
@@ -20,14 +19,10 @@ const AGAIN_MS = 5_000;
 /** Undefined: the server has not answered yet. */
 type Asked = readonly [Question, Signal<boolean | undefined>];
 
-/** Of the token and the tenant of this tab. */
 const known = new Map<string, Asked>();
 let waiting: Asked[] = [];
 
-effect(() => {
-  void [token.value, tenant.value];
-  known.clear();
-});
+onScopeEnd(() => known.clear());
 
 setInterval(() => {
   const refused = document.hidden ? [] : [...known.values()].filter(([, answer]) => !answer.peek());
@@ -47,7 +42,7 @@ type Access = 'read' | 'write' | 'list';
 /** Undefined until the server has answered: for what would be false until then. */
 export function isAllowed(resource: string, access: Access, name = ''): boolean | undefined {
   if (!settings.acls) return true;
-  void [token.value, tenant.value];
+  void scope.value;
   const key = JSON.stringify([resource, access, name]);
   let asked = known.get(key);
   if (!asked) {

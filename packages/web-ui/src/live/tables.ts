@@ -1,7 +1,5 @@
-import { effect } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import { token } from '../api/token';
-import { datacenter, tenant } from '../shell/router';
+import { onScopeEnd } from '../api/scope';
 import { follow } from './connection';
 import type { NodeRow, ServiceRow } from './rows';
 import { Table } from './table';
@@ -25,9 +23,7 @@ export const nodes = new Table<NodeRow>();
 export function startTables(): void {
   follow('services', (change) => services.apply(change));
   follow('nodes', (change) => nodes.apply(change));
-  effect(() => {
-    void [token.value, datacenter.value, tenant.value];
-    // Another token may see less.
+  onScopeEnd(() => {
     for (const table of [services, nodes, ...Array.from(held.values(), (one) => one.table)]) table.clear();
   });
 }

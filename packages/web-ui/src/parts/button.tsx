@@ -35,7 +35,7 @@ export function Button(props: ButtonProps) {
     autofocus,
     opens,
   } = props;
-  const reason = isOff || (writes && connection.value === 'lost' ? 'The agent is not responding.' : undefined);
+  const reason = isOff || (writes && connection.value === 'lost' ? 'The cluster is not responding.' : undefined);
   const click = (event: TargetedMouseEvent<HTMLButtonElement>): void => {
     // The second click of a double click would act again, or confirm the next question unread.
     if (event.detail > 1 && (writes || type === 'submit')) event.preventDefault();

@@ -1,3 +1,4 @@
+import { onScopeEnd } from '../api/scope';
 import { settings } from '../settings';
 import { Alarm } from './alarm';
 import { address } from './router';
@@ -8,9 +9,12 @@ import { MissingTenantBar } from './missing-tenant-bar';
 import { PageView } from './page-view';
 import { QuestionDialog } from './question';
 import { SearchDialog } from './search';
+import { isSearchOpen } from './search-state';
 import { Sidebar } from './sidebar';
 import { TabBar } from './tab-bar';
 import { Toast } from './toast';
+
+onScopeEnd(() => (isSearchOpen.value = false));
 
 const toContent = (event: Event): void => {
   event.preventDefault();

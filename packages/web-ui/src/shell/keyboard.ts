@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import { browserStore } from '../api/storage';
 import { openSearch } from './search-state';
 import { places } from './places';
 import { go, href } from './router';
@@ -9,12 +10,12 @@ const SWITCH = 'tribune-letters';
 const PREFIX_MS = 1_500;
 
 /** Speech input types letters by accident: single ones can be switched off. */
-export const hasLetters = signal(localStorage.getItem(SWITCH) !== 'off');
+export const hasLetters = signal(browserStore.get(SWITCH) !== 'off');
 export const isHelpOpen = signal(false);
 
 export function switchLetters(): void {
   hasLetters.value = !hasLetters.value;
-  localStorage.setItem(SWITCH, hasLetters.value ? 'on' : 'off');
+  browserStore.set(SWITCH, hasLetters.value ? 'on' : 'off');
 }
 
 export interface Shortcut {

@@ -1,10 +1,11 @@
 import { Component, type ComponentChildren, type ComponentType } from 'preact';
 import { useRef } from 'preact/hooks';
+import { scope } from '../api/scope';
+import { isRefused } from '../live/connection';
 import { Empty, Loading } from '../parts/state-view';
 import { CannotBeLoaded, useLoaded } from '../parts/use-loaded';
 import { pageLoader, type PageModule } from './places';
-import { address, tenant } from './router';
-import { tenantText } from './tenant';
+import { address } from './router';
 
 interface Shown {
   readonly place: string;
@@ -21,8 +22,11 @@ export function PageView() {
   if (result === 'failed') return <CannotBeLoaded />;
   if (!shown.current) return <Loading />;
   const { page: Page } = shown.current;
+  // The sign-in page outlives the token that it replaces: it shows the bootstrap token after it has begun to use it.
+  const isSignIn = shown.current.place === 'sign-in';
+  if (isRefused.value && !isSignIn) return null;
   return (
-    <Guard key={`${tenantText(tenant.value)} ${shown.current.place}`}>
+    <Guard key={isSignIn || `${scope.value} ${shown.current.place}`}>
       <Page />
     </Guard>
   );

@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { problemOf } from '../api/problem';
 import { urlOf } from '../api/request';
+import { onScopeEnd } from '../api/scope';
 import { commandInTenant } from '../api/tenancy';
 import { refresh } from '../live/answers';
 import { Button } from '../parts/button';
@@ -10,7 +11,8 @@ import { callText, commandText, type CallLine, type CommandLine } from '../parts
 import { copyText } from '../parts/copy';
 import { settings } from '../settings';
 import styles from './question.module.css';
-import { datacenter } from './router';
+import { address, datacenter, tenant } from './router';
+import { tenantText } from './tenant';
 import { say } from './toast';
 
 export interface Question {
@@ -38,6 +40,10 @@ export type Explanation = Omit<Question, 'verb' | 'act' | 'commands'>;
 const asked = signal<
   Question | (Explanation & { readonly [name in 'act' | 'verb' | 'commands']?: undefined }) | undefined
 >(undefined);
+
+const dismiss = (): void => void (asked.value = undefined);
+onScopeEnd(dismiss);
+addEventListener('popstate', dismiss);
 
 /** Says what will happen before it happens. */
 export const ask = (question: Question): void => void (asked.value = question);
@@ -67,7 +73,8 @@ function Open({ question }: { readonly question: NonNullable<typeof asked.value>
       dialog.current?.close();
       if (typeof result === 'string') say(result);
     } catch (error) {
-      setProblem(problemOf(error).message);
+      // The dialog may have been closed meanwhile.
+      (dialog.current ? setProblem : say)(problemOf(error).message);
       hasBegun.current = false;
       setBusy(false);
     }
@@ -81,6 +88,7 @@ function Open({ question }: { readonly question: NonNullable<typeof asked.value>
     >
       <form onSubmit={(event) => void act(event)}>
         <h2 id="question">{question.title}</h2>
+        <Where />
         {question.text && <p>{question.text}</p>}
         {question.facts && (
           <dl>
@@ -117,6 +125,19 @@ function Open({ question }: { readonly question: NonNullable<typeof asked.value>
       </form>
     </dialog>
   );
+}
+
+/** What these pages change belongs to no namespace. */
+const ABOVE_NAMESPACES = ['raft', 'gossip', 'peers', 'namespaces', 'limits'];
+
+/** Names the namespace and the datacenter, where there is more than one. The page that shows them is covered. */
+function Where() {
+  const hasNamespace = settings.tenants && !ABOVE_NAMESPACES.includes(address.value.place);
+  const parts = [
+    ...(hasNamespace ? [`the namespace ${tenantText(tenant.value)}`] : []),
+    ...(datacenter.value === settings.datacenter ? [] : [`the datacenter ${datacenter.value}`]),
+  ];
+  return parts.length > 0 ? <p class={styles.where}>In {parts.join(' of ')}</p> : null;
 }
 
 /** With what the user has typed until now. */

@@ -1,10 +1,11 @@
 import { signal } from '@preact/signals';
+import { browserStore } from '../api/storage';
 
 const NAME = 'tribune-theme';
 type Theme = 'light' | 'dark';
 
-const isTheme = (text: string | null): text is Theme => text === 'light' || text === 'dark';
-const chosen = localStorage.getItem(NAME);
+const isTheme = (text: string | undefined): text is Theme => text === 'light' || text === 'dark';
+const chosen = browserStore.get(NAME);
 const system = matchMedia('(prefers-color-scheme: dark)');
 
 /** Undefined: that of the system. */
@@ -16,6 +17,6 @@ apply();
 export function switchTheme(): void {
   const now = theme.peek() ?? (system.matches ? 'dark' : 'light');
   theme.value = now === 'dark' ? 'light' : 'dark';
-  localStorage.setItem(NAME, theme.value);
+  browserStore.set(NAME, theme.value);
   apply();
 }

@@ -2,6 +2,7 @@ import type { ServerResponse } from 'node:http';
 import type { TokenGuard } from '@tribune/pipeline';
 import { messageOf } from '@tribune/platform';
 import { withLocalNames } from '@tribune/tenancy';
+import { noClusterLeader } from '../../http/http-error';
 import type { Follower } from '../../watch/subject';
 import { EventOutput } from './event-output';
 import { endEvent } from './event-text';
@@ -34,6 +35,8 @@ export class Connection implements Follower {
     /** Ticks between two heartbeats. */
     readonly beatTicks: number,
     private readonly events: ConnectionEvents,
+    /** With it, the response ends as soon as the client has all changes. */
+    private readonly once?: { readonly hasLeader: boolean },
   ) {
     this.follow();
   }
@@ -59,9 +62,9 @@ export class Connection implements Follower {
     try {
       if (!this.isAllowed()) return;
       const text = this.stream.next();
-      if (text === undefined) return;
-      this.write(text, nowMs);
-      if (!this.stream.isCurrent) this.changed();
+      if (text !== undefined) this.write(text, nowMs);
+      if (this.once && this.stream.isCurrent) this.finish(this.once.hasLeader);
+      else if (text !== undefined && !this.stream.isCurrent) this.changed();
     } catch (error) {
       // Of this client only: nobody else would catch it.
       this.end(withLocalNames(messageOf(error)));
@@ -93,6 +96,12 @@ export class Connection implements Follower {
 
   close(): void {
     this.release();
+  }
+
+  /** Only a heartbeat says that the rows are current. */
+  private finish(hasLeader: boolean): void {
+    if (hasLeader) this.output!.end(heartbeat(this.stream.position));
+    else this.end(noClusterLeader().message);
   }
 
   /** Runs before every event and heartbeat, and throws if the token no longer exists. */

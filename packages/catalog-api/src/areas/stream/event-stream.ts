@@ -1,7 +1,7 @@
 import type { MissingPermission } from '@tribune/acl';
 import type { Page, Reach, Subject } from '../../watch/subject';
 import type { Watched } from '../../watch/watches';
-import { changeEvent, changeText, EVENT_CHARS, idEvent, resetEvent, snapshotEvents } from './event-text';
+import { changeEvent, changeText, EVENT_CHARS, historyEvent, idEvent, resetEvent, snapshotEvents } from './event-text';
 import { mergedChanges } from './merged-changes';
 import type { Topic } from './topic';
 
@@ -11,6 +11,13 @@ export interface OpenTopic {
   readonly topic: Topic;
   readonly watched: Watched<AnySubject>;
   readonly missing?: MissingPermission;
+}
+
+/** For a client that asks to be told the history. */
+export interface ToldHistory {
+  /** What the client knows, or ''. */
+  known: string;
+  readonly current: () => string | undefined;
 }
 
 /** How far a stream is in one topic. */
@@ -37,6 +44,7 @@ export class EventStream {
   constructor(
     topics: readonly OpenTopic[],
     private readonly since: number,
+    private readonly history?: ToldHistory,
   ) {
     this.places = placesOf(topics, since === 0 ? undefined : since);
     this.reach = since === 0 ? 'live' : 'resumed';
@@ -53,10 +61,10 @@ export class EventStream {
   }
 
   /** The client cannot resume: it is told so, and gets snapshots. */
-  reset(): void {
+  reset(event = resetEvent(this.since)): void {
     this.replace(this.places);
     this.reach = 'live';
-    this.parts = [resetEvent(this.since)].values();
+    this.parts = [event].values();
   }
 
   /** From here a client can resume; undefined while it has not got all snapshots. */
@@ -68,10 +76,19 @@ export class EventStream {
   /** One or more events; undefined if nothing is missing. */
   next(): string | undefined {
     this.isCurrent = false;
+    this.checkHistory();
     const part = this.parts?.next();
     if (part && !part.done) return part.value;
     this.parts = undefined;
     return this.nextSnapshot() ?? this.nextChanges();
+  }
+
+  /** A restore begins another history while the stream is open. */
+  private checkHistory(): void {
+    const current = this.history?.current();
+    if (!this.history || current === undefined || current === this.history.known) return;
+    this.history.known = current;
+    this.reset(historyEvent(current));
   }
 
   private nextSnapshot(): string | undefined {

@@ -42,7 +42,11 @@ export interface StreamRequest {
   readonly topics: readonly Topic[];
   /** The last revision that the client has seen; 0 for none. */
   readonly since: number;
+  /** The history of `since`, or '' if the client knows none yet. Undefined if it does not ask for it. */
+  readonly history: string | undefined;
   readonly heartbeatMs: number;
+  /** The response ends when it has all changes so far. */
+  readonly isOnce: boolean;
 }
 
 /** The event streams of this agent. */
@@ -70,8 +74,12 @@ export class EventStreams {
     this.events = { ready: (one) => queue.ready(one), reopen: (one) => void this.reopen(one) };
   }
 
-  async open(call: Call, { topics, since, heartbeatMs }: StreamRequest): Promise<Reply> {
+  async open(call: Call, request: StreamRequest): Promise<Reply> {
     const { watches } = this;
+    const { topics, history, heartbeatMs, isOnce } = request;
+    // A revision of another history means nothing here.
+    const since = history && history !== (watches.clusterHistory ?? history) ? 0 : request.since;
+    if (isOnce) await this.lookForLeader();
     if (needsLeaderFor(watches.view, call.agentNode)) await this.fence.pass();
     const guard = await call.guard({ isFiltered: true, keys: keysOf(topics) });
     const { grant } = guard;
@@ -80,13 +88,14 @@ export class EventStreams {
     if (since > watches.view.revision) await watches.catchUp(since, call.signal);
     const opened = await this.opened(topics, guard);
     if (since > 0) for (const { watched } of opened) await watched.subject.recall(since);
-    const stream = new EventStream(opened, since);
+    const stream = new EventStream(opened, since, history === undefined ? undefined : { known: history, current: () => watches.clusterHistory });
     // With other rules, other values for some clients, or an earlier namespace of this name, the client has seen other rows.
     const { tables } = watches.view;
     const staged = keysOf(topics).length > 0 ? stagedAt(tables) : 0;
     const changedAt = Math.max(grant.changedAt ?? 0, staged, resumptionStart(tables, call.tenant));
     if (since > 0 && changedAt > since) stream.reset();
-    const connection = new Connection(stream, guard, Math.ceil(heartbeatMs / TICK_MS), this.events);
+    const once = isOnce ? { hasLeader: this.hasLeader } : undefined;
+    const connection = new Connection(stream, guard, Math.ceil(heartbeatMs / TICK_MS), this.events, once);
     this.add(connection);
     call.onClose(() => this.remove(connection));
     call.onClose(this.leader.add(() => connection.end(noClusterLeader().message, this.retryMs())));

@@ -20,7 +20,8 @@ export class StreamController {
     // Browsers repeat the request as it was, with the id of the last event in this header.
     const since = revisionOf('Last-Event-ID', call.header('last-event-id')) || revisionOf('since', query.get('since'));
     const heartbeatMs = heartbeatOf(query.get('heartbeat'));
-    return this.streams.open(call, { topics: topicsOf(call), since, heartbeatMs });
+    const history = query.has('history') ? query.get('history') : undefined;
+    return this.streams.open(call, { topics: topicsOf(call), since, history, heartbeatMs, isOnce: query.has('once') });
   }
 }
 

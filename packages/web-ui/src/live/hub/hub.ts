@@ -1,130 +1,82 @@
-import type { Problem } from '../../api/problem';
-import { Follower } from './follower';
-import { LISTS, type FromTab, type RowsMessage, type ToTab } from '../messages';
-import type { SourceRequest } from './source';
+import { LISTS, type FollowMessage, type FromTab, type RowsMessage, type StateMessage, type ToTab } from '../messages';
+import { Feed, type Network } from './feed';
+import { Lanes } from './lanes';
 
-/** A tab that says nothing for this time has crashed; hidden ones speak once a minute. Milliseconds. */
+/** A tab that says nothing for this time has crashed or sleeps. Milliseconds. */
 const SILENT_MS_MAX = 180_000;
-/** More topics than these are given up by the tabs that have followed them for the longest time. */
-const TOPICS_MAX = 32;
+const POLLS_MAX = 2;
 
-interface Tab {
-  readonly port: Pick<MessagePort, 'postMessage'>;
-  aliveMs: number;
-  /** Token, datacenter and tenant. */
-  scope: string;
-  topics: readonly string[];
+type Port = (message: ToTab) => void;
+
+interface Tab extends FollowMessage {
+  readonly aliveMs: number;
 }
 
-/** What tabs with the same token follow in the same datacenter and tenant: the two lists, and on another connection all details. */
-interface Scope {
-  readonly lists: Follower;
-  details: Follower | undefined;
-  /** The last sign of life, which tells a new tab how old the lists are. */
-  beat: ToTab | undefined;
-}
-
-/** Has the connections to the agent for all tabs: a browser allows six of them. */
+/**
+ * Has the connections to the agent for all tabs. A browser allows six: the feed of the tab that the user turned to last has two
+ * streams, all other feeds take turns on two more, and two remain for the requests of pages.
+ */
 export class Hub {
-  private readonly tabs = new Set<Tab>();
-  private readonly scopes = new Map<string, Scope>();
+  private readonly tabs = new Map<Port, Tab>();
+  private readonly feeds = new Map<string, Feed>();
+  private readonly network: Network = { polls: new Lanes(POLLS_MAX), proxy: { buffersUntilMs: 0 } };
   private keeping: ReturnType<typeof setTimeout> | undefined;
 
   /** @param keptMs how long the lists are followed after the last tab has left: it may only be loading again */
   constructor(private readonly keptMs = 0) {
     setInterval(() => {
-      for (const tab of this.tabs) if (Date.now() - tab.aliveMs > SILENT_MS_MAX) this.leave(tab);
+      for (const [port, { aliveMs }] of this.tabs) if (Date.now() - aliveMs > SILENT_MS_MAX) this.leave(port);
     }, SILENT_MS_MAX / 3);
   }
 
   /** Returns what to call with the messages of the tab. */
-  join(port: Tab['port']): (message: FromTab) => void {
-    const tab: Tab = { port, aliveMs: Date.now(), scope: '', topics: [] };
+  join(port: Port): (message: FromTab) => void {
     return (message) => {
-      tab.aliveMs = Date.now();
-      if (message.type === 'leave') return this.leave(tab);
-      if (message.type === 'follow') this.follow(tab, message);
-      else this.scopes.get(tab.scope)?.lists.hurry();
+      if (message.type === 'follow') this.follow(port, message);
+      else if (message.type === 'leave') this.leave(port);
+      else for (const feed of this.feeds.values()) feed.hurry();
     };
   }
 
-  private follow(tab: Tab, { secret, datacenter, tenant, topics }: FromTab & { type: 'follow' }): void {
-    this.endKeeping();
-    const before = { scope: tab.scope, topics: tab.topics };
-    tab.scope = JSON.stringify([datacenter, tenant, secret]);
-    tab.topics = topics;
-    this.tabs.add(tab);
-    const known = this.scopes.get(tab.scope) ?? this.open(tab.scope, { secret, datacenter, tenant, topics: LISTS });
-    if (before.scope !== tab.scope) {
-      for (const topic of LISTS) this.tell(tab, known.lists.messagesOf(topic));
-      if (known.beat) tab.port.postMessage(known.beat);
-    }
+  private follow(port: Port, message: FollowMessage): void {
+    const { name, sender } = message;
+    const before = this.tabs.get(port);
+    this.tabs.set(port, { ...message, aliveMs: Date.now() });
+    const feed = this.feeds.get(name) ?? new Feed(sender, this.network, (told) => this.tell(name, told));
+    this.feeds.set(name, feed);
     this.settle();
-    const isNew = (topic: string): boolean => before.scope !== tab.scope || !before.topics.includes(topic);
-    for (const topic of topics.filter(isNew)) this.tell(tab, known.details?.messagesOf(topic) ?? []);
+    const known = before?.name === name ? topicsOf(before) : [];
+    const added = topicsOf(message).filter((topic) => !known.includes(topic));
+    for (const told of [feed.state, ...added.flatMap((topic) => feed.messagesOf(topic))]) port({ ...told, name });
   }
 
-  private open(name: string, request: SourceRequest): Scope {
-    const lists = new Follower(request, this.eventsFor(name));
-    const scope: Scope = { lists, details: undefined, beat: undefined };
-    this.scopes.set(name, scope);
-    return scope;
-  }
-
-  private leave(tab: Tab): void {
-    this.tabs.delete(tab);
-    if (this.tabs.size === 0 && this.keptMs > 0)
-      this.keeping ??= setTimeout(() => {
-        this.endKeeping();
-        this.settle();
-      }, this.keptMs);
-    this.settle();
-  }
-
-  private endKeeping(): void {
-    clearTimeout(this.keeping);
-    this.keeping = undefined;
+  private leave(port: Port): void {
+    if (!this.tabs.delete(port)) return;
+    if (this.tabs.size === 0 && this.keptMs > 0) this.keeping = setTimeout(() => this.settle(), this.keptMs);
+    else this.settle();
   }
 
   /** Follows what the tabs need now, and no more. */
   private settle(): void {
-    for (const [name, scope] of this.scopes) this.settleScope(name, scope);
-  }
-
-  private settleScope(name: string, scope: Scope): void {
-    const tabs = [...this.tabs].filter((tab) => tab.scope === name);
-    const topics = [...new Set(tabs.flatMap((tab) => tab.topics))].slice(-TOPICS_MAX).sort();
-    if (topics.join('\n') !== (scope.details?.request.topics.join('\n') ?? '')) {
-      scope.details?.stop();
-      const request = { ...scope.lists.request, topics };
-      scope.details = topics.length > 0 ? new Follower(request, this.eventsFor(name)) : undefined;
+    clearTimeout(this.keeping);
+    const tabs = [...this.tabs.values()].sort((a, b) => b.attendedMs - a.attendedMs);
+    for (const [name, feed] of this.feeds) {
+      const own = tabs.filter((tab) => tab.name === name);
+      const [first] = own;
+      if (first) {
+        const pace = first === tabs[0] ? 'stream' : first.attendedMs > 0 ? 'shown' : 'hidden';
+        feed.follow(own.flatMap(({ topics }) => topics), pace);
+      } else {
+        feed.stop();
+        this.feeds.delete(name);
+      }
     }
-    if (tabs.length > 0 || this.keeping) return;
-    scope.lists.stop();
-    this.scopes.delete(name);
   }
 
-  private eventsFor(scope: string) {
-    const toAll = (message: ToTab): void => {
-      for (const tab of this.tabs) if (tab.scope === scope) tab.port.postMessage(message);
-    };
-    return {
-      changed: (message: RowsMessage) => {
-        for (const tab of this.tabs) if (tab.scope === scope) this.tell(tab, [message]);
-      },
-      beat: (revision: number) => {
-        const beat: ToTab = { type: 'beat', revision, atMs: Date.now() };
-        const known = this.scopes.get(scope);
-        if (known) known.beat = beat;
-        toAll(beat);
-      },
-      trouble: (problem: Problem) => toAll({ type: 'trouble', problem }),
-    };
-  }
-
-  private tell(tab: Tab, messages: readonly RowsMessage[]): void {
-    const isWanted = ({ topic }: RowsMessage): boolean =>
-      (LISTS as readonly string[]).includes(topic) || tab.topics.includes(topic);
-    for (const message of messages.filter(isWanted)) tab.port.postMessage(message);
+  private tell(name: string, message: RowsMessage | StateMessage): void {
+    for (const [port, tab] of this.tabs)
+      if (tab.name === name && (message.type === 'state' || topicsOf(tab).includes(message.topic))) port({ ...message, name });
   }
 }
+
+const topicsOf = ({ topics }: FollowMessage): readonly string[] => [...LISTS, ...topics];

@@ -8,6 +8,6 @@ const KEPT_MS = 10_000;
 const hub = new Hub(KEPT_MS);
 
 (globalThis as unknown as { onconnect: (event: MessageEvent) => void }).onconnect = ({ ports: [port] }) => {
-  const receive = hub.join(port!);
+  const receive = hub.join((message) => port!.postMessage(message));
   port!.onmessage = ({ data }: MessageEvent<FromTab>) => receive(data);
 };

@@ -1,16 +1,16 @@
 import { signal } from '@preact/signals';
 import { call } from '../../api/request';
+import { onScopeEnd } from '../../api/scope';
 import { Button } from '../../parts/button';
 import { count } from '../../parts/number';
 import { ReasonField, TextField } from '../../parts/text-field';
 import { ask, type Question } from '../../shell/question';
-import { tenant } from '../../shell/router';
-import type { Tenant } from '../../shell/tenant';
 import type { UsedNamespace } from './namespace';
 import styles from './namespaces.module.css';
 
 /** The namespace that was last deleted in this tab. */
-const lastDeleted = signal<Tenant | undefined>(undefined);
+const lastDeleted = signal<string | undefined>(undefined);
+onScopeEnd(() => (lastDeleted.value = undefined));
 
 export function askToDelete({ Name: name, Usage }: UsedNamespace): void {
   const reason = signal('');
@@ -27,7 +27,7 @@ export function askToDelete({ Name: name, Usage }: UsedNamespace): void {
     verb: 'Delete',
     act: async () => {
       await call('DELETE /v1/namespace/{name}', { name, message: reason.value || undefined });
-      lastDeleted.value = { ...tenant.peek(), namespace: name };
+      lastDeleted.value = name;
     },
   });
 }
@@ -35,14 +35,13 @@ export function askToDelete({ Name: name, Usage }: UsedNamespace): void {
 /** Offers to undo the last deletion, once it is complete. */
 export function LastDeletion({ namespaces }: { readonly namespaces: readonly UsedNamespace[] }) {
   const deleted = lastDeleted.value;
-  if (deleted?.partition !== tenant.value.partition) return null;
-  if (namespaces.some(({ Name }) => Name === deleted.namespace)) return null;
+  if (deleted === undefined || namespaces.some(({ Name }) => Name === deleted)) return null;
   return (
     <p class={styles.deletion} role="status">
       <span>
-        The namespace <b>{deleted.namespace}</b> was deleted.
+        The namespace <b>{deleted}</b> was deleted.
       </span>
-      <Button icon="restore" writes onClick={() => askToRestore(deleted.namespace)}>
+      <Button icon="restore" writes onClick={() => askToRestore(deleted)}>
         Undo
       </Button>
     </p>

@@ -34,7 +34,7 @@ function SignIn() {
 function Forms() {
   const [isRemembered, setRemembered] = useState(false);
   const goOn = (): void => {
-    void signOut();
+    if (token.peek()) void signOut();
     go(href('overview'), 'replace');
   };
   return (

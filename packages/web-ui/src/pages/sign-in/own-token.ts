@@ -1,6 +1,6 @@
 import { call, type AnswerTo } from '../../api/request';
 import type { TenantMembers } from '../../api/tenancy';
-import { useToken as keepToken } from '../../api/token';
+import { forgetRememberedToken, useToken as keepToken } from '../../api/token';
 
 /** What a token is told about itself, and what a login answers. */
 export type OwnToken = AnswerTo<'POST /v1/acl/oidc/callback'> & TenantMembers;
@@ -11,7 +11,9 @@ function nameOf({ Description, AuthMethod, Policies, Roles }: OwnToken): string 
   return AuthMethod ? rights || AuthMethod : Description || rights || 'no description';
 }
 
-export const keep = (secret: string, own: OwnToken, isRemembered: boolean): void =>
+/** A sign-in also replaces the token that new tabs would start with. */
+export function keep(secret: string, own: OwnToken, isRemembered: boolean): void {
+  forgetRememberedToken();
   keepToken(
     {
       ...{ secret, accessor: own.AccessorID, name: nameOf(own) },
@@ -21,6 +23,7 @@ export const keep = (secret: string, own: OwnToken, isRemembered: boolean): void
     },
     isRemembered,
   );
+}
 
 /** Throws if the agent does not know the token. */
 export async function signInWith(secret: string, isRemembered: boolean): Promise<void> {
