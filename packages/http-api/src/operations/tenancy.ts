@@ -8,7 +8,9 @@ const { string, integer, object, list, described } = schema;
 const COMMON = { limitedAs: 'Tenancy', answeredBy: 'servers', needsTenants: true } as const;
 
 const namespace = namespaceRecord.printedSchema();
+const CONDITIONAL = { query: ['cas'], others: { 409: { description: 'With `cas`: the namespace has another index' } } } as const;
 const namespaceWrite = {
+  ...CONDITIONAL,
   shared: 'configuration',
   needs: 'varies',
   body: json(namespaceRecord.schema()),
@@ -31,6 +33,7 @@ const namespaces = operations(
       summary: 'Creates or replaces a namespace. Without `Quota`, its quota stays as it is',
     },
     'DELETE /v1/namespace/{name}': {
+      ...CONDITIONAL,
       shared: 'configuration',
       summary: 'Deletes a namespace with everything in it',
       needs: 'varies',

@@ -4,7 +4,7 @@ import { canReadNamespace, defaultLinks, denied, may, toRead, toWrite, type Gran
 import { namespaceRecord, quoteGo, type GivenNamespace } from '@tribune/http-api';
 import { metadataProblem, type Namespace, type Quota } from '@tribune/model';
 import type { Random } from '@tribune/platform';
-import { badRequest } from '@tribune/platform/http-error';
+import { badRequest, HttpError } from '@tribune/platform/http-error';
 import { keptQuota, namespaceOf, type ReadTables } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
 import { FILTERED } from '../../http/answers/read-access';
@@ -18,7 +18,7 @@ import { OPTIONS, RANDOM } from '../../http/tokens';
 import { requestedName } from './tenant-name';
 import { readableNamespaces, TENANT_TOPICS, tenantResponse } from './tenant-reads';
 import { TenantWrites } from './tenant-writes';
-import { limitsOf, namespaceJson } from './tenant.json';
+import { limitsOf, namespaceIndexes, namespaceJson } from './tenant.json';
 
 @Controller()
 export class NamespaceController {
@@ -71,23 +71,36 @@ export class NamespaceController {
     const isOperator =
       Boolean(given.Quota) && may((await call.caller.grantOrAnonymous()).authorizer, toWrite.operator());
     const newId = this.random.uuid();
-    await this.writes.storeNamespace(call.caller, tenant, (tables) => ({
-      ...changed(tables, tenant, given, newId),
-      Quota: quotaAfter(keptQuota(tables, tenant), given.Quota, isOperator),
-    }));
+    const checkIndex = indexCheck(call, tenant);
+    await this.writes.storeNamespace(call.caller, tenant, (tables) => {
+      checkIndex(tables);
+      return { ...changed(tables, tenant, given, newId), Quota: quotaAfter(keptQuota(tables, tenant), given.Quota, isOperator) };
+    });
     return json(await this.writes.read((tables) => namespaceJson(tables, tenant)));
   }
 
   @Serves('DELETE /v1/namespace/{name}')
   async delete(call: Call): Promise<Reply> {
     const tenant = { partition: call.tenant.partition, namespace: requestedName(call, 'Namespace') };
-    await this.writes.deleteNamespace(call.caller, tenant);
+    await this.writes.deleteNamespace(call.caller, tenant, indexCheck(call, tenant));
     return empty(200);
   }
 }
 
 function requireRead(grant: Grant, tenant: Tenant): void {
   if (!canReadNamespace(grant.authorizer, tenant)) throw denied(grant, toRead.operator());
+}
+
+/** Returns a check that throws unless the namespace has the index that `?cas` names. */
+function indexCheck({ query }: Call, tenant: Tenant): (tables: ReadTables) => void {
+  const cas = query.get('cas');
+  if (!/^\d*$/.test(cas)) throw badRequest(`Invalid cas: ${quoteGo(cas)} is not an index`);
+  return (tables) => {
+    const index = namespaceOf(tables, tenant) ? namespaceIndexes(tables, tenant).ModifyIndex : 0;
+    if (cas === '' || Number(cas) === index) return;
+    const reason = Number(cas) === 0 ? 'exists already' : `was ${index === 0 ? 'deleted' : 'changed'} by somebody else`;
+    throw new HttpError(409, `Namespace ${quoteGo(tenant.namespace)} ${reason}`);
+  };
 }
 
 /** A write replaces everything that a client can set, except the quota. */

@@ -18,6 +18,8 @@ const DELETION_WAIT_MS = 3_000;
 const DELETION_POLL_MS = 10;
 
 type FindTenant = (tables: ReadTables) => Namespace | Partition | undefined;
+/** Throws if the write must not be made. */
+type Check = (tables: ReadTables) => void;
 
 /** Writes the entries of namespaces and partitions. The leader's admission checks them against the other tenants. */
 @Injectable()
@@ -55,9 +57,9 @@ export class TenantWrites {
     if (isNew) await this.addManagementPolicy({ partition, namespace: DEFAULT_NAME });
   }
 
-  deleteNamespace(caller: Caller, tenant: Tenant): Promise<void> {
+  deleteNamespace(caller: Caller, tenant: Tenant, check: Check): Promise<void> {
     if (tenant.namespace === DEFAULT_NAME) throw badRequest('The namespace "default" cannot be deleted');
-    return this.delete(caller, NAMESPACE, namespaceEntryName(tenant), (tables) => namespaceOf(tables, tenant));
+    return this.delete(caller, NAMESPACE, namespaceEntryName(tenant), (tables) => namespaceOf(tables, tenant), check);
   }
 
   deletePartition(caller: Caller, name: string): Promise<void> {
@@ -73,8 +75,9 @@ export class TenantWrites {
   }
 
   /** Marks the tenant. The leader then removes its contents, and at last its entry. */
-  private async delete(caller: Caller, kind: string, name: StoredName, find: FindTenant): Promise<void> {
+  private async delete(caller: Caller, kind: string, name: StoredName, find: FindTenant, check?: Check): Promise<void> {
     await this.store(caller, kind, name, (tables) => {
+      check?.(tables);
       const stored = find(tables);
       return stored && !stored.DeletedAt ? { ...stored, DeletedAt: formatTime(this.clock.wallMs()) } : undefined;
     });

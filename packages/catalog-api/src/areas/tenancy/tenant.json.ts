@@ -8,8 +8,6 @@ import { unscoped, type Tenant } from '@tribune/tenancy';
 export function namespaceJson(tables: ReadTables, tenant: Tenant): object | undefined {
   const stored = namespaceOf(tables, tenant);
   if (!stored) return undefined;
-  const row = tables.entries.get(NAMESPACE, namespaceEntryName(tenant));
-  const createdAt = partitionIndexes(tables, tenant.partition).CreateIndex;
   return namespaceRecord.print(
     {
       Name: tenant.namespace,
@@ -19,11 +17,17 @@ export function namespaceJson(tables: ReadTables, tenant: Tenant): object | unde
       Quota: stored.Quota ? { ...quotaRecord.zero, ...stored.Quota } : null,
       DeletedAt: stored.DeletedAt ?? '',
       Partition: tenant.partition,
-      CreateIndex: row?.createIndex ?? createdAt,
-      ModifyIndex: row?.modifyIndex ?? createdAt,
+      ...namespaceIndexes(tables, tenant),
     },
     true,
   );
+}
+
+/** The namespace `default` has existed since its partition was created. */
+export function namespaceIndexes(tables: ReadTables, tenant: Tenant): { CreateIndex: number; ModifyIndex: number } {
+  const row = tables.entries.get(NAMESPACE, namespaceEntryName(tenant));
+  const createdAt = partitionIndexes(tables, tenant.partition).CreateIndex;
+  return { CreateIndex: row?.createIndex ?? createdAt, ModifyIndex: row?.modifyIndex ?? createdAt };
 }
 
 /** Returns undefined if the partition does not exist. */

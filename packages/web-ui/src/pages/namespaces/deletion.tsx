@@ -7,12 +7,14 @@ import { ReasonField, TextField } from '../../parts/text-field';
 import { ask, type Question } from '../../shell/question';
 import type { UsedNamespace } from './namespace';
 import styles from './namespaces.module.css';
+import { indexOfSeen } from './seen-index';
 
 /** The namespace that was last deleted in this tab. */
 const lastDeleted = signal<string | undefined>(undefined);
 onScopeEnd(() => (lastDeleted.value = undefined));
 
-export function askToDelete({ Name: name, Usage }: UsedNamespace): void {
+export function askToDelete(seen: UsedNamespace): void {
+  const { Name: name, Usage } = seen;
   const reason = signal('');
   ask({
     title: `Delete the namespace ${name}?`,
@@ -26,7 +28,7 @@ export function askToDelete({ Name: name, Usage }: UsedNamespace): void {
     commands: () => [{ name: 'namespace delete', flags: { message: reason.value }, args: [name] }],
     verb: 'Delete',
     act: async () => {
-      await call('DELETE /v1/namespace/{name}', { name, message: reason.value || undefined });
+      await call('DELETE /v1/namespace/{name}', { name, cas: await indexOfSeen(seen), message: reason.value || undefined });
       lastDeleted.value = name;
     },
   });

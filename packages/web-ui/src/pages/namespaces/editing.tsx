@@ -1,5 +1,4 @@
 import { signal, type Signal } from '@preact/signals';
-import { conflict, problemOf } from '../../api/problem';
 import { call } from '../../api/request';
 import { useAnswer } from '../../live/answers';
 import { missing } from '../../live/permissions';
@@ -10,6 +9,7 @@ import { settings } from '../../settings';
 import { ask } from '../../shell/question';
 import { DEFAULT_NAME } from '../../shell/tenant';
 import type { Namespace } from './namespace';
+import { indexOfSeen } from './seen-index';
 import styles from './namespaces.module.css';
 import { LIMIT_FLAGS, LIMIT_TITLES, limitFrom, LIMITS, typedLimit, type Limit, type Quota } from './quota';
 
@@ -44,8 +44,7 @@ export function askToCreate(): void {
     act: async () => {
       const body = bodyOf(draft);
       if (body.Name === '') throw new Error('Enter the name of the namespace.');
-      if (await exists(body.Name)) throw conflict(`There is already a namespace ${body.Name}`);
-      const { Name } = await call('PUT /v1/namespace', {}, body);
+      const { Name } = await call('PUT /v1/namespace', { cas: 0 }, body);
       return `The namespace ${Name} was created`;
     },
   });
@@ -61,23 +60,10 @@ export function askToEdit(before: Namespace): void {
     verb: 'Save',
     act: async () => {
       const body = bodyOf(draft, before);
-      const { ModifyIndex } = await call('GET /v1/namespace/{name}', { name });
-      if (ModifyIndex !== before.ModifyIndex)
-        throw conflict(`${name} was changed by somebody else. Review it and try again`);
-      await call('PUT /v1/namespace/{name}', { name }, body);
+      await call('PUT /v1/namespace/{name}', { name, cas: await indexOfSeen(before) }, body);
       return `The namespace ${name} was saved`;
     },
   });
-}
-
-async function exists(name: string): Promise<boolean> {
-  try {
-    await call('GET /v1/namespace/{name}', { name });
-    return true;
-  } catch (error) {
-    if (problemOf(error).kind === 'missing') return false;
-    throw error;
-  }
 }
 
 /** Only operators may send a quota, so the body has one only if it was changed. */
