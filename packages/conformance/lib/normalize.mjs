@@ -142,7 +142,14 @@ export function shapeOf(v) {
 }
 
 // Tribune adds `x-tribune-error` to Consul's errors.
-const SKIP_HEADERS = new Set(['date', 'content-length', 'connection', 'keep-alive', 'transfer-encoding', 'x-tribune-error']);
+const SKIP_HEADERS = new Set([
+  'date',
+  'content-length',
+  'connection',
+  'keep-alive',
+  'transfer-encoding',
+  'x-tribune-error',
+]);
 
 export function normalizeResponse(side, resp, opts) {
   if (resp.error) return { error: resp.error };

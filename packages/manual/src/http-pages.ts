@@ -35,7 +35,10 @@ export function httpApiPage({ paths, components }: OpenApi): string {
     parameterTable(Object.values(components.parameters)),
     '## Error codes',
     `Where the status does not tell why a request failed, the header ${code(ERROR_CODE_HEADER)} does. Codes are stable, and later releases may add more.`,
-    table(['code', 'meaning'], Object.entries(ERROR_CODES).map(([name, meaning]) => [code(name), meaning])),
+    table(
+      ['code', 'meaning'],
+      Object.entries(ERROR_CODES).map(([name, meaning]) => [code(name), meaning]),
+    ),
     ...groupBy(operations, ({ operation }) => operation.tags[0]!).flatMap(([area, members]) => [
       `## ${area}`,
       ...members.flatMap(({ name, operation }) => section(name, operation)),

@@ -18,7 +18,8 @@ export function errorReply(error: unknown, call: Call, logger: Logger): Reply {
   const known = httpErrorOf(call.isRead && messageOf(error) === NO_PATH ? withoutPath(error, call) : error);
   if (known && call.caller.hasWritten && NOT_EXECUTED.test(known.message))
     return text(500, unknownOutcome('the servers were lost before the response was complete'));
-  if (known) return text(known.status, call.hasTenants ? withLocalNames(known.message) : known.message, headersOf(known));
+  if (known)
+    return text(known.status, call.hasTenants ? withLocalNames(known.message) : known.message, headersOf(known));
   const message = readable(messageOf(error));
   logger.error('request failed', {
     method: call.method,

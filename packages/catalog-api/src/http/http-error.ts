@@ -18,7 +18,10 @@ const isAboveRate = (reason: string): boolean =>
 
 /** The answer to a failed request; undefined for an internal error, which must be logged. */
 export function httpErrorOf(thrown: unknown): HttpError | undefined {
-  if (thrown instanceof AccessError) return new HttpError(thrown.code === 'DISABLED' ? 401 : 403, thrown.message, { errorCode: thrown.detail.errorCode });
+  if (thrown instanceof AccessError)
+    return new HttpError(thrown.code === 'DISABLED' ? 401 : 403, thrown.message, {
+      errorCode: thrown.detail.errorCode,
+    });
   if (thrown instanceof ObjectError || thrown instanceof RulesError || thrown instanceof ImportsUnknown)
     return serverError(thrown.message);
   if (thrown instanceof HistoryError) return new HttpError(HISTORY_STATUS[thrown.code], thrown.message);

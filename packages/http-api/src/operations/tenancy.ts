@@ -8,7 +8,10 @@ const { string, integer, object, list, described } = schema;
 const COMMON = { limitedAs: 'Tenancy', answeredBy: 'servers', needsTenants: true } as const;
 
 const namespace = namespaceRecord.printedSchema();
-const CONDITIONAL = { query: ['cas'], others: { 409: { description: 'With `cas`: the namespace has another index' } } } as const;
+const CONDITIONAL = {
+  query: ['cas'],
+  others: { 409: { description: 'With `cas`: the namespace has another index' } },
+} as const;
 const namespaceWrite = {
   ...CONDITIONAL,
   shared: 'configuration',

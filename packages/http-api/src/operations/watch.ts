@@ -18,7 +18,10 @@ export const watch = operations(COMMON, {
         ),
       ),
       parameter('since', 'Continues after this revision. The header `Last-Event-ID` does the same', schema.uint64),
-      parameter('history', 'The history that `since` belongs to, or empty. Whenever the cluster has another one, the event `history` names it, and snapshots follow'),
+      parameter(
+        'history',
+        'The history that `since` belongs to, or empty. Whenever the cluster has another one, the event `history` names it, and snapshots follow',
+      ),
       parameter('once', 'Ends the response when it has all changes so far', flag),
       parameter('heartbeat', 'Time between two signs of life, from `1s` to `60s`. Default: `1s`'),
     ],

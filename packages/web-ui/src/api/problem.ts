@@ -41,10 +41,16 @@ export class SenderChanged extends Error {
   }
 }
 
-export const notResponding = (request: string): Problem => ({ kind: 'offline', message: 'The agent is not responding.', request, status: 0 });
+export const notResponding = (request: string): Problem => ({
+  kind: 'offline',
+  message: 'The agent is not responding.',
+  request,
+  status: 0,
+});
 
 /** Whether the agent has answered that the token may not see it. */
-export const isRefusal = (problem: Problem | undefined): boolean => problem?.kind === 'token' || problem?.kind === 'denied';
+export const isRefusal = (problem: Problem | undefined): boolean =>
+  problem?.kind === 'token' || problem?.kind === 'denied';
 
 /** For a condition that did not hold. */
 export const conflict = (message: string): RequestError =>

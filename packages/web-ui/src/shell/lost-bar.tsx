@@ -32,7 +32,8 @@ function Refused({ problem }: { readonly problem: Problem }) {
 /** Old data stays readable, with its time. A stream is silent without a leader, too, so the agent is asked which it is. */
 function Outdated() {
   const leader = useAnswer('GET /v1/status/leader', {}, { everyMs: LEADER_EVERY_MS }).value;
-  const reason = reasonOf(failure.value ?? leader.problem, leader.data) ?? `No connection for ${spanText(ageMs.value)}.`;
+  const reason =
+    reasonOf(failure.value ?? leader.problem, leader.data) ?? `No connection for ${spanText(ageMs.value)}.`;
   return (
     <p class={styles.bar} role="alert">
       <Health state="warning" isSilent />
@@ -49,6 +50,7 @@ function Outdated() {
 /** Returns undefined unless the agent has responded. */
 function reasonOf(problem: Problem | undefined, leader: string | undefined): string | undefined {
   if (problem?.code === 'no-servers') return 'The agent responds, but reaches no server.';
-  if (problem ? problem.code === 'no-leader' : leader === '') return 'The agent responds, but the servers have no leader.';
+  if (problem ? problem.code === 'no-leader' : leader === '')
+    return 'The agent responds, but the servers have no leader.';
   return problem && problem.kind !== 'offline' ? `${problem.message.replace(/\.$/, '')}.` : undefined;
 }

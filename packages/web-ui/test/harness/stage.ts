@@ -67,7 +67,10 @@ export class Stage {
     const { url, datacenter } = this.site;
     const own = await fetch(`${url}/v1/acl/token/self`, { headers: { 'X-Consul-Token': secret } });
     const { AccessorID: accessor, Description: name } = (await own.json()) as Record<string, string>;
-    await this.page.evaluate((text) => sessionStorage.setItem('tribune-token', text), JSON.stringify({ secret, accessor, name }));
+    await this.page.evaluate(
+      (text) => sessionStorage.setItem('tribune-token', text),
+      JSON.stringify({ secret, accessor, name }),
+    );
     await this.page.goto(`${url}/ui/${namespace ? `_default/~${namespace}/` : ''}${datacenter}/${path}`);
   }
 
@@ -77,7 +80,9 @@ export class Stage {
       await steps();
     } catch (error) {
       const text = await this.page.locator('body').innerText();
-      throw new Error(`${String(error)}\nThe page says: ${text.replace(/\s*\n\s*/g, ' | ').slice(-1_500)}`, { cause: error });
+      throw new Error(`${String(error)}\nThe page says: ${text.replace(/\s*\n\s*/g, ' | ').slice(-1_500)}`, {
+        cause: error,
+      });
     }
   }
 

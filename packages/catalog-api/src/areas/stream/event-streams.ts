@@ -88,7 +88,11 @@ export class EventStreams {
     if (since > watches.view.revision) await watches.catchUp(since, call.signal);
     const opened = await this.opened(topics, guard);
     if (since > 0) for (const { watched } of opened) await watched.subject.recall(since);
-    const stream = new EventStream(opened, since, history === undefined ? undefined : { known: history, current: () => watches.clusterHistory });
+    const stream = new EventStream(
+      opened,
+      since,
+      history === undefined ? undefined : { known: history, current: () => watches.clusterHistory },
+    );
     // With other rules, other values for some clients, or an earlier namespace of this name, the client has seen other rows.
     const { tables } = watches.view;
     const staged = keysOf(topics).length > 0 ? stagedAt(tables) : 0;

@@ -51,7 +51,8 @@ export function* snapshotEvents(
 export const resetEvent = (since: number): string => `event: reset\ndata: {"Since":${since}}\n\n`;
 
 /** Snapshots follow, and all later revisions belong to this history. */
-export const historyEvent = (history: string): string => `event: history\ndata: {"History":${encodeString(history)}}\n\n`;
+export const historyEvent = (history: string): string =>
+  `event: history\ndata: {"History":${encodeString(history)}}\n\n`;
 
 /** A client can resume from here, though nothing has changed. */
 export const idEvent = (revision: number): string => `id: ${revision}\n\n`;

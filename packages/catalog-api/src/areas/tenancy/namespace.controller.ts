@@ -74,7 +74,10 @@ export class NamespaceController {
     const checkIndex = indexCheck(call, tenant);
     await this.writes.storeNamespace(call.caller, tenant, (tables) => {
       checkIndex(tables);
-      return { ...changed(tables, tenant, given, newId), Quota: quotaAfter(keptQuota(tables, tenant), given.Quota, isOperator) };
+      return {
+        ...changed(tables, tenant, given, newId),
+        Quota: quotaAfter(keptQuota(tables, tenant), given.Quota, isOperator),
+      };
     });
     return json(await this.writes.read((tables) => namespaceJson(tables, tenant)));
   }

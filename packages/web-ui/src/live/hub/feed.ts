@@ -51,7 +51,8 @@ export class Feed {
     }
     for (const [name, follower] of this.details) if (!next.has(name)) follower.stop();
     this.details = next;
-    for (const [at, follower] of this.followers.entries()) follower.setPace(pace === 'stream' && at > 1 ? 'shown' : pace);
+    for (const [at, follower] of this.followers.entries())
+      follower.setPace(pace === 'stream' && at > 1 ? 'shown' : pace);
   }
 
   hurry(): void {

@@ -99,7 +99,9 @@ export class Follower {
       const { pace } = this;
       const request = (this.request = new AbortController());
       const isStream = pace === 'stream' && !this.wasMute && Date.now() >= this.ports.proxy.buffersUntilMs;
-      const end = await (isStream ? this.watch.run('stream', request) : this.ports.inTurn(() => this.watch.run('poll', request)));
+      const end = await (isStream
+        ? this.watch.run('stream', request)
+        : this.ports.inTurn(() => this.watch.run('poll', request)));
       if (this.isStopped) return;
       if (this.wasMute && end.hadHeartbeat) this.ports.proxy.buffersUntilMs = Date.now() + BUFFERS_MS;
       this.wasMute = isStream && end.wasSilent && !end.hadHeartbeat;

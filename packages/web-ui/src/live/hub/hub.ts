@@ -65,7 +65,10 @@ export class Hub {
       const [first] = own;
       if (first) {
         const pace = first === tabs[0] ? 'stream' : first.attendedMs > 0 ? 'shown' : 'hidden';
-        feed.follow(own.flatMap(({ topics }) => topics), pace);
+        feed.follow(
+          own.flatMap(({ topics }) => topics),
+          pace,
+        );
       } else {
         feed.stop();
         this.feeds.delete(name);
@@ -75,7 +78,8 @@ export class Hub {
 
   private tell(name: string, message: RowsMessage | StateMessage): void {
     for (const [port, tab] of this.tabs)
-      if (tab.name === name && (message.type === 'state' || topicsOf(tab).includes(message.topic))) port({ ...message, name });
+      if (tab.name === name && (message.type === 'state' || topicsOf(tab).includes(message.topic)))
+        port({ ...message, name });
   }
 }
 

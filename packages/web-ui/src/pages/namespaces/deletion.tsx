@@ -28,7 +28,11 @@ export function askToDelete(seen: UsedNamespace): void {
     commands: () => [{ name: 'namespace delete', flags: { message: reason.value }, args: [name] }],
     verb: 'Delete',
     act: async () => {
-      await call('DELETE /v1/namespace/{name}', { name, cas: await indexOfSeen(seen), message: reason.value || undefined });
+      await call('DELETE /v1/namespace/{name}', {
+        name,
+        cas: await indexOfSeen(seen),
+        message: reason.value || undefined,
+      });
       lastDeleted.value = name;
     },
   });

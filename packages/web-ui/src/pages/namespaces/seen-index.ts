@@ -4,7 +4,8 @@ import { settings } from '../../settings';
 import { datacenter } from '../../shell/router';
 import type { Namespace } from './namespace';
 
-const contentOf = ({ Description, ACLs, Meta, Quota }: Namespace): string => JSON.stringify([Description, ACLs, Meta, Quota]);
+const contentOf = ({ Description, ACLs, Meta, Quota }: Namespace): string =>
+  JSON.stringify([Description, ACLs, Meta, Quota]);
 
 /** Returns `cas` for a namespace on the screen. The primary datacenter writes it, and the copy of another one has its own index. */
 export async function indexOfSeen(seen: Namespace): Promise<Namespace['ModifyIndex']> {

@@ -54,7 +54,10 @@ export async function completeLogin(query: URLSearchParams): Promise<void> {
   const body = { AuthMethod: method, ClientNonce: nonce, ...given, ...tenancy };
   const own = await call('POST /v1/acl/oidc/callback', {}, body, '').catch((error: unknown) => {
     if (problemOf(error).code !== 'no-binding-rule') throw error;
-    throw new Error(`The identity provider knows you, but no binding rule of the auth method ${method} gives you any permissions. Ask an administrator to add one.`, { cause: error });
+    throw new Error(
+      `The identity provider knows you, but no binding rule of the auth method ${method} gives you any permissions. Ask an administrator to add one.`,
+      { cause: error },
+    );
   });
   keep(own.SecretID, own, isRemembered);
   go(to, 'replace');

@@ -208,7 +208,11 @@ export class LoginService {
 
   private async method(name: StoredName): Promise<Method> {
     const row = await this.methodRow(name);
-    if (!row) throw new AccessError({ code: 'UNKNOWN_TOKEN', errorCode: 'not-found' }, `ACL not found: auth method "${name}" not found`);
+    if (!row)
+      throw new AccessError(
+        { code: 'UNKNOWN_TOKEN', errorCode: 'not-found' },
+        `ACL not found: auth method "${name}" not found`,
+      );
     return { row, method: methodOf(row), verifier: await this.verifiers.of(row) };
   }
 
