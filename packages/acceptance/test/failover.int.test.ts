@@ -81,8 +81,9 @@ describe('when a service fails in one datacenter', () => {
   test('a datacenter that accepts connections and never answers delays only what is asked of it', async () => {
     await failNearInstance();
     far.process.signal('SIGSTOP');
-    const nothing = await execute(near);
-    expect(nothing).toMatchObject({ Nodes: [], Failovers: 1 });
+    const unknown = await near.http.send('GET', '/v1/query/web/execute');
+    expect([unknown.status, unknown.text]).toEqual([500, expect.stringContaining('"dc2" could not be asked')]);
+    await expect(addresses(near, 'web.query.consul')).rejects.toMatchObject({ code: 'ESERVFAIL' });
     await eventually('SERVFAIL', () =>
       addresses(near, 'web.service.dc2.consul').then(
         () => false,

@@ -70,9 +70,9 @@ describe('failover of a prepared query', () => {
     expect(JSON.parse(execution.serviceJson!)).toMatchObject({ Service: 'web' });
   });
 
-  test('without instances anywhere, it names the last datacenter that answered', async () => {
-    behaviour.set('empty', []).set('broken', new Error('no leader'));
-    expect(await failover.search(request, HERE)).toMatchObject({ datacenter: 'empty', failovers: 2, instances: [] });
+  test('without instances anywhere, it names the last datacenter', async () => {
+    behaviour.set('empty', []).set('last', []);
+    expect(await failover.search(request, HERE)).toMatchObject({ datacenter: 'last', failovers: 2, instances: [] });
   });
 
   test('protected instances are the last resort: first those of here, then those of others', async () => {
@@ -104,6 +104,17 @@ describe('failover of a prepared query', () => {
     await expect(search()).rejects.toThrow('has not sent');
     expect(await search({ ...HERE, instances: instances('n0!') })).toMatchObject({ datacenter: 'dc1' });
   });
+
+  test.each(['silence', unavailable('No cluster leader')])(
+    'a datacenter that cannot be asked (%#) fails a search that finds nothing else, also while it is skipped',
+    async (does) => {
+      behaviour.set('lost', does).set('empty', []);
+      const first = failover.search(request, HERE).catch((error) => error);
+      await clock.elapse(1_500);
+      expect(await first).toMatchObject({ code: 'UNAVAILABLE' });
+      await expect(failover.search(request, HERE)).rejects.toMatchObject({ code: 'UNAVAILABLE' });
+    },
+  );
 
   test('a silent datacenter costs one query a short time, and the others none', async () => {
     behaviour.set('silent', 'silence').set('good', ['n1']);

@@ -32,6 +32,7 @@ export interface FailoverRequest {
 const PATIENCE_MS = 1_500;
 /** It is then asked by one query in this time, so that the others need not wait for it. Milliseconds. */
 const SILENCE_MS = 5_000;
+const SILENT = `no answer within ${PATIENCE_MS} ms`;
 
 /**
  * Returns the first member of a sameness group with healthy instances, or else the first with protected ones. If a member
@@ -74,7 +75,7 @@ export class QueryFailover {
 
   /**
    * The first place with healthy instances. Without any: `here` if it has protected ones, or the last one that answered. It fails
-   * instead of reporting no instances if those of a peer are unknown.
+   * instead of reporting no instances if those of a datacenter or a peer are unknown.
    */
   async search(request: FailoverRequest, here: Located): Promise<Located> {
     if (!hasFailover(request.service)) return here;
@@ -84,11 +85,15 @@ export class QueryFailover {
     let failure: Error | undefined;
     for (const target of failoverTargets(request.service.Failover, others)) {
       failovers++;
-      if ('datacenter' in target && !this.mayAsk(target.datacenter)) continue;
+      if ('datacenter' in target && !this.mayAsk(target.datacenter)) {
+        failure ??= unknownIn(target.datacenter, SILENT);
+        continue;
+      }
       try {
         found = { ...(await this.ask(request, target, here.datacenter)), failovers };
       } catch (error) {
-        if ('peer' in target && isOutage(error)) failure ??= error;
+        if ('datacenter' in target) failure ??= unknownIn(target.datacenter, messageOf(error));
+        else if (isOutage(error)) failure ??= error;
         const { Service: service } = request.service;
         this.collaborators.logger.warn('failed querying for service', { service, ...target, error: messageOf(error) });
       }
@@ -138,7 +143,7 @@ export class QueryFailover {
       const timer = clock.setTimer(PATIENCE_MS, () => {
         isLate = true;
         this.silentUntilMs.set(datacenter, clock.monotonicMs() + SILENCE_MS);
-        reject(unavailable(`no answer within ${PATIENCE_MS} ms`));
+        reject(unavailable(SILENT));
       });
       const answered = (): void => {
         timer.cancel();
@@ -170,5 +175,8 @@ async function selectedBy(
 
 const isOutage = (error: unknown): error is Error =>
   error instanceof RpcError || (error instanceof ApiError && error.code === 'UNAVAILABLE');
+
+const unknownIn = (datacenter: string, reason: string): ApiError =>
+  unavailable(`no instances were found, and the datacenter "${datacenter}" could not be asked: ${reason}`);
 
 const unavailable = (reason: string): ApiError => new ApiError({ code: 'UNAVAILABLE' }, reason);

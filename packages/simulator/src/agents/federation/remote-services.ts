@@ -75,10 +75,7 @@ export function readServices(worlds: Worlds, direction: Direction): void {
       await world.pause(0, 16_000);
       const sentMs = world.nowMs;
       const answer = await query.ask(cluster.clients, agent, TOKENS.application);
-      // A query skips a datacenter that does not respond.
-      const maySkip =
-        isFailover && path === 'forwarding' && !worlds.disturbances[path].isCalm(world.since(sentMs), agent.name);
-      if (!maySkip || answer.length > 0) world.report(checker.check(reader, world.since(sentMs), answer));
+      world.report(checker.check(reader, world.since(sentMs), answer));
     });
   }
 }
