@@ -43,5 +43,5 @@ test("a cluster's version says which names its secrets have", () => {
       .version;
   };
   const versions = ['leaf~web', 'leaf~web~g2', 'leaf~web~15000ms~g2'].map(versionWith);
-  expect(versions.map((one) => one.split('#')[1])).toEqual([undefined, '~g2', '~15000ms~g2']);
+  expect(versions.map((one) => one.split('#')[1])).toEqual(['', '~g2', '~15000ms~g2']);
 });

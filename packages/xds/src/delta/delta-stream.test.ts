@@ -217,6 +217,8 @@ test.each([
   ['dc2', '', 0],
   ['dc3', '', 1],
   ['dc2', '#~g2', 1],
+  ['dc2', '#~500ms', 0],
+  ['dc2#', '#~500ms', 1],
   ['dc2#~g1', '#~g2', 1],
   ['dc2#~g2', '#~g2', 0],
 ])('a failover that had the target %s gets, for dc2%s, %i provisional clusters', (target, suffix, count) => {

@@ -16,10 +16,16 @@ export const salvaged = (version: string): string => `salvaged-${version}`;
 export const withTarget = (hash: string, target: string): string => `${hash}@${target}`;
 
 /** A cluster whose secrets have a former suffix gets no new certificates or roots. */
-export const withSuffix = (version: string, suffix: string): string => (suffix ? `${version}#${suffix}` : version);
+export const withSuffix = (version: string, suffix: string): string => `${version}#${suffix}`;
 
 /** Whether a proxy's version can stand in for another one: it has the same target, and the same secrets. */
 export function canStandIn(had: string, wanted: string): boolean {
   const [one, other] = [had, wanted].map((version) => /@([^#]*)/.exec(version)?.[1]);
-  return had.split('#')[1] === wanted.split('#')[1] && (one === undefined || other === undefined || one === other);
+  return hasSameSecrets(had, wanted) && (one === undefined || other === undefined || one === other);
+}
+
+/** A proxy outlives an upgrade, so its version can name no suffix. Then it is at least older than every forced rotation. */
+function hasSameSecrets(had: string, wanted: string): boolean {
+  const [one, other = ''] = [had, wanted].map((version) => version.split('#')[1]);
+  return one === undefined ? !other.includes('~g') : one === other;
 }
