@@ -2,7 +2,7 @@ import type { Agent } from 'node:http';
 import { withRecoveryToken, type AccessControl } from '@tribune/acl';
 import { sleep } from '@tribune/platform';
 import { LEADERLESS_MS, type LinkState, type StateApi } from '@tribune/protocol';
-import type { Permits } from '@tribune/replica';
+import type { Permits, StoredAnswers } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { CompositionInput } from '../composition/composition';
 import { RemoteAccess } from './remote-access';
@@ -12,7 +12,10 @@ interface LinkParts {
   readonly servers: Agent;
   readonly linkState: LinkState;
   readonly state: Pick<StateApi, 'readFence'>;
-  readonly view: Pick<View, 'atLeast' | 'lastProgress'> & { readonly permits?: Permits | undefined };
+  readonly view: Pick<View, 'atLeast' | 'lastProgress'> & {
+    readonly permits?: Permits | undefined;
+    readonly stored?: Pick<StoredAnswers, 'grantOf'> | undefined;
+  };
 }
 
 /** A request with a new token waits at most this long for the replica. */
@@ -38,6 +41,10 @@ export function agentAccess(
     const permit = view.permits?.get({ token, origin }, undefined, 'held');
     return permit instanceof Promise ? undefined : permit;
   };
+  const heardMs = (): number => {
+    const { atMs = -Infinity, lastContactMs = 0 } = view.lastProgress ?? {};
+    return atMs - lastContactMs;
+  };
   const reachFence = async (): Promise<void> => {
     const fence = await state.readFence();
     if (fence.kind === 'confirmed') await view.atLeast(fence.revision);
@@ -53,6 +60,8 @@ export function agentAccess(
     ask,
     follow,
     followed,
+    stored: (token) => view.stored?.grantOf(token),
+    heardMs,
     isCutOff,
     lacksLeader,
     catchUp,

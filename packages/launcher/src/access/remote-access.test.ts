@@ -18,6 +18,9 @@ class World {
   readonly access: RemoteAccess;
   questions = 0;
   lacksLeader = false;
+  isCutOff = false;
+  heardMs = -Infinity;
+  stored;
   follow = async (): Promise<{ isCurrent: boolean } | undefined> => undefined;
   answer: () => KnownToken = () => World.token('key "a" { policy = "read" }');
 
@@ -30,6 +33,9 @@ class World {
       ask,
       follow: () => this.follow(),
       lacksLeader: () => this.lacksLeader,
+      isCutOff: () => this.isCutOff,
+      heardMs: () => this.heardMs,
+      stored: () => this.stored,
       clock: this.clock,
       logger: silentLogger,
     });
@@ -97,6 +103,29 @@ test.each([
   world.lacksLeader = true;
   world.answer = () => World.token('');
   expect(await world.reads('a')).toBe(hasFormerRights);
+});
+
+describe.each([
+  ['extend-cache', false],
+  ['extend-cache', true],
+  ['async-cache', true],
+])('in an outage with %s, which the link has noticed: %s', (downPolicy, isCutOff) => {
+  test.each([
+    ['is still followed', { isCurrent: true }, false, 600_000, true],
+    ['was idle, and is stored', { isCurrent: false }, true, 600_000, true],
+    ['was revoked', { isCurrent: false }, false, 1_000, false],
+    ['cannot be followed, and was in use', undefined, false, 80_000, true],
+    ['cannot be followed, and was idle', undefined, false, 100_000, false],
+  ])('a token that %s', async (_, followed, isStored, idleMs, hasRights) => {
+    const world = new World(downPolicy);
+    world.follow = async () => followed;
+    const grant = await world.access.resolve('secret');
+    await world.clock.elapse(idleMs);
+    Object.assign(world, { isCutOff, heardMs: world.clock.monotonicMs(), stored: isStored ? grant : undefined });
+    world.lose();
+    await world.clock.elapse(600_000);
+    expect(await world.reads('a')).toBe(hasRights);
+  });
 });
 
 test('a token that was deleted is refused, and one that has expired, too', async () => {

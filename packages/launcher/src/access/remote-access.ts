@@ -37,6 +37,10 @@ export interface RemoteAccessCollaborators {
   readonly follow?: (secret: string) => Promise<Pick<Grant, 'isCurrent'> | undefined>;
   /** Returns the permissions of a token that the agent already follows, such as a proxy's. @default none */
   readonly followed?: (secret: string) => Grant | undefined;
+  /** Returns the stored permissions of a token, which are forgotten when a server reports a change. @default none */
+  readonly stored?: (secret: string) => Grant | undefined;
+  /** Returns when a leader could last have reported a change, on the monotonic clock. @default never */
+  readonly heardMs?: () => number;
   /** Brings the agent's replica up to date, or gives up after a short time. Never rejects. @default nothing */
   readonly catchUp?: () => Promise<unknown>;
   readonly clock: Clock;
@@ -47,7 +51,12 @@ interface KnownGrant extends Grant {
   readonly hasExpired: boolean;
   /** The agent has been subscribed to the token ever since, and no server has reported a change. */
   readonly isUnchanged: boolean;
+  /** No server reports its changes, and it was asked for so shortly before this time that it counts as in use then. */
+  wasTrustedAt(monotonicMs: number): boolean;
 }
+
+/** After `token_ttl`, a token that is not followed counts as in use for this long. */
+const IDLE_MS = 60_000;
 
 /** Tokens that are remembered. */
 const TOKENS_MAX = 4_096;
@@ -78,10 +87,11 @@ export class RemoteAccess implements AccessControl {
     const known = this.known.get(secret);
     if (known?.isCurrent) return known;
     const asked = this.ask(secret);
-    if (!known || known.hasExpired || !this.answersFirst(known)) return asked;
+    const former = known && !known.hasExpired ? this.withoutWait(secret, known) : undefined;
+    if (!former) return asked;
     // The next request gets the new answer, or the refusal.
     asked.catch(() => undefined);
-    return known;
+    return former;
   }
 
   knows(secret: string): boolean {
@@ -92,11 +102,20 @@ export class RemoteAccess implements AccessControl {
    * During an outage, `extend-cache` would give the same result after a wait of several seconds. An election can end within that
    * wait, so a token that may have been revoked still waits for it.
    */
-  private answersFirst(known: KnownGrant): boolean {
+  private withoutWait(secret: string, known: KnownGrant): Grant | undefined {
     const { downPolicy } = this.config;
-    if (downPolicy !== 'extend-cache') return downPolicy === 'async-cache';
+    if (downPolicy === 'allow' || downPolicy === 'deny') return undefined;
     const { isCutOff, lacksLeader } = this.collaborators;
-    return isCutOff?.() === true || (lacksLeader?.() === true && known.isUnchanged);
+    if (downPolicy === 'async-cache' && !isCutOff?.() && !lacksLeader?.()) return known;
+    if (isCutOff?.()) return this.lastPermissions(secret, known);
+    return lacksLeader?.() && known.isUnchanged ? known : undefined;
+  }
+
+  /** Returns nothing for a token that was revoked before the outage, or could have been without this agent's knowledge. */
+  private lastPermissions(secret: string, known: KnownGrant): Grant | undefined {
+    const { followed, stored, heardMs } = this.collaborators;
+    if (known.isUnchanged || known.wasTrustedAt(heardMs?.() ?? -Infinity)) return known;
+    return followed?.(secret) ?? stored?.(secret);
   }
 
   /** One question for all requests with the same token. */
@@ -145,7 +164,8 @@ export class RemoteAccess implements AccessControl {
     if (downPolicy === 'allow' || downPolicy === 'deny') return this.unconfirmed(secret, downPolicy);
     const known = this.known.get(secret);
     if (known?.hasExpired) throw unknownToken();
-    return known ?? this.collaborators.followed?.(secret) ?? this.unconfirmed(secret, defaultPolicy);
+    const last = known ? this.lastPermissions(secret, known) : this.collaborators.followed?.(secret);
+    return last ?? this.unconfirmed(secret, defaultPolicy);
   }
 
   /** A token never moves, so its tenant stays known when its permissions do not. */
@@ -175,6 +195,7 @@ export class RemoteAccess implements AccessControl {
       get isUnchanged() {
         return followed?.isCurrent === true;
       },
+      wasTrustedAt: (monotonicMs) => followed === undefined && monotonicMs < untilMs + IDLE_MS,
       get hasExpired() {
         return clock.wallMs() >= expiresMs;
       },

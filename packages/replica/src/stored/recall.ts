@@ -84,6 +84,12 @@ export class Recall {
     return entry && decodeTerms(entry.text).tenant;
   }
 
+  /** Returns the permissions of a stored token. Throws like {@link newest}. */
+  grantOf(secret: string): Grant | undefined {
+    const reader = this.readerOf(secret);
+    return reader && reader !== ANYBODY ? { ...reader.grant, isCurrent: false } : undefined;
+  }
+
   private get(key: string): StoredEntry | undefined {
     return this.parts.entries.get(this.prefix + key);
   }

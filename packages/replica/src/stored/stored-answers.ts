@@ -1,3 +1,4 @@
+import type { Grant } from '@tribune/acl';
 import type { Timer } from '@tribune/platform';
 import type { LinkState, Topic, Ways } from '@tribune/protocol';
 import { topicKey, type View } from '@tribune/state-store';
@@ -116,6 +117,11 @@ export class StoredAnswers {
   async tenantOf(secret: string): Promise<Tenant | undefined> {
     await this.recorder.loaded;
     return (this.outage.isSuspected ? this.current.tenantOf(secret) : undefined) ?? this.former?.tenantOf(secret);
+  }
+
+  /** Returns the last permissions of a token that no server has reported as changed. Throws like {@link recall}. */
+  grantOf(secret: string): Grant | undefined {
+    return this.current.grantOf(secret);
   }
 
   /** Keeps the permissions of a client current that relies on `?cached`. Throws like {@link recall}. */
