@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { urlToHttpOptions } from 'node:url';
 import type { WatchHandler } from '@tribune/config';
-import { foregroundClock, sleep, withinTimerRange } from '@tribune/platform';
+import { foregroundClock, messageOf, sleep, withinTimerRange } from '@tribune/platform';
 import { startChild, type ChildEnd } from '@tribune/platform/child';
 import { acceptSloppyAnswer, sendRequest, throughProxy } from '@tribune/platform/http';
 
@@ -9,6 +9,16 @@ import { acceptSloppyAnswer, sendRequest, throughProxy } from '@tribune/platform
 const OUTPUT_MAX = 4096;
 /** After a handler has ended, the wait for output that its background programs keep open. */
 const LAST_OUTPUT_MS = 100;
+
+/** What a proxy or a server responds in place of a handler that is not there. */
+const ABSENT_STATUSES: ReadonlySet<number | undefined> = new Set([502, 503, 504]);
+
+/** An HTTP handler has not got the change, so it is told again. */
+export class HandlerNotReached extends Error {
+  constructor(reason: string) {
+    super(`the handler was not reached: ${reason}`);
+  }
+}
 
 /** Runs the handler. Resolves with its output, rejects if it fails. */
 export function callHandler(handler: WatchHandler, index: string, body: string, signal: AbortSignal): Promise<string> {
@@ -63,12 +73,15 @@ function post(
   return new Promise((resolve, reject) => {
     const request = sendRequest(asked, body, (response) => {
       response.on('error', reject).resume();
+      const Failure = ABSENT_STATUSES.has(response.statusCode) ? HandlerNotReached : Error;
       response.once('end', () =>
-        response.statusCode! < 300 ? resolve('') : reject(new Error(`status ${response.statusCode}`)),
+        response.statusCode! < 300 ? resolve('') : reject(new Failure(`status ${response.statusCode}`)),
       );
     });
     acceptSloppyAnswer(request);
+    let isSent = false;
+    request.once('finish', () => (isSent = true));
     request.once('timeout', () => request.destroy(new Error(`no answer within ${handler.timeoutMs} ms`)));
-    request.on('error', reject);
+    request.on('error', (error) => reject(isSent ? error : new HandlerNotReached(messageOf(error))));
   });
 }

@@ -39,11 +39,12 @@ async function watching(
   entry: PlainObject,
   answers: Parameters<typeof api>[0],
   use: (asked: string[]) => Promise<void>,
+  clock = systemClock,
 ): Promise<void> {
   const { server, asked } = await api(answers);
   const runner = new WatchRunner([plan(entry)], {
     api: () => ({ host: '127.0.0.1', port: portOf(server) }),
-    clock: systemClock,
+    clock,
     logger: new RecordingLogger(),
   });
   await runner.start();
@@ -87,6 +88,29 @@ test('an HTTP handler gets each change once, with its index', async () => {
     ]);
     expect(asked.slice(0, 2)).toEqual(['/v1/catalog/services?dc=dc1', '/v1/catalog/services?dc=dc1&index=5']);
   });
+  handler.close();
+});
+
+test.each([
+  ['is not listening', undefined, ['5', '6']],
+  ['is behind a proxy that responds with 503', 503, ['5', '5', '6']],
+  ['fails by itself', 500, ['5', '6']],
+])('an HTTP handler that %s gets each change once', async (_, status, indexes) => {
+  const calls = [];
+  const handler = await listen((request, response) => {
+    calls.push(request.headers['x-consul-index']);
+    response.writeHead((calls.length === 1 && status) || 200).end();
+  });
+  const port = portOf(handler);
+  if (!status) await once(handler.close(), 'close');
+  const setTimer = (_ms, run) => {
+    if (!handler.listening) handler.listen(port, '127.0.0.1');
+    return systemClock.setTimer(10, run);
+  };
+  const entry = { type: 'event', http_handler_config: { path: `http://127.0.0.1:${port}/` } };
+  const answers = { '': { index: '5', body: '[{"ID":"a"}]' }, '5': { index: '6', body: '[{"ID":"a"},{"ID":"b"}]' } };
+  await watching(entry, answers, () => eventually(() => calls.includes('6')), { ...systemClock, setTimer });
+  expect(calls).toEqual(indexes);
   handler.close();
 });
 

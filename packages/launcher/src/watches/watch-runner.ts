@@ -3,7 +3,7 @@ import { messageOf, sleep, type Clock, type Logger, type Startable } from '@trib
 import { parseWholeJson, printJson, type JsonValue } from '@tribune/http-api/exact-json';
 import { watchedValue } from '@tribune/model/watched-value';
 import { requestOwnApi, type ApiAddress } from '../composition/own-api';
-import { callHandler } from './handlers';
+import { callHandler, HandlerNotReached } from './handlers';
 
 export interface WatchCollaborators {
   /** Where this agent's HTTP API listens. */
@@ -15,6 +15,8 @@ export interface WatchCollaborators {
 /** Consul's: after n failures in a row wait n² times 5 s, 3 min at most. */
 const RETRY_MS = 5_000;
 const RETRY_MAX_MS = 180_000;
+/** The pause for a handler that was not reached is shorter, because it also delays later changes. */
+const HANDLER_RETRY_MAX_MS = 20_000;
 /** A blocking query of the longest default, and a margin. */
 const ANSWER_TIMEOUT_MS = 360_000;
 
@@ -58,16 +60,20 @@ export class WatchRunner implements Startable {
 
   private async run(plan: WatchPlan, signal: AbortSignal): Promise<void> {
     const { clock, logger } = this.collaborators;
-    const state = new WatchState(plan);
+    let state = new WatchState(plan);
     for (let failures = 0; !signal.aborted;) {
       try {
-        const news = state.take(await this.ask(plan, state.index, signal));
-        failures = 0;
-        if (news !== undefined) await this.tell(plan, state.index, news, signal);
+        const next = state.copy();
+        const news = next.take(await this.ask(plan, state.index, signal));
+        if (news !== undefined) await this.tell(plan, next.index, news, signal);
+        [state, failures] = [next, 0];
       } catch (error) {
         if (signal.aborted) return;
         failures += 1;
-        const pauseMs = Math.min(RETRY_MAX_MS, RETRY_MS * failures ** 2);
+        const pauseMs = Math.min(
+          error instanceof HandlerNotReached ? HANDLER_RETRY_MAX_MS : RETRY_MAX_MS,
+          RETRY_MS * failures ** 2,
+        );
         logger.warn('watch failed', { path: plan.path, reason: messageOf(error), pauseMs });
         await sleep(clock, pauseMs, signal);
       }
@@ -78,8 +84,11 @@ export class WatchRunner implements Startable {
     const { logger } = this.collaborators;
     await callHandler(plan.handler, index, body, signal).then(
       (output) => logger.debug('watch handler done', { path: plan.path, index, output }),
-      (error: unknown) =>
-        signal.aborted || logger.error('watch handler failed', { path: plan.path, index, reason: messageOf(error) }),
+      (error: unknown) => {
+        if (signal.aborted) return;
+        if (error instanceof HandlerNotReached) throw error;
+        logger.error('watch handler failed', { path: plan.path, index, reason: messageOf(error) });
+      },
     );
   }
 
@@ -120,6 +129,10 @@ class WatchState {
   private lastEventId = '';
 
   constructor(private readonly plan: WatchPlan) {}
+
+  copy(): WatchState {
+    return Object.assign(new WatchState(this.plan), this);
+  }
 
   /** The text for the handler, or undefined when nothing changed. */
   take({ index, body }: Answer): string | undefined {
