@@ -216,7 +216,7 @@ export {
   type KeyLimits,
 } from './client/key-limits';
 export { connectState, type StateClient } from './client/state-client';
-export { enforcedAclMode } from './client/enforced-acl-mode';
+export { enforcedAclMode, type EnforcedAclMode } from './client/enforced-acl-mode';
 export { statsOfServer } from './client/server-stats';
 export { connectMembership, type MembershipClient } from './client/membership-client';
 export { AgentService } from './grpc/agent-service';
@@ -283,6 +283,7 @@ export { connectKv } from './client/kv-client';
 export { connectLeases } from './client/lease-client';
 export { connectPublicApi, type PublicClient } from './client/public-client';
 export { callDirectly, serveDirectly } from './grpc/direct-stream';
+export { framed } from './grpc/message-frames';
 export { queueLittle } from './grpc/read-ahead';
 export { TlsCredentials } from './grpc/tls-credentials';
 export type {

@@ -2,7 +2,7 @@
 import type { AgentConfig } from '@tribune/config';
 import { aclModeOf, isWeakerMode, StrongerAclMode, type AclMode } from '@tribune/model';
 import { sleep, type Clock } from '@tribune/platform';
-import { enforcedAclMode, type FeedStream, type StateApi } from '@tribune/protocol';
+import { enforcedAclMode, unavailable, type FeedStream, type StateApi } from '@tribune/protocol';
 
 /** A component starts without its server's answer after this time. */
 const ANSWER_MS = 1_000;
@@ -45,11 +45,15 @@ export class ServerAclMode {
   /** Rejects if the server is stronger, or does not answer. */
   private async confirm(): Promise<void> {
     const stats = await this.server.stats();
-    const mode = await enforcedAclMode({ stats: async () => stats, feed: (signal) => this.server.feed(signal) });
-    if (!isWeakerMode(this.own, mode)) return void (this.isUnconfirmed = stats.acl?.mode_unconfirmed === 'true');
-    const reason = new StrongerAclMode(mode);
-    this.startAgain(reason);
-    throw reason;
+    const told = await enforcedAclMode({ stats: async () => stats, feed: (signal) => this.server.feed(signal) });
+    const mode = told === 'enabled' ? 'allow' : told;
+    if (isWeakerMode(this.own, mode)) {
+      const reason = new StrongerAclMode(mode);
+      this.startAgain(reason);
+      throw reason;
+    }
+    if (told === 'enabled') throw unavailable('the server cannot name its default policy yet');
+    this.isUnconfirmed = stats.acl?.mode_unconfirmed === 'true';
   }
 
   /** Returns a feed whose first event waits for {@link confirm}. */

@@ -3,11 +3,14 @@ import type { StateApi } from '../api/state';
 
 type Server = Pick<StateApi, 'stats' | 'feed'>;
 
+/** `enabled`: the server has ACLs, but cannot name its default policy yet. */
+export type EnforcedAclMode = AclMode | 'enabled';
+
 /** Asks a server which ACL mode it enforces. That needs neither a token nor a leader. */
-export async function enforcedAclMode(server: Server): Promise<AclMode> {
+export async function enforcedAclMode(server: Server): Promise<EnforcedAclMode> {
   const { acl, consul } = await server.stats();
   if (consul?.acl === 'disabled') return 'disabled';
-  return aclModeNamed(acl?.mode ?? (await defaultPolicyInFeed(server).catch(() => undefined))) ?? 'allow';
+  return aclModeNamed(acl?.mode ?? (await defaultPolicyInFeed(server).catch(() => undefined))) ?? 'enabled';
 }
 
 /** A server of cluster level 8 names its default policy only here, and only once it can check tokens. */

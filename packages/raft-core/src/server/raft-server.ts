@@ -216,6 +216,7 @@ class Server implements RaftServer {
   /** A server without a log has no old tables: it may be the first of a new cluster, and must let operators join the others. */
   get canCheckTokens(): boolean {
     const { core, follower } = this;
+    if (this.withholdsState) return false;
     if (follower) return follower.isCurrent || (core?.hasCaughtUp ?? false);
     return core !== undefined && (core.hasCaughtUp || (core.node.isStarted && core.node.status().lastIndex === 0));
   }

@@ -14,6 +14,7 @@ import { headFileIn } from '../storage/head-file';
 import { LevelLogStore } from '../storage/level-log-store';
 import { AuditCollector } from '../leader-duties/audit-state';
 import { AclModeGate } from './acl-mode/acl-mode-gate';
+import { hasAclsIn } from './acl-mode/acls-in-log';
 import { aclModeIn, askingForMode } from './acl-mode/server-modes';
 import { Admission } from './admission/admission';
 import { FairShare } from './admission/fair-share';
@@ -71,15 +72,21 @@ export class ServerCore {
       clock,
       logger: logger.child('raft'),
     });
+    const stores = storesOf(parts);
+    const logHasAcls = async (): Promise<boolean> => {
+      const { appliedIndex, lastIndex } = this.node.status();
+      return !this.node.hasFormerState && hasAclsIn(stores.logStore, appliedIndex + 1, lastIndex);
+    };
     this.aclMode = new AclModeGate(
       { id: options.id, mode: aclModeIn(options) },
       {
-        ...{ view: replicated.machine.view, members, ask: askingForMode(collaborators) },
+        ...{ view: replicated.machine.view, members, ask: askingForMode(collaborators), logHasAcls },
         stop: (reason) => collaborators.onFatal?.(reason),
       },
     );
     const node = (this.node = raftNode(
       parts,
+      stores,
       new MessageGate(parts.identity, this.foreign, (id) => members.isRefused(id), this.aclMode),
     ));
     this.keyRules = new KeyRulesCheck(replicated.machine.view, parts.access);
@@ -292,7 +299,7 @@ export function storesOf({ options, dataDir, collaborators: { logger } }: StoreP
 /** Enough for LevelDB's buffers, a manifest and the head. */
 const BALLAST_BYTES = 16 * 1024 * 1024;
 
-function raftNode(parts: ServerParts, gate: MessageGate): RaftNode {
+function raftNode(parts: ServerParts, stores: ReturnType<typeof storesOf>, gate: MessageGate): RaftNode {
   const { options, collaborators, replicated, transport, address } = parts;
   const { clock, random, logger, metrics } = collaborators;
   // No ballast file without a limit for free space.
@@ -300,7 +307,7 @@ function raftNode(parts: ServerParts, gate: MessageGate): RaftNode {
   return new RaftNode(
     { ...options.raft, id: options.id, address, multiplier: options.raftMultiplier ?? 1 },
     {
-      ...storesOf(parts),
+      ...stores,
       ballast: keepsReserve ? new BallastFile(join(parts.dataDir, 'ballast'), BALLAST_BYTES) : undefined,
       transport,
       gate,

@@ -1,4 +1,5 @@
 import {
+  aclModeNamed,
   AUTHORITY_CONFIGURATION,
   DEFAULT_VIRTUAL_NETWORK,
   FEATURE_GATE_SETTING,
@@ -113,7 +114,7 @@ export function serverDuties(
     new KeepClusterId(identity, collaborators.random, duty),
     new KeepAclMode(aclModeIn(options), {
       ...{ ...duty, level },
-      otherModes: () => Promise.all(otherAddresses().map(askingForMode(collaborators))),
+      otherModes: async () => (await Promise.all(otherAddresses().map(askingForMode(collaborators)))).map(aclModeNamed),
       // It would lose its state by starting again.
       meet: (mode) => options.isTemporary || aclMode.meet(mode),
     }),

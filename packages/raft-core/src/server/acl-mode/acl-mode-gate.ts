@@ -11,6 +11,8 @@ export interface AclModeGateCollaborators {
   readonly view: Pick<View, 'tables'>;
   readonly members: Pick<LanMembers, 'servers' | 'serverById'>;
   readonly ask: AskForMode;
+  /** Returns whether the entries of the log that could not be replayed show that the cluster has had ACLs. */
+  readonly logHasAcls: () => Promise<boolean>;
   /** Gets a `StrongerAclMode` if the server must start again, and a `WeakerServer` if it must not join. */
   readonly stop: (reason: Error) => void;
 }
@@ -20,13 +22,15 @@ export interface AclModeGateCollaborators {
  * because requests that were admitted before can be waiting for them.
  *
  * A leader names the stored mode in each message. Until the cluster stores one, the server asks the others for theirs, and refuses to
- * join if all that answer are stronger.
+ * join if all that answer are stronger. If those need a leader to name their default policy, it helps to elect one, but serves nothing.
  */
 export class AclModeGate implements PeerGate {
   /** An error is the reason why the server stops. */
   private state: 'unconfirmed' | 'asking' | 'confirmed' | Error;
   private comparison = Promise.resolve();
   private hadAcls = false;
+  /** The servers that have answered last have ACLs, and cannot name their default policy without a leader. */
+  private othersNeedLeader = false;
 
   constructor(
     private readonly own: { readonly id: ServerId; readonly mode: AclMode },
@@ -41,8 +45,9 @@ export class AclModeGate implements PeerGate {
     // A follower that replays the log names the modes of the past.
     if (isLeading && aclMode) this.meet(aclMode);
     else if (!aclMode || this.withholdsState) void this.compareWith(configuration.voters, message.from);
-    // A server that was elected meanwhile would serve its state.
-    return this.state === 'confirmed' || (!this.hasStopped && !isLeading && !this.withholdsState);
+    if (this.hasStopped) return false;
+    if (this.withholdsState) return this.othersNeedLeader;
+    return this.state === 'confirmed' || !isLeading;
   }
 
   /** Judges the state on the disk before clients can read it. Rejects if the server must stop. */
@@ -51,7 +56,8 @@ export class AclModeGate implements PeerGate {
     const stored = storedAclMode(tables);
     this.hadAcls = serverSecret(tables) !== undefined;
     if (stored) this.meet(stored.Mode);
-    else if (this.hadAcls) await this.compareWith(voters);
+    else if (this.state !== 'confirmed' && (this.hadAcls ||= await this.collaborators.logHasAcls()))
+      await this.compareWith(voters);
     if (this.state instanceof Error) throw this.state;
   }
 
@@ -82,7 +88,9 @@ export class AclModeGate implements PeerGate {
     this.state = 'asking';
     const answers = await Promise.all(this.addressesOf(voters, sender).map(this.collaborators.ask));
     if (this.state !== 'asking') return;
-    const modes = answers.filter((mode) => mode !== undefined);
+    const isAllowing = this.own.mode === 'allow';
+    const modes = answers.flatMap((mode) => (mode === 'enabled' ? (isAllowing ? [] : 'allow') : (mode ?? [])));
+    this.othersNeedLeader = isAllowing && answers.includes('enabled');
     if (modes.length === 0) this.state = 'unconfirmed';
     else if (modes.every((mode) => isWeakerMode(this.own.mode, mode))) this.stop(new WeakerServer(modes[0]!));
     else this.state = 'confirmed';

@@ -1,11 +1,11 @@
 import { ACL_MODE_SETTING, storedAclModeIn, type AclMode, type StoredAclMode } from '@tribune/model';
 import { sleep } from '@tribune/platform';
-import { connectState, enforcedAclMode } from '@tribune/protocol';
+import { connectState, enforcedAclMode, type EnforcedAclMode } from '@tribune/protocol';
 import type { ReadTables } from '@tribune/state-store';
 import type { RaftServerCollaborators, RaftServerOptions } from '../options';
 
 /** Resolves with the mode that the server at this address enforces, or with undefined if it does not answer. */
-export type AskForMode = (address: string) => Promise<AclMode | undefined>;
+export type AskForMode = (address: string) => Promise<EnforcedAclMode | undefined>;
 
 const ANSWER_MS = 2_000;
 
