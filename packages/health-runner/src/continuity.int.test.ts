@@ -1,5 +1,5 @@
 /** What a check keeps when it is registered again, edited, reloaded or restarted. */
-import { mkdtemp, rm } from 'node:fs/promises';
+import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CheckRunners } from './checks/check-runners';
@@ -132,6 +132,19 @@ describe.each(['heartbeat', 'initial status'])('a TTL that began with its %s', (
       expect([await statusAt(29_999), await statusAt(30_000)]).toEqual(['passing', 'critical']);
     },
   );
+
+  test('gains at most three seconds in a crash', async () => {
+    await beginTtl('api');
+    for (let atMs = 1_000; atMs <= 15_000; atMs += 1_000)
+      await until(atMs).then(() => agent.runner.store.results.settled());
+    const crashed = `${dataDir}-crashed`;
+    await cp(dataDir, crashed, { recursive: true });
+    await agent.stop();
+    await rm(dataDir, { recursive: true });
+    dataDir = crashed;
+    await start(17_000);
+    expect([await statusAt(21_999), await statusAt(25_000)]).toEqual(['passing', 'critical']);
+  });
 
   test('stays expired after a reload has shortened it, and the agent restarts', async () => {
     await beginTtl('file');

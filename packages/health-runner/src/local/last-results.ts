@@ -14,6 +14,8 @@ const RECENT_MS = 5 * 60_000;
 const SAVE_MS = { min: 1_000, each: 2 };
 /** Without a change. */
 const REFRESH_MS = 30_000;
+/** After a crash, TTLs pause from the last save, so an agent with such checks saves more often, as far as the file's size allows. */
+const TTL_REFRESH_MS = { min: 3_000, each: 10 };
 const RECORD = 'latest';
 
 export interface LastResultsCollaborators {
@@ -102,8 +104,15 @@ export class LastResults {
     this.timer = this.collaborators.clock.setTimer(ms, () => {
       this.timerAtMs = Infinity;
       void this.save();
-      this.saveWithin(REFRESH_MS);
+      this.saveWithin(this.refreshMs());
     });
+  }
+
+  private refreshMs(): number {
+    const definitions = Array.from(this.collaborators.local.checks()).flatMap(({ definition }) => definition ?? []);
+    const saved = definitions.filter(isRun).length;
+    if (saved === definitions.length) return REFRESH_MS;
+    return Math.min(REFRESH_MS, Math.max(TTL_REFRESH_MS.min, TTL_REFRESH_MS.each * saved));
   }
 
   /** With only TTL checks, the file just says when the agent was last running. */

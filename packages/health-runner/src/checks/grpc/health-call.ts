@@ -2,7 +2,7 @@
 import type { IncomingHttpHeaders } from 'node:http2';
 import type { Socket } from 'node:net';
 import { percentDecode } from '@tribune/platform/http';
-import { loadService, RpcStatus } from '@tribune/protocol';
+import { framed, loadService, RpcStatus } from '@tribune/protocol';
 import type { Attempt } from '../connection/attempt';
 import { CLOSED, http2Session } from '../connection/http2-session';
 
@@ -62,12 +62,6 @@ const fieldsOf = ({ authority, useTls, timeoutMs }: HealthCall): Record<string, 
   // It may have eight digits.
   'grpc-timeout': timeoutMs < 1e8 ? `${timeoutMs}m` : `${Math.ceil(timeoutMs / 1000)}S`,
 });
-
-function framed(message: Buffer): Buffer {
-  const prefix = Buffer.alloc(PREFIX_BYTES);
-  prefix.writeUInt32BE(message.length, 1);
-  return Buffer.concat([prefix, message]);
-}
 
 function failureOf(fields: IncomingHttpHeaders): Outcome | undefined {
   const code = Number(fields['grpc-status'] ?? RpcStatus.OK);
