@@ -163,6 +163,7 @@ export const CLIENT_WRITES = [
     { Name: 'meshed', Port: 81, Connect: { SidecarService: { Checks: [{ TTL: FOREVER }] } } },
   ],
   ['PUT agent/check/register', { Name: 'disk', TTL: FOREVER }],
+  ['PUT agent/check/register', { Name: 'alias', AliasService: 'local' }],
   ['PUT agent/service/maintenance/meshed?enable=true&reason=repair'],
   ['PUT agent/token/config_file_service_registration', { Token: '33333333-3333-4333-8333-333333333333' }],
   ['GET agent/connect/ca/leaf/local'],

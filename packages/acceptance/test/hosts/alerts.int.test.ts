@@ -127,7 +127,8 @@ situation(
 situation('the disks of all servers hang', ['TribuneCommitsStalled'], async (cluster) => {
   await cluster.web.start('writes', WRITES);
   const hung = '-e trace=fdatasync -e inject=fdatasync:delay_exit=600s';
-  for (const server of cluster.servers)
+  // A leader whose disk hangs alone gives way, and then the cluster can end up without one.
+  for (const server of await cluster.followersFirst())
     await server.start('hung-disk', `exec strace -qf -o /dev/null ${hung} -p ${await server.property('MainPID')}`);
 });
 
