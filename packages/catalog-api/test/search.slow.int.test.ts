@@ -74,6 +74,48 @@ test('finds the instance that has an address and port, as they stand in a log li
   expect((await search('q=pay1.internal:9')).Results).toEqual([]);
 });
 
+const namesIn = ({ Results }) =>
+  Results.map(({ ServiceID, Service, Node, Key }) => ServiceID ?? Service ?? Node ?? Key);
+
+describe('among many things with similar names', () => {
+  beforeAll(async () => {
+    for (const [at, number] of [70, 71, 7].entries())
+      await ask('PUT /v1/catalog/register', {
+        ...{ Node: `host-${at}`, Address: `10.1.0.${number}` },
+        Service: { ID: `cart-${number}`, Service: 'cart', Address: `10.2.0.${number}`, Port: 80, Tags: [`t${at}`] },
+      });
+    await ask('PUT /v1/catalog/register', { Node: 'host', Address: '10.3.0.1', Service: { Service: 'a-cart' } });
+    for (const key of ['a/zone', 'zone']) await ask(`PUT /v1/kv/${key}`, 'x');
+  });
+
+  test.each([
+    ['CART-7', ['cart-7', 'cart-70', 'cart-71']],
+    ['cart', ['cart', 'a-cart']],
+    ['10.2.0.7', ['cart-7', 'cart-70', 'cart-71']],
+    ['10.1.0.7', ['host-2', 'host-0', 'host-1']],
+    ['zone', ['zone', 'a/zone']],
+  ])('the exact match of %s is the first, and pages have it once', async (q, expected) => {
+    const found = [];
+    let cursor = '';
+    do {
+      const page = await search(`q=${q}&limit=1&cursor=${cursor}`);
+      found.push(...namesIn(page));
+      cursor = page.Cursor;
+    } while (cursor !== '');
+    expect(found).toEqual(expected);
+  });
+
+  test.each([
+    ['cart host-1', ['cart-71']],
+    ['t2 cart', ['cart', 'cart-7']],
+    ['t2 host-1', []],
+    ['art cart', ['a-cart', 'cart']],
+    ['nothing other/', ['other/key']],
+  ])('the words %s are all in each result', async (q, expected) =>
+    expect(namesIn(await search(`words&q=${encodeURIComponent(q)}`))).toEqual(expected),
+  );
+});
+
 test('looks only where it is asked to', async () => {
   const kinds = async (query: string) =>
     (await search(query)).Results.map(({ Kind, Matches }) => `${Kind} ${Matches.map(({ Field }) => Field)}`);
@@ -145,6 +187,8 @@ test.each([
   ['', 'q: the text to look for is missing'],
   ['q=', 'q: the text to look for is missing'],
   [`q=${'x'.repeat(10_240)}`, 'q: longer than 128 characters'],
+  ['q=%20&words', 'q: the text to look for is missing'],
+  [`q=${'a%20'.repeat(9)}&words`, 'q: more than 8 words'],
   ['q=a%ff', 'q: not valid UTF-8'],
   ['q=a%0Ab', 'q: must be within one line'],
   ['q=a&limit=-1', 'limit: not a number from 1 to 1000'],

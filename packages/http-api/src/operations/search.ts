@@ -37,6 +37,7 @@ export const search = operations(COMMON, {
     needs: 'varies',
     query: [
       required(parameter('q', `The text: one line of at most ${SEARCH_LENGTH_MAX} characters`)),
+      parameter('words', 'Splits the text at spaces. A result has all words, in any order and any of its fields', flag),
       parameter('in', `Where to search, with commas: ${SEARCHED.join(', ')}. Default: everywhere`),
       parameter('failing', 'Of check outputs, only those of checks that are not passing', flag),
       parameter('limit', `Results of a page, at most ${SEARCH_LIMIT_MAX}. Default: ${SEARCH_LIMIT}`, integer),
@@ -45,7 +46,7 @@ export const search = operations(COMMON, {
     ],
     answer: json(
       object({
-        Results: list(result),
+        Results: described('Those whose whole name, ID or address is the text come first', list(result)),
         Cursor: described(
           'For the next page; empty after the last one. A page can have fewer results than `limit`',
           string,

@@ -1,15 +1,15 @@
-import type { ServiceInstance } from '@tribune/model';
+import type { Node, ServiceInstance } from '@tribune/model';
 import { joinHostPort } from '@tribune/platform';
 import { localName, NO_NAME, type StoredName } from '@tribune/tenancy';
-import { Matches, type Position, type Step, type Visited } from './finding';
+import { isOfPass, Matches, type Pass, type Position, type Step, type Visited } from './finding';
 import type { SearchScope } from './search-scope';
 
 /** Names and tags of services, each service once. */
-export function* serviceSteps(scope: SearchScope, [after]: Position): Generator<Step> {
+export function* serviceSteps(scope: SearchScope, [after]: Position, pass: Pass): Generator<Step> {
   let group: ServiceGroup | undefined;
   for (const instance of scope.tables.services.byName(after)) {
     yield undefined;
-    if (!scope.seesInstance(instance)) continue;
+    if (!isOfPass(pass, scope.isExact(localName(instance.service))) || !scope.seesInstance(instance)) continue;
     if (group && !group.has(instance)) {
       yield group.visited();
       group = undefined;
@@ -51,35 +51,63 @@ class ServiceGroup {
 }
 
 /** Ids, addresses, metadata and check outputs of instances. */
-export function* instanceSteps(scope: SearchScope, [node, serviceId = NO_NAME]: Position): Generator<Step> {
-  const { needle, tables } = scope;
+export function* instanceSteps(scope: SearchScope, [node, serviceId = NO_NAME]: Position, pass: Pass): Generator<Step> {
   const after = node === undefined ? undefined : { node, serviceId };
-  for (const instance of tables.services.rows(after)) {
-    if (!scope.seesInstance(instance)) {
+  for (const instance of scope.tables.services.rows(after)) {
+    if (!isOfPass(pass, isExactInstance(scope, instance)) || !scope.seesInstance(instance)) {
       yield undefined;
       continue;
     }
     const [Node, Service, ServiceID] = [localName(instance.node), localName(instance.service), localName(instance.id)];
     const matches = new Matches(scope);
-    if (scope.covers('services')) {
-      // Ids usually contain the name of the service, which has been found already.
-      if (needle.placeIn(ServiceID) >= 0 && needle.placeIn(Service) < 0) matches.look('ServiceID', ServiceID);
-      const tagged = Object.values(instance.taggedAddresses ?? {}).map(({ address }) => address);
-      matches.lookInAddresses(instance.address, tagged);
-      // As it stands in a log line.
-      const address = instance.address || scope.tables.nodes.get(instance.node)?.address;
-      if (needle.hasPort && address) matches.look('Address', joinHostPort(address, instance.port));
-    }
+    if (scope.covers('services')) lookAtInstance(scope, instance, matches);
     if (scope.covers('metadata')) matches.lookInMeta(instance.meta);
     for (const output of scope.outputsOf(instance.node, instance.id)) matches.look('Output', output);
     yield matches.visited([instance.node, instance.id], { Kind: 'instance', Node, Service, ServiceID });
   }
 }
 
+function lookAtInstance(scope: SearchScope, instance: ServiceInstance, matches: Matches): void {
+  const [node, service, id] = [localName(instance.node), localName(instance.service), localName(instance.id)];
+  // Ids usually contain the name of the service, which has been found already.
+  const isServiceFound = scope.isAllIn(service);
+  if (!isServiceFound || (scope.isExact(id) && !scope.isExact(service))) matches.look('ServiceID', id);
+  matches.lookInAddresses(instance.address, taggedAddresses(instance));
+  const withPort = addressWithPort(scope, instance);
+  if (withPort) matches.look('Address', withPort);
+  // Several words single out instances by what they share with others: `checkout worker-28`.
+  if (scope.needles.length === 1 || isServiceFound || scope.isAllIn(node)) return;
+  matches.look('Service', service);
+  matches.look('Node', node);
+  for (const tag of instance.tags ?? []) matches.look('Tag', tag);
+}
+
+const taggedAddresses = (instance: ServiceInstance): readonly string[] =>
+  Object.values(instance.taggedAddresses ?? {}).map(({ address }) => address);
+
+/** As it stands in a log line; '' unless such a one is asked for. */
+function addressWithPort({ needles, tables }: SearchScope, instance: ServiceInstance): string {
+  if (!needles.some(({ hasPort }) => hasPort)) return '';
+  const address = instance.address || tables.nodes.get(instance.node)?.address;
+  return address ? joinHostPort(address, instance.port) : '';
+}
+
+const isExactInstance = (scope: SearchScope, instance: ServiceInstance): boolean =>
+  scope.covers('services') &&
+  [localName(instance.id), instance.address, addressWithPort(scope, instance), ...taggedAddresses(instance)].some(
+    (text) => scope.isExact(text),
+  );
+
+const isExactNode = (scope: SearchScope, row: Node): boolean =>
+  scope.covers('nodes') &&
+  [localName(row.node), row.id, row.address, ...Object.values(row.taggedAddresses ?? {})].some((text) =>
+    scope.isExact(text),
+  );
+
 /** Names, ids, addresses, metadata and check outputs of nodes. */
-export function* nodeSteps(scope: SearchScope, [after]: Position): Generator<Step> {
+export function* nodeSteps(scope: SearchScope, [after]: Position, pass: Pass): Generator<Step> {
   for (const row of scope.tables.nodes.rows(after)) {
-    if (!scope.seesNode(row)) {
+    if (!isOfPass(pass, isExactNode(scope, row)) || !scope.seesNode(row)) {
       yield undefined;
       continue;
     }

@@ -13,7 +13,8 @@ type Thing =
   | { readonly Kind: 'key'; readonly Key: string };
 
 /**
- * One thing that was looked at. Undefined: a part of one, or one that the token may not read. A search can pause after each.
+ * One thing that was looked at. Undefined: a part of one, one of the other pass, or one that the token may not
+ * read. A search can pause after each.
  */
 export type Step = Visited | undefined;
 
@@ -23,6 +24,11 @@ export interface Visited {
   readonly finding: Finding | undefined;
 }
 
+/** Things whose whole name or address is asked for are found in a first pass, and all others in a second one. */
+export type Pass = 'exact' | 'partial';
+
+export const isOfPass = (pass: Pass, isExact: boolean): boolean => isExact === (pass === 'exact');
+
 export type Position = readonly StoredName[];
 
 /** A service can have thousands of tags that match. */
@@ -31,11 +37,16 @@ const MATCHES_MAX = 10;
 /** Collects what is found in one thing. */
 export class Matches {
   private readonly found: Match[] = [];
+  /** Those that have not been found yet. */
+  private missing: readonly Needle[];
 
-  constructor(private readonly scope: Tenancy & { readonly needle: Needle }) {}
+  constructor(private readonly scope: Tenancy & { readonly needles: readonly Needle[] }) {
+    this.missing = scope.needles;
+  }
 
   look(field: string, text: string): void {
-    if (this.found.length < MATCHES_MAX) this.add(matchIn(field, text, this.scope.needle));
+    const needles = this.found.length < MATCHES_MAX ? this.scope.needles : this.missing;
+    for (const needle of needles) this.add(needle, matchIn(field, text, needle));
   }
 
   /** Most tagged addresses are the same as the address. */
@@ -49,13 +60,15 @@ export class Matches {
     for (const name in meta) this.look('Meta', `${name}=${meta[name]}`);
   }
 
-  add(match: Match | undefined): void {
-    if (match) this.found.push(match);
+  add(needle: Needle, match: Match | undefined): void {
+    if (!match) return;
+    this.found.push(match);
+    this.missing = this.missing.filter((one) => one !== needle);
   }
 
   /** The last name of the position tells the tenant. */
   visited(at: Position, thing: Thing): Visited {
-    if (this.found.length === 0) return { at, finding: undefined };
+    if (this.missing.length > 0) return { at, finding: undefined };
     return {
       at,
       finding: { ...thing, ...tenantJson(tenantOf(at.at(-1)!), this.scope.hasTenants), Matches: this.found },

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { declareSize } from '@tribune/platform';
 import { localName } from '@tribune/tenancy';
-import { Matches, type Position, type Step } from './finding';
+import { isOfPass, Matches, type Pass, type Position, type Step } from './finding';
 import { matchAt, type Match } from './match';
 import type { Needle } from './needle';
 import type { SearchScope } from './search-scope';
@@ -12,16 +12,17 @@ const VALUE_BYTES_MAX = 2_097_152;
 const PIECE_LENGTH = declareSize({ name: 'catalog-api.searchedPieceLength', default: 65_536, min: 64 });
 
 /** Keys and their values. */
-export function* keySteps(scope: SearchScope, [after]: Position): Generator<Step> {
+export function* keySteps(scope: SearchScope, [after]: Position, pass: Pass): Generator<Step> {
   for (const entry of scope.tables.kv.rows(after)) {
-    if (!scope.seesKey(entry)) {
+    const Key = localName(entry.key);
+    if (!isOfPass(pass, scope.covers('keys') && scope.isExact(Key)) || !scope.seesKey(entry)) {
       yield undefined;
       continue;
     }
-    const Key = localName(entry.key);
     const matches = new Matches(scope);
     if (scope.covers('keys')) matches.look('Key', Key);
-    if (scope.covers('values')) matches.add(yield* valueSteps(entry.value, scope.needle));
+    if (scope.covers('values'))
+      for (const needle of scope.needles) matches.add(needle, yield* valueSteps(entry.value, needle));
     yield matches.visited([entry.key], { Kind: 'key', Key });
   }
 }

@@ -22,6 +22,11 @@ export class Needle {
     return this.wanted.length;
   }
 
+  /** Whether it is the whole text. */
+  equals(text: string): boolean {
+    return text.length === this.wanted.length && folded(text) === this.wanted;
+  }
+
   /** Where it begins in the text; -1 if it is not there. */
   placeIn(text: string): number {
     return folded(text).indexOf(this.wanted);

@@ -6,7 +6,7 @@ import { Needle } from './needle';
 import { CURSOR_AREAS } from './search';
 
 export interface SearchRequest {
-  readonly needle: Needle;
+  readonly needles: readonly Needle[];
   readonly searched: ReadonlySet<Searched>;
   /** The outputs of passing checks are left out. */
   readonly isFailingOnly: boolean;
@@ -17,7 +17,7 @@ export interface SearchRequest {
 export function searchRequest(query: Query): SearchRequest {
   const cursor = query.get('cursor');
   return {
-    needle: needleOf(query.get('q')),
+    needles: needlesOf(query.get('q'), query.has('words')),
     searched: searchedOf(query.all('in')),
     isFailingOnly: query.has('failing'),
     limit: limitOf(query.get('limit')),
@@ -25,13 +25,18 @@ export function searchRequest(query: Query): SearchRequest {
   };
 }
 
-function needleOf(text: string): Needle {
-  if (text === '') throw badRequest('q: the text to look for is missing');
+/** Each word is a further look at every text. */
+const WORDS_MAX = 8;
+
+function needlesOf(text: string, isWords: boolean): readonly Needle[] {
+  const words = isWords ? text.split(/\s+/).filter(Boolean) : [text];
+  if (!words[0]) throw badRequest('q: the text to look for is missing');
   if (text.length > SEARCH_LENGTH_MAX) throw badRequest(`q: longer than ${SEARCH_LENGTH_MAX} characters`);
   // What was no valid UTF-8 has been replaced by this character.
   if (text.includes('\ufffd')) throw badRequest('q: not valid UTF-8');
   if (/[\r\n]/.test(text)) throw badRequest('q: must be within one line');
-  return new Needle(text);
+  if (words.length > WORDS_MAX) throw badRequest(`q: more than ${WORDS_MAX} words`);
+  return words.map((word) => new Needle(word));
 }
 
 function searchedOf(lists: readonly string[]): ReadonlySet<Searched> {

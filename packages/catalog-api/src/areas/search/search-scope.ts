@@ -13,7 +13,8 @@ export class SearchScope {
   constructor(
     readonly tables: ReadTables,
     private readonly authorizer: Authorizer,
-    readonly needle: Needle,
+    /** A result has all of them. */
+    readonly needles: readonly Needle[],
     private readonly searched: ReadonlySet<Searched>,
     private readonly isFailingOnly = false,
     readonly hasTenants = false,
@@ -21,6 +22,15 @@ export class SearchScope {
 
   covers(...some: readonly Searched[]): boolean {
     return some.some((one) => this.searched.has(one));
+  }
+
+  /** Whether the whole text is asked for. */
+  isExact(text: string): boolean {
+    return this.needles.some((needle) => needle.equals(text));
+  }
+
+  isAllIn(text: string): boolean {
+    return this.needles.every((needle) => needle.placeIn(text) >= 0);
   }
 
   /** The outputs to search, of an instance or a node that the token may read. `serviceId` is '' for a node. */

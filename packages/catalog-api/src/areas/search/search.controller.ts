@@ -15,10 +15,10 @@ export class SearchController {
 
   @Serves('GET /v1/search')
   async search(call: Call): Promise<Reply> {
-    const { needle, searched, isFailingOnly, ...page } = searchRequest(call.query);
+    const { needles, searched, isFailingOnly, ...page } = searchRequest(call.query);
     const topics = [{ kind: 'catalog' }, ...keyTopics(call.qualify(''))] as const;
     return this.reads.answer(call, topics, async (tables, { authorizer }, run) => {
-      const scope = new SearchScope(tables, authorizer, needle, searched, isFailingOnly, call.hasTenants);
+      const scope = new SearchScope(tables, authorizer, needles, searched, isFailingOnly, call.hasTenants);
       const { findings, cursor } = await searchPage(scope, page, run);
       return { members: { Results: findings, Cursor: cursor }, isFiltered: scope.hasHidden };
     });

@@ -28,7 +28,7 @@ async function hurried(authorizer: Authorizer) {
   let pages = 0;
   let cursor = '';
   do {
-    const scope = new SearchScope(state.view.tables, authorizer, new Needle('/1'), new Set(['keys']));
+    const scope = new SearchScope(state.view.tables, authorizer, [new Needle('/1')], new Set(['keys']));
     const run = new QueryRun(createQueryResources({ queryTimeMs: 60_000, replyBytesMax: 0 }), () => true);
     const from = cursor === '' ? undefined : readCursor(cursor, CURSOR_AREAS);
     const page = await searchPage(scope, { limit: 50, cursor: from, pageMs: 0 }, run);

@@ -3,7 +3,7 @@ import { systemClock } from '@tribune/platform';
 import type { QueryRun } from '../../http/queries/query-run';
 import { instanceSteps, nodeSteps, serviceSteps } from './catalog-steps';
 import { cursorText, type Cursor } from './cursor';
-import type { Finding, Position, Step } from './finding';
+import type { Finding, Pass, Position, Step } from './finding';
 import { keySteps } from './key-steps';
 import type { SearchScope } from './search-scope';
 
@@ -12,15 +12,19 @@ interface Area {
   readonly of: readonly Searched[];
   /** Names in a position. */
   readonly depth: number;
-  readonly steps: (scope: SearchScope, after: Position) => Generator<Step>;
+  readonly steps: (scope: SearchScope, after: Position, pass: Pass) => Generator<Step>;
 }
 
-/** In the order of the results. */
-const AREAS: readonly Area[] = [
+const KINDS: readonly Area[] = [
   { name: 'services', of: ['services'], depth: 1, steps: serviceSteps },
   { name: 'nodes', of: ['nodes', 'metadata', 'outputs'], depth: 1, steps: nodeSteps },
   { name: 'instances', of: ['services', 'metadata', 'outputs'], depth: 2, steps: instanceSteps },
   { name: 'keys', of: ['keys', 'values'], depth: 1, steps: keySteps },
+];
+/** In the order of the results. */
+const AREAS: readonly (Area & { readonly pass: Pass })[] = [
+  ...KINDS.map((area) => ({ ...area, name: `exact ${area.name}`, pass: 'exact' as const })),
+  ...KINDS.map((area) => ({ ...area, pass: 'partial' as const })),
 ];
 export const CURSOR_AREAS: ReadonlyMap<string, number> = new Map(AREAS.map(({ name, depth }) => [name, depth]));
 
@@ -48,10 +52,10 @@ export async function searchPage(
   const findings: Finding[] = [];
   const endMs = systemClock.monotonicMs() + pageMs;
   const first = cursor ? AREAS.findIndex(({ name }) => name === cursor.area) : 0;
-  for (const [place, { name, of, steps }] of AREAS.slice(first).entries()) {
+  for (const [place, { name, of, steps, pass }] of AREAS.slice(first).entries()) {
     if (!scope.covers(...of)) continue;
     let next = '';
-    await run.through(steps(scope, place === 0 && cursor ? cursor.position : []), (visited) => {
+    await run.through(steps(scope, place === 0 && cursor ? cursor.position : [], pass), (visited) => {
       if (!visited) return true;
       if (visited.finding) findings.push(visited.finding);
       if (findings.length < limit && systemClock.monotonicMs() < endMs) return true;
