@@ -43,6 +43,15 @@ describe('hash-based blocking query of a service', () => {
   });
 });
 
+test('of registrations with only-new and the same ID, one succeeds', async () => {
+  agent = await AgentFixture.start();
+  const register = (ID, Port) => put('/v1/agent/service/register?only-new', { Name: 'web', ID, Port });
+  const answers = await Promise.all([register('web', 1), register('web', 2), register('WEB', 3)]);
+  const statuses = answers.map(({ status }) => status);
+  expect(statuses.filter((status) => status !== 200)).toEqual([409, 409]);
+  expect(Object.values(await get('/v1/agent/services'))).toMatchObject([{ Port: statuses.indexOf(200) + 1 }]);
+});
+
 describe('a proxy with central configuration', () => {
   const path = '/v1/agent/service/web-sidecar-proxy';
   const setProtocol = (Protocol: string): Promise<Response> =>

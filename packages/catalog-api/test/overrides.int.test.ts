@@ -36,9 +36,21 @@ test('an instance without an agent is drained and weighed, and returns to what w
   const [shown] = jsonOf<object[]>(await as('web', 'GET /v1/catalog/overrides/ext'));
   expect(shown).toEqual({
     ...{ ServiceID: 'web/1', Maintenance: null, Drain: true, DrainUntil: expect.stringMatching(/^20.*Z$/) },
-    ...{ Weight: 9, Reason: 'disk', Removed: false },
+    ...{ Weight: 9, Reason: 'disk', Removed: false, ModifyIndex: expect.any(Number) },
   });
   expect(textOf(await as('web', 'DELETE /v1/catalog/instance/ext/web/1')).trim()).toBe('true');
+  expect(await healthyWeights()).toEqual([4]);
+});
+
+test.each(['instance/ext/web/1', 'node/ext'])('with cas, %s is changed only as it was read', async (path) => {
+  const write = async (method, cas, body?) =>
+    jsonOf(await as('management', `${method} /v1/catalog/${path}?cas=${cas}`, body));
+  expect(await write('PUT', 0, { Weight: 9 })).toBe(true);
+  expect(await write('PUT', 0, { Weight: 5 })).toBe(false);
+  const [{ ModifyIndex }] = jsonOf(await as('web', 'GET /v1/catalog/overrides/ext'));
+  expect(await write('DELETE', ModifyIndex - 1)).toBe(false);
+  expect(await healthyWeights()).toEqual([9]);
+  expect(await write('DELETE', ModifyIndex)).toBe(true);
   expect(await healthyWeights()).toEqual([4]);
 });
 

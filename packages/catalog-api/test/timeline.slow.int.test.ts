@@ -174,6 +174,14 @@ describe('the last hour of all', () => {
     expect([await pulses('services'), await calm()]).toEqual([{}, { web: 185, db: 4 }]);
   });
 
+  test('a drained node that fails is down', async () => {
+    for (const node of ['n1', 'n2']) await register(node, 'web');
+    minutes(120);
+    for (const node of ['n1', 'n2']) await as('management', `PUT /v1/catalog/node/${node}`, { Drain: true });
+    await register('n1', '', { serfHealth: 'critical' });
+    expect(await pulses('nodes')).toEqual({ n1: 'p60c', n2: 'p60m' });
+  });
+
   test('a failed node is a failure of its services, and maintenance is none', async () => {
     for (const node of ['n1', 'n2']) await register(node, 'web');
     await register('n3', 'db');

@@ -35,7 +35,10 @@ const services = operations(OWN, {
     hasHistory: true,
     summary: 'Registers a service instance and its checks',
     needs: ['service:write'],
-    query: [parameter('replace-existing-checks', 'Removes checks that the definition does not have', flag)],
+    query: [
+      parameter('replace-existing-checks', 'Removes checks that the definition does not have', flag),
+      parameter('only-new', 'Fails with status 409 instead of replacing an instance with the same ID', flag),
+    ],
     body: json(schema.record('ServiceDefinition')),
   },
   'PUT /v1/agent/service/deregister/{id}': {

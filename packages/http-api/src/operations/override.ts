@@ -1,6 +1,6 @@
 import { schema } from '../description/json-schema';
 import { json, operations } from '../description/operation';
-import { READ } from '../description/parameters';
+import { parameter, READ } from '../description/parameters';
 import { overrideRequest } from '../requests/override';
 
 const overrideSchema = schema.titled(
@@ -13,10 +13,18 @@ const overrideSchema = schema.titled(
     Weight: schema.nullable(schema.integer),
     Reason: schema.string,
     Removed: schema.boolean,
+    ModifyIndex: schema.integer,
   }),
 );
 
 const body = json(overrideRequest.schema());
+const query = [
+  parameter(
+    'cas',
+    'Returns false, and changes nothing, unless the override has this `ModifyIndex`. 0: there must be none',
+    schema.uint64,
+  ),
+] as const;
 const answer = json(schema.boolean);
 
 const COMMON = { limitedAs: 'Catalog', isDiscovery: true } as const;
@@ -26,22 +34,26 @@ export const override = operations(COMMON, {
     summary: 'Sets maintenance, drain or weight of a service instance, whatever its agent says',
     needs: ['service:write'],
     body,
+    query,
     answer,
   },
   'DELETE /v1/catalog/instance/{node}/{service}': {
     summary: 'Returns a service instance to what its agent says, also after a removal',
     needs: ['service:write'],
+    query,
     answer,
   },
   'PUT /v1/catalog/node/{node}': {
     summary: 'Sets maintenance, drain or weight of a node and everything on it',
     needs: ['node:write'],
     body,
+    query,
     answer,
   },
   'DELETE /v1/catalog/node/{node}': {
     summary: 'Returns a node to what its agent says, also after a removal',
     needs: ['node:write'],
+    query,
     answer,
   },
   'GET /v1/catalog/overrides/{node}': {

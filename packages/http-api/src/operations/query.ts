@@ -68,6 +68,10 @@ export const query = operations(COMMON, {
     query: ['dc'],
     body: json(queryRecord),
   },
-  'DELETE /v1/query/{id}': { summary: 'Deletes a prepared query', needs: ['query:write'], query: ['dc'] },
+  'DELETE /v1/query/{id}': {
+    summary: 'Deletes a prepared query',
+    needs: ['query:write'],
+    query: ['dc', parameter('cas', 'Fails with status 409 unless the query has this `ModifyIndex`', schema.uint64)],
+  },
   'OPTIONS /v1/query/{id}': { summary: 'The methods for a prepared query', answer: json(schema.object({})) },
 });

@@ -1,9 +1,9 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toRead } from '@tribune/acl';
-import { instanceRecord, joinMap, parseGoBool } from '@tribune/http-api';
-import { badRequest, notFound } from '@tribune/platform/http-error';
+import { instanceRecord, joinMap, parseGoBool, quoteGo } from '@tribune/http-api';
+import { badRequest, HttpError, notFound } from '@tribune/platform/http-error';
 import type { AgentApi, AgentOutcome, LocalService } from '@tribune/protocol';
-import { isInTenant, localName } from '@tribune/tenancy';
+import { isInTenant, localName, type StoredName } from '@tribune/tenancy';
 import { RowMemo } from '../../http/answers/row-memo';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
@@ -76,9 +76,20 @@ export class AgentServicesController {
     const token = definition.token || call.caller.token;
     const { origin } = call.caller;
     const isGuarded = this.access.guardsChecksOf(call);
-    const register = (): Promise<AgentOutcome> =>
-      this.agent.registerService({ ...definition, token, isGuarded }, { replaceExistingChecks, origin });
-    return outcomeReply(await this.access.registerService(call.caller, definition, register));
+    const isNew = call.query.has('only-new');
+    const register = async (): Promise<AgentOutcome> => {
+      if (isNew) await this.requireFree(definition.service.id);
+      return this.agent.registerService({ ...definition, token, isGuarded }, { replaceExistingChecks, origin });
+    };
+    return outcomeReply(await this.access.registerService(call.caller, definition, register, isNew));
+  }
+
+  /** The catalog stores IDs that differ only in letter case in one row. */
+  private async requireFree(id: StoredName): Promise<void> {
+    const taken = (await this.services.listed()).find(({ service }) => service.id.toLowerCase() === id.toLowerCase());
+    if (!taken) return;
+    const name = quoteGo(localName(taken.service.id));
+    throw new HttpError(409, `This agent already has an instance with the ID ${name}. Give the new one another ID.`);
   }
 
   @Serves('PUT /v1/agent/service/deregister/{id}')

@@ -1,5 +1,5 @@
 interface Claim {
-  readonly token: string;
+  readonly token: string | symbol;
   readonly ids: ReadonlySet<string>;
   readonly done: Promise<unknown>;
 }
@@ -11,7 +11,8 @@ interface Claim {
 export class IdClaims {
   private readonly claims = new Set<Claim>();
 
-  async during<T>(token: string, given: readonly string[], work: () => Promise<T>): Promise<T> {
+  /** A symbol in the place of the token takes turns with all others. */
+  async during<T>(token: string | symbol, given: readonly string[], work: () => Promise<T>): Promise<T> {
     const ids = given.map((id) => id.toLowerCase());
     const earlier = [...this.claims].filter((one) => one.token !== token && ids.some((id) => one.ids.has(id)));
     const claim = { token, ids: new Set(ids), done: Promise.allSettled(earlier.map(({ done }) => done)).then(work) };

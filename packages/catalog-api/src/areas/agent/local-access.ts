@@ -67,13 +67,19 @@ export class LocalAccess {
     return !isLocalClient(caller.origin.address) && socket.remoteAddress !== socket.localAddress;
   }
 
-  /** Calls `register` if the token may register the service. */
-  async registerService<T>(caller: Caller, definition: ServiceDefinition, register: () => Promise<T>): Promise<T> {
+  /** Calls `register` if the token may register the service. `isAlone`: no other registration of its IDs runs meanwhile. */
+  async registerService<T>(
+    caller: Caller,
+    definition: ServiceDefinition,
+    register: () => Promise<T>,
+    isAlone = false,
+  ): Promise<T> {
     const { service, checks, sidecar } = definition;
     const ofSidecar = sidecar ? [sidecarIdOf(service.id), ...sidecarCheckIds(service.id, sidecar.checks)] : [];
     const ids = [service.id, ...embeddedCheckIds(service.id, checks), ...ofSidecar];
     await caller.require(toWrite.service(service.service));
-    return this.claims.during(caller.token, ids, () => this.registration(caller, definition).then(register));
+    const claimant = isAlone ? Symbol() : caller.token;
+    return this.claims.during(claimant, ids, () => this.registration(caller, definition).then(register));
   }
 
   /** Calls `register` if the token may register the check. */

@@ -16,6 +16,7 @@ import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { CLOCK, OPTIONS } from '../../http/tokens';
+import { givenIndex } from '../operator/given-index';
 import { changesOf, NOTHING_SET, overrideJson } from './override.json';
 
 type Subject = Pick<OverrideCommand, 'node' | 'serviceId'>;
@@ -74,7 +75,9 @@ export class OverrideController {
   }
 
   private async write(call: Call, command: OverrideCommand): Promise<Reply> {
-    if (await this.writes.ask(command, call.caller)) return json(true);
+    const cas = givenIndex(call, 'Invalid cas index: ');
+    const isDone = await this.writes.ask({ ...command, cas }, call.caller);
+    if (isDone || cas !== undefined) return json(isDone);
     const { node, serviceId } = command;
     const what =
       serviceId === undefined ? 'Unknown node' : `Unknown service ID ${quoteGo(localName(serviceId))} on node`;
@@ -101,9 +104,10 @@ function overridesFor(tables: ReadTables, node: StoredName, tenant: Tenant, { au
   const visible = [...overridesOn(tables, node)].filter(
     ([id]) => (id === '' || isInTenant(tenant, id)) && isVisible(id),
   );
-  const value = visible.map(([id, override]) =>
-    overrideJson(localName(tables.services.get(node, id)?.id ?? id), override),
-  );
+  const value = visible.map(([id, override]) => ({
+    ...overrideJson(localName(tables.services.get(node, id)?.id ?? id), override),
+    ModifyIndex: tables.entries.get(overrideKind(node), id)!.modifyIndex,
+  }));
   return {
     index: Math.max(index, ...others),
     watch: [...watch, `node/${node.toLowerCase()}`],

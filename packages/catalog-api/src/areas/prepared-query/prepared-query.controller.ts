@@ -9,6 +9,7 @@ import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS } from '../../http/tokens';
+import { givenIndex } from '../operator/given-index';
 import { PreparedQueryService, QUERIES, type Execution } from './prepared-query.service';
 
 const EXECUTE = /\/execute$/;
@@ -61,7 +62,7 @@ export class PreparedQueryController {
   @Serves('DELETE /v1/query/{id}')
   async delete(call: Call): Promise<Reply> {
     readOnly(call);
-    await this.queries.delete(call.tail, call.caller);
+    await this.queries.delete(call.tail, call.caller, givenIndex(call, 'Invalid cas index: '));
     return empty(200);
   }
 

@@ -125,11 +125,14 @@ export class PreparedQueryService {
     await this.write(query, true, by, hasTenants);
   }
 
-  async delete(id: string, by: Requester): Promise<void> {
+  /** With `cas`, only if the query still has that index. */
+  async delete(id: string, by: Requester, cas?: number): Promise<void> {
     await this.entryWrites.write(
       PREPARED_QUERY,
       (tables, grant) => {
         enforceEntry(grant, { kind: PREPARED_QUERY, name: unscoped(id) }, tables);
+        if (cas !== undefined && cas !== tables.entries.get(PREPARED_QUERY, unscoped(id))?.modifyIndex)
+          throw new HttpError(409, 'The query has been changed or deleted meanwhile');
         requireExisting(tables, id);
         return { name: unscoped(id) };
       },

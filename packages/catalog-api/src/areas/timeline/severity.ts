@@ -17,11 +17,13 @@ const CRITICAL = SEVERITIES.indexOf('critical');
 export const severityOfService = (tables: ReadTables, service: StoredName): Severity =>
   worst(tables.services.named(service), ({ node, id }) => severityOfInstance(tables, node, id));
 
-/** Of the node itself and its instances. */
+/** Of the node itself and its instances. A node that has failed is down, also while it is out of service. */
 export function severityOfNode(tables: ReadTables, node: StoredName): Severity {
   if (!tables.nodes.get(node)) return ABSENT;
-  const own = severityOf(tables.checks.ofInstance(node, NO_NAME));
-  if (own === MAINTENANCE) return own;
+  const checks = tables.checks.ofInstance(node, NO_NAME);
+  const own = severityOf(checks);
+  if (own === MAINTENANCE)
+    return checks.some((check) => check.status === 'critical' && !isOverrideCheck(check)) ? CRITICAL : own;
   return Math.max(
     own,
     worst(tables.services.onNode(node), ({ id }) => severityOf(tables.checks.ofInstance(node, id))),

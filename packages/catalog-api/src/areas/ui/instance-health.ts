@@ -64,10 +64,12 @@ const withSidecar = (own: Found, sidecar: Found | undefined): Found =>
 const saidBy = ({ status, output }: HealthCheck): string =>
   `${status} ${output.slice(0, OUTPUT_MAX).replace(/\d+/g, '')}`;
 
-/** The same for the own checks of a node. */
+/** The same for the own checks of a node. One that has failed is down, also while it is out of service. */
 export function nodeHealthJson(checks: readonly HealthCheck[]): object {
-  const { state, check } = stateOf(checks);
-  return { Health: state.toLowerCase(), Reason: check && reasonJson(check) };
+  const own = stateOf(checks.filter((one) => !isOverrideCheck(one)));
+  const { state, check } = own.state === 'Critical' ? own : stateOf(checks);
+  const IsOutOfService = checks.some(isOverrideCheck) || undefined;
+  return { Health: state.toLowerCase(), Reason: check && reasonJson(check), IsOutOfService };
 }
 
 /** An instance in maintenance or drained is out of use on purpose, whatever its checks say. */
