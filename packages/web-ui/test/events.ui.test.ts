@@ -14,8 +14,18 @@ test('a change appears with its author and reason, and filters find it', async (
   await page.getByText('No event matches.').waitFor();
   await page.getByRole('button', { name: 'Show all events' }).click();
   await page.getByLabel('Filter events').fill('by:release-pipeline');
+  await page.locator('li', { hasText: 'on-call' }).first().waitFor({ state: 'detached' });
   await line.waitFor();
-  expect(await page.locator('li', { hasText: 'on-call' }).count()).toBe(0);
+});
+
+test('a name alone finds the events of a node or an instance, and a phone shows all of a line', async () => {
+  const page = await shop.tab('events?filter=worker-17', 'on-call', { viewport: { width: 390, height: 800 } });
+  await page.getByText('no answer to 3 pings').waitFor();
+  await page.getByLabel('Filter events').fill('payments-4');
+  await page.getByText('no answer to 3 pings').waitFor({ state: 'detached' });
+  const line = page.locator('main li > span', { hasText: 'payments-4 on worker-21 passing → critical' });
+  expect(await line.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+  expect(await page.locator('main li', { hasText: 'payments-3' }).count()).toBe(0);
 });
 
 test('an event opens the difference that it made', async () => {

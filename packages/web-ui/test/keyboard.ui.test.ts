@@ -40,7 +40,7 @@ test('from the search to a drained instance with the keyboard alone', async () =
   await page.getByRole('button', { name: 'Drain', exact: true }).waitFor();
   await tabTo(page, 'Drain');
   await page.keyboard.press('Enter');
-  await page.getByText('Drain payments-1?').waitFor();
+  await page.getByText('Drain payments-1 on worker-04?').waitFor();
   await page.keyboard.type('new kernel');
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Return to service' }).waitFor();

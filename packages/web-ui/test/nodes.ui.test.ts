@@ -82,10 +82,53 @@ test('what the token may not do is off and says why; what it may not see is not 
   await nobody.getByText('node:read').first().waitFor();
 });
 
+test('a drained node that fails is down, since the failure of its own check', async () => {
+  const register = (Check) => shop.call('PUT /v1/catalog/register', { Node: 'worker-06', SkipNodeUpdate: true, Check });
+  await shop.call('PUT /v1/catalog/node/worker-06', { Drain: true });
+  await register({ CheckID: 'externalNodeHealth', Name: 'Node answers', Status: 'critical', Output: 'no answer' });
+  const { Events } = await shop.call('GET /v1/events?subject=node/worker-06&limit=1');
+  const page = await shop.tab('overview', 'management');
+  const cause = page.locator('article', { hasText: 'worker-06 is down' });
+  expect(await cause.locator('header time').getAttribute('datetime')).toBe(Events[0].Time);
+  await cause.getByRole('link', { name: 'worker-06 is down' }).click();
+  await page.getByText('Node answers: no answer · drained').waitFor();
+  await page.getByText('lost with the node').first().waitFor();
+  await page.getByRole('button', { name: 'Actions for worker-06' }).click();
+  await page.getByRole('button', { name: 'Return to service' }).click();
+  await page.getByRole('dialog').getByText('worker-06 is down').waitFor();
+  await confirm(page, 'Return to service');
+  await page.getByText('Maintenance and drain have ended, but worker-06 is down').waitFor();
+});
+
+test('a server with many services is found by each, and its removal says that it returns', async () => {
+  const names = [...Array.from({ length: 17 }, (_, at) => `a${at}`), 'zebra'];
+  await Promise.all(names.map((Name) => shop.call('PUT /v1/agent/service/register', { Name }).catch(() => undefined)));
+  const page = await shop.tab('nodes?filter=service:zebra', 'management');
+  await row(page, 'server-1').getByText('leader', { exact: true }).waitFor();
+  await page.getByLabel('Select server-1').check();
+  await page.getByRole('button', { name: 'Remove' }).click();
+  await page.getByText('A running server registers itself again within a minute: server-1 (the leader)').waitFor();
+});
+
+test('all keys of a session can be seen, and locks that cannot be read are not taken for none', async () => {
+  const { ID } = await shop.call('PUT /v1/session/create', { Name: 'holder', Node: 'worker-05', NodeChecks: [] });
+  for (const key of 'abcde') await shop.call(`PUT /v1/kv/shop/held/${key}?acquire=${ID}`, '');
+  const page = await shop.tab('sessions?filter=held/e');
+  await row(page, 'holder').getByRole('link', { name: 'shop/held/e' }).waitFor();
+  await page.getByRole('button', { name: 'and 2 more' }).click();
+  await page.getByRole('dialog').getByRole('link', { name: 'shop/held/d' }).waitFor();
+  await confirm(page, 'Close');
+  await page.getByLabel('Filter sessions').fill('holder');
+  await page.route('**/v1/session/locks*', (route) => route.fulfill({ status: 500, body: 'out of order' }));
+  await shop.call('PUT /v1/kv/shop/held/f', '');
+  await page.getByText('The locks could not be read: out of order').waitFor();
+  await row(page, 'holder').getByText('unknown').waitFor();
+});
+
 test('a service is registered, put into maintenance with others, and removed', async () => {
   const page = await shop.tab('services?filter=queue', 'management');
   await page.getByRole('button', { name: 'Register a service' }).click();
-  await page.getByLabel('Name').fill('queue-viewer');
+  await page.getByLabel('Name', { exact: true }).fill('queue-viewer');
   await page.getByLabel('Port').fill('80x');
   await page.getByText('A whole number up to 65535').waitFor();
   await page.getByLabel('Port').fill('8080');

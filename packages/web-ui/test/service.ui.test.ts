@@ -38,19 +38,19 @@ test('drain and weight of instances on other nodes change what DNS answers, and 
   const before = await dig();
   expect(Object.keys(before)).toHaveLength(3);
   const page = await shop.tab('services/payments/instances');
-  await button(page, 'Actions for payments-1').click();
+  await button(page, 'Actions for payments-1 on worker-04').click();
   await button(page, 'Drain').click();
   await page.getByRole('dialog').getByText('3 of 4 in use').waitFor();
   await page.getByLabel('Reason').fill('new kernel');
   await confirm(page, 'Drain');
   await row(page, 'payments-1').getByText('drained: new kernel').waitFor();
-  await button(page, 'Weight of payments-2: 10').click();
+  await button(page, 'Weight of payments-2 on worker-09: 10').click();
   await page.getByLabel('Weight', { exact: true }).fill('40');
   await page.getByText('67 %').waitFor();
   await confirm(page, 'Set weight');
-  await button(page, 'Weight of payments-2: 40').waitFor();
+  await button(page, 'Weight of payments-2 on worker-09: 40').waitFor();
   expect(Object.values(await dig()).sort()).toEqual([10, 10, 40]);
-  await button(page, 'Actions for payments-6').click();
+  await button(page, 'Actions for payments-6 on worker-36').click();
   await button(page, 'Maintenance').last().click();
   await confirm(page, 'Start maintenance');
   await row(page, 'payments-6').getByText('maintenance').waitFor();
@@ -70,11 +70,11 @@ test('one instance: used again, put into maintenance with the keyboard, and remo
   await confirm(page, 'Return to service');
   await button(page, 'Drain').waitFor();
   await page.keyboard.press('m');
-  await page.getByText('Put payments-1 into maintenance?').waitFor();
+  await page.getByText('Put payments-1 on worker-04 into maintenance?').waitFor();
   await confirm(page, 'Cancel');
-  await button(page, 'Remove payments-1').click();
+  await button(page, 'Remove payments-1 on worker-04').click();
   await confirm(page, 'Remove');
-  await page.getByText('payments-1: removed').waitFor();
+  await page.getByText('payments-1 on worker-04: removed').waitFor();
   await page.getByText('It is not registered on worker-04.').waitFor();
 });
 
@@ -83,9 +83,15 @@ test('an instance that rests with its node is not used again alone, and the page
   const page = await shop.tab('services/payments/instances/worker-30/payments-5');
   await page.getByText('node: maintenance').waitFor();
   await button(page, 'Return to service').click();
-  await page.getByRole('dialog').getByText('worker-30').waitFor();
-  await confirm(page, 'Return to service');
-  await page.getByText('worker-30 is still out of service: end that on the node’s page').waitFor();
+  await page.getByRole('dialog').getByText('worker-30 is still out of service').waitFor();
+  await confirm(page, 'Close');
+  await page.locator('main').getByRole('link', { name: 'Services' }).click();
+  await page.getByLabel('Select payments', { exact: true }).check();
+  await button(page, 'Return to service').click();
+  await page.getByRole('dialog').getByText('worker-30 is still out of service').waitFor();
+  await page.getByRole('link', { name: 'the node’s page' }).click();
+  await page.getByRole('heading', { name: 'What runs here' }).waitFor();
+  expect(await page.getByRole('dialog').count()).toBe(0);
   await shop.call('DELETE /v1/catalog/node/worker-30');
 });
 
@@ -126,7 +132,7 @@ test('an instance tells its proxy, what it calls and which paths are open withou
   await page.getByRole('heading', { name: 'Checks' }).waitFor();
   expect(await page.getByRole('heading', { name: 'Upstreams' }).count()).toBe(0);
   await page.goto(`${shop.url}/ui/eu-central/services/checkout/instances`);
-  await page.getByRole('link', { name: 'checkout-1' }).click();
+  await row(page, 'checkout-1').locator('[data-open]').click();
   await page.getByRole('link', { name: 'checkout-1-proxy' }).waitFor();
   await page.locator('aside').getByRole('link', { name: 'payments' }).waitFor();
   await page.getByText('/metrics').waitFor();
@@ -243,6 +249,103 @@ test('an MCP server is marked, and found by that', async () => {
   await button(page, 'MCP server').click();
   await row(page, 'tickets').getByText('MCP server').waitFor();
   expect(await page.locator('[data-row]').count()).toBe(1);
+});
+
+test('instances with the same ID are named with their nodes, and their states with their times', async () => {
+  const register = (Node, Status) =>
+    shop.call('PUT /v1/catalog/register', {
+      ...{ Node, Address: '10.9.1.1', Service: { Service: 'twin', Port: 80 } },
+      Check: { CheckID: 'up', Name: 'up', ServiceID: 'twin', Status, Output: `is ${Status}` },
+    });
+  for (const node of ['left', 'middle', 'right']) await register(node, 'passing');
+  const page = await shop.tab('services/twin/instances');
+  await button(page, 'Actions for twin on right').click();
+  await page.locator(':popover-open').getByText('Drain').click();
+  await page.getByText('Drain twin on right?').waitFor();
+  await page.getByLabel('Ends after').fill('30 min');
+  await confirm(page, 'Drain');
+  const drained = row(page, 'right');
+  await drained.getByText(/until .*\d\d:\d\d/).waitFor();
+  // The row would now be the first, but must stay under the pointer.
+  await drained.locator('[data-open]').click();
+  await page.waitForURL(/instances\/right\/twin$/);
+  await page
+    .locator('main header')
+    .getByText(/until .*\d\d:\d\d/)
+    .waitFor();
+  await register('left', 'critical');
+  await page.goBack();
+  await page.getByText(/twin on left: up: is critical since \d\d:\d\d/).waitFor();
+  await page.setViewportSize({ width: 390, height: 800 });
+  await row(page, 'middle').getByText('on middle').waitFor();
+  await row(page, 'middle').getByText('10.9.1.1:80 ·').waitFor();
+  await page.getByRole('link', { name: 'Check timeline' }).click();
+  await row(page, 'is critical').getByText('on left').waitFor();
+});
+
+test('the search puts an exact ID or address first, and says when it shows only a part', async () => {
+  const numbers = [...Array.from({ length: 110 }, (_, at) => 700 + at), 7];
+  await shop.call('PUT /v1/catalog/register', { Node: 'big', Address: '10.9.2.1' });
+  await shop.call('PUT /v1/catalog/register', { Node: 'last', Address: '10.9.2.2' });
+  const instanceOf = (number) => ({
+    Node: number === 7 ? 'last' : 'big',
+    Service: {
+      ID: `herd-${number}`,
+      Service: 'herd',
+      Address: `herd.example.${number}`,
+      Tags: number === 7 ? ['black'] : [],
+    },
+  });
+  await shop.call(
+    'PUT /v1/txn',
+    numbers.map((number) => ({ Service: { Verb: 'set', ...instanceOf(number) } })),
+  );
+  const page = await shop.tab('services?filter=herd.example.809');
+  await row(page, 'herd').waitFor();
+  const search = async (text) => {
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox', { name: 'Search' }).fill(text);
+  };
+  await search('herd-7');
+  await page.getByText('These are only the first matches.').waitFor();
+  expect(await page.getByRole('option').first().innerText()).toMatch(/^herd-7\s+on last$/);
+  await page.getByRole('option', { name: /^Show \d+ more/ }).click();
+  await page.getByRole('option', { name: /herd-750/ }).waitFor();
+  expect(page.url()).toMatch(/services\?filter/);
+  for (const text of ['herd black', 'herd last']) {
+    await page.getByRole('combobox').fill(text);
+    await page.getByRole('option', { name: /^herd-7 .*on last/ }).waitFor();
+  }
+  await page.getByRole('combobox').fill('black');
+  await page.getByRole('option', { name: /^black/ }).click();
+  await row(page, 'herd-7').waitFor();
+  expect(await page.locator('[data-row]').count()).toBe(1);
+  // Enter comes before the server's answer.
+  await search('herd.example.7');
+  await page.keyboard.press('Enter');
+  await page.waitForURL(/instances\/last\/herd-7$/);
+  await page.route('**/v1/search*', (route) => route.abort());
+  await search('anything');
+  await page.getByText('The search is incomplete: The agent is not responding.').waitFor();
+});
+
+test('the search finds a prepared query, which shows its instances, also for a name given to a template', async () => {
+  await shop.call('POST /v1/query', { Name: 'till', Service: { Service: 'checkout' } });
+  const template = { Type: 'name_prefix_match' };
+  await shop.call('POST /v1/query', { Name: 'geo-', Template: template, Service: { Service: '${name.suffix}' } });
+  await shop.call('POST /v1/query', { Name: 'geo-old', Service: { Service: 'tax' } });
+  const page = await shop.tab('queries', 'management');
+  await row(page, 'geo-*').getByRole('link').click();
+  await page.getByLabel('Name to look up').fill('geo-exchange-rates');
+  await row(page, 'exchange-rates-2').getByText('10.4.3.2:8080').waitFor();
+  await page.getByLabel('Name to look up').fill('geo-old');
+  await page.getByText('Another query answers for this name: geo-old').waitFor();
+  await page.keyboard.press('Control+k');
+  await page.getByRole('combobox').fill('till');
+  await page.keyboard.press('Enter');
+  await page.getByText('8 instances in eu-central').waitFor();
+  await row(page, 'checkout-3').getByRole('link').click();
+  await page.waitForURL(/services\/checkout\/instances\/worker-\d+\/checkout-3$/);
 });
 
 test('no page has thrown an error or broken the security policy', () => expect(shop.errors).toEqual([]));

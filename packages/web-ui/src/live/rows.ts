@@ -23,4 +23,6 @@ export interface NodeRow {
   /** By its own checks, without those of its services. */
   readonly Health: 'passing' | 'maintenance' | 'warning' | 'critical';
   readonly Reason?: Reason;
+  /** It is drained or in maintenance. If it has also failed, its health is `critical`. */
+  readonly IsOutOfService?: true;
 }

@@ -18,3 +18,12 @@ export function size(bytes: number): string {
 
 /** Small numbers with one digit after the point: `3.1`, `412`. */
 export const short = (value: number): string => count(value < 10 ? Math.round(value * 10) / 10 : Math.round(value));
+
+/** Longer lists are cut. */
+const NAMES_MAX = 5;
+
+/** `a, b, c, d, e and 3 more` */
+export const namesText = (names: readonly string[]): string =>
+  names.length <= NAMES_MAX
+    ? names.join(', ')
+    : `${names.slice(0, NAMES_MAX).join(', ')} and ${count(names.length - NAMES_MAX)} more`;

@@ -1,15 +1,13 @@
 import { signal, type Signal } from '@preact/signals';
 import { problemOf } from '../api/problem';
-import type { BodyTo } from '../api/request';
 import { connection } from '../live/connection';
 import { missing } from '../live/permissions';
 import { ask, type Question } from '../shell/question';
 import { say } from '../shell/toast';
 import type { CommandLine } from './command-line';
+import { drainEndOf } from './drain-end';
 import { Field } from './field';
-
-/** Null: as the agent says. */
-export type Override = BodyTo<'PUT /v1/catalog/instance/{node}/{service}'>;
+import { overrideWriter, type Override, type Subject } from './override-writes';
 
 const USE_AGAIN = 'This ends maintenance and drain. Traffic returns as soon as the checks pass.';
 
@@ -46,24 +44,20 @@ interface Kind {
 
 const FIELDS = {
   Reason: { label: 'Reason', placeholder: 'Shown to others', autofocus: true },
-  DrainUntil: { label: 'Ends after', placeholder: '30m; empty: when you end it' },
+  DrainUntil: { label: 'Ends after', placeholder: '30 min or 1 d; empty: when you end it' },
 } as const;
 
-/** A node, or an instance on it. */
-export interface Subject {
-  readonly node: string;
-  /** Id of the instance. */
-  readonly service?: string;
-}
+const NO_END = 'Enter a length such as 30 min, 2 h or 1 d.';
 
-interface OverrideRequest {
-  /** A name, or their number: `web-1`, `3 nodes`. */
+export interface OverrideRequest {
+  /** A name, or their number: `web-1 on worker-2`, `3 nodes`. */
   readonly what: string;
-  readonly subjects: readonly Subject[] | Promise<readonly Subject[]>;
+  readonly subjects: readonly Subject[];
   readonly text?: string;
   /** What follows, in numbers. They can need an answer of the server. */
   readonly facts?: Question['facts'] | Promise<Question['facts']>;
-  readonly act: (override: Override) => Promise<unknown>;
+  /** Instead of setting the override for the subjects. */
+  readonly act?: () => Promise<unknown>;
   /** Instead of the usual sentence. */
   readonly told?: string;
   readonly onDone?: () => void;
@@ -72,35 +66,43 @@ interface OverrideRequest {
 /** Asks before something happens to several nodes or services. */
 export type AskForAll = (names: readonly string[], onDone?: () => void) => void;
 
+/** Goes on to a question when what it needs has been read, unless the user has left the page by then. */
+export function whenRead<Read>(reading: Promise<Read>, use: (read: Read) => void): void {
+  const { pathname } = location;
+  reading.then(
+    (read) => location.pathname === pathname && use(read),
+    (error: unknown) => say(problemOf(error).message),
+  );
+}
+
 export function askOverride(
   name: keyof typeof KINDS,
   { what, subjects, text, facts, act, told, onDone }: OverrideRequest,
 ): void {
   const kind: Kind = KINDS[name];
-  const texts = kind.fields.map((field) => [field, signal('')] as const);
+  const texts = { Reason: signal(''), DrainUntil: signal('') };
   const given = (): Override => {
-    const typed = texts.map(([field, { value }]) => [field, value.trim()]).filter(([, value]) => value !== '');
-    return { ...kind.body, ...(Object.fromEntries(typed) as Override) };
+    const [Reason, end] = [texts.Reason.value.trim(), texts.DrainUntil.value.trim()];
+    return { ...kind.body, ...(Reason && { Reason }), ...(end && { DrainUntil: drainEndOf(end) ?? end }) };
   };
-  const question = {
-    title: kind.title.replace('*', () => what),
-    text: text ?? kind.text,
-    children: texts.length > 0 && texts.map(([field, value]) => <TextField key={field} field={field} value={value} />),
-    verb: kind.verb,
-    act: async () => {
-      await act(given());
-      onDone?.();
-      return told ?? `${what}: ${kind.done}`;
-    },
-  };
-  void Promise.all([facts, subjects]).then(
-    ([known, all]) =>
-      ask({
-        ...question,
-        facts: known,
-        commands: () => all.flatMap((subject) => kind.commands.map((command) => commandFor(command, subject, given()))),
-      }),
-    (error: unknown) => say(problemOf(error).message),
+  whenRead(Promise.all([facts, act ?? overrideWriter(subjects)]), ([known, write]) =>
+    ask({
+      title: kind.title.replace('*', () => what),
+      text: text ?? kind.text,
+      facts: known,
+      children:
+        kind.fields.length > 0 &&
+        kind.fields.map((field) => <TextField key={field} field={field} value={texts[field]} />),
+      commands: () => subjects.flatMap((one) => kind.commands.map((command) => commandFor(command, one, given()))),
+      verb: kind.verb,
+      act: async () => {
+        const body = given();
+        if (body.DrainUntil && !drainEndOf(body.DrainUntil)) throw new Error(NO_END);
+        await write(body);
+        onDone?.();
+        return told ?? `${what}: ${kind.done}`;
+      },
+    }),
   );
 }
 

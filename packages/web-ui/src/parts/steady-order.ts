@@ -3,10 +3,11 @@ import { keepOrder } from './keep-order';
 
 /** Rows do not move while the pointer or the focus is among them. */
 export function useSteadyOrder<Item>(items: readonly Item[], keyOf: (item: Item) => string, orderedBy: string) {
-  const [isHeld, setHeld] = useState(false);
+  const [isPointedAt, setPointedAt] = useState(false);
+  const [isFocused, setFocused] = useState(false);
   const [, draw] = useState(0);
   const shown = useRef<{ keys: readonly string[]; by: string }>({ keys: [], by: '' });
-  const isFree = !isHeld || shown.current.by !== orderedBy;
+  const isFree = !(isPointedAt || isFocused) || shown.current.by !== orderedBy;
   const ordered = isFree ? items : keepOrder(items, keyOf, shown.current.keys);
   shown.current = { keys: ordered.map(keyOf), by: orderedBy };
   const isOld = !isFree && ordered.some((item, at) => item !== items[at]);
@@ -18,10 +19,12 @@ export function useSteadyOrder<Item>(items: readonly Item[], keyOf: (item: Item)
       draw((times) => times + 1);
     },
     hold: {
-      onPointerEnter: ({ pointerType }: PointerEvent) => pointerType === 'mouse' && setHeld(true),
-      onPointerLeave: () => setHeld(false),
-      onFocusIn: () => setHeld(true),
-      onFocusOut: () => setHeld(false),
+      onPointerEnter: ({ pointerType }: PointerEvent) => setPointedAt(pointerType === 'mouse'),
+      onPointerLeave: () => setPointedAt(false),
+      onFocusIn: () => setFocused(true),
+      // A press on another row moves the focus before it is a click.
+      onFocusOut: ({ currentTarget, relatedTarget }: FocusEvent) =>
+        setFocused((currentTarget as Node).contains(relatedTarget as Node | null)),
     },
   };
 }

@@ -9,6 +9,8 @@ export interface SearchHit {
   readonly run?: () => void;
   /** Shows the rest of its group: the search stays open. */
   readonly isMore?: boolean;
+  /** Its whole name or address was typed. */
+  readonly isExact?: boolean;
 }
 
 interface HitProps {
@@ -25,7 +27,9 @@ export function Hit({ hit, id, isChosen, text, onOpen }: HitProps) {
   useEffect(() => {
     if (isChosen) row.current?.scrollIntoView({ block: 'nearest' });
   }, [isChosen]);
-  const open = (): void => {
+  const open = (event: MouseEvent): void => {
+    // The element can be the link of another hit by the time that the click reaches the router.
+    if (!hit.to) event.preventDefault();
     onOpen();
     hit.run?.();
   };

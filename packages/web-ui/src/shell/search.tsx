@@ -1,60 +1,38 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { allNamespaces, useAllServices } from '../live/all-services';
-import { useAnswer } from '../live/answers';
 import { Icon } from '../parts/icon';
 import { copyText } from '../parts/copy';
+import { count } from '../parts/number';
 import { go } from './router';
+import { useFindings } from './search-found';
+import type { Group } from './search-group';
 import { Hit, type SearchHit } from './search-hit';
-import { askedWord, foundGroups, type Group } from './search-groups';
-import { HITS_MAX } from './search-names';
-import { useObjectGroups } from './search-objects';
 import { isSearchOpen } from './search-state';
 import styles from './search.module.css';
-
-/** The server is asked when the user pauses. Milliseconds. */
-const PAUSE_MS = 150;
 
 export const SearchDialog = () => (isSearchOpen.value ? <Open /> : null);
 
 /** Of each group, until the user wants to see all of it. */
 const SHOWN = 5;
-/** Of the server. */
-const RESULTS = 100;
-const NOT_OUTPUTS = 'keys,values,services,nodes,metadata';
 
 function shortened({ title, hits }: Group, showAll: () => void): Group {
   if (hits.length <= SHOWN + 1) return { title, hits };
   const more: SearchHit = {
     ...{ sign: <Icon name="down" />, isMore: true, run: showAll },
-    title: hits.length < HITS_MAX ? `${hits.length - SHOWN} more` : 'Show more',
+    title: `Show ${count(hits.length - SHOWN)} more`,
   };
   return { title, hits: [...hits.slice(0, SHOWN), more] };
 }
 
-/** Names at once, from what this tab knows; then what the server finds in keys, values and metadata. */
 function Open() {
   const dialog = useRef<HTMLDialogElement>(null);
   const [text, setText] = useState('');
-  const [asked, setAsked] = useState('');
   const [chosen, setChosen] = useState(0);
+  /** Enter was pressed before the server had answered, which may know an exact match. */
+  const [isEntered, setEntered] = useState(false);
   useLayoutEffect(() => dialog.current!.showModal(), []);
-  useLayoutEffect(() => {
-    const timer = setTimeout(() => setAsked(text.trim()), PAUSE_MS);
-    return () => clearTimeout(timer);
-  }, [text]);
   /** Titles of the groups that are shown as a whole. */
   const [whole, setWhole] = useState<readonly string[]>([]);
-  // Outputs have a request of their own: in a mass failure they would fill the page of results.
-  const query = { q: askedWord(asked), in: NOT_OUTPUTS, limit: RESULTS, ...allNamespaces() };
-  const answer = useAnswer('GET /v1/search', asked === '' ? undefined : query, { everyMs: 60_000 });
-  const inOutputs = { q: asked, in: 'outputs', limit: RESULTS, ...allNamespaces() };
-  const outputs = useAnswer('GET /v1/search', asked === '' ? undefined : inOutputs, { everyMs: 60_000 }).value;
-  const results = [...(answer.value.data?.Results ?? []), ...(outputs.data?.Results ?? [])];
-  const services = useAllServices();
-  const isAnswered = answer.value.data && (outputs.data ?? outputs.problem) && services.isReady;
-  const objects = useObjectGroups(asked);
-  const isCurrent = asked === text.trim();
-  const found = foundGroups(text.trim(), services.rows, isCurrent ? results : undefined, isCurrent ? objects : []);
+  const { groups: found, isSettled, gap } = useFindings(text.trim());
   const groups = found.map((group) =>
     whole.includes(group.title) ? group : shortened(group, () => setWhole([...whole, group.title])),
   );
@@ -66,20 +44,25 @@ function Open() {
     close();
     isSearchOpen.value = false;
   };
-  const pressed = (event: KeyboardEvent): void => {
-    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (step === undefined && event.key !== 'Enter') return;
-    event.preventDefault();
-    if (step !== undefined) return setChosen((at + step + hits.length) % Math.max(1, hits.length));
-    const hit = hits[at];
-    if (!hit) return;
-    if (event.ctrlKey && hit.to) return void copyText(new URL(hit.to, location.href).href);
-    if (hit.isMore) return hit.run?.();
+  const open = (hit: SearchHit | undefined): void => {
+    setEntered(false);
+    if (!hit || hit.isMore) return hit?.run?.();
     close();
     if (!hit.to) return hit.run?.();
     go(hit.to);
     // With the keyboard, somebody goes on in the page.
     document.getElementById('main')!.focus({ preventScroll: true });
+  };
+  useLayoutEffect(() => void (isEntered && isSettled && open(hits[at])), [isEntered, isSettled]);
+  const pressed = (event: KeyboardEvent): void => {
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (step === undefined && event.key !== 'Enter') return setEntered(false);
+    event.preventDefault();
+    if (step !== undefined) return setChosen((at + step + hits.length) % Math.max(1, hits.length));
+    const hit = hits[at];
+    if (event.ctrlKey && hit?.to) return void copyText(new URL(hit.to, location.href).href);
+    if (isSettled || isEntered || at > 0 || hit?.isExact) open(hit);
+    else setEntered(true);
   };
   return (
     <dialog
@@ -124,10 +107,10 @@ function Open() {
             ))}
           </div>
         ))}
-        {hits.length === 0 && (
-          <p>{isCurrent && isAnswered ? 'No name, value or check output matches.' : 'Searching …'}</p>
-        )}
       </div>
+      <p role="status">
+        {gap || (!isSettled ? 'Searching …' : hits.length === 0 && 'No name, value or check output matches.')}
+      </p>
       <footer>
         <span>
           <kbd>↑</kbd> <kbd>↓</kbd> select

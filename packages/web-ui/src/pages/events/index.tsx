@@ -1,6 +1,5 @@
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { AnswerTo } from '../../api/request';
-import { useAnswer } from '../../live/answers';
 import { chooseTime, timeRange } from '../../live/time-range';
 import { Button } from '../../parts/button';
 import { Choices } from '../../parts/choices';
@@ -11,12 +10,13 @@ import type { EventRow } from '../../parts/event-line';
 import { PageHead } from '../../parts/page-head';
 import { Answered, Empty, Filtered, ProblemView } from '../../parts/state-view';
 import { TimePicker } from '../../parts/time-range/time-picker';
+import { usePaused } from '../../parts/use-paused';
 import { address, go, withQuery } from '../../shell/router';
-import { eventFilterOf, eventQuery, GROUPS, type EventFilter, type EventQuery, type Group } from './event-filter';
+import { eventFilterOf, GROUPS, names, type EventFilter, type EventQuery, type Group } from './event-filter';
 import { EventList } from './event-list';
 import { useEarlier } from './use-earlier';
+import { useEvents } from './use-events';
 
-const SHOWN = 200;
 const LINES_MIN = 20;
 
 const change = (changes: Readonly<Record<string, string>>): void => go(withQuery(changes), 'replace');
@@ -24,14 +24,15 @@ const change = (changes: Readonly<Record<string, string>>): void => go(withQuery
 /** `/ui/<dc>/events`: who has changed what, and what has failed. */
 export function Page() {
   const filter = { ...eventFilterOf(address.value.query), range: timeRange.value };
-  const query = { ...eventQuery(filter), limit: SHOWN };
-  const answer = useAnswer('GET /v1/events', query).value;
+  const { query, answer, name } = useEvents({ ...filter, text: usePaused(filter.text) });
   return (
     <>
       <PageHead title="Events" />
       <Filters filter={filter} />
       <Answered answer={answer}>
-        {(page) => <Events key={JSON.stringify(query)} query={query} page={page} isFiltered={answer.isFiltered} />}
+        {(page) => (
+          <Events key={JSON.stringify([query, name])} {...{ query, name, page }} isFiltered={answer.isFiltered} />
+        )}
       </Answered>
     </>
   );
@@ -39,13 +40,18 @@ export function Page() {
 
 interface EventsProps {
   readonly query: EventQuery;
+  /** Only events with this name are shown; '' for all. */
+  readonly name: string;
   /** The newest, which follow the state. */
   readonly page: AnswerTo<'GET /v1/events'>;
   readonly isFiltered: boolean;
 }
 
-function Events({ query, page: { Events: newest, Next }, isFiltered }: EventsProps) {
-  const earlier = useEarlier(query, Next);
+function Events({ query, name, page, isFiltered }: EventsProps) {
+  const { Next } = page;
+  const isMeant = (event: EventRow): boolean => name === '' || names(event, name);
+  const newest = useMemo(() => page.Events.filter(isMeant), [page]);
+  const earlier = useEarlier(query, Next, isMeant);
   const count = earlier.events.length;
   // A single failure can fill the first page.
   useEffect(() => {
@@ -60,6 +66,7 @@ function Events({ query, page: { Events: newest, Next }, isFiltered }: EventsPro
   return (
     <>
       {events.length === 0 && !earlier.hasMore && <NoEvents />}
+      {events.length === 0 && earlier.hasMore && !earlier.isLoading && <p>None of the latest events matches.</p>}
       <EventList events={events} hasMore={earlier.hasMore} />
       {earlier.problem && <ProblemView problem={earlier.problem} />}
       {earlier.hasMore && (
@@ -82,7 +89,7 @@ const Filters = ({ filter }: { readonly filter: EventFilter }) => (
   <FilterBar>
     <FilterField
       label="Filter events"
-      placeholder="web, node/worker-17, key/shop/, by:on-call"
+      placeholder="Service, node, ID, key/shop/, by:on-call"
       value={filter.text}
       onInput={(text) => change({ filter: text })}
     />

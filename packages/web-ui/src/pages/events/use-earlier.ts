@@ -15,7 +15,9 @@ const LINES = 50;
 const PAGES_MAX = 10;
 
 /** Further pages, on request. They are about the past, and do not change. */
-export function useEarlier(query: EventQuery, first: string | undefined) {
+export function useEarlier(query: EventQuery, first: string | undefined, isMeant: (event: EventRow) => boolean) {
+  const eventsOf = (some: readonly EventPage[]): readonly EventRow[] =>
+    some.flatMap(({ Events }) => Events).filter(isMeant);
   const [pages, setPages] = useState<readonly EventPage[]>([]);
   const [problem, setProblem] = useState<Problem>();
   const [isLoading, setLoading] = useState(false);
@@ -37,5 +39,3 @@ export function useEarlier(query: EventQuery, first: string | undefined) {
   };
   return { events: eventsOf(pages), hasMore: cursor !== undefined, problem, isLoading, load };
 }
-
-const eventsOf = (pages: readonly EventPage[]): readonly EventRow[] => pages.flatMap(({ Events }) => Events);

@@ -12,6 +12,7 @@ import { commonTrait, type CommonTrait } from '../nodes/traits';
 import { causesOf, isInTrouble, type Symptom } from './causes';
 import { failuresOf, illInstances, type Failure } from './failures';
 import styles from './overview.module.css';
+import { medianOf, useDownTimes } from './use-down-times';
 import { useUpstreams } from './use-upstreams';
 
 /** The rest is one click away. */
@@ -29,9 +30,9 @@ interface CausesProps {
 export function Causes({ services, nodes, pulses }: CausesProps) {
   const upstreams = useUpstreams(services.filter(isInTrouble));
   const serviceTimes = useChangeTimes('services').value;
-  const nodeTimes = useChangeTimes('nodes').value;
   const failedNodes = nodes.filter((node) => nodeState(node) === 'critical');
-  const failures = failuresOf(causesOf({ services, failedNodes, pulses, upstreams }));
+  const downSince = useDownTimes(failedNodes);
+  const failures = failuresOf(causesOf({ services, failedNodes, pulses, upstreams, serviceTimes, downSince }));
   if (failures.length === 0) return null;
   const rest = failures.slice(SHOWN);
   return (
@@ -41,7 +42,7 @@ export function Causes({ services, nodes, pulses }: CausesProps) {
           key={`${failure.nodes[0]?.Node} ${failure.services[0]?.Name}`}
           failure={failure}
           since={medianOf([
-            ...failure.nodes.map(({ Node }) => nodeTimes.get(Node)),
+            ...failure.nodes.map(({ Node }) => downSince(Node)),
             ...failure.services.map(({ Name }) => serviceTimes.get(Name)),
           ])}
           trait={commonTrait(nodesOf(failure, nodes), nodes)}
@@ -56,12 +57,6 @@ export function Causes({ services, nodes, pulses }: CausesProps) {
       )}
     </Section>
   );
-}
-
-/** When most of them had failed: one that has failed for days does not count for all. */
-function medianOf(times: readonly (number | undefined)[]): number | undefined {
-  const known = times.filter((one) => one !== undefined).sort((a, b) => a - b);
-  return known[Math.floor(known.length / 2)];
 }
 
 /** Those that have failed, or on which the instances have failed. */

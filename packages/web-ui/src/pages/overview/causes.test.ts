@@ -15,7 +15,14 @@ const service = (Name: string, state: State, { node = 'n1', address = '', output
     state === 'Passing' ? undefined : { Node: node, CheckID: 'c', Name: 'http', Output: output, Address: address },
 });
 const failed = { Node: 'worker-17', Address: '10.4.2.17' } as NodeRow;
-const NOTHING: Situation = { services: [], failedNodes: [], pulses: new Map(), upstreams: new Map() };
+const NOTHING: Situation = {
+  services: [],
+  failedNodes: [],
+  pulses: new Map(),
+  upstreams: new Map(),
+  serviceTimes: new Map(),
+  downSince: () => undefined,
+};
 
 /** `payments-db (payments: its check names 10.4.2.17, tax)` */
 const told = (now: Partial<Situation>): readonly string[] =>
@@ -37,6 +44,16 @@ test('services are listed under the node that explains them, all others by thems
     'tax',
     'images',
   ]);
+});
+
+test('a service that failed minutes before its node is a failure of its own', () => {
+  const services = ['mail', 'web'].map((name) => service(name, 'Critical', { node: 'worker-17' }));
+  const serviceTimes = new Map([
+    ['mail', Date.parse('2027-01-01T15:55Z')],
+    ['web', Date.parse('2027-01-01T15:57Z')],
+  ]);
+  const downSince = () => Date.parse('2027-01-01T15:58:03Z');
+  expect(told({ services, failedNodes: [failed], serviceTimes, downSince })).toEqual(['worker-17 (web)', 'mail']);
 });
 
 test('a failed service explains those whose checks name its instance, and those that call it and fell ill soon after', () => {

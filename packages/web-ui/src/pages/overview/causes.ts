@@ -25,7 +25,13 @@ export interface Situation {
   readonly pulses: Pulses;
   /** What a service calls, as far as that is known. */
   readonly upstreams: ReadonlyMap<string, readonly string[]>;
+  /** The minute in which the health of a service has last changed. */
+  readonly serviceTimes: ReadonlyMap<string, number>;
+  readonly downSince: (node: string) => number | undefined;
 }
+
+/** A service has failed before a node if its minute began this long before. */
+const EARLIER_MS = 2 * 60_000;
 
 /** A service that calls a failed one suffers from it if it fell ill within this time after it. */
 const MINUTES_LATER_MAX = 10;
@@ -107,7 +113,15 @@ class Failures {
 
   explain(row: ServiceRow): readonly Parent[] {
     const node = this.nodes.get(row.Reason?.Node ?? '');
-    return node ? [{ of: node }] : [...this.named(row), ...this.called(row)];
+    // If the node's own check speaks for the service, nothing else is wrong with it.
+    if (node && node.Reason?.CheckID === row.Reason!.CheckID) return [{ of: node }];
+    const parents = node && !this.failedBefore(row, node) ? [{ of: node }] : [...this.named(row), ...this.called(row)];
+    return parents.filter(({ of }) => 'Name' in of || !this.failedBefore(row, of));
+  }
+
+  private failedBefore({ Name }: ServiceRow, { Node }: NodeRow): boolean {
+    const { serviceTimes, downSince } = this.now;
+    return (serviceTimes.get(Name) ?? Infinity) + EARLIER_MS <= (downSince(Node) ?? 0);
   }
 
   private put(address: string | undefined, of: Failed): void {

@@ -16,7 +16,16 @@ const node = (at: number): NodeRow =>
   }) as NodeRow;
 
 const told = (services: readonly ServiceRow[], failedNodes: readonly NodeRow[] = []): readonly string[] =>
-  failuresOf(causesOf({ services, failedNodes, pulses: new Map(), upstreams: new Map() })).map(
+  failuresOf(
+    causesOf({
+      services,
+      failedNodes,
+      pulses: new Map(),
+      upstreams: new Map(),
+      serviceTimes: new Map(),
+      downSince: () => undefined,
+    }),
+  ).map(
     ({ nodes, services: own, symptoms, text }) =>
       `${nodes.length} nodes, ${own.length} services, ${symptoms.length} symptoms: ${text}`,
   );

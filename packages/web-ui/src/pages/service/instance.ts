@@ -25,6 +25,11 @@ export const LEASED_NODE = 'leased';
 
 export const instanceKey = ({ Node, Service }: Instance): string => `${Node.Node}/${Service.ID}`;
 
+/** IDs are unique only on a node. Instances without an agent share one, whose name says nothing. */
+export const nameOnNode = (id: string, node: string): string => (node === LEASED_NODE ? id : `${id} on ${node}`);
+
+export const instanceName = ({ Node, Service }: Instance): string => nameOnNode(Service.ID, Node.Node);
+
 /** Why an instance gets no requests although nothing is wrong: somebody wanted it so. */
 export type OverrideKind = 'drain' | 'maintenance';
 
@@ -94,6 +99,15 @@ const NO_REASON = /This is a default message\.$|it gets no new requests\.$/;
 const NO_NAME = /^(Service '.*' check|Serf Health Status)$/;
 const nameOf = ({ Name, CheckID }: Check): string => (NO_NAME.test(Name) ? '' : `${Name || CheckID}: `);
 
+const worstOf = (checks: readonly Check[]): Check | undefined =>
+  checks.find(({ Status }) => Status === 'critical') ?? checks.find(({ Status }) => Status !== 'passing');
+
+/** The check that {@link checksText} speaks of; undefined if all are passing. */
+export function decidingCheck(instance: Checked): Check | undefined {
+  const { Checks, SidecarChecks = [] } = instance;
+  return overrideCheck(instance) ?? worstOf(stateOf(instance) === stateOf({ Checks }) ? Checks : SidecarChecks);
+}
+
 /** `all 3 passing`, or what the worst check says. */
 export function checksText(instance: Checked): string {
   const outOfService = overrideCheck(instance);
@@ -104,7 +118,7 @@ export function checksText(instance: Checked): string {
   }
   const { Checks, SidecarChecks = [] } = instance;
   if (stateOf(instance) !== stateOf({ Checks })) return `Sidecar proxy: ${checksText({ Checks: SidecarChecks })}`;
-  const worst = Checks.find(({ Status }) => Status === 'critical') ?? Checks.find(({ Status }) => Status !== 'passing');
+  const worst = worstOf(Checks);
   if (worst) return `${nameOf(worst)}${reasonText(worst.Output) || worst.Status}`;
   return Checks.length === 0 ? 'no checks' : Checks.length === 1 ? 'passing' : `all ${Checks.length} passing`;
 }

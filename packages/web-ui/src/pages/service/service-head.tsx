@@ -9,8 +9,10 @@ import { datacenter, href, tenant } from '../../shell/router';
 import { dnsNameOf } from '../../shell/tenant';
 import { useShortcuts } from '../../shell/use-shortcuts';
 import { dashboardOf } from './dashboard';
-import { checksText, protectionText, stateOf, worstState, type Instance } from './instance';
-import { askReturnToService, askMaintenance, isOutOfService } from './instances/overrides';
+import { checksText, instanceName, protectionText, stateOf, worstState, type Instance } from './instance';
+import { askMaintenance, isOutOfService } from './instances/overrides';
+import { askReturnToService } from './instances/return-to-service';
+import { StateTime } from './instances/state-time';
 
 interface HeadProps {
   readonly service: string;
@@ -36,9 +38,9 @@ export function ServiceHead({ service, instances }: HeadProps) {
             {worstOne && reason && (
               <>
                 <a href={href('services', service, 'instances', worstOne.Node.Node, worstOne.Service.ID)}>
-                  {reason.replace(/\.$/, '')}
+                  {instanceName(worstOne)}: {reason.replace(/\.$/, '')}
                 </a>
-                .{' '}
+                <StateTime instance={worstOne} />.{' '}
               </>
             )}
             {count(passing)} of {counted(instances.length, 'instance')} passing. {protectionText(instances)}

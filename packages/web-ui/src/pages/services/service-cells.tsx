@@ -10,6 +10,7 @@ import { minutesText } from '../../parts/time';
 import { href } from '../../shell/router';
 import { InstanceBars } from './instance-bars';
 import { kindOf, kindTitle } from './kind-title';
+import { isPathStep } from './registration';
 import { reasonOf, serviceState } from '../../live/row-state';
 import styles from './services.module.css';
 
@@ -28,7 +29,7 @@ export function ServiceCells({ name, runs, calm }: ServiceCellsProps) {
   const minutes = minutesSinceChange(runs) ?? calm;
   return (
     <>
-      <Cell at="lead" to={href('services', name)}>
+      <Cell at="lead" to={isPathStep(name) ? undefined : href('services', name)}>
         <Health state={state} />
         <Name text={name} />
         {kindOf(row) !== 'service' && <Tag>{kindTitle(kindOf(row))}</Tag>}

@@ -18,8 +18,8 @@ export interface ServiceFilter {
 export const listedServices = (rows: readonly ServiceRow[]): readonly ServiceRow[] =>
   rows.filter(isListed).sort((a, b) => (a.Name < b.Name ? -1 : 1));
 
-/** The services and nodes that have a failing check whose output contains the filter's text. */
-export interface FailingWith {
+/** The services and nodes with an instance, or a failing check, that matches the filter's text. */
+export interface FoundInside {
   readonly services: ReadonlySet<string>;
   readonly nodes: ReadonlySet<string>;
 }
@@ -37,14 +37,14 @@ export const plainText = (text: string): string =>
 export function selectServices(
   rows: readonly ServiceRow[],
   filter: ServiceFilter,
-  failing?: FailingWith,
+  inside?: FoundInside,
 ): readonly ServiceRow[] {
   const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
   const fields = words.filter((word) => FIELD.test(word));
-  const hasOutput = ({ Name, Nodes }: ServiceRow): boolean =>
-    failing !== undefined && (failing.services.has(Name) || (Nodes ?? []).some((node) => failing.nodes.has(node)));
+  const isFound = ({ Name, Nodes }: ServiceRow): boolean =>
+    inside !== undefined && (inside.services.has(Name) || (Nodes ?? []).some((node) => inside.nodes.has(node)));
   const fitting = rows.filter(
-    (row) => fits(row, filter) && (hasOutput(row) ? fields : words).every((word) => matches(row, word)),
+    (row) => fits(row, filter) && (isFound(row) ? fields : words).every((word) => matches(row, word)),
   );
   return WORST_FIRST.flatMap((state) => {
     const own = fitting.filter((row) => serviceState(row) === state);

@@ -22,7 +22,7 @@ import { KindMenu, ReasonMenu, TagMenu } from './service-menus';
 import { listedServices, plainText, selectServices, type ServiceFilter } from './service-filter';
 import { ServiceCells } from './service-cells';
 import { askReturnToService, askMaintenance, askRemoval } from './service-overrides';
-import { useFailingWith } from './use-failing-with';
+import { useFoundInside } from './use-found-inside';
 
 const COLUMNS = 'minmax(200px, 1.2fr) 152px minmax(160px, 2fr) 120px 64px';
 const HEADINGS = ['Service', 'Passing', 'Failure or tags', 'Last hour', ['Changed', 'end']] as const;
@@ -42,8 +42,8 @@ const NO_FILTER = { filter: '', status: '', kind: '', tag: '', reason: '' };
 export function ServiceList() {
   const rows = useComputed(() => (void services.version.value, listedServices(services.all())));
   const filter = useComputed(() => filterOf(address.value.query));
-  const failing = useFailingWith(plainText(filter.value.text));
-  const shown = useComputed(() => selectServices(rows.value, filter.value, failing.value));
+  const { found, gap } = useFoundInside(plainText(filter.value.text));
+  const shown = useComputed(() => selectServices(rows.value, filter.value, found.value));
   const choosing = useChoosing(useComputed(() => shown.value.map(({ Name }) => Name)));
   const pulses = useLastHour('services');
   const calm = useCalm('services');
@@ -66,7 +66,7 @@ export function ServiceList() {
       <FilterBar>
         <FilterField
           label="Filter services"
-          placeholder="Name, error, tag:canary, node:web-1"
+          placeholder="Name, address, error, tag:v2, node:a"
           value={filter.value.text}
           onInput={(text) => change({ filter: text })}
         />
@@ -80,6 +80,7 @@ export function ServiceList() {
         <TagMenu rows={rows.value} tag={filter.value.tag} onChange={(tag) => change({ tag })} />
         <ReasonMenu rows={rows.value} reason={filter.value.reason} onChange={(reason) => change({ reason })} />
       </FilterBar>
+      {gap && <p class="note">{gap}</p>}
       {shown.value.length === 0 ? (
         <NoMatch what="service" hidden={rows.value.length} onClear={() => change(NO_FILTER)} />
       ) : (

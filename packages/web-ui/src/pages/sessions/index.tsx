@@ -5,9 +5,10 @@ import { counted } from '../../parts/number';
 import { PageHead } from '../../parts/page-head';
 import { Answered, Empty, Filtered, NoMatch } from '../../parts/state-view';
 import { address, go, withQuery } from '../../shell/router';
-import { hasWords, wordsOf } from '../../shell/search-names';
+import { wordsOf } from '../../shell/search-names';
 import type { Session } from '../nodes/one/use-sessions';
-import { keysBySession, SessionList, type LockedKeys } from './session-list';
+import type { LocksAnswer } from './locks';
+import { SessionList } from './session-list';
 
 const setFilter = (filter: string): void => go(withQuery({ filter }), 'replace');
 
@@ -15,13 +16,13 @@ const setFilter = (filter: string): void => go(withQuery({ filter }), 'replace')
 export function Page() {
   const sessions = useAnswer('GET /v1/session/list', {}).value;
   const locks = useAnswer('GET /v1/session/locks', {}).value;
-  const held = locks.data?.Locks;
+  const held = locks.problem ? undefined : locks.data?.Locks;
   const note = sessions.data && held && `${counted(sessions.data.length, 'session')}, ${counted(held.length, 'lock')}.`;
   return (
     <>
       <PageHead title="Sessions and locks" note={note} />
       <Answered answer={sessions}>
-        {(rows) => (rows.length === 0 ? <NoSessions /> : <Sessions sessions={rows} keys={keysBySession(held ?? [])} />)}
+        {(rows) => (rows.length === 0 ? <NoSessions /> : <Sessions sessions={rows} locks={locks} />)}
       </Answered>
       {(sessions.isFiltered || locks.isFiltered) && <Filtered />}
     </>
@@ -35,23 +36,15 @@ const NoSessions = () => (
   </Empty>
 );
 
-function Sessions({ sessions, keys }: { readonly sessions: readonly Session[]; readonly keys: LockedKeys }) {
+function Sessions({ sessions, locks }: { readonly sessions: readonly Session[]; readonly locks: LocksAnswer }) {
   const text = address.value.query.get('filter') ?? '';
-  const words = wordsOf(text);
-  const matching = sessions.filter(({ ID, Name, Node }) =>
-    hasWords([ID, Name, Node, ...(keys.get(ID) ?? [])].join(' '), words),
-  );
-  const holdersFirst = matching.sort((a, b) => Number(keys.has(b.ID)) - Number(keys.has(a.ID)));
+  const noMatch = <NoMatch what="session" hidden={sessions.length} onClear={() => setFilter('')} />;
   return (
     <>
       <FilterBar>
         <FilterField label="Filter sessions" placeholder="Name, ID, node or key" value={text} onInput={setFilter} />
       </FilterBar>
-      {matching.length === 0 ? (
-        <NoMatch what="session" hidden={sessions.length} onClear={() => setFilter('')} />
-      ) : (
-        <SessionList sessions={holdersFirst} keys={keys} />
-      )}
+      <SessionList sessions={sessions} locks={locks} words={wordsOf(text)} noMatch={noMatch} />
     </>
   );
 }

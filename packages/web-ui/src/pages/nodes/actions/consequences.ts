@@ -1,31 +1,39 @@
 import { call } from '../../../api/request';
 import { several } from '../../../api/several';
+import { allNamespaces } from '../../../live/all-services';
 import { services } from '../../../live/tables';
-import { counted } from '../../../parts/number';
+import { count, counted, namesText } from '../../../parts/number';
+import { settings } from '../../../settings';
 import type { Question } from '../../../shell/question';
-import { restWithout } from '../on-node';
+import { tenant } from '../../../shell/router';
+import { restWithout, type OnNode } from '../on-node';
 
-/** Longer lists are cut. */
-const NAMES_MAX = 5;
-
-/** What the datacenter loses with the instances of some nodes. */
-export async function consequencesOf(names: readonly string[]): Promise<NonNullable<Question['facts']>> {
-  const answers = await several(names, (name) => call('GET /v1/internal/ui/node/{node}', { node: name }));
-  // A node that is gone meanwhile has nothing on it.
-  const found = answers.filter(Boolean);
-  const rest = restWithout(found, (name) => services.get(name)?.peek().Instances?.Passing ?? 0);
-  const lost = rest.filter(({ isLost }) => isLost).map(({ service }) => service);
-  const instances = found.reduce((sum, { Services }) => sum + (Services?.length ?? 0), 0);
-  return [
-    ['Affected', `${counted(instances, 'instance')} of ${counted(rest.length, 'service')}`],
-    ['Services left without a passing instance', lost.length === 0 ? 'none' : shortened(lost)],
-  ];
+/** With the instances of all namespaces. A node that is gone is left out. */
+export async function readNodes(names: readonly string[]): Promise<readonly OnNode[]> {
+  const answers = await several(names, (node) => call('GET /v1/internal/ui/node/{node}', { node, ...allNamespaces() }));
+  return answers.filter(Boolean);
 }
 
-const shortened = (names: readonly string[]): string =>
-  names.length <= NAMES_MAX
-    ? names.join(', ')
-    : `${names.slice(0, NAMES_MAX).join(', ')} and ${names.length - NAMES_MAX} more`;
+const instanceCount = (nodes: readonly OnNode[]): number =>
+  nodes.reduce((sum, { Services }) => sum + (Services?.length ?? 0), 0);
+
+/** What the datacenter loses with the instances of some nodes. */
+export function consequencesOf(nodes: readonly OnNode[]): NonNullable<Question['facts']> {
+  const here = nodes.map((node) => ({
+    ...node,
+    Services: (node.Services ?? []).filter(
+      ({ Namespace }) => !settings.tenants || Namespace === tenant.peek().namespace,
+    ),
+  }));
+  const rest = restWithout(here, (name) => services.get(name)?.peek().Instances?.Passing ?? 0);
+  const lost = rest.filter(({ isLost }) => isLost).map(({ service }) => service);
+  const elsewhere = instanceCount(nodes) - instanceCount(here);
+  return [
+    ['Affected', `${counted(instanceCount(here), 'instance')} of ${counted(rest.length, 'service')}`],
+    ['Services left without a passing instance', namesText(lost) || 'none'],
+    ...(elsewhere > 0 ? ([['Affected instances of other namespaces', count(elsewhere)]] as const) : []),
+  ];
+}
 
 /** Locks that are released when their sessions end. Undefined if the token may not know them. */
 export async function locksOf(names: readonly string[]): Promise<number | undefined> {

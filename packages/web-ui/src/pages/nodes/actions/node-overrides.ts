@@ -1,55 +1,59 @@
-import { problemOf } from '../../../api/problem';
-import { call } from '../../../api/request';
-import { several } from '../../../api/several';
 import { nodes } from '../../../live/tables';
-import { counted } from '../../../parts/number';
-import { askOverride, type AskForAll, type Override } from '../../../parts/overrides';
-import { consequencesOf, locksOf } from './consequences';
+import { counted, namesText } from '../../../parts/number';
+import { askOverride, whenRead, type AskForAll, type OverrideRequest } from '../../../parts/overrides';
+import { consequencesOf, locksOf, readNodes } from './consequences';
+import { remover, runningServers } from './removal';
 
 export const askDrain: AskForAll = (names, onDone) =>
   askOverride('drain', {
-    ...forEach(names, override),
+    ...about(names),
     text: 'Its instances get no new requests. Services stay registered, with their open connections and locks.',
-    facts: consequencesOf(names),
+    facts: readNodes(names).then(consequencesOf),
     onDone,
   });
 
 export const askMaintenance: AskForAll = (names, onDone) =>
   askOverride('maintenance', {
-    ...forEach(names, override),
+    ...about(names),
     text: 'Its instances are left out of every response until the maintenance ends.',
-    facts: consequencesOf(names),
+    facts: readNodes(names).then(consequencesOf),
     onDone,
   });
 
-export const askReturnToService: AskForAll = (names, onDone) =>
-  askOverride('use', { ...forEach(names, override), onDone });
+export const askReturnToService: AskForAll = (names, onDone) => {
+  const down = names.filter((name) => nodes.get(name)?.peek().Health === 'critical');
+  const request = { ...about(names), onDone };
+  if (down.length === 0) return askOverride('use', request);
+  const isDown = `${namesText(down)} ${down.length === 1 ? 'is' : 'are'} down`;
+  askOverride('use', {
+    ...request,
+    text: `${isDown}. This ends maintenance and drain, but a node gets no traffic until its checks pass.`,
+    told: `Maintenance and drain have ended, but ${isDown}`,
+  });
+};
 
 export const askRemoval: AskForAll = (names, onDone) =>
-  askOverride('removal', {
-    ...forEach(names, remove),
-    text: `${names.length === 1 ? 'Its' : 'Their'} services and checks are removed from the catalog. A node comes back when its agent starts or joins again.`,
-    facts: Promise.all([consequencesOf(names), locksOf(names)]).then(([facts, locks]) =>
-      locks === undefined ? facts : [...facts, ['Locks that are released', String(locks)]],
-    ),
-    onDone,
+  whenRead(readRemoval(names), ({ found, locks, servers }) => {
+    const request = about(names);
+    const returning = `A running server registers itself again within a minute: ${namesText(servers)}`;
+    askOverride('removal', {
+      ...{ ...request, act: remover(found), onDone },
+      text: `${names.length === 1 ? 'Its' : 'Their'} services and checks are removed from the catalog. ${
+        servers.length > 0
+          ? `${returning}. To take a server out of the cluster, use the Raft page.`
+          : 'A node comes back when its agent starts or joins again.'
+      }`,
+      facts: [...consequencesOf(found), ...(locks === undefined ? [] : [['Locks that are released', locks] as const])],
+      told: servers.length > 0 ? `${request.what}: removed. ${returning}` : undefined,
+    });
   });
 
-const forEach = (names: readonly string[], act: (name: string, body: Override) => Promise<unknown>) => ({
+async function readRemoval(names: readonly string[]) {
+  const [found, locks] = await Promise.all([readNodes(names), locksOf(names)]);
+  return { found, locks, servers: await runningServers(found) };
+}
+
+const about = (names: readonly string[]): OverrideRequest => ({
   what: names.length === 1 ? names[0]! : counted(names.length, 'node'),
   subjects: names.map((node) => ({ node })),
-  act: (body: Override) => several(names, (name) => act(name, body)),
 });
-
-const override = (name: string, body: Override): Promise<unknown> =>
-  call('PUT /v1/catalog/node/{node}', { node: name }, body);
-
-/** From the catalog and, if its agent has failed, from the members. Without `operator:write` it stays there for three days. */
-async function remove(name: string): Promise<void> {
-  const isFailedAgent = nodes.get(name)?.peek().Reason?.CheckID === 'serfHealth';
-  await call('PUT /v1/catalog/deregister', { lasting: true }, { Node: name });
-  if (!isFailedAgent) return;
-  await call('PUT /v1/agent/force-leave/{node}', { node: name, prune: true }).catch((error: unknown) => {
-    if (problemOf(error).kind !== 'denied') throw error;
-  });
-}

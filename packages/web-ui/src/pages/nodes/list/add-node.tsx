@@ -5,7 +5,7 @@ import { quoted } from '../../../parts/command-line';
 import { datacenter, tenant } from '../../../shell/router';
 import { DEFAULT_NAME } from '../../../shell/tenant';
 import { explain } from '../../../shell/question';
-import { isServer } from './node-filter';
+import { isServer } from './is-server';
 
 /** A node is added on its own machine: this is the command. */
 export function AddNode() {

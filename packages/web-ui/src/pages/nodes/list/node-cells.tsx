@@ -13,7 +13,7 @@ import { LEASED_NODE } from '../../service/instance';
 import { RoundTrip } from '../round-trip';
 import { versionOf, zoneOf } from '../traits';
 import type { Distances } from '../use-distances';
-import { isServer } from './node-filter';
+import { isServer } from './is-server';
 import styles from './nodes.module.css';
 
 interface NodeCellsProps {
@@ -31,13 +31,14 @@ export function NodeCells({ name, runs, distances, leader, newest }: NodeCellsPr
   if (!row) return null;
   const version = versionOf(row);
   const reason = reasonOf(row);
-  const runsHere = [illText(row), row.Services.join(', ')].filter(Boolean).join(' · ');
+  const runsHere = [illText(row), servicesText(row)].filter(Boolean).join(' · ');
   return (
     <>
       <Cell at="lead" to={href('nodes', name)}>
         <Health state={nodeState(row)} />
         <Name text={shortNode(name)} title={name} />
         {name === LEASED_NODE && <Tag>no agents</Tag>}
+        {row.IsOutOfService && nodeState(row) === 'critical' && <Tag>out of service</Tag>}
         {isServer(row) && <Tag>{name === leader ? 'leader' : 'server'}</Tag>}
       </Cell>
       <Cell at="wide">
@@ -71,6 +72,9 @@ export function NodeCells({ name, runs, distances, leader, newest }: NodeCellsPr
     </>
   );
 }
+
+const servicesText = ({ Services, ServiceCount }: NodeRow): string =>
+  Services.join(', ') + (ServiceCount > Services.length ? ` and ${count(ServiceCount - Services.length)} more` : '');
 
 /** Why the last hour of a healthy node can be red: it has the checks of its services, too. */
 const illText = ({ ChecksCritical, ChecksWarning }: NodeRow): string =>

@@ -7,14 +7,18 @@ const node = (Node: string, rest: Partial<NodeRow> = {}): NodeRow => ({
   ...rest,
 });
 const rows = [
-  node('b', { Meta: { zone: 'eu-1b', 'consul-version': '1.22.7' }, Services: ['web'] }),
+  node('b', { Meta: { zone: 'eu-1b', 'consul-version': '1.22.7' } }),
   node('a', { Locality: { Region: 'eu', Zone: 'eu-1a' }, Meta: { zone: 'other', 'consul-version': '1.21.4' } }),
-  node('server', { Services: ['consul'] }),
+  node('server'),
   node('resting', { Health: 'maintenance' }),
   node('failed', { Health: 'critical' }),
 ];
+const services = [
+  { Name: 'web', Nodes: ['b'] },
+  { Name: 'consul', Nodes: ['server'] },
+];
 const select = (filter: Partial<NodeFilter>): readonly string[] =>
-  selectNodes(rows, { text: '', state: '', zone: '', version: '', ...filter }).map(({ Node }) => Node);
+  selectNodes(rows, { text: '', state: '', zone: '', version: '', ...filter }, services).map(({ Node }) => Node);
 
 test('the worst come first, then servers, then the others by name', () => {
   expect(select({})).toEqual(['failed', 'resting', 'server', 'a', 'b']);

@@ -1,6 +1,6 @@
 import { compareNames } from '../../../live/name-order';
 import { nodeState, WORST_FIRST } from '../../../live/row-state';
-import type { NodeRow } from '../../../live/rows';
+import type { NodeRow, ServiceRow } from '../../../live/rows';
 import type { HealthState } from '../../../parts/health';
 import { withoutPort } from '../../../live/address-text';
 import { versionOf, zoneOf } from '../traits';
@@ -13,19 +13,40 @@ export interface NodeFilter {
   readonly version: string;
 }
 
-/** The nodes that fit: those in trouble first, then servers, then by name. */
-export function selectNodes(rows: readonly NodeRow[], filter: NodeFilter): readonly NodeRow[] {
-  const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
-  const rank = (row: NodeRow): number => WORST_FIRST.indexOf(nodeState(row)) * 2 + (isServer(row) ? 0 : 1);
+/** Servers register this service. */
+export const SERVER_SERVICE = 'consul';
+
+type Placed = Pick<ServiceRow, 'Name' | 'Nodes'>;
+
+/**
+ * The nodes that fit: those in trouble first, then servers, then by name.
+ * @param services they name all their nodes, while the row of a node names only its first services
+ */
+export function selectNodes(
+  rows: readonly NodeRow[],
+  filter: NodeFilter,
+  services: readonly Placed[],
+): readonly NodeRow[] {
+  const nodesOf = (isMeant: (service: string) => boolean): ReadonlySet<string> =>
+    new Set(services.flatMap(({ Name, Nodes }) => (isMeant(Name) ? (Nodes ?? []) : [])));
+  const tests = filter.text
+    .toLowerCase()
+    .split(/\s+/)
+    .filter(Boolean)
+    .map((word): ((row: NodeRow) => boolean) => {
+      const [, service] = /^service:(.*)$/.exec(word) ?? [];
+      if (service === undefined) return (row) => matches(row, word);
+      const hosts = nodesOf((name) => name.toLowerCase().includes(service));
+      return ({ Node }) => hosts.has(Node);
+    });
+  const servers = nodesOf((name) => name === SERVER_SERVICE);
+  const rank = (row: NodeRow): number => WORST_FIRST.indexOf(nodeState(row)) * 2 + (servers.has(row.Node) ? 0 : 1);
   return rows
-    .filter((row) => fits(row, filter) && words.every((word) => matches(row, word)))
+    .filter((row) => fits(row, filter) && tests.every((test) => test(row)))
     .map((row) => ({ row, rank: rank(row) }))
     .sort((a, b) => a.rank - b.rank || compareNames(a.row.Node, b.row.Node))
     .map(({ row }) => row);
 }
-
-/** Servers register the service `consul`. */
-export const isServer = ({ Services }: NodeRow): boolean => Services.includes('consul');
 
 function fits(row: NodeRow, { state, zone, version }: NodeFilter): boolean {
   if (state !== '' && nodeState(row) !== state) return false;
@@ -36,7 +57,6 @@ function matches(row: NodeRow, word: string): boolean {
   const [, field = '', value = ''] = /^([\w./-]+):(.*)$/.exec(word) ?? [];
   if (field === 'zone') return zoneOf(row).toLowerCase().includes(value);
   if (field === 'version') return versionOf(row).startsWith(value);
-  if (field === 'service') return row.Services.some((name) => name.toLowerCase().includes(value));
   const meta = Object.entries(row.Meta ?? {}).find(([name]) => name.toLowerCase() === field);
   if (meta) return meta[1].toLowerCase().includes(value);
   return [row.Node, row.Address].some((text) => text.toLowerCase().includes(withoutPort(word)));

@@ -3,7 +3,7 @@ import { useMemo } from 'preact/hooks';
 import { useLastHour } from '../../../live/last-hour';
 import { missing } from '../../../live/permissions';
 import type { NodeRow } from '../../../live/rows';
-import { nodes } from '../../../live/tables';
+import { nodes, services } from '../../../live/tables';
 import { ChooseButton, ChosenBar } from '../../../parts/choosing/chosen-bar';
 import { OverrideButtons } from '../../../parts/choosing/override-buttons';
 import { useChoosing } from '../../../parts/choosing/use-choosing';
@@ -50,7 +50,7 @@ const ORDER = {
 export function NodeList() {
   const rows = useComputed(() => (void nodes.version.value, nodes.all()));
   const filter = useComputed(() => filterOf(address.value.query));
-  const shown = useComputed(() => selectNodes(rows.value, filter.value));
+  const shown = useComputed(() => (void services.version.value, selectNodes(rows.value, filter.value, services.all())));
   const choosing = useChoosing(useComputed(() => shown.value.map(({ Node }) => Node)));
   const pulses = useLastHour('nodes');
   const distances = useDistances();
@@ -92,7 +92,7 @@ export function NodeList() {
             resource="node"
             names={names}
             onDone={choosing.clear}
-            isOutOfService={(name) => nodes.get(name)?.value.Health === 'maintenance'}
+            isOutOfService={(name) => nodes.get(name)?.value.IsOutOfService ?? false}
             drain={askDrain}
             maintain={askMaintenance}
             useAgain={askReturnToService}

@@ -8,10 +8,10 @@ import { InstancesHere } from './instances-here';
 import styles from './node-page.module.css';
 import type { SectionProps } from './node-page';
 import { OtherNamespaces } from './other-namespaces';
-import { ownHealth } from './own-health';
+import { ownChecks, ownHealth } from './own-health';
 
 export function ChecksAndServices({ node }: SectionProps) {
-  const own = (node.Checks ?? []).filter(({ ServiceID }) => ServiceID === '');
+  const own = ownChecks(node.Checks);
   const instances = worstFirst(instancesOn(node));
   const isDown = ownHealth(own).state === 'critical';
   return (

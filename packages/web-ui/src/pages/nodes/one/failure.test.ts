@@ -60,3 +60,13 @@ test('says nothing if the node is well or was critical from the start', () => {
   );
   expect(texts(timeline([check('ping', 'critical', [change('12:00:00', 'critical')])]))).toEqual([]);
 });
+
+test('maintenance and drain are no part of a failure', () => {
+  const ping = check('ping', 'passing', [change('12:00:00', 'critical')]);
+  const ended = check('_node_maintenance', '', [
+    change('11:59:05', 'critical', { Action: 'maintenance on' }),
+    change('11:59:10', 'critical', { Action: 'maintenance off' }),
+  ]);
+  const drain = check('_node_drain', '', [change('09:00:00', 'critical', { Action: 'drain on' })]);
+  expect(texts(timeline([ended, drain, ping]))).toEqual(['ping: critical!']);
+});

@@ -1,6 +1,7 @@
 import { reasonText } from '../../../live/failure-text';
 import { lastSuspicion, textOf, type Detection } from '../../gossip/detection';
-import type { Change, CheckTimeline, Timeline } from '../../service/timeline/timeline';
+import { overrideKindOf } from '../../service/instance';
+import { isRemoval, type Change, type CheckTimeline, type Timeline } from '../../service/timeline/timeline';
 
 /** A moment in the story of a failure. */
 export interface Step {
@@ -16,7 +17,6 @@ export interface Step {
 
 /** What has failed up to this time before the node belongs to its failure. Milliseconds. */
 const BEFORE_MS = 60_000;
-const STEPS_MAX = 12;
 
 /** How a node has become critical: its own checks, and those of its services that failed around that time and later. */
 export function failureOf({ Nodes, Instances }: Timeline, gossip: readonly Detection[] = []): readonly Step[] {
@@ -29,8 +29,7 @@ export function failureOf({ Nodes, Instances }: Timeline, gossip: readonly Detec
   const suspicions = lastSuspicion(gossip).filter(({ Event }) => Event !== 'failed');
   return [...suspicions.map(suspicionStep), ...decisive, ...others]
     .filter(({ atMs }) => atMs >= beganMs)
-    .sort((a, b) => a.atMs - b.atMs)
-    .slice(0, STEPS_MAX);
+    .sort((a, b) => a.atMs - b.atMs);
 }
 
 const suspicionStep = (detection: Detection): Step => ({
@@ -38,7 +37,7 @@ const suspicionStep = (detection: Detection): Step => ({
   text: `gossip: ${textOf(detection)}`,
 });
 
-/** Undefined unless the check is critical now and was not at the start. */
+/** Undefined unless the check is critical now and was not at the start. Maintenance and drain are no failures. */
 function lastFailure(
   { Name, CheckID, AtStart, Changes }: CheckTimeline,
   isDecisive: boolean,
@@ -46,7 +45,7 @@ function lastFailure(
 ): Step | undefined {
   const at = Changes.findLastIndex((change, index) => isCritical(change) && !isCritical(Changes[index - 1], AtStart));
   const change = Changes[at];
-  if (!change || !isCritical(Changes.at(-1))) return undefined;
+  if (!change || !isCritical(Changes.at(-1)) || overrideKindOf({ CheckID })) return undefined;
   const atMs = Date.parse(change.Time);
   const before = Changes[at - 1];
   return {
@@ -57,7 +56,7 @@ function lastFailure(
 }
 
 function isCritical(change: Change | undefined, otherwise = ''): boolean {
-  if (change && /^(removed|node left)/.test(change.Action)) return false;
+  if (change && isRemoval(change)) return false;
   return (change?.Status ?? otherwise) === 'critical';
 }
 

@@ -1,14 +1,16 @@
 import { useAnswer } from '../../../live/answers';
 import { Answered } from '../../../parts/state-view';
 import { Moment, spanText } from '../../../parts/time';
+import { href } from '../../../shell/router';
+import { WEEK } from '../../service/timeline/timeline';
 import { failureOf, type Step } from './failure';
 import styles from './node-page.module.css';
 
-const SPAN = '7d';
+const STEPS_MAX = 12;
 
 /** From the last passing check to what failed with the node. */
 export function HowKnown({ name }: { readonly name: string }) {
-  const answer = useAnswer('GET /v1/health/timeline/node/{node}', { node: name, span: SPAN });
+  const answer = useAnswer('GET /v1/health/timeline/node/{node}', { node: name, span: WEEK });
   const gossip = useAnswer('GET /v1/operator/gossip/log', { node: name }).value.data;
   return (
     <section>
@@ -20,9 +22,14 @@ export function HowKnown({ name }: { readonly name: string }) {
             <p class="quiet">It has been critical for more than seven days.</p>
           ) : (
             <ol class={styles.steps}>
-              {steps.map((step) => (
+              {steps.slice(0, STEPS_MAX).map((step) => (
                 <StepView key={`${step.atMs} ${step.text}`} step={step} />
               ))}
+              {steps.length > STEPS_MAX && (
+                <li>
+                  <a href={href('nodes', name, 'timeline')}>and {steps.length - STEPS_MAX} more</a>
+                </li>
+              )}
             </ol>
           );
         }}

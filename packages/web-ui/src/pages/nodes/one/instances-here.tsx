@@ -2,6 +2,7 @@ import { services } from '../../../live/tables';
 import { Cell, List } from '../../../parts/list';
 import { checksText, stateOf, type Instance } from '../../service/instance';
 import { AddressCell, InstanceCell } from '../../service/instances/instance-cell';
+import { ownHealth } from './own-health';
 
 const COLUMNS = 'minmax(160px, 1fr) 152px minmax(160px, 2fr) 128px';
 const HEADINGS = ['Instance', 'Address', 'Checks', 'Other instances'];
@@ -47,8 +48,13 @@ function Cells({ instance, here }: { readonly instance: Instance; readonly here:
 /** What its own checks say: those of the node are on the page already. */
 function ownText(instance: Instance): string {
   const own = { ...instance, Checks: instance.Checks.filter(({ ServiceID }) => ServiceID !== '') };
-  const isLost = stateOf(instance) === 'critical' && stateOf(own) === 'passing';
-  return isLost ? 'lost with the node' : checksText(own);
+  const node = ownHealth(instance.Checks).state;
+  if (stateOf(own) !== 'passing') return checksText(own);
+  return node === 'critical'
+    ? 'lost with the node'
+    : node === 'maintenance'
+      ? 'out of service with the node'
+      : checksText(own);
 }
 
 function Elsewhere({ service, here }: { readonly service: string; readonly here: readonly Instance[] }) {

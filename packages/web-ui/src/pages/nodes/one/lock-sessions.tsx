@@ -1,13 +1,13 @@
 import { useAnswer } from '../../../live/answers';
 import { Answered, Empty } from '../../../parts/state-view';
-import { keysBySession, SessionList } from '../../sessions/session-list';
+import { SessionList } from '../../sessions/session-list';
 import type { SectionProps } from './node-page';
 import { useSessions } from './use-sessions';
 
 /** Who holds locks on behalf of this node. */
 export function LockSessions({ node: { Node: name } }: SectionProps) {
   const sessions = useSessions(name);
-  const locks = useAnswer('GET /v1/session/locks/{node}', { node: name }).value.data?.Locks ?? [];
+  const locks = useAnswer('GET /v1/session/locks/{node}', { node: name }).value;
   return (
     <Answered answer={sessions.value}>
       {(rows) =>
@@ -16,7 +16,7 @@ export function LockSessions({ node: { Node: name } }: SectionProps) {
             <p>A program on this node holds its locks through a session, until that expires or its checks fail.</p>
           </Empty>
         ) : (
-          <SessionList sessions={rows} keys={keysBySession(locks)} />
+          <SessionList sessions={rows} locks={locks} />
         )
       }
     </Answered>

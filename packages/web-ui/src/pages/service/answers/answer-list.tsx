@@ -2,10 +2,11 @@ import { Health } from '../../../parts/health';
 import { Cell, List } from '../../../parts/list';
 import { href } from '../../../shell/router';
 import { hostAndPort, instanceKey, percent, stateOf, type Instance } from '../instance';
+import { OnNode } from '../instances/instance-cell';
 import styles from './answers.module.css';
 import { reasonFor, type ExplainedInstance, type Way } from './explanation';
 
-const COLUMNS = 'minmax(140px, 1fr) minmax(96px, 160px) minmax(96px, 136px) minmax(160px, 2fr)';
+const COLUMNS = 'minmax(200px, 1.4fr) minmax(96px, 160px) minmax(96px, 136px) minmax(160px, 2fr)';
 
 interface AnswerListProps {
   readonly explained: readonly ExplainedInstance[];
@@ -68,6 +69,7 @@ function Cells({ one, instance, way, weight, total }: CellsProps) {
         <b class="cut" title={ServiceID}>
           {ServiceID}
         </b>
+        <OnNode node={Node} />
       </Cell>
       <Cell at="wide">
         <code class="cut quiet">{hostAndPort(Address, Port)}</code>

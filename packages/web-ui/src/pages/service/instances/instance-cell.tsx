@@ -1,9 +1,10 @@
 import type { ComponentChildren } from 'preact';
+import { shortNode } from '../../../live/node-names';
 import { Health } from '../../../parts/health';
 import { Cell } from '../../../parts/list';
 import { Name } from '../../../parts/name';
 import { href } from '../../../shell/router';
-import { addressOf, stateOf, type Instance } from '../instance';
+import { addressOf, LEASED_NODE, stateOf, type Instance } from '../instance';
 
 interface InstanceCellProps {
   readonly instance: Instance;
@@ -21,6 +22,14 @@ export const InstanceCell = ({ instance, children }: InstanceCellProps) => {
     </Cell>
   );
 };
+
+/** Follows the ID of an instance. */
+export const OnNode = ({ node }: { readonly node: string }) =>
+  node === LEASED_NODE ? null : (
+    <span class="cut quiet" title={node}>
+      on {shortNode(node)}
+    </span>
+  );
 
 /** Host and port. On phones it is on the page of the instance. */
 export const AddressCell = ({ instance }: { readonly instance: Instance }) => (

@@ -20,6 +20,9 @@ test('the failing one of 160 is the first; the others stay in their order', () =
 test.each([
   ['timeout', ['web-141']],
   ['canary', ['web-2']],
+  ['tag:canary', ['web-2']],
+  ['tag:web', []],
+  ['node:0-0-141', ['web-141']],
   ['10.0.0.7:8000', ['web-7']],
   [
     'ip-10-0-0-15 web-15',

@@ -3,7 +3,7 @@ import type { HealthState } from '../../../parts/health';
 import { addressOf, checksText, stateOf, worstFirst, type Instance } from '../instance';
 
 export interface InstanceFilter {
-  /** Words that all must fit: a part of the id, node, address, a tag, or of what the checks say. */
+  /** Words that all must fit: a part of the id, node, address, a tag, or of what the checks say. `tag:` and `node:` name the field. */
   readonly text: string;
   readonly state: HealthState | '';
 }
@@ -19,6 +19,9 @@ export function selectInstances(instances: readonly Instance[], { text, state }:
 
 function matches(instance: Instance, word: string): boolean {
   const { Node, Service } = instance;
+  const [, field, value = ''] = /^(tag|node):(.*)$/.exec(word) ?? [];
+  if (field)
+    return (field === 'tag' ? (Service.Tags ?? []) : [Node.Node]).some((one) => one.toLowerCase().includes(value));
   const address = addressOf(instance);
   const texts = [Service.ID, Node.Node, address, ...(Service.Tags ?? []), checksText(instance)];
   return texts.some((text) => text.toLowerCase().includes(word)) || withoutPort(address) === word;

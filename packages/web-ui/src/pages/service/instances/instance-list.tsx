@@ -4,16 +4,18 @@ import { FilterBar, FilterField } from '../../../parts/filter-bar';
 import type { HealthState } from '../../../parts/health';
 import { Cell, List } from '../../../parts/list';
 import { whyOff } from '../../../parts/overrides';
+import { OnPhone } from '../../../parts/on-phone';
 import { Pulse } from '../../../parts/pulse';
 import { StateChoices } from '../../../parts/state-choices';
 import { NoMatch } from '../../../parts/state-view';
 import { Tag } from '../../../parts/tag';
 import { address, go, href, withQuery } from '../../../shell/router';
-import { addressOf, checksText, instanceKey, LEASED_NODE, stateOf, type Instance } from '../instance';
-import { AddressCell, InstanceCell } from './instance-cell';
+import { addressOf, checksText, instanceKey, instanceName, LEASED_NODE, stateOf, type Instance } from '../instance';
+import { AddressCell, InstanceCell, OnNode } from './instance-cell';
 import { selectInstances } from './instance-filter';
 import { InstanceMenu } from './instance-menu';
 import styles from './instances.module.css';
+import { StateTime } from './state-time';
 import { askWeight } from './weight';
 
 const COLUMNS =
@@ -91,6 +93,9 @@ function Cells({ instance, all, runs }: CellsProps) {
   return (
     <>
       <InstanceCell instance={instance}>
+        <OnPhone>
+          <OnNode node={Node.Node} />
+        </OnPhone>
         {(Service.Tags ?? []).slice(0, 1).map((tag) => (
           <Tag key={tag}>{tag}</Tag>
         ))}
@@ -107,8 +112,10 @@ function Cells({ instance, all, runs }: CellsProps) {
       <AddressCell instance={instance} />
       <Cell at="detail">
         <span class="cut" title={text}>
+          <OnPhone>{stateOf(instance) === 'passing' && `${addressOf(instance)} · `}</OnPhone>
           {text}
         </span>
+        <StateTime instance={instance} />
       </Cell>
       <Cell at="wide">
         <WeightButton instance={instance} all={all} />
@@ -124,7 +131,7 @@ function Cells({ instance, all, runs }: CellsProps) {
 }
 
 function WeightButton({ instance, all }: Omit<CellsProps, 'runs'>) {
-  const { ID, Service, Weights } = instance.Service;
+  const { Service, Weights } = instance.Service;
   const reason = whyOff('service', [Service]);
   return (
     <button
@@ -132,7 +139,7 @@ function WeightButton({ instance, all }: Omit<CellsProps, 'runs'>) {
       class={styles.weight}
       disabled={reason !== undefined}
       title={reason ?? 'Change the weight'}
-      aria-label={`Weight of ${ID}: ${Weights.Passing}`}
+      aria-label={`Weight of ${instanceName(instance)}: ${Weights.Passing}`}
       onClick={() => askWeight(instance, all)}
     >
       {Weights.Passing}

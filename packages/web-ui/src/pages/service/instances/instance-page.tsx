@@ -5,13 +5,15 @@ import { PageHead } from '../../../parts/page-head';
 import { Loading } from '../../../parts/state-view';
 import { href } from '../../../shell/router';
 import { useShortcuts } from '../../../shell/use-shortcuts';
-import { checksText, instanceKey, LEASED_NODE, stateOf, type Instance } from '../instance';
+import { checksText, instanceKey, instanceName, LEASED_NODE, stateOf, type Instance } from '../instance';
 import { useInstances } from '../use-instances';
 import { CheckList } from './check-list';
 import { InstanceFacts } from './instance-facts';
 import styles from './instance-page.module.css';
-import { askDrain, askReturnToService, askMaintenance, askRemoval, isOutOfService } from './overrides';
+import { askDrain, askMaintenance, askRemoval, isOutOfService } from './overrides';
 import { RemovedInstance } from './removed-instance';
+import { askReturnToService } from './return-to-service';
+import { StateTime } from './state-time';
 import { askWeight } from './weight';
 
 interface InstancePageProps {
@@ -53,6 +55,7 @@ export function InstancePage({ service, node, id }: InstancePageProps) {
             )}
             {' · '}
             {checksText(instance)}
+            <StateTime instance={instance} />
             {instance.Service.Protected && ' · responses still include it, because too few others are healthy'}
           </>
         }
@@ -68,12 +71,12 @@ export function InstancePage({ service, node, id }: InstancePageProps) {
 }
 
 function Actions({ instance, all }: { readonly instance: Instance; readonly all: readonly Instance[] }) {
-  const { ID, Service } = instance.Service;
-  const off = whyOff('service', [Service]);
+  const name = instanceName(instance);
+  const off = whyOff('service', [instance.Service.Service]);
   const rest = (): void => {
     if (off) return;
-    if (isOutOfService(instance)) askReturnToService(ID, [instance]);
-    else askMaintenance(ID, [instance], all);
+    if (isOutOfService(instance)) askReturnToService(name, [instance]);
+    else askMaintenance(name, [instance], all);
   };
   useShortcuts([{ keys: 'm', title: 'Maintenance', run: rest }]);
   return (
@@ -89,7 +92,7 @@ function Actions({ instance, all }: { readonly instance: Instance; readonly all:
       <Button onClick={() => askWeight(instance, all)} isOff={off}>
         Weight {instance.Service.Weights.Passing}
       </Button>
-      <Button look="bare" icon="trash" label={`Remove ${ID}`} onClick={() => askRemoval(instance, all)} isOff={off} />
+      <Button look="bare" icon="trash" label={`Remove ${name}`} onClick={() => askRemoval(instance, all)} isOff={off} />
     </>
   );
 }

@@ -1,17 +1,21 @@
 import { call } from '../../../api/request';
-import { several } from '../../../api/several';
 import { counted } from '../../../parts/number';
-import { askOverride, type Override, type Subject } from '../../../parts/overrides';
+import { changedMeanwhile, eachOnce, type Subject } from '../../../parts/override-writes';
+import { askOverride } from '../../../parts/overrides';
 import type { Question } from '../../../shell/question';
-import { instanceKey, percent, overrideKindOf, stateOf, totalWeight, weightOf, type Instance } from '../instance';
+import { instanceKey, instanceName, percent, stateOf, totalWeight, weightOf, type Instance } from '../instance';
 
 export const subjectOf = ({ Node, Service }: Instance): Subject => ({ node: Node.Node, service: Service.ID });
 
-export const override = ({ Node, Service }: Instance, body: Override): Promise<unknown> =>
-  call('PUT /v1/catalog/instance/{node}/{service}', { node: Node.Node, service: Service.ID }, body);
-
-export const deregister = ({ Node, Service }: Instance): Promise<unknown> =>
-  call('PUT /v1/catalog/deregister', { lasting: true }, { Node: Node.Node, ServiceID: Service.ID });
+/** Returns a function that removes the instances, except those that have been registered differently since. */
+export const remover = (instances: readonly Instance[]): (() => Promise<unknown>) =>
+  eachOnce(instances, async (instance) => {
+    const [node, { ID, ModifyIndex }] = [instance.Node.Node, instance.Service];
+    const now = await call('GET /v1/catalog/node-services/{node}', { node });
+    if (now?.Services?.find((one) => one.ID === ID)?.ModifyIndex !== ModifyIndex)
+      throw changedMeanwhile(instanceName(instance));
+    await call('PUT /v1/catalog/deregister', { lasting: true }, { Node: node, ServiceID: ID });
+  });
 
 type Facts = NonNullable<Question['facts']>;
 
@@ -37,11 +41,10 @@ async function leftWithout(gone: readonly Instance[], all: readonly Instance[]):
 
 export const askDrain = (instance: Instance, all: readonly Instance[]): void =>
   askOverride('drain', {
-    what: instance.Service.ID,
+    what: instanceName(instance),
     subjects: [subjectOf(instance)],
     text: 'It gets no new requests from now on. It stays registered, and its open connections and locks stay.',
     facts: leftWithout([instance], all),
-    act: (body) => override(instance, body),
   });
 
 /** @param what the instance, or the service if it is about all of them */
@@ -51,38 +54,15 @@ export const askMaintenance = (what: string, instances: readonly Instance[], all
     subjects: instances.map(subjectOf),
     text: `${instances.length === 1 ? 'It is' : `All ${counted(instances.length, 'instance')} are`} left out of every response until the maintenance ends.`,
     facts: leftWithout(instances, all),
-    act: (body) => several(instances, (one) => override(one, body)),
   });
-
-/** Ends the overrides for the instances. One for a whole node stays: it is about others, too. */
-export function askReturnToService(what: string, outOfService: readonly Instance[]): void {
-  const passing = outOfService.filter(({ Checks }) =>
-    Checks.every((check) => check.Status === 'passing' || overrideKindOf(check)),
-  );
-  const own = outOfService.filter((one) => one.Checks.some((check) => overrideKindOf(check) && check.ServiceID !== ''));
-  const withNode = outOfService.filter((one) =>
-    one.Checks.some((check) => overrideKindOf(check) && check.ServiceID === ''),
-  );
-  const nodes = [...new Set(withNode.map(({ Node }) => Node.Node))];
-  askOverride('use', {
-    what,
-    subjects: own.map(subjectOf),
-    facts: [
-      ['Passing their checks', `${passing.length} of ${counted(outOfService.length, 'instance')}`],
-      ...(nodes.length > 0 ? ([['Nodes that remain out of service', nodes.slice(0, 3).join(', ')]] as const) : []),
-    ],
-    act: (body) => several(own, (one) => override(one, body)),
-    told: nodes.length > 0 ? `${nodes[0]} is still out of service: end that on the node’s page` : undefined,
-  });
-}
 
 export const askRemoval = (instance: Instance, all: readonly Instance[]): void =>
   askOverride('removal', {
-    what: instance.Service.ID,
+    what: instanceName(instance),
     subjects: [subjectOf(instance)],
     text: 'It is removed from the catalog with its checks. It comes back when a program registers it again.',
-    facts: leftWithout([instance], all).then((left) => [...left, ['Node', instance.Node.Node]]),
-    act: () => deregister(instance),
+    facts: leftWithout([instance], all),
+    act: remover([instance]),
   });
 
 export const isOutOfService = (instance: Instance): boolean => stateOf(instance) === 'maintenance';

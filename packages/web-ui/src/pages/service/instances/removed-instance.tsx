@@ -6,6 +6,7 @@ import { Empty } from '../../../parts/state-view';
 import { href } from '../../../shell/router';
 import { say } from '../../../shell/toast';
 import { problemOf } from '../../../api/problem';
+import { nameOnNode } from '../instance';
 
 interface RemovedProps {
   readonly service: string;
@@ -16,22 +17,28 @@ interface RemovedProps {
 /** An address of an instance that is not there: perhaps somebody has removed it, which can be taken back. */
 export function RemovedInstance({ service, node, id }: RemovedProps) {
   const overrides = useAnswer('GET /v1/catalog/overrides/{node}', { node });
-  const isRemoved = overrides.value.data?.some(({ ServiceID, Removed }) => Removed && ServiceID === id);
+  const removal = overrides.value.data?.find(({ ServiceID, Removed }) => Removed && ServiceID === id);
   const undo = async (): Promise<void> => {
     try {
-      await call('DELETE /v1/catalog/instance/{node}/{service}', { node, service: id });
-      say(`${id} comes back when its agent registers it, within a minute or so`);
+      const given = { node, service: id, cas: removal?.ModifyIndex };
+      const isDone = await call('DELETE /v1/catalog/instance/{node}/{service}', given);
+      const name = nameOnNode(id, node);
+      say(
+        isDone
+          ? `${name} comes back when its agent registers it, within a minute or so`
+          : `${name} has been changed meanwhile`,
+      );
       refresh();
     } catch (error) {
       say(problemOf(error).message);
     }
   };
   return (
-    <Empty title={isRemoved ? 'This instance was removed' : 'There is no such instance'}>
+    <Empty title={removal ? 'This instance was removed' : 'There is no such instance'}>
       <p>
         It is not registered on {node}. See the <a href={href('services', service, 'instances')}>other instances</a>.
       </p>
-      {isRemoved && (
+      {removal && (
         <Button onClick={() => void undo()} isOff={whyOff('service', [service])}>
           Undo the removal
         </Button>

@@ -1,9 +1,11 @@
 import { signal, type Signal } from '@preact/signals';
 import type { CommandLine } from '../../../parts/command-line';
 import { Field } from '../../../parts/field';
+import { overrideWriter } from '../../../parts/override-writes';
+import { whenRead } from '../../../parts/overrides';
 import { ask } from '../../../shell/question';
-import { instanceKey, percent, stateOf, totalWeight, weightOf, type Instance } from '../instance';
-import { override, subjectOf } from './overrides';
+import { instanceKey, instanceName, percent, stateOf, totalWeight, weightOf, type Instance } from '../instance';
+import { subjectOf } from './overrides';
 
 const WEIGHT_MAX = 65_535;
 
@@ -16,21 +18,22 @@ function weightIn(text: string): number | null | undefined {
 
 export function askWeight(instance: Instance, all: readonly Instance[]): void {
   const text = signal(String(instance.Service.Weights.Passing));
-  ask({
-    title: `Weight of ${instance.Service.ID}`,
-    text: 'Clients send more requests to instances with a higher weight, if they use the weights in DNS (SRV) or HTTP.',
-    children: <WeightField text={text} instance={instance} all={all} />,
-    commands: () => [weightCommand(instance, text.value.trim())],
-    verb: 'Set weight',
-    act: async () => {
-      const weight = weightIn(text.value);
-      if (weight === undefined) throw new Error(`The weight must be a whole number from 1 to ${WEIGHT_MAX}.`);
-      await override(instance, { Weight: weight });
-      return weight === null
-        ? `${instance.Service.ID} has its registered weight`
-        : `${instance.Service.ID} has weight ${weight}`;
-    },
-  });
+  const name = instanceName(instance);
+  whenRead(overrideWriter([subjectOf(instance)]), (write) =>
+    ask({
+      title: `Weight of ${name}`,
+      text: 'Clients send more requests to instances with a higher weight, if they use the weights in DNS (SRV) or HTTP.',
+      children: <WeightField text={text} instance={instance} all={all} />,
+      commands: () => [weightCommand(instance, text.value.trim())],
+      verb: 'Set weight',
+      act: async () => {
+        const weight = weightIn(text.value);
+        if (weight === undefined) throw new Error(`The weight must be a whole number from 1 to ${WEIGHT_MAX}.`);
+        await write({ Weight: weight });
+        return weight === null ? `${name} has its registered weight` : `${name} has weight ${weight}`;
+      },
+    }),
+  );
 }
 
 function weightCommand(instance: Instance, text: string): CommandLine {

@@ -4,15 +4,16 @@ import { Cell, List } from '../../../parts/list';
 import { exactText, momentText } from '../../../parts/time';
 import { address, withQuery } from '../../../shell/router';
 import { healthOfStatus, overrideKindOf } from '../instance';
+import { OnNode } from '../instances/instance-cell';
 import { changeKey } from './lanes';
 import type { Change } from './timeline';
 import styles from './timeline.module.css';
 
-const COLUMNS = '112px minmax(160px, 320px) minmax(0, 1fr)';
+const COLUMNS = '112px minmax(160px, 400px) minmax(0, 1fr)';
 
 const SORT_VALUES = {
   Time: ({ Time }: Change) => -Date.parse(Time),
-  Check: ({ ServiceID, Node }: Change) => ServiceID || Node,
+  Check: ({ ServiceID, Node }: Change) => [ServiceID, Node].filter(Boolean).join(' '),
 };
 
 /** A row is a link to its moment. */
@@ -43,6 +44,7 @@ function Cells({ change, isChosen }: { readonly change: Change; readonly isChose
       <Cell at="lead">
         <Health state={overrideKind ? 'maintenance' : healthOfStatus(Status)} />
         <b class="cut">{ServiceID || Node}</b>
+        {ServiceID && Node && <OnNode node={Node} />}
         <span class="cut quiet">{overrideKind || Action === 'removed' ? Action : Name || CheckID}</span>
       </Cell>
       <Cell at="detail">

@@ -9,7 +9,7 @@ import { address } from '../../../shell/router';
 import type { SectionProps } from '../service-page';
 import { ChangeList } from './change-list';
 import { LaneView, Scale } from './lane-view';
-import { changesOf, lanesOf, type Lanes } from './lanes';
+import { changesOf, lanesOf, ownerOf, type Lanes } from './lanes';
 import styles from './timeline.module.css';
 import type { Timeline } from './timeline';
 
@@ -57,9 +57,9 @@ export function TimelineView({ useTimeline, arrange }: TimelineViewProps) {
               <div class={styles.lanes}>
                 {lanes.map((lane, at) => (
                   <LaneView
-                    key={`${lane.instance} ${lane.check.CheckID}`}
+                    key={`${ownerOf(lane)} ${lane.check.CheckID}`}
                     lane={lane}
-                    isFirst={lanes[at - 1]?.instance !== lane.instance}
+                    isFirst={at === 0 || ownerOf(lanes[at - 1]!) !== ownerOf(lane)}
                     range={range}
                   />
                 ))}

@@ -2,7 +2,8 @@ import { Name } from '../../../parts/name';
 import { counted } from '../../../parts/number';
 import { clockText, exactText } from '../../../parts/time';
 import { overrideKindOf } from '../instance';
-import type { Lane } from './lanes';
+import { OnNode } from '../instances/instance-cell';
+import { ownerOf, type Lane } from './lanes';
 import { stretchesOf, type Stretch } from './timeline';
 import styles from './timeline.module.css';
 
@@ -42,7 +43,8 @@ interface LaneViewProps {
   readonly range: Range;
 }
 
-export function LaneView({ lane: { instance, check }, isFirst, range }: LaneViewProps) {
+export function LaneView({ lane, isFirst, range }: LaneViewProps) {
+  const { instance, node, check } = lane;
   const { startMs, endMs, atMs } = range;
   const stretches = stretchesOf(check, startMs, endMs)
     .map((one) => ({ ...one, toMs: Math.min(one.toMs, endMs) }))
@@ -54,10 +56,13 @@ export function LaneView({ lane: { instance, check }, isFirst, range }: LaneView
     <div class={styles.lane}>
       <span>
         {isFirst ? (
-          <Name text={instance} />
+          <span class={styles.owner}>
+            <Name text={instance} />
+            {node && <OnNode node={node} />}
+          </span>
         ) : (
           <b>
-            <span class="sr">{instance}</span>
+            <span class="sr">{ownerOf(lane)}</span>
             {check.IsSidecar && <span class="quiet">sidecar proxy</span>}
           </b>
         )}

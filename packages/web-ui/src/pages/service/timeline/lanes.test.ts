@@ -1,4 +1,4 @@
-import { changesOf, lanesOf, lanesOnNode } from './lanes';
+import { changesOf, lanesOf, lanesOnNode, ownerOf } from './lanes';
 import type { Change, CheckTimeline, Timeline } from './timeline';
 
 const change = (Revision: number, Status: string): Change => ({
@@ -27,6 +27,11 @@ test('a check of the node has a lane only if it has failed', () => {
 test('of a node its own checks come first, failed or not', () => {
   const onNode = { ...timeline, Nodes: timeline.Nodes.slice(1), Instances: timeline.Instances.slice(0, 1) };
   expect(lanesOnNode(onNode).lanes.map(({ instance: name }) => name)).toEqual(['n2', 'web-10']);
+});
+
+test('instances with the same ID are told apart by their nodes', () => {
+  const Instances = ['n2', 'n1'].map((node) => instance(node, 'shop', check('http')));
+  expect(lanesOf({ ...timeline, Nodes: [], Instances }).lanes.map(ownerOf)).toEqual(['shop on n1', 'shop on n2']);
 });
 
 test('the newest change comes first', () => {

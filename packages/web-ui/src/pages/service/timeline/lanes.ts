@@ -1,4 +1,5 @@
 import { compareNames } from '../../../live/name-order';
+import { nameOnNode } from '../instance';
 import type { Change, CheckTimeline, Timeline } from './timeline';
 
 /** More lanes than these are no overview. Those without trouble are left out first. */
@@ -6,8 +7,12 @@ const LANES_MAX = 60;
 
 export interface Lane {
   readonly instance: string;
+  /** Absent in the timeline of a node. */
+  readonly node?: string;
   readonly check: CheckTimeline;
 }
+
+export const ownerOf = ({ instance, node }: Lane): string => (node ? nameOnNode(instance, node) : instance);
 
 const isFailure = ({ Status }: Change): boolean => Status !== 'passing';
 const isCalm = ({ check: { AtStart, Changes } }: Lane): boolean =>
@@ -24,9 +29,9 @@ const sorted = (instances: Timeline['Instances']): Timeline['Instances'] =>
 /** Of a service: the checks of each instance. Those of its node are there only if they explain something. */
 export function lanesOf({ Instances, Nodes }: Timeline): Lanes {
   const ofNode = new Map(Nodes.map(({ Node, Checks }) => [Node, Checks]));
-  const all = sorted(Instances).flatMap(({ Node, ServiceID: instance, Checks }) => [
-    ...(ofNode.get(Node) ?? []).map((check) => ({ instance, check })).filter((lane) => !isCalm(lane)),
-    ...Checks.map((check) => ({ instance, check })),
+  const all = sorted(Instances).flatMap(({ Node: node, ServiceID: instance, Checks }) => [
+    ...(ofNode.get(node) ?? []).map((check) => ({ instance, node, check })).filter((lane) => !isCalm(lane)),
+    ...Checks.map((check) => ({ instance, node, check })),
   ]);
   return limited(all);
 }

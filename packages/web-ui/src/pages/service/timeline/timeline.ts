@@ -1,6 +1,6 @@
 import type { AnswerTo } from '../../../api/request';
 import type { HealthState } from '../../../parts/health';
-import { healthOfStatus, overrideKindOf } from '../instance';
+import { healthOfStatus, overrideKindOf, type Check } from '../instance';
 
 export type Timeline = AnswerTo<'GET /v1/health/timeline/service/{service}'>;
 export type CheckTimeline = Timeline['Instances'][number]['Checks'][number];
@@ -14,7 +14,10 @@ export interface Stretch {
   readonly toMs: number;
 }
 
-const isRemoval = ({ Action }: Change): boolean => /^(removed|maintenance off|drain off|node left)/.test(Action);
+/** The longest span of a timeline. */
+export const WEEK = '7d';
+
+export const isRemoval = ({ Action }: Change): boolean => /^(removed|maintenance off|drain off|node left)/.test(Action);
 
 /** From the start of the timeline until now, without gaps. */
 export function stretchesOf(
@@ -35,4 +38,16 @@ export function stretchesOf(
     [state, fromMs] = [next, Math.max(fromMs, atMs)];
   }
   return [...stretches, { state, fromMs, toMs: Math.max(nowMs, fromMs) }];
+}
+
+/** When a check got its present status. Undefined if that was before the timeline, or if the timeline does not have it yet. */
+export function failingSince(
+  { Start, Nodes, Instances }: Timeline,
+  { Node, CheckID, Status }: Pick<Check, 'Node' | 'CheckID' | 'Status'>,
+): number | undefined {
+  const checks = [...Nodes, ...Instances].flatMap((owner) => (owner.Node === Node ? owner.Checks : []));
+  const lane = checks.find((one) => one.CheckID === CheckID);
+  const startMs = Date.parse(Start);
+  const last = lane && stretchesOf(lane, startMs, startMs).at(-1)!;
+  return last?.state === healthOfStatus(Status) && last.fromMs > startMs ? last.fromMs : undefined;
 }
