@@ -84,6 +84,8 @@ function Open({ question }: { readonly question: NonNullable<typeof asked.value>
       ref={dialog}
       class={styles.question}
       aria-labelledby="question"
+      // A link leads to another page, which the dialog would cover.
+      onClick={({ target }) => (target as Element).closest('a') && dialog.current!.close()}
       onClose={() => (asked.value = next.current)}
     >
       <form onSubmit={(event) => void act(event)}>
