@@ -34,7 +34,7 @@ export function Opening({ services, nodes, pulses, problem: unknownOthers }: Ope
   const failed = nodes.filter((node) => nodeState(node) === 'critical');
   const critical = services.filter((row) => serviceState(row) === 'critical');
   const warning = services.filter((row) => serviceState(row) === 'warning');
-  const hasLeader = problem?.message.includes('No cluster leader') ? false : data && data.Leader !== '';
+  const hasLeader = problem?.code === 'no-leader' ? false : data && data.Leader !== '';
   const outOfService = services.filter((row) => serviceState(row) === 'maintenance').length;
   const healthy = services.length - critical.length - warning.length - outOfService;
   const isCalm = failed.length + critical.length + warning.length + missing.length === 0 && !isFirstRun(services);
