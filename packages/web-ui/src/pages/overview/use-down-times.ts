@@ -1,8 +1,7 @@
 import { useAnswer } from '../../live/answers';
 import type { NodeRow } from '../../live/rows';
 import { nodes } from '../../live/tables';
-import { failureOf } from '../nodes/one/failure';
-import { WEEK } from '../service/timeline/timeline';
+import { failingSince, WEEK } from '../service/timeline/timeline';
 
 /** A failure keeps its beginning. */
 const EVERY_MS = 60_000;
@@ -24,7 +23,10 @@ function useDownTime(row: NodeRow | undefined): number | undefined {
     row && { node: row.Node, span: WEEK },
     options,
   ).value;
-  return data && failureOf(data).find(({ isDecisive }) => isDecisive)?.atMs;
+  const times = data?.Nodes.flatMap(({ Node, Checks }) =>
+    Checks.flatMap(({ CheckID }) => failingSince(data, { Node, CheckID, Status: 'critical' }) ?? []),
+  );
+  return times?.length ? Math.min(...times) : undefined;
 }
 
 /** When most of them had failed: one that has failed for days does not count for all. */
