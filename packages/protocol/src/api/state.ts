@@ -272,6 +272,14 @@ export interface TermConfirmation {
 export const renewAndRead = (api: StateApi, id: string, token?: string, tenant?: Tenant): Promise<SessionRenewal> =>
   api.renewAndRead?.(id, token, tenant) ?? api.renewSession(id, token).then((outcome) => ({ outcome }));
 
+/** Names a server by its id, or else by its address. */
+export interface PeerRemoval {
+  readonly id?: string;
+  readonly address?: string;
+  /** Removes it even if the other voters then have no quorum. */
+  readonly force?: boolean;
+}
+
 /** Outcome of an operator's request; `reason` is the error message. */
 export type OperatorResult =
   | { readonly ok: true }
@@ -279,6 +287,8 @@ export type OperatorResult =
       readonly ok: false;
       readonly reason: string;
       readonly notFound?: boolean;
+      /** Too few of the other voters work. */
+      readonly endsQuorum?: true;
       /** The token lacks a permission, or does not exist. */
       readonly denied?: true;
     };
@@ -305,7 +315,7 @@ export interface StateApi {
   raftConfiguration(): Promise<RaftConfigurationInfo>;
   /** The up to 100 newest terms that this server or the leader has seen since its start, oldest first. */
   terms(): Promise<readonly TermInfo[]>;
-  removePeer(peer: { readonly id?: string; readonly address?: string }, token?: string): Promise<OperatorResult>;
+  removePeer(peer: PeerRemoval, token?: string): Promise<OperatorResult>;
   transferLeadership(id?: string, token?: string): Promise<OperatorResult>;
   /** A session's owner is alive: the leader restarts its TTL. Not replicated. */
   renewSession(id: string, token?: string): Promise<'renewed' | 'unknown' | 'noLeader'>;

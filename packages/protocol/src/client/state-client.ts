@@ -91,8 +91,8 @@ function clientOf(link: Link, closeLink: () => void): StateClient {
     status: async () => (await queues.statuses.share()) ?? Promise.reject(noServers()),
     raftConfiguration: async () => wire.configurationFromWire(await caller.ask('raftConfiguration', {}, 'repeatable')),
     terms: async () => wire.termsFromWire(await caller.ask('terms', {}, 'repeatable')),
-    removePeer: (peer, token) =>
-      operator(caller.ask('removePeer', { id: peer.id ?? '', address: peer.address ?? '' }, 'once', token)),
+    removePeer: ({ id = '', address = '', force = false }, token) =>
+      operator(caller.ask('removePeer', { id, address, force }, 'once', token)),
     transferLeadership: (id, token) => operator(caller.ask('transferLeadership', { id: id ?? '' }, 'once', token)),
     renewSession: async (id, token) => (await renewAndRead(id, token)).outcome,
     renewAndRead,

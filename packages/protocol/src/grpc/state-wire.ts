@@ -289,18 +289,15 @@ export const termsFromWire = ({ terms }: Received<StateProto['TermsResponse']>):
     ...(leaderlessMs !== undefined && { leaderlessMs }),
   }));
 
-export const operatorResultToWire = (result: OperatorResult): Sent<StateProto['OperatorResponse']> =>
-  result.ok
-    ? { ok: true, reason: '', notFound: false, denied: false }
-    : { ok: false, reason: result.reason, notFound: result.notFound ?? false, denied: result.denied ?? false };
+export function operatorResultToWire(result: OperatorResult): Sent<StateProto['OperatorResponse']> {
+  const { reason = '', notFound = false, denied = false, endsQuorum = false } = result.ok ? {} : result;
+  return { ok: result.ok, reason, notFound, denied, endsQuorum };
+}
 
-export function operatorResultFromWire({
-  ok,
-  reason,
-  notFound,
-  denied,
-}: Received<StateProto['OperatorResponse']>): OperatorResult {
-  return ok ? { ok } : { ok, reason, ...(notFound && { notFound }), ...(denied && { denied }) };
+export function operatorResultFromWire(wire: Received<StateProto['OperatorResponse']>): OperatorResult {
+  const { ok, reason, notFound, denied, endsQuorum } = wire;
+  if (ok) return { ok };
+  return { ok, reason, ...(notFound && { notFound }), ...(denied && { denied }), ...(endsQuorum && { endsQuorum }) };
 }
 
 export type StatsGroups = Readonly<Record<string, Readonly<Record<string, string>>>>;

@@ -7,6 +7,7 @@ import type { GossipServer, LanMembers } from '../server/lan-members';
 import type { Duty, DutyCollaborators } from './duty';
 import { isSilent, type ServerHealthRecord } from './server-health';
 import type { ServerVotes } from './server-votes';
+import { missingQuorumWithout } from './working-voters';
 
 /** What this duty needs from consensus. */
 export interface PeerControl {
@@ -30,7 +31,7 @@ const TRANSFER_RETRY_MS = 30_000;
 /**
  * Keeps the Raft configuration consistent with the servers in gossip. A new server is added as a learner. It becomes a
  * voter after it was healthy for long enough, which includes that it caught up, if `ServerVotes` has a vote for it. A server
- * that left is removed. A failed one stays, since it may return with its log.
+ * that left is removed, once the others have a quorum without it. A failed one stays, since it may return with its log.
  */
 export class MaintainPeers implements Duty {
   readonly name = 'maintain-peers';
@@ -171,7 +172,8 @@ export function nextStep(
     return change(...replaced.map(({ id }) => ({ kind: 'remove', id }) as const), { kind: 'addLearner', server });
   }
   const isLeft = ({ id }: PeerStatus): boolean => id !== status.id && !isAlive(id) && hasLeft(id, servers, gone);
-  const left = peers.find(isLeft);
+  // `force-leave` can name a voter that works.
+  const left = peers.find((peer) => isLeft(peer) && !missingQuorumWithout(peers, peer.id));
   const votes = nextVotes(isAlive);
   // Another server gets its vote in the same step, if one can have it.
   const isReplaced = left && votes?.kind === 'votes' && votes.demote.includes(left.id);

@@ -1,6 +1,6 @@
 import { toWrite } from '@tribune/acl';
 import type { Charge } from '@tribune/client-limits';
-import { sleep, type FastCounter } from '@tribune/platform';
+import type { FastCounter } from '@tribune/platform';
 import { leasedNodeOf } from '@tribune/model';
 import { rateLimited, renewAndRead, RETRY_ELSEWHERE } from '@tribune/protocol';
 import type { LeaseKey, LeaseRenewal } from '@tribune/model';
@@ -29,6 +29,7 @@ import { DeferredFences } from './feed/deferred-fences';
 import { feedCharge } from './feed/feed-charge';
 import type { FeedHub } from './feed/feed-hub';
 import type { LeaderRouter } from './leader-router';
+import { removePeer, type PeerRemoval } from './peer-removal';
 import type { Proposer } from './proposer';
 import { renewAtLeader } from './session-renewals';
 import { serverStats } from './stats';
@@ -70,12 +71,8 @@ export interface StateBindingParts extends ConfirmationParts {
   readonly datacenters: () => Promise<number>;
 }
 
-type PeerName = Parameters<StateApi['removePeer']>[0];
-
 /** Time for a transfer of leadership: two elections. */
 const TRANSFER_TIMEOUT_MS = 2_000;
-const CHANGE_TIMEOUT_MS = 2_000;
-const CHANGE_RETRY_MS = 50;
 const STATUS_AGE_MAX_MS = 2;
 const NO_LEADER_REASON = 'No cluster leader';
 
@@ -193,7 +190,7 @@ export class StateBinding implements StateApi {
     return this.parts.node.terms().map((one) => ({ ...one, leader: this.parts.nameOf(one.leaderId) }));
   }
 
-  removePeer(peer: PeerName, token = ''): Promise<OperatorResult> {
+  removePeer(peer: PeerRemoval, token = ''): Promise<OperatorResult> {
     return this.atLeader(
       () => this.removeHere(peer, token),
       (leader) => leader.removePeer(peer, token),
@@ -258,28 +255,12 @@ export class StateBinding implements StateApi {
   }
 
   /** Undefined when this server does not lead. */
-  protected async removeHere(peer: PeerName, token: string): Promise<OperatorResult | undefined> {
-    const { node, gate } = this.parts;
+  protected async removeHere(peer: PeerRemoval, token: string): Promise<OperatorResult | undefined> {
+    const { gate } = this.parts;
     if (!(await gate.pass())) return undefined;
     const denial = this.operatorDenial(token);
     if (denial) return (await gate.confirm()) ? denial : undefined;
-    const { peers } = node.status();
-    const found = peers.find(({ id, address }) => (peer.id ? id === peer.id : address === peer.address));
-    if (!found) return { ok: false, notFound: true, reason: notFoundReason(peer) };
-    const outcome = await this.changeMembership([{ kind: 'remove', id: found.id }]);
-    if (outcome.kind === 'changed') return { ok: true };
-    return outcome.kind === 'notLeader' ? undefined : { ok: false, reason: outcome.reason };
-  }
-
-  /** Retries while the leader is new or another change is in progress. */
-  private async changeMembership(changes: readonly MembershipChange[]): Promise<MembershipOutcome> {
-    const { clock, node } = this.parts;
-    const deadlineMs = clock.monotonicMs() + CHANGE_TIMEOUT_MS;
-    for (;;) {
-      const outcome = await node.changeMembership(changes);
-      if (outcome.kind !== 'refused' || !outcome.retryable || clock.monotonicMs() >= deadlineMs) return outcome;
-      await sleep(clock, CHANGE_RETRY_MS);
-    }
+    return removePeer(peer, this.parts);
   }
 
   protected async transferHere(id: string | undefined, token: string): Promise<OperatorResult | undefined> {
@@ -356,7 +337,7 @@ export class LeaderOnlyBinding extends StateBinding {
     return this.termsHere();
   }
 
-  override async removePeer(peer: PeerName, token = ''): Promise<OperatorResult> {
+  override async removePeer(peer: PeerRemoval, token = ''): Promise<OperatorResult> {
     return (await this.removeHere(peer, token)) ?? { ok: false, reason: NO_LEADER_REASON };
   }
 
@@ -371,13 +352,6 @@ export class LeaderOnlyBinding extends StateBinding {
   override async renewAndRead(id: string, token = '', tenant?: Tenant): Promise<SessionRenewal> {
     return (await renewAtLeader(id, token, tenant, this.parts)) ?? { outcome: 'noLeader' };
   }
-}
-
-/** Consul's error message. */
-function notFoundReason({ id, address }: PeerName): string {
-  return id
-    ? `id ${JSON.stringify(id)} was not found in the Raft configuration`
-    : `address ${JSON.stringify(address ?? '')} was not found in the Raft configuration`;
 }
 
 /** Thousands of leases belong to a few services. */

@@ -24,9 +24,9 @@ export const healthJson = (servers: readonly ServerHealth[]): object => ({
   })),
 });
 
-/** A negative time says that no leader has reported the server's last contact. */
+/** A negative time says that the last contact is unknown: there is no leader, or the server has acknowledged nothing to this one. */
 export const progressJson = ({ server: { health } }: ServerHealth): object => ({
-  LastContact: health ? formatGoDuration(Math.round(health.lastContactMs * 1e6)) : '-1ns',
+  LastContact: health?.lastIndex ? formatGoDuration(Math.round(health.lastContactMs * 1e6)) : '-1ns',
   LastTerm: health?.lastTerm ?? 0,
   LastIndex: health?.lastIndex ?? 0,
 });

@@ -72,6 +72,52 @@ test('an operator lists the peers and transfers leadership through any agent, an
     expect(await output('kv get before', gone)).toBe('before');
   }));
 
+test.each(['combined', 'apart'])('with one of three servers dead, only -force ends the quorum (%s)', (layout) =>
+  withCluster({ ...CLUSTER, layout }, async (cluster) => {
+    const { tribune, output, peers, allVote } = operatorOf(cluster);
+    await allVote();
+    const leader = await cluster.leader();
+    const [healthy, dead] = cluster.servers.filter((server) => server !== leader) as [SimAgent, SimAgent];
+    const remove = (server: SimAgent, flag = '') => `operator raft remove-peer -id=${server.nodeId}${flag}`;
+    // The first request arrives before anybody has missed the server.
+    dead.process.kill();
+    for (const [target, at] of [[healthy, leader], [healthy], [leader, healthy]])
+      expect(await tribune(remove(target), at)).toMatchObject({
+        code: 1,
+        printed: expect.stringMatching(`409.*${target.name} would end the quorum.*remove ${dead.name} first`),
+      });
+    await output(`force-leave -prune ${healthy.name}`, leader);
+    await cluster.timeline.sleep(30_000);
+    await output('kv put still works');
+    expect(await peers()).toHaveLength(3);
+
+    await tribune(remove(healthy, ' -force'));
+    expect(await tribune('kv put no more')).toMatchObject({ code: 1 });
+    dead.start();
+    await cluster.until('writes', async () => (await tribune('kv put once more')).code === 0);
+  }),
+);
+
+test('with one of three servers dead, another can leave, and then a healthy one can be removed', () =>
+  withCluster({ ...CLUSTER, settings: { autopilot, leave_on_terminate: true } }, async (cluster) => {
+    const { tribune, output, peers, allVote } = operatorOf(cluster);
+    await allVote();
+    const leader = await cluster.leader();
+    const [leaving, dead] = cluster.servers.filter((server) => server !== leader) as [SimAgent, SimAgent];
+    dead.process.kill();
+    await cluster.timeline.sleep(2_000);
+    await leaving.stop();
+    expect(leaving.hasPrinted(/left the cluster/)).toBe(true);
+    await cluster.timeline.sleep(20_000);
+    dead.start();
+    await cluster.until(
+      'two peers',
+      async () => (await tribune('kv put a b')).code === 0 && (await peers()).length === 2,
+    );
+    const follower = (await peers()).find(({ isLeader }) => !isLeader)!;
+    expect(await output(`operator raft remove-peer -id=${follower.id}`)).toMatch(/^Removed/);
+  }));
+
 test('an operator recovers a datacenter with peers.json after two servers are lost', () =>
   withCluster(CLUSTER, async (cluster) => {
     const { output, peers, allVote } = operatorOf(cluster);
