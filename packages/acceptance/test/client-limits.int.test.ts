@@ -73,6 +73,24 @@ describe.each(['one process', 'processes'])('limits of clients, at a server in %
     open.cancel();
   });
 
+  it('lets an operator read a limit that is too low, and names a limited token', async () => {
+    const send = (line: string, token: string, body?: object) =>
+      agent.http.send(...line.split(' '), body && JSON.stringify(body), { 'X-Consul-Token': token });
+    await send('PUT /v1/acl/policy', ROOT, { Name: 'reader', Rules: 'operator = "read"' });
+    const given = { Description: 'A reader', Policies: [{ Name: 'reader' }] };
+    const { AccessorID, SecretID } = JSON.parse((await send('PUT /v1/acl/token', ROOT, given)).text);
+    await limit({ Source: 'token', ConfigEntry: ONE });
+    const isRefused = async (path: string, token: string) => (await send(`GET /v1/${path}`, token)).status === 429;
+    await eventually('a refusal', () => isRefused('config/mesh', ROOT));
+    for (const path of ['config/control-plane-request-limit/all', 'config/rate-limit'])
+      expect(await isRefused(path, ROOT)).toBe(false);
+    await eventually('a refusal of the reader', () => isRefused('config/rate-limit', SecretID));
+    await eventually('its name', async () => {
+      const { Clients } = JSON.parse((await send('GET /v1/operator/limits', ROOT)).text);
+      return Clients.some(({ Token }) => Token?.AccessorID === AccessorID && Token.Description === 'A reader');
+    });
+  });
+
   it('refuses the queries of a client above its limit, whomever it says that it asks for', async () => {
     await limit({ DNS: ONE });
     await eventually('a refusal', async () => (await byDns()) === 'EREFUSED');

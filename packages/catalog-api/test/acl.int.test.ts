@@ -257,3 +257,19 @@ test('the anonymous token learns what it lacks, but not whether keys are hidden'
   const others = [as(root)('GET /v1/kv/present/?recurse&missing-permission'), ask('GET /v1/kv/present/?recurse')];
   for (const { headers } of await Promise.all(others)) expect(headers['x-tribune-missing-permission']).toBeUndefined();
 });
+
+test.each([
+  ['token', 'AccessorID', {}],
+  ['policy', 'ID', { Name: 'versioned' }],
+  ['role', 'ID', { Name: 'versioned' }],
+])('a %s is changed and deleted only at the index in ?cas', async (kind, id, given) => {
+  const first = jsonOf<Record<string, string>>(await as(root)(`PUT /v1/acl/${kind}`, given));
+  const at = ({ ModifyIndex }) => `/v1/acl/${kind}/${first[id]}?cas=${ModifyIndex}`;
+  const second = jsonOf(await as(root)(`PUT ${at(first)}`, { ...given, Description: 'second' }));
+  for (const method of ['PUT', 'DELETE']) {
+    const answer = await as(root)(`${method} ${at(first)}`, method === 'PUT' ? given : undefined);
+    expect([answer.status, textOf(answer)]).toEqual([409, `Somebody else has changed this ${kind} meanwhile.`]);
+  }
+  expect((await as(root)(`DELETE ${at({ ModifyIndex: 'x' })}`)).status).toBe(400);
+  expect((await as(root)(`DELETE ${at(second)}`)).status).toBe(200);
+});

@@ -156,3 +156,16 @@ test('an entry has the history of its own tenant, and an undo restores its refer
   expect(await get('config/service-resolver/past?ns=a')).toMatchObject({ Redirect: { Namespace: 'b' } });
   expect(await get('config/service-resolver/past')).not.toHaveProperty('Redirect');
 });
+
+test('an intention is written and deleted only at the index in ?cas', async () => {
+  const path = 'connect/intentions/exact?source=a/web&destination=b/db';
+  const status = async (method, cas) =>
+    (await ask(`${method} /v1/${path}&cas=${cas}`, method === 'PUT' ? { Action: 'deny' } : undefined)).status;
+  await intend('a/other', 'b/db', 'allow');
+  await put(`${path}&cas=0`, { Action: 'allow' });
+  const { ModifyIndex } = await get(path);
+  expect([await status('PUT', 0), await status('PUT', ModifyIndex)]).toEqual([409, 200]);
+  expect([await status('PUT', ModifyIndex), await status('DELETE', ModifyIndex)]).toEqual([409, 409]);
+  const changed = await get(path);
+  expect([await status('DELETE', changed.ModifyIndex), await status('PUT', changed.ModifyIndex)]).toEqual([200, 409]);
+});

@@ -11,6 +11,8 @@ export interface Operation<Response = unknown> {
   readonly reach: KnownReach;
   /** The route only reads, whatever the request's arguments. */
   readonly isRead: boolean;
+  /** It reads the rate limits themselves. */
+  readonly readsLimits?: boolean;
   /** The token and the origin. */
   readonly caller: Caller;
   /** Throws if the request names an invalid tenant, or leaves the tenant to a token that does not exist. */

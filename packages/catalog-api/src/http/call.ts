@@ -45,6 +45,8 @@ const TRANSPORT_PARAMETERS: ReadonlySet<string> = new Set([
   ...['wait', 'index', 'dc', 'token', 'pretty'],
 ]);
 
+const LIMIT_PATHS = /^\/v1\/config\/(control-plane-request-limit|rate-limit)(\/|$)/;
+
 /** What the dispatcher has decoded of a request. */
 export interface Decoded {
   readonly method: string;
@@ -140,6 +142,10 @@ export class Call implements Operation<Reply>, Demand {
 
   get isRead(): boolean {
     return this.method === 'GET';
+  }
+
+  get readsLimits(): boolean {
+    return LIMIT_PATHS.test(this.path);
   }
 
   get demand(): Demand {

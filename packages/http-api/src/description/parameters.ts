@@ -73,3 +73,10 @@ export const CONSISTENCY = ['dc', 'stale', 'consistent', 'leader', 'max_stale'] 
 export const READ = [...CONSISTENCY, 'cached', 'index', 'wait'] as const;
 
 export const LIMIT = parameter('limit', `At most this many, up to ${ROWS_MAX}; ${ROWS} by default`, schema.integer);
+
+/** For operations that report a failed condition with the status 409. */
+export const UNCHANGED = parameter(
+  'cas',
+  'Fails with 409 unless the object still has this `ModifyIndex`; 0: unless it does not exist',
+  schema.uint64,
+);

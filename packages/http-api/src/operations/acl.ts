@@ -1,6 +1,6 @@
 import { schema, type JsonSchema } from '../description/json-schema';
 import { json, operations } from '../description/operation';
-import { flag, parameter, READ, required } from '../description/parameters';
+import { flag, parameter, READ, required, UNCHANGED } from '../description/parameters';
 import {
   firstTokenRecord,
   givenPolicy,
@@ -60,7 +60,8 @@ const mode = schema.extended(
 
 const one = <T>(summary: string, of: JsonSchema<T>) =>
   ({ summary, needs: ['acl:read'], query: READ, answer: json(of) }) as const;
-const deletion = (summary: string) => ({ summary, needs: ['acl:write'], answer: json(schema.boolean) }) as const;
+const deletion = (summary: string) =>
+  ({ summary, needs: ['acl:write'], query: [UNCHANGED], answer: json(schema.boolean) }) as const;
 
 const COMMON = { limitedAs: 'ACL' } as const;
 
@@ -155,12 +156,14 @@ export const acl = operations(COMMON, {
   'PUT /v1/acl/token/{accessor}': {
     summary: 'Changes a token. Its secret stays',
     needs: ['acl:write'],
+    query: [UNCHANGED],
     body: json(givenToken.schema()),
     answer: json(token),
   },
   'PUT /v1/acl/token/{accessor}/clone': {
     summary: 'Creates a token with the privileges of another one',
     needs: ['acl:write'],
+    query: [UNCHANGED],
     body: json(givenToken.schema()),
     answer: json(token),
   },
@@ -182,6 +185,7 @@ export const acl = operations(COMMON, {
     shared: 'access',
     summary: 'Changes a policy',
     needs: ['acl:write'],
+    query: [UNCHANGED],
     body: json(givenPolicy.schema()),
     answer: json(policy),
   },
@@ -206,6 +210,7 @@ export const acl = operations(COMMON, {
     shared: 'access',
     summary: 'Changes a role',
     needs: ['acl:write'],
+    query: [UNCHANGED],
     body: json(givenRole.schema()),
     answer: json(role),
   },
@@ -262,7 +267,11 @@ export const acl = operations(COMMON, {
         Rule: schema.nullable(
           schema.object(
             { Policy: schema.string, PolicyID: schema.string, Text: schema.string },
-            { Line: schema.described('Where the policy has the rule', schema.integer) },
+            {
+              Line: schema.described('Where the policy has the rule', schema.integer),
+              Partition: schema.described('With tenancy: of the policy', schema.string),
+              Namespace: schema.described('With tenancy: of the policy', schema.string),
+            },
           ),
         ),
         Default: schema.described('The default policy', schema.oneOf('allow', 'deny')),

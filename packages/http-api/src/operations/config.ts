@@ -1,7 +1,7 @@
 import { schema } from '../description/json-schema';
 import { historySchema, PAST } from './past';
 import { json, jsonByParameter, operations } from '../description/operation';
-import { ofServers, parameter, READ, required } from '../description/parameters';
+import { ofServers, parameter, READ, required, UNCHANGED } from '../description/parameters';
 import { intentionRequest } from '../records/intention';
 
 const entry = schema.titled('ConfigEntry', schema.record('ConfigEntry'));
@@ -10,7 +10,7 @@ const given = json(intentionRequest.schema());
 const id = json(schema.object({ ID: schema.string }));
 const SOURCE = required(parameter('source', 'The service that connects; `*` for all'));
 const DESTINATION = required(parameter('destination', 'The service that is connected to; `*` for all'));
-const PAIR = ['dc', SOURCE, DESTINATION] as const;
+const PAIR = ['dc', SOURCE, DESTINATION, UNCHANGED] as const;
 const chain = {
   query: [...READ, parameter('compile-dc', 'The datacenter from which requests come')],
   answer: json(schema.object({ Chain: schema.record('DiscoveryChain') })),
@@ -146,7 +146,9 @@ const intentions = operations({
     summary: 'Whether a service may connect to another',
     needs: ['service:read'],
     query: [...READ, SOURCE, DESTINATION, parameter('source-type', 'Default: `consul`')],
-    answer: json(schema.object({ Allowed: schema.boolean })),
+    answer: json(
+      schema.object({ Allowed: schema.described('False also if it depends on the request', schema.boolean) }),
+    ),
   },
   'GET /v1/connect/intentions/exact': {
     limitedAs: 'Intention',

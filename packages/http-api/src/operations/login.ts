@@ -1,6 +1,6 @@
 import { schema, type JsonSchema } from '../description/json-schema';
 import { json, operations } from '../description/operation';
-import { parameter, READ } from '../description/parameters';
+import { parameter, READ, UNCHANGED } from '../description/parameters';
 import { tokenRecord } from '../records/acl';
 import { authMethodRecord, authMethodSummaryRecord, bindingRuleRecord } from '../records/login';
 import { callbackRequest, loginRequest, pageRequest } from '../requests/login';
@@ -16,7 +16,7 @@ const change = <Given, T>(text: string, body: JsonSchema<Given>, of: JsonSchema<
   answer: json(of),
 });
 
-const WRITE = { needs: ['acl:write'] } as const;
+const WRITE = { needs: ['acl:write'], query: [UNCHANGED] } as const;
 
 const COMMON = { limitedAs: 'ACL' } as const;
 
@@ -36,7 +36,7 @@ export const login = operations(COMMON, {
   },
   'DELETE /v1/acl/auth-method/{name}': {
     summary: 'Deletes an auth method with its binding rules and the tokens of its logins',
-    needs: ['acl:write'],
+    ...WRITE,
     answer: json(schema.boolean),
   },
   'GET /v1/acl/binding-rules': {
@@ -51,7 +51,7 @@ export const login = operations(COMMON, {
   'PUT /v1/acl/binding-rule/{id}': { ...WRITE, ...change('Changes a binding rule', bindingRuleRecord.schema(), rule) },
   'DELETE /v1/acl/binding-rule/{id}': {
     summary: 'Deletes a binding rule',
-    needs: ['acl:write'],
+    ...WRITE,
     answer: json(schema.boolean),
   },
   'POST /v1/acl/login': change(

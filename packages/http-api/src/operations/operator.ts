@@ -108,7 +108,13 @@ const raft = operations(COMMON, {
     hasHistory: false,
     summary: 'Removes a Raft server',
     needs: ['operator:write'],
-    query: ['dc', parameter('id', 'The id of the server, or'), parameter('address', 'its address and port')],
+    query: [
+      'dc',
+      parameter('id', 'The id of the server, or'),
+      parameter('address', 'its address and port'),
+      parameter('force', 'Removes it even if that ends the quorum', boolean),
+    ],
+    others: { 409: { description: 'Too few of the other voters work, so the removal would end the quorum' } },
   },
   'POST /v1/operator/raft/transfer-leader': {
     hasHistory: false,
@@ -399,7 +405,17 @@ const others = operations(COMMON, {
         {
           Clients: described(
             'With `acl:read`: the clients that were above a limit most recently. `Time` is exact to a minute',
-            list(object({ Limit: string, Client: string, Op: string, Time: schema.time })),
+            list(
+              object(
+                { Limit: string, Client: string, Op: string, Time: schema.time },
+                {
+                  Token: described(
+                    'If the client is a token that the caller may read',
+                    object({ AccessorID: string, Description: string, Partition: string, Namespace: string }),
+                  ),
+                },
+              ),
+            ),
           ),
         },
       ),

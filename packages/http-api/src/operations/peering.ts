@@ -21,7 +21,11 @@ export const peering = operations(COMMON, {
     query: READ,
     answer: json(peeringRecord.printedSchema()),
   },
-  'DELETE /v1/peering/{name}': { summary: 'Deletes a peering on both sides', needs: ['peering:write'] },
+  'DELETE /v1/peering/{name}': {
+    summary: 'Deletes a peering on both sides',
+    needs: ['peering:write'],
+    query: [parameter('id', 'Fails with 409 if the peering of this name has another ID')],
+  },
   'POST /v1/peering/token': {
     summary: 'Creates the token with which another cluster establishes a peering',
     needs: ['peering:write'],

@@ -1,4 +1,4 @@
-import { canReadNamespace, type Grant } from '@tribune/acl';
+import { canReadNamespace, may, toWrite, type Grant } from '@tribune/acl';
 import { teamOf, type ClientLimits } from '@tribune/client-limits';
 import { rateLimited, RETRY_ELSEWHERE } from '@tribune/protocol';
 import type { Tenant } from '@tribune/tenancy';
@@ -25,7 +25,16 @@ export const lateRateLimits: Stage<Read> = ({ limits }, next) => {
   };
 };
 
-function countRead(operation: Operation, limits: ClientLimits): void | Promise<void> {
+const countRead = (operation: Operation, limits: ClientLimits): void | Promise<void> =>
+  limits.isOn && operation.readsLimits ? countUnlessOperator(operation, limits) : count(operation, limits);
+
+/** Whoever may change the limits can always read them, so that one that is too low can be corrected. */
+async function countUnlessOperator(operation: Operation, limits: ClientLimits): Promise<void> {
+  const grant = await Promise.try(() => operation.caller.grant()).catch(() => undefined);
+  if (!grant || !may(grant.authorizer, toWrite.operator())) await count(operation, limits);
+}
+
+function count(operation: Operation, limits: ClientLimits): void | Promise<void> {
   const { caller, reach } = operation;
   const category = reach.limitedAs;
   if (category === 'none') return undefined;

@@ -18,11 +18,13 @@ import {
 import { authorizationRequests } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import { Fence } from '@tribune/replica';
+import type { Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
+import { tenantJson } from '../../http/tenant-json';
 import { OPTIONS } from '../../http/tokens';
 import { AclReads } from './acl-reads';
 import { decide, permissionNamed, resourceNamed } from './decision';
@@ -31,6 +33,12 @@ import { TokenService } from './token.service';
 
 /** Requests that are answered at once. */
 const REQUESTS_MAX = 64;
+
+interface RulePlace {
+  /** The owner of the policy. */
+  readonly tenant: Tenant;
+  readonly line: number | undefined;
+}
 
 /** What a token may do. */
 @Controller()
@@ -82,14 +90,16 @@ export class DecisionController {
     const grant = await (accessor === '' ? call.caller.grant() : this.grantOf(call, accessor));
     const explanation = grant.authorizer.explain(requirementOf(resource, permission, call.qualify(name)));
     const { isAllowed, rule } = explanation;
-    const line = rule && (await this.lineOf(rule));
+    const place = rule && (await this.placeOf(rule));
+    const line = place?.line;
+    const owner = place && tenantJson(place.tenant, call.hasTenants);
     return json({
       Allowed: isAllowed,
       Resource: resource,
       Permission: permission,
       Name: name,
       Decision: this.reasonOf(explanation, line),
-      Rule: rule ? { Policy: rule.policy, PolicyID: rule.policyId, Line: line, Text: rule.text } : null,
+      Rule: rule ? { Policy: rule.policy, PolicyID: rule.policyId, Line: line, Text: rule.text, ...owner } : null,
       Default: this.reads.access.defaultPolicy,
     });
   }
@@ -108,11 +118,13 @@ export class DecisionController {
   }
 
   /** Undefined for rules that no policy has as a text, such as those of a service identity. */
-  private async lineOf({ policyId, text }: NonNullable<Explanation['rule']>): Promise<number | undefined> {
+  private async placeOf({ policyId, text }: NonNullable<Explanation['rule']>): Promise<RulePlace | undefined> {
     const { value } = await this.fence.read([{ kind: 'entries', of: ACL_KINDS.policy }], false, (tables) =>
       policyWithId(tables, policyId),
     );
-    return value && lineOfRule(policyOf(value).Rules, text, tenantOfRules(policyOf(value)));
+    if (!value) return undefined;
+    const policy = policyOf(value);
+    return { tenant: tenantOfEntry(value), line: lineOfRule(policy.Rules, text, tenantOfRules(policy)) };
   }
 
   private reasonOf({ isAllowed, rule }: Explanation, line: number | undefined): string {

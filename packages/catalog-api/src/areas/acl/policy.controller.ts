@@ -18,6 +18,7 @@ import { entries, malformedUuid, type EntryRow, type ReadTables } from '@tribune
 import type { Tenant } from '@tribune/tenancy';
 import { percentDecode } from '@tribune/platform/http';
 import type { Call } from '../../http/call';
+import { givenIndex } from '../../http/given-index';
 import { json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
@@ -85,7 +86,7 @@ export class PolicyController {
   async delete(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
     const id = call.requiredTail('Missing policy ID');
-    await this.writes.delete(call.caller, call.tenant, KIND, (tables) => {
+    await this.writes.delete(call.caller, { kind: KIND, tenant: call.tenant, cas: givenIndex(call) }, (tables) => {
       const row = withId(tables, call.tenant, id);
       if (!row) throw notFound('Cannot find policy to delete');
       const builtin = builtinPolicy(policyOf(row).ID);
@@ -120,6 +121,7 @@ export class PolicyController {
       await this.writes.store(call.caller, {
         kind: KIND,
         tenant,
+        cas: givenIndex(call),
         plan,
         related: [KIND],
         toJson: (_, row) => shownPolicyJson(row, call.hasTenants),

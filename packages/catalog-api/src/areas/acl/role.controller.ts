@@ -6,6 +6,7 @@ import { badRequest, notFound, serverError } from '@tribune/platform/http-error'
 import { latestEntryIndex, malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
+import { givenIndex } from '../../http/given-index';
 import { json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
@@ -75,6 +76,7 @@ export class RoleController {
       await this.writes.store(call.caller, {
         kind: KIND,
         tenant,
+        cas: givenIndex(call),
         plan,
         related,
         toJson: (tables, row) => roleJson(tables, row, call.hasTenants),
@@ -86,7 +88,7 @@ export class RoleController {
   async delete(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
     const id = call.requiredTail('Missing role ID');
-    await this.writes.delete(call.caller, call.tenant, KIND, (tables) => {
+    await this.writes.delete(call.caller, { kind: KIND, tenant: call.tenant, cas: givenIndex(call) }, (tables) => {
       const row = withId(tables, call.tenant, id);
       if (!row) throw notFound('Cannot find role to delete');
       return row;

@@ -25,6 +25,7 @@ import { isDefaultTenant } from '@tribune/tenancy';
 import type { Content, Evaluated } from '../../http/answers/content';
 import { PUBLIC } from '../../http/answers/read-access';
 import type { Call } from '../../http/call';
+import { givenIndex } from '../../http/given-index';
 import { json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
@@ -149,7 +150,7 @@ export class TokenController {
     this.reads.requireEnabled();
     const accessor = call.requiredTail('Missing token AccessorID');
     if (await this.tokens.isElsewhere(accessor)) return this.primary.answer(call);
-    await this.tokens.delete(call.caller, call.tenant, accessor);
+    await this.tokens.delete(call.caller, call.tenant, accessor, givenIndex(call));
     return json(true);
   }
 

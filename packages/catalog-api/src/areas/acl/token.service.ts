@@ -23,6 +23,7 @@ import { Fence } from '@tribune/replica';
 import { malformedUuid, type EntryRow, type ReadTables } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
+import { givenIndex, requireIndex } from '../../http/given-index';
 import { CLOCK, RANDOM } from '../../http/tokens';
 import { AclWrites, type PlannedEntry } from './acl-writes';
 import { missing } from './owner';
@@ -67,27 +68,32 @@ export class TokenService {
     return this.store(server, tenant, (tables) => create(tables, given));
   }
 
-  update(call: Writer, tenant: Tenant, accessor: string, given: GivenToken): Promise<unknown> {
+  update(call: Call, tenant: Tenant, accessor: string, given: GivenToken): Promise<unknown> {
+    const cas = givenIndex(call);
     return this.store(call, tenant, (tables) => {
       checkAccessor(accessor);
       const row = ifOwnedBy(tenant, tokenWithAccessor(tables, accessor));
       if (!row || this.isExpired(row)) throw cannotFindToken(accessor);
+      requireIndex(cas, row.modifyIndex, 'token');
       return { ...tokenEntry(changedToken(tables, given, tokenOf(row))), cas: row.modifyIndex };
     });
   }
 
   /** A new token with the privileges of another one. */
-  clone(call: Writer, tenant: Tenant, accessor: string, description: string): Promise<unknown> {
+  clone(call: Call, tenant: Tenant, accessor: string, description: string): Promise<unknown> {
+    const cas = givenIndex(call);
     const create = this.creation(tenant);
     return this.store(call, tenant, (tables) => {
-      const token = tokenOf(this.find(tables, { hasTenants: call.hasTenants, tenant }, accessor));
+      const row = this.find(tables, { hasTenants: call.hasTenants, tenant }, accessor);
+      requireIndex(cas, row.modifyIndex, 'token');
+      const token = tokenOf(row);
       if (token.AuthMethod) throw serverError('Cannot clone a token created from an auth method');
       return create(tables, { ...copied(token), Description: description || token.Description });
     });
   }
 
-  async delete(caller: Caller, tenant: Tenant, accessor: string): Promise<void> {
-    await this.writes.delete(caller, tenant, KIND, (tables) => {
+  async delete(caller: Caller, tenant: Tenant, accessor: string, cas?: number): Promise<void> {
+    await this.writes.delete(caller, { kind: KIND, tenant, cas }, (tables) => {
       if (malformedUuid(accessor) !== undefined) throw serverError('Accessor ID is missing or an invalid UUID');
       if (accessor === ANONYMOUS_ACCESSOR) throw serverError('Delete operation not permitted on the anonymous token');
       const row = ifOwnedBy(tenant, tokenWithAccessor(tables, accessor));

@@ -31,6 +31,7 @@ import { Reads, type ReadSpec } from '../../http/answers/reads';
 import { connectDisabled } from '../connect/connect-disabled';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
+import { givenIndex } from '../../http/given-index';
 import { json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
@@ -137,15 +138,19 @@ export class IntentionController {
   async putExact(call: Call): Promise<Reply> {
     const { source, destination } = writtenPair(call);
     const intention = await this.body(call, 'Request decode failed: ', badRequest);
-    await this.intentions.put({ ...intention, ID: '', SourceName: source, DestinationName: destination }, call.caller);
+    const cas = givenIndex(call);
+    // A failed condition would tell something about the intention.
+    if (cas !== undefined) await checkWrite(call, destination);
+    const named = { ...intention, ID: '', SourceName: source, DestinationName: destination };
+    await this.intentions.put(named, call.caller, cas);
     return json(true);
   }
 
   @Serves('DELETE /v1/connect/intentions/exact')
   async deleteExact(call: Call): Promise<Reply> {
-    const { source, destination } = writtenPair(call);
-    await checkWrite(call, destination);
-    await this.intentions.delete(source, destination, call.caller);
+    const pair = writtenPair(call);
+    await checkWrite(call, pair.destination);
+    await this.intentions.delete(pair, call.caller, givenIndex(call));
     return json(true);
   }
 

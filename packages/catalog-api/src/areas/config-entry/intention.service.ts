@@ -4,16 +4,19 @@ import {
   createIntention,
   deleteIntention,
   deleteIntentionById,
+  exactIntention,
   putIntention,
   serviceIntentions,
   updateIntention,
   type Intention,
   type IntentionChange,
+  type Pair,
 } from '@tribune/config-entry';
+import type { StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { Clock, Random } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { Requester } from '@tribune/replica';
-import type { StoredName } from '@tribune/tenancy';
+import { requireIndex } from '../../http/given-index';
 import { CLOCK, RANDOM } from '../../http/tokens';
 import { EntryChanges, type PlannedChange } from './entry-changes';
 
@@ -26,15 +29,20 @@ export class IntentionService {
     @Inject(RANDOM) private readonly random: Random,
   ) {}
 
-  put(intention: Intention, by: Requester): Promise<void> {
-    return this.apply(
-      (entries) => planned(putIntention(entries.get(serviceIntentions, intention.DestinationName), intention)),
-      by,
-    );
+  /** `cas` is the index that the intention must still have, or 0 if it must not exist. */
+  put(intention: Intention, by: Requester, cas?: number): Promise<void> {
+    const { SourceName: source, DestinationName: destination } = intention;
+    return this.apply((entries) => {
+      requireUnchanged(entries, { source, destination }, cas);
+      return planned(putIntention(entries.get(serviceIntentions, destination), intention));
+    }, by);
   }
 
-  delete(source: StoredName, destination: StoredName, by: Requester): Promise<void> {
-    return this.apply((entries) => planned(deleteIntention(entries.get(serviceIntentions, destination), source)), by);
+  delete(pair: Pair, by: Requester, cas?: number): Promise<void> {
+    return this.apply((entries) => {
+      requireUnchanged(entries, pair, cas);
+      return planned(deleteIntention(entries.get(serviceIntentions, pair.destination), pair.source));
+    }, by);
   }
 
   /** Returns the id of the new intention. */
@@ -70,6 +78,11 @@ export class IntentionService {
   private now(): string {
     return new Date(this.clock.wallMs()).toISOString();
   }
+}
+
+function requireUnchanged(entries: StoredEntries, pair: Pair, cas: number | undefined): void {
+  if (cas === undefined) return;
+  requireIndex(cas, exactIntention(entries.stored(serviceIntentions), pair)?.ModifyIndex, 'intention');
 }
 
 function planned(change: IntentionChange): PlannedChange | undefined {

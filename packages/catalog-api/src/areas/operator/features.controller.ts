@@ -7,6 +7,7 @@ import type { Evaluated } from '../../http/answers/content';
 import { needs } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
+import { givenIndex } from '../../http/given-index';
 import { json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
@@ -14,7 +15,6 @@ import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS } from '../../http/tokens';
 import { featureGateJson } from './feature-gate.json';
 import { FeatureGates, gateNamed, knownRow } from './feature-gates';
-import { givenIndex } from './given-index';
 
 const TOPICS = [{ kind: 'settings' }] as const;
 const READS_OPERATOR = needs(toRead.operator());

@@ -4,6 +4,7 @@ import type { MetricReading } from '@tribune/platform';
 export type LimitReport = AnswerOf<HttpApi['GET /v1/operator/limits']>;
 export type LimitCounts = Pick<LimitReport, 'Limits' | 'ServersMissing'>;
 type Client = NonNullable<LimitReport['Clients']>[number];
+export type LimitedToken = NonNullable<Client['Token']>;
 
 const CLIENTS_MAX = 50;
 

@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { may, tenantOfEntry, tokenOf, tokenWithAccessor, toRead } from '@tribune/acl';
+import { may, tenantOfEntry, tokenOf, tokenWithAccessor, toRead, type Authorizer } from '@tribune/acl';
 import { COST_METRICS, LIMITED_CLIENT_METRIC, LIMITED_METRIC } from '@tribune/client-limits';
 import { OtherServers } from '@tribune/pipeline/forwarding';
 import type { Metrics } from '@tribune/platform';
@@ -9,7 +9,7 @@ import { json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { METRICS, VIEW } from '../../http/tokens';
 import { costliest, rowsIn, type TopReport } from './costliest-clients';
-import { allCounts, clientsIn, countsIn, recentClients, type LimitReport } from './limit-counts';
+import { allCounts, clientsIn, countsIn, recentClients, type LimitedToken, type LimitReport } from './limit-counts';
 
 /** What clients cost, and how many of their requests were above a limit. Each server counts for itself, so all are asked. */
 @Controller()
@@ -28,9 +28,14 @@ export class LimitsController {
     const others = asked as readonly (LimitReport | undefined)[];
     const counts = allCounts([own, ...others]);
     // As in the history, the addresses of clients are only for those who may read access control.
-    if (!may((await caller.grant()).authorizer, toRead.acl())) return json(counts);
+    const { authorizer } = await caller.grant();
+    if (!may(authorizer, toRead.acl())) return json(counts);
     const ownClients = clientsIn(await this.metrics.readOne(LIMITED_CLIENT_METRIC));
-    return json({ ...counts, Clients: recentClients([...ownClients, ...others.flatMap((one) => one?.Clients ?? [])]) });
+    const Clients = recentClients([...ownClients, ...others.flatMap((one) => one?.Clients ?? [])]).map((one) => ({
+      ...one,
+      Token: this.tokenNamed(/^token (.+)/.exec(one.Client)?.[1] ?? '', authorizer),
+    }));
+    return json({ ...counts, Clients });
   }
 
   @Serves('GET /v1/operator/top')
@@ -41,13 +46,18 @@ export class LimitsController {
     const asked = query.has('local') ? [] : await this.others.ask('/v1/operator/top?local', caller);
     const others = asked as readonly (TopReport | undefined)[];
     const { authorizer } = await caller.grant();
-    const descriptionOf = (accessor: string): string => {
-      const row = accessor === '' ? undefined : tokenWithAccessor(this.view.tables, accessor);
-      return row && may(authorizer, toRead.acl(tenantOfEntry(row))) ? tokenOf(row).Description : '';
-    };
+    const descriptionOf = (accessor: string): string => this.tokenNamed(accessor, authorizer)?.Description ?? '';
     return json({
       Clients: costliest([...own, ...others.flatMap((one) => one?.Clients ?? [])], descriptionOf),
       ServersMissing: others.filter((one) => one === undefined).length,
     } satisfies TopReport);
+  }
+
+  /** Undefined if there is no such token, or the caller may not read it. */
+  private tokenNamed(accessor: string, authorizer: Authorizer): LimitedToken | undefined {
+    const row = accessor === '' ? undefined : tokenWithAccessor(this.view.tables, accessor);
+    if (!row || !may(authorizer, toRead.acl(tenantOfEntry(row)))) return undefined;
+    const { partition, namespace } = tenantOfEntry(row);
+    return { AccessorID: accessor, Description: tokenOf(row).Description, Partition: partition, Namespace: namespace };
   }
 }

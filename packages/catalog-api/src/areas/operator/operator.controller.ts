@@ -1,10 +1,11 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toRead, toWrite } from '@tribune/acl';
-import { autopilotRequest } from '@tribune/http-api';
+import { autopilotRequest, parseGoBool } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { StateApi, TermInfo } from '@tribune/protocol';
 import { readOptions } from '../../http/read-options';
 import type { Call } from '../../http/call';
+import { givenIndex } from '../../http/given-index';
 import { noClusterLeader } from '../../http/http-error';
 import { empty, json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -14,7 +15,6 @@ import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS, STATE } from '../../http/tokens';
 import { healthJson, isHealthy } from './autopilot-health.json';
 import { stateJson } from './autopilot-state.json';
-import { givenIndex } from './given-index';
 import { OperatorService } from './operator.service';
 import { serverReportJson } from './server-report.json';
 import { ServerReports } from './server-reports';
@@ -73,8 +73,10 @@ export class OperatorController {
       throw badRequest("Must specify either ?id with the server's ID or ?address with IP:port of peer to remove");
     }
     if (id !== '' && address !== '') throw badRequest('Must specify only one of ?id or ?address');
+    const force = call.query.has('force') && parseGoBool(call.query.get('force') || 'true');
+    if (force === undefined) throw badRequest('Invalid value for ?force');
     await call.caller.require(toWrite.operator());
-    await this.operator.removePeer(id === '' ? { address } : { id }, call.caller.token);
+    await this.operator.removePeer(id === '' ? { address, force } : { id, force }, call.caller.token);
     return empty(200);
   }
 

@@ -16,7 +16,7 @@ import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { CLOCK, OPTIONS } from '../../http/tokens';
-import { givenIndex } from '../operator/given-index';
+import { givenIndex } from '../../http/given-index';
 import { changesOf, NOTHING_SET, overrideJson } from './override.json';
 
 type Subject = Pick<OverrideCommand, 'node' | 'serviceId'>;

@@ -95,7 +95,8 @@ export class PeeringController {
   @Serves('DELETE /v1/peering/{name}')
   async delete(call: Call): Promise<Reply> {
     this.requireEnabled();
-    await this.peerings.delete(call.caller, call.qualifyNode(call.requiredTail('Must specify a name to fetch.')));
+    const name = call.qualifyNode(call.requiredTail('Must specify a name to fetch.'));
+    await this.peerings.delete(call.caller, name, call.query.get('id'));
     return empty(200);
   }
 

@@ -18,7 +18,7 @@ import {
 } from '@tribune/federation';
 import type { Caller } from '@tribune/pipeline';
 import { messageOf, type Clock, type Random } from '@tribune/platform';
-import { serverError } from '@tribune/platform/http-error';
+import { HttpError, serverError } from '@tribune/platform/http-error';
 import { metadataProblem, partitionOfName, PEER_MESH, PEERING, type PeerMesh } from '@tribune/model';
 import { RpcStatus } from '@tribune/protocol';
 import { EntryWrites, Fence } from '@tribune/replica';
@@ -89,11 +89,12 @@ export class PeeringService {
     await this.connect(caller, name, token, meta);
   }
 
-  /** Also on the other side, if it answers. */
-  async delete(caller: Caller, name: StoredName): Promise<void> {
+  /** Also on the other side, if it answers. Unless `id` is empty, the peering must have it. */
+  async delete(caller: Caller, name: StoredName, id: string): Promise<void> {
     await caller.require(toWrite.peering(name));
     const peering = await this.read((tables) => peeringNamed(tables, name));
     if (!peering) return;
+    if (id !== '' && id !== peering.ID) throw new HttpError(409, 'Somebody else has replaced this peering meanwhile.');
     if (peering.State === 'ACTIVE' && peering.stream) await this.rows.rememberDeleted(peering);
     await this.writes.write(PEERING, () => ({ name: peering.Name }), caller);
     await this.rows.forget(peering.Name);
@@ -197,6 +198,9 @@ function decoded(text: string): PeeringToken {
   try {
     return decodePeeringToken(text);
   } catch (error) {
-    throw serverError((error as Error).message);
+    const { message } = error as Error;
+    throw serverError(
+      message === 'unexpected EOF' ? `${message}: the peering token is cut off, so copy all of it` : message,
+    );
   }
 }

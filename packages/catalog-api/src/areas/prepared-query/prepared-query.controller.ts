@@ -9,7 +9,7 @@ import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS } from '../../http/tokens';
-import { givenIndex } from '../operator/given-index';
+import { givenIndex } from '../../http/given-index';
 import { PreparedQueryService, QUERIES, type Execution } from './prepared-query.service';
 
 const EXECUTE = /\/execute$/;

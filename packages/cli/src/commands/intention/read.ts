@@ -123,7 +123,8 @@ const CHECK_FAILED = 2;
 export const intentionCheck = command({
   usage: 'intention check [options] SRC DST',
   about: `  Check whether a connection between SRC and DST would be allowed by Connect given
-  the current configuration.
+  the current configuration. It also prints "Denied" if an intention decides for
+  each HTTP request: "tribune intention get SRC DST" shows its permissions.
 
       $ tribune intention check web db`,
   api: 'server',

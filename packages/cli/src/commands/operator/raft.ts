@@ -1,7 +1,7 @@
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { messageOf } from '@tribune/platform/coded-error';
 import { CommandError, withContext } from '../../errors/command-error';
-import { text } from '../../flags/flag';
+import { text, toggle } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import type { HttpClient } from '../../http/http-client';
 import { printJson } from '../../json/exact-json';
@@ -60,17 +60,20 @@ export const raftRemovePeer = command({
   though the server is no longer present and known to the cluster. This command
   can be used to remove the failed server so that it no longer affects the Raft
   quorum. If the server still shows in the output of "tribune members", it is
-  preferable to clean up by simply running "tribune force-leave" instead.`,
+  preferable to clean up by simply running "tribune force-leave" instead.
+
+  The leader refuses to remove a working voter if the others would have no quorum.`,
   api: 'server',
   flags: {
     address: text('The address to remove from the Raft configuration.'),
+    force: toggle('Remove the server even if that ends the quorum, and so stops all writes.'),
     id: text('The ID to remove from the Raft configuration.'),
   },
-  async run({ flags: { address, id }, terminal, client }) {
+  async run({ flags: { address, force, id }, terminal, client }) {
     if (address === '' && id === '')
       throw new CommandError('Error removing peer: an address or id is required for the peer to remove');
     if (address !== '' && id !== '') throw new CommandError('Error removing peer: cannot give both an address and id');
-    const query = address === '' ? { id } : { address };
+    const query = { ...(address === '' ? { id } : { address }), force: force || undefined };
     await withContext('Error removing peer', () => client().tell('DELETE /v1/operator/raft/peer', query));
     terminal.print(address === '' ? `Removed peer with id "${id}"` : `Removed peer with address "${address}"`);
     return 0;

@@ -17,6 +17,7 @@ import { badRequest, notFound, serverError } from '@tribune/platform/http-error'
 import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { localName, type StoredName } from '@tribune/tenancy';
 import type { Call } from '../../../http/call';
+import { givenIndex } from '../../../http/given-index';
 import { json, type Answering, type Reply } from '../../../http/reply';
 import { Serves } from '../../../http/route';
 import { decodeBytes } from '../../../http/decode-body';
@@ -112,7 +113,16 @@ export class AuthMethodController {
       return { kind: KIND, name: stored?.name ?? name, value: JSON.stringify({ ...complete, Type }) };
     };
     const toJson = (_tables: ReadTables, row: EntryRow) => methodJson(row, call.hasTenants);
-    return json(await this.writes.store(call.caller, { kind: KIND, tenant, plan, related: [KIND], toJson }));
+    return json(
+      await this.writes.store(call.caller, {
+        kind: KIND,
+        tenant,
+        cas: givenIndex(call),
+        plan,
+        related: [KIND],
+        toJson,
+      }),
+    );
   }
 
   /** With the tokens that it has created, and its binding rules. */
@@ -122,7 +132,7 @@ export class AuthMethodController {
     this.primary.requireTokensHere();
     const name = call.qualify(call.requiredTail('Missing auth method name'));
     let stored = name;
-    await this.writes.delete(call.caller, call.tenant, KIND, (tables) => {
+    await this.writes.delete(call.caller, { kind: KIND, tenant: call.tenant, cas: givenIndex(call) }, (tables) => {
       const row = authMethodNamed(tables, name);
       if (!row) throw notFound('Cannot find auth method to delete');
       stored = row.name;

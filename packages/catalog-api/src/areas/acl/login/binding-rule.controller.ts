@@ -20,6 +20,7 @@ import { entries, malformedUuid, type EntryRow, type ReadTables } from '@tribune
 import { DEFAULT_NAME, localName, qualify, unscoped, type Tenant } from '@tribune/tenancy';
 import { filterProblem } from '../../../http/queries/filter/filter';
 import type { Call } from '../../../http/call';
+import { givenIndex } from '../../../http/given-index';
 import { json, type Answering, type Reply } from '../../../http/reply';
 import { Serves } from '../../../http/route';
 import { decodeBytes } from '../../../http/decode-body';
@@ -108,7 +109,14 @@ export class BindingRuleController {
     };
     const toJson = (_tables: ReadTables, row: EntryRow) => ruleJson(row, call.hasTenants);
     return json(
-      await this.writes.store(call.caller, { kind: KIND, tenant, plan, related: [ACL_KINDS.authMethod], toJson }),
+      await this.writes.store(call.caller, {
+        kind: KIND,
+        tenant,
+        cas: givenIndex(call),
+        plan,
+        related: [ACL_KINDS.authMethod],
+        toJson,
+      }),
     );
   }
 
@@ -117,7 +125,7 @@ export class BindingRuleController {
     this.reads.requireEnabled();
     this.primary.requireTokensHere();
     const id = call.requiredTail('Missing binding rule ID');
-    await this.writes.delete(call.caller, call.tenant, KIND, (tables) => {
+    await this.writes.delete(call.caller, { kind: KIND, tenant: call.tenant, cas: givenIndex(call) }, (tables) => {
       const row = withId(tables, call.tenant, id);
       if (!row) throw notFound('Cannot find binding rule to delete');
       return row;

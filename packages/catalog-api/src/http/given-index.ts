@@ -1,0 +1,19 @@
+import { indexFrom, uint64Problem } from '@tribune/http-api';
+import type { Call } from './call';
+import { badRequest, HttpError } from '@tribune/platform/http-error';
+
+/** The parameter `cas`; undefined when it is not given. */
+export function givenIndex({ query }: Pick<Call, 'query'>, prefix = 'Invalid value for ?cas: '): number | undefined {
+  if (!query.has('cas')) return undefined;
+  const text = query.get('cas');
+  const problem = uint64Problem(text);
+  if (problem !== undefined) throw badRequest(prefix + problem);
+  return indexFrom(BigInt(text));
+}
+
+/** Throws unless an object still has the index that `cas` has given. `index` is undefined for one that does not exist. */
+export function requireIndex(cas: number | undefined, index: number | undefined, noun: string): void {
+  if (cas === undefined || cas === (index ?? 0)) return;
+  if (cas === 0) throw new HttpError(409, `This ${noun} exists already.`);
+  throw new HttpError(409, `Somebody else has ${index === undefined ? 'deleted' : 'changed'} this ${noun} meanwhile.`);
+}
