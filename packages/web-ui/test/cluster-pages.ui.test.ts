@@ -59,7 +59,7 @@ test('a rule is created, is not replaced by another new one, and is deleted', as
   const row = page.locator('[data-row]', { hasText: 'tax' });
   await row.getByText('allow').waitFor();
   await create();
-  await page.getByText('There is already an intention tax → cart').waitFor();
+  await page.getByText('This intention exists already.').waitFor();
   await page.getByRole('button', { name: 'Cancel' }).click();
   await row.getByRole('button', { name: 'Actions for tax → cart' }).click();
   await page.locator('[popover]:popover-open').getByText('Delete').click();
@@ -74,4 +74,29 @@ test('intentions tell whether one service may call another, and which rule decid
   await page.getByLabel('From').fill('cart');
   await page.getByLabel('To', { exact: true }).fill('payments');
   await page.getByText('Denied by the intention cart → payments').waitFor();
+});
+
+test('an intention by path is neither allowed nor denied, and the topology shows its paths', async () => {
+  await shop.call('PUT /v1/catalog/register', { Node: 'n', Address: '10.7.0.1', Service: { Service: 'paths' } });
+  await shop.call('PUT /v1/config', { Kind: 'service-defaults', Name: 'paths', Protocol: 'http' });
+  const Permissions = [{ Action: 'deny', HTTP: { PathPrefix: '/admin' } }];
+  await shop.call('PUT /v1/connect/intentions/exact?source=cart&destination=paths', { Permissions });
+  const page = await shop.tab('intentions?filter=/admin', 'management');
+  await page.getByLabel('From').fill('cart');
+  await page.getByLabel('To', { exact: true }).fill('paths');
+  await page.getByText('Depends on the request, by the intention cart → paths').waitFor();
+  await page.locator('[data-row]', { hasText: 'paths' }).getByRole('link').click();
+  await page.getByRole('link', { name: /^paths/ }).click();
+  await page.getByRole('complementary').getByText('deny /admin*').waitFor();
+});
+
+test('the mesh page does not call missing what the token may not see', async () => {
+  const Services = [{ Name: 'cart', Consumers: [{ Peer: 'west' }] }];
+  await shop.call('PUT /v1/config', { Kind: 'exported-services', Name: 'default', Services });
+  await shop.call('PUT /v1/acl/policy', { Name: 'team', Rules: 'service "own" { policy = "read" }' });
+  const { SecretID } = await shop.call('PUT /v1/acl/token', { Policies: [{ Name: 'team' }] });
+  const page = await shop.tab('mesh', SecretID);
+  await page.getByText('Your token sees no calls between services.').waitFor();
+  await page.getByText('Your token may not see some of these.').nth(1).waitFor();
+  await page.locator('[data-row]', { hasText: 'exported-services' }).getByText('unknown').waitFor();
 });

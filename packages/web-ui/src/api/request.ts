@@ -19,9 +19,9 @@ export type RowOf<Name extends OperationName, Given = unknown> =
 
 export type BodyTo<Name extends OperationName> = BodyOf<HttpApi[Name]>;
 
-/** Parameters that the operation has, and no others. `ns` replaces the namespace of this tab. */
+/** Parameters that the operation has, and no others. `ns` replaces the namespace of this tab, and `peer` names a peer. */
 export type Known<Name extends OperationName, Given> = Given &
-  Readonly<Record<Exclude<keyof Given, keyof ParametersOf<Name> | 'ns'>, never>>;
+  Readonly<Record<Exclude<keyof Given, keyof ParametersOf<Name> | 'ns' | 'peer'>, never>>;
 
 export interface Reply<T> {
   readonly data: T;

@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Field } from './field';
 import { Icon } from './icon';
 import styles from './name-picker.module.css';
@@ -15,18 +15,28 @@ interface NamePickerProps {
   readonly linkOf?: (name: string) => string | undefined;
 }
 
-/** Several names: each can be removed, and the field adds one with Enter, when it is chosen from the list, or when it is left. */
+/**
+ * Several names: each can be removed, and the field adds one with Enter, when it is chosen from the list, or when it is left.
+ * While it holds a text that is not added, the form around it is invalid.
+ */
 export function NamePicker({ label, chosen, onChange, names, isOpen = false, placeholder, linkOf }: NamePickerProps) {
   const [text, setText] = useState('');
-  const add = (name: string): boolean => {
+  const [isFinished, setFinished] = useState(false);
+  const whole = useRef<HTMLDivElement>(null);
+  const pending =
+    text.trim() &&
+    `“${text.trim()}” is not added. ${isOpen ? 'Press Enter' : 'Choose a name from the list'}, or clear the field.`;
+  useLayoutEffect(() => whole.current!.querySelector('input')!.setCustomValidity(pending), [pending]);
+  const add = (name: string): void => {
     const isKnown = isOpen ? name !== '' : names.includes(name);
-    if (!isKnown) return false;
+    setFinished(!isKnown);
+    if (!isKnown) return;
     if (!chosen.includes(name)) onChange([...chosen, name]);
     setText('');
-    return true;
   };
   const typed = (event: Event): void => {
     const { inputType } = event as InputEvent;
+    setFinished(false);
     if (inputType === 'insertReplacementText') add((event.target as HTMLInputElement).value.trim());
   };
   const pressed = (event: KeyboardEvent): void => {
@@ -36,14 +46,14 @@ export function NamePicker({ label, chosen, onChange, names, isOpen = false, pla
   };
   const isUnknown = !isOpen && text.trim() !== '' && !names.some((name) => name.includes(text.trim()));
   return (
-    <div onInput={typed} onKeyDown={pressed} onFocusOut={() => add(text.trim())}>
+    <div ref={whole} onInput={typed} onKeyDown={pressed} onFocusOut={() => add(text.trim())}>
       <Field
         label={label}
         value={text}
         onInput={setText}
         placeholder={placeholder}
         suggestions={names.filter((name) => !chosen.includes(name))}
-        problem={isUnknown ? 'Nothing has this name.' : undefined}
+        problem={isUnknown ? 'Nothing has this name.' : isFinished ? pending : undefined}
       />
       {chosen.length > 0 && (
         <ul class={styles.chosen} aria-label={label}>

@@ -12,10 +12,10 @@ export interface Kind<T extends Stored, Row extends Stored = T> {
   /** Hooks. Rows of the list can have fewer members than one object. */
   readonly useAll: (options: AnswerOptions) => Answer<readonly Row[]>;
   readonly useOne: (id: string | undefined) => Answer<T>;
-  readonly read: (id: string) => Promise<T>;
   readonly create: (given: T) => Promise<T>;
-  readonly change: (id: string, given: T) => Promise<T>;
-  readonly remove: (id: string) => Promise<unknown>;
+  /** These two fail if the stored object no longer has the `ModifyIndex` of the given one. */
+  readonly change: (given: T) => Promise<T>;
+  readonly remove: (seen: T) => Promise<unknown>;
   readonly idOf: (object: Row) => string;
   readonly nameOf: (object: Row) => string;
   /** A new one, or one like another. */

@@ -1,6 +1,6 @@
 import { capital } from '../../parts/capital';
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { problemOf } from '../../api/problem';
 import { refresh } from '../../live/answers';
 import { missing } from '../../live/permissions';
@@ -32,7 +32,7 @@ interface ObjectFormProps<T extends Stored> extends ObjectViews<T> {
 export function ObjectForm<T extends Stored>({ stored, isNew, ...views }: ObjectFormProps<T>) {
   const { kind, actions, fields, aside, more } = views;
   const draft = useDraft(stored, `${kind.place} ${isNew ? NEW + String(address.value.query) : kind.idOf(stored)}`);
-  const { isOff, problem, save } = useSaving(kind, draft, isNew);
+  const { form, isOff, problem, save } = useSaving(kind, draft, isNew);
   useShortcuts([{ keys: 'ctrl+s', title: `Save the ${kind.noun}`, run: () => void save() }]);
   const title = isNew ? `New ${kind.noun}` : kind.nameOf(stored);
   return (
@@ -51,7 +51,9 @@ export function ObjectForm<T extends Stored>({ stored, isNew, ...views }: Object
       )}
       {draft.isOutdated && <Outdated draft={draft} noun={kind.noun} />}
       <div class={styles.page}>
-        <div class={styles.fields}>{fields(draft)}</div>
+        <form ref={form} class={styles.fields} onSubmit={(event) => event.preventDefault()}>
+          {fields(draft)}
+        </form>
         {aside && <div class={styles.aside}>{aside(draft)}</div>}
       </div>
       {!isNew && more?.(stored)}
@@ -70,6 +72,7 @@ function Outdated<T extends Stored>({ draft, noun }: { readonly draft: Draft<T>;
 }
 
 function useSaving<T extends Stored>(kind: ObjectViews<T>['kind'], draft: Draft<T>, isNew: boolean) {
+  const form = useRef<HTMLFormElement>(null);
   const [problem, setProblem] = useState('');
   const [isBusy, setBusy] = useState(false);
   const isOff =
@@ -78,7 +81,7 @@ function useSaving<T extends Stored>(kind: ObjectViews<T>['kind'], draft: Draft<
     (draft.isOutdated && 'Decide first which changes to keep.') ||
     (!isNew && !draft.isChanged && 'Nothing has changed.');
   const save = async (): Promise<void> => {
-    if (isOff) return;
+    if (isOff || !form.current!.reportValidity()) return;
     setBusy(true);
     setProblem('');
     try {
@@ -90,7 +93,7 @@ function useSaving<T extends Stored>(kind: ObjectViews<T>['kind'], draft: Draft<
     refresh();
     setBusy(false);
   };
-  return { isOff, problem, save };
+  return { form, isOff, problem, save };
 }
 
 async function create<T extends Stored>(kind: ObjectViews<T>['kind'], { value, discard }: Draft<T>): Promise<void> {
@@ -100,12 +103,7 @@ async function create<T extends Stored>(kind: ObjectViews<T>['kind'], { value, d
   go(pageOf(kind, kind.idOf(created)), 'replace');
 }
 
-/** ACL calls have no check-and-set, so it is looked up just before. */
-async function update<T extends Stored>(kind: ObjectViews<T>['kind'], draft: Draft<T>): Promise<void> {
-  const id = kind.idOf(draft.base);
-  const now = await kind.read(id);
-  if (now.ModifyIndex > draft.base.ModifyIndex)
-    throw new Error('Somebody else changed it first. Your changes were not saved.');
-  draft.saved(await kind.change(id, draft.value));
+async function update<T extends Stored>(kind: ObjectViews<T>['kind'], { value, base, saved }: Draft<T>): Promise<void> {
+  saved(await kind.change({ ...value, ModifyIndex: base.ModifyIndex }));
   say('Saved');
 }

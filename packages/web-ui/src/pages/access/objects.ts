@@ -21,6 +21,11 @@ export interface Privileges {
   }[];
 }
 
+export function privilegesOf(holder: Privileges): Privileges {
+  const { Policies, ServiceIdentities, NodeIdentities, TemplatedPolicies } = holder;
+  return { Policies, ServiceIdentities, NodeIdentities, TemplatedPolicies };
+}
+
 export interface Token extends Stored, Privileges {
   readonly AccessorID: string;
   /** `<hidden>` for those who may only read. */

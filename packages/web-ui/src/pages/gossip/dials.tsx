@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import { useAgentMetrics } from '../../live/agent-metrics';
 import { Dial, Dials } from '../../parts/dials/dial';
-import { useReadings } from '../../parts/dials/use-readings';
+import { READINGS_KEPT, useReadings } from '../../parts/dials/use-readings';
 import { short } from '../../parts/number';
 import { tripText } from '../nodes/distance';
 import { useDistances } from '../nodes/use-distances';
@@ -13,7 +13,10 @@ const SENT = 'tribune_gossip_packets_sent_total';
 /** How well the agent that serves this page reaches the others. */
 export function GossipDials({ pool }: { readonly pool: 'lan' | 'wan' }) {
   const counters = useAgentMetrics()?.Counters;
-  const [missed, sent] = useMemo(() => [MISSED, SENT].map((name) => counterOf(counters ?? [], name, pool)), [counters]);
+  const [missed, sent] = useMemo(
+    () => [MISSED, SENT].map((name) => counters && counterOf(counters, name, pool)),
+    [counters],
+  );
   const missedEach = useReadings(missed, increase);
   const sentEach = useReadings(sent, (before, now, seconds) => {
     const count = increase(before, now);
@@ -25,7 +28,7 @@ export function GossipDials({ pool }: { readonly pool: 'lan' | 'wan' }) {
       <Dial
         title="Probes missed"
         value={short(missedEach.reduce((sum, one) => sum + one, 0))}
-        unit="in the last two minutes"
+        unit={`by this agent, ${missedEach.length < READINGS_KEPT ? 'since you opened this page' : 'in the last two minutes'}`}
         values={missedEach}
       />
       <Dial title="Messages" value={short(sentEach.at(-1) ?? 0)} unit="per second" values={sentEach} />

@@ -1,13 +1,16 @@
 import { useMemo } from 'preact/hooks';
+import { allNamespaces } from '../../live/all-services';
 import { useAnswer } from '../../live/answers';
 import { Button } from '../../parts/button';
 import { Command } from '../../parts/command';
 import { FilterBar, FilterField } from '../../parts/filter-bar';
 import { PageHead } from '../../parts/page-head';
 import { Answered, Empty, Filtered, NoMatch } from '../../parts/state-view';
+import { settings } from '../../settings';
 import { address, go, tenant, withQuery } from '../../shell/router';
 import { askToEdit } from '../service/intentions/edit-rule';
-import { ruleSeenFrom, type Rule } from '../service/intentions/rule';
+import { actionText } from '../service/intentions/permission';
+import { isOfHere, ruleSeenFrom, type Rule } from '../service/intentions/rule';
 import { RuleList } from '../service/intentions/rule-list';
 import { hasWords, wordsOf } from '../../shell/search-names';
 import { MayItCall } from './question';
@@ -15,16 +18,17 @@ import styles from './question.module.css';
 
 const setFilter = (filter: string): void => go(withQuery({ filter }), 'replace');
 
-const isAbout = ({ SourceName, DestinationName, Description = '' }: Rule, text: string): boolean =>
-  hasWords(`${SourceName} ${DestinationName} ${Description}`, wordsOf(text));
+const isAbout = (rule: Rule, text: string): boolean =>
+  hasWords([rule.SourceName, rule.DestinationName, actionText(rule), rule.Description].join(' '), wordsOf(text));
 
 /** `/ui/<dc>/intentions`: which services may call each other, in the order in which the rules decide. */
 export function Page() {
-  const listed = useAnswer('GET /v1/connect/intentions', {}).value;
-  const answer = useMemo(
-    () => ({ ...listed, data: listed.data?.map((rule) => ruleSeenFrom(tenant.value, rule)) }),
-    [listed],
-  );
+  // A rule is stored in the namespace of its destination, and also concerns that of its source.
+  const listed = useAnswer('GET /v1/connect/intentions', allNamespaces()).value;
+  const answer = useMemo(() => {
+    const rules = listed.data?.map((rule) => ruleSeenFrom(tenant.value, rule));
+    return { ...listed, data: settings.tenants ? rules?.filter(isOfHere) : rules };
+  }, [listed]);
   const text = address.value.query.get('filter') ?? '';
   return (
     <>
@@ -36,9 +40,9 @@ export function Page() {
       <Answered answer={answer}>
         {(rules) => (
           <div class={styles.page}>
-            {rules.length === 0 ? <NoRules /> : <Rules rules={rules} text={text} />}
+            {rules.length > 0 ? <Rules rules={rules} text={text} /> : !answer.isFiltered && <NoRules />}
             {answer.isFiltered && <Filtered />}
-            <MayItCall rules={rules} />
+            <MayItCall />
           </div>
         )}
       </Answered>
@@ -58,7 +62,12 @@ function Rules({ rules, text }: { readonly rules: readonly Rule[]; readonly text
   return (
     <div>
       <FilterBar>
-        <FilterField label="Filter intentions" placeholder="Name or description" value={text} onInput={setFilter} />
+        <FilterField
+          label="Filter intentions"
+          placeholder="Name, path or description"
+          value={text}
+          onInput={setFilter}
+        />
       </FilterBar>
       {shown.length === 0 ? (
         <NoMatch what="rule" hidden={rules.length} onClear={() => setFilter('')} />

@@ -6,6 +6,7 @@ import { Cell, List } from '../../parts/list';
 import { short } from '../../parts/number';
 import { Section } from '../../parts/section';
 import { Since } from '../../parts/time';
+import { datacenter, hrefIn } from '../../shell/router';
 import styles from './limits.module.css';
 
 export type Counts = AnswerTo<'GET /v1/operator/limits'>;
@@ -37,11 +38,11 @@ export function AboveLimits({ counts }: { readonly counts: Counts }) {
           items={Clients}
           keyOf={({ Limit, Client, Op }) => `${Limit} ${Client} ${Op}`}
         >
-          {({ Limit, Client, Op, Time }) => (
+          {({ Limit, Client, Token, Op, Time }) => (
             <>
-              <Cell at="lead">
+              <Cell at="lead" to={Token && pageOf(Token)}>
                 <b class="cut" title={Client}>
-                  {Client}
+                  {Token?.Description || Client}
                 </b>
               </Cell>
               <Cell at="detail">
@@ -60,6 +61,11 @@ export function AboveLimits({ counts }: { readonly counts: Counts }) {
     </Section>
   );
 }
+
+type LimitedToken = NonNullable<NonNullable<Counts['Clients']>[number]['Token']>;
+
+const pageOf = ({ Partition: partition, Namespace: namespace, AccessorID }: LimitedToken): string =>
+  hrefIn({ partition, namespace }, datacenter.value, 'access', 'tokens', AccessorID);
 
 /** An unchanged answer is not delivered again, so a long silence counts as a sample, too. */
 function useRates(counts: Counts): readonly number[] {

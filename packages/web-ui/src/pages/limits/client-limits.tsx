@@ -51,7 +51,7 @@ const NoLimits = () => (
   <p class={styles.note}>
     {missing('operator', 'read')
       ? 'Your token cannot see these limits: it needs operator:read.'
-      : 'Clients have no rate limit. A new limit begins as a dry run, which only counts.'}
+      : 'Clients have no rate limit. A limit for each client begins as a dry run, which only counts. A limit for all clients together is enforced at once.'}
   </p>
 );
 

@@ -1,11 +1,11 @@
-import { useAnswer } from '../../live/answers';
+import { useAnswer, type Answer } from '../../live/answers';
 import { missing } from '../../live/permissions';
 import { Button } from '../../parts/button';
 import { Icon } from '../../parts/icon';
 import { Cell, List } from '../../parts/list';
 import { PageHead } from '../../parts/page-head';
 import { Section } from '../../parts/section';
-import { Answered } from '../../parts/state-view';
+import { Answered, Filtered } from '../../parts/state-view';
 import { address, href, withQuery } from '../../shell/router';
 import { kindNamed, MESH_KINDS, type ConfigEntry } from '../service/routing/entry';
 import { askForEntry, EntryPage } from '../service/routing/named-entry';
@@ -25,26 +25,33 @@ interface Row {
   readonly name: string;
   /** Undefined: not stored. */
   readonly entry?: ConfigEntry;
+  /** It may be stored, although this token does not see it. */
+  readonly isUnknown?: boolean;
 }
+
+const storedText = ({ entry, isUnknown }: Row): string => (entry ? 'yes' : isUnknown ? 'unknown' : 'no');
 
 const SORT_VALUES = {
   'Configuration entry': ({ kind, name }: Row) => `${kind} ${name}`,
-  Stored: ({ entry }: Row) => (entry ? 'yes' : 'no'),
+  Stored: storedText,
   For: ({ kind }: Row) => kindNamed(kind)?.title,
 };
 
+const onlyRow = (kind: string, { data, isFiltered }: Answer<readonly ConfigEntry[]>): Row => ({
+  ...{ kind, name: kindNamed(kind)!.only! },
+  ...{ entry: data?.[0], isUnknown: isFiltered || !data },
+});
+
 function Entries() {
   const providers = useAnswer('GET /v1/config/{kind}', { kind: 'jwt-provider' }).value;
-  const lists = [
-    useAnswer('GET /v1/config/{kind}', { kind: 'proxy-defaults' }).value,
-    useAnswer('GET /v1/config/{kind}', { kind: 'mesh' }).value,
-    useAnswer('GET /v1/config/{kind}', { kind: 'exported-services' }).value,
-  ];
-  const stored = [...lists, providers].flatMap(({ data }) => data ?? []);
+  const defaults = useAnswer('GET /v1/config/{kind}', { kind: 'proxy-defaults' }).value;
+  const mesh = useAnswer('GET /v1/config/{kind}', { kind: 'mesh' }).value;
+  const exported = useAnswer('GET /v1/config/{kind}', { kind: 'exported-services' }).value;
+  const isRestricted = Boolean(missing('mesh', 'read'));
   const rows = [
-    ...MESH_KINDS.flatMap(({ kind, only }): readonly Row[] =>
-      only ? [{ kind, name: only, entry: stored.find(({ Kind }) => Kind === kind) }] : [],
-    ),
+    onlyRow('proxy-defaults', defaults),
+    onlyRow('mesh', mesh),
+    onlyRow('exported-services', { ...exported, isFiltered: exported.isFiltered || isRestricted }),
     ...(providers.data ?? []).map((entry): Row => ({ kind: entry.Kind, name: entry.Name, entry })),
   ];
   return (
@@ -62,7 +69,7 @@ function Entries() {
             </Button>
           }
         >
-          <Answered answer={lists[0]!}>
+          <Answered answer={defaults}>
             {() => (
               <List
                 label="Configuration entries"
@@ -76,6 +83,7 @@ function Entries() {
               </List>
             )}
           </Answered>
+          {(isRestricted || providers.isFiltered) && <Filtered />}
         </Section>
       </div>
       <p class={styles.more}>
@@ -85,14 +93,14 @@ function Entries() {
   );
 }
 
-const Cells = ({ row: { kind, name, entry } }: { readonly row: Row }) => (
+const Cells = ({ row, row: { kind, name } }: { readonly row: Row }) => (
   <>
     <Cell at="lead" to={withQuery({ entry: kind, name: kindNamed(kind)?.only ? undefined : name })}>
-      <Icon name={entry ? 'file' : 'plus'} />
+      <Icon name={storedText(row) === 'no' ? 'plus' : 'file'} />
       <b class="cut">{kindNamed(kind)?.only ? kind : `${kind} ${name}`}</b>
     </Cell>
     <Cell at="value">
-      <span class="faint">{entry ? 'yes' : 'no'}</span>
+      <span class="faint">{storedText(row)}</span>
     </Cell>
     <Cell at="detail">
       <span class="cut quiet">{kindNamed(kind)?.title}</span>

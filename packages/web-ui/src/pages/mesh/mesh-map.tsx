@@ -1,6 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import { allNamespaces, useAllServices } from '../../live/all-services';
 import { useAnswer } from '../../live/answers';
+import { isAllowed, seesAll } from '../../live/permissions';
 import { serviceState } from '../../live/row-state';
 import { ButtonLink } from '../../parts/button';
 import { Choices } from '../../parts/choices';
@@ -33,6 +34,7 @@ export function MeshMap() {
     () => (answer.data?.Calls ?? []).map((call) => callSeenFrom(tenant.value, call)),
     [answer.data],
   );
+  const isWhole = !answer.isFiltered && seesAll() && isAllowed('intention', 'read');
   return (
     <Answered answer={answer}>
       {({ Calls, IsCut }) => (
@@ -40,10 +42,12 @@ export function MeshMap() {
           {Calls.length > 0 ? (
             <FilteredMap calls={calls} />
           ) : (
-            <p class="quiet">No calls between services are configured yet.</p>
+            <p class="quiet">
+              {isWhole ? 'No calls between services are configured yet.' : 'Your token sees no calls between services.'}
+            </p>
           )}
           {IsCut && <p class="note">The map is limited to {count(Calls.length)} calls. The mesh has more.</p>}
-          {answer.isFiltered && <Filtered />}
+          {isWhole === false && <Filtered />}
         </>
       )}
     </Answered>

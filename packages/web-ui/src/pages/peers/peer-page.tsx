@@ -8,10 +8,13 @@ import { PageHead } from '../../parts/page-head';
 import { Section } from '../../parts/section';
 import { Answered } from '../../parts/state-view';
 import { Since } from '../../parts/time';
-import { href } from '../../shell/router';
+import { settings } from '../../settings';
+import { href, hrefInNamespace } from '../../shell/router';
+import { ImportedService } from './imported-service';
 import { STATES, type Peering } from './peering';
 import styles from './peers.module.css';
 import { askToRemove } from './questions';
+import { sharedName, sharedText, type SharedName } from './shared-name';
 
 const EVERY_MS = 3_000;
 /** Of each list. */
@@ -40,7 +43,7 @@ export function PeerPage({ name }: { readonly name: string }) {
   );
 }
 
-function Shared({ peer: { StreamStatus, PeerServerAddresses } }: { readonly peer: Peering }) {
+function Shared({ peer: { Name, StreamStatus, PeerServerAddresses } }: { readonly peer: Peering }) {
   const { ImportedServices, ExportedServices, LastHeartbeat } = StreamStatus;
   return (
     <div class={styles.page}>
@@ -48,6 +51,7 @@ function Shared({ peer: { StreamStatus, PeerServerAddresses } }: { readonly peer
         title="Imported services"
         names={ImportedServices}
         none="The other cluster exports no service to this one."
+        show={(name) => <ImportedService peer={Name} name={name} />}
       />
       <Names
         title="Exported services"
@@ -58,7 +62,7 @@ function Shared({ peer: { StreamStatus, PeerServerAddresses } }: { readonly peer
             names them.
           </>
         }
-        isHere
+        show={(name) => <a href={hrefInNamespace(name.namespace, 'services', name.service)}>{sharedText(name)}</a>}
       />
       <Section title="Connection">
         <Facts
@@ -83,17 +87,16 @@ interface NamesProps {
   readonly title: string;
   readonly names: readonly string[] | null;
   readonly none: ComponentChildren;
-  /** They are services of this cluster. */
-  readonly isHere?: boolean;
+  readonly show: (name: SharedName) => ComponentChildren;
 }
 
-const Names = ({ title, names, none, isHere }: NamesProps) => (
+const Names = ({ title, names, none, show }: NamesProps) => (
   <Section title={title}>
     {!names?.length && <p class="quiet">{none}</p>}
     <ul>
       {names?.slice(0, SHOWN).map((name) => (
         <li key={name} class="cut">
-          {isHere ? <a href={href('services', name)}>{name}</a> : name}
+          {show(sharedName(name, settings.tenants))}
         </li>
       ))}
       {names && names.length > SHOWN && <li class="faint">and {names.length - SHOWN} more</li>}

@@ -1,9 +1,12 @@
 import { signal } from '@preact/signals';
 import { call } from '../../api/request';
-import { Command } from '../../parts/command';
+import { Button } from '../../parts/button';
+import { copyText } from '../../parts/copy';
 import { Field } from '../../parts/field';
 import { ask, type Question } from '../../shell/question';
+import { go, href } from '../../shell/router';
 import type { Peering } from './peering';
+import styles from './peers.module.css';
 
 const name = signal('');
 const peeringToken = signal('');
@@ -37,7 +40,14 @@ export function askToInvite(): void {
 const handOver = (token: string): Question => ({
   title: 'Give this token to the other cluster',
   text: 'Whoever has it can connect as this peer. It is not shown again.',
-  children: <Command text={token} />,
+  children: (
+    <div class={styles.token}>
+      <pre tabIndex={0}>{token}</pre>
+      <Button icon="copy" autofocus onClick={() => void copyText(token)}>
+        Copy
+      </Button>
+    </div>
+  ),
   verb: 'Done',
   act: async () => undefined,
 });
@@ -73,7 +83,7 @@ const TokenField = () => (
   />
 );
 
-export const askToRemove = ({ Name, StreamStatus }: Peering): void =>
+export const askToRemove = ({ ID, Name, StreamStatus }: Peering): void =>
   ask({
     title: `Remove the peering with ${Name}?`,
     text: 'The clusters will no longer see each other’s services.',
@@ -84,7 +94,8 @@ export const askToRemove = ({ Name, StreamStatus }: Peering): void =>
     commands: () => [{ name: 'peering delete', flags: { name: Name } }],
     verb: 'Remove',
     act: async () => {
-      await call('DELETE /v1/peering/{name}', { name: Name });
+      await call('DELETE /v1/peering/{name}', { name: Name, id: ID });
+      go(href('peers'), 'replace');
       return `${Name} was removed`;
     },
   });

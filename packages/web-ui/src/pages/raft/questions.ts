@@ -1,6 +1,7 @@
 import { call } from '../../api/request';
 import type { Autopilot, ServerState } from '../../live/autopilot';
 import { ask } from '../../shell/question';
+import { remainingWithout } from './removal';
 
 export const askToLead = ({ ID, Name }: ServerState): void =>
   ask({
@@ -14,18 +15,17 @@ export const askToLead = ({ ID, Name }: ServerState): void =>
     },
   });
 
-/** Most voters must agree on each write. */
-const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;
-
-export function askToRemove({ ID, Name, Status }: ServerState, { Servers }: Autopilot): void {
-  const voters = Object.values(Servers).filter((server) => server.Status !== 'non-voter').length;
-  const left = Status === 'voter' ? voters - 1 : voters;
+export function askToRemove({ ID, Name, Healthy }: ServerState, { Servers }: Autopilot): void {
+  const { voters, working, tolerance } = remainingWithout(ID, Object.values(Servers));
   ask({
     title: `Remove ${Name} from the cluster?`,
-    text: 'It gets no more changes and does not vote. Stop the agent on that machine first, or it joins again.',
+    text:
+      tolerance < 0 && Healthy
+        ? 'This would end the quorum and stop all writes, so the leader refuses it. Restart or remove the failed servers first.'
+        : 'It gets no more changes and does not vote. Stop the agent on that machine first, or it joins again.',
     facts: [
-      ['Voters left', `${left} of ${voters}`],
-      ['Failure tolerance afterwards', String(left - majorityOf(left))],
+      ['Working voters afterwards', `${working} of ${voters}`],
+      ['Failure tolerance afterwards', tolerance < 0 ? 'no quorum' : String(tolerance)],
     ],
     commands: () => [{ name: 'operator raft remove-peer', flags: { id: ID } }],
     verb: 'Remove',

@@ -61,7 +61,9 @@ interface ServerCellsProps {
 
 function ServerCells({ server, state, distances, report, runs }: ServerCellsProps) {
   const isLeader = server.ID === state.Leader;
-  const lag = Math.max(0, (state.Servers[state.Leader]?.LastIndex ?? server.LastIndex) - server.LastIndex);
+  const leader = state.Servers[state.Leader];
+  // A leader knows only what a server has acknowledged in its own term.
+  const lag = leader && server.LastIndex > 0 ? Math.max(0, leader.LastIndex - server.LastIndex) : undefined;
   return (
     <>
       <Cell at="lead" to={href('nodes', server.Name)}>
@@ -71,10 +73,10 @@ function ServerCells({ server, state, distances, report, runs }: ServerCellsProp
         </b>
         <Tags names={roleOf(server)} />
       </Cell>
-      <Cell at="wide">
-        <code>{count(server.LastIndex)}</code>
+      <Cell at="wide">{lag === undefined ? <Unknown /> : <code>{count(server.LastIndex)}</code>}</Cell>
+      <Cell at="detail">
+        {lag === undefined ? <Unknown /> : lag === 0 ? 'up to date' : counted(lag, 'entry', 'entries')}
       </Cell>
-      <Cell at="detail">{lag === 0 ? 'up to date' : counted(lag, 'entry', 'entries')}</Cell>
       <Cell at="wide">
         <RoundTrip name={server.Name} distances={distances} />
       </Cell>
@@ -86,8 +88,12 @@ function ServerCells({ server, state, distances, report, runs }: ServerCellsProp
           <span>
             healthy for <Since at={server.StableSince} />
           </span>
-        ) : (
+        ) : lag !== undefined ? (
           contactText(server.LastContact)
+        ) : leader ? (
+          'none in this term'
+        ) : (
+          <Unknown />
         )}
       </Cell>
       <Cell at="trend">
@@ -108,6 +114,8 @@ function ServerCells({ server, state, distances, report, runs }: ServerCellsProp
     </>
   );
 }
+
+const Unknown = () => <span class="faint">unknown</span>;
 
 function DiskFree({ report }: { readonly report: ServerReport | undefined }) {
   const { DiskFreeBytes: free, DiskRequiredBytes: required = 0 } = report ?? {};

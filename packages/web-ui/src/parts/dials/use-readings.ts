@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 
-const KEPT = 60;
+export const READINGS_KEPT = 60;
 
 /** What follows from each two readings, the newest last. The same object is the same reading. */
 export function useReadings<Reading extends object>(
@@ -13,7 +13,7 @@ export function useReadings<Reading extends object>(
     const atMs = performance.now();
     const value = reading && numberOf(last.current.reading, reading, (atMs - last.current.atMs) / 1_000);
     last.current = { reading, atMs };
-    if (value !== undefined) setValues((all) => [...all, value].slice(-KEPT));
+    if (value !== undefined) setValues((all) => [...all, value].slice(-READINGS_KEPT));
   }, [reading]);
   return values;
 }

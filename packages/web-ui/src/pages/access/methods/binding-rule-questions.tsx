@@ -6,7 +6,7 @@ import { Select } from '../../../parts/select';
 import { ask } from '../../../shell/question';
 
 /** `Selector` is about the identity: `"admins" in list.groups`. Empty: everybody. */
-export type BindingRule = Omit<RowOf<'GET /v1/acl/binding-rules'>, 'CreateIndex' | 'ModifyIndex'>;
+export type BindingRule = Omit<RowOf<'GET /v1/acl/binding-rules'>, 'CreateIndex'>;
 
 const TYPES = [
   ['role', 'Role'],
@@ -18,7 +18,12 @@ const TYPES = [
 
 export function askRule(method: string, rule?: BindingRule): void {
   const draft = signal<BindingRule>(
-    rule ?? { ...{ ID: '', Description: '', AuthMethod: method }, Selector: '', BindType: 'role', BindName: '' },
+    rule ?? {
+      ...{ ID: '', Description: '', AuthMethod: method, ModifyIndex: 0 },
+      Selector: '',
+      BindType: 'role',
+      BindName: '',
+    },
   );
   ask({
     title: rule ? 'Edit binding rule' : 'New binding rule',
@@ -26,11 +31,11 @@ export function askRule(method: string, rule?: BindingRule): void {
     commands: () => [commandFor(draft.value)],
     verb: rule ? 'Save' : 'Create',
     act: async () => {
-      const { ID, BindVars, ...given } = draft.value;
-      const isTemplate = given.BindType === 'templated-policy';
-      const body = { ...given, ...(isTemplate && BindVars?.name && { BindVars }) };
+      const { ID, ModifyIndex, AuthMethod, Description, Selector, BindType, BindName, BindVars } = draft.value;
+      const hasVariables = BindType === 'templated-policy' && BindVars?.name;
+      const body = { AuthMethod, Description, Selector, BindType, BindName, ...(hasVariables && { BindVars }) };
       if (ID === '') await call('PUT /v1/acl/binding-rule', {}, body);
-      else await call('PUT /v1/acl/binding-rule/{id}', { id: ID }, body);
+      else await call('PUT /v1/acl/binding-rule/{id}', { id: ID, cas: ModifyIndex }, body);
       return 'Binding rule saved';
     },
   });
@@ -79,14 +84,14 @@ function RuleFields({ draft }: { readonly draft: Signal<BindingRule> }) {
   );
 }
 
-export const askRemoval = ({ ID, BindType, BindName }: BindingRule): void =>
+export const askRemoval = ({ ID, ModifyIndex, BindType, BindName }: BindingRule): void =>
   ask({
     title: 'Delete this binding rule?',
     text: `New logins no longer get the ${BindType} ${BindName}. Tokens that exist keep it until they expire.`,
     commands: () => [{ name: 'acl binding-rule delete', flags: { id: ID } }],
     verb: 'Delete',
     act: async () => {
-      await call('DELETE /v1/acl/binding-rule/{id}', { id: ID });
+      await call('DELETE /v1/acl/binding-rule/{id}', { id: ID, cas: ModifyIndex });
       return 'Binding rule deleted';
     },
   });

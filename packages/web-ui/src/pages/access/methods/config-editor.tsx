@@ -9,22 +9,26 @@ import type { AuthMethod, Config } from './method';
 
 const textOf = (config: Config): string => JSON.stringify(config, undefined, 2);
 
+function objectIn(text: string): Config {
+  const parsed: unknown = JSON.parse(text);
+  if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) throw new Error('it must be an object');
+  return parsed as Config;
+}
+
 /** The configuration as JSON. Its secrets are hidden until somebody asks for them. */
 export function ConfigEditor({ draft }: { readonly draft: Draft<AuthMethod> }) {
   const { value, base, isChanged, change } = draft;
   const [isShown, setShown] = useState(false);
-  const [problem, setProblem] = useState('');
   const typed = useRef<string | undefined>(undefined);
   const shownOf = (config: Config | null): string => textOf(isShown ? (config ?? {}) : hidden(config));
-  // What is typed stays as it is, also while it is not valid.
-  if (!isChanged && problem === '') typed.current = undefined;
+  // What is typed keeps its layout.
+  if (!isChanged) typed.current = undefined;
   const onInput = (text: string): void => {
     typed.current = text;
     try {
-      change({ Config: revealed(JSON.parse(text) as Config, base.Config) });
-      setProblem('');
+      change({ Config: revealed(objectIn(text), base.Config), invalid: undefined });
     } catch (error) {
-      setProblem(`The configuration is not saved until it is valid JSON: ${(error as Error).message}`);
+      change({ invalid: { text, problem: `The configuration is not valid JSON: ${(error as Error).message}` } });
     }
   };
   const show = (): void => {
@@ -40,13 +44,13 @@ export function ConfigEditor({ draft }: { readonly draft: Draft<AuthMethod> }) {
         <Editor
           label="Configuration"
           language="json"
-          value={typed.current ?? shownOf(value.Config)}
+          value={value.invalid?.text ?? typed.current ?? shownOf(value.Config)}
           onInput={onInput}
         />
       </div>
-      {problem && (
+      {value.invalid && (
         <p class={styles.problem} role="status">
-          {problem}
+          {value.invalid.problem}
         </p>
       )}
     </Section>

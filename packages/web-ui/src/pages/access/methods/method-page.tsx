@@ -1,14 +1,13 @@
 import { Button } from '../../../parts/button';
 import { missing } from '../../../live/permissions';
-import { useAnswer } from '../../../live/answers';
 import { Choices } from '../../../parts/choices';
 import { Field } from '../../../parts/field';
-import { count } from '../../../parts/number';
 import { Select } from '../../../parts/select';
 import { ask } from '../../../shell/question';
 import { datacenter, go } from '../../../shell/router';
 import styles from '../access.module.css';
 import type { Draft } from '../draft';
+import { Count, TokenCount } from '../holders';
 import { pageOf } from '../kind';
 import { ObjectPage } from '../object-page';
 import { BindingRules, useRules } from './binding-rules';
@@ -36,7 +35,7 @@ function MethodFields({ draft }: { readonly draft: Draft<AuthMethod> }) {
           label="Type"
           value={value.Type}
           options={TYPES}
-          onChange={(Type) => change({ Type, Config: configFor(Type) })}
+          onChange={(Type) => change({ Type, Config: configFor(Type), invalid: undefined })}
           isOff={!isNew && 'The type of a method cannot be changed.'}
         />
         <Field
@@ -49,7 +48,7 @@ function MethodFields({ draft }: { readonly draft: Draft<AuthMethod> }) {
           label="Tokens expire after"
           placeholder="12h; empty: never"
           value={value.MaxTokenTTL ?? ''}
-          onInput={(text) => change({ MaxTokenTTL: text.trim() || undefined })}
+          onInput={(text) => change({ MaxTokenTTL: text || undefined })}
         />
       </div>
       <div>
@@ -68,22 +67,22 @@ function MethodFields({ draft }: { readonly draft: Draft<AuthMethod> }) {
   );
 }
 
+const RuleCount = ({ method }: { readonly method: string }) => <Count of={useRules(method)} />;
+
 function MethodActions({ method }: { readonly method: AuthMethod }) {
   const { Name } = method;
-  const tokens = useAnswer('GET /v1/acl/tokens', { authmethod: Name }, { everyMs: 10_000 }).value.data ?? [];
-  const rules = useRules(Name);
   const remove = (): void =>
     ask({
       title: `Delete the auth method ${Name}?`,
       text: 'Its binding rules and the tokens of its logins are deleted with it.',
       facts: [
-        ['Tokens', count(tokens.length)],
-        ['Binding rules', count(rules.data?.length ?? 0)],
+        ['Tokens', <TokenCount filter={{ authmethod: Name }} />],
+        ['Binding rules', <RuleCount method={Name} />],
       ],
       commands: () => [{ name: 'acl auth-method delete', flags: { name: Name } }],
       verb: 'Delete',
       act: async () => {
-        await METHOD.remove(Name);
+        await METHOD.remove(method);
         go(pageOf(METHOD), 'replace');
         return `Auth method ${Name} deleted`;
       },

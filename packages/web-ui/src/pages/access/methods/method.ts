@@ -1,7 +1,8 @@
-import { call } from '../../../api/request';
+import { call, type AnswerTo } from '../../../api/request';
 import { useAnswer } from '../../../live/answers';
 import { redirectAddress } from '../../sign-in/single-sign-on';
 import type { Kind } from '../kind';
+import { lifetimeOf } from '../lifetime';
 import type { Stored } from '../objects';
 
 export interface AuthMethod extends Stored {
@@ -12,8 +13,12 @@ export interface AuthMethod extends Stored {
   /** `12h0m0s`; none: tokens do not expire. */
   readonly MaxTokenTTL?: string;
   readonly TokenLocality?: string;
+  readonly TokenNameFormat?: string;
+  readonly NamespaceRules?: AnswerTo<'GET /v1/acl/auth-method/{name}'>['NamespaceRules'];
   /** Not in lists. */
   readonly Config: Config | null;
+  /** Only in a draft: the text of the configuration while it is not valid. */
+  readonly invalid?: { readonly text: string; readonly problem: string };
 }
 
 export type Config = Readonly<Record<string, unknown>>;
@@ -37,16 +42,23 @@ export function configFor(type: string): Config {
   return { ...client, AllowedRedirectURIs: [redirectAddress()], ...claims };
 }
 
+function writable(method: AuthMethod) {
+  if (method.invalid) throw new Error(`Nothing was saved. ${method.invalid.problem}`);
+  const { Name, Type, DisplayName, Description, TokenLocality, TokenNameFormat, NamespaceRules, Config } = method;
+  const MaxTokenTTL = lifetimeOf(method.MaxTokenTTL);
+  return { Name, Type, DisplayName, Description, MaxTokenTTL, TokenLocality, TokenNameFormat, NamespaceRules, Config };
+}
+
 export const METHOD: Kind<AuthMethod, Omit<AuthMethod, 'Config'>> = {
   place: 'auth-methods',
   title: 'Auth methods',
   noun: 'auth method',
   useAll: (options) => useAnswer('GET /v1/acl/auth-methods', {}, options).value,
   useOne: (id) => useAnswer('GET /v1/acl/auth-method/{name}', id === undefined ? undefined : { name: id }).value,
-  read: (name) => call('GET /v1/acl/auth-method/{name}', { name }),
-  create: (given) => call('PUT /v1/acl/auth-method', {}, given),
-  change: (name, given) => call('PUT /v1/acl/auth-method/{name}', { name }, given),
-  remove: (name) => call('DELETE /v1/acl/auth-method/{name}', { name }),
+  create: async (given) => call('PUT /v1/acl/auth-method', { cas: 0 }, writable(given)),
+  change: async (given) =>
+    call('PUT /v1/acl/auth-method/{name}', { name: given.Name, cas: given.ModifyIndex }, writable(given)),
+  remove: ({ Name, ModifyIndex }) => call('DELETE /v1/acl/auth-method/{name}', { name: Name, cas: ModifyIndex }),
   idOf: ({ Name }) => Name,
   nameOf: ({ Name, DisplayName }) => DisplayName || Name,
   blank: () => ({ Name: '', Type: 'oidc', Config: configFor('oidc'), ModifyIndex: 0 }),

@@ -3,16 +3,17 @@ import { useAnswer } from '../../../live/answers';
 import type { Kind } from '../kind';
 import type { Policy } from '../objects';
 
+const writable = ({ Name, Description, Rules, Datacenters }: Policy) => ({ Name, Description, Rules, Datacenters });
+
 export const POLICY: Kind<Policy, Omit<Policy, 'Rules'>> = {
   place: 'policies',
   title: 'Policies',
   noun: 'policy',
   useAll: (options) => useAnswer('GET /v1/acl/policies', {}, options).value,
   useOne: (id) => useAnswer('GET /v1/acl/policy/{id}', id === undefined ? undefined : { id: id }).value,
-  read: (id) => call('GET /v1/acl/policy/{id}', { id }),
-  create: (given) => call('PUT /v1/acl/policy', {}, given),
-  change: (id, given) => call('PUT /v1/acl/policy/{id}', { id }, given),
-  remove: (id) => call('DELETE /v1/acl/policy/{id}', { id }),
+  create: (given) => call('PUT /v1/acl/policy', {}, writable(given)),
+  change: (given) => call('PUT /v1/acl/policy/{id}', { id: given.ID, cas: given.ModifyIndex }, writable(given)),
+  remove: ({ ID, ModifyIndex }) => call('DELETE /v1/acl/policy/{id}', { id: ID, cas: ModifyIndex }),
   idOf: ({ ID }) => ID,
   nameOf: ({ Name }) => Name,
   blank: (like) => ({

@@ -1,5 +1,6 @@
 import { useAnswer } from '../../../live/answers';
 import { Section } from '../../../parts/section';
+import { RARELY, useRolesWith } from '../holders';
 import { LinkList } from '../link-list';
 import { pageOf } from '../kind';
 import { tokenName, type Policy } from '../objects';
@@ -7,15 +8,10 @@ import { ROLE } from '../roles/role-kind';
 import { TOKEN } from '../tokens/token-kind';
 
 /** Who gets rights from a policy. */
-export function usePolicyUsers({ ID }: Pick<Policy, 'ID'>) {
-  const options = { everyMs: 10_000 };
-  const roles = useAnswer('GET /v1/acl/roles', { policy: ID }, options).value.data ?? [];
-  const tokens = useAnswer('GET /v1/acl/tokens', { policy: ID }, options).value.data ?? [];
-  return { roles, tokens };
-}
-
 export function PolicyUsers({ policy }: { readonly policy: Policy }) {
-  const { roles, tokens } = usePolicyUsers(policy);
+  const { data: roles } = useRolesWith(policy);
+  const { data: tokens } = useAnswer('GET /v1/acl/tokens', { policy: policy.ID }, RARELY).value;
+  if (!roles || !tokens) return null;
   return (
     <Section title="Used by">
       <LinkList

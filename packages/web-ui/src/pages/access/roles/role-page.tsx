@@ -2,16 +2,16 @@ import { useAnswer } from '../../../live/answers';
 import { missing } from '../../../live/permissions';
 import { Button, ButtonLink } from '../../../parts/button';
 import { Field } from '../../../parts/field';
-import { count } from '../../../parts/number';
 import { Section } from '../../../parts/section';
 import { ask } from '../../../shell/question';
 import { go, href } from '../../../shell/router';
 import styles from '../access.module.css';
 import { Grants } from '../grants';
+import { defaultsFact, RARELY, TokenCount } from '../holders';
 import { NEW, pageOf } from '../kind';
 import { LinkList } from '../link-list';
 import { ObjectPage } from '../object-page';
-import { tokenName, type Role, type Token } from '../objects';
+import { tokenName, type Role } from '../objects';
 import { TOKEN } from '../tokens/token-kind';
 import { ROLE } from './role-kind';
 
@@ -33,11 +33,9 @@ export const RolePage = ({ id }: { readonly id: string }) => (
   />
 );
 
-const useTokensOf = ({ ID }: Role): readonly Token[] =>
-  useAnswer('GET /v1/acl/tokens', { role: ID }, { everyMs: 10_000 }).value.data ?? [];
-
 function RoleUsers({ role }: { readonly role: Role }) {
-  const tokens = useTokensOf(role);
+  const { data: tokens } = useAnswer('GET /v1/acl/tokens', { role: role.ID }, RARELY).value;
+  if (!tokens) return null;
   return (
     <Section title="Used by">
       <LinkList
@@ -49,16 +47,15 @@ function RoleUsers({ role }: { readonly role: Role }) {
 }
 
 function RoleMenu({ role }: { readonly role: Role }) {
-  const tokens = useTokensOf(role);
   const remove = (): void =>
     ask({
       title: `Delete the role ${role.Name}?`,
       text: 'Tokens immediately lose its permissions.',
-      facts: [['Tokens that have it', count(tokens.length)]],
+      facts: [['Tokens that have it', <TokenCount filter={{ role: role.ID }} />], ...defaultsFact(role)],
       commands: () => [{ name: 'acl role delete', flags: { name: role.Name } }],
       verb: 'Delete',
       act: async () => {
-        await ROLE.remove(role.ID);
+        await ROLE.remove(role);
         go(pageOf(ROLE), 'replace');
         return `Role ${role.Name} deleted`;
       },

@@ -25,15 +25,20 @@ export function TokenActions({ token }: { readonly token: Token }) {
       <Button onClick={() => use(token)} isOff={offUse}>
         Use in this tab
       </Button>
-      <Button onClick={() => askClone(token)} isOff={off}>
+      <Button
+        onClick={() => askClone(token)}
+        isOff={off || (!!token.AuthMethod && 'A token from a login cannot be cloned.')}
+      >
         Clone
       </Button>
       <Button
         look="bare"
         icon="trash"
         label={`Delete ${tokenName(token)}`}
-        onClick={() => askRemoval(token, isOwn)}
-        isOff={off || (isAnonymous && 'Requests without a token need it.')}
+        onClick={() => askRemoval(token)}
+        isOff={
+          off || (isAnonymous && 'Requests without a token need it.') || (isOwn && 'A token cannot delete itself.')
+        }
       />
     </>
   );
@@ -57,7 +62,8 @@ function askClone(token: Token): void {
     verb: 'Clone',
     act: async () => {
       const Description = description.value;
-      const clone = await call('PUT /v1/acl/token/{accessor}/clone', { accessor: token.AccessorID }, { Description });
+      const seen = { accessor: token.AccessorID, cas: token.ModifyIndex };
+      const clone = await call('PUT /v1/acl/token/{accessor}/clone', seen, { Description });
       go(pageOf(TOKEN, clone.AccessorID));
       return 'Token created';
     },
@@ -68,15 +74,15 @@ const DescriptionField = ({ value }: { readonly value: { value: string } }) => (
   <Field label="Description" value={value.value} onInput={(text) => (value.value = text)} autofocus />
 );
 
-function askRemoval(token: Token, isOwn: boolean): void {
+function askRemoval(token: Token): void {
   ask({
     title: `Delete ${tokenName(token)}?`,
-    text: `Requests with this token fail immediately.${isOwn ? ' This tab uses it.' : ''}`,
+    text: 'Requests with this token fail immediately.',
     facts: [['Accessor ID', token.AccessorID]],
     commands: () => [{ name: 'acl token delete', flags: { 'accessor-id': token.AccessorID } }],
     verb: 'Delete',
     act: async () => {
-      await TOKEN.remove(token.AccessorID);
+      await TOKEN.remove(token);
       go(pageOf(TOKEN), 'replace');
       return `${tokenName(token)} deleted`;
     },

@@ -2,8 +2,9 @@ import { call } from '../../../api/request';
 import { useAnswer } from '../../../live/answers';
 import { address } from '../../../shell/router';
 import type { Kind } from '../kind';
-import { tokenName, type Link, type Token } from '../objects';
-import { servicePolicy } from './service-policy';
+import { lifetimeOf } from '../lifetime';
+import { privilegesOf, tokenName, type Token } from '../objects';
+import { withServicePolicies } from './service-policy';
 
 /** In Go. The server enters the present time. */
 const NO_TIME = '0001-01-01T00:00:00Z';
@@ -15,6 +16,11 @@ const unusedFor = (): { readonly 'unused-for'?: string } => {
   return span ? { 'unused-for': span } : {};
 };
 
+function writable(token: Token) {
+  const { Name, Description, Roles, Local } = token;
+  return { Name, Description, Roles, Local, ...privilegesOf(token) };
+}
+
 /** Cloned by a call of its own. */
 export const TOKEN: Kind<Token> = {
   place: 'tokens',
@@ -23,16 +29,17 @@ export const TOKEN: Kind<Token> = {
   useAll: (options) => useAnswer('GET /v1/acl/tokens', { 'last-use': '', ...unusedFor() }, options).value,
   useOne: (id) =>
     useAnswer('GET /v1/acl/token/{accessor}', id === undefined ? undefined : { accessor: id, 'last-use': '' }).value,
-  read: (accessor) => call('GET /v1/acl/token/{accessor}', { accessor }),
-  create: async ({ Reads = [], Writes = [], ...given }) => {
-    const links: Link[] = [];
-    // One after the other: the same policy is not created twice.
-    for (const service of Reads) links.push(await servicePolicy(service, 'read'));
-    for (const service of Writes) links.push(await servicePolicy(service, 'write'));
-    return call('PUT /v1/acl/token', {}, { ...given, Policies: [...(given.Policies ?? []), ...links] });
+  create: async (given) => {
+    const { Reads = [], Writes = [], Policies = [] } = given;
+    const body = { ...writable(given), ExpirationTTL: lifetimeOf(given.ExpirationTTL) };
+    return withServicePolicies({ read: Reads, write: Writes }, (links) =>
+      call('PUT /v1/acl/token', {}, { ...body, Policies: [...Policies, ...links] }),
+    );
   },
-  change: (accessor, given) => call('PUT /v1/acl/token/{accessor}', { accessor }, given),
-  remove: (accessor) => call('DELETE /v1/acl/token/{accessor}', { accessor }),
+  change: (given) =>
+    call('PUT /v1/acl/token/{accessor}', { accessor: given.AccessorID, cas: given.ModifyIndex }, writable(given)),
+  remove: ({ AccessorID, ModifyIndex }) =>
+    call('DELETE /v1/acl/token/{accessor}', { accessor: AccessorID, cas: ModifyIndex }),
   idOf: ({ AccessorID }) => AccessorID,
   nameOf: tokenName,
   blank: () => ({ AccessorID: '', SecretID: '', Description: '', Local: false, CreateTime: NO_TIME, ModifyIndex: 0 }),

@@ -76,9 +76,9 @@ const OnlyNow = ({ value, change }: Pick<Draft<Token>, 'value' | 'change'>) => (
   <>
     <Field
       label="Expires after"
-      placeholder="12h; empty: never"
+      placeholder="12h or 30d; empty: never"
       value={value.ExpirationTTL ?? ''}
-      onInput={(text) => change({ ExpirationTTL: text.trim() || undefined })}
+      onInput={(text) => change({ ExpirationTTL: text || undefined })}
     />
     <div>
       <Choices

@@ -1,6 +1,8 @@
-import { call } from '../../../api/request';
 import { ask } from '../../../shell/question';
-import { accessOf, nameOf, type Rule } from './rule';
+import { nameOf, ruleText, sidesText } from './names';
+import { ruleFor, type Rule } from './rule';
+import { useMatching } from './use-rules';
+import { deleteRule, putRule } from './write-rule';
 
 const VERBS = { allow: 'Allow', deny: 'Deny' } as const;
 
@@ -14,7 +16,8 @@ interface Change {
 
 export function askToSet({ source, destination, action, before }: Change): void {
   const isOwn = before?.SourceName === source && before.DestinationName === destination;
-  const text = before && `${nameOf(before.SourceName)} → ${nameOf(before.DestinationName)}, ${accessOf(before)}`;
+  const text = before && ruleText(before);
+  const sides = { SourceName: source, DestinationName: destination };
   ask({
     title: `${VERBS[action]} ${nameOf(source)} to call ${nameOf(destination)}?`,
     text: 'Proxies enforce it within a second, for new connections.',
@@ -30,28 +33,29 @@ export function askToSet({ source, destination, action, before }: Change): void 
     act: async () => {
       // The description is about the rule, whatever it says now.
       const body = { Action: action, ...(isOwn && before.Description && { Description: before.Description }) };
-      await call('PUT /v1/connect/intentions/exact', { source, destination }, body);
-      return `${nameOf(source)} → ${nameOf(destination)}: ${action === 'allow' ? 'allowed' : 'denied'}`;
+      await putRule(sides, body, isOwn ? before : undefined);
+      return `${sidesText(sides)}: ${action === 'allow' ? 'allowed' : 'denied'}`;
     },
   });
 }
 
-/** @param next the rule that decides then */
-export function askToDelete({ SourceName, DestinationName }: Rule, next: Rule | undefined): void {
+export const askToDelete = (rule: Rule): void =>
   ask({
-    title: `Delete the intention ${nameOf(SourceName)} → ${nameOf(DestinationName)}?`,
-    facts: [
-      [
-        'Applies instead',
-        next ? `${nameOf(next.SourceName)} → ${nameOf(next.DestinationName)}, ${accessOf(next)}` : 'the default',
-      ],
-    ],
-    commands: () => [{ name: 'intention delete', args: [SourceName, DestinationName] }],
+    title: `Delete the intention ${sidesText(rule)}?`,
+    facts: [['Applies instead', <Successor rule={rule} />]],
+    commands: () => [{ name: 'intention delete', args: [rule.SourceName, rule.DestinationName] }],
     verb: 'Delete',
     act: async () => {
-      const sides = { source: SourceName, destination: DestinationName };
-      await call('DELETE /v1/connect/intentions/exact', sides);
+      await deleteRule(rule);
       return 'The intention is deleted';
     },
   });
+
+/** The rule that decides without this one. The page's list may not have it. */
+function Successor({ rule: { SourceName, DestinationName } }: { readonly rule: Rule }) {
+  const { data, problem } = useMatching(DestinationName, 'destination');
+  if (!data) return <>{problem ? 'unknown' : '…'}</>;
+  const others = data.filter((one) => one.SourceName !== SourceName || one.DestinationName !== DestinationName);
+  const next = ruleFor(others, SourceName);
+  return <>{next ? ruleText(next) : 'the default'}</>;
 }

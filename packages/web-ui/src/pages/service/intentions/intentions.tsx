@@ -1,30 +1,36 @@
 import { missing } from '../../../live/permissions';
 import { Button } from '../../../parts/button';
 import { Section } from '../../../parts/section';
+import { Answered } from '../../../parts/state-view';
 import { portServices } from '../ports';
 import type { SectionProps } from '../service-page';
 import { askToEdit } from './edit-rule';
 import styles from './intentions.module.css';
-import { ANY } from './rule';
+import { everyone } from './names';
+import { ruleFor } from './rule';
 import { RuleList } from './rule-list';
-import { useDefault, useRules } from './use-rules';
+import { useCheck, useMatching } from './use-rules';
 
 /** The rules for calls to a service and from it, in the order in which they decide. */
 export function Intentions({ service, instances }: SectionProps) {
-  const to = useRules(service, 'destination');
-  const from = useRules(service, 'source').filter(({ SourceName }) => SourceName === service);
-  const others = useDefault(service).value.data?.Allowed;
-  const hasRuleForAny = to.some(({ SourceName, SourcePeer }) => SourceName === ANY && !SourcePeer);
+  const from = (useMatching(service, 'source').data ?? []).filter(({ SourceName }) => SourceName === service);
+  const others = useCheck(everyone(), service).data?.Allowed;
   return (
     <div class={styles.page}>
       <Section title={`Calls to ${service}`} aside={<NewRule destination={service} />}>
-        {to.length > 0 && <RuleList label={`Calls to ${service}`} rules={to} others="SourceName" />}
-        {!hasRuleForAny && others !== undefined && (
-          <p class={styles.default}>
-            {to.length > 0 ? 'Any other service' : 'No intention matches: any service'}{' '}
-            {others ? 'may call it' : 'is denied'} by default.
-          </p>
-        )}
+        <Answered answer={useMatching(service, 'destination')}>
+          {(to) => (
+            <>
+              {to.length > 0 && <RuleList label={`Calls to ${service}`} rules={to} others="SourceName" />}
+              {!ruleFor(to, everyone()) && others !== undefined && (
+                <p class={styles.default}>
+                  {to.length > 0 ? 'Any other service' : 'No intention matches: any service'}{' '}
+                  {others ? 'may call it' : 'is denied'} by default.
+                </p>
+              )}
+            </>
+          )}
+        </Answered>
       </Section>
       {portServices(instances).map((port) => (
         <PortRules key={port} service={service} port={port} />
@@ -39,7 +45,8 @@ export function Intentions({ service, instances }: SectionProps) {
 }
 
 function PortRules({ service, port }: { readonly service: string; readonly port: string }) {
-  const rules = useRules(port, 'destination').filter(({ DestinationName }) => DestinationName === port);
+  const rules = useMatching(port, 'destination').data?.filter(({ DestinationName }) => DestinationName === port);
+  if (!rules) return null;
   return (
     <Section title={`Calls to ${port}`} aside={<NewRule destination={port} />}>
       {rules.length > 0 && <RuleList label={`Calls to ${port}`} rules={rules} others="SourceName" />}

@@ -1,15 +1,17 @@
-import { missing } from '../../../live/permissions';
 import { Icon } from '../../../parts/icon';
 import { Cell, List } from '../../../parts/list';
-import { Menu } from '../../../parts/menu';
-import { counted } from '../../../parts/number';
+import { Menu, MenuAction } from '../../../parts/menu';
 import { serviceHref } from '../../../shell/service-href';
 import { askToDelete } from './changes';
 import { askToEdit } from './edit-rule';
 import styles from './intentions.module.css';
-import { accessOf, decidingRule, isWildcard, nameOf, type Rule } from './rule';
+import { missingFor, nameOf, sidesText } from './names';
+import { actionText } from './permission';
+import { accessOf, ANY, isWildcard, type Rule } from './rule';
 
-const COLUMNS = 'minmax(112px, 1fr) minmax(112px, 1fr) 112px minmax(96px, 2fr) 32px';
+const COLUMNS = 'minmax(112px, 1fr) minmax(112px, 1fr) minmax(112px, 2fr) minmax(96px, 1.5fr) 32px';
+
+export const ACCESS_ICONS = { allow: 'check', deny: 'blocked', some: 'queries' } as const;
 
 interface RuleListProps {
   readonly label: string;
@@ -34,21 +36,20 @@ export const RuleList = ({ label, rules, others }: RuleListProps) => (
     sortValues={SORT_VALUES}
     keyOf={({ SourceName, SourcePeer = '', DestinationName }) => `${SourcePeer}/${SourceName}>${DestinationName}`}
   >
-    {(rule) => <Cells rule={rule} rules={rules} other={rule[others]} />}
+    {(rule) => <Cells rule={rule} other={rule[others]} />}
   </List>
 );
 
 interface CellsProps {
   readonly rule: Rule;
-  readonly rules: readonly Rule[];
   readonly other: string;
 }
 
-function Cells({ rule, rules, other }: CellsProps) {
-  const { SourceName, SourcePeer, DestinationName, Description, Permissions } = rule;
-  const access = accessOf(rule);
-  const source = nameOf(SourceName) + (SourcePeer ? ` of ${SourcePeer}` : '');
-  const note = Description || (access === 'some' ? counted((Permissions ?? []).length, 'permission') : '');
+function Cells({ rule, other }: CellsProps) {
+  const { SourceName, SourcePeer, DestinationName, Description } = rule;
+  const source = SourcePeer
+    ? `${SourceName === ANY ? 'any service' : SourceName} of ${SourcePeer}`
+    : nameOf(SourceName);
   return (
     <>
       <Cell at="lead" to={isWildcard(other) || SourcePeer ? undefined : serviceHref(other)}>
@@ -63,49 +64,39 @@ function Cells({ rule, rules, other }: CellsProps) {
       </Cell>
       <Cell at="trend">
         <span class={styles.action}>
-          <Icon name={access === 'deny' ? 'blocked' : 'check'} />
-          {access === 'some' ? 'by request' : access}
+          <Icon name={ACCESS_ICONS[accessOf(rule)]} />
+          <span class="cut" title={actionText(rule)}>
+            {actionText(rule)}
+          </span>
         </span>
       </Cell>
       <Cell at="wide">
-        <span class="cut quiet" title={note}>
-          {note}
+        <span class="cut quiet" title={Description}>
+          {Description}
         </span>
       </Cell>
       <Cell at="value">
-        <RuleMenu rule={rule} rules={rules} />
+        <RuleMenu rule={rule} />
       </Cell>
     </>
   );
 }
 
-function RuleMenu({ rule, rules }: Omit<CellsProps, 'other'>) {
-  const { SourceName, SourcePeer, DestinationName } = rule;
-  const reason = missing('intention', 'write', DestinationName) || undefined;
-  const rest = rules.filter((one) => one !== rule);
-  // Rules for peers and for parts of requests are more than this menu can say: they are edited as an entry.
-  const isSimple = !SourcePeer && accessOf(rule) !== 'some';
+/** The rules for peers are edited as an entry. */
+function RuleMenu({ rule }: Omit<CellsProps, 'other'>) {
+  const { SourcePeer, DestinationName } = rule;
+  const off = missingFor(DestinationName);
   return (
-    <Menu icon="more" look="bare" label={`Actions for ${nameOf(SourceName)} → ${nameOf(DestinationName)}`}>
-      {isSimple && (
-        <button
-          type="button"
-          disabled={reason !== undefined}
-          title={reason}
-          onClick={() => askToEdit({ destination: DestinationName, rule })}
-        >
-          Edit
-        </button>
-      )}
+    <Menu icon="more" look="bare" label={`Actions for ${sidesText(rule)}`}>
       {!SourcePeer && (
-        <button
-          type="button"
-          disabled={reason !== undefined}
-          title={reason}
-          onClick={() => askToDelete(rule, decidingRule(rest, SourceName, DestinationName))}
-        >
-          Delete
-        </button>
+        <>
+          <MenuAction isOff={off} onClick={() => askToEdit({ destination: DestinationName, rule })}>
+            Edit
+          </MenuAction>
+          <MenuAction isOff={off} onClick={() => askToDelete(rule)}>
+            Delete
+          </MenuAction>
+        </>
       )}
       <a href={`${serviceHref(DestinationName, 'routing')}?entry=service-intentions`}>Edit as entry</a>
     </Menu>

@@ -1,4 +1,4 @@
-import { decidingRule, ruleSeenFrom } from './rule';
+import { decidingRule, isOfHere, ruleSeenFrom } from './rule';
 
 const shop = { partition: 'default', namespace: 'shop' };
 const from = (SourceNS, SourceName, SourcePartition = 'default') =>
@@ -21,4 +21,13 @@ test.each([
   ['eu/a/web', undefined],
 ])('a call from %s is decided by the rule for %s', (source, name) => {
   expect(decidingRule(rules, source, 'db')?.SourceName).toBe(name);
+});
+
+test.each([
+  ['cart', 'default/db', true],
+  ['a/web', 'db', true],
+  ['*/*', 'default/db', true],
+  ['a/*', 'default/db', false],
+])('%s → %s belongs in the list of this namespace: %s', (SourceName, DestinationName, isListed) => {
+  expect(isOfHere({ SourceName, DestinationName })).toBe(isListed);
 });

@@ -28,8 +28,6 @@ export const accessOf = ({ Action, Permissions }: Rule): Access =>
   (Permissions ?? []).length > 0 ? 'some' : Action === 'allow' ? 'allow' : 'deny';
 
 export const ANY = '*';
-/** As in sentences. */
-export const nameOf = (service: string): string => (service === ANY ? 'any service' : service);
 
 /** Whether a side of a rule stands for several services. */
 export const isWildcard = (name: string): boolean => name === ANY || name.endsWith(`/${ANY}`);
@@ -42,11 +40,22 @@ function fits(name: string, service: string, hasTenants: boolean): boolean {
   return pattern.length === parts.length && pattern.every((part, at) => part === ANY || part === parts[at]);
 }
 
-/** The first rule that is about both. They are in the order of their precedence. */
-export const decidingRule = (rules: readonly Rule[], source: string, destination: string): Rule | undefined =>
+/** Returns the first of a destination's rules that is about this source. They are in the order of their precedence. */
+export const ruleFor = (rules: readonly Rule[], source: string): Rule | undefined =>
   rules.find(
-    ({ SourceName, SourcePeer, DestinationName, DestinationPartition }) =>
-      !SourcePeer &&
-      fits(SourceName, source, Boolean(DestinationPartition)) &&
-      fits(DestinationName, destination, Boolean(DestinationPartition)),
+    ({ SourceName, SourcePeer, DestinationPartition }) =>
+      !SourcePeer && fits(SourceName, source, Boolean(DestinationPartition)),
   );
+
+/** The same among the rules of several destinations. */
+export const decidingRule = (rules: readonly Rule[], source: string, destination: string): Rule | undefined =>
+  ruleFor(
+    rules.filter(({ DestinationName, DestinationPartition }) =>
+      fits(DestinationName, destination, Boolean(DestinationPartition)),
+    ),
+    source,
+  );
+
+/** Whether one side of a rule has services of the namespace from which it is seen. */
+export const isOfHere = ({ SourceName, DestinationName }: Rule): boolean =>
+  [SourceName, DestinationName].some((name) => !name.includes('/') || name === `${ANY}/${ANY}`);

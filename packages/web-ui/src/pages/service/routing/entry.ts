@@ -85,7 +85,7 @@ export const LIMIT_KINDS: readonly EntryKind[] = [
   },
   {
     kind: 'rate-limit',
-    title: 'Requests per second for all clients together at each server',
+    title: 'Requests per second for all clients together at each server, enforced at once',
     template: { Config: { ReadRate: 5000, WriteRate: 500 } },
     ...{ resource: 'operator', only: 'global' },
   },

@@ -12,7 +12,7 @@ export function useEntries(service: string): ReadonlyMap<string, ConfigEntry> | 
     useAnswer('GET /v1/config/{kind}', { kind: 'service-splitter' }),
     useAnswer('GET /v1/config/{kind}', { kind: 'service-resolver' }),
   ].map(({ value }) => value);
-  const rules = useKnownRules(service, 'destination').value;
+  const rules = useKnownRules(service, 'destination');
   const hasRules = rules?.some(({ DestinationName }) => DestinationName === service);
   const intentions = useAnswer(
     'GET /v1/config/{kind}/{name}',

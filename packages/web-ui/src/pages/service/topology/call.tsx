@@ -1,5 +1,4 @@
 import { useAnswer } from '../../../live/answers';
-import { missing } from '../../../live/permissions';
 import { Button } from '../../../parts/button';
 import { Facts } from '../../../parts/facts';
 import { Icon } from '../../../parts/icon';
@@ -7,7 +6,10 @@ import { Since } from '../../../parts/time';
 import { serviceHref } from '../../../shell/service-href';
 import { askToSet } from '../intentions/changes';
 import type { Stat } from '../../../traffic/provider';
-import { accessOf, decidingRule, nameOf, type Rule } from '../intentions/rule';
+import { askToEdit } from '../intentions/edit-rule';
+import { missingFor, nameOf } from '../intentions/names';
+import { PathList } from '../intentions/path-rules';
+import { accessOf, decidingRule, type Rule } from '../intentions/rule';
 import type { Neighbour } from './neighbours';
 import styles from './topology.module.css';
 
@@ -37,11 +39,11 @@ export function Call({ source, destination, other, rules, stats = [] }: CallProp
       {rule && <RuleFacts rule={rule} />}
       {stats.length > 0 && <Facts facts={stats.map(({ label, value }) => [label, value])} />}
       {access === 'some' ? (
-        <p>It decides by path, method and headers.</p>
+        rule && <Paths rule={rule} />
       ) : (
         <Button
           writes
-          isOff={missing('intention', 'write', destination)}
+          isOff={missingFor(destination)}
           onClick={() => askToSet({ source, destination, action: next, before: rule })}
         >
           <span class="cut">
@@ -54,6 +56,19 @@ export function Call({ source, destination, other, rules, stats = [] }: CallProp
     </aside>
   );
 }
+
+const Paths = ({ rule }: { readonly rule: Rule }) => (
+  <>
+    <PathList rule={rule} />
+    <Button
+      writes
+      isOff={missingFor(rule.DestinationName)}
+      onClick={() => askToEdit({ destination: rule.DestinationName, rule })}
+    >
+      Edit the paths
+    </Button>
+  </>
+);
 
 function RuleFacts({ rule }: { readonly rule: Rule }) {
   const access = accessOf(rule);

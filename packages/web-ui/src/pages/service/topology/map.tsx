@@ -4,6 +4,8 @@ import { services } from '../../../live/tables';
 import { Health } from '../../../parts/health';
 import { withQuery } from '../../../shell/router';
 import { serviceState } from '../../../live/row-state';
+import { nameOf } from '../intentions/names';
+import { ANY, type Access } from '../intentions/rule';
 import type { Neighbour } from './neighbours';
 import { statText, type Stat } from '../../../traffic/provider';
 import type { Traffic } from '../../../traffic/use-traffic';
@@ -15,13 +17,15 @@ const SHOWN = 8;
 
 const NOTES = { allow: '', some: 'some requests', deny: 'denied' } as const;
 
+const OTHERS = { allow: 'may call it', some: 'may send some requests', deny: 'is denied' } as const;
+
 interface MapProps {
   readonly from: readonly Neighbour[];
   readonly to: readonly Neighbour[];
   /** `from:<name>` or `to:<name>` */
   readonly chosen: string | undefined;
   /** Whether services that no rule names may call it. */
-  readonly others: boolean | undefined;
+  readonly others: Access | undefined;
   readonly traffic: Traffic;
   /** The service itself. */
   readonly children: ComponentChildren;
@@ -35,7 +39,11 @@ export function Map({ from, to, chosen, others, traffic, children }: MapProps) {
     <div class={styles.map} ref={map}>
       <Edges edges={edges} />
       <Column title="Called by" side="from" neighbours={from} chosen={chosen} traffic={traffic.from}>
-        {others !== undefined && <p class="note">Any other service {others ? 'may call it' : 'is denied'}</p>}
+        {others !== undefined && (
+          <p class="note">
+            {nameOf(ANY).replace('any', 'Any other')} {OTHERS[others]}
+          </p>
+        )}
       </Column>
       <div class={styles.self} data-side="self">
         {children}

@@ -8,7 +8,8 @@ import { address, tenant } from '../../../shell/router';
 import { nameSeenFrom } from '../../../shell/tenant';
 import { stateOf, worstState } from '../instance';
 import { InstanceList } from '../instances/instance-list';
-import { useDefault, useKnownRules } from '../intentions/use-rules';
+import { accessOf, ANY, ruleFor, type Access, type Rule } from '../intentions/rule';
+import { useCheck, useKnownRules } from '../intentions/use-rules';
 import { statText, type Stat } from '../../../traffic/provider';
 import { useTraffic } from '../../../traffic/use-traffic';
 import type { SectionProps } from '../service-page';
@@ -23,8 +24,8 @@ export function Topology({ service, instances }: SectionProps) {
   // The server insists on the parameter, also for services without a kind.
   const kind = instances[0]?.Service.Kind ?? '';
   const answer = useAnswer('GET /v1/internal/ui/service-topology/{service}', { service, kind });
-  const [toRules, fromRules] = [useKnownRules(service, 'destination').value, useKnownRules(service, 'source').value];
-  const others = useDefault(service).value.data?.Allowed;
+  const [toRules, fromRules] = [useKnownRules(service, 'destination'), useKnownRules(service, 'source')];
+  const others = useOthers(service, toRules);
   const pulses = useInstancePulses(service);
   const traffic = useTraffic(service, answer.value.data?.Protocol ?? '');
   return (
@@ -61,6 +62,14 @@ export function Topology({ service, instances }: SectionProps) {
       }}
     </Answered>
   );
+}
+
+/** What the services of this namespace may do that no rule names. */
+function useOthers(service: string, rules: readonly Rule[] | undefined): Access | undefined {
+  const { data } = useCheck(ANY, service);
+  if (!data || !rules) return undefined;
+  const rule = ruleFor(rules, ANY);
+  return rule ? accessOf(rule) : data.Allowed ? 'allow' : 'deny';
 }
 
 const seenFromHere = (row: TopologyRow & TenantMembers): TopologyRow => ({
