@@ -41,6 +41,7 @@ export async function simulateFederation(run: FederationRun): Promise<Federation
     const { procedure, ...result } = await withFederation(optionsOf(run), async (federation) => {
       const { timeline } = federation;
       await timeline.sleep(SETTLING_MS);
+      await untilJoined(federation);
       const events = run.events ?? eventsOf(federation);
       const worlds = new Worlds(federation, run.shows);
       worlds.primary.spawn(async () => disturb(worlds, await inhabit(worlds), { ...run, events }));
@@ -60,6 +61,14 @@ export async function simulateFederation(run: FederationRun): Promise<Federation
   } catch (error) {
     return { problems: [messageOf(error), replayOf(run)] };
   }
+}
+
+/** Through mesh gateways, the first attempt to join the WAN pool can come too early, and the next one follows after 30 s. */
+async function untilJoined({ primary, secondary, options }: Federation): Promise<void> {
+  for (const server of options.hasGateways ? secondary.servers : [])
+    await secondary.until('the WAN pool', async () =>
+      (await secondary.ask(server, 'GET /catalog/datacenters')).text.includes(primary.datacenter),
+    );
 }
 
 export const replayOf = (run: FederationRun): string =>
