@@ -80,7 +80,7 @@ export const SUITES = {
   mesh: {
     command: script('test:mesh'),
     run: (args) => runAcceptance('mesh', { TRIBUNE_ENVOY: envoyBinary() }, args),
-    needs: [envoy],
+    needs: [envoy, browser('chromium')],
   },
   proxies: {
     command: script('test:proxies'),

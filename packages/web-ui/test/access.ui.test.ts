@@ -136,4 +136,51 @@ test('tokens tell when and from where they were last used', async () => {
   await page.getByText('No token has been unused for that long.').waitFor();
 });
 
+test('why something is denied has no answer for a text that names no token', async () => {
+  const { AccessorID, SecretID } = await tokenCalled('on-call');
+  const page = await shop.tab('access/why?name=secrets/db', 'management');
+  for (const text of ['on-', SecretID]) {
+    await page.getByLabel('Token', { exact: true }).fill(AccessorID);
+    await page.getByRole('heading', { name: 'Denied' }).waitFor();
+    await page.getByLabel('Token', { exact: true }).fill(text);
+    await page.getByText('Choose a token from the list').waitFor();
+    expect(page.url()).not.toContain(text);
+  }
+});
+
+test('a token is not created with an unfinished name, and a refused one leaves no policy behind', async () => {
+  const page = await shop.tab('access/tokens/create', 'management');
+  const create = () => page.getByRole('button', { name: 'Create' }).click();
+  await page.getByLabel('Description').fill('unfinished');
+  await page.getByLabel('May read services').fill('unwanted');
+  await page.getByLabel('Expires after').fill('1s');
+  await page.getByLabel('Policies', { exact: true }).fill('on-ca');
+  await page.keyboard.press('Tab');
+  await page.getByText('“on-ca” is not added.').waitFor();
+  await create();
+  await page.locator('input:focus:invalid').fill('');
+  await create();
+  await page.getByRole('alert').getByText('ExpirationTime').waitFor();
+  expect(await tokenCalled('unfinished')).toBeUndefined();
+  await expect(policy('read-service-unwanted')).rejects.toThrow('404');
+});
+
+test('an auth method is not saved while its configuration is invalid', async () => {
+  const page = await shop.tab('access/auth-methods/pipelines', 'management');
+  await page.getByLabel('Description').fill('changed');
+  await page.getByRole('textbox', { name: 'Configuration' }).fill('{"a": ');
+  await save(page);
+  await page.getByText('Nothing was saved. The configuration is not valid JSON').waitFor();
+  expect(await shop.call('GET /v1/acl/auth-method/pipelines')).not.toMatchObject({ Description: 'changed' });
+});
+
+test('the deletion of a policy counts the tokens that have it through a role', async () => {
+  const { ID } = await shop.call('PUT /v1/acl/policy', { Name: 'indirect' });
+  await shop.call('PUT /v1/acl/role', { Name: 'indirect', Policies: [{ ID }] });
+  for (const link of ['Roles', 'Policies']) await shop.call('PUT /v1/acl/token', { [link]: [{ Name: 'indirect' }] });
+  const page = await shop.tab(`access/policies/${ID}`, 'management');
+  await page.getByRole('button', { name: 'Delete indirect' }).click();
+  await page.locator('dialog dl > div', { hasText: 'Tokens that have it' }).getByText('2').waitFor();
+});
+
 test('no page has thrown an error or broken the security policy', () => expect(shop.errors).toEqual([]));

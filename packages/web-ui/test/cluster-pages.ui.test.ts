@@ -7,7 +7,7 @@ afterAll(() => shop.close());
 test('gossip lists the members of both pools', async () => {
   const page = await shop.tab('gossip', 'management');
   await page.getByText('1 member alive').waitFor();
-  await page.getByText('in the last two minutes').waitFor();
+  await page.getByText('by this agent, since you opened this page').waitFor();
   await page
     .locator('[data-row]', { hasText: 'server-1' })
     .getByText(/^Tribune \d+\.\d+\.\d+/)
@@ -86,7 +86,7 @@ test('an intention by path is neither allowed nor denied, and the topology shows
   await page.getByLabel('To', { exact: true }).fill('paths');
   await page.getByText('Depends on the request, by the intention cart → paths').waitFor();
   await page.locator('[data-row]', { hasText: 'paths' }).getByRole('link').click();
-  await page.getByRole('link', { name: /^paths/ }).click();
+  await page.locator('[data-side=from]', { hasText: 'cart' }).click();
   await page.getByRole('complementary').getByText('deny /admin*').waitFor();
 });
 

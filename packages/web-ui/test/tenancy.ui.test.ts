@@ -88,6 +88,35 @@ describe('with namespaces', () => {
     expect(await shop.call('GET /v1/connect/intentions?ns=billing')).toMatchObject([{ SourceNS: 'billing' }]);
   });
 
+  test('intentions of other namespaces are listed and decide, and * is only this namespace', async () => {
+    const intend = (sides, Action) => shop.call(`PUT /v1/connect/intentions/exact?ns=billing&${sides}`, { Action });
+    await intend('source=dunning&destination=default/archive', 'allow');
+    await intend('source=*&destination=dunning', 'deny');
+    const page = await tabAt('~billing/eu-central/intentions');
+    await row(page, 'default/archive').waitFor();
+    for (const [from, to, answer] of [
+      ['dunning', 'default/archive', 'Allowed by the intention dunning → default/archive'],
+      ['billing/x', 'billing/dunning', 'Denied by the intention any service in billing → dunning'],
+    ]) {
+      await page.getByLabel('From').fill(from);
+      await page.getByLabel('To', { exact: true }).fill(to);
+      await page.getByText(answer).waitFor();
+    }
+  });
+
+  test('why something is denied leads to a default policy in its own namespace', async () => {
+    const { ID } = await shop.call('PUT /v1/acl/policy', {
+      Name: 'for-all',
+      Rules: 'namespace_prefix "" { key "open" { policy = "read" } }',
+    });
+    await shop.call('PUT /v1/namespace', { Name: 'defaults', ACLs: { PolicyDefaults: [{ ID }] } });
+    const { AccessorID } = await shop.call('PUT /v1/acl/token?ns=defaults', {});
+    const page = await tabAt(`~defaults/eu-central/access/why?name=open&accessor=${AccessorID}`);
+    await page.getByRole('link', { name: 'for-all' }).click();
+    await button(page, 'Delete for-all').click();
+    await page.getByRole('dialog').getByText('defaults', { exact: true }).waitFor();
+  });
+
   test('a namespace is created, edited, deleted and brought back', async () => {
     const page = await shop.tab('namespaces', 'management');
     const dialog = page.getByRole('dialog');

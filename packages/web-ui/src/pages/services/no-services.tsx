@@ -2,6 +2,7 @@ import { seesAll } from '../../live/permissions';
 import { NothingSeen } from '../../parts/nothing-seen';
 import { PageHead } from '../../parts/page-head';
 import { Empty, Loading } from '../../parts/state-view';
+import { ImportedNote } from '../peers/imported-note';
 import { FirstSteps } from './first-steps';
 
 /** The first run. The page becomes the list by itself. */
@@ -11,6 +12,7 @@ export function NoServices() {
   return (
     <>
       <PageHead title="Services" />
+      <ImportedNote />
       {isFirstRun ? (
         <>
           <Empty title="No services yet">

@@ -12,9 +12,9 @@ const ACTIONS = [
 ] as const;
 
 const MATCH_TITLES = [
-  ['PathPrefix', 'Paths that begin with'],
-  ['PathExact', 'Exactly the path'],
-  ['PathRegex', 'Regular expression'],
+  ['PathPrefix', 'Path prefix'],
+  ['PathExact', 'Exact path'],
+  ['PathRegex', 'Path regex'],
 ] as const;
 
 const ORDER = 'The first rule that matches a request decides. If none does, the default policy decides.';

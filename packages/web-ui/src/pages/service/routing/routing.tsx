@@ -30,7 +30,7 @@ export function Routing({ service, instances }: SectionProps) {
           <ChainView chain={Chain} />
           {!entries && <Loading />}
           {entries && isEditing && <EntryView key={kind} name={service} kind={kind} entry={entries.get(kind)} />}
-          {entries && !isEditing && <EntryList entries={entries} />}
+          {entries && !isEditing && <EntryList service={service} entries={entries} />}
         </div>
       )}
     </Answered>
