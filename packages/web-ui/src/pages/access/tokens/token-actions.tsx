@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import { call } from '../../../api/request';
+import { tenantMembers } from '../../../api/tenancy';
 import { token as current, useToken as signInWith } from '../../../api/token';
 import { missing } from '../../../live/permissions';
 import { Button } from '../../../parts/button';
@@ -44,9 +45,13 @@ export function TokenActions({ token }: { readonly token: Token }) {
   );
 }
 
-/** Other tabs keep theirs. */
+/** Other tabs keep theirs. A token is shown only in its own tenant, where the UI starts from now on. */
 function use(token: Token): void {
-  signInWith({ secret: token.SecretID, accessor: token.AccessorID, name: tokenName(token) }, false);
+  const { Partition: partition, Namespace: namespace } = tenantMembers();
+  signInWith(
+    { secret: token.SecretID, accessor: token.AccessorID, name: tokenName(token), partition, namespace },
+    false,
+  );
   say(`This tab now uses ${tokenName(token)}`);
 }
 
