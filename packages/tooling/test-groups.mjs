@@ -2,6 +2,8 @@
 // a group is a file in which each test file is a `describe` of its own.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
+import { browserPath } from './suites/requirements.mjs';
+import { needsBrowser } from './test-tiers.mjs';
 
 /** What changes a whole file's modules, clock or limits has to stay alone. */
 const NEEDS_OWN_FILE =
@@ -54,8 +56,13 @@ export function durationsOf(directory, results) {
   return Object.assign({}, ...results.map(ofResult));
 }
 
+const blockOf = (name) =>
+  needsBrowser(name) && !browserPath('chromium')
+    ? `describe.skip(${JSON.stringify(`${name} (needs Chromium)`)}`
+    : `describe(${JSON.stringify(name)}`;
+
 /** A file that cannot be loaded is one failed test, and hides none of the others. */
-const describeFile = (name, path) => `describe(${JSON.stringify(name)}, () => {
+const describeFile = (name, path) => `${blockOf(name)}, () => {
   try {
     require(${JSON.stringify(path)});
   } catch (error) {

@@ -10,13 +10,23 @@ const SLOW_PLACES = [/^acceptance\/.*\.int\.test\.ts$/, /^simulator\/src\/agents
 
 const hasMark = (path, mark) => path.includes(`.${mark}.`);
 
+/** @type {(path: string) => boolean} */
+export const needsBrowser = (path) => hasMark(path, 'ui');
+
+/**
+ * Whether a file checks what the other files of its package and tier have recorded, and so runs after them.
+ *
+ * @type {(path: string) => boolean}
+ */
+export const runsLast = (path) => hasMark(path, 'last');
+
 /**
  * @param {string} path of a test file, beginning with the directory of its package
  * @returns {Tier}
  */
 export function tierOf(path) {
   const isInSlowPlace = SLOW_PLACES.some((place) => place.test(path));
-  return hasMark(path, 'slow') || (isInSlowPlace && !hasMark(path, 'smoke')) ? 'full' : 'quick';
+  return hasMark(path, 'slow') || needsBrowser(path) || (isInSlowPlace && !hasMark(path, 'smoke')) ? 'full' : 'quick';
 }
 
 /**
@@ -25,5 +35,4 @@ export function tierOf(path) {
  * @param {string} path of a test file, beginning with the directory of its package
  * @returns {boolean}
  */
-export const isUnitTest = (path) =>
-  tierOf(path) === 'quick' && !hasMark(path, 'int') && !hasMark(path, 'ui') && !path.startsWith('simulator/');
+export const isUnitTest = (path) => tierOf(path) === 'quick' && !hasMark(path, 'int') && !path.startsWith('simulator/');

@@ -5,12 +5,12 @@ import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
 import { IS_WINDOWS } from '../install/checkout.mjs';
 import { groupTests, testsOf } from '../test-groups.mjs';
-import { isUnitTest, tierOf } from '../test-tiers.mjs';
+import { isUnitTest, runsLast, tierOf } from '../test-tiers.mjs';
 
 /**
  * @typedef {{ name: string, directory: string, hash?: string, tier?: import('../test-tiers.mjs').Tier }} Task
  *   `test` or `test:cluster` of a package; without a tier, it has the files of both
- * @typedef {{ task: Task, name: string, paths: string[], fileCount: number, needsBuild: boolean, seconds: number }} Job
+ * @typedef {{ task: Task, name: string, paths: string[], fileCount: number, needsBuild: boolean, isLast: boolean, seconds: number }} Job
  *   `seconds` is the estimated duration
  */
 
@@ -26,6 +26,8 @@ const SLOW_FILES = [
   ],
   [/^(client\/test\/package|gossip\/test\/stock-consul|nestjs\/test\/leader)\./, 40],
   [/^(simulator\/.*\.smoke|conformance\/test\/sample)\./, 30],
+  [/^web-ui\/test\/actions\//, 30],
+  [/\.ui\./, 12],
   [/^(acceptance|bench)\/.*\.int\.|^simulator\/src\/agents\//, 10],
   [/\.slow\./, 4],
   [/\.int\./, 0.5],
@@ -83,9 +85,19 @@ export function jobsOf(task, words) {
   const files = filesOf(task)
     .filter((path) => words.length === 0 || words.some((word) => path.includes(word)))
     .map((path) => ({ path, seconds: secondsOf(path) }));
-  return divide(files).map(({ paths, seconds }, index) => {
+  const last = files.filter(({ path }) => runsLast(path));
+  return [...divide(files.filter((file) => !last.includes(file))), ...divide(last)].map(({ paths, seconds }, index) => {
     const name = `${idOf(task)}-${index + 1}`;
     const needsBuild = !paths.every((path) => isUnitTest(`${basename(task.directory)}/${path}`));
-    return { task, name, paths: groupTests(task.directory, paths, name), fileCount: paths.length, needsBuild, seconds };
+    const isLast = paths.some(runsLast);
+    return {
+      task,
+      name,
+      paths: groupTests(task.directory, paths, name),
+      fileCount: paths.length,
+      needsBuild,
+      isLast,
+      seconds,
+    };
   });
 }

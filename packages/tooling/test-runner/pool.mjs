@@ -32,10 +32,13 @@ export async function runInPool(jobs, built, run) {
   const running = new Map();
   let isBuilt = false;
   const building = built.then(() => (isBuilt = true));
-  const canStart = ({ task, needsBuild }) =>
+  const hasRoom = ({ task, needsBuild }) =>
     isBuilt
       ? [...running.keys()].filter((job) => job.task === task).length < JOBS_USUAL
       : !needsBuild && running.size < CORES - 1;
+  const isDue = ({ task, isLast }) =>
+    !isLast || [...waiting, ...running.keys()].every((job) => job.task !== task || job.isLast);
+  const canStart = (job) => isDue(job) && hasRoom(job);
   for (let idleCores = 0; waiting.length > 0; idleCores = await measureIdleCores()) {
     const wanted = Math.max(JOBS_USUAL, Math.min(JOBS_MAX, running.size + (idleCores >= IDLE_CORES_MIN ? 1 : 0)));
     while (running.size < wanted && waiting.some(canStart)) {

@@ -11,7 +11,9 @@ setUp();
 const known = JSON.parse(readFileSync(new URL('../test/browsers.json', import.meta.url), 'utf8'));
 const wanted = process.env.TRIBUNE_UI_BROWSER ? [process.env.TRIBUNE_UI_BROWSER] : Object.keys(known);
 const jest = join(root, 'node_modules/jest/bin/jest.js');
-const args = [jest, '-c', join(root, 'packages/web-ui/jest.config.cjs'), '--runInBand', ...process.argv.slice(2)];
+const words = process.argv.slice(2);
+const config = ['-c', join(root, 'packages/web-ui/jest.config.cjs')];
+const args = [jest, ...words, ...config, '--runInBand', '--testMatch', '**/*.ui.test.ts', '!**/*.last.*'];
 let status = 0;
 for (const name of wanted) {
   if (!browserPath(name)) {
@@ -20,7 +22,7 @@ for (const name of wanted) {
     continue;
   }
   console.log(`In ${name}:`);
-  const env = { ...process.env, TRIBUNE_UI_TESTS: '1', TRIBUNE_UI_BROWSER: name };
+  const env = { ...process.env, TRIBUNE_UI_BROWSER: name };
   status = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit', env }).status || status;
 }
 process.exit(status);

@@ -1,13 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { AxeResults, RunOptions } from 'axe-core';
+import type { AxeResults } from 'axe-core';
 import type { Page } from 'playwright-core';
 import { Shop } from './harness/shop';
 
 /** Every page, each in a line: add yours. */
 const PAGES = readFileSync(join(__dirname, 'pages.txt'), 'utf8').trim().split('\n');
-/** The last is also that of 1280 px at a zoom of 400 %. */
+/** The narrowest is also that of 1280 px at a zoom of 400 %. */
 const WIDTHS = [1440, 1024, 320];
+const THEMES = ['light', 'dark'] as const;
+
+/** A run of the rules takes half a second. So only the first page, and with it the frame, gets each width in each theme. */
+const isExamined = (path: string, width: number, theme: string): boolean =>
+  path === PAGES[0] || width === (theme === 'light' ? 1440 : 320);
 
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
 
@@ -24,8 +29,8 @@ beforeAll(async () => {
 afterAll(() => shop.close());
 
 /** All rules are run. Describing each element that passes them, and sending that here, would take longer than the rules. */
-async function barriers(options: RunOptions): Promise<readonly string[]> {
-  const run = `axe.run(${JSON.stringify({ ...options, resultTypes: ['violations'] })})`;
+async function barriers(): Promise<readonly string[]> {
+  const run = "axe.run({ resultTypes: ['violations'] })";
   const violations = await page.evaluate<AxeResults['violations']>(`${run}.then((all) => all.violations)`);
   return violations.map(({ id, nodes }) => `${id} ${nodes.map(({ html }) => html.slice(0, 120)).join(' ')}`);
 }
@@ -40,15 +45,14 @@ test.each(PAGES)('%s has no barrier', async (path) => {
   await page.locator('main h1').waitFor();
   await page.evaluate(`${axe};0`);
   await page.waitForFunction(() => !document.querySelector('[role=progressbar][aria-label=Loading]'));
-  await chooseTheme('light');
   for (const width of WIDTHS) {
     await page.setViewportSize({ width, height: 900 });
     if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth))
       found.push(`wider than a window of ${width} px`);
-    found.push(...(await barriers({})).map((text) => `${width} px: ${text}`));
+    for (const theme of THEMES.filter((one) => isExamined(path, width, one))) {
+      await chooseTheme(theme);
+      found.push(...(await barriers()).map((text) => `${width} px, ${theme}: ${text}`));
+    }
   }
-  // The themes differ only in their colours.
-  await chooseTheme('dark');
-  found.push(...(await barriers({ runOnly: ['color-contrast'] })).map((text) => `dark: ${text}`));
   expect(found).toEqual([]);
 });
