@@ -1,3 +1,4 @@
+import { CLUSTER_ID } from '@tribune/model';
 import { systemClock } from '@tribune/platform';
 import type { Command } from '@tribune/state-store';
 import { eventually } from '@tribune/testkit';
@@ -49,6 +50,38 @@ describe('an event stream', () => {
       Service: { ID: id, Service: 'web', Port: 80 },
       Check: { CheckID: `${id}-alive`, Name: 'alive', Status: status, ServiceID: id },
     });
+
+  it('names the history to a client that asks, and resumes only within it', async () => {
+    const found = (id: string) => harness.state.apply({ type: 'entry-set', ...CLUSTER_ID, value: JSON.stringify(id) });
+    found('first');
+    const since = set(harness, 'told/a');
+    const reader = await open(harness, 'topic=kv:told/&history=');
+    const { event, data } = (await reader.next())!;
+    expect([event, (await reader.next())!.event]).toEqual(['history', 'snapshot']);
+    set(harness, 'told/b');
+    const resumed = `topic=kv:told/&since=${since}&history=${String(data.History)}`;
+    expect(await (await open(harness, resumed)).next()).toMatchObject({ event: 'change' });
+    await reader.next();
+    found('second');
+    for (const one of [reader, await open(harness, resumed)]) {
+      expect(await one.next()).toMatchObject({
+        event: 'history',
+        data: { History: expect.stringContaining('second') },
+      });
+      expect(await one.next()).toMatchObject({ event: 'snapshot', data: { Rows: [{}, {}] } });
+    }
+  });
+
+  it('ends with a heartbeat once it is current, if the client asks for that', async () => {
+    const poll = async (query = '') => textOf(await ask(`GET /v1/watch?topic=kv:once/&topic=nodes&once${query}`));
+    const first = set(harness, 'once/a');
+    expect(await poll()).toMatch(new RegExp(`^event: snapshot.*once/a.*\\n:\\nid: ${first}\\n\\n$`, 's'));
+    expect(await poll(`&since=${first}`)).toBe(`:\nid: ${first}\n\n`);
+    const second = set(harness, 'once/b');
+    expect(await poll(`&since=${first}`)).toMatch(
+      new RegExp(`^event: change.*once/b.*\\n:\\nid: ${second}\\n\\n$`, 's'),
+    );
+  });
 
   it('begins with a snapshot, and then has every change with its revision as the id', async () => {
     set(harness, 'app/a');

@@ -83,6 +83,7 @@ test('without a leader the page says so; afterwards it goes on and has missed no
     .getByText(/\d s old/)
     .first()
     .waitFor();
+  await overview.getByText(/The agent responds, but the servers have no leader. This is the state as of/).waitFor();
 
   // Pages that are opened now have what was known.
   const timeline = await context.newPage();

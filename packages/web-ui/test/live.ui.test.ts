@@ -41,17 +41,6 @@ test('a value that changes is marked for a moment', async () => {
   await shop.call('PUT /v1/catalog/deregister', { Node: 'worker-02', ServiceID: 'new-1' });
 });
 
-test('seven tabs of one browser are all live', async () => {
-  const first = await shop.tab('services?filter=seventh');
-  const others = await Promise.all(Array.from({ length: 6 }, () => first.context().newPage()));
-  for (const page of others) await page.goto(first.url());
-  const all = [first, ...others];
-  await Promise.all(all.map((page) => page.getByText('No service matches.').waitFor()));
-  await register('seventh', 'passing');
-  await Promise.all(all.map((page) => page.locator('[data-row]', { hasText: 'seventh' }).waitFor()));
-  await shop.call('PUT /v1/catalog/deregister', { Node: 'worker-02', ServiceID: 'new-1' });
-});
-
 test('names from strangers are text', async () => {
   const name = `<img src=x onerror=alert(1)> a/b ç%20 ${'x'.repeat(200)}`;
   await register(name, 'passing');

@@ -9,7 +9,7 @@ let cluster: ProcessCluster;
 let browser: TestBrowser;
 beforeAll(async () => {
   // With separate components, the overview dates the failure from the restart.
-  cluster = await startServers({ servers: 1, layout: 'combined' });
+  cluster = await startServers({ servers: 1, clientAgents: 1, layout: 'combined' });
   await registerAt(cluster.servers[0]!, 'payments');
   browser = await TestBrowser.launch();
 });
@@ -34,4 +34,18 @@ test('a failure does not seem to begin with the restart of the agent', async () 
   await page.getByRole('link', { name: /of 3 services/ }).waitFor();
   await page.reload();
   expect(await since.textContent()).toBe(before);
+});
+
+test('without servers, a client agent says so with the age of its data, and suggests no other token', async () => {
+  const page = await (await browser.window()).newPage();
+  await page.goto(`http://127.0.0.1:${cluster.clientAgents[0]!.ports.http}/ui/dc1/services`);
+  await page.locator('[data-row]', { hasText: 'payments' }).waitFor();
+  await cluster.servers[0]!.kill();
+  const bar = page.getByRole('alert').filter({ hasText: /reaches no server. This is the state as of \d/ });
+  await bar.waitFor();
+  expect(await bar.getByRole('link').count()).toBe(0);
+  cluster.servers[0]!.start();
+  await registerAt(cluster.servers[0]!, 'returned');
+  await page.locator('[data-row]', { hasText: 'returned' }).waitFor();
+  await bar.waitFor({ state: 'detached' });
 });

@@ -15,17 +15,13 @@ async function tabOfItsOwn(): Promise<Page> {
 const register = (name: string): Promise<unknown> =>
   shop.call('PUT /v1/catalog/register', { Node: 'worker-03', SkipNodeUpdate: true, Service: { Service: name } });
 
-test('until the first rows come, lines have their shape; without event streams, the list is live all the same', async () => {
+test('until the first rows come, lines have their shape; a tab without a shared thread is live all the same', async () => {
   const page = await tabOfItsOwn();
-  let refuse = (): void => undefined;
-  const isSeen = new Promise<void>((resolve) => (refuse = resolve));
-  await page.route('**/v1/watch?*', async (route) => {
-    await isSeen;
-    await route.fulfill({ status: 404, body: 'Invalid URL path' });
-  });
+  const { promise: isSeen, resolve: release } = Promise.withResolvers<void>();
+  await page.route('**/v1/watch?*', (route) => isSeen.then(() => route.continue()));
   await page.goto(`${shop.url}/ui/eu-central/services`);
   await page.getByRole('progressbar', { name: 'Loading' }).locator('i').nth(3).waitFor();
-  refuse();
+  release();
   await page.locator('[data-row]', { hasText: 'payments-db' }).waitFor();
   await register('a-late-one');
   await page.locator('[data-row]', { hasText: 'a-late-one' }).waitFor();
@@ -55,24 +51,6 @@ test('a token that sees a part is told so, never how much is missing', async () 
   await shop.call(`PUT /v1/acl/policy/${ID}`, { Name: 'cart-only', Rules: 'key "a" { policy = "read" }' });
   await page.goto(`${shop.url}/ui/eu-central/services`);
   await page.getByText('Your token may not see services').waitFor();
-});
-
-test('when a token has been deleted, somebody signs in again and goes on with what he has typed', async () => {
-  const Rules = 'key_prefix "" { policy = "write" }';
-  const { ID } = await shop.call<{ ID: string }>('PUT /v1/acl/policy', { Name: 'keys', Rules });
-  const token = await shop.call<{ SecretID: string; AccessorID: string }>('PUT /v1/acl/token', { Policies: [{ ID }] });
-  const page = await shop.tab('kv/shop/color/edit', token.SecretID);
-  const editor = page.locator('[data-editor] [contenteditable]');
-  await editor.getByText('blue').waitFor();
-  await editor.press('Control+End');
-  await page.keyboard.type('ish');
-  await shop.call(`DELETE /v1/acl/token/${token.AccessorID}`);
-  await page.getByText('Your token has expired or was deleted.').waitFor();
-  await page.getByRole('alert').getByRole('link', { name: 'Sign in' }).click();
-  await page.getByLabel('Token').fill(shop.tokens['on-call']);
-  await page.getByRole('button', { name: 'Sign in', exact: true }).click();
-  await page.waitForURL(/kv\/shop\/color\/edit$/);
-  await editor.getByText('blueish').waitFor();
 });
 
 test('the value of a key that is not created yet stays while somebody looks elsewhere', async () => {

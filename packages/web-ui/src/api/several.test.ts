@@ -1,3 +1,4 @@
+import { SenderChanged } from './problem';
 import { several } from './several';
 
 test('gives the results in the order of the items', async () => {
@@ -14,4 +15,10 @@ test('a refusal does not stop the others, and is told', async () => {
   await expect(several([1, 2, 3, 4, 5], act)).rejects.toThrow('2 of 5 failed: not permitted');
   expect(done).toEqual([1, 3, 5]);
   await expect(several([2], act)).rejects.toThrow(/^not permitted$/);
+});
+
+test('a change of the token or tenant stops all that have not begun', async () => {
+  const act = jest.fn(() => Promise.reject(new SenderChanged()));
+  await expect(several([1, 2, 3, 4, 5, 6], act)).rejects.toThrow(SenderChanged);
+  expect(act).toHaveBeenCalledTimes(4);
 });

@@ -18,7 +18,7 @@ export class Shop {
     readonly url: string,
     readonly dnsPort: number,
     readonly tokens: Readonly<Record<TokenName, string>>,
-    private readonly agent: ChildProcess,
+    private agent: ChildProcess,
     readonly browser: TestBrowser,
   ) {}
 
@@ -80,6 +80,12 @@ export class Shop {
   async killAgent(): Promise<void> {
     this.agent.kill('SIGTERM');
     if (this.agent.exitCode === null) await once(this.agent, 'exit');
+  }
+
+  /** The development agent keeps nothing, so it returns as another cluster. */
+  async startAgain(): Promise<void> {
+    this.agent = spawn(process.execPath, this.agent.spawnargs.slice(1), { stdio: ['pipe', 'pipe', 'inherit'] });
+    await started(this.agent);
   }
 
   async close(): Promise<void> {
