@@ -51,7 +51,7 @@ test('the failing instance of 160 is the first, and a filter finds others', asyn
   await rows(page).first().getByText('edge-worker-141').waitFor();
   await rows(page).first().getByText('i/o timeout').waitFor();
   await page.getByLabel('Filter instances').fill('edge-worker-007');
-  await page.getByText('edge-worker-141').first().waitFor({ state: 'detached' });
+  await rows(page).getByText('edge-worker-141').waitFor({ state: 'detached' });
   expect(await rows(page).count()).toBe(1);
 });
 

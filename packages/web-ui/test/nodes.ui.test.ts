@@ -102,7 +102,9 @@ test('a drained node that fails is down, since the failure of its own check', as
 
 test('a server with many services is found by each, and its removal says that it returns', async () => {
   const names = [...Array.from({ length: 17 }, (_, at) => `a${at}`), 'zebra'];
-  await Promise.all(names.map((Name) => shop.call('PUT /v1/agent/service/register', { Name }).catch(() => undefined)));
+  const headers = { 'X-Consul-Token': shop.tokens.management };
+  for (const Name of names)
+    await fetch(`${shop.url}/v1/agent/service/register`, { method: 'PUT', headers, body: JSON.stringify({ Name }) });
   const page = await shop.tab('nodes?filter=service:zebra', 'management');
   await row(page, 'server-1').getByText('leader', { exact: true }).waitFor();
   await page.getByLabel('Select server-1').check();
@@ -115,7 +117,7 @@ test('all keys of a session can be seen, and locks that cannot be read are not t
   for (const key of 'abcde') await shop.call(`PUT /v1/kv/shop/held/${key}?acquire=${ID}`, '');
   const page = await shop.tab('sessions?filter=held/e');
   await row(page, 'holder').getByRole('link', { name: 'shop/held/e' }).waitFor();
-  await page.getByRole('button', { name: 'and 2 more' }).click();
+  await page.getByRole('button', { name: 'and 4 more' }).click();
   await page.getByRole('dialog').getByRole('link', { name: 'shop/held/d' }).waitFor();
   await confirm(page, 'Close');
   await page.getByLabel('Filter sessions').fill('holder');
@@ -123,6 +125,14 @@ test('all keys of a session can be seen, and locks that cannot be read are not t
   await shop.call('PUT /v1/kv/shop/held/f', '');
   await page.getByText('The locks could not be read: out of order').waitFor();
   await row(page, 'holder').getByText('unknown').waitFor();
+});
+
+test('a question about a node says that it counts only what the token may see', async () => {
+  await shop.call('PUT /v1/acl/policy', { Name: 'only-nodes', Rules: 'node_prefix "" { policy = "write" }' });
+  const { SecretID } = await shop.call('PUT /v1/acl/token', { Policies: [{ Name: 'only-nodes' }] });
+  const page = await shop.tab('nodes/worker-05', SecretID);
+  await page.getByRole('button', { name: 'Drain', exact: true }).click();
+  await page.getByRole('dialog').getByText('what your token may not see').waitFor();
 });
 
 test('a service is registered, put into maintenance with others, and removed', async () => {

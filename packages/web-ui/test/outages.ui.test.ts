@@ -36,7 +36,7 @@ test('a service whose sidecar is dead is down, in the overview and on its pages'
   await basket.getByRole('link', { name: 'basket' }).click();
   await page.waitForURL(/services\/basket/);
   await page.getByText('0 of 1 instance passing.').waitFor();
-  await page.getByRole('link', { name: /^Sidecar proxy: listening: .* refuses connections/ }).click();
+  await page.getByRole('link', { name: /^basket on n: Sidecar proxy: listening: .* refuses connections/ }).click();
   await failure(page, 'refuses connections').getByText('of the sidecar proxy').waitFor();
 });
 

@@ -104,7 +104,7 @@ function Open({ question }: { readonly question: NonNullable<typeof asked.value>
         )}
         {question.children}
         {problem && (
-          <p role="alert" class={styles.problem}>
+          <p role="alert" class={styles.problem} ref={reveal}>
             {problem}
           </p>
         )}
@@ -128,6 +128,9 @@ function Open({ question }: { readonly question: NonNullable<typeof asked.value>
     </dialog>
   );
 }
+
+/** Below a long form, a problem would be behind the buttons. */
+const reveal = (element: Element | null): void => element?.scrollIntoView({ block: 'nearest' });
 
 /** What these pages change belongs to no namespace. */
 const ABOVE_NAMESPACES = ['raft', 'gossip', 'peers', 'namespaces', 'limits'];

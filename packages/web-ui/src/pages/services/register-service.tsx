@@ -62,7 +62,7 @@ function Fields({ form }: { readonly form: Signal<Form> }) {
         label="ID"
         value={id}
         onInput={set('id')}
-        placeholder="The name; a second instance needs its own"
+        placeholder="The name, unless that is taken"
         problem={nameProblem(id)}
       />
       <Field

@@ -3,19 +3,16 @@ import { explain } from '../../shell/question';
 import { href } from '../../shell/router';
 import { hasWords } from '../../shell/search-names';
 
-/** Of a session. The others are behind a button. */
-const SHOWN = 3;
-
 interface LockedKeysProps {
   readonly session: string;
   readonly keys: readonly string[];
-  /** Of the filter: the keys that have one come first. */
+  /** Of the filter: a key that has one is shown. */
   readonly words: readonly string[];
 }
 
+/** A row has room for one key. The others are behind a button. */
 export function LockedKeys({ session, keys, words }: LockedKeysProps) {
-  const isMeant = (key: string): number => Number(words.some((word) => hasWords(key, [word])));
-  const shown = keys.toSorted((a, b) => isMeant(b) - isMeant(a)).slice(0, SHOWN);
+  const shown = keys.find((key) => words.some((word) => hasWords(key, [word]))) ?? keys[0]!;
   const showAll = (): void =>
     explain({
       title: `Keys locked by ${session}`,
@@ -31,12 +28,10 @@ export function LockedKeys({ session, keys, words }: LockedKeysProps) {
     });
   return (
     <>
-      {shown.map((key) => (
-        <KeyLink key={key} name={key} />
-      ))}
-      {keys.length > SHOWN && (
+      <KeyLink name={shown} />
+      {keys.length > 1 && (
         <button type="button" class="quiet" onClick={showAll}>
-          <u>and {count(keys.length - SHOWN)} more</u>
+          <u>and {count(keys.length - 1)} more</u>
         </button>
       )}
     </>

@@ -1,6 +1,7 @@
 import { nodes } from '../../../live/tables';
 import { counted, namesText } from '../../../parts/number';
 import { askOverride, whenRead, type AskForAll, type OverrideRequest } from '../../../parts/overrides';
+import { settings } from '../../../settings';
 import { consequencesOf, locksOf, readNodes } from './consequences';
 import { remover, runningServers } from './removal';
 
@@ -43,7 +44,10 @@ export const askRemoval: AskForAll = (names, onDone) =>
           ? `${returning}. To take a server out of the cluster, use the Raft page.`
           : 'A node comes back when its agent starts or joins again.'
       }`,
-      facts: [...consequencesOf(found), ...(locks === undefined ? [] : [['Locks that are released', locks] as const])],
+      facts: [
+        ...consequencesOf(found),
+        [settings.tenants ? 'Released locks of this namespace' : 'Locks that are released', locks ?? 'unknown'],
+      ],
       told: servers.length > 0 ? `${request.what}: removed. ${returning}` : undefined,
     });
   });
