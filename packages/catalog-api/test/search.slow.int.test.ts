@@ -109,7 +109,7 @@ describe('among many things with similar names', () => {
     ['cart host-1', ['cart-71']],
     ['t2 cart', ['cart', 'cart-7']],
     ['t2 host-1', []],
-    ['art cart', ['a-cart', 'cart']],
+    ['art cart', ['cart', 'a-cart']],
     ['nothing other/', ['other/key']],
   ])('the words %s are all in each result', async (q, expected) =>
     expect(namesIn(await search(`words&q=${encodeURIComponent(q)}`))).toEqual(expected),
