@@ -41,6 +41,29 @@ test('a check-and-set that is based on a canary value fails, also after the roll
   expect([during, await edit(), await color()]).toEqual([false, false, 'blue']);
 });
 
+test.each(['app/color?raw', 'app/color?', 'app/?recurse', 'app/?recurse&stream'])(
+  'a canary reads the stored value with %s&stored',
+  async (path) => {
+    await ask(`PUT /v1/key-change/propose/app/color?${here}`, 'red');
+    expect(textOf(await ask(`GET /v1/kv/${path}`))).toMatch(/red|cmVk/);
+    expect(textOf(await ask(`GET /v1/kv/${path}&stored`))).toMatch(/blue|Ymx1ZQ/);
+    expect(await color()).toBe('red');
+  },
+);
+
+test('a prefix of any size is deleted only in the version that was read', async () => {
+  const keys = Array.from({ length: 100 }, (_, at) => at);
+  for (const part of ['a', 'b'])
+    await ask('PUT /v1/txn', JSON.stringify(keys.map((at) => ({ KV: { Verb: 'set', Key: `tree/${part}${at}` } }))));
+  const seen = async () => indexOf(await ask('GET /v1/kv/tree/?keys'));
+  const remove = async (index) => jsonOf(await ask(`DELETE /v1/kv/tree/?recurse&unchanged-since=${index}`));
+  const before = await seen();
+  await ask('PUT /v1/kv/tree/new', 'x');
+  expect([await remove(before), jsonOf(await ask('GET /v1/kv/tree/?keys')).length]).toEqual([false, 201]);
+  expect([await remove(await seen()), (await ask('GET /v1/kv/tree/?keys')).status]).toEqual([true, 404]);
+  expect((await ask('DELETE /v1/kv/app/color?unchanged-since=1')).status).toBe(400);
+});
+
 test.each(['false', 'False', '0', 'no', 'off'])('a deletion with recurse=%s leaves the keys below', async (value) => {
   await ask('PUT /v1/kv/app', 'x');
   await ask(`DELETE /v1/kv/app?recurse=${value}`);
@@ -55,15 +78,18 @@ test('all others keep the value until it is released', async () => {
   expect([await color(), await stateOf()]).toEqual(['green', []]);
 });
 
-test('only the change that was reviewed is released', async () => {
+test.each([
+  ['release', 'black'],
+  ['withdraw', 'blue'],
+])('%s acts only on the change that was reviewed', async (step, value) => {
   const idNow = async () => jsonOf<readonly { ID: string }[]>(await ask('GET /v1/key-changes?prefix=app/'))[0]!.ID;
   await ask(`PUT /v1/key-change/propose/app/color?${elsewhere}`, 'red');
   const reviewed = await idNow();
   await ask('PUT /v1/key-change/withdraw/app/color');
   await ask(`PUT /v1/key-change/propose/app/color?${elsewhere}`, 'black');
-  expect((await ask(`PUT /v1/key-change/release/app/color?id=${reviewed}`)).status).toBe(409);
-  expect((await ask(`PUT /v1/key-change/release/app/color?id=${await idNow()}`)).status).toBe(200);
-  expect(await color()).toBe('black');
+  expect((await ask(`PUT /v1/key-change/${step}/app/color?id=${reviewed}`)).status).toBe(409);
+  expect((await ask(`PUT /v1/key-change/${step}/app/color?id=${await idNow()}`)).status).toBe(200);
+  expect(await color()).toBe(value);
 });
 
 test('a write is for everybody, and ends the value of some', async () => {

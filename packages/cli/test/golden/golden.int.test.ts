@@ -28,9 +28,9 @@ const withoutHelp = (text: string): string => text.replace(/\n+Usage: .*/s, '\n'
 const withoutFalseAdvice = (text: string): string =>
   text.replace(/(^Error writing config entry [^]*) — The target config entry .*/, '$1');
 
-/** An export also asks for a stream. Consul ignores that parameter, and its recorded answers must do. */
+/** An export also asks for a stream of stored values. Consul ignores those parameters, and its recorded answers must do. */
 const withStream = (argv: readonly string[], requests: string[]): string[] =>
-  argv[0] === 'kv' && argv[1] === 'export' ? requests.map((request) => `${request}&stream=`) : requests;
+  argv[0] === 'kv' && argv[1] === 'export' ? requests.map((request) => `${request}&stored=&stream=`) : requests;
 
 const namesIn = (entry: string): unknown => JSON.parse(entry).Listeners[0].Services.map(({ Name }) => Name);
 

@@ -9,7 +9,7 @@ const change = schema.titled(
   'KeyChange',
   schema.object(
     {
-      ID: schema.described('Names this change, for `approve` and `release`', schema.string),
+      ID: schema.described('Names this change, for `approve`, `release` and `withdraw`', schema.string),
       Key: schema.string,
       State: schema.described(
         '`waiting` for approval, `staged` for the canaries, `ended` if it was rolled back, or `outdated` since somebody has written the key',
@@ -30,7 +30,11 @@ const change = schema.titled(
       ApprovedBy: schema.described("The approver's accessor", schema.string),
       Until: schema.described('When a canary value is rolled back', schema.nullable(schema.time)),
     },
-    { Ended: schema.described('Why it has gone back', schema.string), ...tenantMembers },
+    {
+      BeforeFlags: schema.described('The current flags, if there is a key', schema.uint64),
+      Ended: schema.described('Why it has gone back', schema.string),
+      ...tenantMembers,
+    },
   ),
 );
 const state = json(
@@ -111,7 +115,7 @@ export const keyChange = operations({
   'PUT /v1/key-change/withdraw/{key}': {
     summary: 'Withdraws a proposal, or rolls back a canary value',
     needs: ['key:write'],
-    query: ['dc'],
+    query: ['dc', parameter('id', 'The `ID` of the change that was reviewed. Without it, any change of the key ends')],
     answer: json(schema.boolean),
   },
 });

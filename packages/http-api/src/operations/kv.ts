@@ -21,6 +21,7 @@ export const kv = operations(COMMON, {
       ...READ,
       parameter('raw', 'Returns the value alone', flag),
       parameter('recurse', 'Returns all entries whose keys begin with this key', flag),
+      parameter('stored', 'Returns the stored values, also to a client that has a canary value', flag),
       'missing-permission',
       ofServers(
         parameter(
@@ -86,6 +87,13 @@ export const kv = operations(COMMON, {
       'dc',
       'cas',
       parameter('recurse', 'Deletes all keys that begin with this key, unless it is `false` or `0`', flag),
+      ofServers(
+        parameter(
+          'unchanged-since',
+          'With `recurse`: deletes nothing, and responds with false, if one of the keys has a higher `ModifyIndex` than this',
+          schema.uint64,
+        ),
+      ),
     ],
     answer: json(schema.boolean),
   },

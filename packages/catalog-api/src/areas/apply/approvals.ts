@@ -5,11 +5,14 @@ import type { TxnError } from '@tribune/state-store';
 import { NO_NAME } from '@tribune/tenancy';
 import type { KeyChanges } from '../kv/changes/key-changes';
 import { keyState } from '../kv/changes/key-state';
-import { NEEDS_APPROVAL, PROPOSALS_MAX } from '../kv/restore/key-restore';
+import { PROPOSALS_MAX } from '../kv/restore/restore-proposals';
+import { operationCodeOf } from '../txn/operation-code';
 import { needsApproval } from './key-effects';
 import type { Plan } from './plan';
 
 const IS_OWN_PROPOSAL = /: a second token has to approve it: [^"]*$/;
+
+const lacksProposal = (error: TxnError): boolean => operationCodeOf(error) === 'needs-approval';
 
 /** Reports why the rules for keys have refused an apply. If only approvals are missing, it proposes those keys. */
 export async function refuseByKeyRules(
@@ -18,13 +21,13 @@ export async function refuseByKeyRules(
   keyChanges: KeyChanges,
   caller: Caller,
 ): Promise<never> {
-  const refusal = errors.find(({ what }) => !NEEDS_APPROVAL.test(what) && !IS_OWN_PROPOSAL.test(what));
+  const refusal = errors.find((error) => !lacksProposal(error) && !IS_OWN_PROPOSAL.test(error.what));
   if (refusal) throw badRequest(`Nothing was applied: ${refusal.what}`);
   if (errors.length > PROPOSALS_MAX)
     throw badRequest(
       `Nothing was applied: ${errors.length} keys need approval, and one apply proposes at most ${PROPOSALS_MAX}`,
     );
-  for (const { opIndex } of errors.filter(({ what }) => NEEDS_APPROVAL.test(what))) {
+  for (const { opIndex } of errors.filter(lacksProposal)) {
     const { operation } = batch!.operations[opIndex]!;
     const { value, flags } = operation.verb === 'cas' ? operation : { value: undefined, flags: 0n };
     const cas = draft.stored.tables.kv.get(operation.key)?.modifyIndex ?? 0;

@@ -37,7 +37,7 @@ function problemOf(key: string): string | undefined {
   const decoded = percentDecode(key)?.text ?? key;
   if (decoded === key) return undefined;
   if (decoded.includes('..')) return TRAVERSAL;
-  return decoded.includes(' ') ? SPACES : undefined;
+  return decoded.includes(' ') ? `${SPACES}, nor is a space in a name with an escape such as %20` : undefined;
 }
 
 const SPACES = 'invalid key name, leading/trailing spaces are not allowed';

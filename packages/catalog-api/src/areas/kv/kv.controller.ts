@@ -24,6 +24,7 @@ import { keyTopics, stagedTopics } from '../../watch/projections/keys';
 import { Watches } from '../../watch/watches';
 import { RestoreRequests } from './restore/restore-requests';
 import { StreamedLists } from './streamed-list';
+import { TreeDeletion } from './tree-deletion';
 import { asksForWatchers, WatcherReads } from './watchers/watcher-reads';
 import { countWatcher } from './watchers/watching-clients';
 
@@ -40,6 +41,7 @@ export class KvController {
     private readonly past: PastReads,
     private readonly streamed: StreamedLists,
     private readonly restores: RestoreRequests,
+    private readonly treeDeletion: TreeDeletion,
     private readonly watchers: WatcherReads,
     private readonly watches: Watches,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
@@ -90,6 +92,10 @@ export class KvController {
     const key = this.keyOf(call);
     checkConflicts(query, ['recurse', 'cas']);
     if (!query.has('recurse')) requireKey(key);
+    if (query.has('unchanged-since')) {
+      if (!query.has('recurse')) throw badRequest('unchanged-since needs recurse. For one key, use cas');
+      return json(await this.treeDeletion.run(key, indexOf(query.get('unchanged-since')), call.caller));
+    }
     const operation = deletionOf(key, query);
     return json(await this.kv.write(operation, call.caller), warningOf(call, key));
   }
@@ -97,8 +103,9 @@ export class KvController {
   private serve(call: Call, key: StoredName, read: KeyRead): Answering | Promise<Answering> {
     const topics = [...keyTopics(key), ...(isQualified(key) ? stagedTopics(this.options.nodeName, key) : this.staged)];
     const { access, evaluate } = read;
-    if (asksForStream(call.query)) return this.streamed.answer(call, key, { topics, access });
-    const reply = this.reads.serve(call, { topics, keys: key, family: 'kv', access, evaluate });
+    const keys = call.query.has('stored') ? undefined : key;
+    if (asksForStream(call.query)) return this.streamed.answer(call, key, { topics, access, keys });
+    const reply = this.reads.serve(call, { topics, keys, family: 'kv', access, evaluate });
     return chain(reply, (answering) => {
       if (answering instanceof Waiting)
         void countWatcher(this.watches.keyWatchers, call, { name: key, isPrefix: read.isPrefix });

@@ -9,6 +9,7 @@ import { KeyChangesController } from './changes/key-changes.controller';
 import { KvController } from './kv.controller';
 import { KvService } from './kv.service';
 import { StreamedLists } from './streamed-list';
+import { TreeDeletion } from './tree-deletion';
 import { KeyRestore } from './restore/key-restore';
 import { RestoreRequests } from './restore/restore-requests';
 import { WatcherAnswers } from './watchers/watcher-answers';
@@ -19,6 +20,7 @@ export const kvArea: ModuleMetadata = {
   providers: [
     StreamedLists,
     KvService,
+    TreeDeletion,
     KeyChanges,
     KeyHistory,
     PastReads,

@@ -26,7 +26,7 @@ export class StreamedLists {
   async answer(
     call: Call,
     prefix: StoredName,
-    scope: Pick<DirectQuery<Reply>, 'topics' | 'access'>,
+    scope: Pick<DirectQuery<Reply>, 'topics' | 'access' | 'keys'>,
   ): Promise<Answering> {
     const options = readOptions(call, 0);
     const guard = await call.guard(scope.access);
@@ -40,7 +40,7 @@ export class StreamedLists {
       if (entries.length === 0) return empty(404, headers);
       return stream('application/json', guard.download(call.signal, piecesOf(entries, call.hasTenants)), headers);
     };
-    return call.read({ ...scope, keys: prefix, evaluate }, options);
+    return call.read({ ...scope, evaluate }, options);
   }
 }
 

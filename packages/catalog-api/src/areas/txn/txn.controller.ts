@@ -1,7 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { encodeJson, writeIndented } from '@tribune/http-api';
 import { TO_SERVER } from '@tribune/pipeline';
-import { badRequest, HttpError } from '@tribune/platform/http-error';
+import { badRequest, ERROR_CODE_HEADER, HttpError } from '@tribune/platform/http-error';
 import { KV_TXN_OPERATIONS_MAX } from '@tribune/protocol';
 import { Fence, type Permits } from '@tribune/replica';
 import type { TxnResult } from '@tribune/state-store';
@@ -17,6 +17,7 @@ import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { confirmTenancy } from '../../http/tenancy';
 import { OPTIONS, PERMITS, QUERY_RESOURCES } from '../../http/tokens';
 import { storedKeyProblem } from '../kv/kv-key';
+import { operationCodeOf } from './operation-code';
 import type { WholeOutcome } from './txn-results';
 import { namesTenant, qualifiedOperation, storedOperation } from './txn-tenants';
 import { errorJson, operationsOf, resultJson, txnRequest, writes, type TxnRequest } from './txn.json';
@@ -111,8 +112,9 @@ async function replyOf(
   { layout, hasTenants }: Call,
   run: QueryRun,
 ): Promise<Reply> {
-  const headers = isReadOnly ? READ_HEADERS : [];
   const hasFailed = errors.length > 0;
+  const common = isReadOnly ? READ_HEADERS : [];
+  const headers = hasFailed ? [...common, ERROR_CODE_HEADER, errors.map(operationCodeOf).join(',')] : common;
   const rest = {
     Errors: hasFailed ? errors.map((error) => errorJson(error, hasTenants)) : null,
     ...(isReadOnly ? queryMetaJson(1, FRESH, '') : {}),

@@ -19,7 +19,11 @@ const INTENTIONS = 'service-intentions';
 export const EXPORTS: Readonly<Record<string, Export>> = {
   async kv(client, files, { prefix }) {
     const { RECORD_PREFIX } = directories();
-    for (const { Key, Value, Flags, Session } of (await queryKv(client, { key: prefix, recurse: true })) ?? []) {
+    for (const { Key, Value, Flags, Session } of (await queryKv(client, {
+      key: prefix,
+      recurse: true,
+      stored: true,
+    })) ?? []) {
       if (Session) files.leftOut.push(`key ${Key}, because a session holds it`);
       else if (!Key.startsWith(RECORD_PREFIX)) files.addKey(Key, Buffer.from(Value ?? '', 'base64'), BigInt(Flags));
     }

@@ -127,11 +127,11 @@ export const kvWithdraw = command({
 
       $ tribune kv withdraw shop/db`,
   api: 'server',
-  flags: { ...messageFlag, ...tenancyFlags },
-  async run({ args, terminal, client }) {
+  flags: { ...idFlag, ...messageFlag, ...tenancyFlags },
+  async run({ flags, args, terminal, client }) {
     expectArguments(args, 1);
     const key = keyIn(args);
-    if (!(await client().ask('PUT /v1/key-change/withdraw/{key}', { key })))
+    if (!(await client().ask('PUT /v1/key-change/withdraw/{key}', { key, ...idOf(flags) })))
       throw new CommandError(`Error! Nothing waits for: ${key}`);
     terminal.print(`Success! Withdrawn: ${key}`);
     return 0;
@@ -178,5 +178,9 @@ const rowOf = ({ ID, Key, State, First, Until, Author, AuthorName, Reason, Ended
 const bytesOf = (value: string | null): Buffer | undefined =>
   value === null ? undefined : Buffer.from(value, 'base64');
 
-const differenceOf = ({ Key, Before, Value }: Change): string =>
-  describeDifference(Key, sideOf(bytesOf(Before), 'now'), sideOf(bytesOf(Value), 'proposed'));
+const differenceOf = ({ Key, Before, BeforeFlags = 0, Value, Flags }: Change): string =>
+  describeDifference(
+    Key,
+    sideOf(bytesOf(Before), 'now', String(BeforeFlags)),
+    sideOf(bytesOf(Value), 'proposed', String(Flags)),
+  );

@@ -8,9 +8,9 @@ import type { KvPair } from './key';
 export const momentQuery = (text: string): { readonly revision: string } | { readonly at: string } =>
   /^[0-9]+$/.test(text) ? { revision: text } : { at: text };
 
-/** The key as it was, or as it is now. Undefined if it did not exist. */
+/** The key as it was, or as it is stored now. Undefined if it did not exist. */
 export async function pairAt(client: HttpClient, key: string, moment: string | undefined): Promise<KvPair | undefined> {
-  return (await queryKv(client, { key, ...(moment !== undefined && momentQuery(moment)) }))?.[0];
+  return (await queryKv(client, { key, ...(moment === undefined ? { stored: true } : momentQuery(moment)) }))?.[0];
 }
 
 /** What one revision did to a key. The members of the entry are absent if it was deleted. */

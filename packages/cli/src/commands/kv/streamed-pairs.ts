@@ -11,7 +11,7 @@ const HIDDEN =
   'Error! The token may not read all of these keys. Use one with key:read for them, or pass -allow-partial';
 
 /**
- * Yields the entries below a prefix in batches, as they arrive. Each line that begins with an object is an entry. The other lines are
+ * Yields the stored entries below a prefix in batches, as they arrive. Each line that begins with an object is an entry. The other lines are
  * the rest of the list: its brackets, or all of it if the server does not know `stream`, like Consul.
  */
 export async function* streamedPairs(
@@ -20,7 +20,7 @@ export async function* streamedPairs(
   advance: Advance,
   allowsPart: boolean,
 ): AsyncGenerator<readonly KvPair[]> {
-  const request = addressOf('GET /v1/kv/{key}', { key: prefix, recurse: true, stream: true });
+  const request = addressOf('GET /v1/kv/{key}', { key: prefix, recurse: true, stream: true, stored: true });
   const message = await client.stream(request);
   const { statusCode = 0 } = message;
   if (!allowsPart && (await isPartial(client, prefix, message.headers))) {

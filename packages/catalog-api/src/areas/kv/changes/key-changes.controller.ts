@@ -19,9 +19,8 @@ import { parseSpan } from '../../journal/moment';
 import { kvKey } from '../kv-key';
 import { canaryNodes, canaryWarnings } from './canary-reach';
 import { KeyChanges, type Proposed } from './key-changes';
-import { CHANGE_KINDS, changeIn, changeJson, keyState, rulesFor } from './key-state';
+import { CHANGE_TOPICS, changeIn, changeJson, keyState, rulesFor } from './key-state';
 
-const TOPICS = CHANGE_KINDS.map((of) => ({ kind: 'entries', of }) as const);
 const KINDS = [KEY_PROPOSAL, STAGED_KEY];
 const CATALOG = { kind: 'catalog' } as const;
 const HOUR_MS = 3_600_000;
@@ -42,7 +41,7 @@ export class KeyChangesController {
   list(call: Call): Answering | Promise<Answering> {
     const prefix = call.qualify(call.query.get('prefix'));
     return this.reads.serve(call, {
-      topics: [...TOPICS, { kind: 'kvPrefix', prefix }],
+      topics: [...CHANGE_TOPICS, { kind: 'kvPrefix', prefix }],
       access: FILTERED,
       family: 'session',
       evaluate: (tables, { authorizer }) => {
@@ -68,7 +67,7 @@ export class KeyChangesController {
   nodes(call: Call): Answering | Promise<Answering> {
     const key = this.keyOf(call);
     return this.reads.serve(call, {
-      topics: [...TOPICS, CATALOG, { kind: 'kvPrefix', prefix: key }],
+      topics: [...CHANGE_TOPICS, CATALOG, { kind: 'kvPrefix', prefix: key }],
       access: { ...needs(toRead.key(key)), isFiltered: true },
       family: 'session',
       evaluate: (tables, { authorizer }) => {
@@ -88,7 +87,7 @@ export class KeyChangesController {
   rules(call: Call): Answering | Promise<Answering> {
     const key = this.keyOf(call);
     return this.reads.serve(call, {
-      topics: TOPICS,
+      topics: CHANGE_TOPICS,
       access: needs(toRead.key(key)),
       family: 'session',
       evaluate: (tables) => {
@@ -136,7 +135,7 @@ export class KeyChangesController {
 
   @Serves('PUT /v1/key-change/withdraw/{key}')
   async withdraw(call: Call): Promise<Reply> {
-    return json(await this.changes.withdraw(this.keyOf(call), call.caller));
+    return json(await this.changes.withdraw(this.keyOf(call), call.query.get('id'), call.caller));
   }
 
   private async reachOf(key: StoredName, options: Omit<Proposed, 'value'>, { caller, tenant }: Call) {

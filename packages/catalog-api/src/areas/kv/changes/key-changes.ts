@@ -107,13 +107,17 @@ export class KeyChanges {
     return 'done';
   }
 
-  /** False if there is nothing to end. */
-  async withdraw(key: StoredName, caller: Caller): Promise<boolean> {
+  /** False if there is nothing to end. With an `id`, only that change ends. */
+  async withdraw(key: StoredName, id: string, caller: Caller): Promise<boolean> {
     await caller.require(toWrite.key(key));
     const { proposal, staged } = await this.look(key);
-    const found = [proposal, staged].filter((one) => one !== undefined);
-    if (proposal?.state === 'waiting') await this.noteWithdrawal(key, proposal.change, caller);
-    for (const { row } of found) await this.close(row, 'withdrawn', caller);
+    const all = [proposal, staged].filter((one) => one !== undefined);
+    const found = all.filter(({ row }) => id === '' || id === idOf(row));
+    if (found.length === 0 && all.length > 0) throw replaced(key, id);
+    for (const { row, change, state } of found) {
+      if (state === 'waiting') await this.noteWithdrawal(key, change, caller);
+      if (!(await this.close(row, 'withdrawn', caller)) && id !== '') throw replaced(key, id);
+    }
     return found.length > 0;
   }
 
@@ -161,9 +165,10 @@ export class KeyChanges {
     }
   }
 
-  private async close({ kind, name, modifyIndex: cas }: EntryRow, outcome: Outcome, caller: Caller): Promise<void> {
+  /** False if another change has replaced this one. */
+  private close({ kind, name, modifyIndex: cas }: EntryRow, outcome: Outcome, caller: Caller): Promise<boolean> {
     const by = withMessage(caller, closingMessage(outcome, caller.origin.message));
-    await this.writes.ask({ type: 'entry-delete', kind, name, cas }, by);
+    return this.writes.ask({ type: 'entry-delete', kind, name, cas }, by);
   }
 
   /** For everybody. */
@@ -186,12 +191,12 @@ const withMessage = ({ token, origin }: Caller, message: string): Requester => (
 const outdated = (key: string): HttpError =>
   conflict(`${quoteGo(key)} has changed since the change was proposed: propose it again`);
 
+const replaced = (key: string, id: string): HttpError =>
+  conflict(`The change of ${quoteGo(key)} is no longer the one with the ID ${quoteGo(id)}: review the current one`);
+
 function current(key: string, id: string, found: StoredChange | undefined, missing: string): StoredChange {
   if (!found) throw notFound(`${missing}: ${quoteGo(key)}`);
   if (found.state === 'outdated') throw outdated(key);
-  if (id !== '' && id !== idOf(found.row))
-    throw conflict(
-      `The change of ${quoteGo(key)} is no longer the one with the ID ${quoteGo(id)}: review the current one`,
-    );
+  if (id !== '' && id !== idOf(found.row)) throw replaced(key, id);
   return found;
 }

@@ -17,6 +17,7 @@ import { tenantJson } from '../../../http/tenant-json';
 
 /** What the changes of keys depend on, besides the keys. */
 export const CHANGE_KINDS = [KEY_PROPOSAL, STAGED_KEY, KEY_RULES] as const;
+export const CHANGE_TOPICS = CHANGE_KINDS.map((of) => ({ kind: 'entries', of }) as const);
 
 /** A change with its entry. */
 export interface StoredChange {
@@ -25,8 +26,20 @@ export interface StoredChange {
   readonly state: 'waiting' | 'staged' | 'ended' | 'outdated';
 }
 
+const rulesIn = (tables: ReadTables): readonly KeyRules[] => new StoredEntries(tables).ofKind(keyRules);
+
+const concerns = ({ Name, Keys }: KeyRules, key: string): boolean => concernsKey(qualifyLike(Name, Keys), key);
+
 export const rulesFor = (tables: ReadTables, key: string): readonly KeyRules[] =>
-  new StoredEntries(tables).ofKind(keyRules).filter(({ Name, Keys }) => concernsKey(qualifyLike(Name, Keys), key));
+  rulesIn(tables).filter((rule) => concerns(rule, key));
+
+export function needingApproval<Step extends { readonly key: string }>(
+  tables: ReadTables,
+  steps: readonly Step[],
+): readonly Step[] {
+  const rules = rulesIn(tables).filter(({ NeedsApproval }) => NeedsApproval);
+  return steps.filter(({ key }) => rules.some((rule) => concerns(rule, key)));
+}
 
 export function changeIn({ kv }: Pick<ReadTables, 'kv'>, row: EntryRow): StoredChange | undefined {
   const change = keyChangeIn(row.value);
@@ -73,7 +86,7 @@ export function changeJson(
   const author = tokenWithAccessor(tables, change.Author);
   const token =
     author && may(authorizer, toRead.acl(tenantOfRow({ table: 'entries', row: author }))) ? author : undefined;
-  const before = tables.kv.get(row.name)?.value;
+  const before = tables.kv.get(row.name);
   const { Value = null, Flags, Author, Reason, AtMs, First = null, Service = '', ApprovedBy = '', UntilMs } = change;
   return {
     ID: idOf(row),
@@ -82,7 +95,8 @@ export function changeJson(
     State: state,
     Value,
     Flags: BigInt(Flags),
-    Before: before ? Buffer.from(before).toString('base64') : null,
+    Before: before ? Buffer.from(before.value).toString('base64') : null,
+    ...(before && { BeforeFlags: before.flags }),
     Author,
     AuthorName: token ? tokenOf(token).Description : '',
     Reason,

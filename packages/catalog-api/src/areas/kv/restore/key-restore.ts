@@ -1,20 +1,22 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { enforceKeyWrite } from '@tribune/acl';
+import { enforceKeyWrite, type AccessControl } from '@tribune/acl';
 import { quoteGo } from '@tribune/http-api';
 import { isRecordKey } from '@tribune/model';
 import type { Caller } from '@tribune/pipeline';
-import { badRequest, HttpError } from '@tribune/platform/http-error';
+import { badRequest } from '@tribune/platform/http-error';
 import { Fence, StateError, Writes } from '@tribune/replica';
 import { frozenTables } from '@tribune/state-store';
-import { NO_NAME } from '@tribune/tenancy';
 import type { RowSubject } from '../../history/past-table';
 import { RestoreTarget, type RestoreAim } from '../../history/restore-target';
 import { QueryRun, type QueryResources } from '../../../http/queries/query-run';
-import { QUERY_RESOURCES } from '../../../http/tokens';
+import { ACCESS, QUERY_RESOURCES } from '../../../http/tokens';
+import { operationCodeOf } from '../../txn/operation-code';
 import { KeyChanges } from '../changes/key-changes';
+import { CHANGE_TOPICS, needingApproval } from '../changes/key-state';
 import { KeyHistory } from '../history/key-history';
-import { refusingEarly, restoreCommand } from './restore-command';
+import { lastWriteOf, refusingEarly, restoreCommand } from './restore-command';
 import { RestorePlan, type KeptKey, type RestoreStep } from './restore-plan';
+import { proposeRestore } from './restore-proposals';
 
 export interface RestoreRequest extends RowSubject {
   readonly aim: RestoreAim;
@@ -42,8 +44,6 @@ type Attempt = 'conflict' | 'casMismatch' | Omit<Restored, 'restoredTo'>;
 
 /** An attempt fails only if one of the keys is written at the same time. */
 const ATTEMPTS_MAX = 20;
-export const PROPOSALS_MAX = 128;
-export const NEEDS_APPROVAL = / changes only with the approval of a second token: [^"]*$/;
 
 /** Brings keys back to what they were, in one transaction. */
 @Injectable()
@@ -54,6 +54,7 @@ export class KeyRestore {
     private readonly writes: Writes,
     private readonly keyChanges: KeyChanges,
     @Inject(QUERY_RESOURCES) private readonly resources: QueryResources,
+    @Inject(ACCESS) private readonly access: Pick<AccessControl, 'isEnabled'>,
   ) {}
 
   /** Undefined if the condition `cas` does not hold. */
@@ -79,43 +80,31 @@ export class KeyRestore {
   ): Promise<Attempt> {
     const { fence, writes, resources } = this;
     const { name, isPrefix, cas } = request;
-    const topics = [{ kind: 'kvPrefix', prefix: name }] as const;
+    const topics = [{ kind: 'kvPrefix', prefix: name }, ...CHANGE_TOPICS] as const;
     const { revision, value: tables } = await fence.read(topics, false, frozenTables);
     if (!isPrefix && cas !== undefined && cas !== (tables.kv.get(name)?.modifyIndex ?? 0)) return 'casMismatch';
     const plan = new RestorePlan(tables, request.includesLocked);
     const run = new QueryRun(resources, () => !signal.aborted);
     // An existing record stays as it is, because an earlier version of it would have no authority.
     const rows = [...target.rows].filter(([key]) => !isPrefix || !isRecordKey(key) || !tables.kv.get(key));
-    await run.each(rows, ([key, past]) => plan.add(key, past));
+    let lastWrite = 0;
+    await run.each(rows, ([key, past]) => {
+      plan.add(key, past);
+      lastWrite = Math.max(lastWrite, lastWriteOf(tables, key));
+    });
+    if (isPrefix && cas !== undefined && lastWrite > cas) return 'casMismatch';
     const { changes, kept } = plan;
     const command = restoreCommand(name, plan);
     if (request.isDryRun || changes.length === 0) return { changes, kept, revision };
+    const guarded = this.access.isEnabled ? needingApproval(tables, changes) : [];
+    if (guarded.length > 0) return proposeRestore(guarded, tables, this.keyChanges, caller);
     const written = await writes.commit(command, target.by(caller));
     const { outcome } = written;
     const errors = outcome.kind === 'txn' ? outcome.errors : [];
     if (errors.length === 0) return { changes, kept, revision: written.revision };
-    if (errors.some(({ what }) => what.endsWith('index is stale'))) return 'conflict';
-    const refusal = errors.find(({ what }) => !NEEDS_APPROVAL.test(what));
+    const refusal = errors.find((error) => operationCodeOf(error) !== 'changed');
     if (refusal) throw badRequest(refusal.what);
-    return this.propose(
-      errors.map(({ opIndex }) => changes[opIndex]!),
-      caller,
-    );
-  }
-
-  /** The request fails nevertheless: nothing is restored until the proposals are approved. */
-  private async propose(changes: readonly RestoreStep[], caller: Caller): Promise<never> {
-    if (changes.length > PROPOSALS_MAX)
-      throw badRequest(`${changes.length} keys need a second token: restore at most ${PROPOSALS_MAX} of them at once`);
-    for (const { key, now, then } of changes) {
-      const change = { value: then?.value, flags: then?.flags ?? 0n, cas: now?.modifyIndex ?? 0 };
-      await this.keyChanges.propose(key, { ...change, first: [], forMs: 0, service: NO_NAME }, caller);
-    }
-    const keys = changes.length === 1 ? quoteGo(changes[0]!.key) : `${changes.length} keys`;
-    throw new HttpError(
-      409,
-      `Nothing is restored yet: the change of ${keys} is proposed, and waits for a second token ('tribune kv approve')`,
-    );
+    return 'conflict';
   }
 }
 

@@ -8,10 +8,10 @@ import type { FoundTarget } from '../../history/restore-target';
 import { hasSameContent, type RestorePlan } from './restore-plan';
 
 /** The servers apply a command in one turn of the event loop. */
-const CHANGES_MAX = 16_384;
+export const CHANGES_MAX = 16_384;
 /** The leader adds the time, the author and the message. */
 const STAMP_BYTES = 16_384;
-const BYTES_MAX = COMMAND_BYTES_MAX - STAMP_BYTES;
+export const BYTES_MAX = COMMAND_BYTES_MAX - STAMP_BYTES;
 const LARGE_BYTES_MAX = LARGE_COMMAND_BYTES_MAX - STAMP_BYTES;
 
 /** One transaction. It has more operations than `/v1/txn` accepts, so that a whole prefix changes at once. */
@@ -33,12 +33,14 @@ export function refusingEarly(name: string): FoundTarget<'kv'> {
   return (key, { entry, isKnown }, tables, undone = Infinity) => {
     const now = tables.kv.get(key);
     if (!isKnown || now?.session || isRecordKey(key) || hasSameContent(now, entry)) return;
-    if ((now?.modifyIndex ?? deletedAt(tables, key)) > undone) return;
+    if (lastWriteOf(tables, key) > undone) return;
     if (++count > CHANGES_MAX) throw tooLarge(name, `At least ${count}`, `${CHANGES_MAX} keys`);
   };
 }
 
-const deletedAt = ({ tombstones }: ReadTables, key: StoredName): number =>
+/** The revision at which a key was last written or deleted. */
+export const lastWriteOf = ({ kv, tombstones }: ReadTables, key: StoredName): number =>
+  kv.get(key)?.modifyIndex ??
   Math.max(tombstones.get(key)?.index ?? 0, ...tombstones.treesAbove(key).map(({ index }) => index));
 
 const sum = (sizes: readonly number[]): number => sizes.reduce((total, size) => total + size, 0);

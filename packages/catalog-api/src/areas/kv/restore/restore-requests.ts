@@ -38,7 +38,7 @@ export class RestoreRequests {
       return json(result !== undefined);
     }
     if (result) return json(restoredJson(result));
-    throw new HttpError(409, `${quoteGo(name)} has changed since ${cas}`);
+    throw new HttpError(409, `${quoteGo(name)} has changed since ${cas}`, { errorCode: 'changed' });
   }
 
   private requestOf({ query }: Call, subject: RowSubject): RestoreRequest {
