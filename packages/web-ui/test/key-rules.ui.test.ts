@@ -41,7 +41,10 @@ test('a folder gets a schema; a value that breaks it is refused with the place a
   await writer.getByText('"type": "integer"').waitFor();
   await write(writer, { pool: 'many' });
   await button(writer, 'Save').click();
-  await told(writer, /Not saved: .*\/pool must be integer/);
+  await writer
+    .getByRole('alert')
+    .getByText(/Not saved: .*\/pool must be integer/)
+    .waitFor();
   expect(await valueOf('shop/pools/db')).toEqual({ pool: 5 });
 });
 

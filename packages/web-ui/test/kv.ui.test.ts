@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
+import { editorOf, typeValue } from './harness/key-pages';
 import { Shop } from './harness/shop';
 
 let shop: Shop;
@@ -20,15 +21,7 @@ const valueOf = async (key: string): Promise<string> => {
 const keysIn = (folder: string): Promise<readonly string[]> => shop.call(`GET /v1/kv/${folder}?keys`);
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const editor = (page: Page) => page.locator('.cm-content');
 const told = (page: Page, text: string | RegExp) => page.getByRole('status').getByText(text).waitFor();
-
-/** Replaces what the editor has. */
-async function write(page: Page, text: string): Promise<void> {
-  await editor(page).click();
-  await page.keyboard.press('Control+a');
-  await page.keyboard.type(text);
-}
 
 /** From the menu of the page. */
 async function choose(page: Page, name: string): Promise<void> {
@@ -38,7 +31,7 @@ async function choose(page: Page, name: string): Promise<void> {
 
 test('a value is edited and saved with its reason, which the history shows', async () => {
   const page = await shop.tab('kv/shop/color/edit');
-  await write(page, 'green');
+  await typeValue(page, 'green');
   await page.getByLabel('Reason, for the history').fill('Spring');
   await page.keyboard.press('Control+s');
   await told(page, 'Saved shop/color');
@@ -52,8 +45,8 @@ test('a value is edited and saved with its reason, which the history shows', asy
 test('nobody overwrites what he has not seen', async () => {
   const key = 'shop/payments/limits.yaml';
   const [mine, theirs] = [await shop.tab(`kv/${key}/edit`), await shop.tab(`kv/${key}/edit`, 'release-pipeline')];
-  await write(mine, 'retries: 7\n');
-  await write(theirs, 'retries: 9\n');
+  await typeValue(mine, 'retries: 7\n');
+  await typeValue(theirs, 'retries: 9\n');
   await button(theirs, 'Save').click();
   await told(theirs, /Saved/);
   await mine.getByText(/Changed by release-pipeline .* ago/).waitFor();
@@ -75,13 +68,13 @@ test('flags above 2^53, bytes that are no text and line ends stay as they are', 
   const page = await shop.tab('kv/shop/bytes/edit');
   await page.getByText(`Flags ${flags}`).waitFor();
   await page.getByText('00 01').waitFor();
-  await write(page, '00 ff 0');
+  await typeValue(page, '00 ff 0');
   await page.getByText('Not hexadecimal').waitFor();
   await page.keyboard.type('a');
   await button(page, 'Save').click();
   await told(page, /Saved/);
   await page.goto(`${shop.url}/ui/eu-central/kv/shop/lines/edit`);
-  await editor(page).click();
+  await editorOf(page).click();
   await page.keyboard.press('Control+End');
   await page.keyboard.type('c');
   await button(page, 'Save').click();
@@ -111,7 +104,7 @@ test('who watches a key is told, also before it changes', async () => {
 test('a key is created, renamed, copied, deleted and brought back', async () => {
   const page = await shop.tab('kv/shop/create');
   await page.getByLabel('Key: slashes separate prefixes').fill('shop/new/a b ç?#&');
-  await write(page, '{"a": 1}');
+  await typeValue(page, '{"a": 1}');
   await button(page, 'Create').click();
   await page.waitForURL(/edit$/);
   await choose(page, 'Rename…');

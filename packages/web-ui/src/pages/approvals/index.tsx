@@ -3,13 +3,14 @@ import { useAnswer } from '../../live/answers';
 import { Button } from '../../parts/button';
 import { Choices } from '../../parts/choices';
 import { FilterBar, FilterField } from '../../parts/filter-bar';
+import { tokenName } from '../../parts/history/version';
 import { count } from '../../parts/number';
 import { PageHead } from '../../parts/page-head';
 import { Answered, Empty, Filtered } from '../../parts/state-view';
 import { address, go, withQuery } from '../../shell/router';
-import type { Change } from '../kv/change-diff';
 import { askStep } from '../kv/change-questions';
 import { PendingChange } from '../kv/pending-changes';
+import type { Change } from '../kv/use-changes';
 import styles from './approvals.module.css';
 
 /** Each one has a diff on the page. */
@@ -37,8 +38,8 @@ export function Page() {
   const { query } = address.value;
   const filter = query.get('filter') ?? '';
   const view = VIEWS.find(({ value }) => value === query.get('view')) ?? VIEWS[0];
-  const matching = (answer.data ?? []).filter(({ Key, AuthorName, Reason }) =>
-    [Key, AuthorName, Reason].some((text) => text.toLowerCase().includes(filter.toLowerCase())),
+  const matching = (answer.data ?? []).filter(({ Key, Author, AuthorName, Reason }) =>
+    [Key, AuthorName || tokenName(Author), Reason].some((text) => text.toLowerCase().includes(filter.toLowerCase())),
   );
   const changes = matching.filter((change) => isIn(view, change));
   return (
@@ -103,8 +104,8 @@ function Inbox({ changes, view }: { readonly changes: readonly Change[]; readonl
             {view === 'waiting' ? 'Approve selected' : 'Release selected'}
           </Button>
         )}
-        <Button writes isOff={isOff} onClick={() => askStep(selected, 'withdraw')}>
-          Withdraw selected
+        <Button writes isOff={isOff} onClick={() => askStep(selected, view === 'canaries' ? 'takeBack' : 'withdraw')}>
+          {view === 'canaries' ? 'Roll back selected' : 'Withdraw selected'}
         </Button>
       </div>
       <ul class={styles.changes} aria-label="Changes">

@@ -1,22 +1,14 @@
-import type { RowOf } from '../../api/request';
-import { Diff } from '../../parts/diff/diff';
-import { bytesOf, formatOf, shownAs } from './value';
+import type { Change } from './use-changes';
+import { ValueDiff, type Content } from './value-diff';
 
-export type Change = RowOf<'GET /v1/key-changes'>;
+const contentOf = (value: string | null, flags: Change['Flags']): Content =>
+  value === null ? undefined : { value, flags: String(flags) };
 
-export function ChangeDiff({ change: { Key, Before, Value } }: { readonly change: Change }) {
-  const shown = (value: string | null): string => shownAs(bytesOf(value ?? ''), formatOf(Key, bytesOf(value ?? '')));
-  return (
-    <Diff
-      label={`What the change of ${Key} does`}
-      before={shown(Before)}
-      after={shown(Value)}
-      language={languageOf(Key, Value ?? Before)}
-    />
-  );
-}
-
-function languageOf(key: string, value: string | null) {
-  const format = formatOf(key, bytesOf(value ?? ''));
-  return format === 'binary' ? 'text' : format;
-}
+export const ChangeDiff = ({ change: { Key, Before, BeforeFlags = 0, Value, Flags } }: { readonly change: Change }) => (
+  <ValueDiff
+    name={Key}
+    label={`What the change of ${Key} does`}
+    before={contentOf(Before, BeforeFlags)}
+    after={contentOf(Value, Flags)}
+  />
+);

@@ -1,10 +1,12 @@
 import { signal } from '@preact/signals';
+import { conflict } from '../../api/problem';
 import { call } from '../../api/request';
 import { several } from '../../api/several';
 import { counted } from '../../parts/number';
 import { ReasonField } from '../../parts/text-field';
 import { ask } from '../../shell/question';
-import { ChangeDiff, type Change } from './change-diff';
+import { ChangeDiff } from './change-diff';
+import type { Change } from './use-changes';
 
 export const STEPS = {
   approve: {
@@ -29,23 +31,37 @@ export const STEPS = {
 } as const;
 
 type StepName = keyof typeof STEPS;
+type Step = Exclude<StepName, 'takeBack'>;
 
-/** The dialog shows the changes that it names in its requests, so a change that replaces one meanwhile is not written. */
+const FOR_CANARIES = 'A canary value reaches only the canaries, until somebody releases it.';
+
+function textOf(changes: readonly Change[], name: StepName): string {
+  const rollouts = name === 'approve' ? changes.filter(({ First }) => First !== null).length : 0;
+  if (rollouts === 0) return STEPS[name].text;
+  const start = rollouts === changes.length ? 'The history records you as the approver.' : STEPS.approve.text;
+  return `${start} ${FOR_CANARIES}`;
+}
+
+/** Returns what the user has to know beyond the success. */
+async function send({ Key: key, ID: id }: Change, step: Step, message: string): Promise<readonly string[]> {
+  if (step === 'withdraw') {
+    if (await call('PUT /v1/key-change/withdraw/{key}', { key, id, message })) return [];
+    throw conflict(`The change of ${key} is already over: somebody has carried it out or withdrawn it`);
+  }
+  const { State, Warnings = [] } = await call(`PUT /v1/key-change/${step}/{key}`, { key, id, message });
+  return State === 'staged' ? ['The canary rollout has started', ...Warnings] : Warnings;
+}
+
+/** The dialog shows the changes that it names in its requests, so one that replaces them meanwhile is not touched. */
 export function askStep(changes: readonly Change[], name: StepName): void {
-  const { title, verb, text, done } = STEPS[name];
+  const { title, verb, done } = STEPS[name];
   const step = name === 'takeBack' ? 'withdraw' : name;
   const writesValue = step !== 'withdraw';
   const reason = signal('');
   const isOne = changes.length === 1;
-  const send = async ({ Key: key, ID: id }: Change): Promise<readonly string[]> => {
-    const message = reason.value.trim();
-    if (writesValue) return (await call(`PUT /v1/key-change/${step}/{key}`, { key, id, message })).Warnings ?? [];
-    await call('PUT /v1/key-change/withdraw/{key}', { key, message });
-    return [];
-  };
   ask({
     title: `${title} ${isOne ? changes[0]!.Key : counted(changes.length, 'key')}?`,
-    text,
+    text: textOf(changes, name),
     children: (
       <>
         <ReasonField text={reason} />
@@ -60,10 +76,13 @@ export function askStep(changes: readonly Change[], name: StepName): void {
     commands: () =>
       changes.map(({ Key, ID }) => ({
         name: `kv ${step}`,
-        flags: { id: writesValue && ID, message: reason.value.trim() },
+        flags: { id: ID, message: reason.value.trim() },
         args: [Key],
       })),
     verb,
-    act: async () => [done, ...new Set((await several(changes, send)).flat())].join('. '),
+    async act() {
+      const notes = await several(changes, (change) => send(change, step, reason.value.trim()));
+      return [done, ...new Set(notes.flat())].join('. ');
+    },
   });
 }

@@ -1,6 +1,4 @@
-import { useSignal } from '@preact/signals';
 import { useState } from 'preact/hooks';
-import { problemOf } from '../../api/problem';
 import { keepState, keptState } from '../../live/kept-state';
 import { missing } from '../../live/permissions';
 import { Button } from '../../parts/button';
@@ -10,12 +8,13 @@ import { Field } from '../../parts/field';
 import { address, go } from '../../shell/router';
 import { say } from '../../shell/toast';
 import { useShortcuts } from '../../shell/use-shortcuts';
-import { propose, PROPOSED, write } from './entry';
+import { PROPOSED, write } from './entry';
 import { folderHref, keyHref } from './kv-place';
 import { RulesNote } from './rules/rules-note';
 import { useKeyRules } from './rules/use-rules';
 import { SheetHead } from './sheet-head';
-import { bytesIn, formatOf, FORMATS, problemIn, type Format } from './value';
+import { useAttempt } from './use-attempt';
+import { base64Of, bytesIn, formatOf, FORMATS, problemIn, type Format } from './value';
 import styles from './kv.module.css';
 
 const choices = (Object.keys(FORMATS) as Format[]).map((value) => ({ value, title: FORMATS[value] }));
@@ -23,37 +22,45 @@ const choices = (Object.keys(FORMATS) as Format[]).map((value) => ({ value, titl
 interface Draft {
   readonly key: string;
   readonly text: string;
+  readonly reason: string;
+  /** Chosen by the user. It decides which bytes the text stands for. */
+  readonly format?: Format;
+}
+
+function useNewKey(folder: string): readonly [Draft, (change: Partial<Draft>) => void, () => void] {
+  const name = `new key in ${folder}`;
+  const [draft, setDraft] = useState<Draft>(() => {
+    const kept = keptState<Draft>(name) ?? { key: folder, text: '', reason: '' };
+    return { ...kept, key: address.peek().query.get('key') ?? kept.key };
+  });
+  const change = (members: Partial<Draft>): void => {
+    const next = { ...draft, ...members };
+    keepState(name, next.text === '' ? undefined : next);
+    setDraft(next);
+  };
+  return [draft, change, () => keepState(name, undefined)];
 }
 
 /** `/ui/<dc>/kv/<folder>/create?key=<suggested>` */
 export function CreateView({ folder }: { readonly folder: string }) {
-  const draftName = `new key in ${folder}`;
-  const kept = keptState<Draft>(draftName);
-  const key = useSignal(address.peek().query.get('key') ?? kept?.key ?? folder);
-  const text = useSignal(kept?.text ?? '');
-  const keep = (): void =>
-    keepState<Draft>(draftName, text.value === '' ? undefined : { key: key.value, text: text.value });
-  const reason = useSignal('');
-  const [chosen, setChosen] = useState<Format | undefined>(undefined);
-  const [problem, setProblem] = useState('');
-  const format = chosen ?? formatOf(key.value, new TextEncoder().encode(text.value));
-  const fault = problemIn(text.value, format);
-  const isOff = missing('key', 'write', key.value) || (key.value === folder && folder === '' && 'Enter a name.');
-  const ownFolder = key.value.slice(0, key.value.lastIndexOf('/') + 1);
-  const { NeedsApproval: needsApproval } = useKeyRules(key.value);
-  const create = async (): Promise<void> => {
-    const value = bytesIn(text.value, format);
-    if (!value || isOff) return;
-    try {
-      await (needsApproval ? propose : write)(key.value, { value, flags: '0', index: 0, message: reason.value.trim() });
-      keepState(draftName, undefined);
-      say(needsApproval ? PROPOSED : `Created ${key.value}`);
+  const [{ key, text, reason, format: chosen }, change, drop] = useNewKey(folder);
+  const { attempt, busy, problem, forget } = useAttempt();
+  const format = chosen ?? formatOf(key, new TextEncoder().encode(text));
+  const fault = problemIn(text, format);
+  const isOff = busy || missing('key', 'write', key) || (key === '' && 'Enter a name.');
+  const ownFolder = key.slice(0, key.lastIndexOf('/') + 1);
+  const { NeedsApproval: needsApproval } = useKeyRules(key);
+  const create = (): Promise<void> =>
+    attempt(async () => {
+      const bytes = bytesIn(text, format);
+      if (!bytes || isOff) return;
+      const done = await write(key, { value: base64Of(bytes), flags: '0', index: 0, message: reason.trim() });
+      drop();
+      say(done === 'proposed' ? PROPOSED : `Created ${key}`);
       // A proposed key is not there yet: its folder shows what waits.
-      go(needsApproval || key.value.endsWith('/') ? folderHref(ownFolder) : keyHref(key.value), 'replace');
-    } catch (error) {
-      setProblem(problemOf(error).message);
-    }
-  };
+      const isFolder = done === 'proposed' || (key === ownFolder && bytes.length === 0);
+      go(isFolder ? folderHref(ownFolder) : keyHref(key), 'replace');
+    });
   useShortcuts([{ keys: 'ctrl+s', title: 'Create', run: () => void create() }]);
   return (
     <section class={styles.sheet}>
@@ -66,19 +73,19 @@ export function CreateView({ folder }: { readonly folder: string }) {
       <div class={styles.form}>
         <Field
           label="Key: slashes separate prefixes"
-          value={key.value}
-          onInput={(name) => ((key.value = name), keep(), setProblem(''))}
-          problem={problem}
+          value={key}
+          onInput={(next) => (change({ key: next }), forget())}
+          problem={problem?.message}
           autofocus
         />
         <Field
           label="Reason, for the history"
           placeholder="Optional"
-          value={reason.value}
-          onInput={(next) => (reason.value = next)}
+          value={reason}
+          onInput={(next) => change({ reason: next })}
         />
         <div>
-          <Choices label="Format" value={format} onChange={setChosen} choices={choices} />
+          <Choices label="Format" value={format} onChange={(next) => change({ format: next })} choices={choices} />
         </div>
       </div>
       <p class={styles.hint}>
@@ -87,9 +94,9 @@ export function CreateView({ folder }: { readonly folder: string }) {
       <div class={styles.body}>
         <Editor
           label="Value"
-          value={text.value}
+          value={text}
           language={format === 'binary' ? 'text' : format}
-          onInput={(next) => ((text.value = next), keep())}
+          onInput={(next) => change({ text: next })}
         />
       </div>
     </section>

@@ -4,8 +4,8 @@ import { Empty } from '../../parts/state-view';
 import { settings } from '../../settings';
 
 /** What the page is for, and a command that fills it. */
-export const EmptyFolder = ({ name }: { readonly name: string }) => (
-  <Empty title={name === '' ? 'No keys yet' : 'There are no keys with this prefix'}>
+export const EmptyFolder = ({ name, isKey }: { readonly name: string; readonly isKey: boolean }) => (
+  <Empty title={name === '' ? 'No keys yet' : `There are no ${isKey ? 'other ' : ''}keys with this prefix`}>
     <p>
       {settings.acls && !token.value
         ? 'Without a token, you see only what the anonymous token may read.'

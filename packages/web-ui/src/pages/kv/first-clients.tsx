@@ -2,9 +2,8 @@ import { signal } from '@preact/signals';
 import { TextField } from '../../parts/text-field';
 import { ask } from '../../shell/question';
 import { draftOf } from './draft';
-import { propose } from './entry';
+import { propose, PROPOSED } from './entry';
 import type { Editing } from './use-draft';
-import { bytesOf } from './value';
 
 /** Asks which clients get the typed value before all others. */
 export function askFirst(name: string, editing: Editing, message: string): void {
@@ -35,15 +34,15 @@ export function askFirst(name: string, editing: Editing, message: string): void 
     ],
     verb: 'Start rollout',
     async act() {
-      const request = { value: bytesOf(value ?? ''), flags: base.flags, index: base.index, message: message.trim() };
+      const request = { ...base, value: value ?? '', message: message.trim() };
       const { State, Warnings = [] } = await propose(name, request, {
         first: choices(),
         for: span.value.trim(),
         service: service.value.trim(),
       });
       editing.restart(draftOf(base));
-      if (Warnings.length > 0) return `Stored. ${Warnings.join('. ')}`;
-      return State === 'waiting' ? 'A second token has to approve the change' : 'The canaries have the value';
+      const started = Warnings.length > 0 ? 'The rollout has started' : 'The canaries have the value';
+      return [State === 'waiting' ? PROPOSED : started, ...Warnings].join('. ');
     },
   });
 }

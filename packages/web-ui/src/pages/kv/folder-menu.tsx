@@ -1,7 +1,6 @@
 import { signal } from '@preact/signals';
 import { conflict, problemOf } from '../../api/problem';
-import { call } from '../../api/request';
-import { tenantMembers } from '../../api/tenancy';
+import { addressOf, call, send } from '../../api/request';
 import { missing } from '../../live/permissions';
 import { Menu } from '../../parts/menu';
 import { counted } from '../../parts/number';
@@ -9,12 +8,9 @@ import { withQuery } from '../../shell/router';
 import { ask } from '../../shell/question';
 import { say } from '../../shell/toast';
 import { download } from './download';
-import type { Entry } from './entry';
+import { readEntries, type Entry } from './entry';
 import { exportOf } from './transfer';
 import { ReasonField } from '../../parts/text-field';
-
-/** Of a transaction. */
-const OPERATIONS_MAX = 128;
 
 export function FolderMenu({ name, isEmpty }: { readonly name: string; readonly isEmpty: boolean }) {
   const isOff = missing('key', 'write', name);
@@ -43,31 +39,38 @@ export function FolderMenu({ name, isEmpty }: { readonly name: string; readonly 
 /** The file is the same as that of `tribune kv export`. */
 async function exportFolder(name: string): Promise<void> {
   try {
-    const entries = await call('GET /v1/kv/{key}', { key: name, recurse: true });
-    download(`${name.replaceAll('/', '-') || 'keys-'}export.json`, exportOf(entries));
-    say(`Exported ${counted(entries.length, 'key')}`);
+    const { data, isFiltered } = await send(addressOf('GET /v1/kv/{key}', { key: name, recurse: true, stored: true }));
+    const entries = data as readonly Entry[];
+    const keys = counted(entries.length, 'key');
+    const act = async (): Promise<string> => {
+      download(`${name.replaceAll('/', '-') || 'keys-'}export.json`, exportOf(entries));
+      return `Exported ${keys}`;
+    };
+    const text = 'Your token may not read all keys with this prefix, so the file will be incomplete.';
+    if (isFiltered) ask({ title: `Export only ${keys}?`, text, verb: 'Export', act });
+    else say(await act());
   } catch (error) {
     say(`Not exported: ${problemOf(error).message}`);
   }
 }
 
-/** Only the keys that the user has seen, each as it was then. More than fit into a transaction go with whatever is there. */
+/** Deletes nothing if a key was written or added since the user saw these. */
 async function deleteFolder(name: string, entries: readonly Entry[], message: string): Promise<void> {
-  if (entries.length > OPERATIONS_MAX)
-    return void (await call('DELETE /v1/kv/{key}', { key: name, recurse: true, message }));
-  const operations = entries.map(({ Key, ModifyIndex }) => ({
-    KV: { Verb: 'delete-cas', Key, Index: ModifyIndex, ...tenantMembers() },
-  }));
-  await call('PUT /v1/txn', { message }, operations).catch((error: unknown) => {
-    throw problemOf(error).kind === 'conflict'
-      ? conflict(`${name} was changed by somebody else. Review it and try again`)
-      : error;
-  });
+  const seen = entries.reduce((newest, { ModifyIndex }) => Math.max(newest, ModifyIndex), 0);
+  try {
+    if (await call('DELETE /v1/kv/{key}', { key: name, recurse: true, 'unchanged-since': seen, message })) return;
+  } catch (error) {
+    if (problemOf(error).code !== 'needs-approval') throw error;
+    throw new Error(`${name} has keys that need approval. Propose to delete each of them on its own page`, {
+      cause: error,
+    });
+  }
+  throw conflict(`${name} was changed by somebody else. Review it and try again`);
 }
 
 async function askDeleteFolder(name: string): Promise<void> {
   try {
-    const entries = await call('GET /v1/kv/{key}', { key: name, recurse: true });
+    const entries = await readEntries(name);
     const keys = counted(entries.length, 'key');
     const locked = entries.filter(({ Session }) => Session !== undefined).length;
     const message = signal('');
@@ -80,7 +83,7 @@ async function askDeleteFolder(name: string): Promise<void> {
       verb: 'Delete',
       async act() {
         await deleteFolder(name, entries, message.value.trim());
-        return `Deleted ${keys}`;
+        return `Deleted ${name}`;
       },
     });
   } catch (error) {

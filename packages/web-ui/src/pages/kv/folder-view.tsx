@@ -11,6 +11,7 @@ import { FolderMenu } from './folder-menu';
 import { ImportView } from './import-view';
 import { createHref } from './kv-place';
 import styles from './kv.module.css';
+import { OwnValue } from './own-value';
 import { PendingChanges } from './pending-changes';
 import { RestoreFolder } from './restore-folder';
 import { FolderRules } from './rules/folder-rules';
@@ -46,6 +47,7 @@ export function FolderView({ name }: { readonly name: string }) {
       </div>
     );
   const names = namesIn(name, data ?? []);
+  const isKey = data?.includes(name) ?? false;
   const changes = (events.data?.Events ?? []).filter(({ Step }) => !Step);
   const task = address.value.query.get('do');
   return (
@@ -56,10 +58,11 @@ export function FolderView({ name }: { readonly name: string }) {
           <ButtonLink to={createHref(name)} icon="plus">
             New key
           </ButtonLink>
-          <FolderMenu name={name} isEmpty={names.length === 0} />
+          <FolderMenu name={name} isEmpty={!data?.length} />
         </SheetHead>
         {!task && <RulesNote name={name} />}
-        {!task && <PendingChanges name={name} />}
+        {task !== 'rules' && <PendingChanges name={name} isFolder />}
+        {!task && isKey && <OwnValue folder={name} />}
         {task === 'restore' && (
           <RestoreFolder key={String(events.data !== undefined)} name={name} latest={changes[0]?.Revision} />
         )}
@@ -68,7 +71,7 @@ export function FolderView({ name }: { readonly name: string }) {
         {!task && (
           <div class={styles.padded}>
             {names.length === 0 ? (
-              <EmptyFolder name={name} />
+              <EmptyFolder name={name} isKey={isKey} />
             ) : (
               <FolderList folder={name} names={names} changes={changes} />
             )}

@@ -1,17 +1,19 @@
-import { useAnswer, type Answer } from '../../live/answers';
+import type { Answer } from '../../live/answers';
 import { missing } from '../../live/permissions';
 import { Button, ButtonLink } from '../../parts/button';
 import { Editor } from '../../parts/editor/editor';
 import { Empty, Loading } from '../../parts/state-view';
 import { Since } from '../../parts/time';
-import { NOT_STORED, type KeyHistory } from './entry';
+import type { KeyHistory } from './entry';
 import { authorOf } from '../../parts/history/version';
 import { createHref, folderOf } from './kv-place';
 import { PendingChanges } from './pending-changes';
 import { askUndo } from '../../parts/history/restore';
 import { versioned } from './restore-key';
+import { useKeyRules } from './rules/use-rules';
 import { SheetHead } from './sheet-head';
 import { bytesOf, formatOf, shownAs } from './value';
+import { useChanges } from './use-changes';
 import { useWatchers } from './use-watchers';
 import styles from './kv.module.css';
 
@@ -19,9 +21,10 @@ import styles from './kv.module.css';
 export function GoneKey({ name, history }: { readonly name: string; readonly history: Answer<KeyHistory> }) {
   const [deletion, before] = history.data?.Versions ?? [];
   const watchers = useWatchers(name);
-  const changes = useAnswer('GET /v1/key-changes', { prefix: name }).value.data;
+  const changes = useChanges(name);
+  const { NeedsApproval: needsApproval } = useKeyRules(name);
   if (!history.data && !history.problem) return <Loading />;
-  if (changes?.some(({ Key, State }) => Key === name && State === 'waiting'))
+  if (changes.some(({ State }) => State === 'waiting'))
     return (
       <section class={styles.sheet}>
         <SheetHead name={name} />
@@ -57,7 +60,7 @@ export function GoneKey({ name, history }: { readonly name: string; readonly his
           icon="restore"
           writes
           isOff={missing('key', 'write', name)}
-          onClick={() => askUndo(versioned(name, NOT_STORED, undefined, watchers), deletion)}
+          onClick={() => askUndo(versioned(name, { entry: undefined, watchers, needsApproval, changes }), deletion)}
         >
           Restore
         </Button>

@@ -12,10 +12,13 @@ test.each([
   [['a', 'b', 'create'], 'create', 'a/b/'],
 ])('%j', (path, kind, name) => expect(kvPlaceOf(path)).toEqual({ kind, name }));
 
-test.each(['a', 'a/b', 'a/', 'a b/ç%20', 'create', 'edit'])('the address of key %j leads back to it', (key) => {
-  const [, ...path] = keyHref(key).split('/').map(decodeURIComponent);
-  expect(kvPlaceOf(path)).toEqual({ kind: 'key', name: key });
-});
+test.each(['a', 'a/b', 'a/', 'a b/ç%20', 'create', 'edit', '/a', 'a//b', 'a/./b'])(
+  'the address of key %j leads back to it',
+  (key) => {
+    const [, ...path] = keyHref(key).split('/').map(decodeURIComponent);
+    expect(kvPlaceOf(path)).toEqual({ kind: 'key', name: key });
+  },
+);
 
 test.each(['', 'a/', 'a/b/'])('the addresses of folder %j lead back to it', (folder) => {
   const partsOf = (address: string) => address.split('/').slice(1).map(decodeURIComponent);
@@ -29,4 +32,5 @@ test('folders above a name', () => {
   expect(foldersAbove('a/b/c')).toEqual(['a/', 'a/b/']);
   expect(foldersAbove('a/b/')).toEqual(['a/']);
   expect(foldersAbove('a')).toEqual([]);
+  expect(foldersAbove('/cfg//x')).toEqual(['/', '/cfg/', '/cfg//']);
 });

@@ -1,4 +1,5 @@
 import { href } from '../../shell/router';
+import { nameProblem } from './key-name';
 
 /** What an address below `/ui/<dc>/kv` shows. The words are those of Consul's UI. */
 export type KvPlace =
@@ -18,12 +19,15 @@ export function kvPlaceOf(path: readonly string[]): KvPlace {
 
 const asFolder = (name: string): string => (name === '' || name.endsWith('/') ? name : `${name}/`);
 
-export const folderHref = (folder: string): string => (folder === '' ? href('kv') : href('kv', ...folder.split('/')));
-export const keyHref = (key: string): string => href('kv', ...key.split('/'), 'edit');
+/** A browser would shorten `a/./b`, so such a name is one part of the address. */
+const partsOf = (name: string): readonly string[] => (nameProblem(name) ? [name] : name.split('/'));
+
+export const folderHref = (folder: string): string => (folder === '' ? href('kv') : href('kv', ...partsOf(folder)));
+export const keyHref = (key: string): string => href('kv', ...partsOf(key), 'edit');
 export const createHref = (folder: string): string => href('kv', ...folder.split('/').slice(0, -1), 'create');
 
 /** `a/b/` of `a/b/c` and of `a/b/c/`; '' at the top. */
-export const folderOf = (name: string): string => name.slice(0, name.lastIndexOf('/', name.length - 2) + 1);
+export const folderOf = (name: string): string => name.slice(0, name.slice(0, -1).lastIndexOf('/') + 1);
 
 /** `c` of `a/b/c`, `c/` of `a/b/c/`. */
 export const lastName = (name: string): string => name.slice(folderOf(name).length);

@@ -4,23 +4,23 @@ import { useAnswer } from '../../live/answers';
 import { missing } from '../../live/permissions';
 import { Button, ButtonLink } from '../../parts/button';
 import { Health } from '../../parts/health';
+import { tokenName } from '../../parts/history/version';
 import { count, counted } from '../../parts/number';
 import { Since, spanText } from '../../parts/time';
 import { href } from '../../shell/router';
-import { ChangeDiff, type Change } from './change-diff';
+import { ChangeDiff } from './change-diff';
 import { askStep, STEPS } from './change-questions';
 import { keyHref } from './kv-place';
 import styles from './kv.module.css';
+import { useChanges, type Change } from './use-changes';
 
 /** More would push the keys of a folder off the screen. */
 const LISTED_MAX = 2;
 const NODES_SHOWN = 20;
 
 /** Changes that do not hold for everybody yet: of one key, or of all in a folder. */
-export function PendingChanges({ name }: { readonly name: string }) {
-  const { data = [] } = useAnswer('GET /v1/key-changes', { prefix: name }).value;
-  const isFolder = name === '' || name.endsWith('/');
-  const changes = data.filter(({ Key }) => isFolder || Key === name);
+export function PendingChanges({ name, isFolder = false }: { readonly name: string; readonly isFolder?: boolean }) {
+  const changes = useChanges(name, isFolder);
   if (changes.length > LISTED_MAX)
     return (
       <div class={styles.bar} role="status">
@@ -100,9 +100,16 @@ function CanaryNodes({ change: { Key, State, First } }: { readonly change: Chang
 const groupText = (choice: string): string =>
   choice.endsWith('%') ? `${choice} of the machines` : `clients with ${choice}`;
 
+function wishOf({ Value, Before, Flags, BeforeFlags = Flags }: Change): string {
+  if (Value === null) return 'to delete the key';
+  if (Before === null) return 'to create the key';
+  if (String(Flags) === String(BeforeFlags)) return Value === Before ? 'to write the same value' : 'another value';
+  return Value === Before ? 'other flags' : 'another value and other flags';
+}
+
 function Sentence({ change }: { readonly change: Change }) {
-  const { State, First, Until, Reason, Author, AuthorName, Time, Value, Before, Ended, Service } = change;
-  const author = AuthorName || Author.slice(0, 8) || 'Somebody';
+  const { State, First, Until, Reason, Author, AuthorName, Time, Ended, Service } = change;
+  const author = AuthorName || tokenName(Author) || 'Somebody';
   const reason = Reason && `: ${Reason}`;
   const clients = First?.map(groupText).join(' and ');
   if (State === 'outdated') return <>The change that {author} proposed is outdated, as the key was written since.</>;
@@ -115,7 +122,7 @@ function Sentence({ change }: { readonly change: Change }) {
   if (State === 'waiting')
     return (
       <>
-        {author} wants {Value === null ? 'to delete the key' : Before === null ? 'to create the key' : 'another value'}
+        {author} wants {wishOf(change)}
         {clients && `, first for ${clients}`} (<Since at={Time} /> ago){reason}. A second token has to approve it.
       </>
     );

@@ -12,7 +12,8 @@ import { say } from '../../shell/toast';
 import { KeyChanges } from './key-changes';
 import { doneText, isOnlyDeletion, verbText } from './restored-text';
 import styles from './kv.module.css';
-import { KEPT_BECAUSE, restoreFolder, type Restored } from './restored';
+import { carryOut, KEPT_BECAUSE, restoreFolder, type Restored } from './restored';
+import { useAttempt } from './use-attempt';
 
 const MOMENTS = [
   ['10m', '10 min ago'],
@@ -37,6 +38,7 @@ export function RestoreFolder({ name, latest }: RestoreFolderProps) {
   const [problem, setProblem] = useState('');
   const [edition, setEdition] = useState(0);
   const reason = useSignal('');
+  const { attempt, busy } = useAttempt();
   useEffect(() => {
     let isWanted = true;
     const look = async (): Promise<void> => {
@@ -53,18 +55,19 @@ export function RestoreFolder({ name, latest }: RestoreFolderProps) {
       clearTimeout(timer);
     };
   }, [name, moment, edition]);
-  const restore = async ({ RestoredTo, Revision }: Restored): Promise<void> => {
-    try {
-      const message = reason.value.trim();
-      const { Changes } = await restoreFolder(name, { restore: String(RestoredTo), cas: Revision, message });
+  const restore = ({ RestoredTo, Revision }: Restored): Promise<void> =>
+    attempt(async () => {
+      const aim = { restore: String(RestoredTo), cas: Revision, message: reason.value.trim() };
+      try {
+        say(await carryOut(name, aim, ({ Changes }) => doneText(Changes)));
+      } catch (error) {
+        const { code, message } = problemOf(error);
+        setProblem(code === 'changed' ? 'Somebody has changed the keys meanwhile. This is the new preview.' : message);
+        return setEdition(edition + 1);
+      }
       refresh();
-      say(doneText(Changes));
       go(withQuery({ do: undefined }), 'replace');
-    } catch (error) {
-      setProblem(`${problemOf(error).message}. This is the new preview.`);
-      setEdition(edition + 1);
-    }
-  };
+    });
   const choose = (next: string): void => {
     setProblem('');
     setMoment(next);
@@ -112,7 +115,7 @@ export function RestoreFolder({ name, latest }: RestoreFolderProps) {
             look={isOnlyDeletion(preview.Changes) ? 'danger' : 'main'}
             icon={isOnlyDeletion(preview.Changes) ? 'trash' : 'restore'}
             writes
-            isOff={missing('key', 'write', name)}
+            isOff={busy || missing('key', 'write', name)}
             onClick={() => void restore(preview)}
           >
             {verbText(preview.Changes)}

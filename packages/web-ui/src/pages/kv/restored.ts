@@ -1,3 +1,4 @@
+import { problemOf } from '../../api/problem';
 import { call, type AnswerTo, type ParametersOf } from '../../api/request';
 
 /** The answer of `?restore=` and `?undo=` for a prefix. `Revision` is that of the state that was read, for `cas`. */
@@ -7,6 +8,16 @@ type Aim = Omit<ParametersOf<'PUT /v1/kv/{key}'>, 'key' | 'recurse'>;
 
 export const restoreFolder = (folder: string, aim: Aim): Promise<Restored> =>
   call('PUT /v1/kv/{key}', { key: folder, recurse: true, ...aim });
+
+/** Restores keys, and returns what has happened. */
+export async function carryOut(folder: string, aim: Aim, doneText: (result: Restored) => string): Promise<string> {
+  try {
+    return doneText(await restoreFolder(folder, aim));
+  } catch (error) {
+    if (problemOf(error).code !== 'proposed') throw error;
+    return 'Proposed, and nothing is restored yet. If other keys remain after the approval, repeat this';
+  }
+}
 
 export const KEPT_BECAUSE = {
   locked: 'a session holds it',

@@ -12,7 +12,7 @@ interface SheetHeadProps {
 
 /** `shop / payments / limits.yaml`, and what can be done with it. */
 export function SheetHead({ name, children }: SheetHeadProps) {
-  const title = lastName(name).replace(/\/$/, '') || 'Key/value';
+  const title = name === '' ? 'Key/value' : lastName(name).replace(/\/$/, '') || '/';
   useEffect(() => void (document.title = `${name || title} · ${datacenter.value}`), [name, title, datacenter.value]);
   return (
     <header class={styles.head}>

@@ -16,5 +16,6 @@ test.each([
   ['[{"key": "a"}, {"key": "b", "flags": -1}]', /^\[1\]\.flags/],
   ['[{"key": "a", "value": "not base64"}]', /^\[0\]\.value/],
   ['[null]', /^\[0\]\.key/],
+  ['[{"key": "a"}, {"key": "a", "namespace": "shop"}]', /several namespaces/],
   ['no json', /JSON/],
 ])('%s is refused', (text, message) => expect(() => importOf(text)).toThrow(message));

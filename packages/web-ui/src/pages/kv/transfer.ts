@@ -21,10 +21,17 @@ export function exportOf(entries: readonly Entry[]): string {
   return `[\n${objects.join(',\n')}\n]\n`;
 }
 
+function tenantOf(entry: unknown): string {
+  const { partition = 'default', namespace = 'default' } = (entry ?? {}) as Readonly<Record<string, unknown>>;
+  return JSON.stringify([partition, namespace]);
+}
+
 /** Throws an error that names the place of the fault. */
 export function importOf(text: string): readonly Transferred[] {
   const parsed = parseJson(text);
   if (!Array.isArray(parsed)) throw new Error('The file is not an export of keys: it must contain a list');
+  if (new Set(parsed.map(tenantOf)).size > 1)
+    throw new Error("The file has keys of several namespaces, and this page writes into one. Use 'tribune kv import'");
   return parsed.map((entry, at) => {
     const { key, flags = 0, value = '' } = (entry ?? {}) as Readonly<Record<string, unknown>>;
     if (typeof key !== 'string' || key === '') throw new Error(`[${at}].key must be a name`);

@@ -5,6 +5,7 @@ import { Icon } from '../../parts/icon';
 import { counted } from '../../parts/number';
 import { createHref, folderHref, folderOf, keyHref, lastName, type KvPlace } from './kv-place';
 import { Found } from './found';
+import { nameProblem } from './key-name';
 import styles from './tree.module.css';
 import { useLocked } from './use-locked';
 
@@ -64,7 +65,7 @@ interface LeafProps {
 
 function Leaf({ name, depth, current, isLocked }: LeafProps) {
   const isFolder = name.endsWith('/');
-  const isOpen = isFolder && current.startsWith(name);
+  const isOpen = isFolder && current.startsWith(name) && !nameProblem(name);
   return (
     <li>
       <a
@@ -74,7 +75,7 @@ function Leaf({ name, depth, current, isLocked }: LeafProps) {
         aria-current={name === current ? 'page' : undefined}
       >
         {isFolder ? <Icon name={isOpen ? 'down' : 'right'} /> : <i />}
-        <span class="cut">{lastName(name).replace(/\/$/, '')}</span>
+        <span class="cut">{lastName(name).replace(/\/$/, '') || '/'}</span>
         {isLocked && <small>locked</small>}
       </a>
       {isOpen && <Branch folder={name} depth={depth + 1} current={current} />}

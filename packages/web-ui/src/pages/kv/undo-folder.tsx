@@ -4,7 +4,7 @@ import { counted } from '../../parts/number';
 import { ask } from '../../shell/question';
 import { say } from '../../shell/toast';
 import { keysText, type FolderChange } from './folder-change';
-import { restoreFolder, type Restored } from './restored';
+import { carryOut, restoreFolder, type Restored } from './restored';
 import { ReasonField } from '../../parts/text-field';
 
 /** Takes back one change below a folder. What came later stays. */
@@ -27,13 +27,12 @@ export async function askUndoFolder(change: FolderChange): Promise<void> {
       },
     ],
     verb: 'Undo',
-    async act() {
-      const { Changes } = await restoreFolder(prefix, {
-        ...{ undo: String(revision), cas: preview.Revision },
-        message: message.value.trim(),
-      });
-      return `Undone: ${counted(Changes.length, 'key')}`;
-    },
+    act: () =>
+      carryOut(
+        prefix,
+        { undo: String(revision), cas: preview.Revision, message: message.value.trim() },
+        ({ Changes }) => `Undone: ${counted(Changes.length, 'key')}`,
+      ),
   });
 }
 

@@ -1,6 +1,6 @@
-import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { defaultKeymap, history, historyKeymap, insertNewline } from '@codemirror/commands';
 import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting, syntaxTree } from '@codemirror/language';
-import { EditorState, type Extension } from '@codemirror/state';
+import { Compartment, EditorState, type Extension } from '@codemirror/state';
 import {
   Decoration,
   drawSelection,
@@ -76,18 +76,39 @@ const typedOverSelection = EditorView.domEventHandlers({
   },
 });
 
+const lineBreaks = new Compartment();
+
+/** A text without a line break takes those of what is pasted. Any other keeps its own. */
+const pastedLineBreaks: Extension = [
+  EditorView.domEventHandlers({
+    paste({ clipboardData }, view) {
+      const lineBreak = lineBreakOf(clipboardData?.getData('text/plain') ?? '');
+      if (view.state.doc.lines === 1)
+        view.dispatch({ effects: lineBreaks.reconfigure(EditorState.lineSeparator.of(lineBreak)) });
+      return false;
+    },
+  }),
+  EditorView.clipboardInputFilter.of((pasted, { doc, lineBreak }) =>
+    doc.lines === 1 ? pasted : pasted.replace(/\r\n?|\n/g, lineBreak),
+  ),
+];
+
+/** Only brackets tell where an indentation ends. In other texts, the editor would leave spaces that nobody has typed. */
+const breakLine = (view: EditorView): boolean => !view.state.readOnly && insertNewline(view);
+const plainEnter = keymap.of([{ key: 'Enter', run: breakLine, shift: breakLine }]);
+
 export function codeState(text: string, { label, language, isReadOnly, onInput }: CodeViewOptions): EditorState {
-  const lineBreak = lineBreakOf(text);
   const extensions: Extension[] = [
-    EditorState.lineSeparator.of(lineBreak),
-    EditorView.clipboardInputFilter.of((pasted) => pasted.replace(/\r\n?|\n/g, lineBreak)),
+    lineBreaks.of(EditorState.lineSeparator.of(lineBreakOf(text))),
+    pastedLineBreaks,
+    language === 'json' || language === 'hcl' ? indentOnInput() : plainEnter,
     EditorView.contentAttributes.of({ 'aria-label': label, ...(isReadOnly && { tabindex: '0' }) }),
     EditorState.readOnly.of(isReadOnly),
     EditorView.editable.of(!isReadOnly),
     EditorView.updateListener.of(({ docChanged, state }) => docChanged && onInput(state.sliceDoc())),
     EditorView.lineWrapping,
     typedOverSelection,
-    ...[lineNumbers(), history(), drawSelection(), highlightSpecialChars(), bracketMatching(), indentOnInput()],
+    ...[lineNumbers(), history(), drawSelection(), highlightSpecialChars(), bracketMatching()],
     ...[theme, syntaxHighlighting(colours), keymap.of([...defaultKeymap, ...historyKeymap])],
     languageSupport(language) ?? [],
     language === 'yaml' ? yamlNumbers : [],

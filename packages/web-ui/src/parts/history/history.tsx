@@ -6,7 +6,7 @@ import type { EventRow } from '../event-line';
 import { count } from '../number';
 import { Clock } from '../time';
 import styles from './history.module.css';
-import { authorOf, type Versions } from './version';
+import { authorOf, NO_VERSION, type Versions } from './version';
 
 interface HistoryProps {
   /** A hook: the versions before a revision. */
@@ -14,26 +14,32 @@ interface HistoryProps {
   readonly answer: Answer<Versions>;
   /** The revision that is compared; undefined: the current one. */
   readonly chosen: number | undefined;
+  /** Where it is given, an old version can be compared with any other. */
+  readonly pair?: Pair | undefined;
+}
+
+/** The revisions of the two versions that are compared. Without `until`, the later one is the current one. */
+interface Pair {
+  readonly revision?: number;
+  readonly until?: number;
 }
 
 /** Who has changed a key or entry, when and why. Each version can be compared. */
-export const History = ({ useOlder, answer: { data, problem, isFiltered }, chosen }: HistoryProps) => (
+export const History = ({ useOlder, answer: { data, problem, isFiltered }, chosen, pair }: HistoryProps) => (
   <aside class={styles.history} aria-labelledby="history">
     <h2 id="history" tabIndex={-1}>
       History
     </h2>
-    {data && <VersionList useOlder={useOlder} page={data} isShortened={isFiltered} isFirst chosen={chosen} />}
+    {data && <VersionList useOlder={useOlder} page={data} isShortened={isFiltered} isFirst {...{ chosen, pair }} />}
     {!data && problem && <p class="note">{problem.message}</p>}
   </aside>
 );
 
-interface VersionsProps {
-  readonly useOlder: HistoryProps['useOlder'];
+interface VersionsProps extends Omit<HistoryProps, 'answer'> {
   readonly page: Versions;
   /** The versions end here because the token may not read the earlier ones. */
   readonly isShortened: boolean;
   readonly isFirst: boolean;
-  readonly chosen: number | undefined;
 }
 
 function VersionList({
@@ -42,6 +48,7 @@ function VersionList({
   isShortened,
   isFirst,
   chosen,
+  pair,
 }: VersionsProps) {
   const [hasMore, setMore] = useState(false);
   const all = [...versions, ...steps].sort((a, b) => b.Revision - a.Revision);
@@ -52,8 +59,10 @@ function VersionList({
           const day = dayOf(version) === (at > 0 ? dayOf(all[at - 1]!) : '') ? undefined : dayOf(version);
           if (!versions.includes(version)) return <StepItem key={version.Revision} step={version} day={day} />;
           const isCurrent = isFirst && version === versions[0];
-          const isChosen = chosen === version.Revision || (chosen === undefined && isCurrent);
-          return <VersionItem key={version.Revision} {...{ version, day, isCurrent, isChosen }} />;
+          const isChosen = [chosen, pair?.until].includes(version.Revision) || (chosen === undefined && isCurrent);
+          return (
+            <VersionItem key={version.Revision} {...{ version, day, isCurrent, isChosen }} other={pair?.revision} />
+          );
         })}
       </ol>
       {isShortened && (
@@ -66,16 +75,15 @@ function VersionList({
           Older versions
         </Button>
       )}
-      {Next !== undefined && hasMore && <Older useOlder={useOlder} before={Next} chosen={chosen} />}
+      {Next !== undefined && hasMore && <Older useOlder={useOlder} before={Next} chosen={chosen} pair={pair} />}
     </>
   );
 }
 
-function Older({ useOlder, before, chosen }: Pick<VersionsProps, 'useOlder' | 'chosen'> & { readonly before: number }) {
-  const { data, isFiltered } = useOlder(before);
-  return data ? (
-    <VersionList useOlder={useOlder} page={data} isShortened={isFiltered} isFirst={false} chosen={chosen} />
-  ) : null;
+function Older({ before, ...list }: Omit<HistoryProps, 'answer'> & { readonly before: number }) {
+  const { data, problem, isFiltered } = list.useOlder(before);
+  if (data) return <VersionList {...list} page={data} isShortened={isFiltered} isFirst={false} />;
+  return problem ? <p class="note">{problem.message}</p> : null;
 }
 
 interface VersionItemProps {
@@ -84,19 +92,17 @@ interface VersionItemProps {
   readonly day: string | undefined;
   readonly isCurrent: boolean;
   readonly isChosen: boolean;
+  /** The revision of a chosen version that this one can be compared with. */
+  readonly other: number | undefined;
 }
 
-const VersionItem = ({ version, day, isCurrent, isChosen }: VersionItemProps) => (
+const VersionItem = ({ version, day, isCurrent, isChosen, other }: VersionItemProps) => (
   <>
     {day && <li class={styles.day}>{day}</li>}
     <li>
       <a
         class={styles.version}
-        href={withQuery({
-          revision: isCurrent ? undefined : String(version.Revision),
-          change: undefined,
-          view: 'compare',
-        })}
+        href={withQuery({ ...NO_VERSION, revision: isCurrent ? undefined : String(version.Revision), view: 'compare' })}
         aria-current={isChosen ? 'true' : undefined}
       >
         <span>
@@ -109,9 +115,17 @@ const VersionItem = ({ version, day, isCurrent, isChosen }: VersionItemProps) =>
           {version.Action === 'changed' ? '' : `${version.Action}, `}revision {count(version.Revision)}
         </small>
       </a>
+      {other !== undefined && !isChosen && (
+        <a class={styles.pair} href={pairHref(other, version.Revision)}>
+          Compare with revision {count(other)}
+        </a>
+      )}
     </li>
   </>
 );
+
+const pairHref = (...both: readonly number[]): string =>
+  withQuery({ ...NO_VERSION, revision: String(Math.min(...both)), until: String(Math.max(...both)), view: 'compare' });
 
 /** A proposal or a canary value is no version, so there is nothing to compare. */
 const StepItem = ({ step, day }: { readonly step: EventRow; readonly day: string | undefined }) => (
