@@ -67,7 +67,10 @@ describeActions(
         await click('Connect');
         await page.getByRole('link', { name }).click();
         await page.locator('summary', { hasText: '1 instance' }).waitFor();
-        await page.getByRole('link', { name: 'Services', exact: true }).first().click();
+        await page
+          .getByRole('link', { name: /^Services/ })
+          .first()
+          .click();
         await page.getByText('This cluster imports 1 service').waitFor();
         await page.goBack();
         await page.locator('summary', { hasText: '1 instance' }).click();
