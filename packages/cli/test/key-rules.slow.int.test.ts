@@ -40,6 +40,16 @@ test('an undo under an approval rule becomes a proposal', async () => {
   expect(await valueOf('shop/pool')).toBe('5');
 });
 
+test('a proposal shows its flags, and is withdrawn only by its own ID', async () => {
+  await agent.run('kv', 'put', 'shop/flagged', '5');
+  await needApproval();
+  await agent.run('kv', 'propose', '-flags=99', 'shop/flagged', '5');
+  expect((await agent.run('kv', 'changes', '-diff', 'shop/flagged')).stdout).toContain('Flags: 0 -> 99');
+  const [{ ID }] = JSON.parse(await agent.get('/v1/key-changes?prefix=shop/flagged'));
+  expect((await agent.run('kv', 'withdraw', '-id=1', 'shop/flagged')).stderr).toContain('no longer the one');
+  expect((await agent.run('kv', 'withdraw', `-id=${ID}`, 'shop/flagged')).code).toBe(0);
+});
+
 test('an undo that breaks a schema names the rule', async () => {
   for (const value of ['text', '1']) await agent.run('kv', 'put', 'number/a', value);
   await needNumbers();

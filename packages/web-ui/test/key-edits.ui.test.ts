@@ -209,6 +209,18 @@ test('flags and an undo of a key that needs approval are proposed, and the appro
   expect(await api('GET /v1/kv/prod/a')).toMatchObject([{ Flags: 0, Value: btoa('two') }]);
 });
 
+test('the approval of a canary value says that only the canaries get it', async () => {
+  await api('PUT /v1/kv/staged', 'one');
+  await api('PUT /v1/config', { Kind: 'key-rules', Name: 'staged', Keys: 'staged', NeedsApproval: true });
+  await api('PUT /v1/key-change/propose/staged?first=ring=canary', 'two');
+  await show('kv/staged/edit');
+  await click('Approve');
+  await says('A canary value reaches only the canaries');
+  await click('Approve');
+  await says('Approved. The canary rollout has started');
+  expect(await stored('staged')).toBe('one');
+});
+
 test('the undo of a lock says that it has written nothing', async () => {
   await api('PUT /v1/kv/locked', 'x');
   const { ID } = await api('PUT /v1/session/create', { NodeChecks: [] });
