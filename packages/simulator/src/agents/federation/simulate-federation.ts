@@ -65,10 +65,12 @@ export async function simulateFederation(run: FederationRun): Promise<Federation
 
 /** Through mesh gateways, the first attempt to join the WAN pool can come too early, and the next one follows after 30 s. */
 async function untilJoined({ primary, secondary, options }: Federation): Promise<void> {
-  for (const server of options.hasGateways ? secondary.servers : [])
-    await secondary.until('the WAN pool', async () =>
-      (await secondary.ask(server, 'GET /catalog/datacenters')).text.includes(primary.datacenter),
-    );
+  for (const cluster of options.hasGateways ? [secondary, primary] : [])
+    for (const server of cluster.servers)
+      await cluster.until('the WAN pool', async () => {
+        const { text } = await cluster.ask(server, 'GET /catalog/datacenters');
+        return text.includes(primary.datacenter) && text.includes(secondary.datacenter);
+      });
 }
 
 export const replayOf = (run: FederationRun): string =>
