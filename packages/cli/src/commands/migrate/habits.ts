@@ -73,6 +73,7 @@ const HABITS: readonly Habit[] = [
 export const UNSEEN_HABITS: readonly string[] = [
   'once all servers enforce ACLs or default deny, their files cannot weaken that without "acl mode"',
   'a deleted initial_management token is not created again',
+  '"operator raft remove-peer" needs -force to end the quorum',
   'a cluster that restores its own snapshot keeps its sessions, locks and CA, and without -acls also its ACL objects',
   'a datacenter with objects of its own becomes a secondary only after "operator replication resume"',
   'DELETE /v1/kv with ?recurse=false deletes one key, and not the prefix',
