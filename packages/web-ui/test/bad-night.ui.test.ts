@@ -17,8 +17,6 @@ const FIRST_LOAD_MAX = 100_000;
 
 test('the first load of the overview is small', async () => {
   const page = await (await shop.tab('sign-in')).context().newPage();
-  // The other pages are loaded when the browser has nothing else to do.
-  await page.addInitScript(() => (globalThis.requestIdleCallback = () => 0));
   const count = await ByteCount.before(shop.url);
   await page.goto(`${count.url}/ui/eu-central/overview`);
   await cause(page, LOST)
@@ -184,7 +182,7 @@ test('a rack that fails is one line', async () => {
 test('no page has thrown an error or broken the security policy', () => expect(shop.errors).toEqual([]));
 
 test('when the agent goes, what is known stays, and pages open that nobody has opened', async () => {
-  const page = await shop.tab('services?filter=orders');
+  const page = await shop.tab('services?filter=orders', 'on-call', { loadsAhead: true });
   await rows(page).first().waitFor();
   // The others are loaded when there is nothing to do.
   await page.waitForFunction(() =>

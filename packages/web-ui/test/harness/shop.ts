@@ -2,8 +2,8 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { freePort } from '@tribune/testkit';
-import type { BrowserContextOptions, Page } from 'playwright-core';
-import { TestBrowser } from './test-browser';
+import type { Page } from 'playwright-core';
+import { TestBrowser, type WindowOptions } from './test-browser';
 
 /** Shorter than the time that Jest gives it, so that the error tells what has happened. */
 const START_MS = 220_000;
@@ -53,7 +53,7 @@ export class Shop {
    * A new tab, signed in; its windows share nothing with those of other calls.
    * @param token one of the shop, `none`, or a secret
    */
-  async tab(path: string, token = 'on-call', options: BrowserContextOptions = {}): Promise<Page> {
+  async tab(path: string, token = 'on-call', options: WindowOptions = {}): Promise<Page> {
     const context = await this.browser.window({ reducedMotion: 'reduce', ...options });
     if (token !== 'none') {
       const secret = this.tokens[token as TokenName] ?? token;

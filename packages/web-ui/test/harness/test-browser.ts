@@ -25,6 +25,11 @@ export const browserProgram = [process.env[browserName.toUpperCase()] ?? '', ...
 /** Only for what never comes: an overloaded machine can take ten times as long. `TRIBUNE_UI_WAIT_MS` shortens it. */
 const WAIT_MS = Number(process.env.TRIBUNE_UI_WAIT_MS ?? 120_000);
 
+export interface WindowOptions extends BrowserContextOptions {
+  /** The UI loads all its pages when it is idle, which costs more than most tests. Without this, it never seems idle. */
+  readonly loadsAhead?: boolean;
+}
+
 interface Window {
   readonly context: BrowserContext;
   /** The name of the test that has opened it; undefined for one that all tests of a file use. */
@@ -69,6 +74,8 @@ async function launchFirefox(options: object): Promise<Browser> {
 /** Chromium or Firefox without a window on the screen. */
 export class TestBrowser {
   private readonly dialogFaults = new Set<string>();
+  /** Jest keeps the name of the last test during hooks, also that of the file before in a group. */
+  private readonly earlierTest = expect.getState().currentTestName;
   private windows: readonly Window[] = [];
 
   private constructor(private readonly browser: Browser) {}
@@ -79,14 +86,16 @@ export class TestBrowser {
   }
 
   /** It shares nothing with others. Those of earlier tests are closed: their pages would go on asking the agent. */
-  async window(options: BrowserContextOptions = {}): Promise<BrowserContext> {
-    const test = expect.getState().currentTestName;
+  async window({ loadsAhead, ...options }: WindowOptions = {}): Promise<BrowserContext> {
+    const { currentTestName } = expect.getState();
+    const test = currentTestName === this.earlierTest ? undefined : currentTestName;
     const isOver = (one: Window): boolean => one.test !== undefined && one.test !== test;
     const old = this.windows.filter(isOver);
     this.windows = this.windows.filter((one) => !isOver(one));
     await Promise.all(old.map(({ context }) => context.close()));
     const context = await this.browser.newContext(options);
     context.setDefaultTimeout(WAIT_MS);
+    if (!loadsAhead) await context.addInitScript(() => void (globalThis.requestIdleCallback = () => 0));
     recordWrites(context);
     await watchDialogs(context, (fault) => this.dialogFaults.add(fault));
     this.windows = [...this.windows, { context, test }];
