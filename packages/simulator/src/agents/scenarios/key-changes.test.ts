@@ -87,7 +87,7 @@ describe.each([
   ['its check', { Name: 'own', ServiceID: 'shop' }],
   ["its node's check", { Name: 'own' }],
 ])('a watched service has an instance that fails by %s', (_, check) => {
-  test('the canary value goes back, but not for a failure from before the rollout', () =>
+  test('the canary value goes back, but not for a failure from before the rollout, a drain or maintenance', () =>
     withCluster({ seed: 1, clientAgents: 1 }, async (cluster) => {
       const [[server], [agent]] = [cluster.servers, cluster.clientAgents];
       const ask = await prepare(cluster);
@@ -100,6 +100,7 @@ describe.each([
       await register('broken', 'critical');
       await register('healthy', 'passing');
       await ask(FIRST, `PUT /key-change/propose/app/db?first=node=${agent.name}&service=shop`, 'canary');
+      await cluster.json(server, 'PUT /catalog/node/healthy', { Drain: true, Maintenance: true });
       await cluster.timeline.sleep(5_000);
       expect([await read(), await read('&stored')]).toEqual(['canary', 'two']);
       expect((await cluster.command(agent, 'kv export app/', FIRST)).printed).toContain(btoa('two'));
