@@ -105,6 +105,10 @@ test('without acl:read, authors can be told apart, and any two versions can be c
   await says('The flags change from 0 to 3');
   await page.locator('mark').first().waitFor();
   expect(await page.locator('main [role=group] code').allInnerTexts()).toEqual(['red', 'green']);
+  await api('DELETE /v1/kv/versions?message=gone');
+  await api('PUT /v1/kv/versions', 'again');
+  await version('gone').getByText('deleted, revision').click();
+  await page.getByRole('button', { name: 'Restore this version', disabled: true }).waitFor();
 });
 
 test('a refused rename says why', async () => {

@@ -59,7 +59,9 @@ export function KeySheet({ name, entry, live, history, shown }: KeySheetProps) {
   ]);
   if (live.index === 0 && !editing.isChanged) return <GoneKey name={name} history={history} />;
   const latest = history.data?.Versions[0];
-  const undone = shown.change ? history.data?.Versions.find(({ Revision }) => Revision === shown.change) : latest;
+  const versionAt = (wanted: number | undefined) => history.data?.Versions.find(({ Revision }) => Revision === wanted);
+  const undone = shown.change ? versionAt(shown.change) : latest;
+  const wasDeleted = versionAt(revision)?.Action === 'deleted' && 'This is a deletion. Choose an earlier version.';
   const isOff = missing('key', 'write', name);
   const restorable = (): Versioned => versioned(name, around);
   return (
@@ -79,7 +81,13 @@ export function KeySheet({ name, entry, live, history, shown }: KeySheetProps) {
             {needsApproval ? 'Propose' : 'Save'}
           </Button>
         ) : revision ? (
-          <Button look="main" icon="restore" writes isOff={isOff} onClick={() => askRestore(restorable(), revision)}>
+          <Button
+            look="main"
+            icon="restore"
+            writes
+            isOff={isOff || wasDeleted}
+            onClick={() => askRestore(restorable(), revision)}
+          >
             {shown.until ? `Restore revision ${count(revision)}` : 'Restore this version'}
           </Button>
         ) : (
