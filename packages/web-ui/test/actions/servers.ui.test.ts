@@ -155,9 +155,8 @@ describeActions(
         const healthy = (await peers(scene)).find(({ Leader, ID }) => !Leader && ID !== arranged.ID);
         await click(`Actions for ${healthy.Node}`, 'Remove from the cluster');
         await dialog.getByText('1 of 2').waitFor();
-        await click('Remove');
-        await dialog.getByText(`Restart or remove ${arranged.Node} first.`).waitFor();
-        await click('Cancel', `Actions for ${arranged.Node}`, 'Remove from the cluster');
+        expect(await dialog.getByRole('button').allInnerTexts()).toEqual(['Close']);
+        await click('Close', `Actions for ${arranged.Node}`, 'Remove from the cluster');
         await dialog.getByText('2 of 2').waitFor();
       },
       confirm: 'Remove',

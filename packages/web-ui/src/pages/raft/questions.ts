@@ -1,6 +1,6 @@
 import { call } from '../../api/request';
 import type { Autopilot, ServerState } from '../../live/autopilot';
-import { ask } from '../../shell/question';
+import { ask, explain } from '../../shell/question';
 import { remainingWithout } from './removal';
 
 export const askToLead = ({ ID, Name }: ServerState): void =>
@@ -17,16 +17,19 @@ export const askToLead = ({ ID, Name }: ServerState): void =>
 
 export function askToRemove({ ID, Name, Healthy }: ServerState, { Servers }: Autopilot): void {
   const { voters, working, tolerance } = remainingWithout(ID, Object.values(Servers));
+  const facts = [
+    ['Working voters afterwards', `${working} of ${voters}`],
+    ['Failure tolerance afterwards', tolerance < 0 ? 'no quorum' : String(tolerance)],
+  ] as const;
+  // During an upgrade, the leader can be of a version that would not refuse it.
+  if (tolerance < 0 && Healthy) {
+    const text = 'That would end the quorum and stop all writes. Restart or remove the failed servers first.';
+    return explain({ title: `${Name} cannot be removed now`, text, facts });
+  }
   ask({
     title: `Remove ${Name} from the cluster?`,
-    text:
-      tolerance < 0 && Healthy
-        ? 'This would end the quorum and stop all writes, so the leader refuses it. Restart or remove the failed servers first.'
-        : 'It gets no more changes and does not vote. Stop the agent on that machine first, or it joins again.',
-    facts: [
-      ['Working voters afterwards', `${working} of ${voters}`],
-      ['Failure tolerance afterwards', tolerance < 0 ? 'no quorum' : String(tolerance)],
-    ],
+    text: 'It gets no more changes and does not vote. Stop the agent on that machine first, or it joins again.',
+    facts,
     commands: () => [{ name: 'operator raft remove-peer', flags: { id: ID } }],
     verb: 'Remove',
     act: async () => {
