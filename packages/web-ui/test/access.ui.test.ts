@@ -139,9 +139,12 @@ test('tokens tell when and from where they were last used', async () => {
 test('why something is denied has no answer for a text that names no token', async () => {
   const { AccessorID, SecretID } = await tokenCalled('on-call');
   const page = await shop.tab('access/why?name=secrets/db', 'management');
+  await page.setViewportSize({ width: 375, height: 740 });
   for (const text of ['on-', SecretID]) {
     await page.getByLabel('Token', { exact: true }).fill(AccessorID);
     await page.getByRole('heading', { name: 'Denied' }).waitFor();
+    const copy = await page.getByRole('button', { name: 'Copy' }).boundingBox();
+    expect(copy.x + copy.width).toBeLessThan(375);
     await page.getByLabel('Token', { exact: true }).fill(text);
     await page.getByText('Choose a token from the list').waitFor();
     expect(page.url()).not.toContain(text);
