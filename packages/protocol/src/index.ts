@@ -33,6 +33,7 @@ export {
   type IntentionPolicy,
   type LeaderStatus,
   type OperatorResult,
+  type PeerRemoval,
   type ProposeResult,
   type RaftConfigurationInfo,
   type RaftServerInfo,

@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { type JsonLayout, type KnownReach } from '@tribune/http-api';
+import { entryKind } from '@tribune/model';
 import { passedBy } from '@tribune/pipeline/forwarding';
 import {
   answeredHere,
@@ -45,7 +46,7 @@ const TRANSPORT_PARAMETERS: ReadonlySet<string> = new Set([
   ...['wait', 'index', 'dc', 'token', 'pretty'],
 ]);
 
-const LIMIT_PATHS = /^\/v1\/config\/(control-plane-request-limit|rate-limit)(\/|$)/;
+const KIND_IN_PATH = /^\/v1\/config\/([^/]+)/;
 
 /** What the dispatcher has decoded of a request. */
 export interface Decoded {
@@ -145,7 +146,7 @@ export class Call implements Operation<Reply>, Demand {
   }
 
   get readsLimits(): boolean {
-    return LIMIT_PATHS.test(this.path);
+    return entryKind(KIND_IN_PATH.exec(this.path)?.[1] ?? '')?.limitedAs === 'exempt';
   }
 
   get demand(): Demand {

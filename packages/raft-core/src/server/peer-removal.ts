@@ -1,10 +1,8 @@
 import { sleep, type Clock } from '@tribune/platform';
-import type { OperatorResult, StateApi } from '@tribune/protocol';
+import type { OperatorResult, PeerRemoval } from '@tribune/protocol';
 import { isWorkingVoter, missingQuorumWithout, NOTICED_MS } from '../leader-duties/working-voters';
 import type { PeerControl } from '../leader-duties/maintain-peers';
 import type { PeerStatus } from '../node/outcomes';
-
-export type PeerRemoval = Parameters<StateApi['removePeer']>[0];
 
 export interface RemovalParts {
   readonly node: PeerControl;

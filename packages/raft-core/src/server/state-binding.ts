@@ -9,6 +9,7 @@ import type {
   LeaderStatus,
   OperatorResult,
   Origin,
+  PeerRemoval,
   ProposeResult,
   RaftConfigurationInfo,
   RaftServerInfo,
@@ -29,7 +30,7 @@ import { DeferredFences } from './feed/deferred-fences';
 import { feedCharge } from './feed/feed-charge';
 import type { FeedHub } from './feed/feed-hub';
 import type { LeaderRouter } from './leader-router';
-import { removePeer, type PeerRemoval } from './peer-removal';
+import { removePeer } from './peer-removal';
 import type { Proposer } from './proposer';
 import { renewAtLeader } from './session-renewals';
 import { serverStats } from './stats';

@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AUTOPILOT_SETTING, autopilotJson, encodeJson, type Autopilot } from '@tribune/http-api';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import { serverOf, VERSION_TAG, type Member } from '@tribune/model';
-import type { MembershipApi, RaftConfigurationInfo, RaftServerInfo, StateApi } from '@tribune/protocol';
+import type { MembershipApi, PeerRemoval, RaftConfigurationInfo, RaftServerInfo, StateApi } from '@tribune/protocol';
 import { Writes, type Requester } from '@tribune/replica';
 import { setting, type View } from '@tribune/state-store';
 import { MEMBERSHIP, STATE, VIEW } from '../../http/tokens';
@@ -35,7 +35,7 @@ export class OperatorService {
     return this.state.raftConfiguration();
   }
 
-  async removePeer(peer: Parameters<StateApi['removePeer']>[0], token: string): Promise<void> {
+  async removePeer(peer: PeerRemoval, token: string): Promise<void> {
     const result = await this.state.removePeer(peer, token);
     if (!result.ok && result.endsQuorum) throw new HttpError(409, result.reason);
     if (!result.ok) throw serverError(result.reason);
