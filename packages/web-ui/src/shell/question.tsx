@@ -103,12 +103,12 @@ function Open({ question }: { readonly question: NonNullable<typeof asked.value>
           </dl>
         )}
         {question.children}
-        {problem && (
-          <p role="alert" class={styles.problem} ref={reveal}>
-            {problem}
-          </p>
-        )}
         <footer>
+          {problem && (
+            <p role="alert" class={styles.problem} ref={reveal}>
+              {problem}
+            </p>
+          )}
           {question.commands && <CopyCommands commands={question.commands} />}
           <Button autofocus={!question.children} onClick={() => dialog.current!.close()}>
             {question.act ? 'Cancel' : 'Close'}
