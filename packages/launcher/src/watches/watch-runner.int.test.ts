@@ -114,6 +114,21 @@ test.each([
   handler.close();
 });
 
+test('an HTTP handler whose proxy has given up learns that the change was reverted', async () => {
+  const answers = { '': { index: '5', body: '{}' }, '5': { index: '6', body: '{"web":[]}' } };
+  const calls = [];
+  const handler = await listen((request, response) => {
+    calls.push(request.headers['x-consul-index']);
+    if (calls.length === 2) answers['5'] = { index: '7', body: '{}' };
+    response.writeHead(calls.length === 2 ? 504 : 200).end();
+  });
+  const entry = { type: 'services', http_handler_config: { path: `http://127.0.0.1:${portOf(handler)}/` } };
+  const clock = { ...systemClock, setTimer: (_ms, run) => systemClock.setTimer(10, run) };
+  await watching(entry, answers, (asked) => eventually(() => asked.at(-1)?.endsWith('index=7')), clock);
+  expect(calls).toEqual(['5', '6', '7']);
+  handler.close();
+});
+
 test('a handler gets the length of what it is sent with any method', async () => {
   let called: (request: IncomingMessage) => void;
   const call = new Promise<IncomingMessage>((resolve) => (called = resolve));

@@ -69,6 +69,7 @@ export class WatchRunner implements Startable {
         [state, failures] = [next, 0];
       } catch (error) {
         if (signal.aborted) return;
+        if (error instanceof HandlerNotReached) state.forgetResult();
         failures += 1;
         const pauseMs = Math.min(
           error instanceof HandlerNotReached ? HANDLER_RETRY_MAX_MS : RETRY_MAX_MS,
@@ -132,6 +133,11 @@ class WatchState {
 
   copy(): WatchState {
     return Object.assign(new WatchState(this.plan), this);
+  }
+
+  /** A handler behind a proxy may have got a change all the same, so it must also learn of a return to the former result. */
+  forgetResult(): void {
+    this.body = undefined;
   }
 
   /** The text for the handler, or undefined when nothing changed. */
