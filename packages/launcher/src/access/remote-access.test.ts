@@ -21,6 +21,7 @@ class World {
   isCutOff = false;
   heardMs = -Infinity;
   stored;
+  followed = () => undefined;
   follow = async (): Promise<{ isCurrent: boolean } | undefined> => undefined;
   answer: () => KnownToken = () => World.token('key "a" { policy = "read" }');
 
@@ -36,6 +37,7 @@ class World {
       isCutOff: () => this.isCutOff,
       heardMs: () => this.heardMs,
       stored: () => this.stored,
+      followed: () => this.followed(),
       clock: this.clock,
       logger: silentLogger,
     });
@@ -103,6 +105,25 @@ test.each([
   world.lacksLeader = true;
   world.answer = () => World.token('');
   expect(await world.reads('a')).toBe(hasFormerRights);
+});
+
+test('without a leader, async-cache lets no idle token wait that is stored', async () => {
+  const world = new World('async-cache');
+  world.follow = async () => ({ isCurrent: false });
+  world.stored = await world.access.resolve('secret');
+  world.lacksLeader = true;
+  world.lose();
+  expect(world.access.resolve('secret')).toBe(world.stored);
+});
+
+test('without a leader, the first request of a changed token gets the permissions that the server knows', async () => {
+  const world = new World('extend-cache');
+  world.follow = async () => ({ isCurrent: false });
+  const grant = await world.access.resolve('secret');
+  world.followed = () => void (world.followed = () => grant);
+  world.lacksLeader = true;
+  world.lose();
+  expect(await world.reads('a')).toBe(true);
 });
 
 describe.each([

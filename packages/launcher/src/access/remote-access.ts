@@ -86,8 +86,8 @@ export class RemoteAccess implements AccessControl {
   resolve(secret: string): Grant | Promise<Grant> {
     const known = this.known.get(secret);
     if (known?.isCurrent) return known;
-    const asked = this.ask(secret);
     const former = known && !known.hasExpired ? this.withoutWait(secret, known) : undefined;
+    const asked = this.ask(secret);
     if (!former) return asked;
     // The next request gets the new answer, or the refusal.
     asked.catch(() => undefined);
@@ -106,9 +106,12 @@ export class RemoteAccess implements AccessControl {
     const { downPolicy } = this.config;
     if (downPolicy === 'allow' || downPolicy === 'deny') return undefined;
     const { isCutOff, lacksLeader } = this.collaborators;
-    if (downPolicy === 'async-cache' && !isCutOff?.() && !lacksLeader?.()) return known;
+    const isAsync = downPolicy === 'async-cache';
     if (isCutOff?.()) return this.lastPermissions(secret, known);
-    return lacksLeader?.() && known.isUnchanged ? known : undefined;
+    if (!lacksLeader?.()) return isAsync ? known : undefined;
+    // This also subscribes to a changed token again, so a server without a leader can tell its permissions during the wait.
+    const last = this.lastPermissions(secret, known);
+    return isAsync || known.isUnchanged ? last : undefined;
   }
 
   /** Returns nothing for a token that was revoked before the outage, or could have been without this agent's knowledge. */
