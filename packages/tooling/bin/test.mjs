@@ -56,8 +56,10 @@ const changed = options.includes('--force') ? tasks : tasks.filter((task) => !ha
 const keptNote = changed.length < tasks.length ? '; the others have passed and are unchanged' : '';
 console.log(`Running ${changed.length} of ${tasks.length} test tasks${keptNote}.`);
 const built = startTasks(BUILD).then((status) => void (status === 0 || process.exit(status)));
+// The upgrade mostly waits for restarts, so it runs beside the others.
+const upgrading = process.argv.includes('--upgrade') ? [built.then(testNewestUpgrade)] : [];
 await runTests(changed, [], built);
-const upgrades = process.argv.includes('--upgrade') ? [await built.then(testNewestUpgrade)] : [];
+const upgrades = await Promise.all(upgrading);
 printSlowest(tasks);
 const total = totalOf([...tasks.map(summaryOf), ...upgrades]);
 for (const need of new Set(total.needs)) console.log(`Skipped: tests that need ${need}.`);

@@ -1,7 +1,8 @@
-import { execFileSync } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { root } from '../bin/installation.mjs';
 
 const run = (command, args, cwd) => execFileSync(command, args, { cwd, stdio: ['ignore', 2, 2] });
@@ -20,6 +21,16 @@ export function checkout(commit) {
   return directory;
 }
 
+/**
+ * The same in another process, so that this one can go on.
+ *
+ * @type {(commit: string) => Promise<string>}
+ */
+export async function checkoutMeanwhile(commit) {
+  await promisify(execFile)(process.execPath, [import.meta.filename, commit], { maxBuffer: Infinity });
+  return directoryOf(commit);
+}
+
 /** Makes the packages of a checkout that run on x64, and returns their directory. */
 export function makePackages(directory) {
   run('npm', ['run', '--silent', 'package', '--', 'npm', 'x64', 'consul'], directory);
@@ -31,3 +42,5 @@ export function packagesOf(commit) {
   const directory = join(directoryOf(commit), 'dist/packages');
   return existsSync(join(directory, 'SHA256SUMS')) ? directory : makePackages(checkout(commit));
 }
+
+if (import.meta.main) checkout(process.argv[2]);

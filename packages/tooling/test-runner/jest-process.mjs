@@ -36,10 +36,11 @@ export function killJobs() {
 }
 
 /** Resolves with the exit status, or with the signal that has ended Jest. */
-async function runJest(nodeFlags, args, log) {
+async function runJest(nodeFlags, args, log, env) {
   const output = openSync(log, 'w');
   const jest = spawn(process.execPath, [...nodeFlags, join(root, 'node_modules/jest/bin/jest.js'), ...args], {
     cwd: root,
+    env: { ...process.env, ...env },
     stdio: ['ignore', output, output],
     detached: !IS_WINDOWS,
     timeout: RUN_MS,
@@ -65,9 +66,10 @@ const needsOf = (results) =>
  * Prints Jest's output only if a test has failed.
  *
  * @param {import('./jobs.mjs').Job} job
+ * @param {Record<string, string>} [env] further variables
  * @returns {Promise<Summary>}
  */
-export async function runJob({ task, name, paths }) {
+export async function runJob({ task, name, paths }, env) {
   const [report, log] = ['json', 'log'].map((ending) => join(task.directory, `dist/tests/groups/${name}.${ending}`));
   rmSync(report, { force: true });
   const options = ['--runInBand', '--forceExit', '--verbose=false', '--json', `--outputFile=${report}`];
@@ -75,7 +77,7 @@ export async function runJob({ task, name, paths }) {
   // The files are named by path, so no word of a path is a pattern.
   const files = ['--testMatch', '**/*.test.ts', '--runTestsByPath', ...paths];
   const nodeFlags = basename(task.directory) === 'simulator' && task.tier === 'full' ? SIMULATOR_FLAGS : [];
-  const status = await runJest(nodeFlags, ['--projects', task.directory, ...options, ...files], log);
+  const status = await runJest(nodeFlags, ['--projects', task.directory, ...options, ...files], log, env);
   const full = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : undefined;
   // A file that cannot be loaded counts as a failure, and so does a process that has crashed.
   const failed = full ? full.numFailedTests + full.numRuntimeErrorTestSuites || Number(status !== 0) : 1;
