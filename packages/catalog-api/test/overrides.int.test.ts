@@ -43,12 +43,14 @@ test('an instance without an agent is drained and weighed, and returns to what w
 });
 
 test.each(['instance/ext/web/1', 'node/ext'])('with cas, %s is changed only as it was read', async (path) => {
-  const write = async (method, cas, body?) =>
-    jsonOf(await as('management', `${method} /v1/catalog/${path}?cas=${cas}`, body));
+  const write = async (method, cas, body?) => {
+    const { status, headers } = await as('management', `${method} /v1/catalog/${path}?cas=${cas}`, body);
+    return status === 200 || `${status} ${headers['x-tribune-error']}`;
+  };
   expect(await write('PUT', 0, { Weight: 9 })).toBe(true);
-  expect(await write('PUT', 0, { Weight: 5 })).toBe(false);
+  expect(await write('PUT', 0, { Weight: 5 })).toBe('409 changed');
   const [{ ModifyIndex }] = jsonOf(await as('web', 'GET /v1/catalog/overrides/ext'));
-  expect(await write('DELETE', ModifyIndex - 1)).toBe(false);
+  expect(await write('DELETE', ModifyIndex - 1)).toBe('409 changed');
   expect(await healthyWeights()).toEqual([9]);
   expect(await write('DELETE', ModifyIndex)).toBe(true);
   expect(await healthyWeights()).toEqual([4]);

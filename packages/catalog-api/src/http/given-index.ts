@@ -11,9 +11,12 @@ export function givenIndex({ query }: Pick<Call, 'query'>, prefix = 'Invalid val
   return indexFrom(BigInt(text));
 }
 
+/** For a write whose condition does not hold. */
+export const unmetCondition = (message: string): HttpError => new HttpError(409, message, { errorCode: 'changed' });
+
 /** Throws unless an object still has the index that `cas` has given. `index` is undefined for one that does not exist. */
 export function requireIndex(cas: number | undefined, index: number | undefined, noun: string): void {
   if (cas === undefined || cas === (index ?? 0)) return;
-  if (cas === 0) throw new HttpError(409, `This ${noun} exists already.`);
-  throw new HttpError(409, `Somebody else has ${index === undefined ? 'deleted' : 'changed'} this ${noun} meanwhile.`);
+  if (cas === 0) throw unmetCondition(`This ${noun} exists already.`);
+  throw unmetCondition(`Somebody else has ${index === undefined ? 'deleted' : 'changed'} this ${noun} meanwhile.`);
 }

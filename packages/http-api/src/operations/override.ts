@@ -21,7 +21,7 @@ const body = json(overrideRequest.schema());
 const query = [
   parameter(
     'cas',
-    'Returns false, and changes nothing, unless the override has this `ModifyIndex`. 0: there must be none',
+    'Fails with 409 unless the override still has this `ModifyIndex`; 0: unless there is none',
     schema.uint64,
   ),
 ] as const;

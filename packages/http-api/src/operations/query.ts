@@ -1,7 +1,7 @@
 import { schema } from '../description/json-schema';
 import { serviceHealthRecord } from '../records/health';
 import { json, operations } from '../description/operation';
-import { CONSISTENCY, parameter, READ } from '../description/parameters';
+import { CONSISTENCY, parameter, READ, UNCHANGED } from '../description/parameters';
 import { queryMeta } from './query-meta';
 import { preparedQuery } from '../requests/query';
 
@@ -71,7 +71,7 @@ export const query = operations(COMMON, {
   'DELETE /v1/query/{id}': {
     summary: 'Deletes a prepared query',
     needs: ['query:write'],
-    query: ['dc', parameter('cas', 'Fails with status 409 unless the query has this `ModifyIndex`', schema.uint64)],
+    query: ['dc', UNCHANGED],
   },
   'OPTIONS /v1/query/{id}': { summary: 'The methods for a prepared query', answer: json(schema.object({})) },
 });

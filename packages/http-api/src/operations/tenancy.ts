@@ -1,6 +1,6 @@
 import { schema } from '../description/json-schema';
 import { json, operations } from '../description/operation';
-import { READ } from '../description/parameters';
+import { READ, UNCHANGED } from '../description/parameters';
 import { namespaceRecord, partitionRecord, quotaRecord } from '../records/tenancy';
 
 const { string, integer, object, list, described } = schema;
@@ -8,12 +8,8 @@ const { string, integer, object, list, described } = schema;
 const COMMON = { limitedAs: 'Tenancy', answeredBy: 'servers', needsTenants: true } as const;
 
 const namespace = namespaceRecord.printedSchema();
-const CONDITIONAL = {
-  query: ['cas'],
-  others: { 409: { description: 'With `cas`: the namespace has another index' } },
-} as const;
 const namespaceWrite = {
-  ...CONDITIONAL,
+  query: [UNCHANGED],
   shared: 'configuration',
   needs: 'varies',
   body: json(namespaceRecord.schema()),
@@ -36,7 +32,7 @@ const namespaces = operations(
       summary: 'Creates or replaces a namespace. Without `Quota`, its quota stays as it is',
     },
     'DELETE /v1/namespace/{name}': {
-      ...CONDITIONAL,
+      query: [UNCHANGED],
       shared: 'configuration',
       summary: 'Deletes a namespace with everything in it',
       needs: 'varies',

@@ -13,7 +13,7 @@ export interface Subject {
 }
 
 export const changedMeanwhile = (name: string): Error =>
-  conflict(`${name} has been changed or removed meanwhile. Close this, and look at it again.`);
+  conflict(`Somebody else has changed or removed ${name} meanwhile.`);
 
 /** Returns a function that acts on all items. When it is called again after a failure, it skips those that are done. */
 export function eachOnce<Item, Given = void>(
@@ -29,12 +29,11 @@ export async function overrideWriter(subjects: readonly Subject[]): Promise<(bod
   const nodes = [...new Set(subjects.map(({ node }) => node))];
   const lists = await several(nodes, (node) => call('GET /v1/catalog/overrides/{node}', { node }));
   const seen = new Map(nodes.map((node, at) => [node, lists[at]!]));
-  return eachOnce(subjects, async ({ node, service }, body: Override) => {
+  return eachOnce(subjects, ({ node, service }, body: Override) => {
     const before = seen.get(node)!.find(({ ServiceID }) => ServiceID === (service ?? ''));
     const cas = before ? before.ModifyIndex : 0;
-    const isDone = await (service === undefined
+    return service === undefined
       ? call('PUT /v1/catalog/node/{node}', { node, cas }, body)
-      : call('PUT /v1/catalog/instance/{node}/{service}', { node, service, cas }, body));
-    if (!isDone) throw changedMeanwhile(service === undefined ? node : `${service} on ${node}`);
+      : call('PUT /v1/catalog/instance/{node}/{service}', { node, service, cas }, body);
   });
 }

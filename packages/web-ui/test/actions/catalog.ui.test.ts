@@ -13,7 +13,7 @@ const drained = (set) => async (scene) => {
   await set(scene, { Drain: true });
 };
 
-const CHANGED = 'has been changed or removed meanwhile';
+const CHANGED = 'Somebody else has changed or removed';
 const otherMaintenance = (set) => ({
   change: (scene) => set(scene, { Maintenance: true, Reason: 'theirs' }),
   says: CHANGED,
@@ -162,7 +162,7 @@ describeActions([
     meanwhile: {
       change: ({ api, name, arranged }) =>
         api(`PUT /v1/query/${arranged.ID}`, { Name: name, Service: { Service: 'db' } }),
-      says: 'has been changed or deleted meanwhile',
+      says: 'Somebody else has changed this query',
       stored: 'db',
     },
     withoutNamespace: 'Queries belong to none.',

@@ -34,7 +34,7 @@ describeActions(
       confirm: 'Save',
       read: describedAs,
       done: { says: 'was saved', stored: 'mine' },
-      meanwhile: { ...overwritten, says: 'was changed by somebody else' },
+      meanwhile: { ...overwritten, says: 'Somebody else has changed this namespace' },
     },
     {
       title: 'delete a namespace',
@@ -45,7 +45,7 @@ describeActions(
       confirm: 'Delete',
       read: describedAs,
       done: { says: 'was deleted.', stored: undefined },
-      meanwhile: { ...overwritten, says: 'was changed by somebody else' },
+      meanwhile: { ...overwritten, says: 'Somebody else has changed this namespace' },
     },
     {
       title: 'restore a namespace, with a double click that acts once',

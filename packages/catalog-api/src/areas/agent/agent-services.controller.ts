@@ -1,12 +1,13 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toRead } from '@tribune/acl';
 import { instanceRecord, joinMap, parseGoBool, quoteGo } from '@tribune/http-api';
-import { badRequest, HttpError, notFound } from '@tribune/platform/http-error';
+import { badRequest, notFound } from '@tribune/platform/http-error';
 import type { AgentApi, AgentOutcome, LocalService } from '@tribune/protocol';
 import { isInTenant, localName, type StoredName } from '@tribune/tenancy';
 import { RowMemo } from '../../http/answers/row-memo';
 import { RowFilter } from '../../http/queries/filter/row-filter';
 import type { Call } from '../../http/call';
+import { unmetCondition } from '../../http/given-index';
 import { bytes, json, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import type { CatalogApiOptions } from '../../http/options';
@@ -89,7 +90,7 @@ export class AgentServicesController {
     const taken = (await this.services.listed()).find(({ service }) => service.id.toLowerCase() === id.toLowerCase());
     if (!taken) return;
     const name = quoteGo(localName(taken.service.id));
-    throw new HttpError(409, `This agent already has an instance with the ID ${name}. Give the new one another ID.`);
+    throw unmetCondition(`This agent already has an instance with the ID ${name}. Give the new one another ID.`);
   }
 
   @Serves('PUT /v1/agent/service/deregister/{id}')

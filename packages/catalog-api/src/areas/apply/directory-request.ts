@@ -10,6 +10,7 @@ import { frozenTables, hasTenants, namespaceOf, type ReadTables, type View } fro
 import type { StoredName } from '@tribune/tenancy';
 import { needs } from '../../http/answers/read-access';
 import type { Call } from '../../http/call';
+import { unmetCondition } from '../../http/given-index';
 import type { CatalogApiOptions } from '../../http/options';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { json, type Reply } from '../../http/reply';
@@ -174,5 +175,5 @@ function requireSame(expected: string, { id, draft }: Plan): void {
   if (id === expected) return;
   if (!/^[0-9a-f]+-[0-9a-f]+$/.test(expected)) throw badRequest(`${JSON.stringify(expected)} is not the ID of a plan`);
   const what = expected.split('-')[0] === id.split('-')[0] ? 'the cluster has' : 'the directory or the options have';
-  throw new HttpError(409, `Nothing was applied: ${what} changed since the plan. Make a new plan`);
+  throw unmetCondition(`Nothing was applied: ${what} changed since the plan. Make a new plan`);
 }

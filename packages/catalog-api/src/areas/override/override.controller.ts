@@ -16,7 +16,7 @@ import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { CLOCK, OPTIONS } from '../../http/tokens';
-import { givenIndex } from '../../http/given-index';
+import { givenIndex, unmetCondition } from '../../http/given-index';
 import { changesOf, NOTHING_SET, overrideJson } from './override.json';
 
 type Subject = Pick<OverrideCommand, 'node' | 'serviceId'>;
@@ -75,13 +75,14 @@ export class OverrideController {
   }
 
   private async write(call: Call, command: OverrideCommand): Promise<Reply> {
-    const cas = givenIndex(call, 'Invalid cas index: ');
-    const isDone = await this.writes.ask({ ...command, cas }, call.caller);
-    if (isDone || cas !== undefined) return json(isDone);
+    const cas = givenIndex(call);
+    if (await this.writes.ask({ ...command, cas }, call.caller)) return json(true);
     const { node, serviceId } = command;
-    const what =
-      serviceId === undefined ? 'Unknown node' : `Unknown service ID ${quoteGo(localName(serviceId))} on node`;
-    throw notFound(`${what} ${quoteGo(localName(node))}`);
+    const onNode = `node ${quoteGo(localName(node))}`;
+    const what = serviceId === undefined ? onNode : `service ID ${quoteGo(localName(serviceId))} on ${onNode}`;
+    throw cas === undefined
+      ? notFound(`Unknown ${what}`)
+      : unmetCondition(`Somebody else has changed or removed the ${what} meanwhile.`);
   }
 }
 

@@ -18,12 +18,13 @@ import {
 } from '@tribune/federation';
 import type { Caller } from '@tribune/pipeline';
 import { messageOf, type Clock, type Random } from '@tribune/platform';
-import { HttpError, serverError } from '@tribune/platform/http-error';
+import { serverError } from '@tribune/platform/http-error';
 import { metadataProblem, partitionOfName, PEER_MESH, PEERING, type PeerMesh } from '@tribune/model';
 import { RpcStatus } from '@tribune/protocol';
 import { EntryWrites, Fence } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';
 import { localName, type StoredName } from '@tribune/tenancy';
+import { unmetCondition } from '../../http/given-index';
 import type { CatalogApiOptions } from '../../http/options';
 import { CLOCK, OPTIONS, RANDOM } from '../../http/tokens';
 import { gatewaysToPeers, PeeringContact } from './peering-contact';
@@ -94,7 +95,7 @@ export class PeeringService {
     await caller.require(toWrite.peering(name));
     const peering = await this.read((tables) => peeringNamed(tables, name));
     if (!peering) return;
-    if (id !== '' && id !== peering.ID) throw new HttpError(409, 'Somebody else has replaced this peering meanwhile.');
+    if (id !== '' && id !== peering.ID) throw unmetCondition('Somebody else has replaced this peering meanwhile.');
     if (peering.State === 'ACTIVE' && peering.stream) await this.rows.rememberDeleted(peering);
     await this.writes.write(PEERING, () => ({ name: peering.Name }), caller);
     await this.rows.forget(peering.Name);

@@ -62,7 +62,7 @@ export class PreparedQueryController {
   @Serves('DELETE /v1/query/{id}')
   async delete(call: Call): Promise<Reply> {
     readOnly(call);
-    await this.queries.delete(call.tail, call.caller, givenIndex(call, 'Invalid cas index: '));
+    await this.queries.delete(call.tail, call.caller, givenIndex(call));
     return empty(200);
   }
 

@@ -29,6 +29,7 @@ import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { CLOCK, LOGGER, OPTIONS, QUERY_RESOURCES, RANDOM, REMOTE_CATALOGS } from '../../http/tokens';
 import { preparedQueryJson, serviceOf } from './definition';
 import { isToldOfHidden } from '../../http/answers/read-access';
+import { requireIndex } from '../../http/given-index';
 import { instanceTopics } from '../catalog/query-parameters';
 import { executeQuery, hasHealthy, selectImported } from './execution';
 import { hasFailover, QueryFailover, searchGroup, type FailoverRequest, type Located } from './failover';
@@ -131,8 +132,7 @@ export class PreparedQueryService {
       PREPARED_QUERY,
       (tables, grant) => {
         enforceEntry(grant, { kind: PREPARED_QUERY, name: unscoped(id) }, tables);
-        if (cas !== undefined && cas !== tables.entries.get(PREPARED_QUERY, unscoped(id))?.modifyIndex)
-          throw new HttpError(409, 'The query has been changed or deleted meanwhile');
+        requireIndex(cas, tables.entries.get(PREPARED_QUERY, unscoped(id))?.modifyIndex, 'query');
         requireExisting(tables, id);
         return { name: unscoped(id) };
       },

@@ -4,13 +4,14 @@ import { canReadNamespace, defaultLinks, denied, may, toRead, toWrite, type Gran
 import { namespaceRecord, quoteGo, type GivenNamespace } from '@tribune/http-api';
 import { metadataProblem, type Namespace, type Quota } from '@tribune/model';
 import type { Random } from '@tribune/platform';
-import { badRequest, HttpError } from '@tribune/platform/http-error';
+import { badRequest } from '@tribune/platform/http-error';
 import { keptQuota, namespaceOf, type ReadTables } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
 import { FILTERED } from '../../http/answers/read-access';
 import { Reads } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { decodeBody } from '../../http/decode-body';
+import { givenIndex, requireIndex } from '../../http/given-index';
 import type { CatalogApiOptions } from '../../http/options';
 import { empty, json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -95,15 +96,10 @@ function requireRead(grant: Grant, tenant: Tenant): void {
 }
 
 /** Returns a check that throws unless the namespace has the index that `?cas` names. */
-function indexCheck({ query }: Call, tenant: Tenant): (tables: ReadTables) => void {
-  const cas = query.get('cas');
-  if (!/^\d*$/.test(cas)) throw badRequest(`Invalid cas: ${quoteGo(cas)} is not an index`);
-  return (tables) => {
-    const index = namespaceOf(tables, tenant) ? namespaceIndexes(tables, tenant).ModifyIndex : 0;
-    if (cas === '' || Number(cas) === index) return;
-    const reason = Number(cas) === 0 ? 'exists already' : `was ${index === 0 ? 'deleted' : 'changed'} by somebody else`;
-    throw new HttpError(409, `Namespace ${quoteGo(tenant.namespace)} ${reason}`);
-  };
+function indexCheck(call: Call, tenant: Tenant): (tables: ReadTables) => void {
+  const cas = givenIndex(call);
+  return (tables) =>
+    requireIndex(cas, namespaceOf(tables, tenant) && namespaceIndexes(tables, tenant).ModifyIndex, 'namespace');
 }
 
 /** A write replaces everything that a client can set, except the quota. */

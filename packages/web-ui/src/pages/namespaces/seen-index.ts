@@ -12,6 +12,6 @@ export async function indexOfSeen(seen: Namespace): Promise<Namespace['ModifyInd
   const dc = settings.primaryDatacenter;
   if (datacenter.peek() === dc) return seen.ModifyIndex;
   const original = await call('GET /v1/namespace/{name}', { name: seen.Name, dc });
-  if (contentOf(original) !== contentOf(seen)) throw conflict(`Namespace "${seen.Name}" was changed by somebody else`);
+  if (contentOf(original) !== contentOf(seen)) throw conflict('Somebody else has changed this namespace meanwhile.');
   return original.ModifyIndex;
 }

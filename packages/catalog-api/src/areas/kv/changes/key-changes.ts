@@ -9,6 +9,7 @@ import type { Topic } from '@tribune/protocol';
 import { Fence, StateError, Writes, type Requester } from '@tribune/replica';
 import { failingInstances, type EntryRow, type KvOperation, type ReadTables } from '@tribune/state-store';
 import { NO_NAME, type StoredName } from '@tribune/tenancy';
+import { unmetCondition } from '../../../http/given-index';
 import { CLOCK } from '../../../http/tokens';
 import { closingMessage, type Outcome } from '../../journal/key-step';
 import { CHANGE_KINDS, idOf, keyState, type KeyState, type StoredChange } from './key-state';
@@ -47,7 +48,7 @@ export class KeyChanges {
     const known = await this.look(key, proposed.service);
     const { entry, needsApproval, proposal, staged } = known;
     const Base = entry?.modifyIndex ?? 0;
-    if (proposed.cas !== undefined && proposed.cas !== Base) throw conflict(`${quoteGo(key)} has changed meanwhile`);
+    if (proposed.cas !== undefined && proposed.cas !== Base) throw unmetCondition(`${quoteGo(key)} has changed meanwhile`);
     const isFirst = proposed.first.length > 0;
     if (!needsApproval && !isFirst) throw badRequest(`No rule asks for an approval of ${quoteGo(key)}: write it`);
     if (isFirst && (!entry || !proposed.value))

@@ -10,6 +10,7 @@ import { PUBLIC } from '../../../http/answers/read-access';
 import type { Call } from '../../../http/call';
 import { json, type Reply } from '../../../http/reply';
 import { parseUint64 } from '../../../http/exact-number';
+import { unmetCondition } from '../../../http/given-index';
 import { CLOCK } from '../../../http/tokens';
 import { checkConflicts } from '../conflicts';
 import { KeyRestore, type Restored, type RestoreRequest } from './key-restore';
@@ -38,7 +39,7 @@ export class RestoreRequests {
       return json(result !== undefined);
     }
     if (result) return json(restoredJson(result));
-    throw new HttpError(409, `${quoteGo(name)} has changed since ${cas}`, { errorCode: 'changed' });
+    throw unmetCondition(`${quoteGo(name)} has changed since ${cas}`);
   }
 
   private requestOf({ query }: Call, subject: RowSubject): RestoreRequest {
