@@ -86,6 +86,7 @@ describe('among many things with similar names', () => {
       });
     await ask('PUT /v1/catalog/register', { Node: 'host', Address: '10.3.0.1', Service: { Service: 'a-cart' } });
     for (const key of ['a/zone', 'zone']) await ask(`PUT /v1/kv/${key}`, 'x');
+    await ask('PUT /v1/kv/motto', 'one two three four five six seven eight  nine ten');
   });
 
   test.each([
@@ -111,6 +112,7 @@ describe('among many things with similar names', () => {
     ['t2 host-1', []],
     ['art cart', ['cart', 'a-cart']],
     ['nothing other/', ['other/key']],
+    ['one two three four five six seven eight  nine ten ', ['motto']],
   ])('the words %s are all in each result', async (q, expected) =>
     expect(namesIn(await search(`words&q=${encodeURIComponent(q)}`))).toEqual(expected),
   );
@@ -188,7 +190,6 @@ test.each([
   ['q=', 'q: the text to look for is missing'],
   [`q=${'x'.repeat(10_240)}`, 'q: longer than 128 characters'],
   ['q=%20&words', 'q: the text to look for is missing'],
-  [`q=${'a%20'.repeat(9)}&words`, 'q: more than 8 words'],
   ['q=a%ff', 'q: not valid UTF-8'],
   ['q=a%0Ab', 'q: must be within one line'],
   ['q=a&limit=-1', 'limit: not a number from 1 to 1000'],

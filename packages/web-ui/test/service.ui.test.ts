@@ -324,6 +324,13 @@ test('the search puts an exact ID or address first, and says when it shows only 
   await search('herd.example.7');
   await page.keyboard.press('Enter');
   await page.waitForURL(/instances\/last\/herd-7$/);
+  // A busy server ends its pages early.
+  await page.route('**/v1/search*', (route) =>
+    route.continue({ url: route.request().url().replace('limit=100', 'limit=4') }),
+  );
+  await search('herd-71');
+  await page.getByRole('option', { name: 'Show 5 more' }).waitFor();
+  await page.keyboard.press('Escape');
   await page.route('**/v1/search*', (route) => route.abort());
   await search('anything');
   await page.getByText('The search is incomplete: The agent is not responding.').waitFor();

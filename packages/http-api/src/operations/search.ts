@@ -37,7 +37,11 @@ export const search = operations(COMMON, {
     needs: 'varies',
     query: [
       required(parameter('q', `The text: one line of at most ${SEARCH_LENGTH_MAX} characters`)),
-      parameter('words', 'Splits the text at spaces. A result has all words, in any order and any of its fields', flag),
+      parameter(
+        'words',
+        'Splits the text at spaces, into at most 8 parts. A result has all of them, in any order and any of its fields',
+        flag,
+      ),
       parameter('in', `Where to search, with commas: ${SEARCHED.join(', ')}. Default: everywhere`),
       parameter('failing', 'Of check outputs, only those of checks that are not passing', flag),
       parameter('limit', `Results of a page, at most ${SEARCH_LIMIT_MAX}. Default: ${SEARCH_LIMIT}`, integer),

@@ -1,14 +1,11 @@
 import { allNamespaces, useAllServices } from '../live/all-services';
-import { useAnswer } from '../live/answers';
 import { usePaused } from '../parts/use-paused';
 import type { Group } from './search-group';
 import { foundGroups } from './search-groups';
 import { useObjectGroups } from './search-objects';
+import { useSearchPages } from './search-pages';
 
-/** Of the server. */
-const RESULTS = 100;
 const NOT_OUTPUTS = 'keys,values,services,nodes,metadata';
-const OPTIONS = { everyMs: 60_000 };
 
 interface Findings {
   readonly groups: readonly Group[];
@@ -21,21 +18,21 @@ interface Findings {
 /** Names at once, from what this tab knows; then what the server finds. */
 export function useFindings(text: string): Findings {
   const asked = usePaused(text);
-  const query = asked === '' ? undefined : { q: asked, limit: RESULTS, ...allNamespaces() };
+  const query = asked === '' ? undefined : { q: asked, ...allNamespaces() };
   const answers = [
-    useAnswer('GET /v1/search', query && { ...query, in: NOT_OUTPUTS, words: true }, OPTIONS).value,
+    useSearchPages(query && { ...query, in: NOT_OUTPUTS, words: true }),
     // Outputs have a request of their own: in a mass failure they would fill the page of results.
-    useAnswer('GET /v1/search', query && { ...query, in: 'outputs' }, OPTIONS).value,
+    useSearchPages(query && { ...query, in: 'outputs' }),
   ];
   const services = useAllServices();
   const objects = useObjectGroups(asked);
   if (text === '' || asked !== text)
     return { groups: foundGroups(text, services.rows, [], []), isSettled: text === '', gap: '' };
-  const results = answers.flatMap(({ data }) => data?.Results ?? []);
+  const results = answers.flatMap((one) => one.results);
   const groups = foundGroups(text, services.rows, results, objects.groups);
   const problem = answers.find((one) => one.problem)?.problem ?? services.problem ?? objects.problem;
-  const isCut = answers.some(({ data }) => data?.Cursor) || groups.some(({ omitted }) => omitted);
-  const isAnswered = answers.every(({ data }) => data) && services.isReady && objects.isReady;
+  const isCut = answers.some((one) => one.isCut) || groups.some(({ omitted }) => omitted);
+  const isAnswered = [...answers, services, objects].every(({ isReady }) => isReady);
   return {
     groups,
     isSettled: isAnswered || problem !== undefined,

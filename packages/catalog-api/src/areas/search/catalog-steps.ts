@@ -73,8 +73,7 @@ function lookAtInstance(scope: SearchScope, instance: ServiceInstance, matches: 
   const isServiceFound = scope.isAllIn(service);
   if (!isServiceFound || (scope.isExact(id) && !scope.isExact(service))) matches.look('ServiceID', id);
   matches.lookInAddresses(instance.address, taggedAddresses(instance));
-  const withPort = addressWithPort(scope, instance);
-  if (withPort) matches.look('Address', withPort);
+  if (scope.needles.some(({ port }) => port !== undefined)) matches.look('Address', addressWithPort(scope, instance));
   // Several words single out instances by what they share with others: `checkout worker-28`.
   if (scope.needles.length === 1 || isServiceFound || scope.isAllIn(node)) return;
   matches.look('Service', service);
@@ -85,18 +84,19 @@ function lookAtInstance(scope: SearchScope, instance: ServiceInstance, matches: 
 const taggedAddresses = (instance: ServiceInstance): readonly string[] =>
   Object.values(instance.taggedAddresses ?? {}).map(({ address }) => address);
 
-/** As it stands in a log line; '' unless such a one is asked for. */
-function addressWithPort({ needles, tables }: SearchScope, instance: ServiceInstance): string {
-  if (!needles.some(({ hasPort }) => hasPort)) return '';
+/** As it stands in a log line. */
+function addressWithPort({ tables }: SearchScope, instance: ServiceInstance): string {
   const address = instance.address || tables.nodes.get(instance.node)?.address;
   return address ? joinHostPort(address, instance.port) : '';
 }
 
+/** Both passes ask this of every instance, so it makes no text that cannot be the one. */
 const isExactInstance = (scope: SearchScope, instance: ServiceInstance): boolean =>
   scope.covers('services') &&
-  [localName(instance.id), instance.address, addressWithPort(scope, instance), ...taggedAddresses(instance)].some(
-    (text) => scope.isExact(text),
-  );
+  (scope.isExact(localName(instance.id)) ||
+    scope.isExact(instance.address) ||
+    taggedAddresses(instance).some((address) => scope.isExact(address)) ||
+    (scope.needles.some(({ port }) => port === instance.port) && scope.isExact(addressWithPort(scope, instance))));
 
 const isExactNode = (scope: SearchScope, row: Node): boolean =>
   scope.covers('nodes') &&

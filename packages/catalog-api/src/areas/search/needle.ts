@@ -8,14 +8,13 @@ function folded(text: string): string {
 /** The text that is looked for, in any letter case. */
 export class Needle {
   private readonly wanted: string;
+  /** Undefined unless it can be an address with its port. */
+  readonly port: number | undefined;
 
   constructor(text: string) {
     this.wanted = folded(text);
-  }
-
-  /** Whether it can be an address with its port. */
-  get hasPort(): boolean {
-    return /[\w\]]:\d+$/.test(this.wanted);
+    const [, port] = /[\w\]]:(\d+)$/.exec(text) ?? [];
+    this.port = port === undefined ? undefined : Number(port);
   }
 
   get length(): number {

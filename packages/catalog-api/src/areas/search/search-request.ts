@@ -28,14 +28,19 @@ export function searchRequest(query: Query): SearchRequest {
 /** Each word is a further look at every text. */
 const WORDS_MAX = 8;
 
+/** The last word has all the rest, so that a pasted sentence is found however long it is. */
+function wordsOf(text: string): readonly string[] {
+  const words = [...text.matchAll(/\S+/g)].slice(0, WORDS_MAX);
+  return words.map(({ 0: word, index }, at) => (at < WORDS_MAX - 1 ? word : text.slice(index).trimEnd()));
+}
+
 function needlesOf(text: string, isWords: boolean): readonly Needle[] {
-  const words = isWords ? text.split(/\s+/).filter(Boolean) : [text];
+  const words = isWords ? wordsOf(text) : [text];
   if (!words[0]) throw badRequest('q: the text to look for is missing');
   if (text.length > SEARCH_LENGTH_MAX) throw badRequest(`q: longer than ${SEARCH_LENGTH_MAX} characters`);
   // What was no valid UTF-8 has been replaced by this character.
   if (text.includes('\ufffd')) throw badRequest('q: not valid UTF-8');
   if (/[\r\n]/.test(text)) throw badRequest('q: must be within one line');
-  if (words.length > WORDS_MAX) throw badRequest(`q: more than ${WORDS_MAX} words`);
   return words.map((word) => new Needle(word));
 }
 
