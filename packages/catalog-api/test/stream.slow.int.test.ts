@@ -131,6 +131,14 @@ describe('an event stream', () => {
     expect(await reader.next()).toMatchObject({ event: 'snapshot' });
   });
 
+  it('tells the drain of an instance from a failure in the row of its node', async () => {
+    await register('n8', 'web-8', 'passing');
+    await ask('PUT /v1/catalog/instance/n8/web-8', { Drain: true });
+    const { Rows } = (await (await open(harness, 'topic=nodes')).next())!.data as Changes;
+    expect(Rows).toContainEqual(expect.objectContaining({ Node: 'n8', ChecksCritical: 1, ChecksOfOverrides: 1 }));
+    await ask('PUT /v1/catalog/deregister', { Node: 'n8' });
+  });
+
   it('follows many things, and has all changes of a revision in one event', async () => {
     const reader = await open(harness, 'topic=services,nodes&topic=service:web&topic=node:n7');
     for (let i = 0; i < 4; i++) expect((await reader.next())!.event).toBe('snapshot');

@@ -25,4 +25,6 @@ export interface NodeRow {
   readonly Reason?: Reason;
   /** It is drained or in maintenance. If it has also failed, its health is `critical`. */
   readonly IsOutOfService?: true;
+  /** Those of `ChecksCritical` that are maintenance or a drain, and no failure. */
+  readonly ChecksOfOverrides?: number;
 }

@@ -98,6 +98,8 @@ function instanceText({ Subject, ServiceID, Node }: EventRow): string {
 
 const checkText = (event: EventRow): string => (isAboutCheck(event) ? `check “${event.Name || event.CheckID}”` : '');
 
+const END_OF_OVERRIDE = /^(drain|maintenance) off/;
+
 const actionText = ({ Subject, Action }: EventRow): string =>
   Subject !== TENANCY ? Action : Action === 'deleted' ? 'disabled' : 'enabled';
 
@@ -110,7 +112,8 @@ export function EventLine({ event }: { readonly event: EventRow }) {
   const place = [isElsewhere && `in ${event.Namespace}`, instanceText(event), checkText(event)]
     .filter(Boolean)
     .join(', ');
-  const note = event.Message || reasonText(event.Output ?? '');
+  // The output of an override says that it holds.
+  const note = event.Message || (END_OF_OVERRIDE.test(event.Action) ? '' : reasonText(event.Output ?? ''));
   return (
     <li class={styles.event}>
       <Clock at={event.Time} />

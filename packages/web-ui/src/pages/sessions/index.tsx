@@ -16,7 +16,7 @@ const setFilter = (filter: string): void => go(withQuery({ filter }), 'replace')
 export function Page() {
   const sessions = useAnswer('GET /v1/session/list', {}).value;
   const locks = useAnswer('GET /v1/session/locks', {}).value;
-  const held = locks.problem ? undefined : locks.data?.Locks;
+  const held = locks.problem || locks.isFiltered ? undefined : locks.data?.Locks;
   const note = sessions.data && held && `${counted(sessions.data.length, 'session')}, ${counted(held.length, 'lock')}.`;
   return (
     <>

@@ -1,6 +1,6 @@
 import { toRead, may } from '@tribune/acl';
 import { compareUtf8, encodeJson, nodeRecord } from '@tribune/http-api';
-import type { HealthCheck, ServiceInstance } from '@tribune/model';
+import { isOverrideCheck, type HealthCheck, type ServiceInstance } from '@tribune/model';
 import { localName, NO_NAME, tenantOf } from '@tribune/tenancy';
 import { nodeHealthJson } from '../../ui/instance-health';
 import type { Summary } from './summary';
@@ -47,5 +47,10 @@ function placed(services: readonly ServiceInstance[]): object {
 
 function health(checks: readonly HealthCheck[]): object {
   const count = (status: string): number => checks.filter((check) => check.status === status).length;
-  return { ChecksPassing: count('passing'), ChecksWarning: count('warning'), ChecksCritical: count('critical') };
+  return {
+    ChecksPassing: count('passing'),
+    ChecksWarning: count('warning'),
+    ChecksCritical: count('critical'),
+    ChecksOfOverrides: checks.filter(isOverrideCheck).length || undefined,
+  };
 }

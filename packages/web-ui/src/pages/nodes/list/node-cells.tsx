@@ -39,7 +39,7 @@ export function NodeCells({ name, runs, distances, leader, newest }: NodeCellsPr
         <Name text={shortNode(name)} title={name} />
         {name === LEASED_NODE && <Tag>no agents</Tag>}
         {row.IsOutOfService && nodeState(row) === 'critical' && <Tag>out of service</Tag>}
-        {isServer(row) && <Tag>{name === leader ? 'leader' : 'server'}</Tag>}
+        {name === leader ? <Tag>leader</Tag> : isServer(row) && <Tag>server</Tag>}
       </Cell>
       <Cell at="wide">
         <code class="cut" title={row.Address}>
@@ -77,9 +77,9 @@ const servicesText = ({ Services, ServiceCount }: NodeRow): string =>
   Services.join(', ') + (ServiceCount > Services.length ? ` and ${count(ServiceCount - Services.length)} more` : '');
 
 /** Why the last hour of a healthy node can be red: it has the checks of its services, too. */
-const illText = ({ ChecksCritical, ChecksWarning }: NodeRow): string =>
-  ChecksCritical > 0
-    ? `${counted(ChecksCritical, 'check')} critical`
+const illText = ({ ChecksCritical, ChecksOfOverrides = 0, ChecksWarning }: NodeRow): string =>
+  ChecksCritical > ChecksOfOverrides
+    ? `${counted(ChecksCritical - ChecksOfOverrides, 'check')} critical`
     : ChecksWarning > 0
       ? `${counted(ChecksWarning, 'check')} warning`
       : '';
