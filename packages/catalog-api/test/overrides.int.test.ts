@@ -1,3 +1,4 @@
+import { LEVEL } from '@tribune/model';
 import { startHarness, type Harness } from './harness/agent-harness';
 import { asking, indexOf, jsonOf, textOf, type Ask } from './harness/ask';
 import { guarded, tokensWith } from './harness/guarded-state';
@@ -14,6 +15,7 @@ const as = (token: string, line: string, body?: object) => ask(line, body, { 'X-
 beforeAll(async () => {
   harness = await startHarness({}, (state) => guarded(state, access), access);
   ask = asking(harness);
+  harness.state.apply({ type: 'cluster-level', level: LEVEL });
   for (const name of ['web', 'db']) {
     const Service = { ID: `${name}/1`, Service: name, Port: 80, Weights: { Passing: 4, Warning: 2 } };
     await as('management', 'PUT /v1/catalog/register', { Node: 'ext', Address: '10.0.0.1', Service });
@@ -99,4 +101,24 @@ test.each([
 ])('%s with %j is refused', async (path, body, status, text) => {
   const answer = await as('management', `PUT /v1/catalog/${path}`, body);
   expect([answer.status, textOf(answer)]).toEqual([status, expect.stringContaining(text)]);
+});
+
+test.each([
+  ['/v1/txn', true],
+  ['/v1/txn?lasting', false],
+])('%s removes an instance as it was read, like /v1/catalog/deregister', async (path, keepsDrain) => {
+  const Node = `agent-${keepsDrain}`;
+  const Check = { CheckID: 'serfHealth', Name: 'gossip', Status: 'passing' };
+  await as('management', 'PUT /v1/catalog/register', { Node, Address: '10.0.0.2', Service: { Service: 'web' }, Check });
+  await as('web', `PUT /v1/catalog/instance/${Node}/web`, { Drain: true });
+  const [{ ModifyIndex }] = jsonOf(await as('web', `GET /v1/catalog/node-services/${Node}`)).Services;
+  const remove = (index: number) =>
+    as('web', `PUT ${path}`, [
+      { Service: { Verb: 'delete-cas', Node, Service: { Service: 'web', ModifyIndex: index } } },
+    ]);
+  expect((await remove(ModifyIndex - 1)).headers['x-tribune-error']).toBe('changed');
+  expect((await remove(ModifyIndex)).status).toBe(200);
+  expect(jsonOf(await as('management', `GET /v1/catalog/overrides/${Node}`))).toMatchObject([
+    { Removed: true, Drain: keepsDrain },
+  ]);
 });

@@ -74,6 +74,13 @@ export const READ = [...CONSISTENCY, 'cached', 'index', 'wait'] as const;
 
 export const LIMIT = parameter('limit', `At most this many, up to ${ROWS_MAX}; ${ROWS} by default`, schema.integer);
 
+/** For operations that remove nodes and instances. */
+export const LASTING = parameter(
+  'lasting',
+  'A live node, or an instance that recovers, does not return automatically after its removal',
+  flag,
+);
+
 /** For operations that report a failed condition with the status 409. */
 export const UNCHANGED = parameter(
   'cas',

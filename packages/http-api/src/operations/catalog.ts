@@ -1,6 +1,6 @@
 import { schema, type JsonSchema } from '../description/json-schema';
 import { json, operations } from '../description/operation';
-import { flag, parameter, READ } from '../description/parameters';
+import { LASTING, READ } from '../description/parameters';
 import { instanceRecord, serviceNodeRecord } from '../records/instance';
 import { nodeRecord } from '../records/node';
 
@@ -33,7 +33,7 @@ export const catalog = operations(COMMON, {
     dc: false,
     summary: 'Removes a node, or one service instance or check of it',
     needs: ['node:write'],
-    query: [parameter('lasting', 'A live node, or an instance that recovers, does not return automatically', flag)],
+    query: [LASTING],
     body: json(schema.record('CatalogDeregistration')),
     answer: json(schema.boolean),
   },

@@ -4,7 +4,7 @@ import { instanceWithTagsOrNull } from '../records/instance';
 import { nodeRecord } from '../records/node';
 import { keyRecord } from '../records/key';
 import { json, operations } from '../description/operation';
-import { CONSISTENCY } from '../description/parameters';
+import { CONSISTENCY, LASTING } from '../description/parameters';
 import { queryMeta } from './query-meta';
 
 const result = schema.object(
@@ -33,7 +33,7 @@ export const txn = operations(COMMON, {
     limitedAs: 'Txn',
     summary: 'Applies operations on keys and the catalog: all, or none',
     needs: 'varies',
-    query: CONSISTENCY,
+    query: [...CONSISTENCY, LASTING],
     body: json(schema.record('Transaction')),
     answer: json(outcome),
     others: { 409: { description: 'Nothing was applied', content: json(outcome) } },

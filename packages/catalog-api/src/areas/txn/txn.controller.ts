@@ -20,7 +20,7 @@ import { storedKeyProblem } from '../kv/kv-key';
 import { operationCodeOf } from './operation-code';
 import type { WholeOutcome } from './txn-results';
 import { namesTenant, qualifiedOperation, storedOperation } from './txn-tenants';
-import { errorJson, operationsOf, resultJson, txnRequest, writes, type TxnRequest } from './txn.json';
+import { asLasting, errorJson, operationsOf, resultJson, txnRequest, writes, type TxnRequest } from './txn.json';
 import { TxnService } from './txn.service';
 
 /** Verbs that can create a key. */
@@ -64,7 +64,7 @@ export class TxnController {
     const respond = (outcome: WholeOutcome): Promise<Reply> => replyOf(outcome, isReadOnly, call, run);
     if (errors.length > 0) return respond({ kind: 'txn', results: [], errors });
     if (isReadOnly) return respond(await this.txn.read(operations, isStale, run, call));
-    return this.txn.write(operations, call.caller, respond);
+    return this.txn.write(call.query.has('lasting') ? operations.map(asLasting) : operations, call.caller, respond);
   }
 
   private bodyOf(call: Call): Promise<Buffer> {

@@ -164,6 +164,10 @@ const isCatalogVerb = (verb: string): verb is CatalogVerb => CATALOG_VERBS.has(v
 /** Whoever deletes something here expects the same as from `/v1/catalog/deregister`. */
 const isDeletion = (verb: CatalogVerb): true | undefined => (verb.startsWith('delete') ? true : undefined);
 
+/** Returns the operation as `?lasting` means it: what it removes does not return by itself. */
+export const asLasting = (operation: TxnOperation): TxnOperation =>
+  'heals' in operation ? { ...operation, heals: undefined } : operation;
+
 function nodeOperationOf(
   op: NonNullable<TxnOp['Node']>,
   datacenter: string,

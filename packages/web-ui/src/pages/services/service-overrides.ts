@@ -3,7 +3,8 @@ import { several } from '../../api/several';
 import { counted } from '../../parts/number';
 import { askOverride, whenRead, type AskForAll, type OverrideRequest } from '../../parts/overrides';
 import type { Instance } from '../service/instance';
-import { isOutOfService, remover, subjectOf } from '../service/instances/overrides';
+import { isOutOfService, subjectOf } from '../service/instances/overrides';
+import { remover } from '../service/instances/removal';
 import { askReturnToService as askForInstances } from '../service/instances/return-to-service';
 
 export const askMaintenance: AskForAll = (names, onDone) =>

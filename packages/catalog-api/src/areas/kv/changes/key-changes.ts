@@ -48,7 +48,8 @@ export class KeyChanges {
     const known = await this.look(key, proposed.service);
     const { entry, needsApproval, proposal, staged } = known;
     const Base = entry?.modifyIndex ?? 0;
-    if (proposed.cas !== undefined && proposed.cas !== Base) throw unmetCondition(`${quoteGo(key)} has changed meanwhile`);
+    if (proposed.cas !== undefined && proposed.cas !== Base)
+      throw unmetCondition(`${quoteGo(key)} has changed meanwhile`);
     const isFirst = proposed.first.length > 0;
     if (!needsApproval && !isFirst) throw badRequest(`No rule asks for an approval of ${quoteGo(key)}: write it`);
     if (isFirst && (!entry || !proposed.value))

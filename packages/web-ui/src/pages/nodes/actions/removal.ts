@@ -22,7 +22,7 @@ export async function runningServers(nodes: readonly OnNode[]): Promise<readonly
   return servers.map(({ Node }) => (Node === leader ? `${Node} (the leader)` : Node));
 }
 
-/** What somebody who removes a node has decided on. */
+/** What somebody who removes a node has decided on. No index covers all of it, so the servers cannot compare it. */
 const versionOf = (node: OnNode): string =>
   JSON.stringify([node.ID, node.Address, agentStatus(node), node.Services?.map(({ ModifyIndex }) => ModifyIndex)]);
 

@@ -1,21 +1,12 @@
 import { call } from '../../../api/request';
 import { counted } from '../../../parts/number';
-import { changedMeanwhile, eachOnce, type Subject } from '../../../parts/override-writes';
+import type { Subject } from '../../../parts/override-writes';
 import { askOverride } from '../../../parts/overrides';
 import type { Question } from '../../../shell/question';
 import { instanceKey, instanceName, percent, stateOf, totalWeight, weightOf, type Instance } from '../instance';
+import { remover } from './removal';
 
 export const subjectOf = ({ Node, Service }: Instance): Subject => ({ node: Node.Node, service: Service.ID });
-
-/** Returns a function that removes the instances, except those that have been registered differently since. */
-export const remover = (instances: readonly Instance[]): (() => Promise<unknown>) =>
-  eachOnce(instances, async (instance) => {
-    const [node, { ID, ModifyIndex }] = [instance.Node.Node, instance.Service];
-    const now = await call('GET /v1/catalog/node-services/{node}', { node });
-    if (now?.Services?.find((one) => one.ID === ID)?.ModifyIndex !== ModifyIndex)
-      throw changedMeanwhile(instanceName(instance));
-    await call('PUT /v1/catalog/deregister', { lasting: true }, { Node: node, ServiceID: ID });
-  });
 
 type Facts = NonNullable<Question['facts']>;
 

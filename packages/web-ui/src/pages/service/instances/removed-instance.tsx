@@ -20,14 +20,8 @@ export function RemovedInstance({ service, node, id }: RemovedProps) {
   const removal = overrides.value.data?.find(({ ServiceID, Removed }) => Removed && ServiceID === id);
   const undo = async (): Promise<void> => {
     try {
-      const given = { node, service: id, cas: removal?.ModifyIndex };
-      const isDone = await call('DELETE /v1/catalog/instance/{node}/{service}', given);
-      const name = nameOnNode(id, node);
-      say(
-        isDone
-          ? `${name} comes back when its agent registers it, within a minute or so`
-          : `${name} has been changed meanwhile`,
-      );
+      await call('DELETE /v1/catalog/instance/{node}/{service}', { node, service: id, cas: removal?.ModifyIndex });
+      say(`${nameOnNode(id, node)} comes back when its agent registers it, within a minute or so`);
       refresh();
     } catch (error) {
       say(problemOf(error).message);
