@@ -33,7 +33,7 @@ test('a cluster is invited, shown, and removed', async () => {
   await page.getByLabel('Name of the other cluster').fill('us-west');
   await page.getByRole('button', { name: 'Generate the token' }).click();
   await page.getByText('Give this token to the other cluster').waitFor();
-  await page.getByRole('button', { name: 'Done' }).click();
+  await page.getByRole('button', { name: 'Close' }).click();
   const row = page.locator('[data-row]', { hasText: 'us-west' });
   await row.getByText(/^invited/).waitFor();
   await row.getByRole('img', { name: 'Last hour: passing' }).waitFor();

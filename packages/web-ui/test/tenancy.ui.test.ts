@@ -142,7 +142,7 @@ describe('with namespaces', () => {
     await button(dialog, 'Delete').click();
     await button(page, 'Undo').click();
     await button(dialog, 'Restore').click();
-    await button(dialog, 'Done').click();
+    await button(dialog, 'Close').click();
     await row(page, 'search').getByText('1 of 1').waitFor();
     expect(await shop.call('GET /v1/kv/index?ns=search&raw')).toBe(1);
   });

@@ -27,8 +27,8 @@ export interface Question {
   readonly commands?: () => readonly (CommandLine | CallLine)[];
   /** On the button: `Drain`. */
   readonly verb: string;
-  /** A problem is shown in the dialog, which stays open. When it has worked, a sentence is told, and another question asked. */
-  readonly act: () => Promise<string | Question | void>;
+  /** A problem is shown in the dialog, which stays open. When it has worked, a sentence is told, or another dialog shown. */
+  readonly act: () => Promise<string | Question | Explanation | void>;
 }
 
 /** Verbs that have the colour of a danger. */
@@ -53,7 +53,7 @@ export const QuestionDialog = () => (asked.value ? <Open key={asked.value} quest
 
 function Open({ question }: { readonly question: NonNullable<typeof asked.value> }) {
   const dialog = useRef<HTMLDialogElement>(null);
-  const next = useRef<Question | undefined>(undefined);
+  const next = useRef<Question | Explanation | undefined>(undefined);
   const hasBegun = useRef(false);
   const [problem, setProblem] = useState('');
   const [isBusy, setBusy] = useState(false);

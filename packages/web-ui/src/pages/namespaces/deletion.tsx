@@ -4,7 +4,7 @@ import { onScopeEnd } from '../../api/scope';
 import { Button } from '../../parts/button';
 import { count } from '../../parts/number';
 import { ReasonField, TextField } from '../../parts/text-field';
-import { ask, type Question } from '../../shell/question';
+import { ask, type Explanation } from '../../shell/question';
 import type { UsedNamespace } from './namespace';
 import styles from './namespaces.module.css';
 import { indexOfSeen } from './seen-index';
@@ -67,7 +67,7 @@ export function askToRestore(given?: string): void {
   });
 }
 
-async function restore(name: string): Promise<Question> {
+async function restore(name: string): Promise<Explanation> {
   if (name === '') throw new Error('Enter the name of the namespace.');
   const { Restored, NotRestored } = await call('PUT /v1/namespace-restore/{name}', { name });
   return {
@@ -79,7 +79,5 @@ async function restore(name: string): Promise<Question> {
       ['Configuration entries', count(Restored.ConfigEntries)],
       ['ACL objects', count(Restored.ACLObjects)],
     ],
-    verb: 'Done',
-    act: async () => undefined,
   };
 }

@@ -3,7 +3,7 @@ import { call } from '../../api/request';
 import { Button } from '../../parts/button';
 import { copyText } from '../../parts/copy';
 import { Field } from '../../parts/field';
-import { ask, type Question } from '../../shell/question';
+import { ask, type Explanation } from '../../shell/question';
 import { go, href } from '../../shell/router';
 import type { Peering } from './peering';
 import styles from './peers.module.css';
@@ -37,7 +37,7 @@ export function askToInvite(): void {
   });
 }
 
-const handOver = (token: string): Question => ({
+const handOver = (token: string): Explanation => ({
   title: 'Give this token to the other cluster',
   text: 'Whoever has it can connect as this peer. It is not shown again.',
   children: (
@@ -48,8 +48,6 @@ const handOver = (token: string): Question => ({
       </Button>
     </div>
   ),
-  verb: 'Done',
-  act: async () => undefined,
 });
 
 /** The second step, in the other cluster. */

@@ -3,7 +3,15 @@ import { Button } from '../../../parts/button';
 import { Field } from '../../../parts/field';
 import { Select } from '../../../parts/select';
 import styles from './intentions.module.css';
-import { conditionsText, NEW_PATH_RULE, permissionsOf, permissionText, type Match, type PathRule } from './permission';
+import {
+  conditionsText,
+  NEW_PATH_RULE,
+  pathProblem,
+  permissionsOf,
+  permissionText,
+  type Match,
+  type PathRule,
+} from './permission';
 import type { Rule } from './rule';
 
 const ACTIONS = [
@@ -70,7 +78,8 @@ interface RuleFieldsProps {
   readonly change: (part: Partial<PathRule>) => void;
 }
 
-function RuleFields({ rule: { action, match, path, methods, stored }, change }: RuleFieldsProps) {
+function RuleFields({ rule, change }: RuleFieldsProps) {
+  const { action, match, path, methods, stored } = rule;
   const conditions = stored && conditionsText(stored);
   return (
     <>
@@ -81,6 +90,7 @@ function RuleFields({ rule: { action, match, path, methods, stored }, change }: 
         label="Path"
         value={path}
         placeholder="/admin"
+        problem={pathProblem(rule)}
         isRequired={methods.trim() === '' && !stored?.HTTP?.Header}
         onInput={(text) => change({ path: text })}
       />

@@ -1,4 +1,4 @@
-import { NEW_PATH_RULE, pathRuleOf, permissionOf, permissionText } from './permission';
+import { pathProblem, NEW_PATH_RULE, pathRuleOf, permissionOf, permissionText } from './permission';
 
 const Header = [{ Name: 'x-role', Exact: 'staff' }];
 const JWT = { Providers: [{ Name: 'okta' }] };
@@ -20,3 +20,12 @@ test('another kind of match replaces the former one', () => {
 
 test('methods are typed in any case', () =>
   expect(permissionOf({ ...NEW_PATH_RULE, methods: 'get, put' }).HTTP).toEqual({ Methods: ['GET', 'PUT'] }));
+
+test.each([
+  ['PathPrefix', 'admin', true],
+  ['PathExact', ' /admin', false],
+  ['PathPrefix', '', false],
+  ['PathRegex', '.*admin', false],
+])('the form objects to the %s "%s": %s', (match, path, objects) => {
+  expect(pathProblem({ match, path }) !== undefined).toBe(objects);
+});

@@ -43,6 +43,9 @@ export function permissionOf({ action, match, path, methods, stored }: PathRule)
   return { ...stored, Action: action, HTTP };
 }
 
+export const pathProblem = ({ match, path }: PathRule): string | undefined =>
+  match !== 'PathRegex' && /^[^/]/.test(path.trim()) ? 'A path must begin with “/”.' : undefined;
+
 /** `the header x-role and a JWT`; empty if there are none. */
 export const conditionsText = ({ HTTP, JWT }: Permission): string =>
   [...(HTTP?.Header ?? []).map(({ Name }) => `the header ${Name}`), ...(JWT ? ['a JWT'] : [])].join(' and ');
