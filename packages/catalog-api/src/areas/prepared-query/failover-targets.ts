@@ -6,6 +6,15 @@ export type FailoverTarget = ({ readonly datacenter: string } | { readonly peer:
   readonly namespace?: string;
 };
 
+/** Returns a datacenter that the query names, and that is none of these. A server can forget one that is down, or not have met it yet. */
+export const unknownDatacenter = (
+  { Datacenters, Targets }: ServiceQuery['Failover'],
+  known: readonly string[],
+): string | undefined =>
+  (Datacenters?.length ? Datacenters : (Targets ?? []).map(({ Datacenter }) => Datacenter)).find(
+    (name) => name !== '' && !known.includes(name),
+  );
+
 /** The places in the order in which they are tried. `others`: the other datacenters, the nearest first. */
 export function failoverTargets(
   { NearestN, Datacenters, Targets }: ServiceQuery['Failover'],

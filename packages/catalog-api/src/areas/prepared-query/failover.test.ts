@@ -116,6 +116,15 @@ describe('failover of a prepared query', () => {
     },
   );
 
+  test('a named datacenter that the server does not know fails a search that finds nothing else', async () => {
+    const search = (...Datacenters) =>
+      failover.search({ ...request, service: { ...request.service, Failover: { NearestN: 0, Datacenters } } }, HERE);
+    behaviour.set('empty', []).set('good', ['n1']);
+    expect(await search('forgotten', 'good')).toMatchObject({ datacenter: 'good', failovers: 1 });
+    expect(await search('dc1', 'empty')).toMatchObject({ instances: [] });
+    await expect(search('forgotten', 'empty')).rejects.toThrow('"forgotten" could not be asked');
+  });
+
   test('a silent datacenter costs one query a short time, and the others none', async () => {
     behaviour.set('silent', 'silence').set('good', ['n1']);
     const first = failover.search(request, HERE);

@@ -4,7 +4,7 @@ import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import { partitionOfName, type CheckServiceNode } from '@tribune/model';
 import { ApiError, RpcError, type CatalogApi, type ReadConsistency } from '@tribune/protocol';
 import { hasHealthy } from './execution';
-import { failoverTargets, type FailoverTarget } from './failover-targets';
+import { failoverTargets, unknownDatacenter, type FailoverTarget } from './failover-targets';
 import { tenantOfQuery } from './definition';
 import type { GroupPlace } from '../health/sameness';
 
@@ -79,10 +79,13 @@ export class QueryFailover {
    */
   async search(request: FailoverRequest, here: Located): Promise<Located> {
     if (!hasFailover(request.service)) return here;
-    const [, ...others] = await this.remote.names();
+    const known = await this.remote.names();
+    const [, ...others] = known;
+    const unknown = unknownDatacenter(request.service.Failover, known);
     let found = here;
     let failovers = 0;
-    let failure: Error | undefined;
+    let failure: Error | undefined =
+      unknown === undefined ? undefined : unknownIn(unknown, 'this server does not know it');
     for (const target of failoverTargets(request.service.Failover, others)) {
       failovers++;
       if ('datacenter' in target && !this.mayAsk(target.datacenter)) {

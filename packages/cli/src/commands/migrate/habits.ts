@@ -95,7 +95,7 @@ export const UNSEEN_HABITS: readonly string[] = [
   "a check's thresholds count from its first result and for a script's timeout, so a new instance needs all of success_before_passing",
   'a reload or a restart gives a TTL check no new TTL',
   'a new check runs within five seconds, and more often than its interval until it succeeds',
-  'a prepared query that finds no instances fails if a datacenter of its failover does not respond',
+  'a prepared query that finds no instances fails if a datacenter of its failover is unknown or does not respond',
   "a watch's HTTP handler is called again if it cannot be reached, or responds with 502, 503 or 504",
   'a browser without a token needs the public name of an HTTP port in http_config.allowed_hosts',
 ];
